@@ -2,1263 +2,1263 @@
 mutants:
 - rule: 1
   description: the member that is to go counts, too
-  file: pkg/roll/member.go
-  old: 'return v.healthyVoters() - 1'
-  new: 'return v.healthyVoters()'
+  file: internal/roll/state/quorum.go
+  old: 'return s.CountHealthyVoters() - 1'
+  new: 'return s.CountHealthyVoters()'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: a member counts whose claim is being deleted
-  file: pkg/roll/rules.go
-  old: '|| m.ClaimsUnknown || m.dying()'
-  new: '|| m.ClaimsUnknown'
+  file: internal/roll/member/health.go
+  old: 'leaving := podMayBeGone || m.ClaimsUnknown || HasTerminatingClaim(m)'
+  new: 'leaving := podMayBeGone || m.ClaimsUnknown'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 1
   description: members that were never started are no voters
-  file: pkg/roll/view_membership.go
-  old: "\t\tif e.Learner {\n"
-  new: "\t\tif e.Learner || e.Name == \"\" {\n"
+  file: internal/roll/builder/membership.go
+  old: 'if e.Learner {'
+  new: 'if e.Learner || e.Name == "" {'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 1
   description: a pod is not asked for where etcd is known to be sick
-  file: pkg/roll/rules.go
-  old: 'slices.Concat(beforeDisruption, []rule{leadershipMoved})'
-  new: '[]rule{func(s *state, m *Member) *Decision { if !m.healthy() { return nil }; return s.evaluate(beforeDisruption, m) }, leadershipMoved}'
+  file: internal/roll/precondition/evaluate.go
+  old: 'if d := r.check(s, m, chosen); d != nil {'
+  new: 'if d := r.check(s, m, chosen); d != nil && !(effects.Has(stops) && r.appliesTo&disruptions == disruptions && s.CountHealthyWithout(m) == s.CountHealthyVoters()) {'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: the kubelet restarts a member that defragments
-  file: pkg/roll/rules_volumes.go
-  old: '> patience,'
-  new: '> 3*patience,'
+  file: internal/roll/precondition/liveness_probe.go
+  old: 'if willDefragment(s, m) && patience != 0 && member.EstimateDefragmentation(m) > patience {'
+  new: 'if willDefragment(s, m) && patience != 0 && member.EstimateDefragmentation(m) > 3*patience {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 1
   description: an upgrade begins while a member is down
-  file: pkg/roll/rules_versions.go
-  old: ', waitUnhealthyBeforeUpgrade'
-  new: ' && s.Wanted == 1, waitUnhealthyBeforeUpgrade'
+  file: internal/roll/precondition/upgrade.go
+  old: 'if !member.IsHealthyVoter(m) {'
+  new: 'if !member.IsHealthyVoter(m) && s.Wanted == 1 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 1
   description: the member list is changed without a quorum of the others
-  file: pkg/roll/rules_join.go
-  old: 'QuorumWithout: !s.neededForQuorum(m)'
-  new: 'QuorumWithout: true'
+  file: internal/roll/precondition/membership.go
+  old: 'err := membership.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'
+  new: 'err := membership.Removal{Runs: m.Answers, QuorumWithout: true}.Check()'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 1
   description: a member that the quorum needs stays held before its removal
-  file: pkg/roll/join.go
-  old: 'case m.stopped() && s.neededForQuorum(m) &&'
-  new: 'case false &&'
+  file: internal/roll/procedure/replacement/release.go
+  old: 'case member.IsHeldAndStopped(m) && s.IsNeededForQuorum(m) && s.Now.Sub(r.LastStepAt) > quorumTimeout:'
+  new: 'case false && s.Now.Sub(r.LastStepAt) > quorumTimeout:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 2
   description: a learner that was never started is none
-  file: pkg/roll/rules.go
-  old: 'when(m.Listed == Learner || m.Listed == UnstartedLearner,'
-  new: 'when(m.Listed == Learner,'
+  file: internal/roll/precondition/membership.go
+  old: 'case m.Listed == view.Learner || m.Listed == view.UnstartedLearner:'
+  new: 'case m.Listed == view.Learner:'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 2
   description: a member that was never started holds up nothing
-  file: pkg/roll/rules.go
-  old: 'when(m.Listed == Unstarted,'
-  new: 'when(m.Listed == Unstarted && !m.Task,'
+  file: internal/roll/precondition/membership.go
+  old: 'case m.Listed == view.Unstarted:'
+  new: 'case m.Listed == view.Unstarted && !m.Task:'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^rollPods$/^5$'}
 - rule: 2
   description: another member's claim may be dying
-  file: pkg/roll/rules.go
-  old: 'when(m.Listed != NotListed && m.dying(),'
-  new: 'when(m.Listed == NotListed && m.dying(),'
+  file: internal/roll/precondition/membership.go
+  old: 'case m.Listed != view.NotListed && member.HasTerminatingClaim(m):'
+  new: 'case m.Listed == view.NotListed && member.HasTerminatingClaim(m):'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^rollPods$/^5$'}
 - rule: 2
   description: two members are without data, of which one has a volume
-  file: pkg/roll/rules.go
-  old: '!m.healthy() && m.fresh(),'
-  new: '!m.healthy() && m.fresh() && m.Listed != Voter,'
+  file: internal/roll/precondition/membership.go
+  old: 'case s.HasEffect(effect.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m):'
+  new: 'case s.HasEffect(effect.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m) && m.Listed != view.Voter:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: two members are without data, of which one has no volume
-  file: pkg/roll/rules.go
-  old: 'when(m.Wanted && (m.unbound() ||'
-  new: 'when(m.Wanted && ('
+  file: internal/roll/precondition/membership.go
+  old: 'case m.Wanted && (member.HasUnboundClaim(m) || noClaim):'
+  new: 'case m.Wanted && (noClaim):'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: strangers are welcome
-  file: pkg/roll/rules.go
-  old: 'len(s.Membership.Strangers) > 0'
-  new: 'len(s.Membership.Strangers) > s.Membership.Voters'
+  file: internal/roll/precondition/membership.go
+  old: 'case len(s.Membership.Strangers) > 0:'
+  new: 'case len(s.Membership.Strangers) > s.Membership.Voters:'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 2
   description: somebody else is at work
-  file: pkg/roll/rules.go
-  old: 'when(s.Operation != "",'
-  new: 'when(s.Operation != "" && m == nil,'
+  file: internal/roll/precondition/membership.go
+  old: 'checkMembershipIsStable(s *state.State, _ *view.Member) *decision.Decision {'
+  new: 'checkMembershipIsStable(s *state.State, m *view.Member) *decision.Decision { if m != nil { defer func(was string) { s.Operation = was }(s.Operation); s.Operation = "" }'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 2
   description: two members are in progress
-  file: pkg/roll/next.go
-  old: "\t\tif found != nil {\n"
-  new: "\t\tif found != nil && found.Pod.Exists != m.Pod.Exists {\n"
+  file: internal/roll/state/queue.go
+  old: 'if found != nil {'
+  new: 'if found != nil && found.Pod.Exists != m.Pod.Exists {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: a new template that fails is followed by the next pod
-  file: pkg/roll/rules_workload.go
-  old: 'm.Pod.Current && !m.healthy(),'
-  new: 'm.Pod.Current && m.dying(),'
+  file: internal/roll/precondition/statefulset.go
+  old: 'if m.Pod.Current && !member.IsHealthyVoter(m) {'
+  new: 'if m.Pod.Current && member.HasTerminatingClaim(m) {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: the alarm of another member that the task does not cure
-  file: pkg/roll/next.go
-  old: 'a == noSpace && !s.dataGoesNext()'
-  new: 'a == noSpace || !s.dataGoesNext()'
+  file: internal/roll/state/quorum.go
+  old: 'return slices.DeleteFunc(slices.Clone(m.Alarms), func(a string) bool { return a == view.AlarmNoSpace && !s.willDiscardData() })'
+  new: 'return slices.DeleteFunc(slices.Clone(m.Alarms), func(a string) bool { return a == view.AlarmNoSpace || !s.willDiscardData() })'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: a full database leaves a member a learner
-  file: pkg/roll/next.go
-  old: '(m.Listed == Voter && m.ID == m.Record.OldID)'
-  new: 'm.Task'
+  file: internal/roll/state/quorum.go
+  old: 'return !s.Membership.Known || (m.Listed == view.Voter && m.ID == m.Record.OldID)'
+  new: 'return !s.Membership.Known || m.Task'
   tests:
   - {package: ./internal/task/executor, run: '^TestJoinWhileFull$'}
 - rule: 2
   description: a set that needs no change may replace pods while a member has no data
-  file: pkg/roll/prepare.go
-  old: 'd != nil || !s.rollingUpdateActive() {'
-  new: 'd != nil || !s.rollingUpdateActive() || !s.Workload.Orphaned {'
+  file: internal/roll/workload/claim_templates.go
+  old: 'if d := AwaitAdoption(s); d != nil || !NeedsOnDelete(s) {'
+  new: 'if d := AwaitAdoption(s); d != nil || !NeedsOnDelete(s) || !s.Workload.Orphaned {'
   tests:
   - {package: ./internal/task/executor, run: '^TestTemplateChanged$'}
 - rule: 2
   description: a set that somebody has given its strategy back may replace pods while a member has no data
-  file: pkg/roll/decide.go
-  old: 'd.Kind != Wait || !s.rollingUpdateActive() {'
-  new: 'd.Kind != Wait || !s.rollingUpdateActive() || !s.Workload.Orphaned {'
+  file: internal/roll/engine/decide.go
+  old: 'if d := advanceMember(s, m); d.Kind != decision.KindWait || !workload.NeedsOnDelete(s) {'
+  new: 'if d := advanceMember(s, m); d.Kind != decision.KindWait || !workload.NeedsOnDelete(s) || !s.Workload.Orphaned {'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 2
   description: a set gets its strategy back, and replaces pods while a member is down
-  file: pkg/roll/rules_workload.go
-  old: ', waitUnhealthyBeforeRollout'
-  new: ' && m.Pod.Ready, waitUnhealthyBeforeRollout'
+  file: internal/roll/precondition/statefulset.go
+  old: 'if m.Wanted && !member.IsHealthyVoter(m) && s.HasOutdatedPod() {'
+  new: 'if m.Wanted && !member.IsHealthyVoter(m) && s.HasOutdatedPod() && m.Pod.Ready {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: a task decides for the number of members that etcd-druid is only scaling to
-  file: pkg/roll/decide.go
+  file: internal/roll/precondition/membership.go
   old: 'if s.Scaling {'
   new: 'if s.Scaling && false {'
   tests:
   - {package: ./pkg/roll, run: '^TestDruidScales$'}
 - rule: 2
   description: a task does not wait for an operation that etcd-druid is about to retry
-  file: pkg/roll/view_druid.go
-  old: '!e.ReconcileAsked && !op.Time.IsZero()'
-  new: '!op.Time.IsZero()'
+  file: internal/roll/builder/druid.go
+  old: 'return !e.ReconcileAsked && !op.Time.IsZero() && b.Now.Sub(op.Time) > limit'
+  new: 'return !op.Time.IsZero() && b.Now.Sub(op.Time) > limit'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 2
   description: a healthy member is replaced while etcd-druid fails
-  file: pkg/roll/view_druid.go
-  old: 'm.Task && !m.well()'
-  new: 'm.Task'
+  file: internal/roll/builder/druid.go
+  old: '!member.IsHealthyWithoutAlarm(m)'
+  new: '(true || member.IsHealthyWithoutAlarm(m))'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 2
   description: the StatefulSet's controller may upgrade members
-  file: pkg/roll/decide.go
-  old: 'if s.unguarded() {'
-  new: 'if s.unguarded() && s.Wanted == 1 {'
+  file: internal/roll/engine/decide.go
+  old: 'if upgrade.NeedsOnDelete(s) {'
+  new: 'if upgrade.NeedsOnDelete(s) && s.Wanted == 1 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: an upgrade begins during a downgrade
-  file: pkg/roll/rules_versions.go
-  old: ', refuseDuringDowngrade'
-  new: ' && s.Wanted == 1, refuseDuringDowngrade'
+  file: internal/roll/precondition/upgrade.go
+  old: "checkNoDowngrade(_ *state.State, m *view.Member) *decision.Decision {\n\tif m.Downgrade != \"\""
+  new: "checkNoDowngrade(s *state.State, m *view.Member) *decision.Decision {\n\tif m.Downgrade != \"\" && s.Wanted == 1"
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 2
   description: a forced upgrade lets the StatefulSet replace pods
-  file: pkg/roll/give_up.go
-  old: '!w.Seen || oldImage || s.anyOutdated()'
-  new: '!w.Seen || oldImage'
+  file: internal/roll/engine/forced_abort.go
+  old: 'case !w.Seen || oldImage || s.HasOutdatedPod():'
+  new: 'case !w.Seen || oldImage:'
   tests:
   - {package: ./internal/task/executor, run: '^TestForcedUpgrade$'}
 - rule: 2
   description: a voter is replaced while another member is not listed
-  file: pkg/roll/rules_join.go
-  old: 'm.Task && m.Listed != NotListed && !m.Join.Added'
-  new: 'false'
+  file: internal/roll/precondition/membership.go
+  old: 'return s.Storage.Join == view.JoinByTask && s.Find(func(m *view.Member) bool { return m.Task && m.Listed != view.NotListed && !m.Join.Added }) == nil'
+  new: 'return s.Storage.Join == view.JoinByTask && s.Find(func(m *view.Member) bool { return false }) == nil'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 3
   description: the leader of three need not move
-  file: pkg/roll/next.go
-  old: 's.Membership.Leader == m.Name && s.Membership.Voters > 1'
-  new: 's.Membership.Leader == m.Name && s.Membership.Voters > 3'
+  file: internal/roll/precondition/leader.go
+  old: 'return s.Membership.Leader == m.Name && s.Membership.Voters > 1'
+  new: 'return s.Membership.Leader == m.Name && s.Membership.Voters > 3'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 3
   description: leadership goes to whom it leaves next
-  file: pkg/roll/next.go
-  old: 'leftAlone || !s.due(o)'
-  new: 'leftAlone || s.due(o)'
+  file: internal/roll/precondition/leader.go
+  old: 'if o.Name != m.Name && s.CanBecomeLeader(o) && (leftAlone || !s.NeedsChange(o)) {'
+  new: 'if o.Name != m.Name && s.CanBecomeLeader(o) && (leftAlone || s.NeedsChange(o)) {'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 3
   description: the leader comes before the others
-  file: pkg/roll/next.go
-  old: "\tcase m.Name == s.Membership.Leader && !s.doomed(m):\n\t\treturn 9"
-  new: "\tcase m.Name == s.Membership.Leader && !s.doomed(m):\n\t\treturn 5"
+  file: internal/roll/state/queue.go
+  old: 'return orderLeader'
+  new: 'return orderWithAlarm - 1'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 3
   description: a member that lags behind may lead
-  file: pkg/roll/next.go
-  old: 'return m.Wanted && m.healthy() && len(s.otherAlarms(m)) == 0 }'
-  new: 'return m.Wanted && m.Listed == Voter && len(s.otherAlarms(m)) == 0 }'
+  file: internal/roll/state/quorum.go
+  old: 'return m.Wanted && member.IsHealthyVoter(m) && len(s.ListBlockingAlarms(m)) == 0'
+  new: 'return m.Wanted && m.Listed == view.Voter && len(s.ListBlockingAlarms(m)) == 0'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^rollPods$/^5$'}
 - rule: 3
   description: a follower that has become the leader is not put off
-  file: pkg/roll/rules.go
-  old: 'when(!s.pastPointOfNoReturn(m) && s.othersPending(m) &&'
-  new: 'when(s.pastPointOfNoReturn(m) && s.othersPending(m) &&'
+  file: internal/roll/precondition/leader.go
+  old: 'case !s.IsPastPointOfNoReturn(m) && s.HasOtherPendingMember(m) && !s.HasEffect(effect.CopiesVolumes):'
+  new: 'case s.IsPastPointOfNoReturn(m) && s.HasOtherPendingMember(m) && !s.HasEffect(effect.CopiesVolumes):'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 3
   description: the member that is told to lead need not be able to
-  file: pkg/roll/move_leader.go
-  old: 'o != leader && s.fit(o) && (to'
-  new: 'o != leader && (to'
+  file: internal/roll/procedure/leader/procedure.go
+  old: 'if o := &s.Members[i]; o != leader && s.CanBecomeLeader(o) && (to == "" || o.Name == to) {'
+  new: 'if o := &s.Members[i]; o != leader && (to == "" || o.Name == to) {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 3
   description: two members that say different things of who leads agree
-  file: pkg/roll/view_membership.go
-  old: "\tif len(a.leaders) > 1 {"
-  new: "\tif len(a.leaders) > 2 {"
+  file: internal/roll/builder/membership.go
+  old: 'if len(a.leaders) > 1 {'
+  new: 'if len(a.leaders) > 2 {'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 4
   description: a volume is not retained before its claim is deleted
-  file: pkg/roll/replace_volumes.go
-  old: 'append(slices.Clone(dying), intact...)'
-  new: slices.Clone(dying)
+  file: internal/roll/procedure/rejoin/procedure.go
+  old: 'for _, c := range append(slices.Clone(terminating), intact...) {'
+  new: 'for _, c := range slices.Clone(terminating) {'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 4
   description: a volume is not retained whose claim somebody else has deleted
-  file: pkg/roll/replace_volumes.go
-  old: 'append(slices.Clone(dying), intact...)'
-  new: slices.Clone(intact)
+  file: internal/roll/procedure/rejoin/procedure.go
+  old: 'for _, c := range append(slices.Clone(terminating), intact...) {'
+  new: 'for _, c := range slices.Clone(intact) {'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 4
   description: a volume that is being bound is not retained
-  file: pkg/roll/replace_volumes.go
+  file: internal/roll/procedure/rejoin/procedure.go
   old: 'if c.Volume != "" && !c.Retained {'
   new: 'if c.Bound && !c.Retained {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: a volume that was not read counts as retained
-  file: pkg/roll/view_volumes.go
-  old: 'Retained: from.ReclaimPolicy == "Retain"'
-  new: 'Retained: from.ReclaimPolicy != "Delete"'
+  file: internal/roll/builder/claims.go
+  old: 'Bound: from.Phase == "Bound" && from.Volume != "", Retained: from.ReclaimPolicy == "Retain",'
+  new: 'Bound: from.Phase == "Bound" && from.Volume != "", Retained: from.ReclaimPolicy != "Delete",'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 4
   description: a dying claim goes with the pod that is rolled
-  file: pkg/roll/rules_volumes.go
-  old: 'when(m.dying() && !s.proc.replacesData,'
-  new: 'when(m.dying() && s.proc.disruptsNone,'
+  file: internal/roll/precondition/volumes.go
+  old: 'case member.HasTerminatingClaim(m) && !s.HasEffect(effect.ReplacesData):'
+  new: 'case member.HasTerminatingClaim(m) && s.CanBeginAnyMember():'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 4
   description: growth in place stops a pod whose other claim is dying
-  file: pkg/roll/grow_volumes.go
-  old: "\tif m.dying() {\n"
-  new: "\tif len(m.Claims) == 1 && m.dying() {\n"
+  file: internal/roll/procedure/expansion/procedure.go
+  old: 'if member.HasTerminatingClaim(m) {'
+  new: 'if len(m.Claims) == 1 && member.HasTerminatingClaim(m) {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: a stale backup is fresh
-  file: pkg/roll/rules_volumes.go
-  old: 'when(s.Storage.NoBackup != "",'
-  new: 'when(s.Storage.NoBackup != "" && s.Task.Begun,'
+  file: internal/roll/precondition/volumes.go
+  old: 'case s.Storage.NoBackup != "":'
+  new: 'case s.Storage.NoBackup != "" && s.Task.Begun:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: a backup may be an interval older
-  file: pkg/roll/view_volumes.go
-  old: cmp.Or(b.FullInterval, 24*time.Hour)+freshBackup
-  new: cmp.Or(b.FullInterval, 24*time.Hour)*2+freshBackup
+  file: internal/roll/builder/storage.go
+  old: 'case b.Now.Sub(full.Time) > cmp.Or(backups.FullInterval, 24*time.Hour)+backupGrace:'
+  new: 'case b.Now.Sub(full.Time) > cmp.Or(backups.FullInterval, 24*time.Hour)*2+backupGrace:'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 4
   description: defragmentation may fill the volume
-  file: pkg/roll/defragment.go
-  old: "\t\tcase m.Free < room(m.DBInUse):"
-  new: "\t\tcase m.Free < room(m.DBInUse) && m.DB < 0:"
+  file: internal/roll/precondition/free_space.go
+  old: 'if m.Free < member.SpaceToDefragment(m.DBInUse) {'
+  new: 'if m.Free < member.SpaceToDefragment(m.DBInUse) && m.DB < 0 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: a blocked pod is created without its volumes
-  file: pkg/roll/ordered.go
-  old: 'noPod && !m.Copy.Pod.Held && s.hasVolumes(m)'
-  new: 'noPod'
+  file: internal/roll/workload/ordered_pods.go
+  old: 'pods[i].CanBeCreated = noPod && !m.Copy.Pod.Held && hasVolumes(s, m)'
+  new: 'pods[i].CanBeCreated = noPod'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: a blocked pod is created without its second claim
-  file: pkg/roll/ordered.go
-  old: 'max(1, v.Workload.ClaimTemplates)'
-  new: '1'
+  file: internal/roll/workload/ordered_pods.go
+  old: 'return !m.ClaimsUnknown && len(m.Claims) >= max(1, s.Workload.ClaimTemplates) &&'
+  new: 'return !m.ClaimsUnknown && len(m.Claims) >= 1 &&'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: a restart for growth runs any preStop hook
-  file: pkg/roll/gates.go
-  old: 'd.Step.Effects.Has(safety.StopsMember) || '
+  file: internal/roll/precondition/guard.go
+  old: 'declared.Has(safety.StopsMember) || '
   new: ''
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: the volume of a running member is an archive
-  file: pkg/roll/archive_data.go
+  file: internal/roll/procedure/archive/procedure.go
   old: 'case m.Pod.Exists && !s.Task.ForAction:'
   new: 'case m.Pod.Pending:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: claims are bound anew although the volumes are not retained
-  file: pkg/roll/copy_volumes.go
-  old: 'c.Claim.ReclaimPolicy != retain || c.StandIn.ReclaimPolicy != retain || c.StandIn.Volume != m.Record.Volumes[c.Claim.Name].New'
-  new: 'c.StandIn.Volume != m.Record.Volumes[c.Claim.Name].New && false'
+  file: internal/roll/procedure/volumecopy/procedure.go
+  old: 'if c.Claim.ReclaimPolicy != view.PolicyRetain || c.StandIn.ReclaimPolicy != view.PolicyRetain || c.StandIn.Volume != m.Record.Volumes[c.Claim.Name].New {'
+  new: 'if c.StandIn.Volume != m.Record.Volumes[c.Claim.Name].New && false {'
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 4
   description: the old claim of a joining member is deleted without Retain
-  file: pkg/roll/join.go
-  old: 'c.Volume != "" && !c.Retained'
-  new: 'false'
+  file: internal/roll/procedure/replacement/held.go
+  old: 'if c := view.FindFirst(m.Claims, func(c *view.Claim) bool { return c.Volume != "" && !c.Retained }); c != nil {'
+  new: 'if c := view.FindFirst(m.Claims, func(c *view.Claim) bool { return false }); c != nil {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 5
   description: a ready pod is deleted
-  file: pkg/roll/replace_pods.go
-  old: "\tif m.Pod.Ready {\n"
-  new: "\tif m.Pod.Ready && len(m.Claims) > 1 {\n"
+  file: internal/roll/restart/restart.go
+  old: 'if m.Pod.Ready {'
+  new: 'if m.Pod.Ready && len(m.Claims) > 1 {'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 5
   description: a new claim is deleted
-  file: pkg/roll/member.go
+  file: internal/roll/procedure/rejoin/procedure.go
   old: 'case m.Record.OldClaims[c.Name] == c.UID:'
   new: 'case m.Record.OldClaims[c.Name] != "":'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 5
   description: a new pod is rolled again
-  file: pkg/roll/replace_pods.go
-  old: "\t\tcase m.Pod.UID == m.Record.OldPod:\n"
-  new: "\t\tcase m.Pod.UID != \"\":\n"
+  file: internal/roll/procedure/pods/procedure.go
+  old: 'case m.Pod.UID == m.Record.OldPod:'
+  new: 'case m.Pod.UID != "":'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 5
   description: a missing budget is supplied too late
-  file: pkg/roll/budget.go
-  old: '(s.proc.evicts && first)'
-  new: '(s.proc.evicts && first && false)'
+  file: internal/roll/precondition/guard.go
+  old: '&& isFirstChange)'
+  new: '&& isFirstChange && false)'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a restart for growth is supplied with no budget
-  file: pkg/roll/budget.go
-  old: 'step == EvictPod || '
+  file: internal/roll/precondition/guard.go
+  old: 'name == step.EvictPod || '
   new: ''
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: the supplied budget stays beside another one
-  file: pkg/roll/budget.go
-  old: 'w.OwnBudget && len(w.Budgets) > 1'
-  new: 'w.OwnBudget && len(w.Budgets) > 2'
+  file: internal/roll/engine/decide.go
+  old: 'if w := &s.Workload; w.OwnBudget && len(w.Budgets) > 1 {'
+  new: 'if w := &s.Workload; w.OwnBudget && len(w.Budgets) > 2 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a single member is deleted although its budget allows the eviction
-  file: pkg/roll/budget.go
-  old: 'len(w.Budgets) == 1 && w.Spare == 0'
-  new: 'len(w.Budgets) == 1'
+  file: internal/roll/restart/restart.go
+  old: 'refused := len(w.Budgets) > 1 || (len(w.Budgets) == 1 && w.Spare == 0)'
+  new: 'refused := len(w.Budgets) > 1 || (len(w.Budgets) == 1)'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: two budgets are fine
-  file: pkg/roll/rules_workload.go
-  old: 'when(len(w.Budgets) > 1,'
-  new: 'when(len(w.Budgets) > 2,'
+  file: internal/roll/precondition/drains.go
+  old: 'case len(w.Budgets) > 1:'
+  new: 'case len(w.Budgets) > 2:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a budget may let a quorum go
-  file: pkg/roll/rules_workload.go
-  old: 'when(w.Spare > s.tolerable(),'
-  new: 'when(w.Spare > s.Wanted/2+1,'
+  file: internal/roll/precondition/drains.go
+  old: 'case w.Spare > s.FaultTolerance():'
+  new: 'case w.Spare > s.Wanted/2+1:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a pod is removed that no set makes again
-  file: pkg/roll/rules_workload.go
-  old: ', waitNoSet)'
-  new: ' && s.Workload.Set != SetAbsent, waitNoSet)'
+  file: internal/roll/precondition/statefulset.go
+  old: 'case s.Workload.Set != view.SetPresent:'
+  new: 'case s.Workload.Set != view.SetPresent && s.Workload.Set != view.SetAbsent:'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 5
   description: a blocked pod is left to the controller under OrderedReady
-  file: pkg/roll/decide.go
-  old: 's.withPod(d)'
+  file: internal/roll/engine/decide.go
+  old: 'workload.CreateBlockedPod(s, d)'
   new: 'd'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: the budget is not asked for where the file system wants a new pod
-  file: pkg/roll/grow_volumes.go
-  old: 's.evaluate(beforeRestart, m); d != nil {'
-  new: 's.evaluate(beforeRestart, m); d != nil && s.Wanted < 3 {'
+  file: internal/roll/procedure/expansion/procedure.go
+  old: 'if d := precondition.Check(s, effect.RestartsForResize, m); d != nil {'
+  new: 'if d := precondition.Check(s, effect.RestartsForResize, m); d != nil && s.Wanted < 3 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a pod is stopped whose file system its kubelet would have let grow
-  file: pkg/roll/view_volumes.go
-  old: 'case c.NeedsPod && l.Now.Sub(c.NeedsPodSince) >= growsOnline &&'
-  new: 'case c.NeedsPod && l.Now.Sub(c.NeedsPodSince) >= 0 &&'
+  file: internal/roll/builder/claims.go
+  old: 'case c.NeedsPod && b.Now.Sub(c.NeedsPodSince) >= onlineResizeTimeout && (c.NeedsPodSince.IsZero() || pod.Before(c.NeedsPodSince)):'
+  new: 'case c.NeedsPod && b.Now.Sub(c.NeedsPodSince) >= 0 && (c.NeedsPodSince.IsZero() || pod.Before(c.NeedsPodSince)):'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 5
   description: the set is deleted before it has adopted its pods
-  file: pkg/roll/rules_workload.go
-  old: ', waitNotAdopted'
-  new: ' && !m.Pod.Exists, waitNotAdopted'
+  file: internal/roll/precondition/statefulset.go
+  old: 'case m.Wanted && !m.Pod.Owned:'
+  new: 'case m.Wanted && !m.Pod.Owned && !m.Pod.Exists:'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 5
   description: a pod is deleted before its set had time to make its claim
-  file: pkg/roll/replace_volumes.go
-  old: 'm.Pod.Age > stuckAfter:'
-  new: 'm.Pod.Age >= stuckAfter:'
+  file: internal/roll/procedure/rejoin/procedure.go
+  old: 'case podLacksClaim && m.Pod.Pending && m.Pod.Age > restart.StuckAfter:'
+  new: 'case podLacksClaim && m.Pod.Pending && m.Pod.Age >= restart.StuckAfter:'
   tests:
   - {package: ./pkg/roll, run: '^(TestSoak|TestStuckPod)$'}
 - rule: 5
   description: a claim is deleted that another pod holds
-  file: pkg/roll/rules_volumes.go
-  old: ', waitClaimBlocked'
-  new: ' && s.Wanted < 3, waitClaimBlocked'
+  file: internal/roll/precondition/volumes.go
+  old: 'case member.FindBlockedClaim(m) != nil && s.HasEffect(effect.ReplacesData|effect.CopiesVolumes):'
+  new: 'case member.FindBlockedClaim(m) != nil && s.HasEffect(effect.ReplacesData|effect.CopiesVolumes) && s.Wanted < 3:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a pod is deleted by force while its node may be alive
-  file: pkg/roll/rules_workload.go
-  old: ', refuseNotFenced'
-  new: ' && s.Wanted == 1, refuseNotFenced'
+  file: internal/roll/precondition/fencing.go
+  old: 'case m.Pod.Lost && !m.Pod.Fenced && !s.Task.Fenced:'
+  new: 'case m.Pod.Lost && !m.Pod.Fenced && !s.Task.Fenced && s.Wanted == 1:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a member that answers is taken for dead
-  file: pkg/roll/rules_workload.go
-  old: ', refuseStillAnswers'
-  new: ' && s.Wanted == 1, refuseStillAnswers'
+  file: internal/roll/precondition/fencing.go
+  old: 'case m.Pod.Lost && m.Answers:'
+  new: 'case m.Pod.Lost && m.Answers && s.Wanted == 1:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
   description: a drain can evict a voter beside a ready learner
-  file: pkg/roll/join.go
-  old: '!s.Workload.ReadinessProbe || s.Workload.LearnersReady'
-  new: 's.Workload.LearnersReady'
+  file: internal/roll/procedure/replacement/held.go
+  old: 'return s.HasEffect(effect.JoinsMember) && (!s.Workload.ReadinessProbe || s.Workload.LearnersReady)'
+  new: 'return s.HasEffect(effect.JoinsMember) && (s.Workload.LearnersReady)'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 6
   description: a pause is heeded in the middle of a member
-  file: pkg/roll/stop.go
-  old: 'if m == nil || !m.Wanted || !s.pastPointOfNoReturn(m) {'
-  new: 'if m == nil || !m.Wanted || !s.pastPointOfNoReturn(m) || m.Pod.Terminating {'
+  file: internal/roll/engine/pause_abort.go
+  old: 'if m == nil || !m.Wanted || !s.IsPastPointOfNoReturn(m) {'
+  new: 'if m == nil || !m.Wanted || !s.IsPastPointOfNoReturn(m) || m.Pod.Terminating {'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 6
   description: a pause is heeded before a member votes that answers
-  file: pkg/roll/stop.go
-  old: "\tif !m.healthy() {\n\t\treturn true\n"
-  new: "\tif !m.healthy() && !m.Answers {\n\t\treturn true\n"
+  file: internal/roll/engine/pause_abort.go
+  old: 'if !member.IsHealthyVoter(m) {'
+  new: 'if !member.IsHealthyVoter(m) && !m.Answers {'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 6
   description: a pause is heeded without the set
-  file: pkg/roll/stop.go
-  old: 'return v.Workload.Orphaned && v.Workload.Set != SetPresent'
-  new: 'return v.Workload.Orphaned && v.Workload.Set == SetUnknown'
+  file: internal/roll/state/workload.go
+  old: 'return s.Workload.Orphaned && s.Workload.Set != view.SetPresent'
+  new: 'return s.Workload.Orphaned && s.Workload.Set == view.SetUnknown'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 6
   description: a task ends, and leaves its set OnDelete
-  file: pkg/roll/stop.go
-  old: "\tif s.Workload.StrategyHeld {\n\t\treturn s.restoreStrategy()\n"
-  new: "\tif s.Workload.StrategyHeld && s.Workload.Orphaned {\n\t\treturn s.restoreStrategy()\n"
+  file: internal/roll/cleanup/cleanup.go
+  old: 'if s.Workload.StrategyHeld {'
+  new: 'if s.Workload.StrategyHeld && s.Workload.Orphaned {'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 6
   description: an aborted task begins another member
-  file: pkg/roll/decide.go
-  old: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.proc.undoes && !s.between(m) {'
-  new: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.proc.undoes && !s.between(m) && (m != nil || s.Task.Desired != v1alpha1.DesiredAborted) {'
+  file: internal/roll/engine/decide.go
+  old: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(effect.RevertsImage) && !mustFinishFirst(s, m) {'
+  new: 'if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(effect.RevertsImage) && !mustFinishFirst(s, m) && (m != nil || s.Task.Desired != v1alpha1.DesiredAborted) {'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 6
   description: a set is deleted once more
-  file: pkg/roll/rules_workload.go
-  old: '(w.SetUID != w.OldSetUID &&'
-  new: '(false &&'
+  file: internal/roll/precondition/statefulset.go
+  old: 'case w.SetUID != w.OldSetUID && (w.Orphaned || w.OldSetUID != ""):'
+  new: 'case false && (w.Orphaned || w.OldSetUID != ""):'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 6
   description: a set is deleted again right after the task has created it
-  file: pkg/roll/druid.go
-  old: 's.Now.Sub(w.RecreatedAt) < recreateAfter'
-  new: 'false'
+  file: internal/roll/workload/druid.go
+  old: 'if s.Now.Sub(w.RecreatedAt) < recreateAfter {'
+  new: 'if false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestSizePutBackAndEnd$'}
 - rule: 6
   description: an Etcd is hibernated while a member has no data
-  file: pkg/roll/view_druid.go
-  old: 'wanted == 0 && set.Replicas > 0'
-  new: 'false'
+  file: internal/roll/builder/druid.go
+  old: 'yetToHibernate := wanted == 0 && set.Replicas > 0'
+  new: 'yetToHibernate := false'
   tests:
   - {package: ./internal/task/executor, run: '^TestHibernationDuringRoll$'}
 - rule: 6
   description: a roll goes on without the annotations that were removed from the Etcd
-  file: pkg/roll/decide.go
-  old: 'd := s.regainDruid(); d != nil'
-  new: 'd := s.regainDruid(); false'
+  file: internal/roll/engine/decide.go
+  old: 'if d := workload.RestoreDruidAnnotations(s); d != nil {'
+  new: 'if d := workload.RestoreDruidAnnotations(s); false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestAnnotationsReplaced$'}
 - rule: 6
   description: a set is deleted that somebody made again during the roll
-  file: pkg/roll/rules_workload.go
-  old: 's.anyBegun() &&'
-  new: 'false &&'
+  file: internal/roll/precondition/statefulset.go
+  old: 'case !w.Orphaned && s.HasEffect(effect.ReplacesData) && s.HasBegunAnyMember() && w.YieldedAt.IsZero():'
+  new: 'case !w.Orphaned && s.HasEffect(effect.ReplacesData) && false && w.YieldedAt.IsZero():'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 6
   description: a set is made of a manifest that is not kept
-  file: pkg/roll/decide.go
-  old: 'w.Set == SetAbsent && w.Orphaned && w.Kept {'
-  new: 'w.Set == SetAbsent && w.Orphaned {'
+  file: internal/roll/engine/decide.go
+  old: 'if w := &s.Workload; w.Set == view.SetAbsent && w.Orphaned && w.Kept {'
+  new: 'if w := &s.Workload; w.Set == view.SetAbsent && w.Orphaned {'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 6
   description: a set is deleted whose manifest is not kept
-  file: pkg/roll/prepare.go
+  file: internal/roll/workload/claim_templates.go
   old: 'case !w.Kept || w.OldSetUID == "":'
   new: 'case !w.Kept && w.OldSetUID == "":'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 6
   description: the set waits for a budget
-  file: pkg/roll/decide.go
-  old: "\tif w := &s.Workload; w.Set == SetAbsent && w.Orphaned && w.Kept {"
-  new: "\tif w := &s.Workload; w.Set == SetAbsent && w.Orphaned && w.Kept && len(w.Budgets) == 1 {"
+  file: internal/roll/engine/decide.go
+  old: 'if w := &s.Workload; w.Set == view.SetAbsent && w.Orphaned && w.Kept {'
+  new: 'if w := &s.Workload; w.Set == view.SetAbsent && w.Orphaned && w.Kept && len(w.Budgets) == 1 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 6
   description: a soak goes on while its member is away
-  file: pkg/roll/replace_pods.go
-  old: "\tif !m.Record.VotingSince.IsZero() {\n"
-  new: "\tif !m.Record.VotingSince.IsZero() && !m.Pod.Exists {\n"
+  file: internal/roll/decision/common.go
+  old: 'if !m.Record.VotingSince.IsZero() {'
+  new: 'if !m.Record.VotingSince.IsZero() && !m.Pod.Exists {'
   tests:
   - {package: ./pkg/roll, run: '^(TestSoak|TestStuckPod)$'}
 - rule: 6
   description: a soak is no soak
-  file: pkg/roll/rules.go
-  old: '< s.Task.Soak,'
-  new: '< s.Task.Soak/100,'
+  file: internal/roll/precondition/member_done.go
+  old: 'case s.Now.Sub(m.Record.VotingSince) < s.Task.Soak:'
+  new: 'case s.Now.Sub(m.Record.VotingSince) < s.Task.Soak/100:'
   tests:
   - {package: ./pkg/roll, run: '^(TestSoak|TestStuckPod)$'}
 - rule: 6
   description: a claim that is gone was not touched
-  file: pkg/roll/replace_volumes.go
-  old: 'c == nil || c.UID != uid || c.Terminating {'
-  new: 'c != nil && (c.UID != uid || c.Terminating) {'
+  file: internal/roll/procedure/rejoin/procedure.go
+  old: 'if c := member.FindClaim(m, name); c == nil || c.UID != uid || c.Terminating {'
+  new: 'if c := member.FindClaim(m, name); c != nil && (c.UID != uid || c.Terminating) {'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 6
   description: nobody is asked before the last member is upgraded
-  file: pkg/roll/rules_versions.go
-  old: 's.Task.Finish || sameMinor(m.Version,'
-  new: 's.Task.Finish || m.Version != "" || sameMinor(m.Version,'
+  file: internal/roll/precondition/upgrade.go
+  old: 'case s.HasEffect(effect.RevertsImage) || s.Task.Finish || etcdversion.IsSameMinor(m.Version, s.Task.Image.Version):'
+  new: 'case s.HasEffect(effect.RevertsImage) || s.Task.Finish || m.Version != "" || etcdversion.IsSameMinor(m.Version, s.Task.Image.Version):'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 6
   description: an aborted upgrade leaves members with two versions
-  file: pkg/roll/upgrade.go
-  old: '(v.Task.Image.Undone || v.anyOld())'
-  new: 'v.Task.Image.Undone'
+  file: internal/roll/procedure/upgrade/procedure.go
+  old: ' || s.HasMemberWithOldImage()'
+  new: ''
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 6
   description: an aborted upgrade goes back after the last member
-  file: pkg/roll/upgrade.go
-  old: '(v.Task.Image.Undone || v.anyOld())'
-  new: '(v.Task.Image.Undone || v.Wanted > 0)'
+  file: internal/roll/procedure/upgrade/procedure.go
+  old: 's.HasMemberWithOldImage()'
+  new: 's.Wanted > 0'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 6
   description: a task is aborted after the removal of its member
-  file: pkg/roll/view_join.go
-  old: 'j.Committed, j.Added = true,'
-  new: 'j.Committed, j.Added = false,'
+  file: internal/roll/builder/join.go
+  old: 'j.Committed, j.Added = true, j.LastStep == step.AddLearner'
+  new: 'j.Committed, j.Added = false, j.LastStep == step.AddLearner'
   tests:
   - {package: ./internal/task/executor, run: '^TestJoinFaults$/^an_abort/^corrupt'}
 - rule: 7
   description: an old measurement is good enough
-  file: pkg/roll/rules_free_space.go
-  old: '>= freshVolume {'
-  new: '>= 100*freshVolume {'
+  file: internal/roll/builder/members.go
+  old: 'if m.Free >= 0 || b.Now.Sub(s.RecordedAt.Time) >= maxFreeSpaceAge {'
+  new: 'if m.Free >= 0 || b.Now.Sub(s.RecordedAt.Time) >= 100*maxFreeSpaceAge {'
   tests:
   - {package: ./internal/task/executor, run: '^TestMeasurementExpires$'}
 - rule: 7
   description: compaction comes before the measurement
-  file: pkg/roll/rules_free_space.go
-  old: '	if s.compacts() {'
-  new: '	if false {'
+  file: internal/roll/procedure/defragmentation/procedure.go
+  old: 'if s.WillCompact() {'
+  new: 'if false {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: what could not be read is passed over
-  file: pkg/roll/decide.go
-  old: "\tcase s.Unread != \"\":"
-  new: "\tcase s.Unread != \"\" && m == nil:"
+  file: internal/roll/engine/decide.go
+  old: 'case s.Unread != "":'
+  new: 'case s.Unread != "" && m == nil:'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 7
   description: a membership that is not known is empty
-  file: pkg/roll/rules.go
-  old: 'Known && !s.needsNoQuorum(), wait'
-  new: 'Known && !s.needsNoQuorum() && s.Membership.Why != "", wait'
+  file: internal/roll/precondition/membership.go
+  old: 'case !s.Membership.Known && !needsNoQuorum(s):'
+  new: 'case !s.Membership.Known && !needsNoQuorum(s) && s.Membership.Why != "":'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 7
   description: it does not matter who leads, if nobody knows
-  file: pkg/roll/rules.go
-  old: 'when(s.Membership.Leader == "",'
-  new: 'when(s.Membership.Leader == "" && m.Why != "",'
+  file: internal/roll/precondition/quorum.go
+  old: 'case s.Membership.Leader == "":'
+  new: 'case s.Membership.Leader == "" && m.Why != "":'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 7
   description: a pod that could not be read is none
-  file: pkg/roll/rules.go
-  old: 'when(m.Pod.Unknown,'
-  new: 'when(m.Pod.Unknown && m.Unknown,'
+  file: internal/roll/precondition/member_state.go
+  old: 'case m.Pod.Unknown:'
+  new: 'case m.Pod.Unknown && m.Unknown:'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: claims that could not be read are none
-  file: pkg/roll/rules.go
-  old: 'when(m.ClaimsUnknown,'
-  new: 'when(m.ClaimsUnknown && m.Unknown,'
+  file: internal/roll/precondition/member_state.go
+  old: 'case m.ClaimsUnknown:'
+  new: 'case m.ClaimsUnknown && m.Unknown:'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: nobody adds members again
-  file: pkg/roll/rules_volumes.go
-  old: 'when(s.Workload.Keeper == "" && !s.proc.joins,'
-  new: 'when(s.Workload.Keeper == "" && !s.proc.joins && !s.Storage.Renew && s.Workload.Druid,'
+  file: internal/roll/precondition/volumes.go
+  old: 'case s.Workload.Keeper == "" && !s.HasEffect(effect.JoinsMember):'
+  new: 'case s.Workload.Keeper == "" && !s.HasEffect(effect.JoinsMember) && !s.Storage.Renew && s.Workload.Druid:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: who could not be asked is down
-  file: pkg/roll/view_members.go
-  old: live.NotAsked || live.Refused
-  new: live.NotAsked && live.Refused
+  file: internal/roll/builder/members.go
+  old: 'm.Unknown = live.NotAsked || live.Refused'
+  new: 'm.Unknown = live.NotAsked && live.Refused'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 7
   description: one of two memberships is right
-  file: pkg/roll/view_membership.go
-  old: "\tcase 1:\n\t\tm.Known = true"
-  new: "\tcase 1, 2:\n\t\tm.Known = true"
+  file: internal/roll/builder/membership.go
+  old: 'case 1:'
+  new: 'case 1, 2:'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 7
   description: budgets that could not be read are none
-  file: pkg/roll/view_workload.go
-  old: "\tif rolls && w.Set != SetAbsent && !l.objects.Budgets.Known() {"
-  new: "\tif rolls && w.Set != SetAbsent && !l.objects.Budgets.Known() && len(w.Budgets) > 0 {"
+  file: internal/roll/builder/workload.go
+  old: 'if rolls && w.Set != view.SetAbsent && !b.objects.Budgets.Known() {'
+  new: 'if rolls && w.Set != view.SetAbsent && !b.objects.Budgets.Known() && len(w.Budgets) > 0 {'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 7
   description: how much is in use of a database need not be known
-  file: pkg/roll/rules.go
-  old: 'm.healthy() && (m.DB < 0 || m.DBInUse < 0)'
-  new: 'm.healthy() && (m.DB < 0)'
+  file: internal/roll/precondition/member_state.go
+  old: 'case s.HasEffect(effect.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0 || m.DBInUse < 0):'
+  new: 'case s.HasEffect(effect.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0):'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: a task works on members that others run
-  file: pkg/roll/decide.go
+  file: internal/roll/engine/decide.go
   old: 'if s.External != "" {'
   new: 'if s.External != "" && false {'
   tests:
   - {package: ./pkg/roll, run: '^TestExternallyManaged$'}
 - rule: 7
   description: a backup sidecar without Leases adds lost members again
-  file: pkg/roll/view_workload.go
-  old: 'l.cluster.IsDesired(m.Pod) && !m.LeaseRole.Known()'
-  new: 'l.cluster.IsDesired(m.Pod) && !m.LeaseRole.Known() && m.NoPod'
+  file: internal/roll/builder/workload.go
+  old: 'if m := &b.cluster.Members[i]; b.cluster.IsDesired(m.Pod) && !m.LeaseRole.Known() {'
+  new: 'if m := &b.cluster.Members[i]; b.cluster.IsDesired(m.Pod) && !m.LeaseRole.Known() && m.NoPod {'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 7
   description: members count as upgraded before their pods are known to be outdated
-  file: pkg/roll/upgrade.go
+  file: internal/roll/procedure/upgrade/procedure.go
   old: 'if !s.Workload.Seen {'
   new: 'if !s.Workload.Seen && s.Wanted == 1 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: more members get an image with another version than expected
-  file: pkg/roll/upgrade.go
-  old: '!s.proc.undoes && m.Version != s.Task.Image.Version'
-  new: '!s.proc.undoes && m.Version == ""'
+  file: internal/roll/procedure/upgrade/procedure.go
+  old: 'case member.IsHealthyVoter(m) && !s.HasEffect(effect.RevertsImage) && m.Version != s.Task.Image.Version:'
+  new: 'case member.IsHealthyVoter(m) && !s.HasEffect(effect.RevertsImage) && m.Version == "":'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: an upgrade goes on although the template was changed by others
-  file: pkg/roll/upgrade.go
-  old: "t.State == model.TemplateNew && !t.Foreign\n"
-  new: "t.State == model.TemplateNew\n"
+  file: internal/roll/procedure/upgrade/procedure.go
+  old: 'changed := t.State == model.TemplateNew && !t.Foreign'
+  new: 'changed := t.State == model.TemplateNew'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8
   description: a split cluster is rolled
-  file: pkg/roll/rules.go
-  old: ", waitSplitCluster).\n\t\twhen(s.Operation"
-  new: " && !s.Task.Begun, waitSplitCluster).\n\t\twhen(s.Operation"
+  file: internal/roll/precondition/membership.go
+  old: 'case s.Membership.Split != "":'
+  new: 'case s.Membership.Split != "" && !s.Task.Begun:'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 8
   description: a member is done that belongs to another cluster
-  file: pkg/roll/rules.go
-  old: ", waitSplitCluster).\n\t\twhen(s.proc"
-  new: " && s.Task.Type != RollVolumes, waitSplitCluster).\n\t\twhen(s.proc"
+  file: internal/roll/precondition/member_done.go
+  old: 'case s.Membership.Split != "":'
+  new: 'case s.Membership.Split != "" && s.Task.Type != view.RollVolumes:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8
   description: two clusters are one
-  file: pkg/roll/view_membership.go
-  old: "\tcase len(clusters) > 1:"
-  new: "\tcase len(clusters) > 2:"
+  file: internal/roll/builder/membership.go
+  old: 'case len(clusters) > 1:'
+  new: 'case len(clusters) > 2:'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 8
   description: the task goes on with another cluster
-  file: pkg/roll/view_membership.go
-  old: 'clusters[began] == nil'
-  new: 'slices.Collect(maps.Keys(clusters))[0] < began'
+  file: internal/roll/builder/membership.go
+  old: 'case len(clusters) == 1 && began != "" && clusters[began] == nil:'
+  new: 'case len(clusters) == 1 && began != "" && slices.Collect(maps.Keys(clusters))[0] < began:'
   tests:
   - {package: ./pkg/roll, run: '^TestLook$'}
 - rule: 8
   description: a set is made again that a person has deleted
-  file: pkg/roll/decide.go
-  old: 'w.Set == SetAbsent && w.Orphaned && w.Kept {'
-  new: 'w.Set == SetAbsent && (w.Orphaned || w.Kept) {'
+  file: internal/roll/engine/decide.go
+  old: 'if w := &s.Workload; w.Set == view.SetAbsent && w.Orphaned && w.Kept {'
+  new: 'if w := &s.Workload; w.Set == view.SetAbsent && (w.Orphaned || w.Kept) {'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 8
   description: data that differs is a success
-  file: pkg/roll/decide.go
-  old: 'dataEqual(s, nil); d != nil'
-  new: 'dataEqual(s, nil); d != nil && !s.Task.Compared'
+  file: internal/roll/engine/finish.go
+  old: 'if d := precondition.Check(s, effect.FinishesTask, nil); d != nil {'
+  new: 'if d := precondition.Check(s, effect.FinishesTask, nil); d != nil && !s.Task.Compared {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8
   description: a member with another volume and its old ID is done
-  file: pkg/roll/rules.go
-  old: 'm.Record.OldID != "" && m.ID == m.Record.OldID,'
-  new: 'm.Record.OldID == "" && m.ID == m.Record.OldID,'
+  file: internal/roll/precondition/member_done.go
+  old: 'case s.HasEffect(effect.ReplacesData) && m.Record.OldID != "" && m.ID == m.Record.OldID:'
+  new: 'case s.HasEffect(effect.ReplacesData) && m.Record.OldID == "" && m.ID == m.Record.OldID:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8
   description: the alarm of a corrupt member is disarmed while the data differs
-  file: pkg/roll/decide.go
-  old: 'dataEqual(s, nil); d != nil'
-  new: 'dataEqual(s, nil); d != nil && s.proc.conclude == nil'
+  file: internal/roll/engine/finish.go
+  old: 'effect.FinishesTask, nil); d != nil'
+  new: 'effect.FinishesTask, nil); d != nil && !s.HasEffect(effect.RepairsMember|effect.CopiesVolumes|effect.ChangesImage|effect.Defragments)'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 9
   description: leave to stop a single member is leave to destroy its data
-  file: pkg/roll/rules.go
-  old: ', refuseOnlyCopy'
-  new: ' && !s.Task.AllowDowntime, refuseOnlyCopy'
+  file: internal/roll/precondition/quorum.go
+  old: 'case s.Wanted == 1 && s.HasEffect(effect.ReplacesData):'
+  new: 'case s.Wanted == 1 && s.HasEffect(effect.ReplacesData) && !s.Task.AllowDowntime:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 9
   description: a single member is stopped to defragment it
-  file: pkg/roll/rules.go
-  old: ', refuseDowntime'
-  new: ' && s.Task.Type == RollPods, refuseDowntime'
+  file: internal/roll/precondition/quorum.go
+  old: 'case s.Wanted == 1 && !s.Task.AllowDowntime:'
+  new: 'case s.Wanted == 1 && !s.Task.AllowDowntime && s.Task.Type == view.RollPods:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 9
   description: a single member is stopped for its file system
-  file: pkg/roll/rules_volumes.go
-  old: ', waitRestartByHand'
-  new: ' && !m.Pod.Ready, waitRestartByHand'
+  file: internal/roll/precondition/quorum.go
+  old: "checkRestartIsAllowed(s *state.State, _ *view.Member) *decision.Decision {\n\tif s.Wanted == 1"
+  new: "checkRestartIsAllowed(s *state.State, m *view.Member) *decision.Decision {\n\tif s.Wanted == 1 && !m.Pod.Ready"
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 9
   description: leave to stop a single member is leave to stop one of three
-  file: pkg/roll/rules.go
-  old: 'when(s.Wanted == 1 && s.Task.AllowDowntime &&'
-  new: 'when(s.Task.AllowDowntime &&'
+  file: internal/roll/precondition/quorum.go
+  old: 'case s.Wanted == 1 && s.Task.AllowDowntime && !s.HasEffect(effect.ReplacesData):'
+  new: 'case s.Task.AllowDowntime && !s.HasEffect(effect.ReplacesData):'
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 9
   description: a single member loses a claim that is being deleted
-  file: pkg/roll/rules_volumes.go
-  old: ', waitClaimGoesWithPod'
-  new: ' && s.Wanted > 1, waitClaimGoesWithPod'
+  file: internal/roll/precondition/volumes.go
+  old: 'case member.HasTerminatingClaim(m) && !s.HasEffect(effect.ReplacesData):'
+  new: 'case member.HasTerminatingClaim(m) && !s.HasEffect(effect.ReplacesData) && s.Wanted > 1:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: a rejected value of a flag is not noticed
-  file: pkg/roll/upgrade.go
-  old: 'slices.Concat(v.Workload.Template.Flags, v.Workload.Template.Settings)'
-  new: 'v.Workload.Template.Flags'
+  file: internal/roll/precondition/upgrade.go
+  old: ', s.Workload.Template.Settings'
+  new: ''
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: a bad version does no harm in a member that is not rolled
-  file: pkg/roll/rules_versions.go
-  old: 'm.Wanted && KnownBad('
-  new: 'm.Task && KnownBad('
+  file: internal/roll/precondition/versions.go
+  old: 'case m.Wanted && safety.KnownBad(m.Version) != "":'
+  new: 'case m.Task && safety.KnownBad(m.Version) != "":'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: 3.7 starts with what 3.5 has logged
-  file: pkg/roll/upgrade.go
-  old: 'case i.needsLog(s.Members) && !i.Logged:'
-  new: 'case i.needsLog(s.Members) && !i.Logged && s.Wanted == 1:'
+  file: internal/roll/procedure/upgrade/procedure.go
+  old: 'case needsSnapshot(i, s.Members) && !i.Logged:'
+  new: 'case needsSnapshot(i, s.Members) && !i.Logged && s.Wanted == 1:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: a minor version is skipped
-  file: pkg/roll/rules_versions.go
-  old: 's.minorsBehind(m) > 1'
-  new: 's.minorsBehind(m) > 2'
+  file: internal/roll/precondition/upgrade.go
+  old: 'case countMinorsBehind(s, m) > 1:'
+  new: 'case countMinorsBehind(s, m) > 2:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: an upgrade goes back one minor version
-  file: pkg/roll/rules_versions.go
-  old: 's.minorsBehind(m) < 0'
-  new: 's.minorsBehind(m) < -1'
+  file: internal/roll/precondition/upgrade.go
+  old: 'case countMinorsBehind(s, m) < 0:'
+  new: 'case countMinorsBehind(s, m) < -1:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: the new version does not know a flag
-  file: pkg/roll/rules_versions.go
-  old: ', refuseRemovedFlags'
-  new: ' && s.Wanted == 1, refuseRemovedFlags'
+  file: internal/roll/precondition/upgrade.go
+  old: 'if len(listRemovedFlags(s)) > 0 {'
+  new: 'if len(listRemovedFlags(s)) > 0 && s.Wanted == 1 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: members with different versions get new volumes
-  file: pkg/roll/rules_versions.go
-  old: '!sameMinor(m.Version, first.Version)'
-  new: 's.Wanted == 1'
+  file: internal/roll/precondition/versions.go
+  old: '!etcdversion.IsSameMinor(m.Version, first.Version)'
+  new: '!etcdversion.IsSameMinor(m.Version, first.Version) && s.Wanted == 1'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: a minor version begins before etcd has completed the last one
-  file: pkg/roll/rules_versions.go
-  old: '!sameMinor(m.StorageVersion, m.Version)'
-  new: 'm.StorageVersion == ""'
+  file: internal/roll/precondition/upgrade.go
+  old: 'case etcdversion.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && !etcdversion.IsSameMinor(m.StorageVersion, m.Version):'
+  new: 'case etcdversion.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && m.StorageVersion == "":'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 11
   description: a copy counts although the member has run since its last pass
-  file: pkg/roll/copy_switch.go
-  old: 'm.stopped() && m.Copy.Copier.Completed == m.Copy.Pod.UID'
-  new: 'm.stopped() && m.Copy.Copier.Completed != ""'
+  file: internal/roll/member/progress.go
+  old: 'return IsHeldAndStopped(m) && m.Copy.Copier.Completed == m.Copy.Pod.UID'
+  new: 'return IsHeldAndStopped(m) && m.Copy.Copier.Completed != ""'
   tests:
   - {package: ./pkg/roll, run: '^TestCopyOfEarlierPod$'}
 - rule: 11
   description: an abort binds the old volumes after the release onto the copy
-  file: pkg/roll/copy_switch.go
-  old: 'case r.Released, !c.Pod.Held && m.onNewVolumes():'
-  new: 'case s.Task.Desired != v1alpha1.DesiredAborted && (r.Released || !c.Pod.Held && m.onNewVolumes()):'
+  file: internal/roll/procedure/volumecopy/procedure.go
+  old: 'case r.Released, !c.Pod.Held && member.IsOnNewVolumes(m):'
+  new: 'case s.Task.Desired != v1alpha1.DesiredAborted && (r.Released || !c.Pod.Held && member.IsOnNewVolumes(m)):'
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 11
   description: a member is released while one of its claims is missing
-  file: pkg/roll/copy_switch.go
+  file: internal/roll/procedure/volumecopy/failure.go
   old: 'case unbound && c.Pod.UID == "" && c.Guarded:'
-  new: "case unbound && c.Pod.UID == \"\" && c.Guarded:\n\t\treturn release(m)\n\tcase false:"
+  new: "case unbound && c.Pod.UID == \"\" && c.Guarded:\n\t\treturn volumes.ReleaseOntoOld(m)\n\tcase false:"
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 11
   description: a member is released onto the copy before it has both new volumes
-  file: pkg/roll/copy_switch.go
-  old: 'case m.copyIsCurrent() && m.onNewVolumes():'
-  new: 'case m.copyIsCurrent() && m.anyOnNewVolume():'
+  file: internal/roll/procedure/volumecopy/procedure.go
+  old: 'case member.HasCurrentCopy(m) && member.IsOnNewVolumes(m):'
+  new: 'case member.HasCurrentCopy(m) && member.HasClaimOnNewVolume(m):'
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 11
   description: a member is removed before its pod has ended
-  file: pkg/roll/join.go
-  old: 'case m.stopped() && c.GuardConfirmed:'
+  file: internal/roll/procedure/replacement/held.go
+  old: 'case member.IsHeldAndStopped(m) && c.GuardConfirmed:'
   new: 'case c.Pod.Held && c.GuardConfirmed:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 11
   description: a member that still answers is removed
-  file: pkg/roll/rules_join.go
-  old: 'Runs: m.Answers'
-  new: 'Runs: false'
+  file: internal/roll/precondition/membership.go
+  old: 'err := membership.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'
+  new: 'err := membership.Removal{Runs: false, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 11
   description: an earlier learner's ID is used again
-  file: pkg/roll/join.go
-  old: 'case m.Listed == UnstartedLearner && m.Join.Added:'
-  new: 'case m.Listed == UnstartedLearner:'
+  file: internal/roll/procedure/replacement/held.go
+  old: 'case m.Listed == view.UnstartedLearner && m.Join.Added:'
+  new: 'case m.Listed == view.UnstartedLearner:'
   tests:
   - {package: ./internal/task/executor, run: '^TestJoinFaults$/^a_crash_after/^an_earlier'}
 - rule: 11
   description: a member starts on volumes that were only tested
-  file: pkg/roll/join.go
-  old: 'c.Completed == m.ID,'
-  new: 'c.Completed != "",'
+  file: internal/roll/procedure/replacement/held.go
+  old: 'case !s.HasEffect(effect.JoinsMember), c.Completed == m.ID, isSwitchUnderway(m) && !member.IsOnNewVolumes(m):'
+  new: 'case !s.HasEffect(effect.JoinsMember), c.Completed != "", isSwitchUnderway(m) && !member.IsOnNewVolumes(m):'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 12
   description: a member may have another ID on the copy
-  file: pkg/roll/rules_copy.go
-  old: 'm.Record.OldID != "" && m.ID != m.Record.OldID'
-  new: 'false'
+  file: internal/roll/precondition/member_done.go
+  old: 'case m.Record.OldID != "" && m.ID != m.Record.OldID:'
+  new: 'case false:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 12
   description: a member may have an older revision on the copy
-  file: pkg/roll/rules_copy.go
-  old: 'when(m.Revision < m.Record.Revision'
-  new: 'when(m.Revision+1 < m.Record.Revision'
+  file: internal/roll/precondition/member_done.go
+  old: 'case m.Revision < m.Record.Revision:'
+  new: 'case m.Revision+1 < m.Record.Revision:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 12
   description: a member may have lost its data with its pod
-  file: pkg/roll/rules_copy.go
-  old: 's.proc.newTemplate && m.Revision < m.Record.Revision'
-  new: 'false'
+  file: internal/roll/precondition/member_done.go
+  old: 'case s.HasEffect(effect.AppliesTemplate) && m.Revision < m.Record.Revision:'
+  new: 'case false:'
   tests:
   - {package: ./internal/task/executor, run: '^TestDataLostWithPod$'}
 - rule: 12
   description: a member is done as soon as it is released
-  file: pkg/roll/copy_volumes.go
-  old: 'case r.Released && s.asleep():'
-  new: 'case r.Released:'
+  file: internal/roll/procedure/volumecopy/procedure.go
+  old: "switch {\n\tcase s.IsHibernatedCopy():"
+  new: "switch {\n\tcase true:"
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 12
   description: a member is done that reaches only the leader
-  file: pkg/roll/rules.go
-  old: 'soaked, reachesPeers}'
-  new: 'soaked}'
+  file: internal/roll/precondition/table.go
+  old: 'effect.FinishesMember, once(checkMemberReachesPeers)'
+  new: 'effect.None, once(checkMemberReachesPeers)'
   tests:
   - {package: ./pkg/roll, run: '^TestPeersReachEachOther$'}
 - rule: 13
   description: data is copied although etcd's start alone exceeds --max-downtime
-  file: pkg/roll/copy_downtime.go
-  old: 'limit == 0 || least <= limit'
-  new: 'limit == 0 || m.Restart.ReadyTakes <= limit'
+  file: internal/roll/precondition/copy.go
+  old: 'if !limited || limit == 0 || least <= limit {'
+  new: 'if !limited || limit == 0 || m.Restart.ReadyTakes <= limit {'
   tests:
   - {package: ./pkg/roll, run: '^TestLongStartIsRefusedFirst$'}
 - rule: 13
   description: an image of another repository is taken
-  file: pkg/roll/rules_versions.go
-  old: 's.Workload.Template.Repository != ""'
-  new: 'false'
+  file: internal/roll/precondition/upgrade.go
+  old: 'case s.Workload.Template.Repository != "":'
+  new: 'case false:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 13
   description: an obstacle before the first step is waited for
-  file: pkg/roll/feasible.go
-  old: 'case s.Now.Sub(s.Task.Created) > ObstacleGrace &&'
-  new: 'case false &&'
+  file: internal/roll/engine/access.go
+  old: 'case s.Now.Sub(s.Task.Created) > ObstacleGrace && s.Task.Reason == o.Reason:'
+  new: 'case false && s.Task.Reason == o.Reason:'
   tests:
   - {package: ./internal/task/executor, run: '^TestRejectedWithinAMinute$'}
 - rule: 13
   description: an obstacle gets no time to pass
-  file: pkg/roll/feasible.go
-  old: 's.Now.Sub(s.Task.Created) > ObstacleGrace && '
-  new: ''
+  file: internal/roll/engine/access.go
+  old: 'case s.Now.Sub(s.Task.Created) > ObstacleGrace && s.Task.Reason == o.Reason:'
+  new: 'case s.Task.Reason == o.Reason:'
   tests:
   - {package: ./internal/task/executor, run: '^TestRejectedWithinAMinute$'}
 - rule: 13
   description: dropped traffic is no obstacle
-  file: pkg/roll/view_members.go
-  old: 'm.Unknown || !live.Reached'
-  new: 'm.Unknown'
+  file: internal/roll/builder/members.go
+  old: 'm.Unreached = m.Unknown || !live.Reached'
+  new: 'm.Unreached = m.Unknown'
   tests:
   - {package: ./internal/task/executor, run: '^TestRejectedWithinAMinute$'}
 - rule: 13
   description: an obstacle that the dry runs find is ignored
-  file: pkg/roll/feasible.go
+  file: internal/roll/engine/access.go
   old: 'o := s.Tried'
-  new: 'o := Obstacle{}'
+  new: 'o := view.Obstacle{}'
   tests:
   - {package: ./internal/task/executor, run: '^TestRejectedWithinAMinute$'}
 - rule: 13
   description: an obstacle that was recorded is forgotten
-  file: pkg/roll/decide.go
-  old: 's.Task.GaveUp; o.Reason != ""'
-  new: 's.Task.GaveUp; false'
+  file: internal/roll/engine/decide.go
+  old: 'if o := s.Task.GaveUp; o.Reason != "" {'
+  new: 'if o := s.Task.GaveUp; false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestPreparationIsGivenUp$'}
 - rule: 13
   description: an obstacle to the test volumes is waited for
-  file: pkg/roll/prepare.go
-  old: 's.Storage.CanaryLate &&'
-  new: 'false &&'
+  file: internal/roll/workload/claim_templates.go
+  old: 'if c := s.Storage.Canary; s.Storage.CanaryLate && (c == view.CanaryWaiting || c == view.CanaryIncomplete) {'
+  new: 'if c := s.Storage.Canary; false && (c == view.CanaryWaiting || c == view.CanaryIncomplete) {'
   tests:
   - {package: ./internal/task/executor, run: '^TestPreparationIsGivenUp$'}
 - rule: 13
   description: a member is stopped before it is held
-  file: pkg/roll/copy_volumes.go
+  file: internal/roll/procedure/volumecopy/procedure.go
   old: 'case !c.Pod.Held || !c.GuardConfirmed || c.Pod.UID != m.Pod.UID:'
   new: 'case !c.GuardConfirmed:'
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 13
   description: a copy begins although a node cannot mount the new volumes
-  file: pkg/roll/rules_volumes.go
-  old: 'm.Unmountable != ""'
-  new: 'false'
+  file: internal/roll/precondition/volumes.go
+  old: 'return s.HasEffect(effect.CopiesVolumes) && member.IsPending(m) && m.Unmountable != "" && s.NeedsChange(m)'
+  new: 'return s.HasEffect(effect.CopiesVolumes) && member.IsPending(m) && false && s.NeedsChange(m)'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 13
   description: the new claim templates are first tried after the members have moved
-  file: pkg/roll/copy_volumes.go
-  old: '!w.Right && w.OldSetUID == "" {'
-  new: 'w == nil {'
+  file: internal/roll/procedure/volumecopy/procedure.go
+  old: 'if w := &s.Workload; !w.Right && w.OldSetUID == "" {'
+  new: 'if w := &s.Workload; w == nil {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 13
   description: a member is stopped before its new volumes were tested
-  file: pkg/roll/join_prepare.go
-  old: '(s.proc.joins && m.Join.Committed) || c.Copier.Completed != ""'
-  new: 'true'
+  file: internal/roll/procedure/replacement/held.go
+  old: 'tested := (s.HasEffect(effect.JoinsMember) && m.Join.Committed) || c.Copier.Completed != ""'
+  new: 'tested := true'
   tests:
   - {package: ./pkg/roll, run: '^TestJoinWaitsForTest$'}
 - rule: 13
   description: a member is added at the address of its old pod
-  file: pkg/roll/gates.go
-  old: '(keepsData || s.proc.joins)'
-  new: 'keepsData'
+  file: internal/roll/precondition/member_return.go
+  old: 'if s.Wanted > 1 && (keepsData || s.HasEffect(effect.JoinsMember)) && !hasStableAddresses(s) {'
+  new: 'if s.Wanted > 1 && keepsData && !hasStableAddresses(s) {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
 - rule: 14
   description: a task keeps etcd-druid from hibernating the cluster
-  file: pkg/roll/druid.go
-  old: 'w.Druid && s.Task.Begun &&'
-  new: 'false && s.Task.Begun &&'
+  file: internal/roll/engine/pause_abort.go
+  old: 'if hibernates := w.Druid && s.Task.Begun && (s.Hibernating || s.Hibernated); !hibernates {'
+  new: 'if hibernates := false && s.Task.Begun && (s.Hibernating || s.Hibernated); !hibernates {'
   tests:
   - {package: ./internal/task/executor, run: '^TestHibernationDuringOtherTasks$'}
 - rule: 14
   description: a task leaves etcd-druid a claim template that differs from the Etcd
-  file: pkg/roll/stop.go
-  old: 'cmp.Or(s.keepGuard(), s.followEtcd(), s.releaseDruid())'
-  new: 'cmp.Or(s.releaseDruid())'
+  file: internal/roll/cleanup/cleanup.go
+  old: 'awaitStoppedMember(s), workload.FollowEtcdSize(s), '
+  new: ''
   tests:
   - {package: ./internal/task/executor, run: '^TestSizePutBackAndEnd$'}
 - rule: 14
   description: a copy whose step keeps failing is not given up
-  file: pkg/roll/copy_volumes.go
+  file: internal/roll/procedure/volumecopy/failure.go
   old: 'case m.Record.Failing != "":'
   new: 'case false:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 14
   description: an aborted copy leaves its guard behind
-  file: pkg/roll/copy_switch.go
+  file: internal/roll/procedure/volumecopy/failure.go
   old: 'case c.Pod.Held || c.Guarded:'
   new: 'case c.Pod.Held:'
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 14
   description: an aborted copy waits for ever for a released member
-  file: pkg/roll/copy_volumes.go
-  old: 'm.healthy() || s.awaitsReturn(m))'
-  new: 'true)'
+  file: internal/roll/procedure/volumecopy/procedure.go
+  old: 'return m.Record.Released && (s.Task.Desired != v1alpha1.DesiredAborted || member.IsHealthyVoter(m) || s.IsAwaitingReturn(m))'
+  new: 'return m.Record.Released && (s.Task.Desired != v1alpha1.DesiredAborted || true)'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 14
   description: a copier that has failed for good is waited for
-  file: pkg/roll/copy_volumes.go
-  old: '(c.Final || c.Failures >= copierAttempts)'
-  new: 'c.Failures >= copierAttempts'
+  file: internal/roll/procedure/volumecopy/failure.go
+  old: 'case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):'
+  new: 'case c.Completed == "" && c.Failures >= volumes.HelperAttempts:'
   tests:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 14
   description: a stuck replacement can never be aborted
-  file: pkg/roll/join.go
-  old: '&& !promotable && !s.awaitsReturn(m)'
-  new: '&& !promotable && false'
+  file: internal/roll/procedure/replacement/release.go
+  old: 'return m.Join.LeftHeld || (abortedUnhealthy && !promotable && !s.IsAwaitingReturn(m))'
+  new: 'return m.Join.LeftHeld || (abortedUnhealthy && !promotable && false)'
   tests:
   - {package: ./internal/task/executor, run: '^TestJoin(TriedFirst|GivenUp)$'}
 - rule: 14
   description: an aborted upgrade forgets its way back if the old manifest was applied
-  file: pkg/roll/upgrade.go
-  old: ' || !s.Task.Image.Undone {'
-  new: ' {'
+  file: internal/roll/procedure/upgrade/rollback.go
+  old: 'if s.Workload.Template.State != model.TemplateOld || !s.Task.Image.Undone {'
+  new: 'if s.Workload.Template.State != model.TemplateOld {'
   tests:
   - {package: ./internal/task/executor, run: '^TestUpgradeAbortedAfterOldManifest$'}
 - rule: 15
   description: a single member is stopped although its files were deleted
-  file: pkg/roll/rules_files.go
+  file: internal/roll/precondition/data_files.go
   old: 'case p.FilesMissing:'
   new: 'case false:'
   tests:
   - {package: ./internal/task/executor, run: '^TestDeletedFiles'}
 - rule: 15
   description: the address of a pod outlives it
-  file: pkg/roll/gates.go
-  old: ' && v.find(namesOwnPod) == nil'
-  new: ' || v.find(namesOwnPod) == nil'
+  file: internal/roll/precondition/member_return.go
+  old: 'return s.Find(func(m *view.Member) bool { return m.Restart.AddressKnown }) != nil && s.Find(namesOwnPod) == nil'
+  new: 'return s.Find(func(m *view.Member) bool { return m.Restart.AddressKnown }) != nil || s.Find(namesOwnPod) == nil'
   tests:
   - {package: ./pkg/roll, run: '^TestGates'}
 - rule: 15
   description: gates are asked only in the plan
-  file: pkg/roll/decide.go
-  old: 's.withGates(s.decide())'
-  new: 's.decide()'
+  file: internal/roll/precondition/guard.go
+  old: 'deriveEffects(s, d.Step, m)'
+  new: 'effect.None'
   tests:
   - {package: ./pkg/roll, run: '^TestGates'}
 - rule: 15
   description: an eviction declares no effect
-  file: pkg/roll/step.go
-  old: 'EvictPod:      {traits: Disrupts | Rechecked, effects: safety.StopsMember,'
-  new: 'EvictPod:      {traits: Disrupts | Rechecked,'
+  file: internal/roll/step/table.go
+  old: 'EvictPod:       {traits: Disrupts | Rechecked, effects: safety.StopsMember},'
+  new: 'EvictPod:       {traits: Disrupts | Rechecked},'
   tests:
   - {package: ./internal/task/executor, run: '^TestTasks$'}
 - rule: 16
   description: a replaced member gets its claim from a template that differs
-  file: pkg/roll/view_join.go
-  old: 'l.undone(c) != ""'
-  new: 'false'
+  file: internal/roll/builder/join.go
+  old: 'case b.cluster.ClaimIntent != model.ClaimIntent{}, slices.ContainsFunc(b.listNewClaims(), func(c newClaim) bool { return b.describeLostSettings(c) != "" }):'
+  new: 'case b.cluster.ClaimIntent != model.ClaimIntent{}, slices.ContainsFunc(b.listNewClaims(), func(c newClaim) bool { return false }):'
   tests:
   - {package: ./pkg/roll, run: '^TestTemplateUndoesNothing$'}
 - rule: 18
   description: the owner is noticed only after the members were moved
-  file: pkg/roll/rules.go
-  old: 'membersMayStop, setMayChange'
-  new: 'membersMayStop'
+  file: internal/roll/precondition/table.go
+  old: 'effect.AnyTask, once(checkOwnerAllowsTask)'
+  new: 'effect.None, once(checkOwnerAllowsTask)'
   tests:
   - {package: ./pkg/roll, run: '^TestGates'}
 - rule: 18
   description: an owner does not keep its templates
-  file: pkg/roll/view_method.go
-  old: ' || l.objects.Owner.Name != ""'
-  new: ''
+  file: internal/roll/builder/volume_method.go
+  old: 's.KeepTemplate = b.explainFixedTemplate() != "" || ptr.Deref(r.KeepTemplate, b.cluster.ClaimIntent != model.ClaimIntent{} || b.objects.Owner.Name != "")'
+  new: 's.KeepTemplate = b.explainFixedTemplate() != "" || ptr.Deref(r.KeepTemplate, b.cluster.ClaimIntent != model.ClaimIntent{})'
   tests:
   - {package: ./pkg/roll, run: '^TestGates'}
 - rule: 20
   description: a roll accepts a revision that has gone back
-  file: pkg/roll/rules_baseline.go
-  old: 's.Revision < before.Revision'
-  new: 'false'
+  file: internal/roll/precondition/member_done.go
+  old: 'if s.Revision < before.Revision {'
+  new: 'if false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestBaseline$'}
 - rule: 20
   description: a roll accepts that voters are gone
-  file: pkg/roll/rules_baseline.go
-  old: 'o.Listed != Voter'
-  new: 'false'
+  file: internal/roll/precondition/member_done.go
+  old: 'if o := s.Member(voter.Name); o != nil && o.Wanted && o.Listed != view.Voter {'
+  new: 'if o := s.Member(voter.Name); o != nil && o.Wanted && false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestBaseline$'}
 - rule: 20
   description: a roll accepts a new minor version
-  file: pkg/roll/rules_baseline.go
-  old: 'minorNumber(m.Version) > minorNumber(was)'
-  new: 'false'
+  file: internal/roll/precondition/member_done.go
+  old: 'if was := findExpectedVersion(s, m); was != "" && etcdversion.MinorNumber(m.Version) > etcdversion.MinorNumber(was) && !s.HasEffect(effect.ChangesImage) {'
+  new: 'if was := findExpectedVersion(s, m); was != "" && false && !s.HasEffect(effect.ChangesImage) {'
   tests:
   - {package: ./internal/task/executor, run: '^TestBaseline$'}
 - rule: 22
   description: a comparison counts for ever
-  file: pkg/roll/gates_discard.go
-  old: 's.Now.Sub(c.ComparedAt.Time) > comparisonLasts'
-  new: 'false'
+  file: internal/roll/precondition/comparison.go
+  old: 'case c == nil, m.Serves && s.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:'
+  new: 'case c == nil, m.Serves && false:'
   tests:
   - {package: ./internal/task/executor, run: '^TestComparedBeforeDiscarding$'}
 - rule: 22
   description: a leader of the minority fills a member
-  file: pkg/roll/gates_discard.go
-  old: 'slices.Contains(c.Majority, leader.Name):'
-  new: 'true:'
+  file: internal/roll/precondition/comparison.go
+  old: 'case len(c.Majority) == 0, leader == nil, leader == m, slices.Contains(c.Majority, leader.Name):'
+  new: 'case len(c.Majority) == 0, leader == nil, leader == m, true:'
   tests:
   - {package: ./internal/task/executor, run: '^TestWrongDataDoesNotSpread$'}
 - rule: 22
   description: a member is stopped although the data differs
-  file: pkg/roll/gates_discard.go
+  file: internal/roll/precondition/comparison.go
   old: 'case s.Task.Unequal != "":'
   new: 'case false:'
   tests:
   - {package: ./internal/task/executor, run: '^TestComparedBeforeStop$'}
 - rule: 23
   description: a member is stopped although an image of its replacement pod cannot be pulled
-  file: pkg/roll/gates_images.go
-  old: 'step.Effects.Has(safety.StopsMember) && m != nil'
-  new: 'step.Effects.Has(safety.DeletesSet) && m != nil'
+  file: internal/roll/precondition/images.go
+  old: 'if m := s.Member(st.Member); st.Effects.Has(safety.StopsMember) && m != nil && member.IsHealthyVoter(m) {'
+  new: 'if m := s.Member(st.Member); st.Effects.Has(safety.DeletesSet) && m != nil && member.IsHealthyVoter(m) {'
   tests:
   - {package: ./internal/task/executor, run: '^TestImageWithdrawnDuringRoll$'}
 - rule: 23
   description: any task rolls out a new minor version
-  file: pkg/roll/gates_next_pod.go
-  old: 'if !s.proc.changesImage {'
+  file: internal/roll/precondition/member_return.go
+  old: 'if !s.HasEffect(effect.ChangesImage) {'
   new: 'if false {'
   tests:
   - {package: ./pkg/roll, run: '^TestNextPod$'}
 - rule: 26
   description: a task that would wait for a repair is not refused
-  file: pkg/roll/plan.go
-  old: 'd.NeedsPerson && isNew && !mayCure'
-  new: 'd.NeedsPerson && isNew && !mayCure && false'
+  file: internal/roll/plan/plan.go
+  old: 'case d.Kind == decision.KindWait && d.NeedsPerson && isNew && !mayCure:'
+  new: 'case d.Kind == decision.KindWait && d.NeedsPerson && isNew && !mayCure && false:'
   tests:
   - {package: ./pkg/roll, run: '^Test(Repairs|Gates|PlanGolden)$'}
 - rule: 26
   description: an empty volume is taken for a full one
-  file: pkg/roll/view_repair.go
+  file: internal/roll/builder/lost_data.go
   old: 'm.LostData, m.OutOfRoom = true, false'
   new: 'm.LostData = false'
   tests:
   - {package: ./pkg/roll, run: '^TestRepairs$'}
 - rule: 26
   description: a task does not continue after the template is corrected
-  file: pkg/roll/repair.go
-  old: 'getsNewestTemplate := s.proc.evicts &&'
-  new: 'getsNewestTemplate := !s.proc.evicts &&'
+  file: internal/roll/restart/restart.go
+  old: 'getsNewestTemplate := s.HasEffect(effect.RestartsPods) && !s.HasEffect(effect.ChangesImage) && s.Workload.Seen && !s.Workload.Partitioned'
+  new: 'getsNewestTemplate := !s.HasEffect(effect.RestartsPods) && !s.HasEffect(effect.ChangesImage) && s.Workload.Seen && !s.Workload.Partitioned'
   tests:
   - {package: ./pkg/roll, run: '^TestCorrectedTemplate$'}
