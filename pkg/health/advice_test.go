@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -121,18 +122,20 @@ func TestRolloutOnDelete(t *testing.T) {
 	}
 }
 
+func advisorFor(c model.Cluster, o Options) *remedy.Advisor { return newPipeline(c, o).advisor }
+
 // TestAdviceForFiles: nothing that was read from files can be asked.
 func TestAdviceForFiles(t *testing.T) {
-	compare := (&facts{}).connect("status", "--live")
+	compare := advisorFor(model.Cluster{}, Options{}).RunOnMembers("status", "--live")
 	for want, steps := range map[string]advice.Steps{
-		"":            askLive("ask etcd").Then(compare),
-		"check again": advice.Do("check again").Then(askLive(", or ask etcd now")),
-		"wait":        askLive("ask etcd").Do("wait"),
+		"":            remedy.AskLive("ask etcd").Then(compare),
+		"check again": advice.Do("check again").Then(remedy.AskLive(", or ask etcd now")),
+		"wait":        remedy.AskLive("ask etcd").Do("wait"),
 	} {
-		if got := (&recorder{facts: &facts{Options: Options{Offline: true}}}).possible(steps); got.String() != want {
+		if got := advisorFor(model.Cluster{}, Options{Offline: true}).KeepPossible(steps); got.String() != want {
 			t.Errorf("%q: %q, want %q", steps, got, want)
 		}
-		if got := (&recorder{facts: &facts{}}).possible(steps); got.String() != steps.String() {
+		if got := advisorFor(model.Cluster{}, Options{}).KeepPossible(steps); got.String() != steps.String() {
 			t.Errorf("%q became %q, although members can be asked", steps, got)
 		}
 	}

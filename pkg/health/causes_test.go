@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -74,9 +75,8 @@ func warned(i int, message string) func(*model.Cluster) {
 	})
 }
 
-func causeOf(c model.Cluster) diagnosis {
-	j := diagnoser{facts: &facts{Options: Options{Now: now}, report: Report{Cluster: c}}}
-	return j.diagnose(c.Members[0])
+func causeOf(c model.Cluster) diagnosis.Diagnosis {
+	return newPipeline(c, Options{Now: now}).diagnoser.Diagnose(c.Members[0])
 }
 
 // TestCausesOfSamples: each sample has the cause that its folder names, also in a report, and gets a cure. CAUSE_SAMPLES names fresh samples.
@@ -103,13 +103,13 @@ func TestCausesOfSamples(t *testing.T) {
 		}
 		c, want := byPods(3, fails, warned(0, event)), filepath.Base(filepath.Dir(file))
 		d := causeOf(c)
-		if d.name != want {
-			t.Errorf("%s: the cause is %q by %q", file, d.name, d.quote.Text)
+		if d.Name != want {
+			t.Errorf("%s: the cause is %q by %q", file, d.Name, d.Quote.Text)
 			continue
 		}
 		r := Judge(c, Options{Now: now})
 		if !slices.ContainsFunc(r.Findings, func(f Finding) bool {
-			return f.Subject == "main-0" && strings.Contains(f.Message, d.says()) && strings.Contains(f.Message, d.quote.Text) && f.Advice != "" && !strings.Contains(f.Advice, "$1")
+			return f.Subject == "main-0" && strings.Contains(f.Message, d.DescribeCause()) && strings.Contains(f.Message, d.Quote.Text) && f.Advice != "" && !strings.Contains(f.Advice, "$1")
 		}) {
 			t.Errorf("%s: no finding has meaning, quotation and cure: %+v", file, r.Findings)
 		}
@@ -117,8 +117,8 @@ func TestCausesOfSamples(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := causeOf(facts.Clusters[0]); got.name != want {
-			t.Errorf("%s: in a report the cause is %q: add its words to internal/inspect/report/words.txt: %s", file, got.name, report.NewRedactor().Text(d.quote.Text))
+		if got := causeOf(facts.Clusters[0]); got.Name != want {
+			t.Errorf("%s: in a report the cause is %q: add its words to internal/inspect/report/words.txt: %s", file, got.Name, report.NewRedactor().Text(d.Quote.Text))
 		}
 	}
 }
@@ -129,12 +129,12 @@ func TestEveryCauseHasASampleAndALine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range knownCauses() {
-		if samples, _ := filepath.Glob("testdata/causes/" + c.name + "/*"); len(samples) == 0 {
-			t.Errorf("there is no sample in testdata/causes/%s", c.name)
+	for _, c := range diagnosis.KnownCauses() {
+		if samples, _ := filepath.Glob("testdata/causes/" + c.Name + "/*"); len(samples) == 0 {
+			t.Errorf("there is no sample in testdata/causes/%s", c.Name)
 		}
-		if !strings.Contains(string(page), "| "+c.meaning+" |") {
-			t.Errorf("docs/inspect/log-causes.md has no line for %q", c.meaning)
+		if !strings.Contains(string(page), "| "+c.Meaning+" |") {
+			t.Errorf("docs/inspect/log-causes.md has no line for %q", c.Meaning)
 		}
 	}
 }

@@ -121,7 +121,7 @@ func TestClaimsFilled(t *testing.T) {
 			m := &c.Members[0]
 			m.Claim.Value.FilledBy, m.Claim.Value.DataSince = "roll", tc.since
 			if tc.sidecar {
-				m.ID.Value, m.ClusterID.Value, m.PodState.Value.Etcd.Since = restoredID, restoredClusterID, now.Add(-54*time.Second)
+				m.ID.Value, m.ClusterID.Value, m.PodState.Value.Etcd.Since = "8e9e05c52164694d", "cdf818194e3a8c32", now.Add(-54*time.Second)
 			}
 		})
 		got := ""

@@ -9,16 +9,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ClusterConditions returns the conditions ClusterReady and ClusterAllMembersReady: whether a quorum of the desired
-// members, and whether all of them, are healthy voters. Unknown members count as neither; a condition that depends on
-// them is Unknown, and so never ready. A missing desired member is unknown unless the pods were read. Members that
-// are not desired do not count.
+// ClusterConditions returns the conditions ClusterReady and ClusterAllMembersReady. They say whether a quorum of the desired members, and
+// whether all desired members, are healthy voters. A condition that depends on unknown members is Unknown. A missing desired member is
+// unknown unless the pods were read. Members that are not desired do not count.
 //
-// Messages contain nothing that changes by itself. LastTransitionTime is now: the caller keeps the old one if the
-// status is the same, as meta.SetStatusCondition does.
+// The messages contain nothing that changes with time alone. LastTransitionTime is now, so the caller must keep the old time if the status
+// is the same, as meta.SetStatusCondition does.
 func ClusterConditions(c model.Cluster, now time.Time) []metav1.Condition {
 	ready := metav1.Condition{Type: v1alpha1.ConditionClusterReady, LastTransitionTime: metav1.NewTime(now)}
 	all := metav1.Condition{Type: v1alpha1.ConditionClusterAllMembersReady, LastTransitionTime: metav1.NewTime(now)}
@@ -34,29 +35,30 @@ func ClusterConditions(c model.Cluster, now time.Time) []metav1.Condition {
 	case wanted == 0:
 		return both(metav1.ConditionFalse, v1alpha1.ClusterReasonHibernated, "the desired number of members is 0")
 	}
-	r := Judge(c, Options{Now: now})
-	for _, f := range r.Findings {
-		if f.Code == ClusterSplit || f.Code == DuplicateMemberID {
+	p := newPipeline(c, Options{Now: now})
+	p.run()
+	for _, f := range p.findings {
+		if f.Code == finding.ClusterSplit || f.Code == finding.DuplicateMemberID {
 			return both(metav1.ConditionFalse, v1alpha1.ClusterReasonSplit, f.Message)
 		}
 	}
 
 	up, down := 0, 0
 	var not []string
-	for _, m := range r.Members {
-		if m.surplus {
+	for _, m := range p.state.Members {
+		if m.IsSurplus {
 			continue
 		}
-		if m.vote == voteUp {
+		if m.Vote == state.VoteUp {
 			up++
 			continue
 		}
-		if m.vote != voteUnknown {
+		if m.Vote != state.VoteUnknown {
 			down++
 		}
 		not = append(not, fmt.Sprintf("%s (%s)", m.Name, cmp.Or(m.Reason, string(m.Health))))
 	}
-	// Judge has no rows for more than mostMissing missing members.
+	// The number of rows for missing members is limited, so count from the desired number.
 	unknown := max(wanted-up-down, 0)
 	quorum := model.Quorum(wanted)
 	message := fmt.Sprintf("%d of %d desired members are healthy voters, quorum is %d", up, wanted, quorum)
@@ -67,7 +69,7 @@ func ClusterConditions(c model.Cluster, now time.Time) []metav1.Condition {
 	switch {
 	case up >= quorum:
 		ready.Status, ready.Reason = metav1.ConditionTrue, v1alpha1.ClusterReasonQuorate
-	case up+unknown+r.leaderless(r.At) >= quorum:
+	case up+unknown+p.state.CountLeaderless(now) >= quorum:
 		ready.Status, ready.Reason = metav1.ConditionUnknown, v1alpha1.ClusterReasonMembersUnknown
 	default:
 		ready.Status, ready.Reason = metav1.ConditionFalse, v1alpha1.ClusterReasonQuorumLost

@@ -57,7 +57,7 @@ func TestEveryCodeHasAPage(t *testing.T) {
 	}
 }
 
-// TestIndexOfFindings: the index has each code once, in the order of findings.go, with the severities that its page has.
+// TestIndexOfFindings: the index has each code once, in the order of codes.go, with the severities that its page has.
 func TestIndexOfFindings(t *testing.T) {
 	var listed []string
 	for _, row := range regexp.MustCompile(`(?m)^\| \[(\w+)\]\((\w+)\.md\) \| ([^|]*) \| ([^|]+) \|$`).FindAllStringSubmatch(readDoc(t, "README"), -1) {
@@ -71,7 +71,7 @@ func TestIndexOfFindings(t *testing.T) {
 		}
 	}
 	if codes := codesInSource(t); !slices.Equal(listed, codes) {
-		t.Errorf("the index lists\n%v, and findings.go has\n%v", listed, codes)
+		t.Errorf("the index lists\n%v, and codes.go has\n%v", listed, codes)
 	}
 }
 
@@ -171,10 +171,10 @@ func readDoc(t *testing.T, name string) string {
 	return string(text)
 }
 
-// codesInSource are the constants of type Code in findings.go, in their order.
+// codesInSource are the constants of type Code in codes.go, in their order.
 func codesInSource(t *testing.T) []string {
 	t.Helper()
-	file, err := parser.ParseFile(token.NewFileSet(), "findings.go", nil, 0)
+	file, err := parser.ParseFile(token.NewFileSet(), "internal/finding/codes.go", nil, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -204,10 +204,10 @@ func codesInSource(t *testing.T) []string {
 }
 
 // severitiesInSource are the severities that findings of each code are made with, as far as they stand beside the code:
-// find(Code, Severity, …), and down and unsure, which are for warnings.
+// Add(Code, Severity, …), and reportDown and reportUnknown, which are for warnings.
 func severitiesInSource(t *testing.T, codes []string) map[string][]Severity {
 	t.Helper()
-	files, err := filepath.Glob("*.go")
+	files, err := filepath.Glob("internal/*/*.go")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -231,10 +231,10 @@ func severitiesInSource(t *testing.T, codes []string) map[string][]Severity {
 			}
 			switch fun := call.Fun.(type) {
 			case *ast.SelectorExpr:
-				if s := Severity(identifier(call.Args[1])); fun.Sel.Name == "find" && slices.Contains(severityWords, s) {
+				if s := Severity(identifier(call.Args[1])); fun.Sel.Name == "Add" && slices.Contains(severityWords, s) {
 					found[code] = append(found[code], s)
 				}
-				if fun.Sel.Name == "down" || fun.Sel.Name == "unsure" {
+				if fun.Sel.Name == "reportDown" || fun.Sel.Name == "reportUnknown" {
 					found[code] = append(found[code], Warning)
 				}
 			}
@@ -248,8 +248,8 @@ func severitiesInSource(t *testing.T, codes []string) map[string][]Severity {
 }
 
 func identifier(e ast.Expr) string {
-	if i, ok := e.(*ast.Ident); ok {
-		return i.Name
+	if s, ok := e.(*ast.SelectorExpr); ok {
+		return s.Sel.Name
 	}
 	return ""
 }

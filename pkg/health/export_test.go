@@ -1,6 +1,10 @@
 package health
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+)
 
 // Causes are what a report has observed of members that are down, or read in their logs.
 func Causes(r Report) (causes []string) {
@@ -10,7 +14,7 @@ func Causes(r Report) (causes []string) {
 			causes = append(causes, "NodeLost: "+f.Subject)
 		case f.cause != "":
 			causes = append(causes, f.cause+": "+f.Subject)
-		case f.rank == isObserved:
+		case f.rank == finding.RankObserved:
 			causes = append(causes, cmp.Or(f.brief, string(f.Code))+": "+f.Subject)
 		}
 	}

@@ -3,161 +3,112 @@ package health
 import (
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/checks"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/members"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/membership"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/quorum"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/revise"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// This file has all checks, in the order in which they run. Each finding is made in the file of its subject, with code,
-// severity and message beside its condition. To add a finding, extend the check of its subject or add a check here;
-// then add its code to findings.go and its page to docs/findings.
-
-// Judge judges a cluster: its members, its quorum, its findings and its verdict.
+// Judge evaluates a cluster, and returns its members, quorum, findings and verdict.
 func Judge(c model.Cluster, o Options) Report {
-	j := newJudges(c, o)
-	r := &j.facts.report
-	if j.voters.noMembers() {
-		r.render()
-		return *r
-	}
-	r.Members = slices.Grow(r.Members, len(c.Members))
-	for _, m := range c.Members {
-		r.Members = append(r.Members, j.member(m))
-	}
-	j.cluster()
-	j.summary.verdict()
-	j.set.undoOnce()
-	j.peers.protectOriginalData()
-	j.task.adviseOnRestore()
-	j.task.adviseOnHolds()
-	j.voters.adviseOnHosts()
-	r.render()
-	r.Cluster.Members = nil // the report has its own copy; one is enough for ten thousand members
-	return *r
+	p := newPipeline(c, o)
+	return p.buildReport(p.run())
 }
 
-// member judges one member.
-func (j *judges) member(m model.Member) MemberReport {
-	r, before := MemberReport{Member: m}, len(j.facts.report.Findings)
-	if m.SourceCluster {
-		r.set(MemberNotJudged, reasonSourceCluster, "belongs to the source cluster, which this cluster has joined")
-		return r
-	}
-	if j.facts.report.Unmanaged == model.NotInPods {
-		r.vote = j.members.nodeMember(&r)
-		return r
-	}
-	j.members.serves(&r)           // member.go: its health and its vote
-	j.pods.deadNode(&r)            // observed.go: its node is gone
-	j.causes.evidence(&r)          // evidence.go: the cause, by logs and events
-	j.backup.failedRestoration(&r) // restored.go: why it gets no data
-	j.storage.volume(&r)           // volumes.go: read-only, or the wrong one
-	j.databases.ownAlarms(&r)      // alarms.go: NOSPACE, CORRUPT
-	j.databases.database(&r)       // database.go: corrupt, near its quota
-	j.members.complaints(&r)       // member.go: errors that etcd reports
-	j.databases.slowWrites(&r)     // writes.go: fsync and commit latency
-	if r.vote != voteUp && j.facts.leaving(r.Member) {
-		j.recorder.left(&r, before)
-	}
-	return r
+// pipeline is one evaluation of one cluster. It owns the findings, which the stages return.
+type pipeline struct {
+	facts     *facts.Facts
+	diagnoser *diagnosis.Diagnoser
+	advisor   *remedy.Advisor
+	evaluator members.Evaluator
+	comparer  membership.Comparer
+	checker   checks.Checker
+
+	state    state.Cluster
+	findings []finding.Finding
 }
 
-// cluster compares the members with each other and with their workload.
-func (j *judges) cluster() {
-	j.voters.replicas()               // replicas.go: members missing, or too many
-	j.peers.membership()              // membership.go: etcd's member list against pods
-	j.obstacle.obstacles()            // obstacles.go: what in Kubernetes holds a pod
-	j.members.lag()                   // live.go: raft entries behind
-	j.peers.identity()                // identity.go: split clusters, duplicate IDs
-	j.peers.secondCluster()           // onlycopy.go: new members that have formed an empty cluster
-	j.peers.leader()                  // identity.go: no leader, several leaders
-	j.storage.volumes()               // volumes.go: space left
-	j.spec.versions()                 // versions.go: mixed versions, mixed peer TLS
-	j.databases.liveAlarms()          // alarms.go: alarms of removed members
-	j.databases.alarmProbes()         // probes.go: probes that restart full members
-	j.certificates.expiring()         // certificates.go: certificates of members, our own, the CA
-	j.databases.revisions()           // database.go: revisions that differ
-	j.databases.hashes()              // hashes.go: data that differs
-	j.databases.recordedDifferences() // differences.go: data that a task has found to differ
-	j.spec.tls()                      // versions.go: peer TLS as configured
-	j.pods.leases()                   // leases.go: Leases that druid counts by
-	j.storage.claims()                // volumes.go: claims missing, pending, left over
-	j.storage.youngClaims()           // claimage.go: members that have started without data
-	j.backup.restorations()           // restored.go: data that was replaced, and writes that may be lost with it
-	j.pods.containersReady()          // containers.go: what makes pods unready although etcd serves
-	j.causes.restarts()               // risks.go: containers that are ready between failures
-	j.risk.evictions()                // risks.go: budgets that block every drain
-	j.set.workload()                  // workload.go: the StatefulSet and its rollout
-	j.spec.druid()                    // druid.go: reconciliation, suspension, operations
-	j.task.tasks()                    // tasks.go: EtcdMemberTasks
-	j.backup.backups()                // backups.go: snapshots that are late
-	j.backup.schedule()               // schedule.go: scheduled snapshots that are late
-	j.task.ownVersions()              // outdated.go: agents and controllers of earlier releases
-	j.recorder.problems()             // recorder.go: what could not be read
-	j.voters.shape()                  // shapes.go: control planes, single members, etcd on nodes
-	j.voters.quorum()                 // quorum.go: voters that serve
-	j.voters.unformed()               // unformed.go: a cluster that has never formed
-	j.voters.doubts()                 // doubts.go: a start, or members that nobody has seen
-	j.voters.limits()                 // saved.go: what logs and etcdctl's output can't tell
-	j.voters.scaledDown()             // replicas.go: pods that were removed, and not their members
-	j.risk.risks()                    // risks.go: what makes the next failure fatal
-	j.task.stops()                    // held.go: members that a task has stopped
-	j.task.holds()                    // held.go: members that a task keeps down
-	j.spec.disagreements()            // druid.go: conditions that contradict the verdict
+func newPipeline(c model.Cluster, o Options) *pipeline {
+	p := &pipeline{}
+	p.state.Members = make([]state.Member, 0, len(c.Members))
+	p.facts = facts.New(c, o, p.state.View())
+	p.diagnoser = diagnosis.New(p.facts)
+	p.advisor = remedy.New(p.diagnoser)
+	p.evaluator = members.NewEvaluator(&p.state, p.diagnoser, p.advisor)
+	p.comparer = membership.NewComparer(&p.state, p.diagnoser, p.advisor)
+	p.checker = checks.NewChecker(p.diagnoser, p.advisor, p)
+	return p
 }
 
-// judges is the state of one call of Judge. A part uses only parts above it, and has a field for each.
-type judges struct {
-	facts     facts
-	recorder  recorder
-	ages      claimAges
-	diagnoser diagnoser
-	advisor   advisor
-	recovery  recovery
-	curer     curer
+// run calls the stages. Their order is also the order of equally important findings in the report.
+func (p *pipeline) run() verdict.Summary {
+	if message, found := p.comparer.FindExternalEtcd(); found != nil {
+		p.add(found)
+		return verdict.Summary{Verdict: Unknown, Reason: MemberNotAsked, Message: message}
+	}
 
-	obstacle     obstacleJudge
-	pods         podJudge
-	members      memberJudge
-	causes       causeJudge
-	databases    databaseJudge
-	certificates certificateJudge
-	backup       backupJudge
-	storage      volumeJudge
-	peers        membershipJudge
-	set          workloadJudge
-	spec         druidJudge
-	task         taskJudge
-	risk         riskJudge
-	voters       quorumJudge
-	summary      verdictJudge
+	// Decide the state of each member. The last steps need the member list, or the other members.
+	for i := range p.facts.Cluster.Members {
+		p.evaluateMember(&p.facts.Cluster.Members[i])
+	}
+	p.add(p.comparer.CompleteMembers())
+	p.evaluator.ExplainPendingPods(p.findings)
+	p.evaluator.SetBackupTimes()
+	p.add(p.evaluator.MeasureLag())
+	p.add(p.comparer.CompareIdentities())
+
+	p.runChecks(checks.OfCluster)
+
+	p.add(p.comparer.InferMembership())
+	count := quorum.Decide(&p.state, p.diagnoser, p.advisor)
+	p.runChecks(checks.AfterQuorum)
+
+	p.findings = revise.Findings(p.findings, &p.state, &count, p.diagnoser, p.advisor)
+	return verdict.Summarize(p.facts, &count, p.findings)
 }
 
-func newJudges(c model.Cluster, o Options) *judges {
-	someAnswer := slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Live.Known() && (m.Live.Value.Err == "" || m.Live.Value.Denied) })
-	someServe := slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Serves })
-	route := advice.Route{Kubectl: o.Connection.Kubectl, Endpoints: o.Connection.Endpoints, Members: o.Connection.Flags}
-	j := &judges{facts: facts{Options: o, report: Report{Cluster: c, At: o.Now, route: route}}}
-	j.facts.someServe = someServe || slices.ContainsFunc(c.Members, j.facts.followsLeader)
-	j.recorder = recorder{facts: &j.facts}
-	j.ages = claimAges{facts: &j.facts}
-	j.diagnoser = diagnoser{facts: &j.facts}
-	j.advisor = advisor{facts: &j.facts}
-	j.recovery = recovery{facts: &j.facts, ages: &j.ages, diagnoser: &j.diagnoser, advisor: &j.advisor}
-	j.curer = curer{facts: &j.facts, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery}
-	j.obstacle = obstacleJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery}
-	j.pods = podJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery, obstacle: &j.obstacle}
-	j.members = memberJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, pods: &j.pods, someAnswer: someAnswer}
-	j.causes = causeJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, advisor: &j.advisor, curer: &j.curer}
-	j.databases = databaseJudge{recorder: &j.recorder, diagnoser: &j.diagnoser, curer: &j.curer, advisor: &j.advisor, recovery: &j.recovery}
-	j.certificates = certificateJudge{recorder: &j.recorder}
-	j.backup = backupJudge{recorder: &j.recorder, ages: &j.ages, recovery: &j.recovery}
-	j.storage = volumeJudge{recorder: &j.recorder, ages: &j.ages, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery, obstacle: &j.obstacle}
-	j.peers = membershipJudge{recorder: &j.recorder, ages: &j.ages, advisor: &j.advisor, recovery: &j.recovery}
-	j.set = workloadJudge{recorder: &j.recorder, advisor: &j.advisor, recovery: &j.recovery}
-	j.spec = druidJudge{recorder: &j.recorder, advisor: &j.advisor}
-	j.task = taskJudge{recorder: &j.recorder}
-	j.risk = riskJudge{recorder: &j.recorder, advisor: &j.advisor}
-	j.voters = quorumJudge{recorder: &j.recorder, ages: &j.ages, diagnoser: &j.diagnoser, advisor: &j.advisor, recovery: &j.recovery, obstacle: &j.obstacle}
-	j.summary = verdictJudge{recorder: &j.recorder, voters: &j.voters}
-	return j
+// evaluateMember adds the state and the findings of one member.
+func (p *pipeline) evaluateMember(observed *model.Member) {
+	m, found := p.evaluator.Evaluate(observed)
+	// There is nothing to check for a member of another cluster, or if only the member's node is known.
+	if !m.SourceCluster && p.facts.Cluster.Unmanaged != model.NotInPods {
+		for _, check := range checks.OfMember {
+			result := p.checker.RunOnMember(check, m)
+			found = append(found, result.Findings...)
+			p.state.Apply(result.Effects)
+			m.Apply(result.Effects)
+		}
+		if m.Vote != state.VoteUp && p.facts.IsLeaving(*observed) {
+			m.MarkLeaving()
+			found = revise.KeepDamage(found)
+		}
+	}
+	p.state.Members = append(p.state.Members, m)
+	p.add(found)
+}
+
+func (p *pipeline) runChecks(list []checks.ClusterCheck) {
+	for _, check := range list {
+		result := p.checker.RunOnCluster(check)
+		p.add(result.Findings)
+		p.state.Apply(result.Effects)
+		for i := range p.state.Members {
+			p.state.Members[i].Apply(result.Effects)
+		}
+	}
+}
+
+func (p *pipeline) add(found []finding.Finding) { p.findings = append(p.findings, found...) }
+
+// HasFinding implements checks.Earlier.
+func (p *pipeline) HasFinding(is func(finding.Finding) bool) bool {
+	return slices.ContainsFunc(p.findings, is)
 }

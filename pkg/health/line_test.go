@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -69,17 +71,17 @@ func TestLineOfLongNames(t *testing.T) {
 			for _, lead := range []string{"", name + "-2"} {
 				r := Report{
 					Cluster: model.Cluster{Key: model.Key{Kind: model.KindEtcd, Name: name}}, Leader: lead,
-					headline: headline{voters: "2 of 3 voters healthy", few: "2 of 3 healthy", quorum: "no quorum for 10h22m", notes: []string{"druid is scaling in to 1 member"}},
+					headline: verdict.Headline{Voters: "2 of 3 voters healthy", ShortVoters: "2 of 3 healthy", Quorum: "no quorum for 10h22m", Notes: []string{"druid is scaling in to 1 member"}},
 				}
 				if lead == "" {
-					r.headline.lost = "no quorum"
+					r.headline.ShortQuorum = "no quorum"
 				}
 				text := "something that takes many words to say and can't be said in fewer of them"
 				if members == nil {
-					r.headline.causes = []Finding{{Code: Code(code), Message: text}}
+					r.headline.Causes = []finding.Finding{{Code: Code(code), Message: text}}
 				}
 				for _, m := range members {
-					r.headline.causes = append(r.headline.causes, Finding{Code: Code(code), Subject: name + m, Message: text})
+					r.headline.Causes = append(r.headline.Causes, finding.Finding{Code: Code(code), Subject: name + m, Message: text})
 				}
 				if line := r.Line(room); len(line) > room || !strings.Contains(line, code) {
 					t.Errorf("%q has %d characters, and there is room for %d", line, len(line), room)

@@ -51,7 +51,7 @@ func TestSidecarsDown(t *testing.T) {
 			codes: "LeaseExpired LeaseExpired LeaseExpired NoLeaderKnown",
 		},
 		"they are silent for so short that the probes may not have failed yet": {
-			cluster: druid(3, all(lease(podTells))), verdict: Unknown, reason: QuorumUnknown, quorum: "Unknown 0/3 2", health: "???",
+			cluster: druid(3, all(lease(2*time.Minute))), verdict: Unknown, reason: QuorumUnknown, quorum: "Unknown 0/3 2", health: "???",
 			codes: "QuorumUnknown LeaseExpired LeaseExpired LeaseExpired NoLeaderKnown",
 		},
 		"a dead kubelet leaves a ready container behind": {

@@ -10,11 +10,12 @@ import (
 // TestNoAdviceToAskAgain: after --live no finding suggests it.
 func TestNoAdviceToAskAgain(t *testing.T) {
 	for _, asked := range []bool{false, true} {
-		j := recorder{facts: &facts{}}
-		if j.report.Cluster.Members = make([]model.Member, 1); asked {
-			j.report.Cluster.Members[0].Live = by(model.SourceLive, model.Live{NotAsked: true})
+		var c model.Cluster
+		if c.Members = make([]model.Member, 1); asked {
+			c.Members[0].Live = by(model.SourceLive, model.Live{NotAsked: true})
 		}
-		if got := j.possible(j.checkController()).String(); strings.Contains(got, "--live") == asked || got == "" {
+		adv := advisorFor(c, Options{})
+		if got := adv.KeepPossible(adv.CheckController()).String(); strings.Contains(got, "--live") == asked || got == "" {
 			t.Errorf("asked %t: %q, want the step with --live only if members were not asked", asked, got)
 		}
 	}

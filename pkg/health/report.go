@@ -1,174 +1,90 @@
 package health
 
 import (
+	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Report is the result of judging a cluster.
+// Report is the result of evaluating a cluster.
 type Report struct {
 	model.Cluster
+
 	Verdict Verdict
-	// Reason is the code of the finding that the verdict rests on. Empty when Healthy or Hibernated.
+	// Reason is the code of the finding on which the verdict rests. It is empty if the verdict is Healthy or Hibernated.
 	Reason Code
-	// Message explains the verdict. Line does so in less room.
+	// Message explains the verdict. Line returns a shorter explanation.
 	Message string
 	Quorum  Quorum
-	// Leader is the member that leads, according to the newest report. Empty: unknown.
+	// Leader is the member that leads, according to the newest source. It is empty if the leader is unknown.
 	Leader string
-	// Members are all members of the cluster, with the missing desired ones.
+	// Members has all members of the cluster, including desired members that are missing.
 	Members []MemberReport
 	// Findings are sorted, worst first.
 	Findings []Finding
-	// HashesCompared says that the members' hashes were requested, and that all are comparable.
+	// HashesCompared is true if the members' hashes were requested, and all hashes are comparable.
 	HashesCompared bool
-	// At is the time that ages were measured against.
-	At       time.Time
-	headline headline
+	// At is the time against which ages were measured.
+	At time.Time
+
+	headline verdict.Headline
 	route    advice.Route
 }
 
-// Verdict summarises the health of a cluster.
-type Verdict string
+// Line explains the verdict in one line: how many voters serve, who leads, the worst cause, and how many more causes there are.
+// The line has at most room bytes if names are of ordinary length.
+func (r Report) Line(room int) string {
+	if r.headline.Voters == "" && len(r.headline.Causes) == 0 {
+		return r.Message // The cluster is hibernated, or has no members.
+	}
+	return r.headline.Line(room, r.Leader)
+}
 
-const (
-	// Healthy: all desired members are healthy voters, and no finding is worse than a notice.
-	Healthy Verdict = "Healthy"
-	// Degraded: quorum holds, but something is wrong, or a member is unknown.
-	Degraded Verdict = "Degraded"
-	// Unhealthy: quorum is lost, the cluster is split, or data is corrupt.
-	Unhealthy Verdict = "Unhealthy"
-	// Unknown: unknown members decide whether quorum holds.
-	Unknown Verdict = "Unknown"
-	// Hibernated: the desired number of members is 0.
-	Hibernated Verdict = "Hibernated"
-)
-
-// MemberReport is the result of judging one member.
+// MemberReport is the result of evaluating one member.
 type MemberReport struct {
 	model.Member
+
 	Health MemberHealth
-	// Reason is a word in CamelCase that explains Health. Empty when Healthy.
+	// Reason is a word in CamelCase that explains Health. It is empty if the member is healthy.
 	Reason string
 	// Message explains Health in a sentence.
 	Message string
-	// Role is Leader, Follower or Learner, or empty. From druid's Lease it is Leader or Member, which can be a
-	// follower or a learner.
+	// Role is Leader, Follower, Learner or empty. A role from etcd-druid's Lease is Leader or Member, and a Member can be a follower or a learner.
 	Role string
-	// Basis is the source that Health is based on. Empty: none.
+	// Basis is the source on which Health is based. It is empty if there is no source.
 	Basis model.Source
-	// Lag is how many raft entries the member is behind. It is known only from live answers.
+	// Lag is the number of raft entries by which the member is behind. It is known only if the members were queried.
 	Lag model.Fact[int64]
-	// Backup is the time of the newest snapshot that the member can be restored from: its own, or its cluster's.
-	// Known and zero: there is none.
+	// Backup is the time of the newest snapshot from which the member can be restored. A known zero time means that there is no snapshot.
 	Backup model.Fact[time.Time]
-	// vote is what the member counts for in the quorum. Health says more: a member can vote from a volume that is
-	// about to fail.
-	vote vote
-	// surplus: the workload does not request its pod.
-	surplus bool
-	// listed: it is in the cluster's member list.
-	listed bool
-	// explained: what keeps it down is known, and is not its data.
-	explained bool
+
+	// JudgeDrain needs these conclusions to count the remaining voters.
+	vote     state.Vote
+	isListed bool
 }
 
-// MemberHealth summarises the health of a member.
-type MemberHealth string
-
-const (
-	// MemberHealthy: a voter that serves, according to a current source.
-	MemberHealthy MemberHealth = "Healthy"
-	// MemberUnhealthy: it does not serve, or its data or volume is bad.
-	MemberUnhealthy MemberHealth = "Unhealthy"
-	// MemberSyncing: a learner, or about to become one. It does not vote.
-	MemberSyncing MemberHealth = "Syncing"
-	// MemberUnknown: there is no current information.
-	MemberUnknown MemberHealth = "Unknown"
-	// MemberMissing: it is desired, but nothing of it exists.
-	MemberMissing MemberHealth = "Missing"
-	// MemberStopped: it is not desired, and has stopped: the desired number of members is 0, or druid is removing it.
-	MemberStopped MemberHealth = "Stopped"
-	// MemberNotJudged: it belongs to the cluster that this one has joined. It votes, and its own cluster reports its health.
-	MemberNotJudged MemberHealth = "NotJudged"
-)
-
-// vote is what a member counts for in the quorum.
-type vote int
-
-const (
-	// voteUnknown: it may be a voter, and may serve.
-	voteUnknown vote = iota
-	// voteUp: a voter that serves.
-	voteUp
-	// voteDown: a voter, or a possible one, that does not serve.
-	voteDown
-	// voteNone: not a voter.
-	voteNone
-)
-
-// QuorumState says whether a quorum of voters serves.
-type QuorumState string
-
-const (
-	QuorumHeld      QuorumState = "Held"
-	QuorumIsLost    QuorumState = "Lost"
-	QuorumIsUnknown QuorumState = "Unknown"
-)
-
-// Quorum counts the voters of a cluster. Without the member list their number is not exact: Voters is the largest
-// that the facts allow, or the smallest if a member has just answered a read that takes a quorum.
-type Quorum struct {
-	State QuorumState
-	// Voters is the number of voters and possible voters.
-	Voters int
-	// Healthy is the number of voters that serve.
-	Healthy int
-	// Unknown is the number of unknown members.
-	Unknown int
-	// Needed is the quorum of Voters.
-	Needed int
+// buildReport converts the result of the pipeline to the public types.
+func (p *pipeline) buildReport(s verdict.Summary) Report {
+	r := Report{
+		Cluster: p.facts.Cluster, At: p.facts.Now, route: p.facts.Route,
+		Verdict: s.Verdict, Reason: s.Reason, Message: s.Message, headline: s.Headline,
+		Quorum: p.state.Quorum, Leader: p.state.Leader, HashesCompared: p.state.HashesCompared,
+	}
+	r.Cluster.Members = nil // Report.Members has the same facts, and a second copy is expensive for 10,000 members.
+	r.Members = slices.Grow(r.Members, len(p.state.Members))
+	for _, m := range p.state.Members {
+		r.Members = append(r.Members, MemberReport{
+			Member: *m.Member, Health: m.Health, Reason: m.Reason, Message: m.Message, Role: m.Role,
+			Basis: m.Basis, Lag: m.Lag, Backup: m.Backup, vote: m.Vote, isListed: m.IsListed,
+		})
+	}
+	r.Findings = slices.Grow(r.Findings, len(p.findings))
+	for _, f := range p.findings {
+		r.Findings = append(r.Findings, renderFinding(f, r.route))
+	}
+	return r
 }
-
-// Options are the inputs of Judge besides the facts.
-type Options struct {
-	// Now is the time to measure ages against.
-	Now time.Time
-	// FreshnessUnknown says that no such time is known: then no published status counts as current.
-	FreshnessUnknown bool
-	// Offline says that the facts are from files. Then no advice is to connect to the members.
-	Offline bool
-	// ControllerDown says why the installed controller does not run, and ControllerCure what to do. Empty: it runs, or that is unknown.
-	ControllerDown, ControllerCure string
-	// ControllerHost is zero if the controller has its own Deployment, or if that is unknown.
-	ControllerHost ControllerHost
-	// Connection is how the members were asked. Commands in advice repeat it.
-	Connection Connection
-}
-
-// Connection describes a connection to members.
-type Connection struct {
-	// Endpoints is the value of --endpoints, and Flags are the other flags for it that the user has given, quoted for a shell.
-	Endpoints, Flags string
-	// Kubectl has the flags by which the user has chosen the Kubernetes cluster, such as --context: each after a space, quoted for a shell.
-	Kubectl string
-	// CA, Cert and Key are the files in use, whether given or found. User is that of etcd's authentication.
-	CA, Cert, Key, User string
-}
-
-// Limits that decide about findings.
-const (
-	// StaleAfter is how old a heartbeat may be. Agents renew it every 20 s, so three are missed.
-	StaleAfter = model.SupersededAfter
-	// ObserverRefresh is how often the controller publishes an unchanged status, which is its only heartbeat.
-	ObserverRefresh = model.ObserverRefresh
-	// SkewTolerated is how far in the future a heartbeat may be without a finding.
-	SkewTolerated = 10 * time.Second
-	// QuotaWarning is the part of its quota that a database may fill. At 100 % etcd raises NOSPACE and refuses
-	// writes.
-	QuotaWarning = 0.8
-	// VolumeWarning is the part of a volume that must be free.
-	VolumeWarning = 0.1
-)

@@ -8,8 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// finding is the first finding of a code. Zero: there is none.
-func finding(c model.Cluster, code Code) Finding {
+// findingOf is the first finding of a code. Zero: there is none.
+func findingOf(c model.Cluster, code Code) Finding {
 	for _, f := range Judge(c, Options{Now: now}).Findings {
 		if f.Code == code {
 			return f
@@ -44,7 +44,7 @@ func TestRolloutFails(t *testing.T) {
 			p.RevisionHash, p.Ready, p.ContainersReady = "r2", "False", "False"
 			p.Etcd = model.Container{Name: "etcd", State: "Waiting", Reason: "CrashLoopBackOff", Restarts: 3, Image: "etcd:bad", Last: model.Termination{ExitCode: 2, Message: "no such flag", Time: now.Add(-time.Minute)}}
 		}), tc.spoil)
-		f := finding(c, RolloutFails)
+		f := findingOf(c, RolloutFails)
 		if f.Severity != tc.severity || !strings.Contains(f.Message, tc.message) {
 			t.Errorf("%s: %+v, want %s %q", name, f, tc.severity, tc.message)
 		}
@@ -74,7 +74,7 @@ func TestStatefulSetWaits(t *testing.T) {
 		c := druid(3, append([]func(*model.Cluster){func(c *model.Cluster) {
 			c.Key.Kind, c.Etcd, c.Set.Value.PodManagement = model.KindStatefulSet, model.Fact[model.Etcd]{}, tc.management
 		}}, tc.spoil...)...)
-		if got := finding(c, StatefulSetWaits).Code != ""; got != tc.want {
+		if got := findingOf(c, StatefulSetWaits).Code != ""; got != tc.want {
 			t.Errorf("%s: got %v, want %v", name, got, tc.want)
 		}
 	}

@@ -2,50 +2,50 @@
 mutants:
 - rule: 19
   description: a roll is advised although the data is on no claim
-  file: pkg/health/gates.go
-  old: 'if fs.anyMember(offClaim) {'
+  file: pkg/health/internal/remedy/preconditions.go
+  old: 'if adv.HasMember(facts.HasDataOffClaim) {'
   new: 'if false {'
   tests:
   - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: replace is advised although a hook removes members
-  file: pkg/health/gates.go
-  old: 'if why == "" && runsHook(m) {'
+  file: pkg/health/internal/remedy/preconditions.go
+  old: 'if why == "" && facts.HasRemovalHook(m) {'
   new: 'if false {'
   tests:
   - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: replace is advised without fencing a lost node
-  file: pkg/health/gates.go
-  old: 'if adv.lostNode(m) != "" && !m.NoNode && !m.Node.Value.OutOfService {'
+  file: pkg/health/internal/remedy/preconditions.go
+  old: 'if adv.DescribeLostNode(m) != "" && !m.NoNode && !m.Node.Value.OutOfService {'
   new: 'if false {'
   tests:
   - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: a new cluster is forced although a certificate has expired
-  file: pkg/health/hosts.go
-  old: 'case outage && j.mendFirst() != "":'
+  file: pkg/health/internal/revise/hosts.go
+  old: 'case outage && rv.describeFirstRepair() != "":'
   new: 'case false:'
   tests:
   - {package: ./pkg/health, run: '^TestObservedFirst$'}
 - rule: 19
   description: a cure starts pods that form a second cluster
-  file: pkg/health/scaledout.go
-  old: 'canForm := cu.report.Set.Value.Bootstraps &&'
+  file: pkg/health/internal/remedy/fix_initial_cluster.go
+  old: 'canForm := adv.Cluster.Set.Value.Bootstraps &&'
   new: 'canForm := false &&'
   tests:
   - {package: ./pkg/health, run: '^TestObservedFirst$'}
 - rule: 19
   description: replace is advised for the member that differs from an empty majority
-  file: pkg/health/hashes.go
+  file: pkg/health/internal/checks/hashes.go
   old: 'return slices.Contains(empty.Older, m.Name) }); i >= 0 {'
   new: 'return slices.Contains(empty.Older, m.Name) }); false {'
   tests:
   - {package: ./pkg/health, run: '^TestEmptyMajorityIsNoEvidence$'}
 - rule: 19
   description: replace is advised for a survivor of a split
-  file: pkg/health/onlycopy.go
-  old: 'if keep == nil && j.splitFound &&'
+  file: pkg/health/internal/revise/advice.go
+  old: 'if keep == nil && rv.state.IsSplit &&'
   new: 'if false &&'
   tests:
   - {package: ./pkg/health, run: '^TestSplitKeepsSurvivors$'}

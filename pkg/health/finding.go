@@ -1,0 +1,57 @@
+package health
+
+import (
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+)
+
+// Finding is one observation that a user should know.
+type Finding struct {
+	Code     Code
+	Severity Severity
+	// Subject is the member's name. It is empty if the finding is about the cluster.
+	Subject string
+	// Message says what was observed.
+	Message string
+	// Advice says what to do, and can be empty. Further lines are numbered steps. Each step is followed by its commands, which are indented.
+	Advice string
+	// Steps is Advice as values, for the printers of this module. It is nil if there is no advice.
+	Steps *advice.Steps
+
+	// These fields are copies from finding.Finding. They record which cause the finding names.
+	cause, brief string
+	rank         finding.Rank
+}
+
+// renderFinding returns the public form of a finding. The commands in its advice take the user's route to the cluster.
+func renderFinding(f finding.Finding, route advice.Route) Finding {
+	rendered := Finding{Code: f.Code, Severity: f.Severity, Subject: f.Subject, Message: f.Message, cause: f.Cause, brief: f.Brief, rank: f.Rank}
+	if len(f.Steps) > 0 {
+		steps := f.Steps.Via(route)
+		rendered.Steps, rendered.Advice = &steps, steps.String()
+	}
+	return rendered
+}
+
+// quotation matches the words before a message of another program.
+const quotation = `; (?:(?:its log|the log of container \S+|its termination message|an event) (?:says|ends with|has no error)|` +
+	`the last warning in |its last restoration )`
+
+// Parts splits the message into the cause, the state and any quotations. Parts that the message lacks are omitted.
+func (f Finding) Parts() []string {
+	var parts []string
+	rest := f.Message
+	if state, ok := strings.CutPrefix(rest, f.cause+"; "); ok && f.cause != "" {
+		parts, rest = append(parts, f.cause+";"), state
+	}
+	for {
+		at := phrase.Regexp(quotation).FindStringIndex(rest)
+		if at == nil {
+			return append(parts, rest)
+		}
+		parts, rest = append(parts, rest[:at[0]+1]), rest[at[0]+2:]
+	}
+}

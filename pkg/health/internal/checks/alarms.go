@@ -1,0 +1,102 @@
+package checks
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These checks report etcd's alarms. An alarm names one member, but affects the whole cluster.
+
+// checkOwnAlarms reports the alarms that a member has raised.
+func (ck *Checker) checkOwnAlarms(m state.Member) {
+	for _, alarm := range m.Alarms.Value {
+		switch alarm {
+		case "CORRUPT":
+			ck.markUnhealthy(m, string(finding.DataCorrupt), "raises alarm CORRUPT")
+			ck.effects.IsCorrupt = true
+			ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "raises alarm CORRUPT: members disagree about data; the alarm may name the wrong member", advice.Do("compare the hashes of all members before you replace any: add --hash"))
+		case "NOSPACE":
+			if ck.hasCrashedSinceAlarm(*m.Member) {
+				ck.found.Add(finding.AlarmRaised, finding.Notice, m.Name, "had alarm NOSPACE when it last answered", advice.Do("check again when it runs"))
+				continue
+			}
+			message, next := ck.advisor.DescribeSpaceAlarm(*m.Member)
+			ck.found.Add(finding.AlarmRaised, finding.Critical, m.Name, message, next)
+		default:
+			ck.found.Add(finding.AlarmRaised, finding.Warning, m.Name, "raises alarm "+alarm, nil)
+		}
+	}
+}
+
+// hasCrashedSinceAlarm reports whether no member runs, and this member fails for another cause. The published alarm may then be outdated,
+// and cannot be disarmed.
+func (ck *Checker) hasCrashedSinceAlarm(m model.Member) bool {
+	anyRuns := slices.ContainsFunc(ck.Cluster.Members, func(o model.Member) bool { return !ck.diagnoser.IsStopped(o) })
+	d := ck.diagnoser.Diagnose(m)
+	return !anyRuns && d.Weight() >= diagnosis.WeightFatal && d.Name != diagnosis.DatabaseFull
+}
+
+// checkAlarmList reports the alarms in etcd's alarm list that checkOwnAlarms does not see, such as the alarm of a removed member.
+func (ck *Checker) checkAlarmList() {
+	known := map[string]string{}
+	for _, m := range ck.State.Members() {
+		if id, ok := m.ID.Get(); ok {
+			known[id] = m.Name
+		}
+	}
+	told := map[model.Alarm]bool{}
+	for _, m := range ck.State.Members() {
+		for _, a := range m.Live.Value.Alarms {
+			if told[a] {
+				continue
+			}
+			told[a] = true
+			name, is := known[a.MemberID]
+			if a.Type == "CORRUPT" && !slices.Contains(ck.alarmsOf(name), a.Type) {
+				ck.effects.IsCorrupt = true
+				who := "member " + a.MemberID + ", which is no longer in the membership"
+				switch {
+				case a.MemberID == "0" || a.MemberID == "":
+					who = "no member (etcd-io/etcd#14849)"
+				case is:
+					who = name
+				}
+				ck.found.Add(finding.DataCorrupt, finding.Critical, name, fmt.Sprintf("%s reports alarm CORRUPT for %s: members disagree about data; the alarm may name the wrong member", m.Name, who), advice.Do("compare the hashes of all members before you disarm the alarm or replace a member: add --hash"))
+				continue
+			}
+			switch {
+			case a.MemberID == "0" || a.MemberID == "":
+				ck.found.Add(finding.AlarmRaised, finding.Warning, "", "alarm "+a.Type+" is raised and names no member (etcd-io/etcd#14849)", advice.Do("compare the hashes of all members before you replace any: add --hash"))
+			case !is:
+				ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", fmt.Sprintf("alarm %s is raised for member %s, which is no longer in the membership", a.Type, a.MemberID), advice.Do("if no other alarm is raised, run 'etcdctl alarm disarm': it disarms all alarms of all members"))
+			case !slices.Contains(ck.alarmsOf(name), a.Type):
+				ck.found.Add(finding.AlarmRaised, finding.Warning, name, fmt.Sprintf("raises alarm %s, as %s reports", a.Type, m.Name), nil)
+			}
+		}
+	}
+}
+
+func (ck *Checker) alarmsOf(name string) []string {
+	for _, m := range ck.State.Members() {
+		if m.Name == name {
+			return m.Alarms.Value
+		}
+	}
+	return nil
+}
+
+// checkStatusErrors reports the errors in a member's status response.
+func (ck *Checker) checkStatusErrors(m state.Member) {
+	for _, c := range m.Live.Value.Complaints {
+		if !strings.Contains(c, "no leader") { // MemberNotServing reports a missing leader.
+			ck.found.Add(finding.EtcdComplains, finding.Notice, m.Name, "etcd reports: "+c, nil)
+		}
+	}
+}

@@ -1,0 +1,80 @@
+package checks
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// fsyncLimit and commitLimit are the limits that etcd's FAQ gives for the 99th percentile.
+const (
+	fsyncLimit  = 10 * time.Millisecond
+	commitLimit = 25 * time.Millisecond
+	// enoughWrites is the number of writes that a 99th percentile needs.
+	enoughWrites = 100
+	// farTooSlow is the multiple of a limit at which the finding becomes a warning.
+	farTooSlow = 25
+)
+
+// checkWriteLatency compares a member's write latency with etcd's limits. A small excess is only a notice, because the metrics cover the
+// whole time since etcd started.
+func (ck *Checker) checkWriteLatency(m state.Member) {
+	var parts []string
+	severity, worst := finding.Notice, time.Duration(0)
+	for _, w := range []struct {
+		what  string
+		took  model.Latency
+		limit time.Duration
+	}{{"fsync of its WAL", m.Live.Value.Fsync, fsyncLimit}, {"commit of its database", m.Live.Value.Commit, commitLimit}} {
+		if w.took.Count >= enoughWrites && w.took.P99 > w.limit {
+			parts = append(parts, fmt.Sprintf("%s %s (limit %s)", w.what, w.took.P99.Round(time.Millisecond), w.limit))
+			worst = max(worst, w.took.P99)
+			if w.took.P99 >= farTooSlow*w.limit {
+				severity = finding.Warning
+			}
+		}
+	}
+	if len(parts) > 0 {
+		ck.found.Add(finding.WritesSlow, severity, m.Name, "writes slowly, p99 since it started: "+strings.Join(parts, ", "), ck.advisor.UseFasterDisk(*m.Member))
+		ck.found.SetBrief("writes take up to " + worst.Round(time.Millisecond).String())
+		ck.found.Last().Latency = worst
+	}
+}
+
+// checkDatabase reports a database that is corrupt or near its quota.
+func (ck *Checker) checkDatabase(m state.Member) {
+	if c := m.DataCorrupt.Value; c.Status == "True" && c.Reason != v1alpha1.DataCorruptReasonHashesDiffer { // See checkRecordedComparisons.
+		ck.markUnhealthy(m, string(finding.DataCorrupt), cmp.Or(c.Message, "data is corrupt"))
+		ck.effects.IsCorrupt = true
+		next := advice.Do("replace its volume while the others hold quorum").That(advice.DiscardsData)
+		corrupt := ck.SelectMembers(func(o model.Member) bool { return o.DataCorrupt.Value.Status == "True" })
+		switch n := ck.Cluster.Wanted.Or(0); {
+		case n == 1:
+			next = advice.Lead("no other member has the data, so ", ck.advisor.RestoreSingleMember(*m.Member, "plan restore"))
+		case n > 1 && n-len(corrupt) < model.Quorum(n) && ck.HasWorkload():
+			next = advice.Lead("too few members have sound data for a quorum, so delete nothing, and see what can be restored", ck.advisor.Restore("plan restore", ""))
+		}
+		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "data is corrupt: "+cmp.Or(c.Message, "no details were published"), next)
+	}
+	size, sizeKnown := m.DBSize.Get()
+	quota, quotaKnown := m.DBSizeQuota.Get()
+	if sizeKnown && quotaKnown && quota > 0 && float64(size) >= facts.QuotaWarning*float64(quota) {
+		message := fmt.Sprintf("database fills %d%% of its quota; at 100%% etcd refuses writes", phrase.Percent(size, quota))
+		if used, ok := m.DBSizeInUse.Get(); ok {
+			message += fmt.Sprintf("; %d%% of the database is in use", phrase.Percent(used, size))
+			if v := m.Volume.Value; v.AvailableKnown && v.Available < used {
+				message += "; the volume has too little free space to defragment"
+			}
+		}
+		ck.found.Add(finding.DatabaseNearQuota, finding.Warning, m.Name, message, advice.Lead("compact and defragment, or ", ck.advisor.ChangeTemplate(ck.advisor.RaiseQuota())).Then(ck.advisor.ShowUsage(*m.Member)))
+	}
+}

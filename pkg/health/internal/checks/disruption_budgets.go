@@ -1,0 +1,50 @@
+package checks
+
+import (
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// checkDisruptionBudgets reports PodDisruptionBudgets under which no drain can ever finish.
+func (ck *Checker) checkDisruptionBudgets() {
+	var blocked *state.Member
+	for _, m := range ck.State.Members() {
+		if facts.IsNeverEvictable(*m.Member) && (blocked == nil || m.Node.Value.Leaving) {
+			blocked = new(m)
+		}
+	}
+	if blocked == nil || ck.Cluster.Unmanaged == model.StaticPods {
+		return
+	}
+	b, n := blocked.Budgets.Value, blocked.Node.Value
+	message := "no pod can be evicted: PodDisruptionBudget " + b[0].Name + " allows no disruption even while all members are ready"
+	next := advice.Do("let it allow one", ck.advisor.Kubectl("patch pdb", b[0].Name).With("--type=merge -p", `{"spec":{"minAvailable":null,"maxUnavailable":1}}`))
+	switch {
+	case len(b) > 1:
+		var all []string
+		extra := b[0].Name
+		for _, budget := range b {
+			if all = append(all, budget.Name); !strings.Contains(budget.Name, ck.Cluster.Key.Name) {
+				extra = budget.Name
+			}
+		}
+		message = "no pod can be evicted: PodDisruptionBudgets " + strings.Join(all, " and ") + " select the same pods, and Kubernetes refuses that whatever they allow"
+		next = advice.Do("keep one budget; exclude these pods from the selector of the other, or delete it", ck.advisor.Kubectl("delete pdb", extra))
+	case ck.HasEphemeralData():
+		next = advice.Do("keep the budget, which protects the data, until that is on a claim, and save a snapshot", ck.advisor.SaveAnySnapshot())
+	case ck.Size() < 3:
+		next = advice.Do("the cluster has no member to spare: when it may be down, delete the pod on the cordoned node by hand; or add members")
+	case ck.Cluster.Key.Kind == model.KindEtcd || ck.Cluster.Set.Value.Owner != "":
+		next = advice.Do("let it allow one, in the settings of the operator that manages it")
+	}
+	if n.Leaving {
+		ck.found.Add(finding.EvictionBlocked, finding.Warning, "", message+"; the drain of node "+n.Name+", cordoned"+ck.DescribeDuration(n.LeavingSince)+", can't finish", next)
+	} else {
+		ck.found.Add(finding.EvictionBlocked, finding.Notice, "", message, next)
+	}
+}

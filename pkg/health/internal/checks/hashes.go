@@ -1,0 +1,168 @@
+package checks
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These checks report members whose data differs, by the hashes of --hash or by the comparison that a task has recorded.
+
+// hashPoint says what a hash covers. Hashes are comparable only at the same point, and then between all versions of etcd.
+type hashPoint struct{ revision, compacted int64 }
+
+// checkHashes reports the members whose keys differ, and the members whose keys were to be compared but were not.
+func (ck *Checker) checkHashes() {
+	groups := map[hashPoint]map[uint32][]string{}
+	compactions := map[int64]bool{}
+	for _, m := range ck.State.Members() {
+		h := m.Live.Value.Hash
+		if h == nil {
+			ck.reportMissingHash(*m.Member)
+			continue
+		}
+		p := hashPoint{h.Revision, h.CompactRevision}
+		compactions[p.compacted] = true
+		if groups[p] == nil {
+			groups[p] = map[uint32][]string{}
+		}
+		groups[p][h.Hash] = append(groups[p][h.Hash], m.Name)
+	}
+	if len(groups) > 1 {
+		// The hashes of --hash are always comparable, but those from other sources need not be.
+		severity := finding.Notice
+		if len(compactions) > 1 {
+			severity = finding.Warning // A member with other data may reject a compaction.
+		}
+		ck.found.Add(finding.HashesNotCompared, severity, "", "hashes can't be compared: members were hashed at different revisions, or compacted at different ones", advice.Do("run it again in a minute"))
+	}
+	points := slices.SortedFunc(maps.Keys(groups), func(a, b hashPoint) int {
+		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.compacted, b.compacted))
+	})
+	for _, p := range points {
+		if by := groups[p]; len(by) > 1 {
+			ck.reportDifference(p, by)
+		}
+	}
+	ck.effects.HashesCompared = len(groups) == 1
+}
+
+// reportMissingHash says why a member has no hash, if a hash was requested.
+func (ck *Checker) reportMissingHash(m model.Member) {
+	switch l := m.Live.Value; {
+	case l.HashErr == "":
+	case l.Damaged:
+		ck.effects.IsCorrupt = true
+		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, l.HashErr, ck.advisor.ReplaceDiffering("save a snapshot of each other member, and then replace this member while the others hold quorum", m))
+	case l.Serves, l.Denied:
+		ck.found.Add(finding.HashesNotCompared, finding.Warning, m.Name, "the keys were not compared: "+l.HashErr, nil)
+	default:
+		// Another finding says why the member does not serve, and that cause should lead the report.
+		ck.found.Add(finding.HashesNotCompared, finding.Notice, m.Name, "the keys were not compared: "+l.HashErr, nil)
+	}
+}
+
+// reportDifference names the members that differ from the majority. Two against one is a hint, but one against one is not.
+func (ck *Checker) reportDifference(p hashPoint, by map[uint32][]string) {
+	var parts, majority, all []string
+	for hash, names := range by {
+		parts, all = append(parts, fmt.Sprintf("%s: %x", strings.Join(names, ", "), hash)), append(all, names...)
+		if len(names) > len(majority) {
+			majority = names
+		}
+	}
+	slices.Sort(parts)
+	compacted := "never compacted"
+	if p.compacted > 0 {
+		compacted = fmt.Sprint("compacted at ", p.compacted)
+	}
+	const keep = "copy the data of every member, and replace none until you know which data is right"
+	subject, next := "members hold different data", advice.Do(keep+"; no majority agrees")
+	if 2*len(majority) > len(all) {
+		differing := ck.SelectMembers(func(m model.Member) bool { return slices.Contains(all, m.Name) && !slices.Contains(majority, m.Name) })
+		var names []string
+		for _, m := range differing {
+			names = append(names, m.Name)
+		}
+		subject = "the data of " + plural.Enumerate(names) + " differs from the majority's"
+		next = ck.advisor.ReplaceDiffering(keep+"; most likely it is the majority's. Then replace the members that differ, one at a time, while the others hold quorum", differing[0])
+		// A difference proves that the empty members did not get the older data, however long ago they started.
+		empty := ck.Cluster.EmptyMajority()
+		if i := slices.IndexFunc(differing, func(m model.Member) bool { return slices.Contains(empty.Older, m.Name) }); i >= 0 {
+			subject = "the data of " + plural.Enumerate(names) + " differs from that of a majority that started empty"
+			next = ck.advisor.KeepDataOf(differing[i], empty.Empty)
+		} else {
+			for _, name := range names {
+				ck.markDiffering(name)
+			}
+		}
+	}
+	ck.effects.IsCorrupt = true
+	ck.found.Add(finding.HashesDiffer, finding.Critical, "", fmt.Sprintf("%s at revision %d, %s: %s", subject, p.revision, compacted, strings.Join(parts, "; ")), next)
+}
+
+// checkRecordedComparisons reports the differences that earlier comparisons have proven. A comparison by --hash is newer, and takes
+// precedence.
+func (ck *Checker) checkRecordedComparisons() {
+	if ck.Cluster.Wanted.Or(1) == 0 {
+		return
+	}
+	hashed := ck.SelectMembers(func(m model.Member) bool { return m.Live.Value.Hash != nil })
+	var disputed []string
+	var dispute *model.Comparison
+	for _, m := range ck.State.Members() {
+		c := ck.Cluster.LastComparison(m.Member)
+		isComparedNow := m.Live.Value.Hash != nil && ck.State.HashesCompared() && len(hashed) > 1
+		switch {
+		case c == nil, isComparedNow:
+		case c.Result == model.ComparisonDiffers:
+			ck.reportDifferingMember(*m.Member, c)
+		case c.Result == model.ComparisonDisputed:
+			disputed, dispute = append(disputed, m.Name), c
+		}
+	}
+	if dispute != nil {
+		ck.reportDispute(disputed, dispute)
+	}
+}
+
+func (ck *Checker) reportDifferingMember(m model.Member, c *model.Comparison) {
+	ck.effects.IsCorrupt = true
+	ck.markDiffering(m.Name)
+	const keep = "copy the data of every member; most likely the majority's data is right. Then replace this member while the others hold quorum"
+	ck.found.Add(finding.HashesDiffer, finding.Critical, m.Name, "has other data than the majority: "+ck.describeComparison(c), ck.advisor.ReplaceDiffering(keep, m))
+}
+
+// reportDispute reports members that have different data, where no majority shows which data is right.
+func (ck *Checker) reportDispute(names []string, c *model.Comparison) {
+	subject := "the members have different data, and no majority shows whether the data of " + plural.Enumerate(names) + " is right"
+	next := advice.Do("copy the data of every member, and do not replace any member until you know which data is right").Then(ck.advisor.CompareMembers())
+	empty := ck.Cluster.EmptyMajority()
+	if i := slices.IndexFunc(names, func(name string) bool { return slices.Contains(empty.Older, name) }); i >= 0 {
+		subject = "the data of " + names[i] + " differs from that of a majority that started empty"
+		next = ck.advisor.KeepDataOf(*ck.Cluster.Member(names[i]), empty.Empty)
+	}
+	ck.effects.IsCorrupt = true
+	ck.found.Add(finding.HashesDiffer, finding.Critical, "", subject+": "+ck.describeComparison(c), next)
+}
+
+func (ck *Checker) describeComparison(c *model.Comparison) string {
+	return fmt.Sprintf("task %s compared the hashes at revision %d%s", c.Task, c.Revision, ck.DescribeAgo(c.At))
+}
+
+// markDiffering marks a healthy member as unhealthy because its data differs. A member that is down keeps its current reason.
+func (ck *Checker) markDiffering(name string) {
+	for _, m := range ck.State.Members() {
+		if m.Name == name && m.Health == state.Healthy {
+			ck.markUnhealthy(m, string(finding.HashesDiffer), "has other data than the majority")
+		}
+	}
+}

@@ -1,0 +1,162 @@
+package checks
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A member on a new PVC has started without data. That is harmless if the member has copied the data from the others. If a quorum has
+// started that way, the cluster may look healthy although the data is lost.
+
+// checkNewClaims reports PVCs that are much younger than their cluster. The severity depends on whether other members or a backup had the
+// data.
+func (ck *Checker) checkNewClaims() {
+	began := ck.CreationTime()
+	if began.IsZero() {
+		return
+	}
+	var young, old []string
+	var created []time.Time
+	oldServes := false
+	restored := map[string][]string{} // The keys are the names of tasks.
+	for _, m := range ck.State.Members() {
+		c, known := m.Claim.Get()
+		if !known || c.Created.IsZero() || ck.diagnoser.IsScaledOut(*m.Member) {
+			continue
+		}
+		if c.RestoredBy != "" && ck.Now.Sub(ck.DataSince(c)) < facts.NewClaimReportedFor {
+			restored[c.RestoredBy] = append(restored[c.RestoredBy], m.Name)
+			continue
+		}
+		if ck.IsClaimYoung(c) {
+			young, created = append(young, m.Name), append(created, ck.DataSince(c))
+			continue
+		}
+		old, oldServes = append(old, m.Name), oldServes || m.IsReady()
+	}
+	for _, task := range phrase.SortedKeys(restored) {
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", "EtcdMemberTask "+task+" has restored the data of "+strings.Join(restored[task], ", "), advice.Do("compare it with what clients expect; the volumes from before are kept", ck.advisor.Plugin("archive list", ck.Cluster.Key.Argument())))
+	}
+	if ck.Size() > 1 && ck.diagnoser.AreAllVolumesNew() && ck.diagnoser.IsQuorumDataLost() {
+		return // No member has started, and QuorumLost reports the lost volumes.
+	}
+	if ck.reportEmptyMajority() {
+		return
+	}
+	if len(young) == 0 {
+		ck.reportLostVolumes()
+		return
+	}
+	last := slices.MaxFunc(created, time.Time.Compare)
+	message := fmt.Sprintf("the claim of %s was created %s ago, and the cluster %s ago", strings.Join(young, ", "), phrase.Age(ck.Now, last), phrase.Age(ck.Now, began))
+	b, backups := ck.Cluster.Backups.Get()
+	wanted := ck.Cluster.Wanted.Or(0)
+	switch copied := ck.WereReplacedOneByOne(created); {
+	case !copied && len(old) > 0 && !oldServes && len(young) >= model.Quorum(wanted):
+		// Members that start together without data can form a new cluster.
+		kept := strings.Join(old, ", ")
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+": it started without data, and "+kept+", which has older data, does not serve", advice.Do("keep claim and volume of "+kept+": they may hold the only copy. Compare the data that is served with what clients expect"))
+		ck.found.SetBrief("only " + kept + " has data from before " + phrase.Age(ck.Now, last) + " ago")
+		ck.found.Last().Rank = finding.RankUnexplained
+	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted):
+		kept := strings.Join(old, ", ")
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+": a quorum started without data at the same time, and only "+kept+" can have kept it", advice.Do("compare the data with what clients expect: writes that "+kept+" had not received are lost"))
+		ck.found.SetBrief("a quorum started without data " + phrase.Age(ck.Now, last) + " ago")
+	case copied || len(old) > 0 || len(young) < wanted:
+		ck.reportCopiedData(young, message)
+	case backups && !b.Full.Time.IsZero():
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+": it started without data. If it has restored the last backup, later writes are lost", advice.Do("compare its data with what clients expect, and look for the old volume", remedy.ListReleasedVolumes()))
+		ck.found.SetBrief("started without its data " + phrase.Age(ck.Now, last) + " ago")
+	case !ck.Cluster.Schedule.Value.Last.IsZero() && remedy.LocateSnapshots(ck.Cluster.Schedule.Value) == "":
+		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+": it started without data. CronJob "+ck.Cluster.Schedule.Value.CronJob+" may have an older snapshot",
+			advice.Do("stop what writes to it, suspend that CronJob so that its snapshots stay, and look for the old volume", remedy.ListReleasedVolumes()))
+		ck.found.SetBrief("started without its data " + phrase.Age(ck.Now, last) + " ago")
+	case !ck.Cluster.Schedule.Value.Last.IsZero():
+		s := ck.Cluster.Schedule.Value
+		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+": it started without data. The last snapshot is "+phrase.Age(ck.Now, s.Last)+" old",
+			advice.Lead("stop what writes to it, and delete nothing. If its old volume is not among the Released ones, restore the snapshot", ck.advisor.Restore("plan restore", "--from "+remedy.LocateSnapshots(s))))
+		ck.found.SetBrief("started without its data " + phrase.Age(ck.Now, last) + " ago")
+	default:
+		backup := "there is no backup"
+		if ck.Cluster.Key.Kind != model.KindEtcd {
+			backup = "no backup is known"
+		}
+		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+": it started without data, and "+backup+": what it held before is gone", advice.Do("stop what writes to it, delete nothing, and look for the old volume", remedy.ListReleasedVolumes()))
+		ck.found.SetBrief("started without its data " + phrase.Age(ck.Now, last) + " ago (" + backup + ")")
+	}
+}
+
+// reportEmptyMajority reports a quorum that serves although it has started empty, and returns whether there is one. A read from these members does
+// not show that they have caught up, because they may serve other data than the older members have.
+func (ck *Checker) reportEmptyMajority() bool {
+	majority := ck.RecentEmptyMajority()
+	var created []time.Time
+	for _, m := range ck.State.Members() {
+		if slices.Contains(majority.Empty, m.Name) && m.IsReady() {
+			created = append(created, m.Claim.Value.Created)
+		}
+	}
+	if len(created) < model.Quorum(ck.Size()) {
+		return false
+	}
+	older := *ck.Cluster.Member(majority.Older[0])
+	message := plural.Enumerate(majority.Empty) + " started without data on new PVCs" + ck.DescribeAgo(majority.Since) + ", and are a quorum: the original data may exist only on " + plural.Enumerate(majority.Older)
+	switch isTroubled := ck.State.IsSplit() || ck.State.IsCorrupt() || ck.IsAnyMemberDown(); {
+	case ck.State.IsSplit():
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message, nil) // ClusterSplit has the advice.
+	case ck.State.HashesCompared() && !isTroubled:
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", plural.Enumerate(majority.Empty)+" started without data on new PVCs"+ck.DescribeAgo(majority.Since)+", and all members have the same data now",
+			advice.Do("check that clients find their keys, because the empty members may have overwritten the data of "+plural.Enumerate(majority.Older)))
+	case ck.WereReplacedOneByOne(created) && !isTroubled:
+		// Volumes that were copied by hand look the same, and such a cluster is healthy.
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message, advice.Lead("unless you have copied these volumes yourself, compare the data before you replace any member", ck.advisor.RunOnMembers("doctor", "--hash")))
+	default:
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message, ck.advisor.KeepDataOf(older, majority.Empty))
+	}
+	ck.found.SetBrief("a quorum started without data" + ck.DescribeAgo(majority.Since))
+	return true
+}
+
+// reportLostVolumes reports members that served before their PVCs existed. This also finds a replaced PVC in a young cluster.
+func (ck *Checker) reportLostVolumes() {
+	var lost []string
+	for _, m := range ck.State.Members() {
+		c := m.Claim.Value
+		if m.HasServedBeforeClaim() && m.IsReady() && c.FilledBy+c.RestoredBy == "" && ck.Now.Sub(c.Created) < facts.NewClaimReportedFor {
+			lost = append(lost, m.Name)
+		}
+	}
+	if len(lost) > 0 && len(lost) < ck.Size() && len(ck.Cluster.MemberTasks) == 0 {
+		ck.reportCopiedData(lost, "the claim of "+strings.Join(lost, ", ")+" has replaced the one that it first served from")
+	}
+}
+
+// reportCopiedData reports members that get their data from the others. Only a linearizable read shows that a member has caught up. The
+// message says whether that was verified, because the advice is left out for files.
+func (ck *Checker) reportCopiedData(young []string, message string) {
+	unverified := ck.State.HasMember(func(m state.Member) bool {
+		published := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
+		publishedOnClaim := published && m.Published.Value.After(m.Claim.Value.Created)
+		read := m.Basis == model.SourceLive || publishedOnClaim
+		return slices.Contains(young, m.Name) && (!read || m.Health != state.Healthy)
+	})
+	switch message += ": it started without data"; {
+	case ck.State.IsCorrupt(), ck.earlier.HasFinding(func(f finding.Finding) bool { return f.Code == finding.ClusterSplit }): // The member may serve other data.
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message, nil)
+	case unverified:
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+", and whether it has caught up with the others is not verified", remedy.AskLive("check with --live that it has caught up"))
+	default:
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+", and has caught up with the others", nil)
+	}
+}

@@ -1,0 +1,105 @@
+package checks
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A cluster that serves can be one ordinary event away from an outage. These checks find such risks.
+
+// checkQuorumRisks reports what would make the next failure fatal. It reports nothing if quorum is lost already.
+func (ck *Checker) checkQuorumRisks() {
+	if ck.State.Quorum().State == state.QuorumIsLost || ck.State.IsSplit() || ck.Cluster.Unmanaged == model.ByEndpoints {
+		return
+	}
+	ck.checkPlacement()
+	ck.checkUnsafeVersion()
+	if n := ck.Cluster.Wanted.Or(0); n == 2 && ck.State.Len() == 2 && ck.CountSourceMembers() == 0 {
+		ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", "two members have none to spare: the cluster stops when either one does", advice.Do("add a third member, and restart neither until then"))
+	}
+	ready := ck.State.CountReady()
+	for _, m := range ck.State.Members() {
+		n := m.Node.Value
+		if !m.IsReady() {
+			continue
+		}
+		if state, next := ck.advisor.ExplainNodeTrouble(n); state != "" {
+			ck.found.Add(finding.QuorumAtRisk, finding.Warning, m.Name, "its "+state+": the member can be stopped at any moment", next)
+			ck.found.SetBrief("its " + state)
+		}
+		if n.ClockAhead != 0 && !ck.earlier.HasFinding(func(f finding.Finding) bool {
+			return f.Subject == m.Name && (f.IsAboutClock || f.Code == finding.HeartbeatInFuture)
+		}) {
+			ck.found.Add(finding.HeartbeatInFuture, finding.Notice, m.Name, facts.ClocksDiffer+facts.DescribeClock(n), advice.Do(remedy.SetClock(n)))
+		}
+		evictable := ck.Cluster.Unmanaged != model.StaticPods && ck.Cluster.Unmanaged != model.NotInPods
+		if n.Leaving && evictable && ready <= ck.State.Quorum().Needed && !ck.HasEphemeralData() {
+			message := "its node " + n.Name + " has been cordoned" + ck.DescribeDuration(n.LeavingSince) + ": a drain stops the cluster, which has no member to spare"
+			if ck.State.Quorum().Voters > 1 {
+				ck.found.Add(finding.QuorumAtRisk, finding.Warning, m.Name, message, advice.Do("stop the drain until all members serve, and force no eviction", advice.Kubectl("uncordon", n.Name)))
+			} else {
+				ck.found.Add(finding.QuorumAtRisk, finding.Notice, m.Name, message, advice.Do("drain the node when the cluster may be down; this says what else that depends on", advice.Plugin("doctor --drain", n.Name)))
+			}
+		}
+	}
+}
+
+// checkUnsafeVersion reports members of etcd 3.5.0 to 3.5.2, which can skip writes after a crash (etcd-io/etcd#13766).
+func (ck *Checker) checkUnsafeVersion() {
+	old := ck.SelectMembers(func(m model.Member) bool {
+		version := m.PodState.Value.Etcd.Image
+		if v, known := m.Version.Get(); known {
+			version = "etcd:" + v
+		}
+		return strings.Contains(version, "3.5.") && phrase.Regexp(`etcd[\w-]*:v?3\.5\.[0-2](?:\D|$)`).MatchString(version)
+	})
+	if len(old) > 0 {
+		verb := " run"
+		if len(old) == 1 {
+			verb = " runs"
+		}
+		ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", phrase.JoinNames(old)+verb+" etcd 3.5.0 to 3.5.2: after a crash under load, a member can silently lack writes that the others have",
+			ck.advisor.ChangeTemplate("upgrade to the newest patch release of 3.5"))
+	}
+}
+
+// checkPlacement reports a node or a zone without which there is no quorum.
+func (ck *Checker) checkPlacement() {
+	nodes, zones := map[string][]string{}, map[string][]string{}
+	voters := 0
+	for _, m := range ck.State.Members() {
+		if m.Vote == state.VoteNone {
+			continue
+		}
+		voters++
+		if node := m.PodState.Value.Node; node != "" && m.PodState.Value.Phase == "Running" {
+			nodes[node], zones[m.Node.Value.Zone] = append(nodes[node], m.Name), append(zones[m.Node.Value.Zone], m.Name)
+		}
+	}
+	fatal := func(members []string) bool { return voters > 2 && voters-len(members) < model.Quorum(voters) }
+	spread := func(over string) advice.Steps {
+		if ck.Cluster.Key.Kind == model.KindEtcd {
+			return ck.advisor.ChangeTemplate("spread the members over " + over + " by spec.schedulingConstraints of the Etcd")
+		}
+		return ck.advisor.ChangeTemplate("spread the members over " + over + " by a podAntiAffinity, and move one at a time; a volume that can't move needs 'replace'")
+	}
+	for _, node := range phrase.SortedKeys(nodes) {
+		if fatal(nodes[node]) {
+			ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", fmt.Sprintf("%d of %d members run on node %s, so the loss of that one node loses the quorum: %s", len(nodes[node]), voters, node, strings.Join(nodes[node], ", ")), spread("nodes"))
+			return
+		}
+	}
+	for _, zone := range phrase.SortedKeys(zones) {
+		if zone != "" && ck.Cluster.Zones > 2 && fatal(zones[zone]) {
+			ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", fmt.Sprintf("%d of %d members run in zone %s, so the loss of that one zone loses the quorum: %s", len(zones[zone]), voters, zone, strings.Join(zones[zone], ", ")), spread("zones"))
+		}
+	}
+}

@@ -1,0 +1,72 @@
+package checks
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// checkPodReadiness reports containers and readiness gates that keep pods unready although etcd serves. Most Services send no clients to
+// such pods.
+func (ck *Checker) checkPodReadiness() {
+	const unless = " (unless their Service publishes unready pods)" // Services are not read.
+	names, example := map[string][]string{}, map[string]state.Member{}
+	ready := 0
+	for _, m := range ck.State.Members() {
+		p := m.PodState.Value
+		if p.Ready == "True" {
+			ready++
+		}
+		if c := ck.findUnreadyContainer(m); c.Name != "" {
+			names[c.Name] = append(names[c.Name], m.Name)
+			example[c.Name] = m
+		}
+	}
+	for _, m := range ck.State.Members() {
+		if p := m.PodState.Value; p.Gate != "" && p.Ready == "False" && p.ContainersReady == "True" && ck.Now.Sub(p.Etcd.Since) > facts.StartGrace {
+			ck.found.Add(finding.ContainerNotReady, finding.Warning, m.Name, "readiness gate "+p.Gate+" has kept its pod unready"+ck.DescribeDuration(p.ReadySince)+", so it gets no clients although etcd is ready",
+				advice.Do("do not restart etcd; find out why the controller of that gate does not set its condition"))
+		}
+	}
+	for _, name := range phrase.SortedKeys(names) {
+		m := example[name]
+		works, state, option := "is ready", "it "+ck.DescribeContainer(m.PodState.Value.Other), "-p"
+		if name != m.PodState.Value.Etcd.Name {
+			state += ck.diagnoser.DiagnoseContainer(*m.Member, m.PodState.Value.Other).DescribeEvidence(name + state)
+		} else {
+			works, state, option = "serves", "its readiness probe fails", ""
+			if t := m.PodState.Value.Trouble; t.Reason == "Unhealthy" {
+				state += " (" + phrase.OneLine(t.Message) + ")"
+			}
+		}
+		message := fmt.Sprintf("container %s has not been ready%s in %s: %s", name, ck.DescribeDuration(m.PodState.Value.ReadySince), strings.Join(names[name], ", "), state)
+		next := advice.Do("do not restart etcd, and read that container's log", ck.advisor.ReadLogs(m.Pod, name, option))
+		if ready == 0 {
+			ck.found.Add(finding.ContainerNotReady, finding.Critical, "", "clients are cut off although etcd "+works+", since no pod is ready"+unless+": "+message, next)
+		} else {
+			ck.found.Add(finding.ContainerNotReady, finding.Warning, "", "clients are cut off from some members although etcd "+works+unless+": "+message, next)
+		}
+		ck.found.SetBrief("container " + name + " keeps pods unready: " + strings.Join(names[name], ", "))
+	}
+}
+
+// findUnreadyContainer returns the container that keeps the pod of a serving member unready. The Name is empty if there is no such
+// container.
+func (ck *Checker) findUnreadyContainer(m state.Member) model.Container {
+	p := m.PodState.Value
+	switch {
+	case p.Ready != "False" || !p.Deleting.IsZero() || ck.DescribeLostNode(*m.Member) != "":
+		return model.Container{}
+	case p.Etcd.Ready:
+		return p.Other
+	case m.Health == state.Healthy && p.Etcd.State == "Running" && ck.Now.Sub(facts.Later(p.ReadySince, p.Etcd.Since)) > facts.StartGrace:
+		return p.Etcd // The member has responded, so the probe is wrong.
+	}
+	return model.Container{}
+}

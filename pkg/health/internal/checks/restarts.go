@@ -1,0 +1,69 @@
+package checks
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// checkRestarts reports containers that are ready, but have restarted. A member can fail many times a day, and look healthy in between.
+func (ck *Checker) checkRestarts() {
+	for _, m := range ck.State.Members() {
+		pod := m.PodState.Value
+		for _, c := range m.Restarted {
+			since, memory := ck.Now.Sub(cmp.Or(c.Last.Time, c.Since)), c.Last.Reason == facts.OOMKilled
+			minor := !memory && c.Restarts < facts.ManyRestarts
+			if !c.Ready || since > 7*facts.RestartReportedFor || (minor && since > facts.RestartReportedFor) {
+				continue
+			}
+			message := "container " + c.Name + " runs now, but " + ck.DescribeContainer(c)
+			if c.Last.Time.IsZero() {
+				message = "container " + c.Name + " runs now, but has restarted " + plural.Of(c.Restarts, "time")
+			}
+			brief, next := "container "+c.Name+" keeps restarting", advice.Do("read its last log", ck.advisor.ReadLogs(m.Pod, c.Name, "-p"))
+			// The diagnosis reads the last run only if that run has just ended, so diagnose as of that time.
+			then := *ck.Facts
+			then.Now = cmp.Or(c.Last.Time, ck.Now)
+			d := diagnosis.New(&then).DiagnoseContainer(dropLogsSinceRestart(*m.Member, c), c)
+			message += d.DescribeEvidence(message)
+			// The restarts continue, unless the time since the last restart is much longer than the usual interval.
+			usual := c.Last.Time.Sub(pod.Created) / time.Duration(max(c.Restarts, 1))
+			frequent := c.Restarts >= facts.ManyRestarts && (usual < 2*facts.RestartReportedFor || c.Restarts > 3*facts.ManyRestarts)
+			goesOn := frequent && c.Last.Time.Sub(pod.Created) > facts.SettlingTime && since < min(max(time.Hour, 2*usual), facts.RestartReportedFor)
+			switch {
+			case memory:
+				brief, next = "container "+c.Name+" is killed for memory (OOMKilled)", ck.advisor.RaiseMemoryOfAll(*m.Member, c)
+			case d.Name != "" && goesOn:
+				message, brief = d.DescribeCause()+": "+message, d.DescribeCause()+" (it keeps restarting)"
+				if d.Has(diagnosis.Survivable) || d.Name == diagnosis.ProbeKills || d.Name == diagnosis.StoppedFromOutside { // The member has recovered from any other cause.
+					next = ck.advisor.Fix(d)
+				}
+			}
+			if recentOOMKill := memory && since < facts.RestartReportedFor; goesOn || recentOOMKill {
+				ck.found.Add(finding.ContainerRestarts, finding.Warning, m.Name, message, next)
+			} else {
+				ck.found.Add(finding.ContainerRestarts, finding.Notice, m.Name, message, next)
+			}
+			ck.found.SetBrief(brief)
+		}
+	}
+}
+
+// dropLogsSinceRestart returns the member without the log entries since a container's restart. These entries cannot say why the container
+// ended.
+func dropLogsSinceRestart(m model.Member, c model.Container) model.Member {
+	m.Logs = slices.Clone(m.Logs)
+	for i, l := range m.Logs {
+		if !l.Previous {
+			m.Logs[i].Entries = slices.DeleteFunc(slices.Clone(l.Entries), func(e model.LogEntry) bool { return e.Time.IsZero() || e.Time.After(c.Last.Time) })
+		}
+	}
+	return m
+}

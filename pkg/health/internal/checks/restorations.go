@@ -1,0 +1,94 @@
+package checks
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+const (
+	// A restoration that may have lost writes is a warning during lossWarned. A restoration is a notice during restorationNoticed.
+	lossWarned         = 24 * time.Hour
+	restorationNoticed = 7 * 24 * time.Hour
+
+	// etcd-druid's backup sidecar restores with etcd's default name and peer URL, from which etcd derives these IDs.
+	restoredID        = "8e9e05c52164694d"
+	restoredClusterID = "cdf818194e3a8c32"
+)
+
+// checkRestorations reports data that was replaced without a person's request. ClaimYoung reports what a task has restored.
+func (ck *Checker) checkRestorations() {
+	for _, m := range ck.State.Members() {
+		r := m.Restoration
+		if r == nil {
+			ck.checkSidecarRestoration(*m.Member)
+			continue
+		}
+		if r.Status != string(v1alpha1.OutcomeSucceeded) || r.Start.IsZero() || ck.Now.Sub(r.Start) > restorationNoticed {
+			continue
+		}
+		switch when := phrase.Age(ck.Now, r.Start) + " ago"; {
+		case m.Claim.Value.RestoredBy != "" && m.Claim.Value.Created.After(r.Start): // A task has replaced that data since.
+		case r.WritesMayBeLost && r.Reason != v1alpha1.ReasonRestoredByTask:
+			ck.reportLostWrites(*m.Member, ck.Now.Sub(r.Start) < lossWarned, "its data was replaced "+when+": "+cmp.Or(r.Message, "writes may be lost"), when)
+			if f := ck.found.Last(); f.Severity == finding.Warning && r.Type == "" && advice.WritesLost(r) {
+				f.Severity, f.Brief = finding.Critical, "has lost data: it was replaced "+when
+			}
+		case r.Reason == v1alpha1.RestorationReasonDataCorrupt:
+			ck.found.Add(finding.DataRestored, finding.Notice, m.Name, "its data was corrupt "+when+", and it has copied the leader's since: no write is lost",
+				advice.Do("check its volume and its node, if that happens again; what was found", ck.advisor.Plugin("timeline", m.Name)))
+		}
+	}
+}
+
+// checkSidecarRestoration reports a member that has the IDs which the backup sidecar gives to restored data. The IDs are permanent, so they
+// do not show when the data was restored.
+func (ck *Checker) checkSidecarRestoration(m model.Member) {
+	if ck.Cluster.Key.Kind != model.KindEtcd || m.ID.Value != restoredID || m.ClusterID.Value != restoredClusterID {
+		return
+	}
+	if ck.earlier.HasFinding(func(f finding.Finding) bool { return f.Code == finding.ClaimYoung && f.Severity != finding.Notice }) {
+		return // ClaimYoung says more about the same loss.
+	}
+	pod, began := m.PodState.Value, ck.CreationTime()
+	// The data was restored between the creation of the PVC and the last start of etcd.
+	earliest, started := facts.Later(began, ck.DataSince(m.Claim.Value)), cmp.Or(pod.Etcd.Since, pod.Created)
+	if began.IsZero() || started.IsZero() || ck.Now.Sub(started) > restorationNoticed {
+		return
+	}
+	const restored, lost = "was restored from its backup by the sidecar, as its ID shows, ", ": writes after the last snapshot may be lost"
+	when := "between " + phrase.Age(ck.Now, earliest) + " ago and etcd's last start " + phrase.Age(ck.Now, started) + " ago"
+	if started.Sub(earliest) < time.Minute {
+		when = phrase.Age(ck.Now, started) + " ago"
+	}
+	// A cluster that is new starts from a backup on purpose, as after a migration.
+	anew := pod.Etcd.Restarts == 0 && pod.Created.Sub(began) < time.Minute
+	ck.reportLostWrites(m, !anew && ck.Now.Sub(earliest) < lossWarned, restored+when+lost, when)
+}
+
+func (ck *Checker) reportLostWrites(m model.Member, recent bool, message, when string) {
+	next := advice.Do("restart its clients, which may cache what is lost and miss changes, and compare the data with what they expect")
+	if ck.Cluster.Key.Kind == model.KindEtcd {
+		next = next.Do("why it happened", ck.advisor.ReadLogs(m.Pod, "backup-restore"))
+	} else {
+		next = next.Then(advice.Lead("if a snapshot has more, restore that", ck.advisor.Restore("plan restore", "--from "+cmp.Or(remedy.LocateSnapshots(ck.Cluster.Schedule.Value), "file="+ck.Cluster.Key.Name+".db"))))
+	}
+	if !recent {
+		ck.found.Add(finding.DataRestored, finding.Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless that was done"))
+		return
+	}
+	for _, other := range ck.State.Members() {
+		if keep := ck.advisor.KeepOnlyCopy(*other.Member); keep != nil && !other.IsReady() {
+			next = keep
+		}
+	}
+	ck.found.Add(finding.DataRestored, finding.Warning, m.Name, message, next)
+	ck.found.SetBrief("may have lost writes: its data was replaced " + when)
+}

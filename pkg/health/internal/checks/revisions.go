@@ -1,0 +1,85 @@
+package checks
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// checkRevisions compares members that have applied the same raft entries. Such members have the same revision unless their data differs
+// (etcd-io/etcd#13766). During writes, the index and the revision in one response can be from different moments, so only idle members prove
+// a difference.
+func (ck *Checker) checkRevisions() {
+	ahead, behind := ck.Cluster.Diverged()
+	if ahead == nil {
+		ahead, behind = ck.findPublishedDivergence()
+	}
+	if ahead != nil {
+		message := fmt.Sprintf("%s has revision %d, and %s only %d, which no lag explains: they serve different data", ahead.Name, ahead.Revision.Value, behind.Name, behind.Revision.Value)
+		ck.effects.IsCorrupt = true
+		ck.found.Add(finding.RevisionsDiffer, finding.Critical, "", message, advice.Do("replace no member, since the majority may be wrong; save the data of "+ahead.Name+" first",
+			ck.advisor.SaveSnapshot(*ahead)).Do("then see", advice.Plugin("explain RevisionsDiffer")))
+		return
+	}
+	type point struct {
+		cluster string
+		applied int64
+	}
+	at, busy := map[point]map[int64][]string{}, map[point]bool{}
+	for _, m := range ck.State.Members() {
+		if m.Revision.Source != model.SourceLive || m.RaftAppliedIndex.Source != model.SourceLive || m.Lag.Value > 0 {
+			continue
+		}
+		p := point{m.ClusterID.Value, m.RaftAppliedIndex.Value}
+		if at[p] == nil {
+			at[p] = map[int64][]string{}
+		}
+		at[p][m.Revision.Value] = append(at[p][m.Revision.Value], m.Name)
+		busy[p] = busy[p] || !m.Live.Value.Idle
+	}
+	points := slices.SortedFunc(maps.Keys(at), func(a, b point) int {
+		return cmp.Or(cmp.Compare(a.cluster, b.cluster), cmp.Compare(a.applied, b.applied))
+	})
+	for _, p := range points {
+		if by := at[p]; len(by) > 1 {
+			var parts []string
+			for revision, names := range by {
+				parts = append(parts, fmt.Sprintf("%s: %d", strings.Join(names, ", "), revision))
+			}
+			slices.Sort(parts)
+			severity, next := finding.Notice, "compare their data: add --hash"
+			if !busy[p] {
+				severity, next = finding.Warning, "their data differs, so save a snapshot of each member, and replace none until you know which data is right"
+			}
+			ck.found.Add(finding.RevisionsDiffer, severity, "", fmt.Sprintf("members have different revisions at raft index %d: %s", p.applied, strings.Join(parts, "; ")), advice.Do(next))
+		}
+	}
+}
+
+// findPublishedDivergence is Cluster.Diverged for published statuses. They may be from different times, because a revision is published together with
+// its applied index. It returns nil if no two members prove different data.
+func (ck *Checker) findPublishedDivergence() (ahead, behind *model.Member) {
+	var serving []*model.Member
+	for _, m := range ck.State.Members() {
+		isPublished := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
+		isOneSample := m.Revision.Source == m.Basis && m.RaftAppliedIndex.Source == m.Basis && m.ClusterID.Source == m.Basis
+		if isPublished && isOneSample && m.Health == state.Healthy {
+			serving = append(serving, m.Member)
+		}
+	}
+	for _, a := range serving {
+		for _, b := range serving {
+			if a.ClusterID.Value == b.ClusterID.Value && model.Outruns(a.Revision.Value-b.Revision.Value, a.RaftAppliedIndex.Value-b.RaftAppliedIndex.Value) {
+				return a, b
+			}
+		}
+	}
+	return nil, nil
+}

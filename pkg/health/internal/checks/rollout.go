@@ -1,0 +1,188 @@
+package checks
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These checks report a StatefulSet's rolling update that is unfinished, stuck, or about to break the next member.
+
+// checkRollout reports an update of the template that has not reached all pods.
+func (ck *Checker) checkRollout(s model.StatefulSet) {
+	next, failing := ck.locateRollout(s)
+	if next >= 0 && failing >= 0 && s.UpdateStrategy == "RollingUpdate" {
+		ck.reportFailingRollout(s, ck.State.At(next), ck.State.At(failing))
+		return
+	}
+	atPartition := next < 0 && s.Partition > 0 && s.UpdateStrategy == "RollingUpdate"
+	switch old, hangs := ck.ListOutdatedPods(); {
+	case hangs != "" && (s.PodManagement == "OrderedReady" || s.UpdateStrategy == "OnDelete"):
+		// See processReplica in pkg/controller/statefulset/stateful_set_control.go of Kubernetes, and "forced
+		// rollback" in its documentation.
+		ck.found.Add(finding.RolloutPending, finding.Warning, "", "pods of an older template: "+strings.Join(old, ", ")+"; etcd is not running in "+hangs+", and Kubernetes does not replace such a pod by itself",
+			ck.advisor.GuardRestart(advice.Do("if the template is correct now, delete that pod, which runs no etcd", ck.advisor.ChangePod("delete pod", hangs))))
+	case len(old) > 0 && failing >= 0:
+		bad := ck.State.At(failing)
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; the new template fails in "+bad.Name+describeImage(bad.PodState.Value.Etcd), advice.Do("replace no other pod").Then(ck.undoRollout(s, *bad.Member)))
+	case len(old) > 0 && atPartition && len(ck.Cluster.MemberTasks) == 0:
+		ck.reportPartition(s, old)
+	case len(old) > 0 && s.UpdateStrategy == "OnDelete" && ck.Cluster.Key.Kind == model.KindStatefulSet && len(ck.Cluster.MemberTasks) == 0:
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; update strategy OnDelete does not replace them"+ck.describeMixedImages(), ck.advisor.GuardRestart(advice.Lead("replace them one at a time", ck.advisor.Roll("roll-pods", ""))))
+	case len(old) > 0:
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", "), advice.Do("restart nothing else until all have revision "+s.UpdateRevision))
+	case s.Generation > s.ObservedGeneration && s.ObservedGeneration > 0:
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "the StatefulSet was changed, and its controller has not processed that yet", nil)
+	}
+}
+
+// reportPartition reports an update that waits for a person, and not for a pod.
+func (ck *Checker) reportPartition(s model.StatefulSet, old []string) {
+	mixed := ck.describeMixedImages()
+	message := fmt.Sprintf("the rollout has stopped at partition %d, and Kubernetes never updates %s%s", s.Partition, strings.Join(old, ", "), mixed)
+	cure := ck.advisor.ChangeTemplate("lower the partition by one, each time when all members are healthy", ck.advisor.SetPartition(min(s.Partition, s.Replicas)-1))
+	if s.Owner != "" {
+		cure = advice.Do("find out why " + s.Owner + ", which manages the StatefulSet, does not go on")
+	}
+	if mixed == "" || ck.Now.Sub(ck.updatedSince()) < 24*time.Hour {
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", message, cure)
+		return
+	}
+	ck.found.Add(finding.RolloutPending, finding.Warning, "", message, cure)
+	ck.found.SetBrief(fmt.Sprintf("an upgrade has stopped at partition %d", s.Partition))
+}
+
+var minorVersion = regexp.MustCompile(`:v?(3\.\d+)\.\d`)
+
+// describeMixedImages continues a message with the minor versions of etcd in the pods' images, if these differ.
+func (ck *Checker) describeMixedImages() string {
+	minors := map[string]bool{}
+	for _, m := range ck.State.Members() {
+		if v := minorVersion.FindStringSubmatch(m.PodState.Value.Etcd.Image); v != nil {
+			minors[v[1]] = true
+		}
+	}
+	if len(minors) < 2 {
+		return ""
+	}
+	return "; two minor versions of etcd, " + strings.Join(phrase.SortedKeys(minors), " and ") + ", have run together" + ck.DescribeDuration(ck.updatedSince())
+}
+
+// updatedSince returns when the first pod got the current template. It returns zero if no pod has that template.
+func (ck *Checker) updatedSince() (first time.Time) {
+	for _, m := range ck.State.Members() {
+		if p := m.PodState.Value; p.RevisionHash == ck.Cluster.Set.Value.UpdateRevision && (first.IsZero() || p.Created.Before(first)) {
+			first = p.Created
+		}
+	}
+	return first
+}
+
+// updateFailsAfter is how long an updated pod can be unready before the rollout counts as failed.
+const updateFailsAfter = 10 * time.Minute
+
+// locateRollout returns the indexes of the member that the StatefulSet controller replaces next, and of a member that fails with the new
+// template. An index is -1 if there is no such member.
+func (ck *Checker) locateRollout(s model.StatefulSet) (next, failing int) {
+	next, failing = -1, -1
+	for i, m := range ck.State.Members() {
+		pod, known := m.PodState.Get()
+		ordinal, ours := model.Ordinal(ck.Cluster.Key.Name, m.Pod)
+		switch {
+		case !known || !ours || s.UpdateRevision == "" || pod.RevisionHash == "":
+		case pod.RevisionHash != s.UpdateRevision:
+			if ordinal >= s.Partition && pod.Deleting.IsZero() {
+				next = i // The members are sorted, so the highest ordinal wins.
+			}
+		case ck.isPodFailing(pod):
+			failing = i
+		}
+	}
+	return next, failing
+}
+
+// reportFailingRollout reports an update whose new pods fail while others still have to be replaced. The StatefulSet controller replaces the pod
+// with the highest ordinal first, and waits until it is ready. Without a readiness probe a container counts as ready whenever it runs.
+func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Member) {
+	message := fmt.Sprintf("the new template fails in %s%s: it %s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeContainer(bad.PodState.Value.Etcd))
+	if bad.PodState.Value.Etcd.State == "Running" {
+		message = fmt.Sprintf("the new template fails in %s%s, which has not been ready%s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeDuration(bad.PodState.Value.ReadySince))
+	}
+	cure := ck.stopRollout(s, after.Pod, *bad.Member)
+	left := 0
+	for _, m := range ck.State.Members() {
+		if m.Name != after.Name && m.IsReady() {
+			left++
+		}
+	}
+	switch needed := model.Quorum(ck.Cluster.Wanted.Or(0)); {
+	case bad.PodState.Value.Etcd.Probed, !facts.HasRun(bad.PodState.Value.Etcd):
+		ck.found.Add(finding.RolloutFails, finding.Warning, "", message+fmt.Sprintf("; the rollout waits until it is ready, then replaces %s", after.Name), cure)
+	case left >= needed:
+		ck.found.Add(finding.RolloutFails, finding.Warning, "", message+fmt.Sprintf("; the rollout goes on to %s, since the container has no readiness probe", after.Name), cure)
+	default:
+		ck.found.Add(finding.RolloutFails, finding.Critical, "", fmt.Sprintf("the rollout is about to replace %s, and quorum is then lost: %s; without a readiness probe the rollout does not wait for it", after.Name, message), cure)
+	}
+	ck.found.SetBrief("the rollout fails in " + bad.Name + ", and " + after.Name + " is next")
+}
+
+// isPodFailing reports whether the containers of a pod can't start, end again and again, or stay unready.
+func (ck *Checker) isPodFailing(p model.Pod) bool {
+	stuck := func(c model.Container) bool {
+		cannotStart := strings.Contains(c.Reason, "Image") || strings.HasSuffix(c.Reason, "Error")
+		return c.State != "Running" && !c.Ready && (facts.HasExited(c) || cannotStart)
+	}
+	initStuck := p.Init.Name != "" && stuck(p.Init)
+	staysUnready := p.Ready == "False" && !p.ReadySince.IsZero() && ck.Now.Sub(facts.Later(p.ReadySince, p.Created)) > updateFailsAfter
+	return p.Deleting.IsZero() && (stuck(p.Etcd) || initStuck || staysUnready)
+}
+
+func describeImage(c model.Container) string {
+	if c.Image == "" {
+		return ""
+	}
+	return " (image " + c.Image + ")"
+}
+
+// stopRollout returns the advice to stop the update before the next pod, and to undo the update.
+func (ck *Checker) stopRollout(s model.StatefulSet, next string, bad model.Member) advice.Steps {
+	undo, failing := ck.undoRollout(s, bad), bad.Pod
+	if ck.Cluster.Key.Kind == model.KindEtcd || s.Owner != "" {
+		return undo.Do(", and restart no other member")
+	}
+	ordinal, _ := model.Ordinal(ck.Cluster.Key.Name, next)
+	if ck.HasOldTemplateSameImage(bad) {
+		return advice.Do("do not delete any other pod. Stop the rollout by a partition, and lower it later", ck.advisor.SetPartition(ordinal+1)).Then(undo)
+	}
+	return advice.Do("delete no other pod. Stop the rollout by a partition (lower it later), undo it, and recreate pod "+failing,
+		slices.Insert(ck.listUndoCommands(failing), 0, ck.advisor.SetPartition(ordinal+1))...)
+}
+
+// undoRollout returns the advice to go back to the previous template.
+func (ck *Checker) undoRollout(s model.StatefulSet, bad model.Member) advice.Steps {
+	switch {
+	case ck.HasOldTemplateSameImage(bad):
+		return advice.Do("make the image available, because the previous template has the same image")
+	case ck.Cluster.Key.Kind == model.KindEtcd:
+		return advice.Do("undo the change in the Etcd")
+	case s.Owner != "":
+		return advice.Do(fmt.Sprintf("undo the change in %s, which manages the StatefulSet", s.Owner))
+	}
+	return advice.Do("undo it", ck.listUndoCommands(bad.Pod)...)
+}
+
+// listUndoCommands returns the commands that go back to the previous template. They also delete the failing pod, which Kubernetes does not
+// always replace.
+func (ck *Checker) listUndoCommands(failing string) []advice.Command {
+	return []advice.Command{ck.advisor.UndoSet(), ck.advisor.ChangePod("delete pod", failing).With(remedy.IgnoreNotFound)}
+}

@@ -1,0 +1,121 @@
+package checks
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// checkStatefulSet reports a StatefulSet that is missing, is terminating or has the wrong size, and runs the checks of its rollout and
+// settings.
+func (ck *Checker) checkStatefulSet() {
+	n, wantedKnown := ck.Cluster.Wanted.Get()
+	if ck.Cluster.NoSet && wantedKnown && n > 0 && len(ck.Cluster.Members) > 0 {
+		next := advice.Do("find out who deleted it, and restart no pod")
+		if e, druid := ck.Cluster.Etcd.Get(); druid && e.StatusMembers < n {
+			// etcd-druid would create the StatefulSet with too few replicas, and the StatefulSet controller would delete the other pods.
+			next = next.Do("suspend druid until status.members is complete", ck.advisor.AnnotateEtcd(remedy.SuspendAnnotation))
+		} else if druid {
+			next = next.Do("druid recreates it when it reconciles", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
+		}
+		ck.found.Add(finding.StatefulSetMissing, finding.Warning, "", "there is no StatefulSet "+ck.Cluster.Key.Name+": a pod that ends is not recreated", next)
+	}
+	s, known := ck.Cluster.Set.Get()
+	if !known {
+		return
+	}
+	if _, scales := ck.Cluster.Etcd.Value.Scaling(); ck.Cluster.Key.Kind == model.KindEtcd && wantedKnown && s.Replicas != n && !scales {
+		severity := finding.Notice
+		if s.Replicas < n {
+			severity = finding.Warning // The pods with the highest ordinals are being removed.
+		}
+		next := advice.Do("wait for druid to reconcile; if it does not, check its last operation", ck.advisor.Kubectl("get etcd", ck.Cluster.Key.Name, "-o", "yaml"))
+		if e := ck.Cluster.Etcd.Value; e.Suspended {
+			next = advice.Do("druid changes nothing while it is suspended")
+			if i := slices.IndexFunc(ck.Cluster.MemberTasks, func(t model.MemberTask) bool { return t.UID == e.SuspendedBy }); i >= 0 {
+				next = advice.Do("task/" + ck.Cluster.MemberTasks[i].Name + " has suspended druid: let it end, or abort it")
+			}
+		}
+		ck.found.Add(finding.ReplicasDiffer, severity, "", fmt.Sprintf("the StatefulSet has %s, and the Etcd specifies %d", plural.Of(s.Replicas, "replica"), n), next)
+	}
+	if !s.Deleting.IsZero() && ck.Now.Sub(s.Deleting) > facts.TerminationOverdue {
+		ck.found.Add(finding.StatefulSetMissing, finding.Warning, "", "StatefulSet "+ck.Cluster.Key.Name+" has been Terminating"+ck.DescribeDuration(s.Deleting)+": a pod that ends is not recreated",
+			advice.Do("restart no pod, and find out who deleted it and which finalizer keeps it", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name, "-o", "yaml")))
+	}
+	ck.checkRollout(s)
+	ck.checkOrderedCreation(s)
+	ck.checkInitialClusterState(s)
+}
+
+// checkInitialClusterState reports a template whose members would form an empty cluster if a quorum lost their volumes. A cluster that does
+// not serve yet may still need the state "new" for its first start. A restored cluster does not, and etcd's own guard no longer works
+// there, because the IDs have changed.
+func (ck *Checker) checkInitialClusterState(s model.StatefulSet) {
+	if ck.Cluster.Key.Kind != model.KindStatefulSet || s.Replicas < 2 || ck.HasEphemeralData() {
+		return
+	}
+	isRestored := ck.HasMember(func(m model.Member) bool { return m.Claim.Value.RestoredBy != "" })
+	isJustRestored := ck.HasMember(func(m model.Member) bool {
+		return m.Claim.Value.RestoredBy != "" && ck.Now.Sub(m.Claim.Value.Created) < facts.NewClaimReportedFor
+	})
+	isServing := ck.State.Len() >= s.Replicas && !ck.IsAnyMemberDown()
+	risk := fmt.Sprintf("if %d members lose their volumes, they can form an empty cluster that accepts writes", model.Quorum(s.Replicas))
+	const fix = "set --initial-cluster-state=existing in the template, which members with data ignore"
+	switch {
+	case s.Bootstraps && (isServing || isRestored):
+		ck.found.Add(finding.BootstrapsAgain, finding.Notice, "", "etcd starts with initial cluster state new: "+risk, ck.advisor.ChangeTemplate(fix))
+	case s.InitialStateUnknown && isJustRestored && !ck.HasMember(ck.CanRejoinAutomatically):
+		ck.found.Add(finding.BootstrapsAgain, finding.Notice, "", "the cluster was restored, and the template does not show etcd's initial cluster state: with the state new, "+risk,
+			advice.Lead("check the ConfigMaps and the start script. Unless they choose the state existing, ", ck.advisor.ChangeTemplate(fix)))
+	}
+}
+
+// checkOrderedCreation reports a deadlock under OrderedReady. The StatefulSet waits for one pod to become ready, and that pod needs the
+// missing pods for a quorum.
+func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
+	if s.PodManagement != "OrderedReady" {
+		return
+	}
+	var missing []string
+	waitsFor, alive := "", 0
+	var blocker model.Pod
+	for _, m := range ck.State.Members() {
+		pod, known := m.PodState.Get()
+		switch {
+		case m.IsSurplus:
+		case !known && !m.NoPod && m.Health != state.Missing:
+			return // The pod was not read.
+		case !known, pod.Phase == "Succeeded", pod.Phase == "Failed":
+			missing = append(missing, m.Name)
+		case pod.Ready != "True" && waitsFor == "" && len(missing) == 0:
+			waitsFor, blocker = m.Name, pod
+			alive++
+		default:
+			alive++
+		}
+	}
+	waitsForProbe := waitsFor != "" && blocker.Etcd.State == "Running" && blocker.Etcd.Probed
+	quorumLacksPods := len(missing) > 0 && ck.Cluster.PodsRead && alive < model.Quorum(ck.Cluster.Wanted.Or(0))
+	if !waitsForProbe || !quorumLacksPods {
+		return
+	}
+	cure := advice.Do("let it create all pods at once; pods and claims stay", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name).With("-o yaml").
+		Pipe(advice.Program("sed", "s/: OrderedReady/: Parallel/")).Pipe(advice.Kubectl("replace --force --cascade=orphan -f -")))
+	if s.Owner != "" {
+		cure = advice.Do(s.Owner + " manages the StatefulSet, and must not change this back").Then(cure)
+	}
+	if ck.diagnoser.IsQuorumDataLost() {
+		cure = advice.Lead("do not create the missing pods, because they have no data and can form an empty cluster. Restore the cluster instead", ck.advisor.Restore("plan restore", ""))
+	}
+	ck.found.Add(finding.StatefulSetWaits, finding.Critical, "", fmt.Sprintf("the StatefulSet waits until %s is ready before it creates %s (podManagementPolicy OrderedReady), and %s needs them for a quorum: this does not end by itself",
+		waitsFor, strings.Join(missing, " and "), waitsFor), ck.advisor.PreferRebuild(cure))
+	ck.found.SetBrief("the StatefulSet waits for " + waitsFor + " (before it creates " + strings.Join(missing, " and ") + ")")
+}

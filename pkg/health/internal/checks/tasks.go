@@ -1,0 +1,75 @@
+package checks
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// checkTasks reports the cluster's unfinished EtcdMemberTasks.
+func (ck *Checker) checkTasks() {
+	for _, t := range ck.Cluster.MemberTasks {
+		name := "EtcdMemberTask " + t.Name
+		if t.Type != "" {
+			name += " (" + t.Type + ")"
+		}
+		rollout := func(verb string) advice.Command { return ck.advisor.Plugin("rollout "+verb, "task/"+t.Name) }
+		t.Message, t.Stalled = ck.Route.Message(t.Message), ck.Route.Message(t.Stalled)
+		left := "check that " + ck.ControllerName() + " runs, and read its log: it then continues the task; restart no member until then"
+		switch {
+		case ck.IsControllerDown(t):
+			severity, brief := finding.Warning, ck.ControllerDown+", so task/"+t.Name+" can't go on"
+			if !facts.HasBegun(t) {
+				severity = finding.Notice
+			}
+			ck.found.Add(finding.TaskNotPickedUp, severity, "", brief+": it is "+cmp.Or(t.Phase, "new")+describeTaskProgress(t), advice.Do(ck.Route.Message(ck.ControllerCure)))
+			ck.found.SetBrief(brief)
+		case ck.IsTaskUnwatched(t):
+			ck.found.Add(finding.TaskNotPickedUp, finding.Warning, "", fmt.Sprintf("no controller has updated %s for %s: it is %s%s", name, phrase.Age(ck.Now, t.Watched), t.Phase, describeTaskProgress(t)), advice.Do(left))
+			ck.found.SetBrief(fmt.Sprintf("no controller has updated EtcdMemberTask %s for %s", t.Name, phrase.Age(ck.Now, t.Watched)))
+		case t.Phase != "" && !t.Unseen.IsZero() && !ck.FreshnessUnknown && ck.Now.Sub(t.Unseen) > facts.PickedUpWithin:
+			severity := finding.Warning
+			if t.Watched.IsZero() {
+				severity = finding.Notice // There is no sign that the task has begun.
+			}
+			ck.found.Add(finding.TaskNotPickedUp, severity, "", fmt.Sprintf("no controller has acted on the last change of %s for %s: it is %s%s", name, phrase.Age(ck.Now, t.Unseen), t.Phase, describeTaskProgress(t)), advice.Do(left))
+			ck.found.SetBrief(fmt.Sprintf("no controller has acted on the last change of EtcdMemberTask %s for %s", t.Name, phrase.Age(ck.Now, t.Unseen)))
+		case t.Stalled != "":
+			ck.found.Add(finding.TaskStalled, finding.Warning, "", name+" is stalled: "+t.Stalled, advice.Do("resolve what it waits for, and it continues; or end it", rollout("abort")))
+			ck.found.SetBrief("EtcdMemberTask " + t.Name + " is stalled")
+		case t.Phase == "" && !ck.FreshnessUnknown && ck.Now.Sub(t.Created) > facts.PickedUpWithin:
+			ck.found.Add(finding.TaskNotPickedUp, finding.Notice, "", fmt.Sprintf("no controller has picked up %s for %s", name, phrase.Age(ck.Now, t.Created)), advice.Do("check that "+ck.ControllerName()+" runs; without it, delete the task", ck.advisor.Kubectl("delete etcdmembertasks.druid.gardener.cloud", t.Name)))
+		default:
+			next := advice.Do("follow it; 'rollout pause' and 'rollout abort' stop it", rollout("status"))
+			switch v1alpha1.TaskDesired(t.Desired) {
+			case v1alpha1.DesiredRun:
+			case v1alpha1.DesiredPaused:
+				next = advice.Do("end it with 'rollout abort', or let it go on", rollout("resume"))
+			case v1alpha1.DesiredAborted:
+				next = advice.Do("show it", rollout("status"))
+			}
+			ck.found.Add(finding.TaskInProgress, finding.Notice, "", name+" is "+cmp.Or(t.Phase, "new")+describeTaskProgress(t), next)
+		}
+	}
+}
+
+// describeTaskProgress continues a sentence that ends with the task's phase.
+func describeTaskProgress(t model.MemberTask) string {
+	text := ""
+	if t.Step != "" {
+		text = " at " + t.Step
+	}
+	if t.Phase != "" && t.Type != "moveLeader" {
+		text += fmt.Sprintf(", %d of %d members done", t.Done, t.Members)
+	}
+	if t.Message != "" {
+		text += ": " + t.Message
+	}
+	return text
+}

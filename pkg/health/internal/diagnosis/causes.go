@@ -1,0 +1,321 @@
+package diagnosis
+
+// Cause is a known reason for a failure.
+type Cause struct {
+	// Name identifies the cause, and is also the name of the directory with its samples in pkg/health/testdata/causes.
+	Name string
+	// pattern is matched against logs, events and the container's state. The first group that is not empty becomes Diagnosis.Detail.
+	pattern string
+	// Meaning says what has happened, in a few words that follow the member's name.
+	Meaning string
+	Traits  Traits
+}
+
+// Traits say how a cause is weighed, and what the cause implies.
+type Traits uint
+
+const (
+	// Unusable means that the member will never serve with its current data.
+	Unusable Traits = 1 << iota
+	// Symptom means that members also log the message when something else is wrong, so an unknown error can count for more.
+	Symptom
+	// Survivable means that a member can serve despite the cause. Such a cause is also reported for members that serve.
+	Survivable
+	// LoggedAsInfo means that the message counts even at the level info.
+	LoggedAsInfo
+	// ByKubelet means that the kubelet can report the cause. The kubelet's other errors, such as a full disk, are about the node and not
+	// about etcd.
+	ByKubelet
+	// InObjects means that Kubernetes objects show the cause, instead of a message.
+	InObjects
+)
+
+// KnownCauses returns the table of causes. The first matching row wins, so a cause comes before its effects. For example, a full disk comes
+// before damaged data.
+//
+// To add a cause, add a name in cause_names.go, a row here, a fix in remedy/fixes.go, a sample in pkg/health/testdata/causes/NAME, and a
+// line in docs/inspect/log-causes.md.
+func KnownCauses() []Cause {
+	return []Cause{
+		// The container can't start, or is killed.
+		{
+			OutOfMemory, `^OOMKilled|runtime: out of memory|cannot allocate memory|container init was OOM-killed`,
+			"it runs out of memory (OOMKilled)", ByKubelet,
+		},
+		{
+			BitnamiImageGone, `(?:docker\.io/|[" ])bitnami/((?:etcd|os-shell|bitnami-shell):[\w.-]+).*(?:not found|manifest unknown|can't be pulled)`,
+			"Bitnami has withdrawn its image", ByKubelet,
+		},
+		{
+			ImageNotPulled, `Failed to pull image|can't be pulled`,
+			"its image can't be pulled", ByKubelet,
+		},
+		{
+			ObjectMissing, `((?:secret|configmap) "[^"]+") not found|couldn't find (key \S+ in (?:Secret|ConfigMap) \S+)|(references non-existent \w+ key: \S+)`,
+			"a Secret or ConfigMap that it needs is missing", ByKubelet,
+		},
+		{
+			WrongArchitecture, `exec format error`,
+			"its image is not for the node's processor", ByKubelet,
+		},
+		{
+			ArchitectureUnsupported, `on unsupported platform without ETCD_UNSUPPORTED_ARCH|running etcd on unsupported architecture "\w+" without|` +
+				`Refusing to run etcd on unsupported architecture`,
+			"this version of etcd does not support the node's processor", 0,
+		},
+		{
+			CommandMissing, `executable file not found|exec: "[^"]+": stat |^exec \S+: no such file|sh: (?:(?:line )?\d+: )?(?:exec: )?(?:line \d+: )?\S+: (?:command )?not found`,
+			"its image lacks a program that it runs", ByKubelet,
+		},
+		{
+			RunsAsRoot, `has runAsNonRoot and image`,
+			"its image runs as root, which the pod forbids", ByKubelet,
+		},
+
+		// A setting is wrong.
+		{
+			UnknownFlag, `flag provided but not defined: -+([\w-]+)|unknown flag: --([\w-]+)`,
+			"it has an option that this version does not know", 0,
+		},
+		{
+			SetTwice, `conflicting environment variable`,
+			"a setting is given both as a flag and as a variable", 0,
+		},
+		{
+			InitialCluster, `couldn't find local name|--initial-cluster has .* but missing from|--initial-advertise-peer-urls has .* but missing from|` +
+				`failed to resolve \S+ to match --initial-cluster.*(?:resolved urls| != )|initial cluster .* has duplicate url|error setting up initial cluster`,
+			"its name or peer URL does not match --initial-cluster", 0,
+		},
+		{
+			VariableMissing, `(\w+): (?:unbound variable|parameter not set)`,
+			"its start script lacks a variable", 0,
+		},
+		{
+			NoPassword, `environment variable is empty or not set.*ALLOW_NONE_AUTHENTICATION`,
+			"Bitnami's script needs a root password", 0,
+		},
+
+		// The volume fails. etcd-druid's sidecar gets the same errors from a local backup store.
+		{
+			StoreUnwritable, `(?i:(?:snapstore|storage provider).*(?:permission denied|operation not permitted|read-only file system))`,
+			"it cannot write to the store of its backups", Survivable,
+		},
+		{VolumeFull, `(?i:no space left on device|disk quota exceeded)`, "its volume is full", 0},
+		{VolumeReadOnly, `(?i:read-only file system)`, "it can't write: the file system is read-only", 0},
+		{
+			VolumeFails, `(?i:input/output error|stale (?:NFS )?file handle|structure needs cleaning|transport endpoint is not connected)`,
+			"its storage fails", 0,
+		},
+		{
+			KeyUnreadable, `open (\S+\.(?:key|crt|pem)): permission denied`,
+			"it may not read a certificate or key", 0,
+		},
+		{
+			DirectoryMode, `cannot access data directory: directory "([^"]+)".*(?:exist with permission|without desired file permission)`,
+			"this version of etcd refuses the mode of its data directory", 0,
+		},
+		{
+			PermissionDenied, `(?:mkdir|open|stat|chmod|chown|touch|directory|create|access|cp|rm)\b[^/]*(/[^\s:'"’]*)['"’]?: (?i:permission denied|operation not permitted)|` +
+				`: (/[^\s:]+): Permission denied|(?:mkdir|cannot access data directory).*(?i:permission denied)`,
+			"permission denied on its volume", 0,
+		},
+		{
+			DataLocked, `file already locked|cannot lock data directory|no locks available`,
+			"it can't lock its data", 0,
+		},
+		{TooManyFiles, `too many open files`, "it has run out of file descriptors", Survivable},
+
+		// The data is incompatible or damaged.
+		{
+			NewerData, `cluster cannot be downgraded|invalid downgrade|(?:storage|schema) version.*(?:not supported|higher)|version "[\d.]+" is not supported`,
+			"its data is from a newer version of etcd", 0,
+		},
+		{
+			VersionSkipped, `incompatible with current running cluster|cluster version.* is not compatible|version is not compatible|incompatible version`,
+			"its version of etcd does not fit the cluster's", 0,
+		},
+		{
+			V2Data, `detected disallowed (?:custom content|v2 WAL)`,
+			"it has data of the v2 API, which etcd 3.6 refuses", 0,
+		},
+		{
+			LearnersOnUpgrade, `(?:discovery failed|start etcd|bootstrap failed).*too many learner member`,
+			"promoted members count as learners again after the upgrade to 3.6", 0,
+		},
+		{
+			DataDiffers, `checkInitialHashKV failed|found data inconsistency with peers|(?:ALARM |Alarm\(s\): |alarm[=:])CORRUPT|etcdserver: corrupt cluster`,
+			"members disagree about their data", Survivable,
+		},
+		{
+			DataDamaged, `failed to recover v3 backend|recovering backend from snapshot error|snapshot file doesn't exist|failed to get all reachable pages|freepages: |` +
+				`(?:walpb|wal|snap): (?:crc mismatch|file not found|snapshot (?:not found|mismatch)|max entry size|slice bounds)|read wal error|failed to (?:read|open|repair) WAL|` +
+				`invalid database|(?:open|bolt).*(?:checksum error|version mismatch|file size too small)|invalid (?:page type|freelist page)|page \d+ already freed|` +
+				`[Pp]age expected to be|unexpected fault address|SIGBUS|fatal error: fault|cannot unmarshal event|failed to unmarshal (?:mvccpb|lease)|proto: .*(?:illegal|wrong wireType)|` +
+				`cannot use none as id|state\.commit \d+ is out of range|database file .* missing|failed to find \S*snap\.db|(?:failed to find|cannot find) revision|store.keyindex: put with unexpected|` +
+				`panic: .*(?:invalid page|cannot free page|above high water mark|misplaced bucket header|circular dependency occurred|inode overflow|zero-length (?:inode|old|new) key)`,
+			"its data is damaged", Unusable,
+		},
+
+		// The member cannot join the cluster.
+		{
+			MemberRemoved, `has been permanently removed from the cluster|data-dir used by this member must be removed|ignored streaming request; ID mismatch`,
+			"it was removed from the cluster", Unusable,
+		},
+		{
+			DataLost, `has already been bootstrapped|tocommit\(\d+\) is out of range`,
+			"its data is gone, and the others know it as a member with data", Unusable,
+		},
+		{
+			NotAdded, `member count is unequal|unmatched member while checking PeerURLs|error validating peerURLs`,
+			"it has no data, and the member list differs from its --initial-cluster", Unusable,
+		},
+		{
+			MemberIDLost, `bad member ID arg|member_id: No such file|Error: etcdserver: member not found`,
+			"its start script does not find it in the member list", Unusable,
+		},
+		{
+			OtherCluster, `cluster ID mismatch`,
+			"it and a peer belong to different clusters", Survivable,
+		},
+		{
+			JoinRefused, `Peer URLs already exists|too many learner members|not enough started members|Error: etcdserver: unhealthy cluster|adding member.*etcdserver: unhealthy cluster`,
+			"the cluster refuses to add it", 0,
+		},
+		{
+			WrongPassword, `authentication failed, invalid user ID or password`,
+			"the password that it is given is not etcd's", 0,
+		},
+		{
+			NoUser, `(?:probe failed|^Error).*user name is empty`,
+			"etcd asks for a password, and its probe or script gives none", 0,
+		},
+		{
+			NoSnapshot, `There was no snapshot to restore`,
+			"Bitnami's script is told to restore a snapshot, and finds none", 0,
+		},
+
+		// A certificate or an address is wrong.
+		{
+			ProbeWithoutCertificate, `probe failed: Get "https://.*tls: (?:certificate required|bad certificate)`,
+			"etcd requires a client certificate, which a probe can't send", 0,
+		},
+		{
+			CertificateEarly, `not yet valid: current time \S+ is before`,
+			"a certificate is not valid yet by the node's clock", Survivable,
+		},
+		{
+			CertificateExpired, `certificate has expired|tls: expired certificate`,
+			"a certificate has expired", Survivable,
+		},
+		{
+			CertificateNames, `x509: certificate is (?:valid for|not valid for any names)|doesn't contain any IP SANs|does not match any of DNSNames|relies on legacy Common Name`,
+			"a certificate lacks the name or address that is used", Survivable,
+		},
+		{
+			CertificateUsage, `incompatible key usage`,
+			"a certificate is not for both servers and clients", Survivable,
+		},
+		{
+			CertificateAuthority, `signed by unknown authority|tls: unknown certificate authority`,
+			"a certificate is from a CA that is not trusted", Survivable,
+		},
+		{
+			BadKeyPair, `private key does not match public key|failed to find (?:any|certificate) PEM data|tls: failed to parse private key`,
+			"a certificate and its key do not belong together", 0,
+		},
+		{
+			FileMissing, `(?:open|stat) (\S+\.(?:key|crt|pem|ya?ml|conf)): no such file|(cert and key are not presented|KeyFile and CertFile must both be present)`,
+			"a file that its settings name is missing", 0,
+		},
+		{
+			AddressInUse, `listen tcp (\S+): bind: address already in use`,
+			"another process has its port", 0,
+		},
+		{AddressGone, `listen tcp (\S+): bind: cannot assign requested address`, "it is told to listen on an address that it does not have", 0},
+		{AddressChanged, NotListedPattern, "the member list does not have its name and address", 0},
+		{
+			BadSetting, `error verifying flags|failed to verify flags|invalid (?:boolean )?value .* for |expected IP in URL for binding|too many colons in address|` +
+				`unexpected error setting up|error (?:unmarshaling JSON|converting YAML)|unknown auto-compaction-mode|error parsing CompactionRetention|is not a valid flag`,
+			"a setting is invalid", 0,
+		},
+
+		// etcd-druid's sidecar fails.
+		{
+			BucketMissing, `NoSuchBucket|(?i:bucket (?:does not|doesn't) exist|specified container does not exist)|ContainerNotFound`,
+			"the bucket of its backups does not exist", Survivable,
+		},
+		{
+			StoreDenies, `InvalidAccessKeyId|SignatureDoesNotMatch|AccessDenied|ExpiredToken|NoCredentialProviders|AuthenticationFailed|AuthorizationFailure|invalid_grant|` +
+				`googleapi: Error 40[13]|(?i:snap(?:store|shot).*(?:credentials|authentication failed|403 Forbidden|status ?code: 40[13]))`,
+			"the store of its backups denies access", Survivable,
+		},
+		{
+			StoreUnreachable, `(?i:(?:snapstore|list snapshots|snapshots? (?:in|from) the store|latest set of snapshot).*(?:no such host|i/o timeout|connection refused|send request failed))`,
+			"it can't reach the store of its backups", Survivable,
+		},
+		{
+			WrongVolume, `(?i:wrong (?:ETCD )?volume (?:is )?mounted|volume.*wrongly mounted)`,
+			"another cluster's volume is mounted", 0,
+		},
+		{
+			BehindBackup, `(?i:revision \(\d+\) is less than latest snapshot revision|FailBelowRevision|failed to initialize since fail below revision)`,
+			"its data is older than its backups", 0,
+		},
+		{
+			RestoreFails, `(?i:failed to restore (?:snapshot|from the base snapshot|corrupt data)|error while restoring|mismatched event revision)`,
+			"it can't restore its backup", 0,
+		},
+
+		// The member runs, but does not serve well.
+		{DatabaseFull, `NOSPACE|database space exceeded|etcdserver: no space`, "the database has reached its quota (NOSPACE)", Survivable},
+		{
+			TLSOnOneSide, `first record does not look like a TLS handshake|server gave HTTP response to HTTPS client|sent an HTTP request to an HTTPS server`,
+			"one side of a connection uses TLS, and the other does not", Symptom,
+		},
+		{
+			CertificateRefused, `tls: (?:bad certificate|certificate required)|on peer endpoint.*didn't provide a certificate`,
+			"a certificate is refused", Symptom | Survivable,
+		},
+		{
+			NamesUnresolved, `(Headless service domain) does not have an IP|failed to resolve URL Host|failed resolving host|lookup \S+(?: on \S+)?: (?:no such host|server misbehaving|.*i/o timeout|Try again)`,
+			"names of members do not resolve", Symptom,
+		},
+		{
+			NothingToJoin, `cannot fetch cluster info from peer urls|could not retrieve cluster information|Cluster not healthy, not adding self`,
+			"it has no data, and finds no cluster to join", Unusable,
+		},
+		{
+			PeersUnreachable, `(?:prober detected unhealthy status|health check for peer|failed to reach the peer|failed to dial|failed to get cluster response).*` +
+				`(?:refused|i/o timeout|no route to host|unreachable|deadline exceeded|reset by peer|EOF)`,
+			"it can't reach its peers", Symptom,
+		},
+		{
+			SlowDisk, SlowSyncPattern + `|failed to send out heartbeat on time|server is likely overloaded|` +
+				`apply request took too long \(took=[\d.]+s\)|size:\d+" took too long \([\d.]+s\)`,
+			"its disk or processor is too slow", Symptom | Survivable,
+		},
+		{
+			ClocksDiffer, `prober found high clock drift|clock difference against peer \S+ is too high`,
+			"the clocks of members differ", Symptom | Survivable,
+		},
+		{ClientWithoutCertificate, `client didn't provide a certificate`, "a client sends no certificate", Symptom | Survivable},
+		{ProbeKills, probeKillPattern, "the kubelet kills it because a probe fails", Symptom | ByKubelet},
+		{
+			SlowToOpen, `another etcd process is using|db file is flocked by another process`,
+			"another process holds its database, or the storage is slow to open it", Symptom | LoggedAsInfo,
+		},
+		{StoppedFromOutside, `Pod sandbox changed|received signal; shutting down|received terminated signal`, "it is stopped from outside", Symptom | LoggedAsInfo | ByKubelet},
+		{
+			NoQuorum, `is starting a new election|failed to publish local member|publish error|etcdserver: no leader|RAFT NO LEADER`,
+			"it finds no leader", Symptom | LoggedAsInfo,
+		},
+	}
+}
+
+// NotListedPattern is how k3s and RKE2 say that the member list lacks their name and peer URL. Its groups are the list, the name, and the URL.
+const NotListedPattern = `not a member of the etcd cluster\. Found \[(.*)\], expect: ([^=\s]+)=(\S+)`
+
+const (
+	probeKillPattern = `failed (liveness|startup) probe`
+	SlowSyncPattern  = `slow fdatasync|sync duration of \S+ expected`
+)

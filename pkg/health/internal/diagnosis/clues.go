@@ -1,0 +1,180 @@
+package diagnosis
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Clue is a message with its source.
+type Clue struct {
+	model.LogEntry
+	From string
+	// isFinal is true for the last message of a run that has ended. Such a message can be the error, whatever its level.
+	isFinal bool
+	// isFromKubelet is true for the kubelet's own messages, and false for the output of a container or a probe.
+	isFromKubelet bool
+}
+
+// These are the sources of clues, as a finding names them. A finding describes the container's state anyway, so that source is not quoted.
+const (
+	fromState = ""
+	FromLog   = "its log"
+	fromEnd   = "its termination message"
+	fromEvent = "an event"
+)
+
+const (
+	// IncidentWindow is how much older than the newest message another message can be, and still belong to the current incident.
+	IncidentWindow = 10 * time.Minute
+	// StillLoggedWithin is how old the message of a serving member may be. An older message leads only to a notice.
+	StillLoggedWithin = time.Minute
+	// OftenLogged is how often a member that serves must have logged a symptom. A single slow write is normal.
+	OftenLogged = 3
+	// FloodLogged replaces OftenLogged for slow requests and late heartbeats, which every busy member logs.
+	FloodLogged = 50
+	// StalledWrite is the duration at which a single slow write counts, because requests then time out.
+	StalledWrite = 5 * time.Second
+)
+
+// harmlessPattern matches the warnings and errors that healthy members log at each start or stop. Some use the same words as real errors.
+const harmlessPattern = `(?i)recognized (?:and used )?environment variable|deprecated|single port|not cryptographically signed|For safety reasons|` +
+	`check file permission|recommended permission|found invalid file|use of closed network connection|Server closed|server has (?:been )?stopped|` +
+	`serving (?:client traffic insecurely|insecure)|it isn't recommended|failed to (?:update|detect) (?:storage version|default host)|` +
+	`cannot detect storage schema version|exclude=NOSPACE|excluded alarm|scheme is http|server is stopping|rejected connection.*\bEOF\b|` +
+	`alarm disarmed|rejected connection.*"(?:::1|127\.[\d.]+)\\?" does not match|rejected connection.*, not (?:::1|127\.)|` +
+	`failed to lock file|timeout waiting for ReadyNotify signal|error in checking if exitCodeFile exists`
+
+// CollectClues returns what the container's state, the logs and the events say about the current incident. It also records in d which probe
+// kills the container, and why a log could not be read.
+func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
+	c := d.Container
+	var all []Clue
+	add := func(from string, level model.LogLevel, text string) {
+		all = append(all, Clue{LogEntry: model.LogEntry{Level: level, Text: logs.Quote(text)}, From: from, isFromKubelet: !strings.Contains(text, " probe failed")})
+	}
+	// The last run counts, unless the container has been running for a long time since.
+	sinceExit := dg.Now.Sub(c.Last.Time)
+	flaps := c.Ready && c.Restarts >= OftenLogged && sinceExit < time.Hour
+	ended := !c.Last.Time.IsZero() && (c.State != "Running" || sinceExit < IncidentWindow || flaps)
+	if ended && c.Last.Reason == facts.OOMKilled {
+		add(fromState, model.LogFatal, facts.OOMKilled)
+	}
+	switch {
+	case strings.Contains(c.Reason, "Image"):
+		add(fromState, model.LogFatal, "image "+c.Image+" can't be pulled")
+	case strings.HasSuffix(c.Reason, "Error") && c.State == "Waiting":
+		add(fromState, model.LogFatal, c.Message)
+	}
+	if ended {
+		all = append(all, collectFromEndedRun(logs.Parse(c.Last.Message), fromEnd)...)
+	}
+	for _, log := range d.Member.Logs {
+		if log.Container != c.Name {
+			continue
+		}
+		switch log.Entries = dropOutdatedEntries(d.Member, c, log); {
+		case log.Previous && !ended:
+			// An alarm outlasts a restart. The previous log is requested from the API server only for an hour.
+			all = append(all, slices.DeleteFunc(collectFromEndedRun(log.Entries, FromLog), func(c Clue) bool { return sinceExit > time.Hour || !logs.Raises(c.Text) })...)
+		case log.Unread != "":
+			d.unread = log.Unread
+		case c.State == "Running" && !log.Previous:
+			all = append(all, collectRecent(log.Entries, FromLog, dg.incidentStart(d.Member, c))...)
+		default:
+			all = append(all, collectFromEndedRun(log.Entries, FromLog)...)
+		}
+	}
+	var events []model.Event
+	for _, e := range d.Member.Events {
+		otherContainer := e.Container != "" && e.Container != c.Name
+		ofEarlierRun := dg.Now.Sub(e.Last) > IncidentWindow && e.Last.Before(c.Last.Time.Add(-IncidentWindow))
+		stale := c.Last.Time.IsZero() && dg.Now.Sub(e.Last) > 2*IncidentWindow
+		if otherContainer || ofEarlierRun || stale || e.Reason == "BackOff" {
+			continue
+		}
+		if probe := phrase.Regexp(probeKillPattern).FindStringSubmatch(e.Message); probe != nil {
+			if ownError := c.Last.ExitCode != 0 && c.Last.ExitCode < 128; !ended || ownError {
+				continue // The last run has ended for another reason.
+			}
+			d.KilledBy = probe[1]
+		}
+		events = append(events, e)
+	}
+	for _, e := range events { // This needs a second pass, because a probe's output comes before the event about the kill.
+		if endedWithSandbox := e.Reason == "SandboxChanged" && ended; !c.Ready || d.KilledBy != "" || endedWithSandbox {
+			add(fromEvent, model.LogWarning, e.Message)
+			all[len(all)-1].Time = e.Last
+		}
+	}
+	if probe := inferKillingProbe(d.Member, c); ended && d.KilledBy == "" && probe != "" {
+		d.KilledBy = probe
+		add(fromState, model.LogWarning, "failed "+probe+" probe")
+	}
+	return slices.DeleteFunc(all, func(c Clue) bool {
+		return c.Level < model.LogFatal && (phrase.Regexp(harmlessPattern).MatchString(c.Text) || dg.isRefuted(d.Member, c))
+	})
+}
+
+// inferKillingProbe returns the probe that has ended the last run, for when the event about the kill has expired. The run must have ended
+// by a signal, near a failure of the probe or at the probe's time limit. Otherwise it returns an empty string.
+func inferKillingProbe(m model.Member, c model.Container) string {
+	const grace = 45 * time.Second // etcd may ignore the signal until the grace period ends.
+	probe := "liveness"
+	if c.StartupProbe == "" {
+		probe = "startup"
+	}
+	mayBeSignal := c.Last.ExitCode == 137 || c.Last.ExitCode == 143 || c.Last.ExitCode == 0
+	if c.Last.Reason == facts.OOMKilled || !mayBeSignal {
+		return ""
+	}
+	for _, e := range m.Events {
+		name, _, failed := strings.Cut(e.Message, " probe failed")
+		probeKills := name == "Liveness" || name == "Startup"
+		thisContainer := e.Container == "" || e.Container == c.Name
+		if failed && probeKills && thisContainer && e.Last.Sub(c.Last.Time).Abs() < 2*grace {
+			return strings.ToLower(name)
+		}
+	}
+	lasted := c.Last.Time.Sub(c.Last.Started)
+	endedAtLimit := c.StartLimit > 0 && lasted > c.StartLimit*2/3 && lasted < c.StartLimit+grace
+	if endedAtLimit && c.Restarts > 1 && c.Last.ExitCode != 0 {
+		return probe
+	}
+	return ""
+}
+
+// incidentStart returns the time before which the messages of a running container are unrelated to the current incident.
+func (dg *Diagnoser) incidentStart(m model.Member, c model.Container) time.Time {
+	if p := m.PodState.Value; !c.Ready && p.Ready == "False" && !p.ReadySince.IsZero() {
+		return p.ReadySince.Add(-IncidentWindow)
+	}
+	return dg.Now.Add(-IncidentWindow)
+}
+
+func collectFromEndedRun(entries []model.LogEntry, from string) []Clue {
+	all := collectRecent(entries, from, time.Time{})
+	if len(all) > 0 {
+		all[len(all)-1].isFinal = true
+	}
+	return all
+}
+
+// collectRecent returns the entries as clues, without those before since or long before the newest entry. An alarm does not expire.
+func collectRecent(entries []model.LogEntry, from string, since time.Time) []Clue {
+	for _, e := range entries {
+		since = facts.Later(since, e.Time.Add(-IncidentWindow))
+	}
+	var all []Clue
+	for _, e := range entries {
+		if e.Time.IsZero() || !e.Time.Before(since) || logs.Raises(e.Text) {
+			all = append(all, Clue{LogEntry: e, From: from})
+		}
+	}
+	return all
+}

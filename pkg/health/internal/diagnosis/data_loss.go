@@ -1,0 +1,85 @@
+package diagnosis
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A member without usable data cannot vote. If too few other members remain for a quorum, only a restore helps.
+
+// HasNoData reports whether the member's data is known to be lost or unusable. Unlike IsDataGone, it excludes volumes whose node may come
+// back.
+func (dg *Diagnoser) HasNoData(m model.Member) bool {
+	switch {
+	case facts.IsProbablyReady(m), m.Live.Value.Serves, dg.IsScaledOut(m):
+		return false
+	case m.Claim.Value.Phase == "Lost":
+		return true
+	case m.NoClaim:
+		return m.PodState.Value.Phase != "Running" && (m.LeaseRole.Known() || dg.HasServedWith(m.Name))
+	}
+	d := dg.Diagnose(m)
+	if d.Has(Unusable) && d.Name != MemberRemoved {
+		return true
+	}
+	// A single member starts on an empty PVC without a quorum, after its sidecar may have restored a backup.
+	return dg.Size() > 1 && !dg.HasTaskBegun() && dg.HasEmptyClaim(m) && dg.WasMember(m)
+}
+
+// HasServedWith reports whether a pod that has been ready names the member in its --initial-cluster.
+func (dg *Diagnoser) HasServedWith(name string) bool {
+	return dg.HasMember(func(o model.Member) bool {
+		return o.Name != name && facts.HasBeenReady(o.PodState.Value) && slices.Contains(o.PodState.Value.PeerNames(), name)
+	})
+}
+
+// IsQuorumDataLost reports whether too few members have usable data for a quorum.
+func (dg *Diagnoser) IsQuorumDataLost() bool {
+	if dg.IsQuorumProven() {
+		return false
+	}
+	lost := len(dg.SelectMembers(dg.HasNoData))
+	if dg.Cluster.PodsRead && dg.HasMember(func(m model.Member) bool { return m.Claim.Known() }) {
+		// Under OrderedReady, neither the pod nor the PVC of a member is created again while an earlier pod is not ready.
+		for pod := range dg.Cluster.DesiredPods() {
+			if !dg.HasMember(func(m model.Member) bool { return m.Pod == pod }) && dg.HasServedWith(pod) {
+				lost++
+			}
+		}
+	}
+	return lost > 0 && dg.Size()-lost < model.Quorum(dg.Size())
+}
+
+// AreAllVolumesNew reports whether every member has an empty PVC, so that only a backup or an old volume has data.
+func (dg *Diagnoser) AreAllVolumesNew() bool {
+	isEmpty := func(m model.Member) bool { return dg.HasEmptyClaim(m) || dg.Diagnose(m).Name == RecreatedEmpty }
+	return len(dg.SelectMembers(isEmpty)) >= dg.Size()
+}
+
+// IsDataGone reports whether a member's data is lost, or is on a node that no longer exists.
+func (dg *Diagnoser) IsDataGone(m model.Member) bool {
+	pod, hasPod := m.PodState.Get()
+	if pod.Etcd.Ready && dg.DescribeLostNode(m) == "" {
+		return false
+	}
+	if d := dg.Diagnose(m); !pod.Etcd.Ready && d.Has(Unusable) && (d.Name != MemberRemoved || pod.EmptyDir) {
+		return true
+	}
+	if c, claimed := m.Claim.Get(); claimed {
+		return c.NoNode || c.Phase == "Lost"
+	}
+	began := dg.CreationTime()
+	young := func(t time.Time) bool { return !began.IsZero() && t.Sub(began) > facts.ReplacedClaimGap }
+	switch {
+	case !hasPod:
+		return m.NoPod && dg.HasEphemeralData() && young(dg.Now)
+	case !facts.IsEphemeral(pod):
+		return false
+	case m.NoNode, pod.Phase == "Succeeded", pod.Phase == "Failed":
+		return true
+	}
+	return !pod.Etcd.Ready && !facts.HasBeenReady(pod) && young(pod.Created)
+}

@@ -1,0 +1,52 @@
+package diagnosis
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// DescribeEvidence returns the text to append to a finding's message, which quotes the clue. It does not repeat a clue that the message has
+// already.
+func (d Diagnosis) DescribeEvidence(message string) string {
+	text := ""
+	if d.KilledBy != "" && d.Name != ProbeKills {
+		text = "; the kubelet kills it because its " + d.KilledBy + " probe fails"
+	}
+	from := d.Quote.From
+	if from == FromLog && d.Container.Name != d.Member.PodState.Value.Etcd.Name && !strings.Contains(message, d.Container.Name) {
+		from = "the log of container " + d.Container.Name
+	}
+	switch {
+	case d.Quote.From == fromState || strings.Contains(message, d.Quote.Text):
+	case d.Name == "" && d.Quote.isFinal && d.hasExitedWithError() && d.Quote.Level < model.LogError:
+		text += fmt.Sprintf("; %s ends with: %s", from, d.Quote.Text)
+	case d.Name == "" && d.Quote.Level == model.LogInfo:
+		text += fmt.Sprintf("; %s has no error, and ends with: %s", from, d.Quote.Text)
+	case d.Name == "" && d.Quote.Level == model.LogWarning:
+		text += fmt.Sprintf("; the last warning in %s is: %s", from, d.Quote.Text)
+	default:
+		text += fmt.Sprintf("; %s says: %s", from, d.Quote.Text)
+	}
+	if d.unread != "" && d.Weight() < WeightFatal {
+		text += "; its log could not be read: " + d.unread
+	}
+	return text
+}
+
+// DescribeCause returns the meaning of a known cause, with the name of the affected probe or container.
+func (d Diagnosis) DescribeCause() string {
+	text := d.Meaning
+	if d.Name == ProbeKills {
+		text = strings.Replace(text, "a probe", "its "+d.Detail+" probe", 1)
+	}
+	switch rest, aboutIt := strings.CutPrefix(text, "it "); {
+	case d.Container.Name == d.Member.PodState.Value.Etcd.Name:
+		return text
+	case aboutIt:
+		return "container " + d.Container.Name + " " + rest
+	default:
+		return text + " (container " + d.Container.Name + ")"
+	}
+}

@@ -1,0 +1,105 @@
+package diagnosis
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// What Kubernetes objects show counts for more than what a member logs. This file has the causes that follow from PVCs and pod specs.
+
+// correctByObjects corrects a diagnosis from logs by the member's PVC and flags.
+func (dg *Diagnoser) correctByObjects(d Diagnosis) Diagnosis {
+	switch {
+	case !dg.HasWorkload() || facts.IsProbablyReady(d.Member):
+	case findPathOffVolume(d) != "":
+		d.Detail = findPathOffVolume(d)
+		d.Cause = Cause{Name: PathNotOnVolume, Meaning: "it cannot write to " + d.Detail + ", which is not on its data volume"}
+	case dg.isRecreatedEmpty(d):
+		d.Container = d.Member.PodState.Value.Etcd
+		d.Cause = Cause{Name: RecreatedEmpty, Meaning: "it has no data, and its sidecar waits for the cluster of its backups, which no longer exists", Traits: Unusable}
+	case dg.wasNeverAdded(d):
+		d.Cause = Cause{Name: ScaledOut, Meaning: "it was never added as a member (the StatefulSet was only scaled up)", Traits: InObjects}
+	case dg.hasLostVolume(d):
+		if d.Name != JoinRefused {
+			d.Quote = Clue{}
+		}
+		d.Container = d.Member.PodState.Value.Etcd
+		d.Cause = Cause{Name: VolumeLost, Meaning: "it has lost its volume (its claim is new)", Traits: Unusable | InObjects}
+	}
+	return d
+}
+
+// findPathOffVolume returns the path in an error about a volume, if the pod mounts no PVC there. Otherwise it returns an empty string.
+func findPathOffVolume(d Diagnosis) string {
+	mounts := strings.Fields(d.Member.PodState.Value.ClaimMounts)
+	if len(mounts) == 0 || !slices.Contains([]string{VolumeFull, VolumeReadOnly, PermissionDenied}, d.Name) {
+		return ""
+	}
+	found := phrase.Regexp(`(?:^|[\s'"‘])(/[^\s:'"’]+)['"’]?: (?i:permission denied|operation not permitted|read-only file system|no space left on device)`).FindStringSubmatch(d.Quote.Text)
+	if found == nil || slices.ContainsFunc(mounts, func(mount string) bool { return strings.HasPrefix(path.Clean(found[1])+"/", path.Clean(mount)+"/") }) {
+		return ""
+	}
+	return found[1]
+}
+
+// isRecreatedEmpty reports whether an Etcd was created again on the backups of an earlier one. A sidecar that finds backups tries to rejoin, and
+// never starts a cluster.
+func (dg *Diagnoser) isRecreatedEmpty(d Diagnosis) bool {
+	hasJoined := func(m model.Member) bool {
+		return m.LeaseRole.Known() || !m.Lease.Value.IsZero() || m.PodState.Value.Etcd.Ready || facts.WasClaimUsedBefore(m)
+	}
+	return dg.Cluster.Backups.Known() && strings.Contains(d.Quote.Text, "unable to remove the member") && !dg.HasMember(hasJoined) && len(dg.Cluster.MemberTasks) == 0
+}
+
+// wasNeverAdded reports whether a pod without data has a higher ordinal than the members in its own --initial-cluster.
+func (dg *Diagnoser) wasNeverAdded(d Diagnosis) bool {
+	m, peers := d.Member, d.Member.PodState.Value.PeerNames()
+	ordinal, _ := model.Ordinal(dg.Cluster.Key.Name, m.Pod)
+	beyond := ordinal-dg.Cluster.FirstOrdinal >= max(len(peers), 1) && !slices.Contains(peers, m.Name)
+	switch {
+	case !beyond || dg.CanRejoinAutomatically(m) || dg.isStillListed(m):
+		return false
+	case d.Name == InitialCluster: // etcd checks that flag only if there is no data.
+		return len(peers) > 0 || (dg.IsQuorumProvenWithout(m) && strings.Contains(d.Quote.Text, "couldn't find local name"))
+	}
+	return len(peers) > 0 && d.Weight() < WeightFatal && facts.HasExited(d.Container) && dg.HasEmptyClaim(m)
+}
+
+// hasLostVolume reports whether a member cannot start because its PVC is new. While the others serve, many pods add their member again
+// automatically.
+func (dg *Diagnoser) hasLostVolume(d Diagnosis) bool {
+	m := d.Member
+	keepsData := func(o model.Member) bool { return o.Claim.Known() && dg.HasNewerData(m, o) }
+	switch {
+	case dg.HasTaskBegun(), m.PodState.Value.Phase != "Running", len(dg.SelectOthers(m, keepsData)) == 0 && !m.HasServedBeforeClaim():
+		return false
+	case d.Name == JoinRefused: // A start script adds only a member that has no data.
+		return dg.WasMember(m) || strings.Contains(d.Quote.Text, "Peer URLs already exists")
+	case d.Weight() >= WeightFatal, !dg.HasEmptyClaim(m), !dg.WasMember(m):
+		return false
+	case dg.CanServeWithout(m):
+		return d.Name == "" && facts.HasExited(d.Container) && !dg.CanRejoinAutomatically(m)
+	}
+	left := len(dg.SelectOthers(m, func(o model.Member) bool { return !dg.HasEmptyClaim(o) }))
+	// A single member has no other source of data than its backup, which its sidecar restores.
+	return dg.Size() > 1 && left < model.Quorum(dg.Size())
+}
+
+// WasMember reports whether the member belonged to the cluster before its PVC was created.
+func (dg *Diagnoser) WasMember(m model.Member) bool {
+	return m.HasServedBeforeClaim() || m.LeaseRole.Known() || len(dg.SelectOthers(m, func(o model.Member) bool {
+		p := o.PodState.Value
+		listed := slices.ContainsFunc(o.Live.Value.List, func(l model.Listed) bool { return l.Name == m.Name })
+		return listed || (p.Created.Before(m.Claim.Value.Created) && slices.Contains(p.PeerNames(), m.Name))
+	})) > 0
+}
+
+// IsScaledOut reports whether the pod exists only because the StatefulSet was scaled up, and was never added as a member.
+func (dg *Diagnoser) IsScaledOut(m model.Member) bool {
+	return !m.PodState.Value.Etcd.Ready && dg.Diagnose(m).Name == ScaledOut
+}

@@ -1,0 +1,113 @@
+package diagnosis
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Logs keep errors that have ended or never mattered. This file drops such messages, so that they are not taken for the cause.
+
+// isRefuted reports whether a better source contradicts a clue, or shows that the clue is harmless.
+func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
+	some := func(is func(model.Member) bool) bool { return len(dg.SelectOthers(m, is)) > 0 }
+	switch alarm, _ := logs.Alarm(c.Text); {
+	case alarm != "":
+		return dg.isDisarmedSince(alarm, c)
+	case strings.Contains(c.Text, "rejected connection") && !strings.Contains(c.Text, "expired"):
+		// The message is harmless if a serving member also logs it.
+		return !m.PodState.Value.Etcd.Ready && some(func(o model.Member) bool {
+			return dg.HasProvenQuorum(o) && facts.HasLogged(o, func(e model.LogEntry) bool { return e.Text == c.Text })
+		})
+	case strings.Contains(c.Text, "lookup ") && !c.Time.IsZero():
+		// The name of a pod does not resolve before the pod runs, and DNS caches that failure.
+		return some(func(o model.Member) bool {
+			p := o.PodState.Value
+			absent := o.NoPod || p.Phase == "Pending" || c.Time.Before(p.Created.Add(StillLoggedWithin))
+			return absent && strings.Contains(c.Text, "lookup "+o.Pod+".")
+		})
+	case c.Level == model.LogError && !m.PodState.Value.Etcd.Ready:
+		// An error of unknown meaning does not explain a failure if a member that serves logs the same error.
+		return some(func(o model.Member) bool {
+			return dg.HasProvenQuorum(o) && slices.ContainsFunc(o.Logs, func(l model.Log) bool {
+				return !l.Previous && slices.ContainsFunc(l.Entries, func(e model.LogEntry) bool { return e.Text == c.Text })
+			})
+		}) && !hasKnownCause(c.Text)
+	}
+	return false
+}
+
+// isDisarmedSince reports whether an alarm has ended since a message. Alarms apply to the whole cluster, so any member can tell.
+func (dg *Diagnoser) isDisarmedSince(alarm string, c Clue) bool {
+	// Since 3.6, etcd logs only the refused writes. A node's Lease can prove that a later write was accepted.
+	refusal := alarm == "NOSPACE" && !logs.Raises(c.Text) && !c.Time.IsZero()
+	if refusal && dg.Cluster.NodeRenewed.After(c.Time.Add(facts.SkewTolerated)) {
+		return true
+	}
+	return slices.ContainsFunc(dg.Cluster.Members, func(o model.Member) bool {
+		if o.Alarms.Source == model.SourceLive && o.Live.Value.Serves {
+			return !slices.ContainsFunc(o.Live.Value.Alarms, func(a model.Alarm) bool { return a.Type == alarm })
+		}
+		return !c.Time.IsZero() && facts.HasLogged(o, func(e model.LogEntry) bool {
+			name, ends := logs.Alarm(e.Text)
+			return ends && name == alarm && e.Time.After(c.Time)
+		})
+	})
+}
+
+// isStillListed reports whether m is in the member list of a serving member.
+func (dg *Diagnoser) isStillListed(m model.Member) bool {
+	return len(dg.SelectOthers(m, func(o model.Member) bool {
+		return o.Live.Value.Serves && slices.ContainsFunc(o.Live.Value.List, func(l model.Listed) bool {
+			return l.Name != "" && (l.Name == m.Name || l.Name == m.ListedAs)
+		})
+	})) > 0
+}
+
+// startCauses are the causes that no longer apply once etcd runs. Start scripts also log such errors, and then continue.
+var startCauses = []string{
+	WrongArchitecture, CommandMissing, UnknownFlag, VariableMissing, VolumeReadOnly, PermissionDenied, MemberIDLost, JoinRefused, NoSnapshot, BadSetting,
+	DataLocked, AddressInUse,
+}
+
+// dropOutdatedEntries returns the entries of a container's log, without the errors from which etcd has recovered.
+func dropOutdatedEntries(m model.Member, c model.Container, log model.Log) (left []model.LogEntry) {
+	p := m.PodState.Value
+	if c.Name != p.Etcd.Name || len(log.Entries) == 0 {
+		return log.Entries
+	}
+	runs := c.State == "Running" && !log.Previous
+	wasReady := c.Probed && !c.Since.IsZero() && p.ReadySince.Sub(c.Since) > facts.StartGrace
+	started, end := runs && (facts.HasResponded(m) || wasReady), log.Entries[len(log.Entries)-1].Time
+	servedLater := false
+	for _, e := range slices.Backward(log.Entries) {
+		overcome := started && e.Level > model.LogInfo && (runs || e.Level < model.LogFatal)
+		// Peers connect every few seconds, so a certificate that is still wrong is still logged.
+		ceased := runs && !c.Ready && !e.Time.IsZero() && end.Sub(e.Time) > 2*StillLoggedWithin
+		switch {
+		case overcome && isStartFailure(e.Text):
+		case servedLater && e.Level == model.LogError && !hasKnownCause(e.Text):
+		case ceased && e.Peer.ID+e.Rejected.From != "" && strings.Contains(e.Text, "certificate"):
+		default:
+			left = append(left, e)
+		}
+		servedLater = servedLater || strings.Contains(e.Text, "ready to serve client requests")
+		started = started || servedLater || strings.Contains(e.Text, "is starting a new election")
+	}
+	slices.Reverse(left)
+	return left
+}
+
+func hasKnownCause(message string) bool {
+	return slices.ContainsFunc(KnownCauses(), func(c Cause) bool { return phrase.Regexp(c.pattern).MatchString(message) })
+}
+
+func isStartFailure(message string) bool {
+	return slices.ContainsFunc(KnownCauses(), func(c Cause) bool {
+		return slices.Contains(startCauses, c.Name) && phrase.Regexp(c.pattern).MatchString(message)
+	})
+}

@@ -1,0 +1,112 @@
+package diagnosis
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These functions relate a member's failure to the other members.
+
+// SelectAlike returns the members that fail for the same cause, including the diagnosed member.
+func (dg *Diagnoser) SelectAlike(d Diagnosis) []model.Member {
+	all := dg.SelectMembers(func(o model.Member) bool {
+		if o.Name == d.Member.Name {
+			return true
+		}
+		if !o.PodState.Known() || o.PodState.Value.Etcd.Ready {
+			return false
+		}
+		name := dg.Diagnose(o).Name
+		removedToo := d.Name == MemberRemoved && name == "" && dg.IsRemovalImplied(o)
+		return name == d.Name || removedToo
+	})
+	if len(all) == 0 {
+		return []model.Member{d.Member}
+	}
+	return all
+}
+
+// IsStopped reports whether a member's etcd does not run, or fails in a way that keeps it from voting.
+func (dg *Diagnoser) IsStopped(m model.Member) bool {
+	p, known := m.PodState.Get()
+	if !known {
+		return m.NoPod
+	}
+	d := dg.Diagnose(m)
+	stopped := p.Etcd.State != "Running" && d.KilledBy == ""
+	failsFatally := !p.Etcd.Ready && d.Weight() >= WeightFatal && !d.Has(Survivable)
+	return stopped || failsFatally || dg.DescribeLostNode(m) != ""
+}
+
+// IsAnyOtherDown reports whether another member has no pod, or has an etcd container that is not ready.
+func (dg *Diagnoser) IsAnyOtherDown(m model.Member) bool {
+	return len(dg.SelectOthers(m, func(o model.Member) bool {
+		unready := o.PodState.Known() && !o.PodState.Value.Etcd.Ready
+		return o.NoPod || unready
+	})) > 0
+}
+
+// IsQuorumRunning reports whether enough members run for a quorum.
+func (dg *Diagnoser) IsQuorumRunning() bool {
+	return dg.Size()-len(dg.SelectMembers(dg.IsStopped)) >= model.Quorum(dg.Size()) || dg.IsQuorumProven()
+}
+
+// IsRemovalImplied reports whether a member must have been removed from the member list. That is so if fewer members than a quorum of the
+// desired size have served for longer than any probe could be wrong.
+func (dg *Diagnoser) IsRemovalImplied(m model.Member) bool {
+	p, running := m.PodState.Value, dg.SelectRunning()
+	doubtful := slices.ContainsFunc(running, func(s model.Member) bool {
+		since := s.PodState.Value.ReadySince
+		// After a restart, a member may serve a cluster of its own, unless a hook explains why the others are gone.
+		continues := !since.IsZero() && (since.Before(p.ReadySince) || p.Etcd.LeavesOnStop)
+		long := continues && dg.Now.Sub(facts.Later(since, p.ReadySince)) > 5*time.Minute
+		return s.Name == m.Name || !dg.HasProvenQuorum(s) || s.Live.Known() || !long
+	})
+	return len(running) > 0 && len(running) < model.Quorum(dg.Size()) && !doubtful && facts.HasRun(p.Etcd)
+}
+
+// AreAllPodsKnown reports whether a cluster without a StatefulSet certainly has no further members, such as on lost nodes or at other URLs.
+func (dg *Diagnoser) AreAllPodsKnown() bool {
+	members := dg.Cluster.Members
+	if dg.Cluster.Unmanaged != model.OwnPods {
+		return false
+	}
+	return dg.CountNamedPeers() == len(members) || !slices.ContainsFunc(members, func(m model.Member) bool {
+		p := m.PodState.Value
+		mayHavePeers := !p.Alone && (!dg.IsDeployment() || len(p.PeerNames()) > 1)
+		return mayHavePeers && (!facts.HasPodEnded(p) || !dg.IsMissingPeers(m))
+	})
+}
+
+// CountNamedPeers returns the largest number of members in any --initial-cluster. The flag of the member that joined last names all
+// members.
+func (dg *Diagnoser) CountNamedPeers() (most int) {
+	for _, m := range dg.Cluster.Members {
+		most = max(most, len(m.PodState.Value.PeerNames()))
+	}
+	return most
+}
+
+// IsMissingPeers reports whether a member has logged that its peers do not exist, or that it finds no leader.
+func (dg *Diagnoser) IsMissingPeers(m model.Member) bool {
+	return slices.Contains([]string{NamesUnresolved, NoQuorum}, dg.Diagnose(m).Name)
+}
+
+// SelectRunning returns the members for which IsStopped is false.
+func (dg *Diagnoser) SelectRunning() []model.Member {
+	return dg.SelectMembers(func(o model.Member) bool { return !dg.IsStopped(o) })
+}
+
+// ListMissedPeers returns a log entry for each peer that a member is still trying to reach at the end of its log.
+func ListMissedPeers(m model.Member) (missed []model.LogEntry) {
+	for _, l := range m.Logs {
+		if !l.Previous && l.Container == m.PodState.Value.Etcd.Name {
+			missed = append(missed, logs.MissedPeers(l.Entries)...)
+		}
+	}
+	return slices.DeleteFunc(missed, func(e model.LogEntry) bool { return e.Repeats+1 < OftenLogged })
+}

@@ -1,0 +1,193 @@
+package facts
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These functions answer from the observations which members there are, and which of them serve.
+
+// SelectMembers returns the cluster's own members that meet the condition.
+func (fs *Facts) SelectMembers(is func(model.Member) bool) []model.Member {
+	return fs.SelectOthers(model.Member{}, is)
+}
+
+// IsQuorumProven reports whether any member is known to serve.
+func (fs *Facts) IsQuorumProven() bool { return fs.IsQuorumProvenWithout(model.Member{}) }
+
+// CanServe reports whether a member is known to serve, or enough members for a quorum are ready.
+func (fs *Facts) CanServe() bool { return fs.CanServeWithout(model.Member{}) }
+
+// SelectOthers returns the cluster's own members, other than m, that meet the condition.
+func (fs *Facts) SelectOthers(m model.Member, is func(model.Member) bool) []model.Member {
+	var all []model.Member
+	for _, o := range fs.Cluster.Members {
+		if o.Name != m.Name && !o.SourceCluster && is(o) {
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+// HasMember reports whether any observed member meets the condition.
+func (fs *Facts) HasMember(is func(model.Member) bool) bool {
+	return slices.ContainsFunc(fs.Cluster.Members, is)
+}
+
+// Size returns the desired number of members, or the observed number if the desired number is unknown.
+func (fs *Facts) Size() int { return fs.Cluster.Wanted.Or(len(fs.Cluster.Members)) }
+
+// IsAnyEtcdUnready reports whether the etcd of any member is known not to be ready.
+func (fs *Facts) IsAnyEtcdUnready() bool {
+	return slices.ContainsFunc(fs.Cluster.Members, func(m model.Member) bool {
+		p, known := m.PodState.Get()
+		if m.SourceCluster {
+			return false
+		}
+		podUnready := known && (!p.Etcd.Ready || !p.Deleting.IsZero())
+		notServing := m.Live.Known() && !m.Live.Value.Serves
+		return m.NoPod || podUnready || notServing
+	})
+}
+
+// IsAnyMemberDown reports whether a member is known to be down. It also reads the observations, because later members may not have been
+// evaluated yet.
+func (fs *Facts) IsAnyMemberDown() bool {
+	return fs.IsAnyEtcdUnready() || fs.State.HasMember(func(m state.Member) bool { return !m.IsReady() }) ||
+		slices.ContainsFunc(fs.Cluster.Members, func(m model.Member) bool {
+			return m.Ready.Value.Status == "False" && m.Ready.Value.Reason != v1alpha1.ReadyReasonAlarm
+		})
+}
+
+// HasProvenQuorum reports whether a member is known to respond to linearizable reads, which need a quorum.
+func (fs *Facts) HasProvenQuorum(m model.Member) bool {
+	if m.Live.Known() && !m.Live.Value.NotAsked {
+		return m.Live.Value.Serves || fs.IsFollowingLeader(m)
+	}
+	p := m.PodState.Value
+	probeReads := p.ReadsWhenReady || fs.Cluster.Key.Kind == model.KindEtcd
+	agentHasRead := !p.NoAgent && m.Ready.Value.Status == "True"
+	return p.Etcd.Ready && (probeReads || agentHasRead) && fs.DescribeLostNode(m) == ""
+}
+
+// IsQuorumProvenWithout reports whether a member other than m is known to serve.
+func (fs *Facts) IsQuorumProvenWithout(m model.Member) bool {
+	return len(fs.SelectOthers(m, fs.HasProvenQuorum)) > 0
+}
+
+// CanServeWithout reports whether the other members serve, or are ready and enough for a quorum.
+func (fs *Facts) CanServeWithout(m model.Member) bool {
+	ready := fs.SelectOthers(m, func(o model.Member) bool {
+		return o.PodState.Value.Etcd.Ready && !o.Live.Known() && fs.DescribeLostNode(o) == ""
+	})
+	return fs.IsQuorumProvenWithout(m) || len(ready) >= model.Quorum(fs.Size())
+}
+
+// CountSourceMembers returns the number of members of the source cluster, which is the cluster that this cluster has joined.
+func (fs *Facts) CountSourceMembers() int {
+	n := 0
+	for _, m := range fs.State.Members() {
+		if m.SourceCluster && (m.IsListed || !fs.State.IsMemberListKnown()) {
+			n++
+		}
+	}
+	return n
+}
+
+// HasNoSpaceAlarm reports whether the alarm NOSPACE is raised, according to the members or to the message of a failed probe.
+func (fs *Facts) HasNoSpaceAlarm() bool {
+	const alarm = "NOSPACE"
+	return fs.State.HasMember(func(m state.Member) bool {
+		if m.Alarms.Known() {
+			return slices.Contains(m.Alarms.Value, alarm)
+		}
+		return strings.Contains(m.PodState.Value.Trouble.Message, alarm)
+	}) || fs.State.HasMember(func(m state.Member) bool {
+		return slices.ContainsFunc(m.Live.Value.Alarms, func(a model.Alarm) bool { return a.Type == alarm })
+	})
+}
+
+// CountVoters returns the number of voters in the member list, or Size if the list is unknown.
+func (fs *Facts) CountVoters() int {
+	if list := fs.MemberList(); list != nil {
+		return len(slices.DeleteFunc(slices.Clone(list), func(e model.Listed) bool { return e.Learner }))
+	}
+	return fs.Size()
+}
+
+// MemberList returns etcd's member list, preferably from a serving member. It returns nil if no member has reported the list.
+func (fs *Facts) MemberList() (list []model.Listed) {
+	for _, m := range fs.Cluster.Members {
+		if l := m.Live.Value; l.List != nil && (list == nil || l.Serves) {
+			list = l.List
+		}
+	}
+	return list
+}
+
+// CanRespond reports whether a member's etcd can be queried and is not a learner, as far as is known.
+func (fs *Facts) CanRespond(m model.Member) bool {
+	if l, asked := m.Live.Get(); asked && !l.NotAsked {
+		return (l.Err == "" || l.Serves) && !l.Learner
+	}
+	if fs.Cluster.Unmanaged == model.NotInPods {
+		return m.Node.Value.Ready == "True" && m.Node.Value.Voter.Status != "False"
+	}
+	return m.PodState.Value.Etcd.State == "Running" && fs.DescribeLostNode(m) == ""
+}
+
+// HasResponded reports whether the member was queried and has returned its status.
+func HasResponded(m model.Member) bool { return m.Live.Known() && m.Live.Value.Err == "" }
+
+// IsProbablyReady reports whether the member's etcd container is ready. Without a readiness probe, a container is also ready while a start script waits.
+// Readiness then does not count if the member was reached and did not respond.
+func IsProbablyReady(m model.Member) bool {
+	etcd, l := m.PodState.Value.Etcd, m.Live.Value
+	hasRejected := l.Refused || l.Denied
+	isSilent := l.Reached && l.Err != "" && !l.Serves && !hasRejected
+	return etcd.Ready && (etcd.Probed || !isSilent)
+}
+
+// VersionOf returns a member's etcd version, as reported or else from the image. It returns an empty string if the version is unknown.
+func VersionOf(m model.Member) string {
+	if tag := phrase.Regexp(`etcd[\w-]*:v?(3\.\d+\.\d+)`).FindStringSubmatch(m.PodState.Value.Etcd.Image); tag != nil {
+		return m.Version.Or(tag[1])
+	}
+	return m.Version.Value
+}
+
+// HasInvalidCertificate reports whether a certificate that was seen on the way to a member, or on its machine, is not valid now.
+func (fs *Facts) HasInvalidCertificate(m model.Member) bool {
+	return slices.ContainsFunc(m.Live.Value.Certificates, func(c model.Certificate) bool { return fs.Now.After(c.NotAfter) || fs.Now.Before(c.NotBefore) })
+}
+
+// IsInOtherCluster reports whether two members have responded with different cluster IDs, or whether m serves without listing the other member.
+func IsInOtherCluster(m, other model.Member) bool {
+	if m.ClusterID.Source != model.SourceLive || other.ClusterID.Source != model.SourceLive {
+		return false
+	}
+	isAlone := m.Live.Value.Serves && len(m.Live.Value.List) == 1 && len(other.Live.Value.List) > 1
+	return m.ClusterID.Value != other.ClusterID.Value || isAlone
+}
+
+// nodeLeaseValid is the duration of a node's Lease. Kubelets renew it every 10 s.
+const nodeLeaseValid = 40 * time.Second
+
+// HasStoredNodeLease reports whether this is Kubernetes' own etcd, and has just stored a node's Lease after the last failure of a member.
+// Such a write proves a quorum.
+func (fs *Facts) HasStoredNodeLease() bool {
+	at := fs.Cluster.NodeRenewed
+	if at.IsZero() || fs.FreshnessUnknown || fs.Now.Sub(at).Abs() > nodeLeaseValid {
+		return false
+	}
+	return !slices.ContainsFunc(fs.Cluster.Members, func(m model.Member) bool {
+		asked := m.Live.Known() && !m.Live.Value.NotAsked
+		return asked || (m.PodState.Value.Ready == "False" && m.PodState.Value.ReadySince.After(at))
+	})
+}

@@ -1,0 +1,49 @@
+package facts
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// DescribeLostNode describes the member's node if that node was deleted or no longer reports. Otherwise it returns an empty string.
+func (fs *Facts) DescribeLostNode(m model.Member) string {
+	pod := m.PodState.Value
+	switch n, known := m.Node.Get(); {
+	case m.NoNode:
+		return "its node " + pod.Node + " no longer exists"
+	case known && n.Ready == "Unknown" && !n.Since.IsZero():
+		return "its node " + pod.Node + " has not reported" + fs.DescribeDuration(n.Since)
+	case known && n.Ready == "Unknown", !known && IsMarkedNodeLost(pod):
+		return "its node " + pod.Node + " no longer reports"
+	default:
+		return ""
+	}
+}
+
+// IsMarkedNodeLost reports whether the pod shows that its node no longer reports. Kubernetes marks such a pod as unready, but the
+// containers keep their state.
+func IsMarkedNodeLost(p model.Pod) bool {
+	markedUnready := p.Ready == "False" && p.ContainersReady == "True" && p.ReadyReason != "ReadinessGatesNotReady"
+	return p.Reason == "NodeLost" || markedUnready
+}
+
+// IsNodeCertainlyOff reports whether the member's node was deleted, or has the out-of-service taint. A node that merely does not report may
+// be cut off, and members may still serve there.
+func IsNodeCertainlyOff(m model.Member) bool {
+	nodeDeleted := m.NoNode && m.PodState.Value.Ready != "True"
+	return m.Node.Value.OutOfService || nodeDeleted
+}
+
+// ClocksDiffer begins a message that DescribeClock continues.
+const ClocksDiffer = "clocks differ"
+
+// DescribeClock continues a message with how a node's clock differs, if that is known.
+func DescribeClock(n model.Node) string {
+	switch {
+	case n.ClockAhead > 0:
+		return ": that of node " + n.Name + " is " + phrase.Duration(n.ClockAhead) + " ahead of the others"
+	case n.ClockAhead < 0:
+		return ": that of node " + n.Name + " is " + phrase.Duration(-n.ClockAhead) + " behind the others"
+	}
+	return ""
+}

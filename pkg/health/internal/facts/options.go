@@ -1,0 +1,33 @@
+package facts
+
+import "time"
+
+// Options are the inputs of Judge besides the facts.
+type Options struct {
+	// Now is the time to measure ages against.
+	Now time.Time
+	// FreshnessUnknown is true if the current time is unknown. No published status then counts as current.
+	FreshnessUnknown bool
+	// Offline is true if the facts are from files. Advice then leaves out the steps that query the members.
+	Offline bool
+	// ControllerDown says why the installed controller does not run, and ControllerCure says what to do. Both are empty unless the
+	// controller is known to be down.
+	ControllerDown, ControllerCure string
+	// ControllerHost is zero if the controller has its own Deployment, or if that is unknown.
+	ControllerHost ControllerHost
+	// Connection is how the members were queried. Commands in advice use the same connection.
+	Connection Connection
+}
+
+// Connection describes a connection to members.
+type Connection struct {
+	// Endpoints is the value of --endpoints, and Flags has the user's other connection flags. Both are quoted for a shell.
+	Endpoints, Flags string
+	// Kubectl has the flags that select the Kubernetes cluster, such as --context. Each flag follows a space, and is quoted for a shell.
+	Kubectl string
+	// CA, Cert and Key are the files in use, whether given or found. User is the user name for etcd's authentication.
+	CA, Cert, Key, User string
+}
+
+// ControllerHost is another operator in which the controller runs.
+type ControllerHost struct{ Namespace, ServiceAccount string }

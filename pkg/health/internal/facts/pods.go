@@ -1,0 +1,82 @@
+package facts
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// DescribeContainer returns a phrase about a container that does not run: how the last run ended, or what the container is waiting for.
+func (fs *Facts) DescribeContainer(c model.Container) string {
+	text := "is " + cmp.Or(c.State, "not started") + phrase.InBrackets(c.Reason, c.Message)
+	switch last := c.Last; {
+	case last.Time.IsZero():
+		if strings.Contains(c.Reason, "Image") && c.Image != "" {
+			text = "can't start, since its image " + c.Image + " can't be used" + phrase.InBrackets(c.Reason, c.Message)
+		}
+	case last.Reason == OOMKilled:
+		text = "was killed for memory" + fs.DescribeAgo(last.Time) + " (OOMKilled)"
+		if c.MemoryLimit > 0 {
+			text = strings.TrimSuffix(text, ")") + ", its limit is " + phrase.Quantity(c.MemoryLimit) + ")"
+		}
+	default:
+		text = fmt.Sprintf("ended%s with exit code %d%s", fs.DescribeAgo(last.Time), last.ExitCode, phrase.InBrackets(last.Reason, ""))
+	}
+	if c.Restarts > 0 {
+		text += ", restarted " + plural.Of(c.Restarts, "time")
+	}
+	return text
+}
+
+// OOMKilled is the kubelet's reason for a container that has exceeded its memory limit.
+const OOMKilled = "OOMKilled"
+
+// HasRun reports whether a container has ever run, and so has a log.
+func HasRun(c model.Container) bool {
+	return c.State != "Waiting" || HasExited(c)
+}
+
+// HasExited reports whether a container has ended at least once.
+func HasExited(c model.Container) bool { return c.Restarts > 0 || !c.Last.Time.IsZero() }
+
+// HasPodEnded reports whether a pod is in a final phase.
+func HasPodEnded(p model.Pod) bool { return p.Phase == "Succeeded" || p.Phase == "Failed" }
+
+// HasBeenReady reports whether a pod has ever been ready. A pod begins unready, so the condition Ready keeps the pod's creation time until
+// then.
+func HasBeenReady(p model.Pod) bool {
+	return !p.ReadySince.IsZero() && p.ReadySince.Sub(p.Created) > time.Minute
+}
+
+// WasNeverReady reports whether a pod's condition Ready has been False since the kubelet first reported it.
+func WasNeverReady(p model.Pod) bool {
+	return p.Ready == "False" && !p.ReadySince.IsZero() && p.ReadySince.Sub(p.Created) < 5*time.Second
+}
+
+// HasNewPod reports whether the member's pod is younger than FormingTime.
+func (fs *Facts) HasNewPod(m model.Member) bool {
+	created := m.PodState.Value.Created
+	return !fs.FreshnessUnknown && !created.IsZero() && fs.Now.Sub(created) < FormingTime
+}
+
+// HasRemovalHook reports whether stopping a member's pod runs a hook that removes the member.
+func HasRemovalHook(m model.Member) bool {
+	p := m.PodState.Value
+	return p.Etcd.LeavesOnStop && p.Node != "" && !HasPodEnded(p) && p.Deleting.IsZero()
+}
+
+// CanRejoinAutomatically reports whether the pod has etcd-druid's sidecar or the agent. Both add a member again that has no data.
+func (fs *Facts) CanRejoinAutomatically(m model.Member) bool {
+	return fs.Cluster.Key.Kind == model.KindEtcd || (m.PodState.Value.Etcd.Name != "" && !m.PodState.Value.NoAgent)
+}
+
+// IsNeverEvictable reports whether PodDisruptionBudgets forbid every eviction of the member's pod. Kubernetes does not evict a pod that has several PDBs.
+func IsNeverEvictable(m model.Member) bool {
+	b := m.Budgets.Value
+	return len(b) > 1 || (len(b) == 1 && b[0].Never)
+}

@@ -1,0 +1,69 @@
+package facts
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These functions say what unfinished EtcdMemberTasks are doing to the cluster, and whether a controller still runs them.
+
+// HasTaskBegun reports whether a task may be giving members new PVCs on purpose.
+func (fs *Facts) HasTaskBegun() bool { return slices.ContainsFunc(fs.Cluster.MemberTasks, HasBegun) }
+
+// HasBegun reports whether a task has left the phase Pending.
+func HasBegun(t model.MemberTask) bool {
+	return t.Phase != "" && t.Phase != string(v1alpha1.TaskPending)
+}
+
+// IsHeld reports whether a task has put its finalizer on the member's pod, so that no replacement pod starts while the volumes change.
+func IsHeld(m model.Member) bool { return m.PodState.Value.Finalizer == v1alpha1.FinalizerHold }
+
+// IsHeldDown reports whether the member is down until a task releases it.
+func IsHeldDown(m model.Member) bool {
+	return IsHeld(m) && (HasPodEnded(m.PodState.Value) || !m.PodState.Value.Deleting.IsZero())
+}
+
+// FindActiveTask returns the task that has begun. A cluster has at most one such task.
+func (fs *Facts) FindActiveTask() (model.MemberTask, bool) {
+	for _, t := range fs.Cluster.MemberTasks {
+		if HasBegun(t) {
+			return t, true
+		}
+	}
+	return model.MemberTask{}, false
+}
+
+// PickedUpWithin is how long a running controller may take to process a new or changed task.
+const PickedUpWithin = 30 * time.Second
+
+// watchedWithin is how old the controller's last sample for a running task may be. The controller samples the quorum every 15 s, except
+// during the final comparison of data, which takes up to four minutes.
+const watchedWithin = 5 * time.Minute
+
+// TaskRefresh is how old the controller's last sample for a waiting task may be. The controller processes such a task at least every 40 s.
+const TaskRefresh = time.Minute
+
+// IsTaskUnwatched reports whether the controller's next sample for a task is overdue. No long step is taken while a member is held.
+func (fs *Facts) IsTaskUnwatched(t model.MemberTask) bool {
+	limit := watchedWithin
+	if phase := v1alpha1.TaskPhase(t.Phase); phase == v1alpha1.TaskWaiting || phase == v1alpha1.TaskPaused || slices.ContainsFunc(fs.Cluster.Members, IsHeld) {
+		limit = TaskRefresh
+	}
+	return !t.Watched.IsZero() && !fs.FreshnessUnknown && fs.Now.Sub(t.Watched) > limit
+}
+
+// IsControllerDown reports whether the installed controller does not run, and there is no sign of another one.
+func (fs *Facts) IsControllerDown(t model.MemberTask) bool {
+	return fs.ControllerDown != "" && fs.Now.Sub(Later(t.Watched, t.Created)) > PickedUpWithin
+}
+
+// ControllerName returns the name by which messages refer to the controller.
+func (fs *Facts) ControllerName() string {
+	if h := fs.ControllerHost; h.Namespace != "" {
+		return "the controller inside " + h.ServiceAccount + " in namespace " + h.Namespace
+	}
+	return "etcdmember-controller"
+}

@@ -1,0 +1,83 @@
+package members
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Without access to etcd, a member is evaluated by what needs no user: the pod and, with --live, a linearizable read. The missing access is
+// only a notice, because it says nothing about the cluster.
+
+// evaluateDenied evaluates a member whose authentication has denied the status request.
+func (ev *Evaluator) evaluateDenied(m *state.Member) state.Vote {
+	l := m.Live.Value
+	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "denies its status, so its role, size and alarms are unknown: "+l.Err, advice.Do(ev.Route.Message(l.Cure)))
+	switch etcd := m.PodState.Value.Etcd; {
+	case l.Learner:
+		return ev.reportLearner(m)
+	case !l.Serves:
+		v := ev.reportDown(finding.MemberNotServing, m, "NotServing", "answers, but a linearizable read fails: "+l.ServeErr, nil)
+		ev.found.SetBrief(servesNoReads)
+		return v
+	case etcd.Name != "" && !etcd.Ready:
+		ev.evaluatePod(m) // The probe may see an alarm, which a read does not show.
+	default:
+		m.SetHealth(state.Healthy, "", "")
+	}
+	return state.VoteUp
+}
+
+// evaluateWithoutCredentials evaluates a member for which there is no client certificate, in the same way as without --live.
+func (ev *Evaluator) evaluateWithoutCredentials(m *state.Member) state.Vote {
+	l := m.Live.Value
+	v := ev.evaluatePublished(m)
+	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "could not be asked: "+l.Err, advice.Do(ev.Route.Message(l.Cure)))
+	return v
+}
+
+// isPodConclusive reports whether the pod decides the member's vote, or shows a known cause for being unready.
+func (ev *Evaluator) isPodConclusive(m state.Member) bool {
+	// Only the vote is needed, so the findings of this trial are dropped.
+	findings := ev.found.Findings
+	ev.found.Findings = nil
+	v := ev.evaluatePod(&m)
+	ev.found.Findings = findings
+	if v != state.VoteUnknown {
+		return true
+	}
+	return m.Reason == reasonNotReady && ev.diagnoser.Diagnose(*m.Member).Name != ""
+}
+
+// evaluateUnobserved evaluates a member by its pod, because the controller cannot observe the member.
+func (ev *Evaluator) evaluateUnobserved(m *state.Member) state.Vote {
+	m.Basis, m.Role = model.SourcePod, ev.readLeaseRole(*m.Member)
+	message, next := ev.Route.Message(m.Ready.Value.Message), advice.Steps(nil)
+	if denial := secretDenied.FindStringSubmatch(message); denial != nil {
+		message, next = "the controller may not get Secret "+denial[1]+", which it needs to ask etcd", ev.grantSecrets(denial[1], denial[2])
+	}
+	if m.PodState.Value.Etcd.Ready && !facts.IsObserverDenied(*m.Member) && !advice.NoPodsRequested(*m.Member) && ev.DescribeLostNode(*m.Member) == "" {
+		next = advice.Do("let " + ev.ControllerName() + " reach the client port of the pods: check the network policies")
+	}
+	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "is judged by its pod: "+message, next)
+	return ev.evaluatePod(m)
+}
+
+var secretDenied = regexp.MustCompile(`secrets "([^"]+)" is forbidden: User "system:serviceaccount:([^"]+)"`)
+
+// grantSecrets returns the advice that permits a service account to read the cluster's client Secrets.
+func (ev *Evaluator) grantSecrets(denied, account string) advice.Steps {
+	secrets := append(ev.Cluster.Access.Secrets(), denied)
+	slices.Sort(secrets)
+	role := "etcdmember-secrets-" + ev.Cluster.Key.Name + "-" + denied // A Role for the Secret from before a rotation may exist.
+	args := []string{role, "--verb=get", "--resource=secrets"}
+	for _, name := range slices.Compact(secrets) {
+		args = append(args, "--resource-name="+name)
+	}
+	return advice.Do("grant it that right", ev.advisor.Kubectl("create role", args...), ev.advisor.Kubectl("create rolebinding", role, "--role="+role, "--serviceaccount="+account))
+}

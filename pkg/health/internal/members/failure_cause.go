@@ -1,0 +1,130 @@
+package members
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// explainByDiagnosis adds the diagnosed cause to a member's failure finding. A known cause also replaces the advice with the fix. For a
+// member that serves, it reports the warnings in the log instead.
+func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
+	p, known := m.PodState.Get()
+	if !known || !p.Deleting.IsZero() || facts.HasPodEnded(p) || ev.DescribeLostNode(*m.Member) != "" {
+		return
+	}
+	i := slices.IndexFunc(ev.found.Findings, func(f finding.Finding) bool {
+		return f.Subject == m.Name && (f.IsMemberFailure() || ev.isStuckForKnownCause(m, f))
+	})
+	if i < 0 {
+		if m.IsReady() && len(m.Logs) > 0 {
+			ev.reportLoggedWarning(m)
+		}
+		return
+	}
+	d, f := ev.diagnoser.Diagnose(*m.Member), &ev.found.Findings[i]
+	agentReports := m.Published.Source == model.SourceAgent && !p.NoAgent
+	if agentReports && d.Name == diagnosis.VolumeLost { // The agent's own advice stays.
+		f.Message, f.Brief, f.Cause = d.DescribeCause()+"; "+f.Message, d.DescribeCause(), d.DescribeCause()
+		return
+	}
+	if p.Etcd.State == "Running" && (agentReports || m.Reason == "JustStarted") && d.Weight() < diagnosis.WeightRootCause {
+		return // The finding already says more precisely what the member is waiting for.
+	}
+	if d.Name == "" && ev.diagnoser.IsRemovalImplied(*m.Member) {
+		running, is := ev.diagnoser.SelectRunning(), "it is"
+		if len(running) > 1 {
+			is = "it is probably" // Several members could also be the quorum of a slightly larger cluster.
+		}
+		d.Cause = diagnosis.Cause{Name: diagnosis.MemberRemoved, Meaning: is + " no longer in the member list (or " + phrase.JoinNames(running) + " could not serve alone)", Traits: diagnosis.Unusable}
+	}
+	c := d.Container
+	keepsExitingCleanly := c.State != "Running" && c.Restarts > 1 && c.Last.ExitCode == 0
+	if d.Weight() == diagnosis.WeightNone && c.LeavesOnStop && keepsExitingCleanly && ev.CanServeWithout(*m.Member) {
+		d.Cause = diagnosis.Cause{Name: diagnosis.ProbablyRemoved, Meaning: "its preStop hook has probably removed it from the cluster"}
+	}
+	f.Message += d.DescribeEvidence(f.Message) + ev.describeNodeEvent(d)
+	switch {
+	case d.Name != "":
+		f.Message, f.Brief, f.Steps = d.DescribeCause()+"; "+f.Message, d.DescribeCause(), ev.advisor.KeepPossible(ev.advisor.PreventSecondCluster(d, ev.advisor.Fix(d)))
+		if f.Cause = d.DescribeCause(); d.Name == diagnosis.ProbeKills {
+			f.Brief = "its " + d.Detail + " probe fails and kills it"
+		}
+		ev.concludeFromCause(m, f, d)
+	case d.Quote.Level >= model.LogError && d.Container.State != "Running":
+		f.Brief = d.Container.Name + " crashes: " + phrase.OneLine(d.Quote.Text)
+	}
+	if m.Health != state.Healthy {
+		m.Message = f.Message
+	}
+}
+
+// isStuckForKnownCause reports whether a finding says only how far a member's start has come, although the cause is known. An agent reports
+// the cause itself.
+func (ev *Evaluator) isStuckForKnownCause(m *state.Member, f finding.Finding) bool {
+	if f.Code != finding.MemberNotStarted && f.Code != finding.MemberNotVoting {
+		return false
+	}
+	d := ev.diagnoser.Diagnose(*m.Member)
+	observerOnly := m.Basis == model.SourceObserver && (f.Code == finding.MemberNotStarted || d.Weight() == diagnosis.WeightRootCause)
+	return d.Name == diagnosis.VolumeLost || (observerOnly && d.Name != "")
+}
+
+// describeNodeEvent continues a message with the node's warning from the time when the container ended. It returns an empty string if the
+// container's own messages explain enough.
+func (ev *Evaluator) describeNodeEvent(d diagnosis.Diagnosis) string {
+	if d.Weight() >= diagnosis.WeightFatal && d.Name != diagnosis.OutOfMemory && !strings.HasPrefix(d.Name, "Volume") {
+		return ""
+	}
+	for _, e := range slices.Backward(d.Member.NodeEvents) {
+		if at := cmp.Or(d.Container.Last.Time, ev.Now); e.Last.After(at.Add(-diagnosis.IncidentWindow)) && e.First.Before(at.Add(diagnosis.IncidentWindow)) {
+			return "; its node reports " + e.Reason + ": " + e.Message
+		}
+	}
+	return ""
+}
+
+// concludeFromCause applies what a known cause implies for the member's vote, for the finding and for the cluster.
+func (ev *Evaluator) concludeFromCause(m *state.Member, f *finding.Finding, d diagnosis.Diagnosis) {
+	loginFails := (d.Name == diagnosis.WrongPassword || d.Name == diagnosis.NoUser) && d.Quote.Level < model.LogFatal
+	userChecked := loginFails && (strings.Contains(d.Quote.Text, "invalid authentication was requested") || strings.Contains(d.Quote.Text, " probe failed"))
+	switch {
+	case d.Name == diagnosis.ScaledOut, d.Name == diagnosis.MemberRemoved && ev.IsQuorumProvenWithout(*m.Member):
+		m.Vote = state.VoteNone
+	case d.Name == diagnosis.DatabaseFull && d.Container.State == "Running" && !m.Live.Known():
+		f.Code, f.Severity, f.Brief = finding.AlarmRaised, finding.Critical, "alarm NOSPACE stops all writes"
+		m.Reason = v1alpha1.ReadyReasonAlarm
+		// etcdctl lists alarms only after a linearizable read, and etcd applies only requests that a quorum has received.
+		if strings.Contains(d.Quote.Text, "Active Alarm(s)") || strings.Contains(d.Quote.Text, "failed to apply request") {
+			m.Vote = state.VoteUp
+		}
+	case userChecked && m.Vote == state.VoteUnknown && !m.Live.Known():
+		m.Vote = state.VoteUp // etcd checks a user only after a linearizable read.
+	case d.Name == diagnosis.DataDiffers && d.Quote.Level < model.LogFatal && !m.Live.Known():
+		ev.state.IsCorrupt = true
+	case m.Vote == state.VoteUnknown && m.Reason == reasonNotReady && !d.Container.Ready && !m.Live.Known():
+		p := m.PodState.Value
+		leaderless := p.ReadsWhenReady && facts.IsSeekingLeader(*m.Member) && ev.Now.Sub(p.ReadySince) > state.LongestElection
+		if fatal := d.Has(diagnosis.Unusable) || d.Quote.Level == model.LogFatal; fatal || leaderless || (d.Has(diagnosis.Symptom) && !ev.diagnoser.IsQuorumRunning()) {
+			m.Vote = state.VoteDown
+		}
+	}
+}
+
+// explainByRestoration adds a failed restoration to the first warning about a member that does not serve.
+func (ev *Evaluator) explainByRestoration(m *state.Member) {
+	i := slices.IndexFunc(ev.found.Findings, func(f finding.Finding) bool { return f.Subject == m.Name && f.Severity != finding.Notice })
+	if i >= 0 && !m.IsReady() && facts.HasRestorationFailed(*m.Member) {
+		ev.found.Findings[i].Message += "; its last restoration failed" + ev.DescribeAgo(m.Restoration.End) + advice.Prefixed(": ", logs.Quote(m.Restoration.Message))
+	}
+}

@@ -1,0 +1,156 @@
+package members
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// evaluateResponse evaluates a member by its response to --live or --endpoints. If the member could not be queried, other sources decide.
+func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
+	l := m.Live.Value
+	l.Serves = l.Serves || ev.IsFollowingLeader(*m.Member)
+	switch {
+	case l.Denied:
+		return ev.evaluateDenied(m)
+	case l.NoCredentials && ev.Cluster.Unmanaged == "" && !ev.hasInvalidClientCertificate(l):
+		return ev.evaluateWithoutCredentials(m)
+	case l.Serves && l.Err != "":
+		// Only a voter responds to a linearizable read. The status request was not permitted, or timed out.
+		m.SetHealth(state.Healthy, "", "")
+		ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "serves, but its status could not be read: "+l.Err, nil)
+		return state.VoteUp
+	case l.Refused && l.Err != "":
+		m.SetHealth(state.Unknown, "PermissionDenied", "access denied: "+l.Err)
+		next := "give the certificate of a user with role root by --cert and --key"
+		if ev.hasInvalidClientCertificate(l) {
+			next = "renew your client certificate"
+		}
+		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "access denied, so its health is unknown: "+l.Err, advice.Do(next))
+		return state.VoteUnknown
+	case l.NotAsked && ev.Cluster.Unmanaged == model.ByEndpoints:
+		m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be asked: "+l.Err)
+		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, m.Message, nil)
+		if m.PodState.Source == model.SourceLog {
+			ev.evaluateLog(m) // The log can be old, so it does not decide the vote.
+		}
+		return state.VoteUnknown
+	case l.NotAsked:
+		v := ev.evaluatePublished(m)
+		if v == state.VoteUp {
+			// The user has requested the member's own response, so no other source can make the member healthy.
+			m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be asked: "+l.Err)
+			v = state.VoteUnknown
+		}
+		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "could not be asked: "+l.Err, nil)
+		return v
+	case l.Err != "" && m.PodState.Value.Phase == "Pending":
+		// Nothing runs in the pod that could respond or log. The kubelet knows why.
+		return ev.evaluatePod(m)
+	case l.Err != "" && ev.isHeldByAction(*m.Member):
+		return ev.evaluateFreshStatus(m)
+	case l.Err != "":
+		message := "does not answer: " + l.Err
+		switch etcd := m.PodState.Value.Etcd; {
+		case etcd.Name != "" && etcd.State != "Running":
+			message += "; its container " + ev.DescribeContainer(etcd)
+		case etcd.Restarts > 0 && !etcd.Since.IsZero():
+			message += fmt.Sprintf("; its container started %s ago, and was restarted %s", phrase.Age(ev.Now, etcd.Since), plural.Of(etcd.Restarts, "time"))
+		}
+		if ev.mayAwaitQuorum(*m.Member) {
+			message += "; after a start etcd answers only when it has reached a quorum"
+		}
+		m.SetHealth(state.Unhealthy, "NotAnswering", message)
+		next := advice.Do("read etcd's log", ev.advisor.ReadLogs(m.Pod, m.PodState.Value.Etcd.Name))
+		if m.Address != "" {
+			next = advice.Do("read etcd's log at " + m.Address)
+		}
+		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, message, next)
+		ev.found.SetBrief("does not answer")
+		// The member is down if the kubelet says so, or if another member has responded over the same route and port. Otherwise the route
+		// may be slow or broken, or the port may be wrong.
+		if started := m.PodState.Value.Etcd.Since; ev.mayAwaitQuorum(*m.Member) && !started.IsZero() && ev.Now.Sub(started) <= facts.StartGrace {
+			return state.VoteUnknown // The member may complete a quorum at any moment.
+		}
+		if ev.isPodDown(*m.Member) || (l.Reached && ev.hasAnyResponded) {
+			return state.VoteDown
+		}
+		return state.VoteUnknown
+	case l.Learner:
+		return ev.reportLearner(m)
+	case l.Serves && slices.ContainsFunc(m.Alarms.Value, func(a string) bool { return a != "" }):
+		m.SetHealth(state.Unhealthy, v1alpha1.ReadyReasonAlarm, "raises alarm "+strings.Join(m.Alarms.Value, " and "))
+		return state.VoteUp
+	case l.Serves:
+		m.SetHealth(state.Healthy, "", "")
+		return state.VoteUp
+	default:
+		reason, message := "NotServing", "answers, but a linearizable read fails: "+l.ServeErr
+		if l.Leader == "" && (!ev.IsFromEtcdFiles() || strings.Contains(l.ServeErr, "no leader")) {
+			reason, message = "NoLeader", "knows no leader, so it serves nothing: "+l.ServeErr
+		}
+		m.SetHealth(state.Unhealthy, reason, message)
+		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, message, nil)
+		if reason == "NotServing" {
+			ev.found.SetBrief(servesNoReads)
+		}
+		return state.VoteDown
+	}
+}
+
+const servesNoReads = "serves no reads"
+
+// reportLearner reports a member that is a learner, and so has no vote.
+func (ev *Evaluator) reportLearner(m *state.Member) state.Vote {
+	m.SetHealth(state.Syncing, string(v1alpha1.SubStateLearner), "does not vote yet")
+	ev.found.Add(finding.MemberNotVoting, finding.Warning, m.Name, "is a learner, which does not vote yet"+ev.describeProgress(*m.Member),
+		ev.advisor.PromoteLearner(*m.Member))
+	return state.VoteNone
+}
+
+// mayAwaitQuorum reports whether a silent member may have started and be waiting for a quorum. That requires that the member was reached
+// and is not ready, and that no member serves. A single member waits for nobody, and no quorum can form if too much data is lost.
+func (ev *Evaluator) mayAwaitQuorum(m model.Member) bool {
+	etcd := m.PodState.Value.Etcd
+	mayRunUnready := !etcd.Ready && (etcd.Name == "" || etcd.State == "Running")
+	mayAwaitQuorum := ev.Cluster.Wanted.Value != 1 && m.Live.Value.Reached && !ev.IsAnyServing
+	return mayAwaitQuorum && mayRunUnready && !ev.diagnoser.IsQuorumDataLost()
+}
+
+// isPodDown reports whether the member's pod certainly runs no etcd, according to its kubelet.
+func (ev *Evaluator) isPodDown(m model.Member) bool {
+	p, known := m.PodState.Get()
+	notRunning := facts.HasPodEnded(p) || p.Phase == "Pending"
+	etcdUnready := p.Etcd.Name != "" && !p.Etcd.Ready && p.ContainersReady == "False"
+	return m.NoPod || (known && (notRunning || etcdUnready))
+}
+
+// describeProgress says how many entries a learner has applied.
+func (ev *Evaluator) describeProgress(m model.Member) string {
+	applied, ok := m.RaftAppliedIndex.Get()
+	last := ev.findLastIndex(m.ClusterID.Value)
+	if !ok || last == 0 {
+		return ""
+	}
+	text := fmt.Sprintf(": %d of %d entries applied", applied, last)
+	if t := lastTransition(m); v1alpha1.MemberSubState(t.SubState) == v1alpha1.SubStateLearner && !t.Time.IsZero() {
+		text += " in " + phrase.Age(ev.Now, t.Time)
+	}
+	return text
+}
+
+// hasInvalidClientCertificate reports whether the user's client certificate has expired or is not valid yet.
+func (ev *Evaluator) hasInvalidClientCertificate(l model.Live) bool {
+	return slices.ContainsFunc(l.Certificates, func(c model.Certificate) bool {
+		return c.Use == model.ClientCertificate && (ev.Now.After(c.NotAfter) || ev.Now.Before(c.NotBefore))
+	})
+}

@@ -1,0 +1,58 @@
+package members
+
+import (
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// evaluateLog evaluates a member of which only a log file is known, by how that log ends. A log never proves that the member serves.
+func (ev *Evaluator) evaluateLog(m *state.Member) state.Vote {
+	p, logged := m.PodState.Get()
+	if !logged {
+		m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "only the log of another member names it")
+		return state.VoteUnknown
+	}
+	m.Basis = model.SourceLog
+	const others = "keep its data, and add the logs of the other members to the files"
+	switch {
+	case p.Etcd.State == "Terminated":
+		return ev.reportDown(finding.MemberNotServing, m, "Ended", "etcd has ended", advice.Do(others))
+	case facts.IsSeekingLeader(*m.Member):
+		return ev.reportDown(finding.MemberNotServing, m, "NoLeader", "etcd has no leader where its log ends", advice.Do(others))
+	}
+	if d := ev.diagnoser.Diagnose(*m.Member); !p.Etcd.Ready && d.Name != "" && !d.Has(diagnosis.Survivable) {
+		return ev.reportUnknown(finding.MemberNotServing, m, "NoProgress", "nothing shows that etcd has served since", advice.Do(others))
+	}
+	if quote := quoteMissedPeer(*m.Member); quote != "" {
+		const brief = "it can't reach a peer"
+		ev.found.Add(finding.EtcdComplains, finding.Warning, m.Name, brief+"; its log says: "+quote, advice.Do("check that peer and the network to it, and add its log to the files; restart no other member until then"))
+		ev.found.SetBrief(brief)
+	}
+	m.SetHealth(state.Unknown, state.ReasonNotProven, "its log does not end with a failure")
+	return state.VoteUnknown
+}
+
+// quoteMissedPeer returns the message about an unreachable peer that is repeated up to the end of a log. It returns an empty string if
+// there is none.
+func quoteMissedPeer(m model.Member) string {
+	const repeatedWithin = 15 * time.Second // etcd retries every 4 or 5 s.
+	var last model.LogEntry
+	for _, l := range m.Logs {
+		for _, e := range l.Entries {
+			switch {
+			case e.Repeats+1 >= diagnosis.OftenLogged && phrase.Regexp(`failed to reach the peer|prober detected unhealthy|health check for peer`).MatchString(e.Text):
+				last = e
+			case e.Time.Sub(last.Time) > repeatedWithin, phrase.Regexp(`became active|removed (?:remote peer|member)`).MatchString(e.Text):
+				last = model.LogEntry{}
+			}
+		}
+	}
+	return last.Text
+}

@@ -1,0 +1,73 @@
+package members
+
+import (
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// summarizeLostNode moves the node's name into brackets at the end, so that the headline can group members on different nodes.
+func summarizeLostNode(lost string, m model.Member) string {
+	node := m.PodState.Value.Node
+	return strings.Replace(lost, "node "+node+" ", "node ", 1) + " (" + node + ")"
+}
+
+// evaluateOnLostNode evaluates a member whose node is gone, and whose pod has not been deleted yet.
+func (ev *Evaluator) evaluateOnLostNode(m *state.Member) (v state.Vote) {
+	lost, next := ev.DescribeLostNode(*m.Member), ev.advisor.FreeFromNode(*m.Member)
+	if facts.IsNodeCertainlyOff(*m.Member) {
+		v = ev.reportDown(finding.NodeLost, m, string(finding.NodeLost), lost, next)
+	} else {
+		v = ev.reportUnknown(finding.NodeLost, m, string(finding.NodeLost), lost+": the state of its pod is old", next)
+	}
+	ev.found.SetBrief(summarizeLostNode(lost, *m.Member))
+	return v
+}
+
+// explainByLostNode reports the lost node of a member that was evaluated by a missing response or by its published status.
+func (ev *Evaluator) explainByLostNode(m *state.Member) {
+	lost := ev.DescribeLostNode(*m.Member)
+	named := m.PodState.Value.Phase != "Running" || facts.IsHeldDown(*m.Member)
+	if lost == "" || named || m.Vote == state.VoteUp || facts.HasResponded(*m.Member) {
+		return
+	}
+	for i, f := range ev.found.Findings {
+		switch {
+		case f.Subject != m.Name:
+		case f.Code == finding.NodeLost:
+			return
+		case f.Severity == finding.Warning:
+			ev.found.Findings[i].Steps = nil // On a lost node, there is no log to read and nothing to wait for.
+		}
+	}
+	ev.found.Add(finding.NodeLost, finding.Warning, m.Name, lost, ev.advisor.FreeFromNode(*m.Member))
+	ev.found.SetBrief(summarizeLostNode(lost, *m.Member))
+}
+
+// evaluateNode evaluates a member that runs outside of any pod, as in k3s, by the conditions of its node.
+func (ev *Evaluator) evaluateNode(m *state.Member) state.Vote {
+	n := m.Node.Value
+	m.Basis = model.SourceNode
+	const gone = "bring the machine back, and restart no other server"
+	switch {
+	case n.Ready == "Unknown":
+		v := ev.reportUnknown(finding.NodeLost, m, string(finding.NodeLost), "its node has not reported"+ev.DescribeDuration(n.Since)+"; while its member is down and listed, no new one can join", advice.Do(gone))
+		ev.found.SetBrief("its node has not reported" + ev.DescribeDuration(n.Since))
+		return v
+	case n.Voter.Status == "False" && strings.Contains(n.Voter.Reason, "Learner"):
+		return ev.reportLearner(m)
+	case n.Voter.Status == "False":
+		return ev.reportDown(finding.MemberNotServing, m, n.Voter.Reason, "its node reports that it is no healthy voter"+phrase.InBrackets(n.Voter.Reason, phrase.OneLine(n.Voter.Message)),
+			advice.Do("read the log of the server on that node (journalctl -u k3s, or -u rke2-server), and restart no other server"))
+	case n.Voter.Status == "True" && n.Ready == "True":
+		m.SetHealth(state.Healthy, "", "")
+		return state.VoteUp
+	}
+	m.SetHealth(state.Unknown, state.ReasonNotProven, "its node reports, which proves nothing about its member")
+	return state.VoteUnknown
+}

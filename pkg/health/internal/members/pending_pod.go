@@ -1,0 +1,222 @@
+package members
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// blocker is something in Kubernetes that keeps a member's pod from starting. Nothing is then wrong with etcd or the data.
+type blocker struct {
+	cause, details string
+	next           advice.Steps
+}
+
+// ExplainPendingPods adds the blocker of a pod, or the trouble of its node, to each member's failure finding. It changes the findings in
+// place. It runs after the comparison with the member list, which can show that a member has failed to join.
+func (ev *Evaluator) ExplainPendingPods(findings []finding.Finding) {
+	for i := range ev.state.Members {
+		m := &ev.state.Members[i]
+		at := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Subject == m.Name && f.IsMemberFailure() })
+		pod, known := m.PodState.Get()
+		if at < 0 || !known {
+			continue
+		}
+		f := &findings[at]
+		if o := ev.findBlocker(*m.Member); o.cause != "" {
+			f.Message = "its pod has been Pending" + ev.DescribeDuration(pod.Created) + ": " + o.cause + phrase.InBrackets("", o.details)
+			f.Brief, f.Steps, m.Message, m.IsExplained = o.cause, ev.advisor.KeepPossible(o.next), f.Message, true
+		} else if state, next := ev.advisor.ExplainNodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
+			f.Message += "; its " + state
+			if ev.diagnoser.Diagnose(*m.Member).Weight() < diagnosis.WeightFatal && !facts.HasPodEnded(pod) {
+				f.Brief, f.Steps, m.IsExplained = "its "+state, next, true
+			}
+		}
+	}
+}
+
+// findBlocker returns what keeps a pod pending, or zero if that is unknown. It prefers objects to the scheduler's messages, which name
+// neither nodes nor finalizers.
+func (ev *Evaluator) findBlocker(m model.Member) blocker {
+	pod, claim := m.PodState.Value, m.Claim.Value
+	if pod.Phase != "Pending" || !pod.Deleting.IsZero() || pod.Etcd.State == "Running" {
+		return blocker{}
+	}
+	if pod.Node != "" {
+		return ev.findBlockerOnNode(m)
+	}
+	said := pod.Message
+	if pod.Trouble.Reason == "FailedScheduling" {
+		said = cmp.Or(said, pod.Trouble.Message)
+	}
+	said, _, _ = strings.Cut(said, " preemption:")
+	if !claim.Deleting.IsZero() && claim.Finalizer != "" {
+		return blocker{"finalizer " + claim.Finalizer + " keeps its old claim", claim.Name + " has been Terminating" + ev.DescribeDuration(claim.Deleting), ev.advisor.ReleaseClaim(claim)}
+	}
+	for _, c := range append([]model.Claim{claim}, m.OtherClaims...) {
+		if c.Phase == "Pending" && (c.Trouble.Reason != "" || strings.Contains(said, "unbound") || strings.Contains(said, "volumes to bind")) {
+			why, next := ev.advisor.ExplainUnboundClaim(c)
+			return blocker{"its claim " + c.Name + " gets no volume", why, next}
+		}
+	}
+	if pod.Reason == "SchedulingGated" && pod.Gate == v1alpha1.RestoreGate {
+		return blocker{"a restore holds it", "scheduling gate " + pod.Gate, advice.Do("leave the gate; the task says what it waits for", ev.advisor.PluginOnCluster("rollout status", ""))}
+	}
+	if pod.Reason == "SchedulingGated" && pod.Gate != "" {
+		return blocker{"scheduling gate " + pod.Gate + " holds it", "", advice.Do("find out why the controller of that gate does not remove it; restart no other member")}
+	}
+	if isMisplaced(m, said) {
+		return blocker{"its volume was created where its pod cannot run",
+			"StorageClass " + claim.StorageClass + " binds immediately, and chose " + cmp.Or(claim.Node, claim.Zone) + " without regard to the pod",
+			advice.Do("use a StorageClass with volumeBindingMode WaitForFirstConsumer. Then delete the pod and PVC " + claim.Name +
+				", which has never held data unless you bound an existing volume to it")}
+	}
+	if claim.NoNode {
+		return blocker{} // The finding says so already.
+	}
+	if len(m.VolumeNodes) > 0 && !slices.ContainsFunc(m.VolumeNodes, func(n model.Node) bool { state, _ := ev.explainClosedNode(n, said); return state == "" }) {
+		state, next := ev.explainClosedNode(m.VolumeNodes[0], said)
+		if claim.Node != "" && m.VolumeNodes[0].OutOfService {
+			next = advice.Lead("unless node "+claim.Node+" comes back, its data is lost. ", ev.advisor.ReplaceLostMember(m))
+		}
+		if len(m.VolumeNodes) == 1 {
+			return blocker{state, "its volume can be used on no other node", next}
+		}
+		return blocker{state, "no other node where its volume can be used takes the pod either", next}
+	}
+	for _, r := range schedulerReasons {
+		if found := r.pattern.FindStringSubmatch(said); found != nil {
+			where := ""
+			if place := cmp.Or(claim.Node, claim.Zone); place != "" {
+				where = "; its volume can only be used in " + place
+				if claim.Node != "" {
+					where = "; its volume can only be used on node " + place
+				}
+			}
+			fill := strings.NewReplacer("$1", found[len(found)-1]).Replace
+			return blocker{fill(r.cause), phrase.OneLine(strings.TrimSuffix(said, ".")) + where, advice.Do(fill(r.next[0].Text), r.next[0].Commands...)}
+		}
+	}
+	return blocker{}
+}
+
+// isMisplaced reports whether the only pod that a PVC has ever had cannot be scheduled, because the volume was created before the pod had a node.
+func isMisplaced(m model.Member, schedulerMessage string) bool {
+	c := m.Claim.Value
+	isUnused := m.PodState.Value.Created.Sub(c.Created).Abs() < facts.CreatedTogether && c.FilledBy+c.RestoredBy == ""
+	// Other reasons may rule out a node that is in the right place, and may be temporary.
+	hasOtherReason := phrase.Regexp(`Insufficient|Too many pods|max volume count|free ports|unschedulable|node\.kubernetes\.io/`).MatchString(schedulerMessage)
+	isElsewhere := c.Node+c.Zone != "" && phrase.Regexp(volumeElsewhere).MatchString(schedulerMessage)
+	return c.ProvisionedEarly && isUnused && isElsewhere && !hasOtherReason
+}
+
+const volumeElsewhere = `volume node affinity conflict|PersistentVolume's node affinity|no available volume zone`
+
+// schedulerReasons are the reasons for which the scheduler rejects nodes. The scheduler's message has a reason for each node, and the first
+// match wins. Reasons that rule out nodes which were never meant for the pod therefore come last.
+var schedulerReasons = []struct {
+	pattern *regexp.Regexp
+	cause   string
+	next    advice.Steps
+}{
+	{
+		regexp.MustCompile(`Insufficient ([\w./-]*\w)`), "no node for it has enough $1",
+		advice.Do("free $1 on a node where its volume can be used, or add a node there; a priority class lets etcd displace other pods. Keep its claim"),
+	},
+	{regexp.MustCompile(`Too many pods`), "the nodes for it run as many pods as they may", advice.Do("move other pods away, or add a node where its volume can be used. Keep its claim")},
+	{
+		regexp.MustCompile(`exceed max volume count`), "the nodes for it can attach no more volumes",
+		advice.Do("move other pods with volumes away, or add a node where its volume can be used. Keep its claim"),
+	},
+	{regexp.MustCompile(`free ports`), "its host port is in use", advice.Do("stop the pod that has this port, or add a node")},
+	{regexp.MustCompile(`enough free storage`), "no node has room for its volume", advice.Do("free or add capacity in the storage class of its claim")},
+	{
+		regexp.MustCompile(`taint \{node.kubernetes.io/([a-z]+-pressure|not-ready|unreachable|network-unavailable)`), "a node that it needs has taint $1",
+		advice.Do("repair that node, and keep the claim; the pod then starts by itself", advice.Kubectl("get nodes")),
+	},
+	{regexp.MustCompile(`were unschedulable`), "a node that it needs is cordoned", advice.Do("uncordon that node, and drain no other until this member is back", advice.Kubectl("get nodes"))},
+	{
+		regexp.MustCompile(volumeElsewhere), "its volume is in a zone or on a node where it can't run",
+		advice.Do("add a node where its volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep its claim"),
+	},
+	{
+		regexp.MustCompile(`anti-affinity`), "its anti-affinity needs a node without another member or matching pod",
+		advice.Do("add a node, or move other pods that the rule matches (such as a Job's); or make the rule preferred instead of required"),
+	},
+	{regexp.MustCompile(`topology spread`), "its topology spread constraints leave no node", advice.Do("add a node in the zone that lacks a member, with the label of the topology key; or relax the constraint")},
+	{regexp.MustCompile(`node affinity|node selector`), "no node matches its node selector or affinity", advice.Do("label a node, or correct the selector", advice.Kubectl("get nodes --show-labels"))},
+	{regexp.MustCompile(`taint \{([^:}]+)`), "it does not tolerate taint $1", advice.Do("add a node without that taint, remove the taint, or give the pod a toleration")},
+	{regexp.MustCompile(`no nodes available`), "there is no node", advice.Do("add a node")},
+}
+
+// findBlockerOnNode returns what blocks a pod that has been scheduled.
+func (ev *Evaluator) findBlockerOnNode(m model.Member) blocker {
+	pod := m.PodState.Value
+	if lost := ev.DescribeLostNode(m); lost != "" {
+		return blocker{lost, "", ev.advisor.FreeFromNode(m)}
+	}
+	initRan := pod.Init.Name != "" && facts.HasRun(pod.Init)
+	if ev.diagnoser.Diagnose(m).Weight() >= diagnosis.WeightFatal || pod.Init.State == "Running" || initRan {
+		return blocker{} // A container is the cause.
+	}
+	last := func(part string) string {
+		for _, e := range slices.Backward(append([]model.Event{pod.Trouble}, m.Events...)) {
+			if strings.Contains(e.Reason+" "+e.Message, part) {
+				return phrase.OneLine(e.Message)
+			}
+		}
+		return ""
+	}
+	switch other, attach := m.AttachedTo, cmp.Or(last("Multi-Attach"), last("FailedAttachVolume")); {
+	case other.Ready == "Unknown":
+		return blocker{"its volume is still attached to node " + other.Name, "that node has not reported" + ev.DescribeDuration(other.Since),
+			advice.Do("keep the claim. If machine "+other.Name+" is certainly off, let Kubernetes detach the volume", remedy.TaintOutOfService(other.Name))}
+	case strings.Contains(attach, "Multi-Attach") && ev.IsDeployment():
+		return blocker{"the old pod still has its volume", attach, ev.advisor.UseRecreateStrategy()}
+	case strings.Contains(attach, "Multi-Attach"), other.Name != "" && attach != "":
+		return blocker{"its volume is still attached to " + cmp.Or(advice.Prefixed("node ", other.Name), "another node"), attach,
+			advice.Do("keep the claim, and stop what uses it there; if that machine is certainly off, taint it out-of-service", advice.Kubectl("get volumeattachments").Pipe(advice.Program("grep", cmp.Or(m.Claim.Value.Volume, "true"))))}
+	case attach != "":
+		return blocker{"its volume can't be attached to node " + pod.Node, attach, advice.Do("keep the claim; check the disk at the storage provider, and the log of the storage driver's controller")}
+	}
+	if state, next := ev.advisor.ExplainNodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
+		return blocker{"its " + state, phrase.OneLine(pod.Trouble.Message), next}
+	}
+	if mount := cmp.Or(last("MountVolume"), last("FailedMount")); mount != "" {
+		return blocker{"a volume can't be mounted on node " + pod.Node, mount,
+			advice.Do("keep the claim, and repair what the message names; check the storage and its driver's pod on that node", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
+	}
+	if sandbox := last("FailedCreatePodSandBox"); sandbox != "" {
+		return blocker{"node " + pod.Node + " can't create its network or sandbox", sandbox,
+			advice.Do("check the network plugin and its free addresses, and the container runtime, on that node", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
+	}
+	return blocker{}
+}
+
+// explainClosedNode says why a node takes no pod, and what to do. said is the scheduler's message, which shows the taints that the pod does not tolerate.
+func (ev *Evaluator) explainClosedNode(n model.Node, said string) (state string, next advice.Steps) {
+	switch {
+	case n.Ready == "Unknown":
+		return "node " + n.Name + " has not reported" + ev.DescribeDuration(n.Since), advice.Do("bring node " + n.Name + " back, or add a node where the volume can be used; restart no other member")
+	case n.Trouble.Type != "":
+		return ev.advisor.ExplainNodeTrouble(n)
+	case n.Leaving:
+		return "node " + n.Name + " has been cordoned" + ev.DescribeDuration(n.LeavingSince), advice.Do("drain no other node, and when its maintenance is over", advice.Kubectl("uncordon", n.Name))
+	}
+	for taint := range strings.FieldsSeq(n.Taints) {
+		if strings.Contains(said, "{"+taint+":") {
+			return "node " + n.Name + " has taint " + taint, advice.Do("give the pod a toleration, or remove the taint", advice.Kubectl("taint node", n.Name, taint+"-"))
+		}
+	}
+	return "", nil
+}

@@ -1,0 +1,250 @@
+package members
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// evaluatePublished evaluates a member by the status of its EtcdMember. If that status is missing or outdated, the pod and the Lease
+// decide.
+func (ev *Evaluator) evaluatePublished(m *state.Member) state.Vote {
+	isFresh, why, message := ev.checkFreshness(*m.Member)
+	podRead, leaseRead := m.PodState.Known() || m.NoPod, m.Lease.Known() || m.NoLease
+	seen := m.Address != "" || podRead || leaseRead || m.EtcdStatus.Known()
+	podKnowsMore := func() bool {
+		return facts.IsObserverDenied(*m.Member) || (facts.IsObserverBlind(*m.Member) && ev.isPodConclusive(*m))
+	}
+	switch {
+	case isFresh && ev.hasEndedSincePublished(*m.Member):
+		// The status was published before the pod or its etcd ended.
+		m.Basis = model.SourcePod
+		v := ev.evaluatePod(m)
+		if container := m.PodState.Value.Etcd.State; v == state.VoteDown && m.Ready.Value.Status == "True" && (container == "Waiting" || container == "Terminated") {
+			if m.Published.Source != model.SourceObserver || !m.PodState.Value.Etcd.Last.Time.After(m.Published.Value) {
+				v = state.VoteUnknown // The kubelet and the publisher contradict each other, and either report may be newer.
+			}
+		}
+		return v
+	case isFresh && m.PodState.Known() && podKnowsMore():
+		return ev.evaluateUnobserved(m)
+	case isFresh && !m.PodState.Value.Deleting.IsZero():
+		m.Basis = m.Published.Source
+		v := ev.evaluateFreshStatus(m)
+		if v == state.VoteUp {
+			v = state.VoteUnknown // The member serves until etcd stops.
+		}
+		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), "its pod is being deleted")
+		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, "its pod is being deleted", advice.Do("wait until it is back; restart no other member until then"))
+		return v
+	case isFresh:
+		m.Basis = m.Published.Source
+		return ev.evaluateFreshStatus(m)
+	case seen && ev.isHibernated(*m.Member):
+		m.SetHealth(state.Stopped, "Hibernated", "the desired number of members is 0, and it has no pod")
+		return state.VoteUnknown
+	case facts.IsAwaitingObserver(*m.Member):
+		m.Basis, m.Role = model.SourcePod, ev.readLeaseRole(*m.Member)
+		ev.found.Add(finding.NeverPublished, finding.Notice, m.Name, "is judged by its pod, which has no agent: the controller has published no status for it yet", ev.advisor.CheckController())
+		return ev.evaluatePod(m)
+	case seen:
+		m.Basis = model.SourcePod
+		m.Role = ev.readLeaseRole(*m.Member)
+		before := len(ev.found.Findings)
+		v := ev.evaluatePod(m)
+		if m.HasEtcdMember {
+			onlyUnready := m.Reason == reasonNotReady && v == state.VoteUnknown
+			if m.Health == state.Unknown || (onlyUnready && !ev.isUnreadinessExplained(*m.Member)) {
+				// The missing publisher is the reason. The findings about the inconclusive pod add nothing.
+				ev.found.Findings = ev.found.Findings[:before]
+				m.SetHealth(state.Unknown, string(why), message)
+			}
+			ev.reportMissingPublisher(*m.Member, why, message, v)
+		}
+		return v
+	case !m.HasEtcdMember:
+		return ev.evaluatePod(m) // Nothing publishes a status, and the pod was not read.
+	}
+	m.SetHealth(state.Unknown, string(why), message)
+	m.Basis = m.Published.Source
+	ev.reportMissingPublisher(*m.Member, why, message, state.VoteUnknown)
+	return state.VoteUnknown
+}
+
+// isUnreadinessExplained reports whether logs or events explain an unready member better than the missing publisher does. If the agent is
+// silent while etcd is unready, both are probably cut off.
+func (ev *Evaluator) isUnreadinessExplained(m model.Member) bool {
+	return m.Published.Source != model.SourceAgent && ev.diagnoser.Diagnose(m).Name != ""
+}
+
+// hasEndedSincePublished reports whether the pod that the member's status describes has ended.
+func (ev *Evaluator) hasEndedSincePublished(m model.Member) bool {
+	p := m.PodState.Value
+	if m.Published.Source == model.SourceObserver && m.Ready.Value.Status == "True" {
+		// The controller's status can be minutes old, if the controller has died since. druid's probe checks what the
+		// controller checks. Another probe can fail all the time, so it counts only if etcd was restarted since.
+		unready := p.Etcd.State == "Running" && !p.Etcd.Ready && (ev.Cluster.Key.Kind == model.KindEtcd || p.Etcd.Since.After(m.Published.Value))
+		if unready || facts.IsMarkedNodeLost(p) {
+			return true
+		}
+	}
+	etcdStopped := p.Etcd.State == "Waiting" || p.Etcd.State == "Terminated"
+	return m.NoPod || facts.HasPodEnded(p) || p.Phase == "Pending" || etcdStopped
+}
+
+// checkFreshness reports whether a member's published status is current, and if not, why.
+func (ev *Evaluator) checkFreshness(m model.Member) (fresh bool, reason finding.Code, message string) {
+	beat, known := m.Heartbeat.Get()
+	stale, last := facts.StaleAfter, "last heartbeat"
+	if m.Heartbeat.Source == model.SourceObserver {
+		stale, last = facts.StaleAfter+facts.ObserverRefresh+m.SamplingInterval, "last status from the controller"
+	}
+	switch {
+	case !m.Published.Known() && !m.State.Known() && !m.Ready.Known():
+		return false, finding.NeverPublished, "no status has been published for it yet"
+	case ev.FreshnessUnknown:
+		return false, finding.PublisherGone, "the age of its published status is unknown: the files have no other current timestamp; give --now"
+	case m.NoHeartbeat:
+		return false, finding.PublisherGone, "its heartbeat Lease " + v1alpha1.HeartbeatLeaseName(m.Name) + " is missing, or lacks its labels"
+	case !known:
+		return false, finding.PublisherGone, "its heartbeat can't be read"
+	case beat.Sub(ev.Now) > facts.StaleAfter:
+		// The true age is unknown, and a publisher that has died must not look current until that time.
+		return false, finding.PublisherGone, fmt.Sprintf("its heartbeat is %s in the future: clocks differ", phrase.Duration(beat.Sub(ev.Now)))
+	case beat.IsZero():
+		return false, finding.PublisherGone, "its heartbeat has never been renewed"
+	case ev.Now.Sub(beat) > stale:
+		return false, finding.PublisherGone, fmt.Sprintf("%s %s ago", last, phrase.Age(ev.Now, beat))
+	}
+	if ahead := beat.Sub(ev.Now); ahead > facts.SkewTolerated {
+		ev.found.Add(finding.HeartbeatInFuture, finding.Notice, m.Name, fmt.Sprintf("its heartbeat is %s in the future: clocks differ", phrase.Duration(ahead)), advice.Do("compare its node's clock with those of other nodes"))
+	}
+	return true, "", ""
+}
+
+// reportMissingPublisher reports a member without a current publisher. The finding is only a notice if another source shows that the member
+// serves.
+func (ev *Evaluator) reportMissingPublisher(m model.Member, why finding.Code, message string, v state.Vote) {
+	next := advice.Do("check its pod and the agent in it", ev.advisor.Kubectl("get pod", m.Pod))
+	if m.Heartbeat.Source == model.SourceObserver {
+		next = ev.advisor.CheckController()
+	}
+	if m.NoHeartbeat {
+		next = advice.Do("create it", ev.advisor.Plugin("adopt", ev.Cluster.Key.Argument()))
+	}
+	if why == finding.NeverPublished {
+		next = advice.Do("check that its pod has an agent, and read its log", ev.advisor.ReadLogs(m.Pod, "agent"))
+		druidPodUnread := ev.Cluster.Key.Kind == model.KindEtcd && !m.PodState.Known()
+		if m.PodState.Value.NoAgent || druidPodUnread {
+			next = ev.advisor.CheckController()
+		}
+	}
+	severity := finding.Warning
+	if v == state.VoteUp {
+		severity = finding.Notice
+	}
+	ev.found.Add(why, severity, m.Name, message, next)
+}
+
+// evaluateFreshStatus evaluates a member by its current published status.
+func (ev *Evaluator) evaluateFreshStatus(m *state.Member) state.Vote {
+	ready, known := m.Ready.Get()
+	reason := cmp.Or(ready.Reason, "NotReady")
+	said := cmp.Or(ev.Route.Message(ready.Message), "condition Ready is "+cmp.Or(ready.Status, "missing"))
+	// The duration tells the user how urgent the failure is.
+	brief := fmt.Sprintf("does not serve (%s)", reason)
+	if ready.Status == "False" && !ready.Since.IsZero() {
+		brief = fmt.Sprintf("has not served for %s (%s)", phrase.Age(ev.Now, ready.Since), reason)
+	}
+	switch published := v1alpha1.MemberState(m.State.Or("")); {
+	case published == v1alpha1.StateNew || published == v1alpha1.StateInitializing:
+		last := lastTransition(*m.Member)
+		next := advice.Do("read its last transitions", ev.advisor.Kubectl("get etcdmembers.druid.gardener.cloud", m.Name, "-o", "yaml"))
+		if ready.Reason == v1alpha1.ReadyReasonNotStarted {
+			// The agent reports what it waits for, and what helps.
+			next = advice.Lead("the agent reports: "+said, ev.adviseRelease(*m.Member, last.Reason))
+		}
+		m.SetHealth(state.Unhealthy, cmp.Or(last.Reason, string(published)), cmp.Or(last.Message, "etcd has not started"))
+		ev.found.Add(finding.MemberNotStarted, finding.Warning, m.Name, fmt.Sprintf("etcd has not started: its state is %s (%s)", describeState(*m.Member), cmp.Or(last.Reason, "no reason given")), next)
+		return state.VoteDown
+	case published == v1alpha1.StateStarting:
+		m.SetHealth(state.Syncing, m.SubState.Or(string(published)), "does not vote yet")
+		what := fmt.Sprintf("does not vote yet: its state is %s", describeState(*m.Member))
+		if ready.Reason == v1alpha1.ReadyReasonNotStarted {
+			what += ", and it waits: " + said
+		}
+		ev.found.Add(finding.MemberNotVoting, finding.Warning, m.Name, what, ev.advisor.PromoteLearner(*m.Member))
+		if m.SubState.Or("") == string(v1alpha1.SubStateLearner) {
+			return state.VoteNone
+		}
+		// The member's earlier ID can stay in the member list until the member is added as a learner.
+		return state.VoteDown
+	case !known || ready.Status == "Unknown":
+		m.SetHealth(state.Unknown, reason, said)
+		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, "it is unknown whether it serves: "+said, nil)
+		return state.VoteUnknown
+	case published == v1alpha1.StateStarted && m.SubState.Or("") == string(v1alpha1.SubStateLearner):
+		// DEP-04 puts learners in the state Starting, but this combination is also unambiguous.
+		m.SetHealth(state.Syncing, m.SubState.Value, "does not vote yet")
+		ev.found.Add(finding.MemberNotVoting, finding.Warning, m.Name, "is a learner, which does not vote yet", ev.advisor.PromoteLearner(*m.Member))
+		return state.VoteNone
+	case ready.Status == "True" && published == v1alpha1.StateStarted:
+		m.SetHealth(state.Healthy, "", "")
+		return state.VoteUp
+	case ready.Status == "True":
+		m.SetHealth(state.Unknown, "StateNotUnderstood", fmt.Sprintf("condition Ready is True, but its state is %s, which this version does not know", describeState(*m.Member)))
+		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, "is Ready in a state that this version does not know: "+describeState(*m.Member), advice.Do("use a newer kubectl-etcdmember"))
+		return state.VoteUnknown
+	case reason == v1alpha1.ReadyReasonAlarm:
+		// The member responds and votes. The alarm has a finding of its own.
+		m.SetHealth(state.Unhealthy, reason, said)
+		return state.VoteUp
+	default:
+		m.SetHealth(state.Unhealthy, reason, said)
+		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, brief+": "+said, advice.Do("read etcd's log", ev.advisor.ReadLogs(m.Pod, "etcd")))
+		ev.found.SetBrief(brief)
+		return state.VoteDown
+	}
+}
+
+// isHeldByAction reports whether the agent says that action Hold keeps etcd stopped.
+func (ev *Evaluator) isHeldByAction(m model.Member) bool {
+	fresh, _, _ := ev.checkFreshness(m)
+	return fresh && lastTransition(m).Reason == v1alpha1.ReasonHeld && m.State.Value == string(v1alpha1.StateNew)
+}
+
+// adviseRelease returns the advice that ends the action Hold. It returns nil for a member that is not held.
+func (ev *Evaluator) adviseRelease(m model.Member, reason string) advice.Steps {
+	if reason != v1alpha1.ReasonHeld {
+		return nil
+	}
+	return advice.Do("; release it", ev.advisor.Kubectl("patch etcdmembers.druid.gardener.cloud", m.Name).With("--type=merge -p", `{"spec":{"action":null}}`))
+}
+
+// isHibernated reports whether no members are desired and the member has no pod.
+func (ev *Evaluator) isHibernated(m model.Member) bool {
+	n, known := ev.Cluster.Wanted.Get()
+	return known && n == 0 && !m.PodState.Known()
+}
+
+func describeState(m model.Member) string {
+	state := m.State.Or("unknown")
+	if sub := m.SubState.Or(""); sub != "" {
+		return state + "/" + sub
+	}
+	return state
+}
+
+func lastTransition(m model.Member) model.Transition {
+	if n := len(m.Transitions); n > 0 {
+		return m.Transitions[n-1]
+	}
+	return model.Transition{}
+}

@@ -1,0 +1,92 @@
+package membership
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// findLeader records the leader, and reports if there is none or more than one. A former leader that is cut off still claims the role, so
+// the higher term wins, and then the newer Lease.
+func (cp *Comparer) findLeader() {
+	var leaders []*state.Member
+	for i := range cp.state.Members {
+		if m := &cp.state.Members[i]; m.Role == state.RoleLeader && m.Vote == state.VoteUp {
+			leaders = append(leaders, m)
+		}
+	}
+	compare := func(a, b *state.Member) int {
+		return cmp.Or(cmp.Compare(b.RaftTerm.Or(0), a.RaftTerm.Or(0)), b.Lease.Value.Compare(a.Lease.Value))
+	}
+	slices.SortStableFunc(leaders, compare)
+	if cp.hasClones || (cp.IsFromEtcdFiles() && len(leaders) == 0) {
+		return
+	}
+	if cp.hasSeveralClusters {
+		defer func() { cp.state.Leader = "" }() // Each cluster can have a leader.
+	}
+	switch len(leaders) {
+	case 0:
+		if cp.CountSourceMembers() > 0 {
+			cp.state.Leader = cp.findSourceLeader()
+			return
+		}
+		// Pods alone never show a leader, but etcd-druid's Leases do.
+		mute := cp.Cluster.Key.Kind != model.KindEtcd && !slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
+			showsRole := m.Basis != model.SourcePod && m.Basis != model.SourceNode && m.Basis != ""
+			return m.HasEtcdMember || showsRole
+		})
+		if n, known := cp.Cluster.Wanted.Get(); len(cp.state.Members) > 0 && (!known || n > 0) && !mute {
+			severity := finding.Warning
+			if slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
+				return (m.Basis == model.SourcePod || m.Live.Value.Denied) && m.Vote == state.VoteUp
+			}) {
+				severity = finding.Notice // etcd serves, so there is a leader. Leases lag by up to 10 s, and a denied status shows no role.
+			}
+			cp.found.Add(finding.NoLeaderKnown, severity, "", "no healthy member reports itself as leader", nil)
+		}
+	case 1:
+		cp.state.Leader = leaders[0].Name
+		for i := range cp.state.Members {
+			if m := &cp.state.Members[i]; m.Role == state.RoleLeader && m.Vote != state.VoteUp && m.SubState.Source != model.SourceLive {
+				m.Role = "" // The member was the leader when the status was last published.
+			}
+		}
+	default:
+		if cp.IsFromEtcdFiles() && !cp.state.IsMemberListKnown && !cp.state.IsSplit {
+			cp.state.IsSplit = true // Only etcdctl's JSON output has cluster IDs.
+			cp.found.Add(finding.ClusterSplit, finding.Critical, "", leaders[0].Name+" and "+leaders[1].Name+" both lead: they are separate clusters, unless the files are of different times", cp.adviseOnSplit())
+		} else if terms := leaders[0].RaftTerm.Known() && leaders[1].RaftTerm.Known(); terms {
+			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", fmt.Sprintf("%s and %s both report themselves as leader, in terms %d and %d", leaders[0].Name, leaders[1].Name, leaders[0].RaftTerm.Value, leaders[1].RaftTerm.Value), nil)
+		} else {
+			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", fmt.Sprintf("the Leases of %s and %s both have role Leader, renewed %s and %s ago", leaders[0].Name, leaders[1].Name, phrase.Age(cp.Now, leaders[0].Lease.Value), phrase.Age(cp.Now, leaders[1].Lease.Value)), remedy.AskLive("find the leader with --live"))
+		}
+		if compare(leaders[0], leaders[1]) < 0 {
+			cp.state.Leader = leaders[0].Name
+		}
+		for _, m := range leaders {
+			if m.Name != cp.state.Leader && m.Basis == model.SourcePod {
+				m.Role = "" // The other Lease is newer.
+			}
+		}
+	}
+}
+
+// findSourceLeader returns the member of the source cluster that the serving members follow. It returns an empty string if no such leader
+// is known.
+func (cp *Comparer) findSourceLeader() string {
+	for _, source := range cp.state.Members {
+		if source.SourceCluster && source.ID.Known() && slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
+			return m.Vote == state.VoteUp && m.Live.Value.Leader == source.ID.Value
+		}) {
+			return source.Name
+		}
+	}
+	return ""
+}

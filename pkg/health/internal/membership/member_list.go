@@ -1,0 +1,251 @@
+package membership
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// compareMemberList matches the members with the entries of the most reliable member list, and reports what has no match on either side.
+func (cp *Comparer) compareMemberList() {
+	reference := cp.findBestList()
+	if cp.reportClones() || reference < 0 {
+		return
+	}
+	from := cp.state.Members[reference]
+	cp.compareLists(from)
+	if cp.reportDisjointLists() {
+		return
+	}
+
+	cp.isOneMachine = cp.Cluster.Unmanaged == model.ByEndpoints && !slices.ContainsFunc(from.Live.Value.List, func(e model.Listed) bool { return !slices.ContainsFunc(e.PeerURLs, isLoopback) })
+	listed := make([]bool, len(cp.state.Members))
+	for _, entry := range from.Live.Value.List {
+		match := cp.matchEntry(entry)
+		switch {
+		case match.Found():
+			listed[match.Member] = true
+			cp.compareEntry(&cp.state.Members[match.Member], entry)
+		case !cp.isEntryInOtherCluster(entry, from.ClusterID.Value): // Otherwise ClusterSplit reports the member.
+			cp.state.Members = append(cp.state.Members, cp.reportUnmatchedEntry(entry, match, from.Name))
+			listed = append(listed, true)
+		}
+	}
+	for i := range listed {
+		if !listed[i] {
+			cp.reportUnlisted(&cp.state.Members[i], from)
+		}
+	}
+	slices.SortStableFunc(cp.state.Members, func(a, b state.Member) int { return model.CompareNatural(a.Name, b.Name) })
+	cp.reportBlockedJoins()
+	cp.state.IsMemberListKnown = true
+}
+
+// findBestList returns the index of the member with the most reliable member list, or -1 if no member has reported a list.
+func (cp *Comparer) findBestList() int {
+	best := -1
+	for i, m := range cp.state.Members {
+		if m.Live.Value.List != nil && (best < 0 || hasBetterList(*m.Member, *cp.state.Members[best].Member)) {
+			best = i
+		}
+	}
+	return best
+}
+
+// reportUnlisted handles a member that is not in the member list, and so has no vote.
+func (cp *Comparer) reportUnlisted(m *state.Member, from state.Member) {
+	if m.Health != state.Missing && m.ClusterID.Source == model.SourceLive && m.ClusterID.Value != from.ClusterID.Value {
+		return // The member belongs to another cluster.
+	}
+	m.Vote = state.VoteNone
+	answers := m.Live.Known() && m.Live.Value.Err == ""
+	switch {
+	case m.Health == state.Missing:
+	case m.SourceCluster:
+		m.Message = "belongs to the source cluster, and is not in the membership"
+	case cp.IsLeaving(*m.Member):
+		m.MarkLeaving()
+	case m.Live.Value.Serves || answers:
+		cp.found.Add(finding.NotInMembership, finding.Warning, m.Name, fmt.Sprintf("answers with ID %s, which %s does not list: the member was removed", m.ID.Or("unknown"), from.Name), advice.Do("a removed member can't rejoin with its data: replace its volume while the others hold quorum").That(advice.DiscardsData))
+	default:
+		m.SetHealth(state.Unhealthy, string(finding.MemberNotJoined), from.Name+" does not list it: the member has not joined, or was removed")
+		next := advice.Do("find out why", cp.advisor.ReadLogs(m.Pod, m.PodState.Value.Etcd.Name))
+		if cp.Cluster.Key.Kind == model.KindEtcd {
+			next = cp.advisor.CheckSidecar(*m.Member) // The sidecar adds etcd-druid's members to the cluster.
+		}
+		cp.found.Add(finding.MemberNotJoined, finding.Warning, m.Name, m.Message, next)
+	}
+}
+
+// matchEntry finds the member that an entry of the member list belongs to.
+func (cp *Comparer) matchEntry(entry model.Listed) model.Match {
+	members := make([]*model.Member, len(cp.state.Members))
+	for i := range members {
+		members[i] = cp.state.Members[i].Member
+	}
+	return model.MatchEntry(entry, members)
+}
+
+// isEntryInOtherCluster reports whether the member with an entry's name responds as a member of another cluster.
+func (cp *Comparer) isEntryInOtherCluster(entry model.Listed, clusterID string) bool {
+	return slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
+		return entry.Name != "" && m.Name == entry.Name && m.ClusterID.Source == model.SourceLive && m.ClusterID.Value != clusterID
+	})
+}
+
+// compareEntry compares a member with its entry in the member list.
+func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
+	m.IsListed = true
+	if m.SourceCluster {
+		m.CorrectFacts().ID = model.Known(entry.ID, model.SourceLive, cp.Now)
+	}
+	switch {
+	case entry.Name == "":
+		m.Reason, m.Message = "Unstarted", "is in the member list, but has never started"
+		m.Health = state.Unhealthy
+		effect := "it counts for the quorum like a member that is down"
+		if entry.Learner {
+			m.Health, m.Vote = state.Syncing, state.VoteNone
+			effect = "no other learner can be added until it votes"
+		} else if m.Vote != state.VoteUp {
+			m.Vote = state.VoteDown
+		}
+		cp.found.Add(finding.MemberUnstarted, finding.Warning, m.Name, fmt.Sprintf("is in the member list as %s%s, but has never started: %s", entry.ID, phrase.InBrackets(strings.Join(entry.PeerURLs, ", "), ""), effect), advice.Do("start it, and restart no other member until then; if its machine is gone: etcdctl member remove "+entry.ID))
+	case m.Live.Known() && m.Live.Value.Err == "" && m.Live.Value.Learner != entry.Learner:
+		word := map[bool]string{true: "a learner", false: "a voter"}
+		cp.found.Add(finding.LearnerMismatch, finding.Warning, m.Name, fmt.Sprintf("reports itself as %s, but is in the member list as %s (etcd-io/etcd#18347, #21694)", word[m.Live.Value.Learner], word[entry.Learner]), cp.advisor.GuardRestart(advice.Do("wait a minute; if it persists, restart it while the others hold quorum and none is a learner; as a last resort, replace its volume")))
+	case entry.Learner && m.Vote != state.VoteUp:
+		m.Vote = state.VoteNone
+		if m.Health == state.Unknown {
+			m.Health, m.Reason, m.Message = state.Syncing, string(v1alpha1.SubStateLearner), "does not vote yet"
+		}
+	}
+	if entry.Learner {
+		m.Role = cmp.Or(m.Role, string(v1alpha1.SubStateLearner))
+	}
+	// The member list has the advertised URLs even if the member does not respond.
+	if !m.PeerTLS.Known() || m.PeerTLS.Source != model.SourceLive {
+		if tls, known := hasPeerTLS(entry); known {
+			m.CorrectFacts().PeerTLS = model.Known(tls, model.SourceLive, cp.Now)
+		}
+	}
+	for _, raw := range entry.PeerURLs {
+		if len(cp.state.Members) > 1 && isLoopback(raw) && !cp.isOneMachine {
+			cp.found.Add(finding.PeerURLUnexpected, finding.Warning, m.Name, fmt.Sprintf("its peer URL is %s, which other members can't reach", raw), advice.Do("update its peer URL: until then no other member can join"))
+		}
+	}
+}
+
+// reportUnmatchedEntry reports an entry of the member list that belongs to no pod, and returns a row for that entry.
+func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, teller string) state.Member {
+	name := cmp.Or(entry.Name, entry.ID)
+	if slices.ContainsFunc(cp.state.Members, func(m state.Member) bool { return m.Name == name }) {
+		name = entry.ID // The name belongs to the member that is running.
+	}
+	why := "no pod has its name or the host of its peer URL"
+	if match.Kind == model.EntryOfOtherID {
+		why = cp.state.Members[match.Member].Name + " now runs with another ID"
+	}
+	m := state.Member{
+		Member: &model.Member{Name: name, ID: model.Known(entry.ID, model.SourceLive, cp.Now)},
+		Health: state.Unhealthy, Reason: string(finding.MemberWithoutPod), Message: "is in the member list, but " + why,
+		Basis: model.SourceLive, IsListed: true, Vote: state.VoteUnknown, IsSurplus: true,
+	}
+	if tls, known := hasPeerTLS(entry); known {
+		m.CorrectFacts().PeerTLS = model.Known(tls, model.SourceLive, cp.Now)
+	}
+	switch {
+	case entry.Learner:
+		m.Vote, m.Role = state.VoteNone, string(v1alpha1.SubStateLearner)
+	case cp.Cluster.PodsRead:
+		m.Vote = state.VoteDown
+	}
+	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name, fmt.Sprintf("%s lists it with ID %s, but %s: the entry is left over, and still counts for the quorum", teller, entry.ID, why), advice.Do("remove it from the membership only if it is gone for good"))
+	return m
+}
+
+// compareLists compares the member lists that the members report.
+func (cp *Comparer) compareLists(reference state.Member) {
+	want := fingerprintList(reference.Live.Value.List)
+	var differ []string
+	for _, m := range cp.state.Members {
+		if l := m.Live.Value.List; l != nil && fingerprintList(l) != want {
+			differ = append(differ, m.Name)
+		}
+	}
+	if len(differ) > 0 {
+		cp.found.Add(finding.MembershipDiffers, finding.Warning, "", fmt.Sprintf("%s and %s report different member lists", reference.Name, strings.Join(differ, ", ")), advice.Lead("compare them", cp.advisor.RunOnMembers("status", "--live -o json")))
+	}
+}
+
+// reportBlockedJoins reports members that cannot join because etcd allows only one learner at a time. A voter that has never started blocks
+// no other member.
+func (cp *Comparer) reportBlockedJoins() {
+	blocker := ""
+	for _, m := range cp.state.Members {
+		if m.IsListed && (m.Live.Value.Learner || m.Role == string(v1alpha1.SubStateLearner)) {
+			blocker = m.Name
+		}
+	}
+	for _, m := range cp.state.Members {
+		if blocker != "" && !m.IsListed && m.Name != blocker && m.Reason == string(finding.MemberNotJoined) {
+			cp.found.Add(finding.LearnerBlocks, finding.Notice, m.Name, "can't join until "+blocker+" is a voter: etcd allows one learner at a time", nil)
+		}
+	}
+}
+
+// hasBetterList reports whether the member list of a is more reliable than the list of b. It prefers, in this order, a serving member, the
+// higher term, the leader, and the higher applied index.
+func hasBetterList(a, b model.Member) bool {
+	score := func(m model.Member) (serves, leads int, term, applied int64) {
+		if m.Live.Value.Serves {
+			serves = 1
+		}
+		if m.Live.Value.Leader != "" && m.Live.Value.Leader == m.ID.Value {
+			leads = 1
+		}
+		return serves, leads, m.RaftTerm.Value, m.RaftAppliedIndex.Value
+	}
+	as, al, at, aa := score(a)
+	bs, bl, bt, ba := score(b)
+	return cmp.Or(cmp.Compare(as, bs), cmp.Compare(at, bt), cmp.Compare(al, bl), cmp.Compare(aa, ba)) > 0
+}
+
+// fingerprintList returns a text that is equal for lists with the same members in the same roles.
+func fingerprintList(list []model.Listed) string {
+	var parts []string
+	for _, e := range list {
+		parts = append(parts, fmt.Sprint(e.ID, e.Learner))
+	}
+	slices.Sort(parts)
+	return strings.Join(parts, " ")
+}
+
+// hasPeerTLS reports whether all peer URLs of an entry use https. known is false if the entry has no URL.
+func hasPeerTLS(entry model.Listed) (tls, known bool) {
+	for _, u := range entry.PeerURLs {
+		if !strings.HasPrefix(u, "https://") {
+			return false, true
+		}
+	}
+	return len(entry.PeerURLs) > 0, len(entry.PeerURLs) > 0
+}
+
+// isLoopback reports whether the host of a URL is a loopback address.
+func isLoopback(raw string) bool {
+	u, err := url.Parse(raw)
+	if err != nil {
+		return false
+	}
+	host := u.Hostname()
+	return host == "localhost" || strings.HasPrefix(host, "127.") || host == "::1"
+}

@@ -1,0 +1,115 @@
+package membership
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// compareReplicas reports missing and surplus members. It compares the names of pods, because the right number of members can still be the
+// wrong members.
+func (cp *Comparer) compareReplicas() {
+	n, known := cp.Cluster.Wanted.Get()
+	if cp.Cluster.Unmanaged != "" {
+		cp.state.MayHaveMoreVoters = !cp.diagnoser.AreAllPodsKnown() && !known
+		return
+	}
+	if !known {
+		cp.state.MayHaveMoreVoters = len(cp.state.Members) < 2 || cp.diagnoser.CountNamedPeers() != len(cp.state.Members)
+		if len(cp.state.Members) > 0 {
+			cp.found.Add(finding.WantedMembersUnsure, finding.Warning, "", fmt.Sprintf("the desired number of members is unknown, so there may be more than the %d found", len(cp.state.Members)), advice.Do("allow reading the StatefulSet or Etcd, or add it to the files"))
+		}
+		return
+	}
+	if n == 0 {
+		return
+	}
+	surplus, have, adopted := 0, map[string]bool{}, map[string]bool{}
+	for i := range cp.state.Members {
+		m := &cp.state.Members[i]
+		if m.SourceCluster {
+			m.IsSurplus = true // Such a member is not desired, but is not reported either.
+			continue
+		}
+		if m.Address != "" {
+			have[m.Name] = true
+		} else if cp.Cluster.IsDesired(m.Pod) {
+			have[m.Pod] = true
+			if m.HasEtcdMember {
+				adopted[m.Pod] = true
+			}
+		} else {
+			m.IsSurplus = true
+			surplus++
+		}
+	}
+	unread := cp.Offline && !cp.Cluster.PodsRead // A pod that is not in the files can still exist.
+	adopt := advice.Do("create the others", cp.advisor.Plugin("adopt", cp.Cluster.Key.Argument()))
+	if missing := n - len(have); missing > 0 {
+		cp.addMissingMembers(have)
+		if unread {
+			cp.found.Add(finding.MembersMissing, finding.Warning, "", fmt.Sprintf("nothing is known of %d of %d desired members: the files do not have all pods", missing, n), advice.Do("add them to the files", cp.advisor.Kubectl("get pods -o yaml")))
+		} else if nothingSeen := len(have) == 0 && !cp.Cluster.PodsRead; len(adopted) > 0 || nothingSeen {
+			cp.found.Add(finding.MembersMissing, finding.Warning, "", fmt.Sprintf("%d of %d desired members have an EtcdMember", len(adopted), n), adopt)
+		} else {
+			why, next := cp.advisor.ExplainMissingPod()
+			if cp.IsScaling(model.ScalingOut) {
+				next = advice.Do("wait until druid has added them; restart no other member until then")
+			}
+			cp.found.Add(finding.MembersMissing, finding.Warning, "", fmt.Sprintf("%d of %d desired members have neither a pod nor a Lease%s", missing, n, why), next)
+		}
+		if missing > maxMissingRows {
+			cp.state.MayHaveMoreVoters = true
+		}
+	} else if len(adopted) > 0 && len(adopted) < n && !unread {
+		cp.found.Add(finding.EtcdMembersMissing, finding.Notice, "", fmt.Sprintf("%d of %d desired members have an EtcdMember", len(adopted), n), adopt)
+	}
+	if surplus > 0 && !cp.IsScaling(model.ScalingIn) {
+		if len(adopted) > 0 {
+			cp.found.Add(finding.MembersSurplus, finding.Warning, "", fmt.Sprintf("EtcdMembers beyond the desired members: %d", surplus), advice.Do("remove those that are gone for good, first from etcd's membership (etcdctl member remove), where they count for the quorum, then their EtcdMembers", cp.advisor.Plugin("adopt --prune", cp.Cluster.Key.Argument())))
+		} else {
+			cp.found.Add(finding.MembersSurplus, finding.Warning, "", fmt.Sprintf("members beyond the desired ones: %d", surplus), remedy.AskLive("check whether they are still in the membership: add --live"))
+		}
+	}
+}
+
+// addMissingMembers adds a row for each missing member, since a gap in a table is easily overlooked.
+func (cp *Comparer) addMissingMembers(have map[string]bool) {
+	prefix := ""
+	for _, m := range cp.state.Members {
+		if p, ok := strings.CutSuffix(m.Name, m.Pod); ok && m.Pod != "" {
+			prefix = p // All members have the same prefix, which is Etcd.spec.memberNamePrefix.
+		}
+	}
+	leased := slices.ContainsFunc(cp.state.Members, func(m state.Member) bool { return m.Lease.Known() })
+	added := 0
+	for pod := range cp.Cluster.DesiredPods() {
+		if have[pod] {
+			continue
+		}
+		if added++; added > maxMissingRows {
+			break
+		}
+		m := state.Member{
+			Member: &model.Member{Name: prefix + pod, Pod: pod}, Health: state.Missing,
+			Reason: string(finding.MembersMissing), Message: "desired, but nothing of it exists",
+		}
+		switch {
+		case cp.Cluster.PodsRead:
+			m.Vote = state.VoteDown
+		case cp.IsScaling(model.ScalingOut) && leased:
+			m.Vote = state.VoteNone // etcd-druid creates the Lease before the pod, so this member has never started.
+		}
+		cp.state.Members = append(cp.state.Members, m)
+	}
+	slices.SortStableFunc(cp.state.Members, func(a, b state.Member) int { return model.CompareNatural(a.Name, b.Name) })
+}
+
+// maxMissingRows limits the rows of missing members, in case the number of replicas is mistyped.
+const maxMissingRows = 15

@@ -1,0 +1,110 @@
+package membership
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Deleting a node or a pod does not remove the member from etcd, where the member still counts for the quorum. Without the member list,
+// only the logs and flags of the other members show such a member.
+
+// reportGonePeers reports the peers that ready members cannot reach, and that match no pod. It returns whether there are any.
+func (cp *Comparer) reportGonePeers() bool {
+	ownSet := cp.Cluster.Key.Kind == model.KindStatefulSet && len(cp.Cluster.MemberTasks) == 0 && len(cp.state.Members) == cp.Size()
+	allPods := ownSet || (cp.Cluster.Unmanaged == model.StaticPods && len(cp.Cluster.PodlessNodes) == 0)
+	if cp.state.IsMemberListKnown || !allPods || cp.IsAnyMemberDown() || cp.state.IsSplit {
+		return false
+	}
+	gone := map[string]model.LogEntry{}
+	for _, m := range cp.Cluster.Members {
+		for _, e := range diagnosis.ListMissedPeers(m) {
+			if cp.Now.Sub(e.Time) < diagnosis.StillLoggedWithin && !cp.HasMember(func(o model.Member) bool { return mayBePeer(o, e.Peer) }) {
+				gone[e.Peer.ID] = e
+			}
+		}
+	}
+	for _, id := range phrase.SortedKeys(gone) {
+		const remove = "bring it back, and restart no other member until then. Only if it is gone for good, remove its member before you add another"
+		peer := gone[id].Peer
+		host, _, _ := net.SplitHostPort(peer.Address) // A name that does not resolve has no port.
+		next := advice.Lead(remove, cp.advisor.RunOnMembers("remove-member", id)).That(advice.DiscardsData)
+		switch {
+		case len(cp.state.Members) < model.Quorum(len(cp.state.Members)+len(gone)):
+			next = advice.Lead("bring it back: the others are no quorum without it. Ask them", cp.advisor.RunOnMembers("doctor", "--live"))
+		case cp.IsOnHosts():
+			next = advice.Lead(remove, cp.advisor.DescribeHosts().Remove(manual.Member{ID: id, Address: host}))
+		}
+		brief := "member " + id + advice.Prefixed(" at ", cmp.Or(host, peer.Address)) + " has no pod"
+		cp.found.Add(finding.MembersMissing, finding.Warning, "", brief+", and is still in the member list: the others log: "+gone[id].Text, next)
+		cp.found.SetBrief(brief)
+	}
+	return len(gone) > 0
+}
+
+// mayBePeer reports whether m can be the peer that another member has logged. A member never logs itself as unreachable.
+func mayBePeer(m model.Member, peer model.LoggedPeer) bool {
+	if slices.ContainsFunc(diagnosis.ListMissedPeers(m), func(e model.LogEntry) bool { return e.Peer.ID == peer.ID }) {
+		return false
+	}
+	first, _, _ := strings.Cut(m.PodState.Value.Host.PeerURLs, ",")
+	u, err := url.Parse(first)
+	return err != nil || net.ParseIP(u.Hostname()) == nil || strings.Contains(m.PodState.Value.Host.PeerURLs, peer.Address)
+}
+
+// reportControlPlaneGaps reports members that a cluster of static pods may still list although they have no pod, and a control plane of
+// only two members.
+func (cp *Comparer) reportControlPlaneGaps() {
+	if cp.state.IsMemberListKnown || len(cp.state.Members) == 0 {
+		return
+	}
+	// The flags of the member that joined last name all members of that time.
+	newest := slices.MaxFunc(cp.state.Members, func(a, b state.Member) int {
+		return cmp.Or(cmp.Compare(min(len(a.PodState.Value.PeerNames()), 2), min(len(b.PodState.Value.PeerNames()), 2)), a.Created.Compare(b.Created))
+	})
+	gone := slices.Clone(cp.Cluster.PodlessNodes)
+	for _, name := range newest.PodState.Value.PeerNames() {
+		if !slices.Contains(gone, name) && !slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
+			host, _, _ := strings.Cut(m.PodState.Value.Node, ".")
+			namedAfterNode := host != "" && strings.HasPrefix(name, host)
+			return namedAfterNode || m.Name == name || m.PodState.Value.Node == ""
+		}) {
+			gone = append(gone, name)
+		}
+	}
+	n := len(cp.state.Members)
+	check := "see the member list, and remove an entry only if its machine is gone for good (remove-member), before you add a node"
+	see := cp.advisor.RunOnMembers("doctor", "--live")
+	spare := fmt.Sprintf("; %s survive the loss of no further one", plural.Of(n, "member"))
+	if n != 2 {
+		spare = ""
+	}
+	add := func(s finding.Severity, message string, next advice.Steps) {
+		// Keep the advice to query the members even for files, because nothing else can settle the question.
+		cp.found.Findings = append(cp.found.Findings, finding.Finding{Code: finding.MembersMissing, Severity: s, Message: message, Steps: next})
+	}
+	listed := " has no pod, and may still be in the member list, where it counts for the quorum"
+	switch {
+	case len(cp.Cluster.PodlessNodes) > 0:
+		add(finding.Warning, "control-plane node "+strings.Join(cp.Cluster.PodlessNodes, ", ")+" runs no etcd pod, and may still be in the member list"+spare,
+			advice.Lead("check the kubelet and etcd's manifest on that node, restart no other member, and see the member list", see))
+	case len(gone) > 0 && n%2 == 0:
+		add(finding.Warning, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names it"+spare, advice.Lead(check, see))
+	case len(gone) > 0 && n > 1:
+		add(finding.Notice, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names it, as it also does after a clean replacement", advice.Lead(check, see))
+	case n == 2:
+		add(finding.Warning, "the control plane has only 2 members, one short of tolerating a failure", advice.Lead("add a third control-plane node, but first "+strings.TrimSuffix(check, ", before you add a node"), see))
+	}
+}

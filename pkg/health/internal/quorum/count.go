@@ -1,0 +1,216 @@
+package quorum
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Count says why the quorum of one cluster is in its state. The numbers are in state.Cluster.Quorum.
+type Count struct {
+	*facts.Facts
+	state     *state.Cluster
+	diagnoser *diagnosis.Diagnoser
+	advisor   *remedy.Advisor
+	found     finding.List
+	// unknownMembers has the names of the members whose vote is unknown.
+	unknownMembers []string
+
+	// IsNew is true if the cluster has never formed.
+	IsNew bool
+	// Electing is the number of voters that respond and have no leader, if these voters are enough to elect one. Otherwise it is 0.
+	Electing int
+	// UnknownReason says why quorum is unknown, if "may be lost" would mislead. Otherwise it is zero.
+	UnknownReason finding.Finding
+	// ScaledDown is the finding about a StatefulSet that was scaled down below its quorum. It is nil for other clusters.
+	ScaledDown *finding.Finding
+	// IsUnexplained is true if the only advice is to find out whether the unknown members serve.
+	IsUnexplained bool
+}
+
+// Decide counts the votes, and records the quorum in s.
+func Decide(s *state.Cluster, dg *diagnosis.Diagnoser, adv *remedy.Advisor) Count {
+	qc := Count{Facts: dg.Facts, state: s, diagnoser: dg, advisor: adv, found: finding.NewList(adv)}
+	qc.countVotes()
+	qc.detectNeverFormed()
+	qc.detectUnknownReason()
+	qc.detectScaleDown()
+	return qc
+}
+
+// countVotes counts the voters, and the healthy ones among them.
+func (qc *Count) countVotes() {
+	qc.countLostMembers()
+	if qc.state.IsMemberListKnown {
+		qc.countByList()
+	} else {
+		qc.countWithoutList()
+	}
+	if n := qc.state.CountLeaderless(qc.Now); qc.state.Quorum.State == state.QuorumIsLost && n > 0 && n >= qc.state.Quorum.Needed {
+		qc.state.Quorum.State, qc.Electing = state.QuorumIsUnknown, n
+	}
+	if q := &qc.state.Quorum; q.State == state.QuorumIsUnknown && q.Healthy+q.Unknown >= q.Needed && qc.HasStoredNodeLease() {
+		q.State = state.QuorumHeld
+	}
+	if qc.IsFromEtcdFiles() && qc.state.Quorum.Healthy > 0 {
+		qc.state.Quorum.State = state.QuorumHeld // One serving member proves the quorum, even without the member list.
+	}
+	if qc.state.IsSplit {
+		// Voters of different clusters do not add up to a quorum.
+		qc.state.Quorum.State = state.QuorumIsUnknown
+	}
+}
+
+// countWithoutList counts voters if no member has reported the member list. The number of voters is then between the
+// members that have started and all members but the learners.
+func (qc *Count) countWithoutList() {
+	q := &qc.state.Quorum
+	surely := 0
+	for i := range qc.state.Members {
+		m := &qc.state.Members[i]
+		if m.Vote == state.VoteNone {
+			continue
+		}
+		q.Voters++
+		if m.SourceCluster {
+			if !qc.IsScaling(model.BootstrapMembersRemoval) {
+				surely++
+			}
+			continue
+		}
+		// A member that is not desired and does not serve may have been removed from the member list.
+		if m.Vote == state.VoteUp || (qc.hasBeenVoter(*m.Member) && !m.IsSurplus) {
+			surely++
+		}
+		switch m.Vote {
+		case state.VoteUp:
+			q.Healthy++
+		case state.VoteDown, state.VoteNone:
+		case state.VoteUnknown:
+			q.Unknown++
+			qc.unknownMembers = append(qc.unknownMembers, m.Name)
+		}
+	}
+	q.Needed = model.Quorum(q.Voters)
+	least := model.Quorum(surely)
+	if n := qc.CountSourceMembers(); n > 0 {
+		qc.decideWithSourceCluster(n, least)
+		return
+	}
+	switch {
+	case q.Voters > 0 && q.Healthy >= q.Needed:
+		q.State = state.QuorumHeld
+	case q.Unknown == 0 && q.Healthy > 0 && q.Healthy >= least:
+		// All possible voters are known, and one has responded to a linearizable read, which needs a quorum.
+		q.State = state.QuorumHeld
+		q.Voters, q.Needed = surely, least
+	case q.Healthy+q.Unknown < least && !qc.state.MayHaveMoreVoters:
+		q.State = state.QuorumIsLost
+	default:
+		q.State = state.QuorumIsUnknown
+	}
+}
+
+// countByList counts the voters in the member list.
+func (qc *Count) countByList() {
+	q := &qc.state.Quorum
+	for _, m := range qc.state.Members {
+		if !m.IsListed || m.Vote == state.VoteNone {
+			continue
+		}
+		q.Voters++
+		if m.SourceCluster {
+			continue
+		}
+		switch m.Vote {
+		case state.VoteUp:
+			q.Healthy++
+		case state.VoteDown, state.VoteNone:
+		case state.VoteUnknown:
+			q.Unknown++
+			qc.unknownMembers = append(qc.unknownMembers, m.Name)
+		}
+	}
+	q.Needed = model.Quorum(q.Voters)
+	if n := qc.CountSourceMembers(); n > 0 {
+		qc.decideWithSourceCluster(n, q.Needed)
+		return
+	}
+	switch {
+	case q.Healthy > 0:
+		// One linearizable read proves a quorum, even if the other members cannot be reached from here.
+		q.State = state.QuorumHeld
+	case q.Unknown < q.Needed:
+		q.State = state.QuorumIsLost
+	default:
+		q.State = state.QuorumIsUnknown
+	}
+}
+
+// hasBeenVoter reports whether a member has certainly been a voter. The state Initializing counts, because a restarted voter first
+// validates its data.
+func (qc *Count) hasBeenVoter(m model.Member) bool {
+	state := v1alpha1.MemberState(m.State.Or(""))
+	statePublished := m.HasEtcdMember && !facts.IsObserverBlind(m) && !facts.IsAwaitingObserver(m)
+	switch {
+	case qc.IsFromEtcdFiles():
+		return true
+	case state == v1alpha1.StateStarted, state == v1alpha1.StateInitializing, m.LeaseRole.Known():
+		return true // A published status or etcd-druid's sidecar shows that the member has joined.
+	case qc.isLostVoter(m):
+		return true
+	case statePublished || qc.Cluster.Key.Kind == model.KindEtcd:
+		return false
+	}
+	// The pod was ready once, which needed a read from a quorum.
+	p := m.PodState.Value
+	if p.ReadsWhenReady && facts.HasBeenReady(p) {
+		return true
+	}
+	// The PVCs of a bootstrap are created together.
+	c, began := m.Claim.Value, qc.CreationTime()
+	awaitsPod := m.NoPod || p.Phase == "Pending"
+	return awaitsPod && c.Phase == "Bound" && qc.DataSince(c).Sub(began) < facts.ReplacedClaimGap && qc.Now.Sub(qc.DataSince(c)) > facts.ReplacedClaimGap
+}
+
+// decideWithSourceCluster decides the quorum of a cluster that has joined a source cluster. The source cluster's members vote, but cannot
+// be evaluated from here. A serving member still proves a quorum of all voters.
+func (qc *Count) decideWithSourceCluster(sources, least int) {
+	q := &qc.state.Quorum
+	own := q.Voters - sources
+	switch {
+	case q.Healthy > 0 && (q.Unknown == 0 || qc.state.IsMemberListKnown || q.Healthy >= model.Quorum(own)):
+		q.State = state.QuorumHeld
+	case q.Healthy+q.Unknown+sources < least && !qc.state.MayHaveMoreVoters:
+		q.State = state.QuorumIsLost
+	default:
+		q.State = state.QuorumIsUnknown
+	}
+}
+
+// countLostMembers counts the members without data as down, if they leave no quorum. Such a member may run, but it cannot bring the cluster back.
+func (qc *Count) countLostMembers() {
+	if !qc.HasWorkload() || !qc.diagnoser.IsQuorumDataLost() {
+		return
+	}
+	for i := range qc.state.Members {
+		if m := &qc.state.Members[i]; m.Vote == state.VoteUnknown && qc.diagnoser.HasNoData(*m.Member) {
+			m.Vote = state.VoteDown
+		}
+	}
+}
+
+// isLostVoter reports whether a member without data is certainly still in the member list. A preStop hook may have removed it.
+func (qc *Count) isLostVoter(m model.Member) bool {
+	if qc.HasMember(func(o model.Member) bool { return o.PodState.Value.Etcd.LeavesOnStop }) {
+		return false
+	}
+	if !m.PodState.Known() && !m.Claim.Known() {
+		return qc.diagnoser.HasServedWith(m.Name) && qc.diagnoser.IsQuorumDataLost()
+	}
+	return qc.diagnoser.HasNoData(m) && qc.diagnoser.WasMember(m)
+}

@@ -1,0 +1,163 @@
+package quorum
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Explain returns the finding about a quorum that is lost or unknown. It returns nil if there is nothing to report.
+func (qc *Count) Explain() []finding.Finding {
+	if !qc.IsScaledToZero() {
+		qc.reportQuorum()
+	}
+	return qc.found.Take()
+}
+
+// reportQuorum reports a quorum that is lost or unknown.
+func (qc *Count) reportQuorum() {
+	switch {
+	case len(qc.state.Members) == 0, qc.HasOnlyLogs() && qc.state.Quorum.State == state.QuorumIsUnknown:
+	case qc.UnknownReason.Code != "":
+		qc.found.Add(qc.UnknownReason.Code, qc.UnknownReason.Severity, "", qc.UnknownReason.Message, qc.UnknownReason.Steps)
+	case qc.IsNew && qc.state.Quorum.State == state.QuorumIsLost:
+		qc.found.Add(finding.QuorumLost, finding.Critical, "", qc.describeNeverFormed()+", so nothing is lost", advice.Do("resolve what keeps the members from starting, as the findings below say; they then form the cluster by themselves"))
+	case qc.ScaledDown != nil && qc.state.Quorum.State == state.QuorumIsLost:
+		qc.found.Add(finding.QuorumLost, finding.Critical, "", "quorum is lost: no member has been ready"+qc.DescribeDuration(qc.state.Members[0].PodState.Value.ReadySince), qc.ScaledDown.Steps)
+	case qc.IsNew:
+		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", "the cluster may not have formed yet: no member has been ready since it was created"+qc.DescribeAgo(qc.CreationTime()), advice.Do("resolve what keeps the members unready, as the findings below say"))
+	case qc.state.Quorum.State == state.QuorumIsLost:
+		lost := "quorum is lost"
+		if since := qc.LostSince(); !since.IsZero() {
+			lost = "quorum has been lost" + qc.DescribeDuration(since)
+		}
+		first := "first bring members back with their own data; only if the data of a quorum is lost"
+		if qc.diagnoser.IsQuorumDataLost() {
+			first = "too few members have usable data, so delete nothing, and restore"
+		}
+		next := advice.Lead(first, qc.advisor.Restore("plan restore", ""))
+		switch {
+		case qc.Size() > 1 && qc.diagnoser.AreAllVolumesNew():
+			next = qc.advisor.RestoreBackup("plan restore")
+		case qc.CanComeBack():
+			next = advice.Do("keep all volumes, and bring the members back with their own data, as the findings below say")
+		}
+		qc.found.Add(finding.QuorumLost, finding.Critical, "", fmt.Sprintf("%s: %d of %d voters healthy, %d needed", lost, qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed), qc.advisor.PreferRebuild(next))
+	case qc.Electing > 0 && !qc.state.IsSplit:
+		qc.found.Add(finding.NoLeaderKnown, finding.Critical, "", fmt.Sprintf("there is no leader now: %d of %d voters answer, and none of them reaches one", qc.Electing, qc.state.Quorum.Voters), advice.Do("ask again in some seconds: they may be electing one; if it lasts, they do not reach each other at their peer URLs"))
+		qc.found.Last().Supersedes = []finding.Code{finding.NoLeaderKnown} // This finding says more than the earlier one.
+	case qc.state.Quorum.State == state.QuorumIsUnknown && !qc.state.IsSplit:
+		if _, unproven := qc.IsOnlyUnproven(); unproven {
+			return // NotProven says all that is known.
+		}
+		if nodes := qc.listSilentNodes(); len(nodes) > 0 {
+			qc.found.Add(finding.QuorumUnknown, finding.Critical, "", fmt.Sprintf("quorum is lost unless members still run on %s (not reporting): %d of at most %d voters healthy, %d needed", strings.Join(nodes, " and "), qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed),
+				qc.advisor.PreferRebuild(advice.Do("find out whether these machines are off, and restart no other member until then")))
+			return
+		}
+		who := ""
+		if len(qc.unknownMembers) > 0 {
+			who = ": " + strings.Join(qc.unknownMembers, ", ")
+		}
+		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", fmt.Sprintf("quorum may be lost: %d of at most %d voters healthy, %d needed, %d unknown%s", qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed, qc.state.Quorum.Unknown, who), qc.advisor.PreferRebuild(qc.askUnknown()))
+	}
+}
+
+// FindUnknown begins the advice for a quorum that depends on unknown members.
+const FindUnknown = "find out whether the unknown members serve"
+
+// askUnknown says how to learn whether the unknown members serve.
+func (qc *Count) askUnknown() advice.Steps {
+	if qc.Cluster.Unmanaged == model.NotInPods {
+		return advice.Do("restart no server until you know whether the unknown members serve")
+	}
+	if unknown := qc.SelectMembers(func(m model.Member) bool { return slices.Contains(qc.unknownMembers, m.Name) }); len(unknown) > 0 &&
+		!slices.ContainsFunc(unknown, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready || qc.diagnoser.Diagnose(m).Name == "" }) {
+		return advice.Do("keep all volumes, and resolve what keeps the members unready, as the findings below say").Then(remedy.AskLive("--live asks them"))
+	}
+	qc.IsUnexplained = true
+	return advice.Do(FindUnknown).Then(remedy.AskLive("--live asks them"))
+}
+
+// CanComeBack reports whether enough members for a quorum run, or are down only for known causes that leave the data intact. Advice must
+// not suggest a restore then.
+func (qc *Count) CanComeBack() bool {
+	explained, sound := 0, 0
+	for _, m := range qc.state.Members {
+		d := qc.diagnoser.Diagnose(*m.Member)
+		sparesData := d.Name != "" && !d.Has(diagnosis.Unusable|diagnosis.Symptom) && !strings.HasPrefix(d.Name, "Volume") && d.Name != diagnosis.RestoreFails
+		// If all members run and cannot reach each other, only the network is broken.
+		cutOff := d.IsAboutPeers() && qc.HasWorkload() && qc.Size() > 1 && !qc.HasMember(qc.diagnoser.IsStopped)
+		known := m.IsExplained || sparesData || cutOff || d.Name == diagnosis.VolumeFull
+		switch {
+		case qc.diagnoser.HasNoData(*m.Member):
+		case qc.diagnoser.IsDataGone(*m.Member), qc.DescribeLostNode(*m.Member) != "", qc.IsClaimYoung(m.Claim.Value) && qc.Cluster.Key.Kind != model.KindEtcd, !m.Claim.Value.Deleting.IsZero():
+		case qc.IsClaimYoung(m.Claim.Value) && qc.Size() > 1, m.Claim.Value.Phase == "Pending":
+		case known, facts.HasPodEnded(m.PodState.Value), m.NoPod && m.Claim.Known() && qc.FindAwaitedPredecessor(*m.Member) != "":
+			explained++
+		case m.PodState.Value.Etcd.State == "Running":
+			sound++
+		}
+	}
+	return explained > 0 && explained+sound >= qc.state.Quorum.Needed
+}
+
+// IsOnlyUnproven returns the number of ready members. It also reports whether these members would be a quorum, which is unknown only
+// because a ready pod proves nothing.
+func (qc *Count) IsOnlyUnproven() (ready int, only bool) {
+	q := qc.state.Quorum
+	for _, m := range qc.state.Members {
+		if m.Vote == state.VoteUnknown && m.Reason == state.ReasonNotProven {
+			ready++
+		}
+	}
+	return ready + q.Healthy, q.State == state.QuorumIsUnknown && !qc.state.IsSplit && ready > 0 && ready+q.Healthy >= q.Needed
+}
+
+// LostSince returns when the member went down whose failure cost the quorum. It returns zero if that is unknown.
+func (qc *Count) LostSince() time.Time {
+	var since []time.Time
+	for _, m := range qc.state.Members {
+		p := m.PodState.Value
+		switch {
+		case m.Vote == state.VoteUp || m.Vote == state.VoteNone:
+		case p.Ready != "False" || p.ReadySince.IsZero():
+			return time.Time{}
+		default:
+			since = append(since, p.ReadySince)
+		}
+	}
+	slices.SortFunc(since, time.Time.Compare)
+	if spare := qc.state.Quorum.Voters - qc.state.Quorum.Needed; spare >= 0 && spare < len(since) {
+		return since[spare]
+	}
+	return time.Time{}
+}
+
+// listSilentNodes returns the nodes that do not report, if there can be no quorum without the members on these nodes. Otherwise it returns
+// nil.
+func (qc *Count) listSilentNodes() []string {
+	var nodes []string
+	members := 0
+	for _, m := range qc.state.Members {
+		if m.Vote == state.VoteUnknown && m.Reason == string(finding.NodeLost) {
+			members++
+			if node := m.PodState.Value.Node; !slices.Contains(nodes, node) {
+				nodes = append(nodes, node)
+			}
+		}
+	}
+	if q := qc.state.Quorum; qc.state.MayHaveMoreVoters || q.Healthy+q.Unknown-members >= q.Needed {
+		return nil
+	}
+	return nodes
+}

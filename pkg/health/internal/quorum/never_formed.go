@@ -1,0 +1,74 @@
+package quorum
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// hasNeverFormed reports whether no member has been ready since the workload, the PVCs and the pods were created together. Such a cluster
+// has lost nothing, and has nothing to restore.
+func (qc *Count) hasNeverFormed() bool {
+	began := qc.CreationTime()
+	startKnown := !began.IsZero() && len(qc.state.Members) > 0 && qc.Cluster.Unmanaged == ""
+	membersElsewhere := qc.CountSourceMembers() > 0 || len(qc.Cluster.External) > 0
+	if !startKnown || qc.IsAnyServing || membersElsewhere || len(qc.Cluster.MemberTasks) > 0 {
+		return false
+	}
+	if b := qc.Cluster.Backups.Value; !b.Full.Time.IsZero() || b.Full.Revision > 0 || !qc.Cluster.Schedule.Value.Last.IsZero() {
+		return false
+	}
+	return !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool {
+		return m.IsReady() || !qc.hasNeverServed(*m.Member, began) || qc.diagnoser.Diagnose(*m.Member).Name == diagnosis.RecreatedEmpty
+	})
+}
+
+// hasNeverServed reports whether a member has certainly not served since the cluster began.
+func (qc *Count) hasNeverServed(m model.Member, began time.Time) bool {
+	claim, claimed := m.Claim.Get()
+	pod, hasPod := m.PodState.Get()
+	first := func(t time.Time) bool { return !t.IsZero() && t.Sub(began) < facts.SettlingTime }
+	switch {
+	case m.LeaseRole.Known(), m.Revision.Value > 1, m.LostRevision > 0, m.ID.Known() && m.ID.Source != model.SourceLive, claim.RestoredBy != "", claim.FilledBy != "":
+		return false
+	case claim.Phase == "Pending":
+		return first(claim.Created)
+	case !hasPod:
+		neverCreated := first(qc.Cluster.Set.Value.Trouble.First) && qc.Now.Sub(began) < 24*time.Hour
+		return qc.Cluster.PodsRead && (!claimed || neverCreated)
+	case !first(pod.Created), claimed && !first(claim.Created), !claimed && !m.Unclaimed:
+		return false // An earlier pod may have served, or the PVC may be older.
+	case pod.Phase == "Pending":
+		neverRan := pod.Etcd.Restarts == 0 && pod.Etcd.Last.Time.IsZero() && !facts.HasBeenReady(pod)
+		return neverRan || pod.Node == ""
+	case !pod.Etcd.Probed:
+		// Without a probe, a running container is always ready. The kubelet restarts a crashing container every five minutes, after a few
+		// faster tries.
+		return pod.Etcd.State != "Running" && pod.Etcd.Restarts >= facts.ManyRestarts+int(qc.Now.Sub(pod.Created)/(330*time.Second))
+	}
+	// Condition Ready has not changed since the kubelet first reported it.
+	unready := pod.ReadySince.Sub(pod.Created)
+	overdue := !facts.HasBeenReady(pod) && qc.Now.Sub(began) > facts.FormingTime
+	return pod.Ready == "False" && !pod.ReadySince.IsZero() && (unready < 5*time.Second || overdue)
+}
+
+// detectNeverFormed sets IsNew for a cluster that has never formed. No alarm can explain the failing probes of such a cluster, so after
+// FormingTime they prove that there is no quorum.
+func (qc *Count) detectNeverFormed() {
+	if qc.state.Quorum.State == state.QuorumHeld || qc.state.IsSplit || qc.Electing > 0 || !qc.hasNeverFormed() {
+		return
+	}
+	if qc.Now.Sub(qc.CreationTime()) > facts.FormingTime && !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
+		qc.state.Quorum.State = state.QuorumIsLost
+	}
+	qc.IsNew = true
+}
+
+// describeNeverFormed returns the message for a cluster that has never formed.
+func (qc *Count) describeNeverFormed() string {
+	return "the cluster has never formed: no member has been ready since it was created" + qc.DescribeAgo(qc.CreationTime())
+}

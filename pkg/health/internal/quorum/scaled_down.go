@@ -1,0 +1,46 @@
+package quorum
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// detectScaleDown sets ScaledDown if the remaining replicas of a StatefulSet are no quorum of the earlier members. Scaling down removes
+// pods, but leaves their members in etcd's member list. The unused PVCs show how many members there were.
+func (qc *Count) detectScaleDown() {
+	n := qc.Cluster.Wanted.Or(0)
+	setAtSize := qc.Cluster.Key.Kind == model.KindStatefulSet && n != 0 && len(qc.state.Members) == n
+	begins := qc.IsNew || qc.UnknownReason.Code != ""
+	if !setAtSize || qc.state.Quorum.State == state.QuorumHeld || begins || qc.state.IsSplit {
+		return
+	}
+	had := 0
+	for had < n || slices.ContainsFunc(qc.Cluster.LooseClaims, func(c model.Claim) bool {
+		return strings.HasSuffix(c.Name, fmt.Sprintf("-%d", qc.Cluster.FirstOrdinal+had))
+	}) {
+		had++
+	}
+	if n >= model.Quorum(had) || slices.ContainsFunc(qc.state.Members, func(m state.Member) bool {
+		d := qc.diagnoser.Diagnose(*m.Member)
+		otherCause := m.IsExplained || (d.Weight() >= diagnosis.WeightFatal && !d.Has(diagnosis.Symptom))
+		return m.IsReady() || otherCause || !facts.HasRun(m.PodState.Value.Etcd) || m.NoPod
+	}) {
+		return
+	}
+	scaleBack := advice.Do("delete no claim, and bring the others back; to shrink, remove each member first (etcdctl member remove)", qc.advisor.Scale(had))
+	qc.ScaledDown = &finding.Finding{
+		Code: finding.MembersMissing, Severity: finding.Warning, Steps: scaleBack, Rank: finding.RankObserved, Brief: fmt.Sprintf("scaled down from %d members", had),
+		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, and has claims of %d members: unless those were removed from the member list, %d are needed for a quorum", n, had, model.Quorum(had)),
+	}
+	if !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
+		qc.state.Quorum.State = state.QuorumIsLost
+	}
+}

@@ -1,0 +1,97 @@
+package quorum
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// detectUnknownReason sets UnknownReason if quorum is not proven, but "lost" or "may be lost" would mislead. For example, the cluster is
+// starting, or no member was observed.
+func (qc *Count) detectUnknownReason() {
+	if qc.state.Quorum.State == state.QuorumHeld || qc.state.IsSplit || qc.state.IsCorrupt || len(qc.state.Members) == 0 {
+		return
+	}
+	all := func(is func(state.Member) bool) bool {
+		return !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool { return !is(m) })
+	}
+	d, implied := finding.Finding{Code: finding.QuorumUnknown, Severity: finding.Warning}, []finding.Code{finding.NoLeaderKnown}
+	switch {
+	case qc.Cluster.Unmanaged == "" && len(qc.SelectMembers(qc.HasNewPod)) > 0 && all(qc.isStarting) && !all(state.Member.IsReady):
+		d.Brief, d.Message = "starting", "the cluster is starting: its pods are less than "+phrase.Duration(facts.FormingTime)+" old, and none has failed"
+		d.Steps = advice.Do("change nothing, and check again in a minute")
+		if qc.Size() > 1 {
+			implied = append(implied, finding.ClaimYoung) // That finding would mistake starting members for failing members.
+		}
+	case !qc.Cluster.Wanted.Known() && all(qc.isLeftOver):
+		d.Code, d.Brief = finding.StatefulSetMissing, "no pods"
+		d.Message = "there is no StatefulSet " + qc.Cluster.Key.Name + ", and no pod: its EtcdMembers are left over"
+		d.Steps = advice.Do("if that was not intended, keep its claims and create it again; the controller deletes the EtcdMembers once the claims are gone")
+		implied = append(implied, finding.MemberNotServing, finding.WantedMembersUnsure, finding.MemberNotAsked, finding.PodMissing)
+	case qc.Cluster.PartlyRead && !qc.HasOnlyLogs():
+		d.Brief, d.Message = "not checked", "quorum was not checked: the text that was not understood may show members that serve"
+	case all(func(m state.Member) bool { return m.Live.Value.Learner }):
+		d.Brief, d.Message = "not checked", "quorum was not checked: only a learner was asked, which answers no reads and gives no member list"
+		d.Steps = advice.Do("give --endpoints the URL of another member, too")
+	case qc.state.Quorum.State == state.QuorumIsLost:
+		return
+	case qc.HasOnlyLogs(), all(isUnobserved):
+		d.Brief, d.Message = "not checked", "quorum was not checked: there is no answer or state of any member, and no sign of an outage"
+	case qc.Cluster.Unmanaged == model.ByEndpoints && all(state.Member.IsSilent):
+		d.Severity, d.Brief, d.Steps = finding.Critical, "nothing serves", qc.askUnknown()
+		d.Message = "nothing serves at " + plural.Of(len(qc.state.Members), "endpoint") + ": quorum is lost, unless the URLs are wrong or the cluster has other members"
+	default:
+		return
+	}
+	d.Supersedes = implied
+	qc.state.Quorum.State, qc.UnknownReason = state.QuorumIsUnknown, d
+}
+
+// isStarting reports whether a member is starting, and nothing is known to block the start.
+func (qc *Count) isStarting(m state.Member) bool {
+	p, hasPod := m.PodState.Get()
+	grows := qc.IsScaling(model.ScalingOut) || (qc.Cluster.Set.Known() && qc.Cluster.Set.Value.Replicas < qc.Size())
+	if !hasPod {
+		return grows && !m.LeaseRole.Known()
+	}
+	if m.IsReady() {
+		return qc.HasNewPod(*m.Member)
+	}
+	joins := qc.Cluster.Key.Kind == model.KindEtcd && qc.Size() > 1 && !m.ID.Known() && m.Name != qc.state.Members[0].Name
+	waitsFor := []string{v1alpha1.ReasonHeld, v1alpha1.ReasonNoPermit, v1alpha1.ReasonVolumeMismatch}
+	switch {
+	case !qc.HasNewPod(*m.Member), !p.Deleting.IsZero(), facts.HasPodEnded(p), qc.DescribeLostNode(*m.Member) != "":
+		return false
+	case facts.HasExited(p.Etcd), facts.HasExited(p.Init), facts.HasExited(p.Other), p.Stuck() != "", qc.diagnoser.Diagnose(*m.Member).Weight() >= diagnosis.WeightFatal:
+		return false
+	case m.IsExplained && (!qc.IsNew || m.Claim.Value.Phase != "Pending"), slices.Contains(waitsFor, m.Reason), facts.HasRestorationFailed(*m.Member):
+		return false
+	case qc.diagnoser.IsDataGone(*m.Member), qc.IsClaimYoung(m.Claim.Value) && !joins && !facts.WasClaimUsedBefore(*m.Member):
+		return false
+	}
+	if p.Etcd.Ready { // The member has served, unless the published status lags behind.
+		return !m.Live.Known() && m.State.Value == string(v1alpha1.StateInitializing)
+	}
+	// A pod that became unready after etcd had started has been ready.
+	return p.Etcd.State != "Running" || !p.ReadySince.After(p.Etcd.Since)
+}
+
+// isLeftOver reports whether a member is only the EtcdMember of a deleted StatefulSet. In files only the controller's message shows that.
+func (qc *Count) isLeftOver(m state.Member) bool {
+	deleted := (qc.Cluster.NoSet && m.NoPod) || advice.NoPodsRequested(*m.Member)
+	return qc.Cluster.Key.Kind == model.KindStatefulSet && len(qc.Cluster.MemberTasks) == 0 && !m.PodState.Known() && deleted
+}
+
+// isUnobserved reports whether a member is unknown only because it was not read or queried.
+func isUnobserved(m state.Member) bool {
+	notAsked := m.Live.Value.NotAsked && m.Reason == state.ReasonNotProven
+	return m.Vote == state.VoteUnknown && (notAsked || slices.Contains([]finding.Code{finding.PodUnread, finding.MembersMissing, finding.MemberNotAsked}, finding.Code(m.Reason)))
+}

@@ -1,0 +1,75 @@
+package remedy
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These annotations of the Etcd resource control etcd-druid.
+const (
+	ReconcileAnnotation = "druid.gardener.cloud/operation=reconcile"
+	SuspendAnnotation   = v1alpha1.AnnotationDruidSuspend + "="
+	unprotectAnnotation = v1alpha1.AnnotationDruidUnprotected + "="
+)
+
+// AlignSizes returns the advice that gives the Etcd resource and the StatefulSet the same volume size. It chooses the larger size, which
+// the data certainly fits.
+func (adv *Advisor) AlignSizes(e model.Etcd) advice.Steps {
+	has := adv.Cluster.Set.Value.ClaimSize
+	if e.StorageCapacity > has {
+		return advice.Lead("give the volumes and the StatefulSet the new size", adv.Roll("roll-volumes", "--size "+phrase.Quantity(e.StorageCapacity)))
+	}
+	key, value, _ := strings.Cut(ReconcileAnnotation, "=")
+	patch := fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}},"spec":{"storageCapacity":%q}}`, key, value, phrase.Quantity(has))
+	return advice.Do("if the smaller size is meant, run roll-volumes with it. Otherwise set "+phrase.Quantity(has)+" in what writes the Etcd (in Gardener: the provider's settings), or it is put back; then",
+		adv.Kubectl("patch etcd", adv.Cluster.Key.Name).With("--type=merge -p", patch))
+}
+
+// Reconcile continues a sentence with the command that makes etcd-druid reconcile, if that is safe. A reconciliation also applies pending
+// changes, which can restart members.
+func (adv *Advisor) Reconcile() advice.Steps {
+	e, known := adv.Cluster.Etcd.Get()
+	if !known || e.Generation != e.ObservedGeneration || adv.Cluster.NoSet || adv.IsAnyEtcdUnready() {
+		return advice.Do("; reconcile when all members are healthy and no change of the Etcd is pending")
+	}
+	return advice.Do("", adv.AnnotateEtcd(ReconcileAnnotation))
+}
+
+// AnnotateEtcd returns the command that sets annotations of the Etcd resource.
+func (adv *Advisor) AnnotateEtcd(what string) advice.Command {
+	return advice.Kubectl("annotate etcd", adv.Cluster.Key.Name).With(what).In(adv.Cluster.Key.Namespace)
+}
+
+// CheckSidecar returns the advice to check the sidecar that renews a member's Lease.
+func (adv *Advisor) CheckSidecar(m model.Member) advice.Steps {
+	if m.Address != "" {
+		return advice.Do("check etcd and its backup sidecar at " + m.Address)
+	}
+	return advice.Do("check its backup sidecar", adv.ReadLogs(m.Pod, "backup-restore"))
+}
+
+// suspendDruid returns the command after which etcd-druid leaves the cluster's objects alone. It returns zero if no command is needed.
+func (adv *Advisor) suspendDruid() advice.Command {
+	if adv.Cluster.Key.Kind != model.KindEtcd || adv.Cluster.Etcd.Value.Suspended {
+		return advice.Command{}
+	}
+	return adv.AnnotateEtcd(SuspendAnnotation + " " + unprotectAnnotation)
+}
+
+// resumeDruid returns the advice to repeat a manual change in the Etcd resource, and to resume etcd-druid. etcd-druid then restarts each
+// member, so all members must be healthy.
+func (adv *Advisor) resumeDruid(same string) advice.Steps {
+	switch {
+	case adv.Cluster.Key.Kind != model.KindEtcd:
+		return nil
+	case adv.Cluster.Etcd.Value.Suspended:
+		return advice.Do("when all members are healthy, set " + same + " in the Etcd")
+	}
+	undo := strings.ReplaceAll(SuspendAnnotation+" "+unprotectAnnotation, "=", "-")
+	return advice.Do("when all members are healthy, set "+same+" in the Etcd, and let druid go on", adv.AnnotateEtcd(undo+" "+ReconcileAnnotation))
+}

@@ -1,0 +1,80 @@
+package remedy
+
+import (
+	"fmt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Many fixes change the pod template. These functions apply such a change to the failing pods only, because restarting a healthy member
+// could cost the quorum.
+
+// deleteAlike returns the command that recreates the pods which fail for the same cause.
+func (adv *Advisor) deleteAlike(d diagnosis.Diagnosis) advice.Command {
+	return adv.deletePods(adv.diagnoser.SelectAlike(d)...).With(IgnoreNotFound)
+}
+
+// changeOutsideSet returns the advice for a change that cannot simply be made in the StatefulSet, for example because an operator owns the
+// StatefulSet. Otherwise it returns nil.
+func (adv *Advisor) changeOutsideSet(d diagnosis.Diagnosis, change string) advice.Steps {
+	switch owner, p := adv.Cluster.Set.Value.Owner, d.Member.PodState.Value; {
+	case adv.IsOnHosts():
+		return advice.Do(change + ", on " + phrase.NameNode(d.Member) + ", in " + adv.locateHostSettings())
+	case p.EmptyDir && facts.HasBeenReady(p) && !adv.isAnyOtherReady(d) && !adv.diagnoser.IsDataGone(d.Member):
+		return advice.Do(change + ", but first copy its emptyDir on node " + p.Node + ": a new pod loses the data")
+	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
+		return advice.Do(change + ", where pod " + d.Member.Pod + " is defined; restart no other pod")
+	case adv.Cluster.Key.Kind == model.KindEtcd:
+		return advice.Do(change+", in the Etcd, and have druid apply it", adv.AnnotateEtcd(ReconcileAnnotation))
+	case owner != "":
+		return advice.Do(change + ", in " + owner + ", which manages the StatefulSet; restart no other pod")
+	case adv.HasEphemeralData() && adv.isAnyOtherReady(d):
+		return advice.Do(change + ", but only after you have saved a snapshot: a new template replaces the pods, and their data is on an emptyDir")
+	default:
+		return nil
+	}
+}
+
+func (adv *Advisor) isAnyOtherReady(d diagnosis.Diagnosis) bool {
+	return len(adv.SelectOthers(d.Member, func(o model.Member) bool { return o.PodState.Value.Etcd.Ready })) > 0
+}
+
+// editPods says how to make a change so that only the failing pods restart.
+func (adv *Advisor) editPods(d diagnosis.Diagnosis, change string) advice.Steps {
+	if next := adv.changeOutsideSet(d, change); next != nil {
+		return next
+	}
+	set, name := adv.Cluster.Set.Value, adv.Cluster.Key.Name
+	switch revision := d.Member.PodState.Value.RevisionHash; {
+	case revision != "" && set.UpdateRevision != "" && revision != set.UpdateRevision:
+		return advice.Do(change+"; if the template has that now, delete only the failing pods", adv.deleteAlike(d))
+	case set.CurrentRevision != set.UpdateRevision && adv.isAnyOtherReady(d) && !adv.HasOldTemplateSameImage(d.Member):
+		return advice.Do(change+". Delete no other pod").Do("to go back", adv.UndoSet(), adv.deleteAlike(d))
+	case adv.isAnyOtherReady(d) && !adv.setOnDelete().IsZero():
+		return advice.Do(change+", under updateStrategy OnDelete, so that healthy members do not restart; then", adv.deleteAlike(d))
+	default:
+		return advice.Do(change, adv.Kubectl("edit statefulset", name), adv.deleteAlike(d))
+	}
+}
+
+// patchPods continues a sentence with the commands that patch the pod template, and restart only the failing pods.
+func (adv *Advisor) patchPods(d diagnosis.Diagnosis, patch string) advice.Steps {
+	note, strategy := "", ""
+	if !adv.setOnDelete().IsZero() && adv.isAnyOtherReady(d) {
+		note, strategy = " (sets OnDelete, to spare the others)", `"updateStrategy":{"type":"OnDelete","rollingUpdate":null},`
+	}
+	return advice.Do(note, adv.patchSet(fmt.Sprintf(`{"spec":{%s"template":{"spec":{%s}}}}`, strategy, patch)), adv.deleteAlike(d))
+}
+
+// patchContainer is patchPods for fields of the failing container.
+func (adv *Advisor) patchContainer(d diagnosis.Diagnosis, fields string) advice.Steps {
+	list := "containers"
+	if d.Container.Name == d.Member.PodState.Value.Init.Name {
+		list = "initContainers"
+	}
+	return adv.patchPods(d, fmt.Sprintf(`%q:[{"name":%q,%s}]`, list, d.Container.Name, fields))
+}

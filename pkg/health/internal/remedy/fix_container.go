@@ -1,0 +1,75 @@
+package remedy
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These are the fixes for a container that cannot start, or that is killed.
+
+func (adv *Advisor) fixImagePull(d diagnosis.Diagnosis) advice.Steps {
+	const change = "correct the image or its pull secret, or let the node reach the registry"
+	if adv.changeOutsideSet(d, "") != nil {
+		return advice.Do(change+"; the registry's answer is in", adv.Kubectl("describe pod", d.Member.Pod))
+	}
+	return adv.editPods(d, change)
+}
+
+func (adv *Advisor) useLegacyImage(d diagnosis.Diagnosis) advice.Steps {
+	image := "docker.io/bitnamilegacy/" + d.Detail
+	change := "use " + image + ", which gets no updates, or a copy of your own"
+	return adv.changeOutsideSet(d, change).Or(advice.Lead(change, adv.patchContainer(d, fmt.Sprintf(`"image":%q`, image))))
+}
+
+// raiseMemory is the fix for a container that runs out of memory.
+func (adv *Advisor) raiseMemory(d diagnosis.Diagnosis) advice.Steps {
+	c, more := d.Container, "2Gi"
+	if c.MemoryLimit > 0 {
+		more = phrase.Quantity(2 * c.MemoryLimit)
+	}
+	switch {
+	case c.Name == d.Member.PodState.Value.Etcd.Name && (c.MemoryLimit > 0 || adv.Cluster.Unmanaged == ""):
+		return adv.raiseMemoryOfOne(d.Member)
+	case adv.Cluster.Key.Kind == model.KindEtcd:
+		patch := fmt.Sprintf(`{"spec":{"backup":{"resources":{"limits":{"memory":%q}}}}}`, more)
+		return advice.Do("give it more memory, in spec.backup.resources", adv.Kubectl("patch etcd", adv.Cluster.Key.Name).With("--type merge -p", patch), adv.AnnotateEtcd(ReconcileAnnotation))
+	case c.MemoryLimit == 0:
+		return advice.Do("it has no memory limit, so " + phrase.NameNode(d.Member) + " is short of memory: give that more, or move other pods away")
+	}
+	change := "raise the memory limit of container " + c.Name
+	return adv.changeOutsideSet(d, change).Or(advice.Lead(change, adv.patchContainer(d, fmt.Sprintf(`"resources":{"limits":{"memory":%q}}`, more))))
+}
+
+// brokenProbePattern matches the output of a probe that fails whether etcd serves or not.
+const brokenProbePattern = `(?i)not found|no such file|permission denied|statuscode: 4\d\d|unknown (?:flag|command)`
+
+// relaxProbe is the fix for a container that is killed by a probe, and whose log shows no reason for the failure.
+func (adv *Advisor) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
+	if next := adv.describeWaitForOthers(d); next != "" {
+		return advice.Do(next)
+	}
+	for _, e := range d.Member.Events {
+		if strings.HasPrefix(strings.ToLower(e.Message), d.Detail+" probe") && phrase.Regexp(brokenProbePattern).MatchString(e.Message) {
+			return adv.editPods(d, "correct the "+d.Detail+" probe, which more time does not help")
+		}
+	}
+	c := d.Container
+	change, fields := "give it time to start, by a startup probe", `"startupProbe":`+c.StartupProbe
+	killedAfterStart := !c.Last.Started.IsZero() && c.Last.Time.Sub(c.Last.Started) > 2*c.StartLimit+diagnosis.IncidentWindow/5
+	switch {
+	case d.Detail == "startup":
+		change, fields = "give it more time to start", `"startupProbe":{"failureThreshold":360}`
+	case c.StartupProbe == "" || killedAfterStart:
+		change, fields = "find out what stalls it (disk, CPU), and make the liveness probe more patient", `"livenessProbe":{"failureThreshold":30,"timeoutSeconds":15}`
+	}
+	return adv.changeOutsideSet(d, change).Or(advice.Lead(change, adv.patchContainer(d, fields)))
+}
+
+func (adv *Advisor) investigateStops(d diagnosis.Diagnosis) advice.Steps {
+	return advice.Do("etcd and its data are sound: read the kubelet's log on " + phrase.NameNode(d.Member) + ", which says whether a probe has failed. If other pods restart too, give kubelet and containerd the same cgroup driver (SystemdCgroup = true)")
+}

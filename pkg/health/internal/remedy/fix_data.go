@@ -1,0 +1,127 @@
+package remedy
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These are the fixes for a member whose data is unusable, or does not belong to the cluster. They may discard data, so each depends on the
+// state of the other members.
+
+func (adv *Advisor) compareHashes(d diagnosis.Diagnosis) advice.Steps {
+	if d.Quote.Level == model.LogFatal && adv.CanServeWithout(d.Member) {
+		return adv.rejoinMember(d) // etcd has compared this member's data with the others already.
+	}
+	return advice.Lead("compare the hashes before you replace a member or disarm the alarm", adv.RunOnMembers("doctor", "--hash"))
+}
+
+// provideNewData is the fix for a member that will never serve with its current data. The new data comes from the other members if they can
+// serve, and otherwise from a restore.
+func (adv *Advisor) provideNewData(d diagnosis.Diagnosis) advice.Steps {
+	m := d.Member
+	left := adv.SelectOthers(m, func(o model.Member) bool {
+		return !adv.diagnoser.IsDataGone(o) && !adv.diagnoser.HasNoData(o) && !adv.diagnoser.Diagnose(o).Has(diagnosis.Unusable)
+	})
+	voters := adv.Size() - len(adv.SelectMembers(func(o model.Member) bool { return adv.diagnoser.Diagnose(o).Name == diagnosis.MemberRemoved }))
+	switch {
+	case adv.CanServeWithout(m):
+		return adv.rejoinMember(d)
+	case adv.askOthers() != nil:
+		return adv.askOthers()
+	case adv.Size() == 1 && adv.IsOnHosts():
+		return adv.restoreHost(m)
+	case adv.Size() == 1 && d.Name != diagnosis.DataDamaged:
+		return adv.editPods(d, "keep its volume; for a single member, --initial-cluster must name only itself, and --initial-cluster-state be new")
+	case len(left) > 0 && len(left) >= model.Quorum(voters):
+		return advice.Do("keep all volumes, and first bring back " + phrase.JoinNames(left) + "; only when they serve, replace this member")
+	case adv.IsOnHosts():
+		return adv.RegainQuorum()
+	case adv.HasEphemeralData() && adv.RebuildCluster() != nil:
+		return adv.RebuildCluster()
+	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
+		return advice.Do("no quorum can come back: keep a copy of each member's data, and start a new cluster from the newest sound one, or from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
+	case adv.Size() == 1:
+		return advice.Lead("no other member has the data, so ", adv.RestoreSingleMember(m, "restore"))
+	case adv.diagnoser.AreAllVolumesNew():
+		return adv.RestoreBackup("restore")
+	default:
+		return advice.Lead("the remaining data is not enough for a quorum. Do not delete any PVC, and restore the newest data that is left", adv.Restore("restore", ""))
+	}
+}
+
+// rejoinMember returns the advice that gives a member the data of the serving members.
+func (adv *Advisor) rejoinMember(d diagnosis.Diagnosis) advice.Steps {
+	const futile = "restarts do not help: "
+	m, p := d.Member, d.Member.PodState.Value
+	switch {
+	case adv.KeepOnlyCopy(m) != nil:
+		return adv.KeepOnlyCopy(m)
+	case adv.IsOnHosts():
+		return advice.Lead(futile, adv.rejoinHost(m))
+	}
+	broken := slices.DeleteFunc(adv.diagnoser.SelectAlike(d), func(o model.Member) bool { return adv.KeepOnlyCopy(o) != nil || adv.predictReplaceRefusal(o) != "" })
+	switch refused := adv.predictReplaceRefusal(m) != ""; {
+	case facts.HasRemovalHook(m) && !refused && adv.changeOutsideSet(d, "") == nil:
+		hook := "turn off the preStop hook that removes members"
+		if p.Etcd.Bitnami {
+			hook += " (chart value removeMemberOnContainerTermination)"
+		}
+		d.Container = p.Etcd
+		first := strings.Join(append(adv.listReplacePrerequisites(), hook), ", ")
+		return advice.Lead(futile+first+", and add it again with new data", adv.appendReplacements(adv.patchContainer(d, `"lifecycle":null`), broken))
+	case refused, facts.HasRemovalHook(m), len(broken) == 0, adv.Cluster.Key.Kind == model.KindEtcd:
+		broken = []model.Member{m}
+	}
+	return advice.Lead(futile+"add it again with new data", adv.Replace(broken...))
+}
+
+// fixSplit is the fix for members of different clusters. The serving members can be the new, empty cluster.
+func (adv *Advisor) fixSplit(d diagnosis.Diagnosis) advice.Steps {
+	switch m := d.Member; {
+	case adv.KeepOnlyCopy(m) != nil:
+		return adv.KeepOnlyCopy(m)
+	case !m.PodState.Value.Etcd.Ready && adv.CanServeWithout(m):
+		return adv.rejoinMember(d)
+	default:
+		return adv.ReplaceLoneMember().Or(advice.Do("delete nothing until you know which cluster has the real data, then replace the members of the other").Then(adv.CompareMembers()))
+	}
+}
+
+func (adv *Advisor) clearMemberList(d diagnosis.Diagnosis) advice.Steps {
+	if !adv.CanServeWithout(d.Member) {
+		return advice.Do(cmp.Or(adv.describeWaitForOthers(d), "first bring the other members back; keep all volumes"))
+	}
+	return advice.Lead("bring back the members that are down, and remove entries that are left over ('etcdctl member remove'); this names them", adv.RunOnMembers("doctor", "--live"))
+}
+
+// fixNothingToJoin is the fix for a member without data that finds no cluster to join.
+func (adv *Advisor) fixNothingToJoin(d diagnosis.Diagnosis) advice.Steps {
+	switch all := len(adv.diagnoser.SelectAlike(d)) >= adv.Size(); {
+	case all && !adv.IsOnHosts() && !slices.ContainsFunc(adv.Cluster.Members, func(m model.Member) bool { return facts.HasBeenReady(m.PodState.Value) }):
+		setting := "--initial-cluster-state=new"
+		if d.Container.Bitnami {
+			setting = "chart value initialClusterState=new (ETCD_INITIAL_CLUSTER_STATE)"
+		}
+		return adv.editPods(d, "no member has data; unless the old volumes can be brought back, begin an empty cluster with "+setting)
+	case adv.IsQuorumProvenWithout(d.Member) && len(adv.diagnoser.SelectAlike(d)) > 1:
+		return adv.rejoinMember(d) // Bitnami's script waits for a majority of the replicas, and not of the members.
+	case adv.CanServeWithout(d.Member):
+		return advice.Do("the others serve, so let it reach them: check DNS, network policies, and the peer URLs in its --initial-cluster; keep their volumes")
+	default:
+		return adv.provideNewData(d)
+	}
+}
+
+func (adv *Advisor) fixFailedRestore(d diagnosis.Diagnosis) advice.Steps {
+	if adv.CanServeWithout(d.Member) {
+		return adv.rejoinMember(d)
+	}
+	return advice.Do("keep the volume and the bucket, and find the snapshot that is damaged or missing", adv.Plugin("backup verify", adv.Cluster.Key.Argument()))
+}

@@ -1,0 +1,74 @@
+package remedy
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Scaling a StatefulSet up adds pods, but does not add members to etcd. The new pods fail because --initial-cluster does not name them.
+// Extending that flag is dangerous: with the initial cluster state "new", a quorum of empty pods forms a second, empty cluster. These fixes
+// avoid that.
+
+// scaleBack is the fix for pods that were never added as members. It keeps every pod that may have data, and then says how to add members
+// one at a time.
+func (adv *Advisor) scaleBack(d diagnosis.Diagnosis) advice.Steps {
+	const warning = "do not just extend --initial-cluster: with state new, such pods can form a second, empty cluster"
+	keep := 1
+	for _, m := range adv.SelectOthers(d.Member, func(o model.Member) bool {
+		return !adv.diagnoser.IsScaledOut(o) && mayHaveData(o, d.Member.Claim.Value.Created)
+	}) {
+		ordinal, _ := model.Ordinal(adv.Cluster.Key.Name, m.Pod)
+		keep = max(keep, ordinal-adv.Cluster.FirstOrdinal+1)
+	}
+	lowest, _ := model.Ordinal(adv.Cluster.Key.Name, adv.diagnoser.SelectAlike(d)[0].Pod)
+	keep = max(keep, cmp.Or(len(d.Member.PodState.Value.PeerNames()), lowest-adv.Cluster.FirstOrdinal))
+	switch owner := adv.Cluster.Set.Value.Owner; {
+	case keep >= adv.Size() || adv.Cluster.NoSet:
+		return adv.fixInitialClusterEntry(d)
+	case owner != "":
+		return advice.Do(fmt.Sprintf("%s. Go back to %d replicas in %s, and add members as its manual says", warning, keep, owner))
+	case adv.HasEphemeralData():
+		return advice.Do(warning+". Scale back", adv.Scale(keep))
+	}
+	next := model.PodName(adv.Cluster.Key.Name, adv.Cluster.FirstOrdinal+keep)
+	return advice.Lead(warning, advice.Steps{
+		manual.Do("Scale back, also where the manifest comes from. That is all, unless you want more members:", adv.Scale(keep)),
+		manual.Do("Through a member that serves, add the next one as a learner:", advice.Etcdctl("member add", next).With("--learner --peer-urls PEER_URL")),
+		manual.Do("Set --initial-cluster to the list that this has printed and the state to existing, under OnDelete so that no member restarts, and start the new one:",
+			adv.setOnDelete(), adv.Kubectl("edit statefulset", adv.Cluster.Key.Name), adv.Scale(keep+1)),
+		manual.Do("Let it vote, and repeat from step 2 for each further member:", advice.Etcdctl("member promote ID")),
+	})
+}
+
+// mayHaveData reports whether a pod has served, or has a PVC from before the StatefulSet was scaled up.
+func mayHaveData(m model.Member, scaled time.Time) bool {
+	p := m.PodState.Value
+	older := m.Claim.Value.Phase == "Bound" && m.Claim.Value.Created.Before(scaled.Add(-time.Minute))
+	return older || (p.Etcd.Probed && (p.Etcd.Ready || facts.HasBeenReady(p)))
+}
+
+// fixInitialClusterEntry is the fix for a member without data whose name or peer URL does not match --initial-cluster.
+func (adv *Advisor) fixInitialClusterEntry(d diagnosis.Diagnosis) advice.Steps {
+	change := "make --name and --initial-advertise-peer-urls equal to its entry in --initial-cluster, with a host that resolves"
+	if adv.IsOnHosts() || len(adv.diagnoser.SelectAlike(d)) < adv.Size() {
+		change += "; if a cluster exists, add it there ('etcdctl member add') and set the state to existing"
+	}
+	return adv.editPods(d, change)
+}
+
+// PreventSecondCluster puts a step before a fix if the fix would start enough empty pods to form a cluster of their own.
+func (adv *Advisor) PreventSecondCluster(d diagnosis.Diagnosis, cure advice.Steps) advice.Steps {
+	empty := adv.SelectMembers(adv.HasEmptyClaim)
+	canForm := adv.Cluster.Set.Value.Bootstraps && len(empty) >= model.Quorum(adv.Size()) && len(empty) < adv.Size()
+	if !canForm || !adv.HasEmptyClaim(d.Member) || d.Has(diagnosis.Unusable|diagnosis.InObjects) {
+		return cure
+	}
+	return advice.Do("first set --initial-cluster-state=existing, or the new pods form a second cluster").Then(cure)
+}

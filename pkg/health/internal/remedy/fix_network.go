@@ -1,0 +1,153 @@
+package remedy
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These are the fixes for certificates, DNS names, ports and addresses.
+
+// fixCertificates returns a fix that replaces certificates.
+func fixCertificates(change string) fix {
+	return func(adv *Advisor, d diagnosis.Diagnosis) advice.Steps {
+		r := d.Quote.Rejected
+		allServe := d.Container.Ready && d.KilledBy == "" && !adv.diagnoser.IsAnyOtherDown(d.Member) && !adv.IsFromEtcdFiles()
+		if allServe && r.From != "" && d.Name != diagnosis.CertificateExpired {
+			return adv.fixClient(d)
+		}
+		cure := advice.Do(change + adv.DescribeRenewal(d) + "; keep all data")
+		if r.ByRemote {
+			return advice.Lead("the other side refuses this member's certificate: ", cure)
+		}
+		return cure
+	}
+}
+
+// fixClient is the fix for rejected connections to a member whose own certificates work.
+func (adv *Advisor) fixClient(d diagnosis.Diagnosis) advice.Steps {
+	r := d.Quote.Rejected
+	find := "find the client" + advice.Prefixed(" at ", strings.ReplaceAll(r.From, " ", ", "))
+	if r.ByRemote {
+		return advice.Do(find + ", which refuses the member's certificate: its log says whether for the CA, the name or the dates. Change no member before you know")
+	}
+	return advice.Do("change no member: " + find + ", and give it a client certificate of etcd's CA; a scraper can use --listen-metrics-urls")
+}
+
+// DescribeRenewal continues a sentence with where certificates are replaced. A serving member usually logs the fault of a peer's
+// certificate, and must not be restarted while that peer is down.
+func (adv *Advisor) DescribeRenewal(d diagnosis.Diagnosis) string {
+	const reissue = " (move the old files away; kubeadm init phase certs etcd-peer, etcd-server)"
+	var down []string
+	for _, m := range adv.SelectMembers(func(o model.Member) bool { return o.PodState.Known() && !o.PodState.Value.Etcd.Ready }) {
+		down = append(down, m.PodState.Value.Node)
+	}
+	switch p := d.Member.PodState.Value; {
+	case !adv.IsOnHosts():
+		where := ", in " + cmp.Or(advice.Prefixed("Secret ", adv.Cluster.Access.ServerSecret), "the Secrets that the pods mount")
+		if adv.Cluster.Access.ServerSecret != "" && adv.Size() > 1 {
+			where += " and that for peers"
+		}
+		if d.Name == diagnosis.CertificateExpired && !adv.HasEphemeralData() && !adv.HasMember(facts.HasRemovalHook) {
+			where += "; a new CA also needs a restart, of one pod at a time"
+		}
+		return where
+	case adv.DescribeHostRenewal() != "":
+		return ", on one node after the other, first where etcd is down (" + adv.DescribeHostRenewal() + ")"
+	case d.Name == diagnosis.CertificateExpired:
+		return " (kubeadm certs renew all), and restart the static pods on one node after the other, first where etcd is down"
+	case !p.Etcd.Ready:
+		return ", on " + phrase.NameNode(d.Member) + reissue
+	case len(down) > 0:
+		return ", on node " + strings.Join(down, ", ") + "; restart no member that is ready"
+	default:
+		return ", on one node at a time" + reissue
+	}
+}
+
+// fixConnectivity returns a fix for a member that cannot reach its peers. If the peers do not run, the member needs no repair.
+func fixConnectivity(otherwise string) fix {
+	return func(adv *Advisor, d diagnosis.Diagnosis) advice.Steps {
+		if keep := adv.keepLaterWrites(d.Member); keep != nil {
+			return keep
+		}
+		if leave := adv.describeWaitForOthers(d); leave != "" {
+			return advice.Do(leave)
+		}
+		return adv.saveNewest().Do(otherwise + "; keep all volumes")
+	}
+}
+
+// publishNames is the fix for members' names that do not resolve. By default, a Service publishes only ready pods, but etcd needs the names
+// to become ready.
+func (adv *Advisor) publishNames(d diagnosis.Diagnosis) advice.Steps {
+	const dns = "check the cluster's DNS and domain, and "
+	if adv.Cluster.Access.PublishesUnready && d.Detail == "" {
+		return fixConnectivity(dns+"that the peer URLs name Service "+adv.Cluster.Access.Service+", which publishes unready pods already, and that its selector fits")(adv, d)
+	}
+	if service := adv.Cluster.Access.Service; service != "" && adv.Cluster.Key.Kind == model.KindStatefulSet && adv.describeWaitForOthers(d) == "" {
+		change, fields := dns+"let the headless Service publish pods that are not ready", ""
+		if d.Detail != "" { // Bitnami's script counts the addresses.
+			change, fields = "let the headless Service have one address for each pod, ready or not", `,"ipFamilyPolicy":"SingleStack"`
+		}
+		return advice.Do("keep all volumes; "+change, adv.Kubectl("patch service", service).With("-p", `{"spec":{"publishNotReadyAddresses":true`+fields+`}}`))
+	}
+	return fixConnectivity(dns+"that the headless Service exists with publishNotReadyAddresses: true")(adv, d)
+}
+
+// describeWaitForOthers returns the advice to leave a member alone that only lacks a quorum. It returns an empty string if enough other
+// members run.
+func (adv *Advisor) describeWaitForOthers(d diagnosis.Diagnosis) string {
+	down := adv.SelectOthers(d.Member, func(o model.Member) bool {
+		return adv.HasEmptyClaim(o) || adv.diagnoser.HasNoData(o) || (adv.diagnoser.IsStopped(o) && adv.diagnoser.Diagnose(o).Name != d.Name)
+	})
+	if len(down) == 0 || adv.Size()-len(down) >= model.Quorum(adv.Size()) || adv.IsQuorumProvenWithout(d.Member) {
+		return ""
+	}
+	const leave = "leave this member and its data as they are: it waits for a quorum"
+	down = slices.DeleteFunc(down, func(o model.Member) bool { return adv.HasEmptyClaim(o) || adv.diagnoser.HasNoData(o) })
+	if len(down) == 0 || adv.diagnoser.IsQuorumDataLost() {
+		return leave
+	}
+	return leave + ", so bring back " + phrase.JoinNames(down)
+}
+
+// freePort is the fix for a port that is in use. It does not offer another port, because peers and clients know the current port.
+func (adv *Advisor) freePort(d diagnosis.Diagnosis) advice.Steps {
+	return advice.Do("on " + phrase.NameNode(d.Member) + ", stop what listens on " + d.Detail + ", often an older etcd (ss -ltnp shows it); keep the data and the ports")
+}
+
+func (adv *Advisor) fixListenAddress(d diagnosis.Diagnosis) advice.Steps {
+	if adv.IsOnHosts() {
+		return advice.Do("give " + phrase.NameNode(d.Member) + " the address of " + d.Detail + " back; or put its new one into etcd's manifest, its certificates and its peer URL ('etcdctl member update'). Keep the data")
+	}
+	return adv.editPods(d, "listen on 0.0.0.0 or the pod's own IP, and not on "+d.Detail)
+}
+
+// fixListedAddress is the fix for a server of k3s or RKE2 that is not in the member list. A reset drops all other members, so it is offered
+// only for a single member.
+func (adv *Advisor) fixListedAddress(d diagnosis.Diagnosis) advice.Steps {
+	said := phrase.Regexp(diagnosis.NotListedPattern).FindStringSubmatch(d.Quote.Text)
+	list, name, url := strings.Fields(said[1]), said[2], said[3]
+	i := slices.IndexFunc(list, func(entry string) bool { return strings.HasPrefix(entry, name+"=") })
+	if i < 0 {
+		return advice.Do("keep its data, and compare its name and address with that list: give it the old ones back, or, if it was removed, join it anew")
+	}
+	back := advice.Do("its address has changed from " + strings.TrimPrefix(list[i], name+"=") + " to " + url + ": keep its data, and give it the old one back")
+	if len(list) > 1 {
+		return back.Do("or, while the other servers have a quorum, remove its node and join it anew. Do not reset the cluster")
+	}
+	program := "k3s"
+	if adv.Distribution() == distribution.RKE2 {
+		program = "rke2"
+	}
+	return back.Do("or, as it is the only member, stop the service, and start it again after this command, which we have not tried",
+		advice.Program(program+" server --cluster-reset")).That(advice.StartsCluster)
+}

@@ -1,0 +1,115 @@
+package remedy
+
+import (
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+)
+
+// fix returns the advice for a diagnosed cause.
+type fix func(*Advisor, diagnosis.Diagnosis) advice.Steps
+
+// Fix returns the advice for a diagnosis. It returns nil if the cause is unknown.
+func (adv *Advisor) Fix(d diagnosis.Diagnosis) advice.Steps {
+	if fix, ok := fixes[d.Name]; ok {
+		return fix(adv, d)
+	}
+	return nil
+}
+
+// fixes has the fix for each cause that package diagnosis knows. The files fix_*.go have the longer fixes.
+var fixes = map[string]fix{
+	diagnosis.OutOfMemory:              (*Advisor).raiseMemory,
+	diagnosis.BitnamiImageGone:         (*Advisor).useLegacyImage,
+	diagnosis.ImageNotPulled:           (*Advisor).fixImagePull,
+	diagnosis.ObjectMissing:            fixByText("create what is missing ($1); the kubelet then starts the container by itself"),
+	diagnosis.WrongArchitecture:        fixInTemplate("use an image for the node's architecture, or select other nodes"),
+	diagnosis.ArchitectureUnsupported:  fixInTemplate("use a newer etcd, or set ETCD_UNSUPPORTED_ARCH to the architecture, such as arm64"),
+	diagnosis.CommandMissing:           fixInTemplate("use an image that has this program, or a command without it (etcd's own images have no shell)"),
+	diagnosis.RunsAsRoot:               fixInTemplate("set securityContext.runAsUser and fsGroup"),
+	diagnosis.UnknownFlag:              fixInTemplate("remove or rename option --$1"),
+	diagnosis.SetTwice:                 fixInTemplate("remove that variable, or the flag (a Service named etcd-… can cause it: then set enableServiceLinks: false)"),
+	diagnosis.InitialCluster:           (*Advisor).fixInitialClusterEntry,
+	diagnosis.VariableMissing:          fixInTemplate("set $1, or use the image that the chart was made for"),
+	diagnosis.NoPassword:               fixInTemplate("set ETCD_ROOT_PASSWORD (chart value auth.rbac.rootPassword), or ALLOW_NONE_AUTHENTICATION=yes"),
+	diagnosis.StoreUnwritable:          fixInStore("let the sidecar's user write to the directory of spec.backup.store. The data volume is not affected"),
+	diagnosis.VolumeFull:               (*Advisor).fixFullVolume,
+	diagnosis.VolumeReadOnly:           (*Advisor).remountVolume,
+	diagnosis.VolumeFails:              (*Advisor).remountVolume,
+	diagnosis.KeyUnreadable:            fixInTemplate("let its user read $1: set the Secret volume's defaultMode and fsGroup, or the file's owner"),
+	diagnosis.DirectoryMode:            fixInTemplate("run chmod 700 $1 in an init container, or use a newer patch release of etcd, which only warns"),
+	diagnosis.PermissionDenied:         (*Advisor).fixVolumeOwner,
+	diagnosis.DataLocked:               fixByText("stop the other etcd that uses this directory, on the node or in an old pod, or use storage that has locks; delete no file"),
+	diagnosis.TooManyFiles:             fixByText("raise the container runtime's limit of open files on its node, and find the client that opens so many connections"),
+	diagnosis.NewerData:                fixInTemplate("go back to the newer image, and keep the data: etcd can't start on the data of a newer minor version"),
+	diagnosis.VersionSkipped:           fixInTemplate("use the cluster's version, and upgrade by one minor version at a time"),
+	diagnosis.V2Data:                   fixInTemplate("go back to etcd 3.5, and delete or migrate the v2 data before the upgrade (etcdutl check v2store)"),
+	diagnosis.LearnersOnUpgrade:        fixInTemplate("upgrade no other member; go back to etcd 3.5, and update all to its newest patch release first"),
+	diagnosis.DataDiffers:              (*Advisor).compareHashes,
+	diagnosis.DataDamaged:              (*Advisor).provideNewData,
+	diagnosis.MemberRemoved:            (*Advisor).provideNewData,
+	diagnosis.DataLost:                 (*Advisor).provideNewData,
+	diagnosis.NotAdded:                 (*Advisor).provideNewData,
+	diagnosis.MemberIDLost:             (*Advisor).provideNewData,
+	diagnosis.OtherCluster:             (*Advisor).fixSplit,
+	diagnosis.JoinRefused:              (*Advisor).clearMemberList,
+	diagnosis.WrongPassword:            fixByText("put the root password that etcd has back into the Secret, as a 'helm upgrade' may have generated a new one; keep the data"),
+	diagnosis.NoUser:                   fixByText("give it the root password that is in its data (chart value auth.rbac.rootPassword), or run 'etcdctl auth disable' with that; keep the data"),
+	diagnosis.NoSnapshot:               fixInTemplate("provide the snapshot, or turn off chart values startFromSnapshot and disasterRecovery"),
+	diagnosis.ProbeWithoutCertificate:  fixInTemplate("probe a port of --listen-metrics-urls with http, or use an exec probe"),
+	diagnosis.CertificateEarly:         fixByText("correct the clock of the node, or of the machine that issued the certificate (NTP); the data is not affected"),
+	diagnosis.CertificateExpired:       fixCertificates("renew the certificates"),
+	diagnosis.CertificateNames:         fixCertificates("issue certificates that have this name or address (a peer's also needs its source address)"),
+	diagnosis.CertificateUsage:         fixCertificates("issue certificates with both usages, server auth and client auth"),
+	diagnosis.CertificateAuthority:     fixCertificates("give all members certificates of one CA, or a CA file with both the old and the new one"),
+	diagnosis.BadKeyPair:               fixCertificates("put a certificate and its own key there, both as PEM"),
+	diagnosis.FileMissing:              fixInTemplate("mount the file, or correct its path"),
+	diagnosis.AddressInUse:             (*Advisor).freePort,
+	diagnosis.AddressGone:              (*Advisor).fixListenAddress,
+	diagnosis.AddressChanged:           (*Advisor).fixListedAddress,
+	diagnosis.BadSetting:               fixInTemplate("correct the setting that the message names"),
+	diagnosis.BucketMissing:            fixInStore("create the bucket, or correct spec.backup.store.container"),
+	diagnosis.StoreDenies:              fixInStore("put valid credentials into the Secret of spec.backup.store.secretRef"),
+	diagnosis.StoreUnreachable:         fixInStore("let the pod reach the store: check its endpoint, DNS and the network policies"),
+	diagnosis.WrongVolume:              fixByText("attach its own volume, and delete neither: the mounted one has another cluster's data"),
+	diagnosis.BehindBackup:             fixByText("check that volume and spec.backup.store.prefix belong to the same cluster; delete neither until you know which is newer"),
+	diagnosis.RestoreFails:             (*Advisor).fixFailedRestore,
+	diagnosis.DatabaseFull:             (*Advisor).fixFullDatabase,
+	diagnosis.TLSOnOneSide:             fixByText("use the same scheme on both sides, in probes too; peer URLs are stored in the data, and change only by 'etcdctl member update'"),
+	diagnosis.CertificateRefused:       fixCertificates("check its dates, names and CA (the other side logs which is wrong), and replace it"),
+	diagnosis.NamesUnresolved:          (*Advisor).publishNames,
+	diagnosis.NothingToJoin:            (*Advisor).fixNothingToJoin,
+	diagnosis.PeersUnreachable:         fixConnectivity("let the members reach each other at their peer URLs: check network policies, firewalls, a mesh's sidecar, and whether addresses have changed"),
+	diagnosis.SlowDisk:                 (*Advisor).fixSlowDisk,
+	diagnosis.ClocksDiffer:             fixByText("synchronise the clocks of the nodes (NTP)"),
+	diagnosis.ClientWithoutCertificate: (*Advisor).fixClient,
+	diagnosis.ProbeKills:               (*Advisor).relaxProbe,
+	diagnosis.SlowToOpen:               fixByText("give it time to start; if that is not enough, stop the other etcd that uses this directory, and delete no file"),
+	diagnosis.StoppedFromOutside:       (*Advisor).investigateStops,
+	diagnosis.NoQuorum:                 fixConnectivity("check that the members reach each other at their peer URLs, and that the member list has none that is gone"),
+	diagnosis.ScaledOut:                (*Advisor).scaleBack,
+	diagnosis.VolumeLost:               (*Advisor).provideNewData,
+	diagnosis.PathNotOnVolume:          fixInTemplate("keep the data volume. Correct the path $1, or mount a writable volume there"),
+	diagnosis.RecreatedEmpty:           (*Advisor).provideNewData,
+	diagnosis.ProbablyRemoved:          (*Advisor).rejoinMember,
+}
+
+// fixByText returns a fix that is the same for every cluster. $1 stands for Diagnosis.Detail.
+func fixByText(text string) fix {
+	return func(_ *Advisor, d diagnosis.Diagnosis) advice.Steps {
+		return advice.Do(strings.ReplaceAll(text, "$1", d.Detail))
+	}
+}
+
+// fixInTemplate returns a fix for which the user edits the pod template. $1 stands for Diagnosis.Detail.
+func fixInTemplate(change string) fix {
+	return func(adv *Advisor, d diagnosis.Diagnosis) advice.Steps {
+		return adv.editPods(d, strings.ReplaceAll(change, "$1", d.Detail))
+	}
+}
+
+// fixInStore returns a fix for etcd-druid's backup store.
+func fixInStore(change string) fix {
+	return fixByText(change + "; the sidecar tries again by itself, and the volumes must stay")
+}

@@ -1,0 +1,33 @@
+package remedy
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// ExplainNodeTrouble says what is wrong with a node that still reports, and what to do. Both results are empty if nothing is wrong.
+func (adv *Advisor) ExplainNodeTrouble(n model.Node) (state string, next advice.Steps) {
+	if n.Trouble.Type == "" {
+		return "", nil
+	}
+	c, describe := n.Trouble, advice.Kubectl("describe node", n.Name)
+	state = "node " + n.Name + " has had " + c.Type + adv.DescribeDuration(c.Since)
+	switch c.Type {
+	case "Ready":
+		return "node " + n.Name + " has been NotReady" + adv.DescribeDuration(c.Since) + phrase.InBrackets("", phrase.OneLine(c.Message)), advice.Do("repair node "+n.Name+", and restart no other member", describe)
+	case "DiskPressure":
+		return state, advice.Do("free space on the disk of node "+n.Name+" (images, logs), or grow it; keep etcd's data", describe)
+	case "MemoryPressure":
+		return state, advice.Do("free memory on node "+n.Name+", and give etcd a memory request and a priority class", describe)
+	}
+	return state + phrase.InBrackets("", phrase.OneLine(c.Message)), advice.Do("repair node "+n.Name+", and restart no other member", describe)
+}
+
+// SetClock returns the advice for a node whose clock may be wrong.
+func SetClock(n model.Node) string {
+	if n.ClockAhead == 0 {
+		return "compare its node's clock with those of other nodes"
+	}
+	return "synchronise the clock of node " + n.Name + " (NTP); etcd needs no restart"
+}

@@ -1,0 +1,118 @@
+package remedy
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Members that start together without data can form a second, empty cluster, and serve. The member that fails then has the only copy of the
+// original data. The usual fix would overwrite that copy, so the advice in this file takes precedence.
+
+// KeepOnlyCopy returns the advice that takes the place of new data for a member that may have the only copy. It returns nil for other members.
+func (adv *Advisor) KeepOnlyCopy(m model.Member) advice.Steps {
+	var younger []string
+	for _, o := range adv.FindNewcomers(m) {
+		younger = append(younger, o.Name)
+	}
+	if majority := adv.RecentEmptyMajority(); slices.Contains(majority.Older, m.Name) && !m.Claim.Value.NoNode && adv.CanServeWithout(m) {
+		younger = majority.Empty
+	}
+	if len(younger) == 0 {
+		return nil
+	}
+	return adv.KeepDataOf(m, younger)
+}
+
+// KeepDataOf returns the steps that keep the data of a member while younger members may serve an empty cluster.
+func (adv *Advisor) KeepDataOf(m model.Member, younger []string) advice.Steps {
+	keep := advice.Do("do not delete anything, and stop the clients: " + plural.Enumerate(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data")
+	var save advice.Steps
+	if m.PodState.Value.Etcd.Ready || facts.HasResponded(m) {
+		save = advice.Do("save the data of "+m.Name+" now, before the other members overwrite it", adv.SaveSnapshot(m))
+	}
+	restorable := adv.HasWorkload() && !adv.Cluster.NoSet && !adv.HasMember(facts.HasDataOffClaim)
+	if !restorable || adv.diagnoser.Diagnose(m).Name == diagnosis.DataDamaged {
+		return keep.Then(save).Then(adv.CompareMembers())
+	}
+	restore := adv.startTask(adv.listRepairPrerequisites(), "restore", "--from "+advice.Quote("member="+m.Name)+" --allow-data-loss")
+	if m.PodState.Value.Etcd.Ready { // Only the files show that the members have different histories, and restore reads no member that serves.
+		save = save.Do("stop all members. First check that the StatefulSet's persistentVolumeClaimRetentionPolicy.whenScaled is not Delete. Then " + adv.describeScaleToZero())
+	}
+	return keep.Then(numberSteps(save.Do("compare their data, which changes nothing", adv.PluginOnCluster("plan restore", "")).
+		Then(advice.Lead("if "+m.Name+" has the real data, restore that data. What the other members have written stays only on their retained volumes", restore))))
+}
+
+// keepLaterWrites returns the advice for a leaderless member that has writes which all serving members have lost. It returns nil for other
+// members.
+func (adv *Advisor) keepLaterWrites(m model.Member) advice.Steps {
+	serving := adv.SelectOthers(m, func(o model.Member) bool { return o.Live.Value.Serves && o.Revision.Source == model.SourceLive })
+	cutOff := m.Revision.Source == model.SourceLive && m.Live.Value.Leader == ""
+	if !cutOff || len(serving) == 0 || slices.ContainsFunc(serving, func(o model.Member) bool { return o.Revision.Value >= m.Revision.Value }) {
+		return nil
+	}
+	return advice.Do("it has a later revision than the members that serve, so neither connect nor replace it: stop the clients, save its data, "+
+		"and restore the side that you need", adv.SaveSnapshot(m))
+}
+
+// saveNewest returns the step to take before members are reconnected, if a member has lost its data but still votes. That member could
+// elect a leader that lags (safety rule 11). Without that risk, it returns nil.
+func (adv *Advisor) saveNewest() advice.Steps {
+	empty := adv.SelectMembers(func(m model.Member) bool { return adv.HasEmptyClaim(m) && !adv.CanRejoinAutomatically(m) })
+	kept := adv.SelectMembers(func(m model.Member) bool { return !adv.HasEmptyClaim(m) })
+	if len(empty) == 0 || len(kept) < 2 || adv.IsQuorumProven() {
+		return nil
+	}
+	risk := phrase.JoinNames(empty) + " has lost its data, and could elect a member that lacks the last writes: "
+	if slices.ContainsFunc(kept, func(m model.Member) bool { return m.Revision.Source != model.SourceLive }) {
+		return advice.Do(risk + "connect the members with data to each other first")
+	}
+	newest := slices.MaxFunc(kept, func(a, b model.Member) int { return cmp.Compare(a.Revision.Value, b.Revision.Value) })
+	return advice.Do(risk+"save the newest data, and connect "+newest.Name+" before the others", adv.SaveSnapshot(newest))
+}
+
+// IsNewerThanServingQuorum reports whether a quorum of other members serves one cluster, and has older data than the member.
+func (adv *Advisor) IsNewerThanServingQuorum(m model.Member) bool {
+	older := adv.SelectOthers(m, func(o model.Member) bool { return adv.HasProvenQuorum(o) && adv.HasNewerData(m, o) })
+	isOneCluster := !slices.ContainsFunc(older, func(o model.Member) bool {
+		return facts.IsInOtherCluster(o, older[0]) || facts.IsInOtherCluster(older[0], o)
+	})
+	return len(older) >= model.Quorum(adv.Size()) && isOneCluster && len(adv.Cluster.EmptyMajority().Empty) == 0
+}
+
+// ReplaceLoneMember returns the advice for a member that has started a cluster of its own on a new PVC, while a quorum serves the older data.
+// It returns nil for any other split.
+func (adv *Advisor) ReplaceLoneMember() advice.Steps {
+	lone := adv.SelectMembers(func(m model.Member) bool {
+		if !adv.IsNewerThanServingQuorum(m) {
+			return false
+		}
+		if !m.ClusterID.Known() {
+			return adv.IsClaimYoung(m.Claim.Value) && !adv.IsAnyEtcdUnready() // Only the logs show the split, and they do not say which member is alone.
+		}
+		apart := adv.SelectOthers(m, func(o model.Member) bool {
+			return facts.IsInOtherCluster(m, o) || (o.ClusterID.Known() && o.ClusterID.Value != m.ClusterID.Value)
+		})
+		return len(apart) >= model.Quorum(adv.Size())
+	})
+	if len(lone) != 1 || !adv.HasWorkload() {
+		return nil
+	}
+	m := lone[0]
+	save := advice.Do("stop the clients, and save what they have written to "+m.Name+", which cannot be merged", adv.SaveSnapshot(m))
+	situation := m.Name + " has begun a cluster of its own on a new PVC, and the other members have a quorum with the older data"
+	if adv.predictReplaceRefusal(m) == "" && !facts.HasRemovalHook(m) {
+		return advice.Lead(situation, numberSteps(save.Then(advice.Lead("replace only "+m.Name, adv.Replace(m)))))
+	}
+	byHand := adv.rejoinPodByHand(m).That(advice.DiscardsData)
+	if !adv.SaveAnySnapshot().IsZero() {
+		byHand = byHand[1:] // That step would save any member's data.
+	}
+	return advice.Lead(situation+". Replace only that member, and run etcdctl through "+adv.SelectOthers(m, adv.HasProvenQuorum)[0].Name, numberSteps(save).Then(byHand))
+}

@@ -1,0 +1,79 @@
+package remedy
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// These functions advise restarting or changing pods, unless that would lose data or nothing would recreate the pod.
+
+// GuardRestart returns the given advice to restart pods, or a prohibition if a restart would lose data.
+func (adv *Advisor) GuardRestart(next advice.Steps) advice.Steps {
+	if adv.HasEphemeralData() {
+		return advice.Do("restart and delete no pod: the data is on an emptyDir, and lost with it")
+	}
+	return next
+}
+
+// ChangeTemplate returns the advice to change etcd's container, which restarts the members one after the other.
+func (adv *Advisor) ChangeTemplate(change string, commands ...advice.Command) advice.Steps {
+	switch {
+	case adv.HasEphemeralData():
+		return advice.Do("change no pod while the data is on an emptyDir. Once it is on a claim, "+change, commands...)
+	case adv.IsAnyMemberDown():
+		change = "when all members are back, " + change
+	}
+	if adv.IsOnHosts() {
+		change += ", on one machine after the other, in " + adv.locateHostSettings()
+	}
+	return advice.Do(change, commands...)
+}
+
+// DeletePod returns the advice to delete a pod, if the pod would be recreated with its data.
+func (adv *Advisor) DeletePod(m model.Member) advice.Steps {
+	switch {
+	case adv.Cluster.Unmanaged == model.StaticPods:
+		return advice.Do("its kubelet restarts it: read the kubelet's log on node " + m.PodState.Value.Node)
+	case adv.IsDeployment() && facts.HasPodEnded(m.PodState.Value):
+		return advice.Do("its Deployment has replaced it, so it is only left over", adv.ChangePod("delete pod", m.Pod))
+	case adv.Cluster.Unmanaged != "" && !adv.IsDeployment():
+		return advice.Do("delete no pod: only what created it can bring it back")
+	case adv.Cluster.NoSet:
+		return advice.Do("delete no pod: without the StatefulSet it is not recreated")
+	case facts.IsEphemeral(m.PodState.Value):
+		return advice.Do("delete no pod: its data is on an emptyDir, and lost with it")
+	default:
+		return advice.Do("delete the pod while the others hold quorum and none is a learner; it is then recreated", adv.ChangePod("delete pod", m.Pod))
+	}
+}
+
+// RaiseMemoryOfAll returns the advice for a container that occasionally runs out of memory. While all members serve, they can restart one
+// after the other.
+func (adv *Advisor) RaiseMemoryOfAll(m model.Member, c model.Container) advice.Steps {
+	change := "raise the memory limit of container " + c.Name
+	switch {
+	case c.MemoryLimit == 0:
+		return advice.Do("it has no limit, so node " + m.PodState.Value.Node + " has run out of memory: give it a memory request, or a larger node")
+	case adv.Cluster.Key.Kind == model.KindEtcd && c.Name != m.PodState.Value.Etcd.Name:
+		return adv.ChangeTemplate(change + " in the Etcd, spec.backup.resources")
+	case adv.Cluster.Key.Kind == model.KindEtcd:
+		return adv.ChangeTemplate(change + " in the Etcd, spec.etcd.resources")
+	case adv.Cluster.Set.Value.Owner != "":
+		return adv.ChangeTemplate(change + " in " + adv.Cluster.Set.Value.Owner)
+	case !adv.Cluster.Set.Known() && !adv.IsDeployment(), adv.HasEphemeralData():
+		return adv.ChangeTemplate(change)
+	}
+	kind := "statefulset"
+	if adv.IsDeployment() {
+		kind = "deployment"
+	}
+	return adv.ChangeTemplate("raise the memory limit, also where the manifest comes from",
+		adv.Kubectl("set resources "+kind, adv.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+phrase.Quantity(2*c.MemoryLimit)))
+}
+
+// UseRecreateStrategy returns the advice for a Deployment whose new pod waits for the volume of the old pod.
+func (adv *Advisor) UseRecreateStrategy() advice.Steps {
+	return advice.Do("stop the old pod before the new one starts, with a short outage", adv.Kubectl("patch deployment", adv.Cluster.Key.Name).With("-p", `{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}`))
+}

@@ -1,0 +1,227 @@
+package remedy
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Advice is checked like a step (safety rule 19). This file predicts from the facts whether a task would be refused. The advice then names
+// the prerequisites, which the user must meet first, or gives manual steps instead of the task.
+
+func describePrerequisites(first []string) string {
+	return advice.Prefixed(", but first ", strings.Join(first, ", and "))
+}
+
+// startTask continues a sentence with the prerequisites, and with the command that starts a task.
+func (adv *Advisor) startTask(first []string, verb, flags string) advice.Steps {
+	return advice.Do(describePrerequisites(first), adv.PluginOnCluster(verb, flags))
+}
+
+// listTaskPrerequisites returns what every task needs. Other tasks must end first, because only one task runs at a time.
+func (adv *Advisor) listTaskPrerequisites() (first []string) {
+	for _, t := range adv.Cluster.MemberTasks {
+		first = append(first, letTaskEnd(t))
+	}
+	return first
+}
+
+// listRepairPrerequisites is like listTaskPrerequisites, for replace and restore. A task that only waits makes way for these repairs.
+func (adv *Advisor) listRepairPrerequisites() (first []string) {
+	for _, t := range adv.Cluster.MemberTasks {
+		if !safety.MayGiveWay(t) {
+			first = append(first, letTaskEnd(t))
+		}
+	}
+	return first
+}
+
+// describeScaleToZero says how to stop all members.
+func (adv *Advisor) describeScaleToZero() string {
+	return "set replicas to 0 in " + cmp.Or(adv.Cluster.Set.Value.Owner, adv.Cluster.Key.Argument())
+}
+
+func letTaskEnd(t model.MemberTask) string { return "let task " + t.Name + " end, or abort it" }
+
+// listReplacePrerequisites returns what must be done before a member can be replaced.
+func (adv *Advisor) listReplacePrerequisites() []string {
+	return append(adv.listRepairPrerequisites(), adv.listEvictionPrerequisites()...)
+}
+
+// listEvictionPrerequisites returns what must be done before a task can evict a member.
+func (adv *Advisor) listEvictionPrerequisites() (first []string) {
+	if adv.Cluster.NoSet {
+		first = append(first, "bring the StatefulSet back")
+	}
+	if adv.Size() > 2 && adv.HasMember(facts.IsNeverEvictable) {
+		first = append(first, "leave one PodDisruptionBudget, which allows an eviction")
+	}
+	return first
+}
+
+// Roll continues a sentence with a task that restarts each member.
+func (adv *Advisor) Roll(verb, flags string) advice.Steps {
+	if !adv.HasWorkload() {
+		return advice.Do(", with what runs the members")
+	}
+	first := append(adv.listTaskPrerequisites(), adv.listEvictionPrerequisites()...)
+	switch adv.Size() {
+	case 1:
+		flags = strings.TrimSpace(flags + " --allow-downtime")
+	case 2:
+		first = append(first, "add a third member")
+	}
+	if adv.HasMember(facts.HasDataOffClaim) {
+		return advice.Do("; no task does that while etcd's database or WAL is on no claim, where a new pod may not find it: save a snapshot first")
+	}
+	if adv.HasMember(facts.HasRemovalHook) {
+		first = append(first, "take out the preStop hook that removes members, as 'plan "+verb+"' describes")
+	}
+	return adv.startTask(first, verb, flags)
+}
+
+// Restore continues a sentence with a restore, or with the plan of a restore.
+func (adv *Advisor) Restore(verb, flags string) advice.Steps {
+	if !adv.HasWorkload() || adv.HasMember(facts.HasDataOffClaim) {
+		return advice.Do(": keep a copy of each member's data, and start a new cluster from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
+	}
+	first := adv.listRepairPrerequisites()
+	if adv.Cluster.NoSet {
+		first = append(first, "create the StatefulSet again, with replicas: 0")
+	}
+	if strings.Contains(flags, "--from") && adv.CanServe() {
+		first = append(first, adv.describeScaleToZero())
+		flags += " --allow-data-loss"
+	}
+	return adv.startTask(first, verb, flags)
+}
+
+// predictReplaceRefusal says why a task would refuse to replace a broken member. It ignores the preStop hook, and returns an empty string
+// if no reason is known.
+func (adv *Advisor) predictReplaceRefusal(m model.Member) string {
+	switch last := adv.Cluster.LastReplace; {
+	case !adv.HasWorkload() || adv.Cluster.NoSet:
+		return "it has no StatefulSet"
+	case m.Unclaimed || facts.IsEphemeral(m.PodState.Value):
+		return "its database or its WAL is on no claim"
+	case m.PodState.Value.LogOffClaim && !adv.CanRejoinAutomatically(m):
+		return "its WAL (--wal-dir) is on no claim"
+	case last != nil && last.Reason == v1alpha1.TaskReasonJoinNotPrepared && advice.FailedAt(last, m.Name):
+		return "task " + last.Name + " could not prepare its volumes, and another one won't until that is resolved ('rollout status task/" + last.Name + "' says why)"
+	}
+	minors := map[string]bool{}
+	for _, o := range adv.SelectOthers(m, adv.CanRespond) {
+		v := facts.VersionOf(o)
+		if safety.KnownBad(v) != "" && !safety.HarmsOnlyUpgrades(v) {
+			return "etcd " + v + " has a defect with learners, so upgrade it afterwards"
+		}
+		if minor := phrase.Regexp(`^\d+\.\d+`).FindString(v); minor != "" {
+			minors[minor] = true
+		}
+	}
+	if len(minors) > 1 {
+		return "the others run different minor versions"
+	}
+	return ""
+}
+
+// Replace continues a sentence with how broken members get the data of the others. The result may end with numbered steps.
+func (adv *Advisor) Replace(members ...model.Member) advice.Steps {
+	m := members[0]
+	why := adv.predictReplaceRefusal(m)
+	if why == "" && facts.HasRemovalHook(m) {
+		why = "its preStop hook removes members"
+	}
+	if why != "" {
+		return advice.Lead(". No task can: "+why+". Delete no other pod", adv.rejoinPodByHand(m).That(advice.DiscardsData))
+	}
+	first, flags := adv.listReplacePrerequisites(), ""
+	if adv.DescribeLostNode(m) != "" && !m.NoNode && !m.Node.Value.OutOfService {
+		first, flags = append(first, "make sure that the machine is off"), " --fenced"
+	}
+	return adv.appendReplacements(adv.startTask(first, "replace", advice.Quote(m.Name)+flags), members[1:])
+}
+
+// isUnmeasurable reports whether a volume's free space is unknown, and no second pod can mount the volume to measure it.
+func isUnmeasurable(m model.Member) bool {
+	return m.Claim.Value.SingleMount && !m.Volume.Value.AvailableKnown
+}
+
+// predictDefragRefusal says why the command defrag would refuse this cluster. It returns an empty string if no reason is known.
+func (adv *Advisor) predictDefragRefusal() string {
+	d := adv.Distribution()
+	// A log or a single response in a file does not show which members currently respond.
+	observed := adv.IsOnHosts() && (!adv.Offline || adv.Cluster.Unmanaged != model.ByEndpoints)
+	switch {
+	case !adv.IsOnHosts() && !adv.HasWorkload():
+		return "the members have no StatefulSet"
+	case max(adv.Size(), len(adv.MemberList())) == 2:
+		return "two members have no quorum while one defragments"
+	case adv.HasMember(func(m model.Member) bool { return safety.BadDefragmentation(facts.VersionOf(m)) != "" }):
+		return "this version of etcd can corrupt a member that is killed meanwhile (save a snapshot first, and upgrade afterwards)"
+	case d != nil && d.CA == "" && !adv.IsAnyServing:
+		return d.Name + " keeps the certificates"
+	case d == distribution.K0s && !adv.IsAnyServing:
+		return "each member listens only on its own machine"
+	case observed && len(adv.SelectMembers(adv.CanRespond)) < max(adv.Size(), len(adv.MemberList())):
+		return "not every member answers as a voter"
+	}
+	return ""
+}
+
+// Defragment continues a sentence with the command that frees space, or with manual steps if the command would be refused. It also takes
+// the steps that follow, because these may have to be numbered.
+func (adv *Advisor) Defragment(flags string, after advice.Steps) advice.Steps {
+	compacts, refused := flags != "--disarm", adv.predictDefragRefusal()
+	if max(adv.Size(), len(adv.MemberList())) == 1 {
+		flags += " --allow-downtime"
+	}
+	var steps advice.Steps
+	switch {
+	case adv.IsOnHosts() && refused != "":
+		steps = adv.defragByHand(compacts)
+	case adv.IsOnHosts():
+		room, dir := adv.estimateDefragSpace(), "DATA_DIR"
+		if d := adv.Distribution(); d != nil {
+			dir = d.DataDir
+		}
+		for _, m := range adv.Cluster.Members {
+			dir = cmp.Or(m.PodState.Value.Host.DataDir, dir)
+		}
+		then := "Then"
+		if adv.HasMember(func(m model.Member) bool { return m.Live.Value.Serves && !m.DBSizeQuota.Known() }) {
+			then, flags = "Then, with etcd's --quota-backend-bytes as QUOTA (by default 2Gi)", flags+" --quota QUOTA"
+		}
+		where, command := adv.BuildMemberCommand("defrag", flags+" --free-space "+room)
+		steps = advice.Steps{
+			manual.Do("Check that each member's disk has "+room+" free, which etcd can't tell:", advice.Program("df -h", dir)),
+			manual.Do(then+where+":", command),
+		}
+	case refused == "" && adv.HasMember(isUnmeasurable):
+		room := adv.estimateDefragSpace()
+		first := append(adv.listTaskPrerequisites(), "check that each volume has "+room+" free, which no second pod can measure")
+		return advice.Lead(describePrerequisites(first), adv.RunOnMembers("defrag", flags+" --local --free-space "+room)).Then(after)
+	case refused == "":
+		return advice.Lead(describePrerequisites(adv.listTaskPrerequisites()), adv.RunOnMembers("defrag", flags)).Then(after)
+	case compacts:
+		steps = advice.Steps{
+			manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, advice.Etcdctl("compact REVISION")),
+			manual.Do("On one member after the other, if its disk has room for a copy of the database:", advice.Etcdctl("defrag --command-timeout 10m")),
+			manual.Do("Then:", advice.Etcdctl("alarm disarm")),
+		}
+	default:
+		return advice.Do("", advice.Etcdctl("alarm disarm")).Then(after)
+	}
+	if after != nil {
+		steps = append(steps, numberSteps(after)...)
+	}
+	return advice.Lead(advice.Prefixed(" by hand, since ", refused), steps)
+}

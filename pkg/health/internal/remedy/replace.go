@@ -1,0 +1,129 @@
+package remedy
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// This file has the advice that brings back one member while the others have quorum, with new data if necessary.
+
+// appendReplacements adds a replace command for each member to the last step.
+func (adv *Advisor) appendReplacements(steps advice.Steps, members []model.Member) advice.Steps {
+	last := &steps[len(steps)-1]
+	for _, m := range members {
+		last.Commands = append(last.Commands, adv.PluginOnCluster("replace", advice.Quote(m.Name)))
+	}
+	return steps.That(advice.DiscardsData)
+}
+
+// rejoinPodByHand returns the manual steps that replace a member in a pod. The member is configured to join before the data is deleted,
+// because it could otherwise start a cluster of its own.
+func (adv *Advisor) rejoinPodByHand(m model.Member) (steps advice.Steps) {
+	if save := adv.SaveAnySnapshot(); !save.IsZero() {
+		steps = append(steps, manual.Do("Save the data:", save))
+	}
+	const flags = "--initial-cluster-state=existing, and all members in --initial-cluster"
+	entry := "Through a member that serves, remove it from the member list (etcdctl member remove " + m.ID.Or("ID") + ")"
+	if !m.PodState.Value.Etcd.Bitnami { // Bitnami's script adds the member.
+		entry += ", and add it with the same peer URL (etcdctl member add)"
+	}
+	if facts.IsEphemeral(m.PodState.Value) {
+		return append(steps, manual.Do(entry+"."), manual.Do("Start only this one, without data, with "+flags+". A changed template must replace no other pod."))
+	}
+	if !adv.HasWorkload() || adv.Cluster.NoSet {
+		return append(steps, manual.Do("Stop it so that nothing restarts it, and move its data aside."), manual.Do(entry+"."), manual.Do("Start it with "+flags+"."))
+	}
+	if adv.Cluster.Key.Kind != model.KindEtcd { // etcd-druid's sidecar takes these steps automatically.
+		if patch := adv.setOnDelete(); !patch.IsZero() {
+			steps = append(steps, manual.Do("Keep a changed template from restarting the others"+advice.Prefixed(", and pause what manages it, ", adv.Cluster.Set.Value.Owner)+":", patch))
+		}
+		steps = append(steps, manual.Do("Give etcd "+flags+". Leave its directories as they are:", adv.Kubectl("edit statefulset", adv.Cluster.Key.Name)), manual.Do(entry+"."))
+	}
+	var commands []advice.Command
+	last := "Have it start without data:"
+	if m.Unclaimed {
+		last = "Move aside what it has on a claim or on its node, and have it start without data:"
+	}
+	for _, c := range append([]model.Claim{m.Claim.Value}, m.OtherClaims...) {
+		if c.Volume != "" && c.Phase != "Lost" {
+			commands = append(commands, RetainVolume(c.Volume))
+		}
+		if c.Name != "" {
+			commands = append(commands, adv.Kubectl("delete pvc", c.Name, "--wait=false"))
+		}
+	}
+	commands = append(commands, adv.deletePods(m))
+	if adv.DescribeLostNode(m) != "" && !m.NoNode {
+		steps = append(steps, manual.Do("Only if its machine is certainly off:", TaintOutOfService(m.PodState.Value.Node)))
+	}
+	return append(steps, manual.Do(last, commands...))
+}
+
+// ReplaceLostMember says how a member without data gets the data of the others.
+func (adv *Advisor) ReplaceLostMember(m model.Member) advice.Steps {
+	switch {
+	case adv.Size() == 1:
+		return advice.Do("No other member has it: restore a backup")
+	case adv.RebuildCluster() != nil:
+		return adv.RebuildCluster()
+	case adv.KeepOnlyCopy(m) != nil && !adv.diagnoser.IsDataGone(m):
+		return adv.KeepOnlyCopy(m)
+	case adv.IsOnHosts():
+		return advice.Lead("While the others hold quorum, ", adv.rejoinHost(m))
+	}
+	return advice.Lead("Replace it while the others hold quorum", adv.Replace(m))
+}
+
+// ReplaceDiffering returns the steps that give a running member the data of the others, after an introduction.
+func (adv *Advisor) ReplaceDiffering(introduction string, m model.Member) advice.Steps {
+	if adv.IsOnHosts() {
+		return advice.Lead(introduction, adv.DescribeHosts().Rejoin(adv.DescribeHost(m)))
+	}
+	return advice.Lead(introduction, adv.Replace(m))
+}
+
+// FreeFromNode returns the advice that moves a member away from a lost node. A pod on such a node never ends without help.
+func (adv *Advisor) FreeFromNode(m model.Member) advice.Steps {
+	node := m.PodState.Value.Node
+	const restart = "restart no other member. "
+	repair, lost := "Repair node "+node, "If the machine is lost, so is that data. "
+	if m.NoNode {
+		repair, lost = "Only node "+node+" has what it needs", "Unless it comes back, that data is lost. "
+	}
+	switch c := m.Claim.Value; {
+	case adv.Cluster.Unmanaged == model.StaticPods:
+		return advice.Lead(restart+repair+": only its kubelet can start this member", adv.RemoveHost(m))
+	case facts.IsEphemeral(m.PodState.Value):
+		return advice.Lead(restart+repair+": the member's data is on an emptyDir there. "+lost, adv.ReplaceLostMember(m))
+	case c.Node != "":
+		return advice.Lead(restart+repair+": the member's volume can only be used there. "+lost, adv.ReplaceLostMember(m))
+	case m.NoNode:
+		return advice.Do(restart+"Kubernetes deletes the pod within minutes. If it does not, and the machine is certainly off", adv.ChangePod("delete pod", m.Pod, "--force"))
+	case m.Node.Value.OutOfService:
+		return advice.Do(restart + "The node has taint out-of-service, so Kubernetes deletes the pod within minutes")
+	default:
+		return advice.Do(restart+"If the machine is certainly off, free the member", TaintOutOfService(node))
+	}
+}
+
+// DeleteEndedPod returns the advice to recreate a pod that has ended. Such a pod runs nothing, so the deletion needs no quorum.
+func (adv *Advisor) DeleteEndedPod(m model.Member) advice.Steps {
+	ownPod := adv.Cluster.Unmanaged == model.OwnPods && !adv.IsDeployment()
+	switch {
+	case ownPod && facts.IsEphemeral(m.PodState.Value) && adv.RebuildCluster() != nil:
+		return adv.RebuildCluster()
+	case ownPod && m.Claim.Known() && m.Claim.Value.Deleting.IsZero() && m.PodState.Value.OwnerUID != "":
+		ended := adv.SelectMembers(func(o model.Member) bool { return facts.HasPodEnded(o.PodState.Value) && o.Claim.Known() })
+		return advice.Do("an ended pod never starts again. Keep the claims, and delete only such pods, so that their operator creates new ones", adv.deletePods(ended...))
+	case adv.Cluster.NoSet, adv.Cluster.Unmanaged != "":
+		return adv.DeletePod(m)
+	case facts.IsEphemeral(m.PodState.Value):
+		return advice.Lead("its data was on an emptyDir, and is lost. ", adv.ReplaceLostMember(m))
+	case m.NoClaim, !m.Claim.Value.Deleting.IsZero():
+		return adv.DeletePod(m)
+	default:
+		return advice.Do("delete this ended pod and no running one; it is then recreated with its data", adv.ChangePod("delete pod", m.Pod))
+	}
+}

@@ -1,0 +1,75 @@
+package remedy
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// This file has the advice for a cluster in which too few members have data for a quorum.
+
+// RestoreSingleMember continues a sentence with the restore of a single member whose data is unusable.
+func (adv *Advisor) RestoreSingleMember(m model.Member, verb string) advice.Steps {
+	switch r := m.Restoration; {
+	case adv.Cluster.Key.Kind != model.KindEtcd:
+		return advice.Lead("keep its claim, and restore a snapshot", adv.Restore(verb, "--from file="+adv.Cluster.Key.Name+".db"))
+	case r != nil && r.Status == string(v1alpha1.OutcomeFailed):
+		return advice.Lead("keep the volume and the bucket. Restoring the backup has failed"+phrase.InBrackets("", phrase.OneLine(r.Message))+", so find out how much of it is sound", adv.startTask(nil, "backup verify", ""))
+	}
+	return advice.Lead("restore the backup", adv.Restore(verb, "--from backup"))
+}
+
+// RebuildCluster returns the advice for a cluster that has lost too much data for a quorum. It returns nil if a quorum can come back.
+func (adv *Advisor) RebuildCluster() advice.Steps {
+	members := adv.Cluster.Members
+	wanted := adv.Cluster.Wanted.Or(len(members))
+	var left []model.Member
+	for _, m := range members {
+		if !adv.diagnoser.IsDataGone(m) {
+			left = append(left, m)
+		}
+	}
+	switch {
+	case len(left) == 0 && adv.diagnoser.AreAllPodsKnown():
+		return advice.Do("No member has its data: restore a backup to a new cluster")
+	case !adv.Cluster.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted), adv.IsQuorumProven():
+		return nil
+	case len(left) == 0:
+		return advice.Do("No member has its data: restore a backup to a new cluster")
+	}
+	if !adv.HasEphemeralData() {
+		return advice.Lead("No quorum can come back without it, so restore the newest data that is left", adv.Restore("restore", ""))
+	}
+	return advice.Do("Delete and restart no pod. No quorum can come back, since only "+phrase.JoinNames(left)+" has data: save it, to start a new cluster from that file (etcdutl snapshot restore)", adv.SaveSnapshot(left[0]))
+}
+
+// PreferRebuild returns the advice of RebuildCluster if too much ephemeral data is lost, and otherwise the given advice.
+func (adv *Advisor) PreferRebuild(next advice.Steps) advice.Steps {
+	if rebuild := adv.RebuildCluster(); rebuild != nil && adv.HasEphemeralData() {
+		return rebuild
+	}
+	return next
+}
+
+// RestoreBackup returns the advice for a cluster whose members have all lost their volumes. The verb is restore, or its plan.
+func (adv *Advisor) RestoreBackup(verb string) advice.Steps {
+	const lost = "all members have lost their volumes. "
+	if adv.Cluster.Backups.Known() {
+		return advice.Lead(lost+"Keep the backups, and restore the latest one", adv.Restore(verb, "--from backup"))
+	}
+	from := LocateSnapshots(adv.Cluster.Schedule.Value)
+	if from == "" {
+		from = "file=" + adv.Cluster.Key.Name + ".db"
+	}
+	return advice.Lead(lost+"Restore a snapshot", adv.Restore(verb, "--from "+from)).Do("if there is none, look for the old volumes", ListReleasedVolumes())
+}
+
+// LocateSnapshots returns the argument of --from for a schedule's snapshots. It returns an empty string if other software saves the
+// snapshots.
+func LocateSnapshots(s model.SnapshotSchedule) string {
+	if s.Claim != "" {
+		return "pvc/" + s.Claim
+	}
+	return s.Bucket
+}

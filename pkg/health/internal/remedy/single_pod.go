@@ -1,0 +1,77 @@
+package remedy
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Some members need more memory or a higher quota to start. Kubernetes may apply a new template to healthy members first, which can cost
+// the quorum. This advice therefore suspends whatever replaces the pods, changes the template, and deletes only the pod that is down.
+
+// raiseMemoryOfOne returns the advice for a member that is down because etcd ran out of memory.
+func (adv *Advisor) raiseMemoryOfOne(m model.Member) advice.Steps {
+	c := m.PodState.Value.Etcd
+	more := "2Gi"
+	if c.MemoryLimit > 0 {
+		more = phrase.Quantity(2 * c.MemoryLimit)
+	}
+	change := adv.Kubectl("set resources statefulset", adv.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+more)
+	switch {
+	case adv.IsOnHosts():
+		return advice.Do("raise the memory limit on " + phrase.NameNode(m) + ", in " + adv.locateHostSettings() + "; restart no other member")
+	case adv.HasEphemeralData():
+		return advice.Do("do not change the template: that replaces the pods, and their data is on an emptyDir. Raise the limit of container "+c.Name+" in the running pod (Kubernetes 1.33 or later)", adv.ChangePod("edit pod", m.Pod, "--subresource", "resize"))
+	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
+		return advice.Do("raise the memory limit of container " + c.Name + " where pod " + m.Pod + " is defined, and restart no other pod")
+	case adv.isSingleDruidMember():
+		return advice.Do("raise the memory limit in the Etcd, spec.etcd.resources, and have druid apply it", adv.AnnotateEtcd(ReconcileAnnotation))
+	case adv.Cluster.Set.Value.Owner != "" && adv.Cluster.Key.Kind != model.KindEtcd:
+		return adv.changeThroughOwner(m, "raise the memory limit of container "+c.Name)
+	}
+	return advice.Do("raise its memory limit, and restart only this pod", adv.suspendDruid(), adv.setOnDelete(), change, adv.deletePods(m)).
+		Then(adv.resumeDruid("the same limit as spec.etcd.resources"))
+}
+
+// raiseQuotaOfOne returns the advice for a member that exits because the database has reached the quota. No space can be freed until the
+// member runs.
+func (adv *Advisor) raiseQuotaOfOne(m model.Member) advice.Steps {
+	const then = "then free space and disarm the alarm"
+	free := advice.Lead(then, adv.Defragment("--compact --disarm", nil))
+	switch several := adv.Cluster.Wanted.Or(0) > 1; {
+	case adv.HasEphemeralData() && adv.CanServeWithout(m):
+		return advice.Do("change no pod, since the data is on an emptyDir. On the members that run: etcdctl compact REVISION, etcdctl defrag, etcdctl alarm disarm")
+	case adv.HasEphemeralData():
+		return advice.Do("do not restart it with a higher quota: its data is on an emptyDir, and lost with the pod. Start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)", adv.SaveAnySnapshot())
+	case adv.isSingleDruidMember():
+		return advice.Do("first raise spec.etcd.quota in the Etcd, so that etcd can start, and have druid apply it", adv.AnnotateEtcd(ReconcileAnnotation)).Then(free)
+	case adv.Cluster.Key.Kind == model.KindEtcd:
+		return advice.Do("first raise quota-backend-bytes for this member alone, so that etcd can start", adv.suspendDruid(), adv.Kubectl("edit configmap", adv.Cluster.Key.Name+"-config"), adv.deletePods(m)).
+			Then(advice.Lead(then, adv.Defragment("--compact --disarm", adv.resumeDruid("the same quota as spec.etcd.quota"))))
+	case several && adv.Cluster.Set.Value.Owner != "":
+		return adv.changeThroughOwner(m, "raise the quota of the database").Then(free)
+	case several && adv.Cluster.Key.Kind == model.KindStatefulSet && !adv.Cluster.NoSet:
+		return advice.Do("first raise --quota-backend-bytes of etcd, so that it can start, and restart only this pod",
+			adv.setOnDelete(), adv.Kubectl("edit statefulset", adv.Cluster.Key.Name), adv.deletePods(m)).Then(free)
+	}
+	return advice.Do("first " + adv.RaiseQuota() + ", so that etcd can start").Then(free)
+}
+
+// isSingleDruidMember reports whether etcd-druid manages a cluster of one member, so that a change restarts no other member.
+func (adv *Advisor) isSingleDruidMember() bool {
+	return adv.Cluster.Key.Kind == model.KindEtcd && adv.Cluster.Wanted.Or(0) == 1
+}
+
+// changeThroughOwner returns the steps for a change if an operator manages the StatefulSet.
+func (adv *Advisor) changeThroughOwner(m model.Member, change string) advice.Steps {
+	owner := adv.Cluster.Set.Value.Owner
+	change += " in " + owner + ", which manages the StatefulSet"
+	first := adv.setOnDelete()
+	switch {
+	case adv.Cluster.Wanted.Or(0) == 1:
+		return advice.Do(change)
+	case first.IsZero():
+		return advice.Do("first "+change+"; then", adv.deletePods(m))
+	}
+	return advice.Do("first keep healthy members from being restarted", first).Do("then "+change+" and must not change that back; then", adv.deletePods(m))
+}

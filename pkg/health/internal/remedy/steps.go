@@ -1,0 +1,67 @@
+package remedy
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Advisor writes advice that fits one cluster, its workload and the workload's owner.
+type Advisor struct {
+	*facts.Facts
+	diagnoser *diagnosis.Diagnoser
+}
+
+// New returns an Advisor for the cluster of the diagnoser.
+func New(dg *diagnosis.Diagnoser) *Advisor { return &Advisor{Facts: dg.Facts, diagnoser: dg} }
+
+// KeepPossible returns the steps that the user can take. Members cannot be queried from files, and there may be no API server if members
+// were queried at their URLs.
+func (adv *Advisor) KeepPossible(steps advice.Steps) (left advice.Steps) {
+	numbered := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
+	byEndpoints := adv.Cluster.Unmanaged == model.ByEndpoints
+	asked := adv.HasMember(func(m model.Member) bool { return m.Live.Known() })
+	for _, s := range steps {
+		s.Text = adv.AdaptText(s.Text)
+		justDone := asked && len(s.Commands) == 0
+		switch {
+		case numbered: // A numbered procedure was written for this cluster.
+			left = append(left, s)
+		case s.Effect&advice.AsksMembers != 0 && (adv.Offline || byEndpoints || justDone):
+		case s.Effect&advice.UsesAPIServer == 0 || !byEndpoints:
+			left = append(left, s)
+		case s.Effect&advice.ReadsLog != 0 && !adv.Offline:
+			left = left.Do("read etcd's log on its node, with 'crictl logs' or 'journalctl -u etcd'")
+		}
+	}
+	return left
+}
+
+// AdaptText corrects a text about an emptyDir if the data is on no volume at all. The same prohibitions apply to both.
+func (adv *Advisor) AdaptText(text string) string {
+	if !adv.HasDataOnNoVolume() {
+		return text
+	}
+	return strings.ReplaceAll(text, "on an emptyDir", "on no volume")
+}
+
+// numberSteps turns steps that were worded as parts of a sentence into a numbered procedure. KeepPossible never shortens such a procedure.
+func numberSteps(steps advice.Steps) advice.Steps {
+	steps = slices.Clone(steps)
+	for i, s := range steps {
+		if s.Numbered {
+			continue
+		}
+		text, end := cmp.Or(strings.TrimLeft(s.Text, ",;. "), "then"), "."
+		if len(s.Commands) > 0 {
+			end = ":"
+		}
+		steps[i].Text = strings.ToUpper(text[:1]) + text[1:] + end
+	}
+	return steps.Numbered()
+}

@@ -1,0 +1,53 @@
+package revise
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+)
+
+// suspendProbesFirst overrides the advice for the alarm NOSPACE while probes kill the members. No space can be freed until the members keep running.
+func (rv *reviser) suspendProbesFirst() {
+	for i, f := range rv.findings {
+		if f.Code == finding.AlarmRaised && f.Severity == finding.Critical {
+			rv.findings[i].Steps = rv.advisor.SuspendProbes().Or(f.Steps)
+		}
+	}
+}
+
+// protectOriginalData overrides advice that discards a member's data, if that data may be the original. The checks that give such advice
+// see only one member, and assume that the other members have the same history.
+func (rv *reviser) protectOriginalData() {
+	for i, f := range rv.findings {
+		m := rv.Cluster.Member(f.Subject)
+		if m == nil || !f.Steps.Has(advice.DiscardsData) || rv.diagnoser.IsDataGone(*m) {
+			continue
+		}
+		keep := rv.advisor.KeepOnlyCopy(*m)
+		if keep == nil && rv.state.IsSplit && !rv.advisor.IsNewerThanServingQuorum(*m) {
+			keep = rv.advisor.ReplaceLoneMember().Or(advice.Do("do not replace " + m.Name + " until you know which cluster has the real data"))
+		}
+		if keep != nil {
+			rv.findings[i].Steps = rv.advisor.KeepPossible(keep)
+		}
+	}
+}
+
+// keepFirstUndo keeps the command that undoes a rollout only in the first finding. A second undo would bring the broken template back.
+func (rv *reviser) keepFirstUndo() {
+	undoes := func(s advice.Step) bool {
+		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return c.String() == rv.advisor.UndoSet().String() })
+	}
+	var first *finding.Finding
+	for i := range rv.findings {
+		f := &rv.findings[i]
+		switch at := slices.IndexFunc(f.Steps, undoes); {
+		case at < 0:
+		case first == nil:
+			first = f
+		case f.Steps.String() != first.Steps.String(): // Identical advice is printed only once.
+			f.Steps = f.Steps[:at].Do("undo the rollout only once, by the command of " + string(first.Code))
+		}
+	}
+}

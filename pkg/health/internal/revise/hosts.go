@@ -1,0 +1,115 @@
+package revise
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/quorum"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// adviseOnHosts overrides advice for members on hosts. The right manual procedure depends on all members, and on whether the API server
+// still works.
+func (rv *reviser) adviseOnHosts() {
+	if !rv.IsOnHosts() || len(rv.Cluster.Members) == 0 {
+		return
+	}
+	_, enoughReady := rv.count.IsOnlyUnproven()
+	noAPIServer := rv.Cluster.Unmanaged == model.StaticPods && rv.state.Quorum.State != state.QuorumHeld && !enoughReady
+	for i := range rv.findings {
+		f := &rv.findings[i]
+		var m model.Member
+		if k := slices.IndexFunc(rv.state.Members, func(m state.Member) bool { return m.Name == f.Subject }); k >= 0 {
+			m = *rv.state.Members[k].Member
+		}
+		next := f.Steps
+		outage := (f.Code == finding.QuorumUnknown || f.Code == finding.QuorumLost) && f.Severity == finding.Critical
+		silent := f.Code == finding.MemberNotServing && m.Live.Value.Err != "" && !m.PodState.Known()
+		switch {
+		case outage && rv.describeFirstRepair() != "":
+			next = advice.Do("keep all data, and force no new cluster: " + rv.describeFirstRepair() + ", as the findings below say. Check the other machines for the same, then ask again")
+		case outage && rv.isOnlyEndpointSilent():
+			next = advice.Do("change nothing yet: this may be one broken member of a cluster that serves. Give --endpoints the URLs of all members, also of those that are gone")
+		case f.Code == finding.ClusterSplit:
+			next = rv.advisor.ReuniteHosts()
+		case f.Code == finding.QuorumLost && !rv.count.IsNew && !rv.count.CanComeBack():
+			next = rv.advisor.RegainQuorum()
+		case f.Code == finding.QuorumUnknown && f.Severity == finding.Critical && rv.isNothingServing():
+			next = advice.Lead("check on each machine that its member does not serve; if none does, ", rv.advisor.RegainQuorum())
+		case noAPIServer && f.Code == finding.QuorumUnknown && rv.count.IsUnexplained:
+			next = rv.askOnHosts()
+		case noAPIServer && f.Steps.Has(advice.ReadsLog):
+			read := cmp.Or(rv.advisor.DescribeHosts().ReadLog(rv.advisor.DescribeHost(m)), "crictl logs $(crictl ps -a -q --name '^etcd$' | head -1) 2>&1")
+			next = advice.Lead("read its log as root on its node, as with 'crictl logs': the API server needs the quorum", advice.Steps{manual.Do("Have it judged:", advice.Program(read).Pipe(advice.Plugin("doctor -f -").OnNode()))})
+		case f.Code == finding.MemberNotServing && rv.mayBeLastSurvivor(m):
+			next = advice.Lead("its peers do not answer, so check their machines and the network; ", rv.advisor.RegainQuorum())
+		case silent:
+			next = advice.Lead(rv.advisor.ReadHostLog(m), rv.advisor.RemoveHost(m))
+		case f.Code == finding.NodeLost && rv.Cluster.Unmanaged == model.NotInPods:
+			next = next.Then(rv.advisor.RemoveHost(m))
+		case f.Code == finding.MemberWithoutPod, f.Code == finding.MemberUnstarted:
+			next = advice.Lead("start it, and restart no other member until then", rv.advisor.RemoveHost(m))
+		}
+		f.Steps = next
+	}
+}
+
+// askOnHosts says how to learn about the quorum without an API server.
+func (rv *reviser) askOnHosts() advice.Steps {
+	if rv.state.Quorum.Unknown == 0 {
+		return advice.Do("keep all data, and resolve what keeps the members from serving, as the findings below say")
+	}
+	where, command := rv.advisor.BuildMemberCommand("doctor", "--live")
+	return advice.Lead(quorum.FindUnknown, advice.Steps{manual.Do("Ask them"+where+":", command)})
+}
+
+// isOnlyEndpointSilent reports whether only one URL was queried, without success. Do not force a new cluster on that evidence.
+func (rv *reviser) isOnlyEndpointSilent() bool {
+	members := rv.Cluster.Members
+	return len(members) == 1 && !members[0].PodState.Known() && rv.MemberList() == nil && rv.isNothingServing()
+}
+
+// isNothingServing reports whether members were reached and none serves. A member that denies access may still serve.
+func (rv *reviser) isNothingServing() bool {
+	members := rv.Cluster.Members
+	reached := slices.ContainsFunc(members, func(m model.Member) bool { return m.Live.Value.Reached })
+	return reached && !rv.IsAnyServing && !slices.ContainsFunc(members, func(m model.Member) bool { return m.Live.Value.Refused || m.Live.Value.Denied })
+}
+
+// describeFirstRepair names the repair of a fault that keeps members down, and that would also keep a new cluster down. It returns an empty
+// string if no such fault is known.
+func (rv *reviser) describeFirstRepair() string {
+	logsExpiry := func(m model.Member) bool {
+		d := rv.diagnoser.Diagnose(m)
+		return d.Name == diagnosis.CertificateExpired && !rv.HasMember(rv.diagnoser.IsDataGone) // The certificate can be a client's.
+	}
+	full := func(m model.Member) bool {
+		v := m.Volume.Value
+		return v.AvailableKnown && v.Available < v.Capacity/100 && !rv.CanRespond(m)
+	}
+	switch {
+	case rv.HasMember(rv.HasInvalidCertificate), rv.HasMember(logsExpiry):
+		return "first renew the certificates"
+	case rv.HasMember(full):
+		return "first free space on the disk"
+	}
+	return ""
+}
+
+// mayBeLastSurvivor reports whether there are only the logs of a minority, and this member is still trying to reach peers at the end of its
+// log.
+func (rv *reviser) mayBeLastSurvivor(m model.Member) bool {
+	if !rv.HasOnlyLogs() || rv.state.Quorum.State != state.QuorumIsUnknown || !facts.IsSeekingLeader(m) || rv.Cluster.PartlyRead {
+		return false
+	}
+	others := rv.SelectOthers(m, func(o model.Member) bool { return len(o.Logs) > 0 })
+	minority := len(others) == 0 || len(others)+1 < model.Quorum(rv.Size())
+	someLed := slices.ContainsFunc(others, func(o model.Member) bool { return !facts.IsSeekingLeader(o) })
+	return minority && !someLed && rv.diagnoser.Diagnose(m).IsAboutPeers() && len(diagnosis.ListMissedPeers(m)) > 0
+}

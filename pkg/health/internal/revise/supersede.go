@@ -1,0 +1,68 @@
+package revise
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+)
+
+// KeepDamage returns the findings that still matter for a member that etcd-druid is removing. The member is meant to stop, so only critical findings remain.
+// This revision runs before the checks of the cluster, which must not react to the other findings.
+func KeepDamage(ofMember []finding.Finding) []finding.Finding {
+	return slices.DeleteFunc(ofMember, func(f finding.Finding) bool { return f.Severity != finding.Critical })
+}
+
+// dropSuperseded removes each finding whose code is in the field Supersedes of a later finding.
+func (rv *reviser) dropSuperseded() {
+	all := rv.findings
+	rv.findings = all[:0]
+	for _, f := range all {
+		rv.addFinding(f)
+	}
+}
+
+// addFinding appends a finding, and removes the earlier findings that it supersedes.
+func (rv *reviser) addFinding(f finding.Finding) {
+	rv.dropCodes(f.Supersedes...)
+	rv.findings = append(rv.findings, f)
+}
+
+func (rv *reviser) dropCodes(codes ...finding.Code) {
+	if len(codes) > 0 {
+		rv.findings = slices.DeleteFunc(rv.findings, func(f finding.Finding) bool { return slices.Contains(codes, f.Code) })
+	}
+}
+
+// dropIfNeverFormed removes the findings about things that a cluster cannot have before it has formed, such as a leader, data or backups.
+func (rv *reviser) dropIfNeverFormed() {
+	if !rv.count.IsNew {
+		return
+	}
+	rv.dropCodes(finding.NoLeaderKnown, finding.BackupMissing, finding.BackupStale, finding.BackupUnknown,
+		finding.StatusMembersShort, finding.DataWithoutClaim, finding.ClaimYoung)
+	rv.findings = slices.DeleteFunc(rv.findings, func(f finding.Finding) bool {
+		return f.Code == finding.ProbeFailsOnAlarm && f.Severity == finding.Notice
+	})
+}
+
+// attributeToScaleDown makes a scale-down below the quorum the first finding. The remaining members need no repair, and the unused PVCs must not be deleted.
+func (rv *reviser) attributeToScaleDown() {
+	if rv.count.ScaledDown == nil {
+		return
+	}
+	rv.dropCodes(finding.ClaimWithoutMember)
+	for i, f := range rv.findings {
+		if f.IsMemberFailure() {
+			rv.findings[i].Steps = nil
+		}
+	}
+	rv.findings = slices.Insert(rv.findings, 0, *rv.count.ScaledDown)
+}
+
+// dropWhileHibernated removes the findings that do not matter while no member runs.
+func (rv *reviser) dropWhileHibernated() {
+	rv.findings = slices.DeleteFunc(rv.findings, func(f finding.Finding) bool { return !slices.Contains(keptWhileHibernated, f.Code) })
+}
+
+// keptWhileHibernated are the findings that still matter when no member runs.
+var keptWhileHibernated = []finding.Code{finding.Unreadable, finding.TaskStalled, finding.TaskNotPickedUp, finding.TaskInProgress}

@@ -1,0 +1,122 @@
+package revise
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A task stops members on purpose. These revisions name the task as the cause, and override advice that would work against the task.
+
+// attributeToHolds replaces the first warning about each member that a task holds down with a finding that names the hold. It also updates
+// the member's row.
+func (rv *reviser) attributeToHolds() {
+	for i := range rv.state.Members {
+		m := &rv.state.Members[i]
+		if !facts.IsHeldDown(*m.Member) {
+			continue
+		}
+		brief, details := "its pod is held by a task", ": it has finalizer "+v1alpha1.FinalizerHold+", and no unfinished task was found"
+		if t, ok := rv.FindActiveTask(); ok {
+			brief, details = "its pod is held by task/"+t.Name, ": the task is "+t.Phase+advice.Prefixed(": ", cmp.Or(rv.Route.Message(t.Message), t.Step))
+		}
+		code := finding.PodTerminating
+		if lost := rv.DescribeLostNode(*m.Member); lost != "" {
+			code, brief = finding.NodeLost, lost+", and "+brief
+		} else if facts.HasPodEnded(m.PodState.Value) {
+			code = finding.PodNotRunning
+		}
+		found := finding.Finding{Code: code, Severity: finding.Warning, Subject: m.Name, Message: brief + details, Brief: brief, Rank: finding.RankStoppedByTask}
+		at := slices.IndexFunc(rv.findings, func(f finding.Finding) bool { return f.Subject == m.Name && f.Severity == finding.Warning })
+		if at < 0 || m.Vote == state.VoteUp {
+			rv.findings = append(rv.findings, found)
+			continue
+		}
+		rv.findings[at], m.Message, m.IsExplained = found, found.Message, true
+	}
+}
+
+// adviseOnHolds overrides advice that cannot work on a held pod. A deletion would hang, and without the finalizer the member could start on
+// an incomplete volume.
+func (rv *reviser) adviseOnHolds() {
+	for i := range rv.state.Members {
+		m := rv.state.Members[i].Member
+		if !facts.IsHeld(*m) {
+			continue
+		}
+		for k := range rv.findings {
+			f := &rv.findings[k]
+			onlyVoter := rv.Size() == 1 && (f.Code == finding.QuorumLost || f.Code == finding.QuorumUnknown)
+			if caused := facts.IsHeldDown(*m) && (f.Subject == m.Name || onlyVoter); caused || f.Steps.ChangePod(m.Pod) {
+				f.Steps = rv.adviseWhileHeld(*m)
+			}
+		}
+	}
+}
+
+func (rv *reviser) adviseWhileHeld(m model.Member) advice.Steps {
+	const leave = "delete no pod and no claim. "
+	t, found := rv.FindActiveTask()
+	switch {
+	case !found:
+		return advice.Do(leave+"A task that has ended says how to release the member", rv.advisor.Plugin("rollout status", rv.Cluster.Key.Argument()))
+	case rv.DescribeLostNode(m) != "" && !facts.IsNodeCertainlyOff(m):
+		node := m.PodState.Value.Node
+		return advice.Do(leave+"Repair node "+node+". If the machine is certainly off, declare that", remedy.TaintOutOfService(node))
+	case rv.IsControllerDown(t):
+		return advice.Do(leave + "Only the controller releases the member; " + rv.Route.Message(rv.ControllerCure))
+	case rv.IsTaskUnwatched(t):
+		return advice.Do(leave + "Only the controller releases the member, and none attends to the task: check that it runs, and install it again if it was removed")
+	}
+	return advice.Do(leave+"The task releases the member, also after 'rollout abort'", rv.advisor.Plugin("rollout status", "task/"+t.Name))
+}
+
+// attributeToTask names the running task as the reason for stopped members. A restore stops all members. Another task stops the member that
+// the current step names.
+func (rv *reviser) attributeToTask() {
+	t, found := rv.FindActiveTask()
+	if !found {
+		return
+	}
+	for i := range rv.findings {
+		f := &rv.findings[i]
+		switch gone := f.Code == finding.PodMissing || f.Code == finding.PodTerminating; {
+		case f.Code == finding.TaskInProgress && rv.isRestoring():
+			f.Severity, f.Rank, f.Brief = finding.Warning, finding.RankStoppedByTask, "task/"+t.Name+" is restoring the cluster"
+			return
+		case gone && f.Subject != "" && slices.Contains(strings.Fields(t.Step), f.Subject):
+			f.Message, f.Brief = f.Message+"; task/"+t.Name+" has stopped it", "task/"+t.Name+" has stopped it"
+			if t.Stalled == "" && rv.Cluster.Set.Value.Trouble.Reason == "" && f.Code == finding.PodMissing {
+				f.Steps = nil // The task's own finding has the advice.
+			}
+		}
+	}
+}
+
+func (rv *reviser) isRestoring() bool {
+	t, _ := rv.FindActiveTask()
+	return t.Type == "restore" && rv.state.Quorum.State != state.QuorumHeld
+}
+
+// adviseOnRestore overrides advice that would work against a running restore, or that would investigate why the members have stopped.
+func (rv *reviser) adviseOnRestore() {
+	if !rv.isRestoring() {
+		return
+	}
+	t, _ := rv.FindActiveTask()
+	for i, f := range rv.findings {
+		stopped := slices.Contains([]finding.Code{finding.QuorumLost, finding.QuorumUnknown, finding.PodMissing, finding.MembersMissing, finding.ReplicasDiffer}, f.Code)
+		interferes := f.Code != finding.NodeLost && f.Steps.Has(advice.DiscardsData|advice.StartsCluster)
+		if stopped || interferes {
+			rv.findings[i].Steps = advice.Do("change nothing: the restore stops the members, and starts them again", rv.advisor.Plugin("rollout status", "task/"+t.Name))
+		}
+	}
+}
