@@ -2,22 +2,22 @@
 mutants:
 - rule: 19
   description: a roll is advised although the data is on no claim
-  file: pkg/health/internal/remedy/preconditions.go
-  old: 'if adv.HasMember(facts.HasDataOffClaim) {'
+  file: pkg/health/internal/remedy/tasks.go
+  old: 'if failed.has(v1alpha1.TaskReasonNoClaims) {'
   new: 'if false {'
   tests:
   - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: replace is advised although a hook removes members
-  file: pkg/health/internal/remedy/preconditions.go
-  old: 'if why == "" && facts.HasRemovalHook(m) {'
+  file: pkg/health/internal/remedy/tasks.go
+  old: 'if why == "" && failed.has(v1alpha1.TaskReasonPreStopHook) {'
   new: 'if false {'
   tests:
   - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: replace is advised without fencing a lost node
-  file: pkg/health/internal/remedy/preconditions.go
-  old: 'if adv.DescribeLostNode(m) != "" && !m.NoNode && !m.Node.Value.OutOfService {'
+  file: pkg/health/internal/remedy/tasks.go
+  old: 'if failed.has(v1alpha1.TaskReasonNotFenced) {'
   new: 'if false {'
   tests:
   - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}

@@ -66,15 +66,15 @@ func (adv *Advisor) rejoinMember(d diagnosis.Diagnosis) advice.Steps {
 	case adv.IsOnHosts():
 		return advice.Lead(futile, adv.rejoinHost(m))
 	}
-	broken := slices.DeleteFunc(adv.diagnoser.SelectAlike(d), func(o model.Member) bool { return adv.KeepOnlyCopy(o) != nil || adv.predictReplaceRefusal(o) != "" })
-	switch refused := adv.predictReplaceRefusal(m) != ""; {
+	broken := slices.DeleteFunc(adv.diagnoser.SelectAlike(d), func(o model.Member) bool { return adv.KeepOnlyCopy(o) != nil || adv.explainReplaceRefusal(o) != "" })
+	switch refused := adv.explainReplaceRefusal(m) != ""; {
 	case facts.HasRemovalHook(m) && !refused && adv.changeOutsideSet(d, "") == nil:
 		hook := "turn off the preStop hook that removes members"
 		if p.Etcd.Bitnami {
 			hook += " (chart value removeMemberOnContainerTermination)"
 		}
 		d.Container = p.Etcd
-		first := strings.Join(append(adv.listReplacePrerequisites(), hook), ", ")
+		first := strings.Join(append(adv.listReplacePrerequisites(m), hook), ", ")
 		return advice.Lead(futile+first+", and add it again with new data", adv.appendReplacements(adv.patchContainer(d, `"lifecycle":null`), broken))
 	case refused, facts.HasRemovalHook(m), len(broken) == 0, adv.Cluster.Key.Kind == model.KindEtcd:
 		broken = []model.Member{m}

@@ -107,7 +107,7 @@ func (adv *Advisor) ReplaceLoneMember() advice.Steps {
 	m := lone[0]
 	save := advice.Do("stop the clients, and save what they have written to "+m.Name+", which cannot be merged", adv.SaveSnapshot(m))
 	situation := m.Name + " has begun a cluster of its own on a new PVC, and the other members have a quorum with the older data"
-	if adv.predictReplaceRefusal(m) == "" && !facts.HasRemovalHook(m) {
+	if adv.explainReplaceRefusal(m) == "" && !facts.HasRemovalHook(m) {
 		return advice.Lead(situation, numberSteps(save.Then(advice.Lead("replace only "+m.Name, adv.Replace(m)))))
 	}
 	byHand := adv.rejoinPodByHand(m).That(advice.DiscardsData)

@@ -10,12 +10,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Advice is checked like a step (safety rule 19). This file predicts from the facts whether a task would be refused. The advice then names
-// the prerequisites, which the user must meet first, or gives manual steps instead of the task.
+// This file advises tasks. If a task would fail a precondition (see task_check.go), the advice names the prerequisites that the user must meet
+// first, or gives manual steps instead of the task.
 
 func describePrerequisites(first []string) string {
 	return advice.Prefixed(", but first ", strings.Join(first, ", and "))
@@ -52,16 +51,16 @@ func (adv *Advisor) describeScaleToZero() string {
 func letTaskEnd(t model.MemberTask) string { return "let task " + t.Name + " end, or abort it" }
 
 // listReplacePrerequisites returns what must be done before a member can be replaced.
-func (adv *Advisor) listReplacePrerequisites() []string {
-	return append(adv.listRepairPrerequisites(), adv.listEvictionPrerequisites()...)
+func (adv *Advisor) listReplacePrerequisites(m model.Member) []string {
+	return append(adv.listRepairPrerequisites(), listEvictionPrerequisites(adv.checkReplacement(m))...)
 }
 
 // listEvictionPrerequisites returns what must be done before a task can evict a member.
-func (adv *Advisor) listEvictionPrerequisites() (first []string) {
-	if adv.Cluster.NoSet {
+func listEvictionPrerequisites(failed failedPreconditions) (first []string) {
+	if failed.has(v1alpha1.TaskReasonNoStatefulSet) {
 		first = append(first, "bring the StatefulSet back")
 	}
-	if adv.Size() > 2 && adv.HasMember(facts.IsNeverEvictable) {
+	if failed.has(v1alpha1.TaskReasonTwoDisruptionBudgets, v1alpha1.TaskReasonDisruptionBudgetTooTight) {
 		first = append(first, "leave one PodDisruptionBudget, which allows an eviction")
 	}
 	return first
@@ -72,17 +71,18 @@ func (adv *Advisor) Roll(verb, flags string) advice.Steps {
 	if !adv.HasWorkload() {
 		return advice.Do(", with what runs the members")
 	}
-	first := append(adv.listTaskPrerequisites(), adv.listEvictionPrerequisites()...)
-	switch adv.Size() {
-	case 1:
+	failed := adv.checkRestart()
+	first := append(adv.listTaskPrerequisites(), listEvictionPrerequisites(failed)...)
+	switch {
+	case failed.has(v1alpha1.TaskReasonSingleMember):
 		flags = strings.TrimSpace(flags + " --allow-downtime")
-	case 2:
+	case failed.has(v1alpha1.TaskReasonTwoMembers):
 		first = append(first, "add a third member")
 	}
-	if adv.HasMember(facts.HasDataOffClaim) {
+	if failed.has(v1alpha1.TaskReasonNoClaims) {
 		return advice.Do("; no task does that while etcd's database or WAL is on no claim, where a new pod may not find it: save a snapshot first")
 	}
-	if adv.HasMember(facts.HasRemovalHook) {
+	if failed.has(v1alpha1.TaskReasonPreStopHook) {
 		first = append(first, "take out the preStop hook that removes members, as 'plan "+verb+"' describes")
 	}
 	return adv.startTask(first, verb, flags)
@@ -104,30 +104,22 @@ func (adv *Advisor) Restore(verb, flags string) advice.Steps {
 	return adv.startTask(first, verb, flags)
 }
 
-// predictReplaceRefusal says why a task would refuse to replace a broken member. It ignores the preStop hook, and returns an empty string
+// explainReplaceRefusal says why a task would refuse to replace a broken member. It ignores the preStop hook, and returns an empty string
 // if no reason is known.
-func (adv *Advisor) predictReplaceRefusal(m model.Member) string {
-	switch last := adv.Cluster.LastReplace; {
-	case !adv.HasWorkload() || adv.Cluster.NoSet:
+func (adv *Advisor) explainReplaceRefusal(m model.Member) string {
+	switch last, failed := adv.Cluster.LastReplace, adv.checkReplacement(m); {
+	case !adv.HasWorkload() || failed.has(v1alpha1.TaskReasonNoStatefulSet):
 		return "it has no StatefulSet"
+	// The table has no rows for the next three cases, which a task discovers while it prepares the new volumes.
 	case m.Unclaimed || facts.IsEphemeral(m.PodState.Value):
 		return "its database or its WAL is on no claim"
 	case m.PodState.Value.LogOffClaim && !adv.CanRejoinAutomatically(m):
 		return "its WAL (--wal-dir) is on no claim"
 	case last != nil && last.Reason == v1alpha1.TaskReasonJoinNotPrepared && advice.FailedAt(last, m.Name):
 		return "task " + last.Name + " could not prepare its volumes, and another one won't until that is resolved ('rollout status task/" + last.Name + "' says why)"
-	}
-	minors := map[string]bool{}
-	for _, o := range adv.SelectOthers(m, adv.CanRespond) {
-		v := facts.VersionOf(o)
-		if safety.KnownBad(v) != "" && !safety.HarmsOnlyUpgrades(v) {
-			return "etcd " + v + " has a defect with learners, so upgrade it afterwards"
-		}
-		if minor := phrase.Regexp(`^\d+\.\d+`).FindString(v); minor != "" {
-			minors[minor] = true
-		}
-	}
-	if len(minors) > 1 {
+	case failed.has(v1alpha1.TaskReasonKnownBadVersion):
+		return "this version of etcd has a defect with learners, so upgrade etcd afterwards"
+	case failed.has(v1alpha1.TaskReasonVersionsMixed):
 		return "the others run different minor versions"
 	}
 	return ""
@@ -136,15 +128,15 @@ func (adv *Advisor) predictReplaceRefusal(m model.Member) string {
 // Replace continues a sentence with how broken members get the data of the others. The result may end with numbered steps.
 func (adv *Advisor) Replace(members ...model.Member) advice.Steps {
 	m := members[0]
-	why := adv.predictReplaceRefusal(m)
-	if why == "" && facts.HasRemovalHook(m) {
+	why, failed := adv.explainReplaceRefusal(m), adv.checkReplacement(m)
+	if why == "" && failed.has(v1alpha1.TaskReasonPreStopHook) {
 		why = "its preStop hook removes members"
 	}
 	if why != "" {
 		return advice.Lead(". No task can: "+why+". Delete no other pod", adv.rejoinPodByHand(m).That(advice.DiscardsData))
 	}
-	first, flags := adv.listReplacePrerequisites(), ""
-	if adv.DescribeLostNode(m) != "" && !m.NoNode && !m.Node.Value.OutOfService {
+	first, flags := adv.listReplacePrerequisites(m), ""
+	if failed.has(v1alpha1.TaskReasonNotFenced) {
 		first, flags = append(first, "make sure that the machine is off"), " --fenced"
 	}
 	return adv.appendReplacements(adv.startTask(first, "replace", advice.Quote(m.Name)+flags), members[1:])
@@ -155,17 +147,17 @@ func isUnmeasurable(m model.Member) bool {
 	return m.Claim.Value.SingleMount && !m.Volume.Value.AvailableKnown
 }
 
-// predictDefragRefusal says why the command defrag would refuse this cluster. It returns an empty string if no reason is known.
-func (adv *Advisor) predictDefragRefusal() string {
+// explainDefragRefusal says why the command defrag would refuse this cluster. It returns an empty string if no reason is known.
+func (adv *Advisor) explainDefragRefusal(failed failedPreconditions) string {
 	d := adv.Distribution()
 	// A log or a single response in a file does not show which members currently respond.
 	observed := adv.IsOnHosts() && (!adv.Offline || adv.Cluster.Unmanaged != model.ByEndpoints)
 	switch {
 	case !adv.IsOnHosts() && !adv.HasWorkload():
 		return "the members have no StatefulSet"
-	case max(adv.Size(), len(adv.MemberList())) == 2:
+	case failed.has(v1alpha1.TaskReasonTwoMembers):
 		return "two members have no quorum while one defragments"
-	case adv.HasMember(func(m model.Member) bool { return safety.BadDefragmentation(facts.VersionOf(m)) != "" }):
+	case failed.has(v1alpha1.TaskReasonKnownBadVersion):
 		return "this version of etcd can corrupt a member that is killed meanwhile (save a snapshot first, and upgrade afterwards)"
 	case d != nil && d.CA == "" && !adv.IsAnyServing:
 		return d.Name + " keeps the certificates"
@@ -180,8 +172,9 @@ func (adv *Advisor) predictDefragRefusal() string {
 // Defragment continues a sentence with the command that frees space, or with manual steps if the command would be refused. It also takes
 // the steps that follow, because these may have to be numbered.
 func (adv *Advisor) Defragment(flags string, after advice.Steps) advice.Steps {
-	compacts, refused := flags != "--disarm", adv.predictDefragRefusal()
-	if max(adv.Size(), len(adv.MemberList())) == 1 {
+	failed := adv.checkDefragmentation()
+	compacts, refused := flags != "--disarm", adv.explainDefragRefusal(failed)
+	if failed.has(v1alpha1.TaskReasonSingleMember) {
 		flags += " --allow-downtime"
 	}
 	var steps advice.Steps
