@@ -156,7 +156,7 @@ func TestFailsAndTells(t *testing.T) {
 		t.Fatal(err)
 	}
 	v.Workload.StrategyLost = true
-	if d := roll.Decide(v); d.Kind != roll.Refuse || !strings.Contains(d.Message, "the StatefulSet's updateStrategy stays OnDelete") {
+	if d := roll.Decide(v); d.Kind != roll.Refuse || !strings.Contains(d.Message, "The StatefulSet's updateStrategy stays OnDelete") {
 		t.Errorf("it is %s, %s: %s", d.Kind, d.Reason, d.Message)
 	}
 }
@@ -172,5 +172,17 @@ func TestNoHeir(t *testing.T) {
 	}
 	if d := roll.Decide(v); d.Kind != roll.Wait || d.Reason != v1alpha1.TaskReasonNoHeir {
 		t.Errorf("it is %s, %s: %s; want a wait for another leader", d.Kind, d.Reason, d.Message)
+	}
+}
+
+// TestRefusalsAreSeparateSentences checks that a second refusal does not read as part of the advice for the first.
+func TestRefusalsAreSeparateSentences(t *testing.T) {
+	v, err := shape("task rollVolumes\nset no-probe\nbudgets none\nset keeper=")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "GET /readyz. In addition, nothing would add a member"
+	if d := roll.Decide(v); d.Kind != roll.Refuse || !strings.Contains(d.Message, want) {
+		t.Errorf("got %+v, want a refusal with %q", d, want)
 	}
 }

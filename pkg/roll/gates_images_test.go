@@ -75,7 +75,7 @@ func TestForcedAbortNamesTheRepair(t *testing.T) {
 		"etcd's image":     {model.Pod{Node: "b", Etcd: waits("ImagePullBackOff")}, "Correct the image or its pull secret", "etcdmember replace"},
 		"an init image":    {model.Pod{Node: "b", Init: waits("ErrImagePull")}, "kubectl delete pod main-1 -n ns", "etcdmember replace"},
 		"a missing Secret": {model.Pod{Node: "b", Etcd: waits("CreateContainerConfigError")}, "kubectl describe pod main-1 -n ns", "etcdmember replace"},
-		"no node":          {model.Pod{Reason: "Unschedulable"}, "correct the requests", "If it does not come back"},
+		"no node":          {model.Pod{Reason: "Unschedulable"}, "correct the requests", "If the member does not come back"},
 		"etcd crashes":     {model.Pod{Node: "b", Etcd: waits("CrashLoopBackOff")}, "etcdmember replace", "Correct the image"},
 	} {
 		o := outdatedPods()

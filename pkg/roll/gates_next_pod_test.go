@@ -24,9 +24,9 @@ func TestNextPod(t *testing.T) {
 	}{
 		"denied":                      {next: model.NextPod{Denied: "violates PodSecurity"}, want: fails},
 		"missing":                     {next: model.NextPod{Missing: []string{"Secret s"}}, want: fails},
-		"unchecked":                   {next: model.NextPod{Unchecked: []string{"Secret s"}}, want: "unless the controller can: Secret s"},
+		"unchecked":                   {next: model.NextPod{Unchecked: []string{"Secret s"}}, want: "unless the controller can run the check: Secret s"},
 		"another setting":             {next: model.NextPod{Changes: []string{"--a 1 -> 2"}}, want: "gets these changes: --a 1 -> 2"},
-		"etcd's check at its start":   {model.NextPod{ChecksHashes: true}, "makes the others scan 2", func(m *roll.Member) { m.DB = 2 << 30 }},
+		"etcd's check at its start":   {model.NextPod{ChecksHashes: true}, "makes the other members scan 2", func(m *roll.Member) { m.DB = 2 << 30 }},
 		"a new cluster":               {next: model.NextPod{ForcesNewCluster: true}, want: differs},
 		"another name":                {next: model.NextPod{Name: model.Difference{From: "a", To: "b"}}, want: differs},
 		"a closed peer port":          {next: model.NextPod{ClosedPeerPort: "2390"}, want: differs},
@@ -95,7 +95,7 @@ func TestPeersReachEachOther(t *testing.T) {
 	o.c.Set.Value.UpdateStrategy, o.c.Set.Value.UpdateRevision = "OnDelete", "newer"
 	members := o.c.Members
 	leader, first := members[0].ID.Value, members[1].ID.Value
-	for peers, want := range map[string]string{leader: "can't reach each other", leader + " " + first: "=> Done", "": "can't reach each other"} {
+	for peers, want := range map[string]string{leader: "cannot reach each other", leader + " " + first: "=> Done", "": "cannot reach each other"} {
 		members[1].Live.Value.ActivePeers, members[2].Live.Value.ActivePeers = []string{}, strings.Fields(peers) // the leader's are unknown
 		got := plan(roll.NewView(o.c, o.w, o.t, now))
 		if !strings.Contains(got, want) {
@@ -114,7 +114,7 @@ func TestLeaderOfUnlinkedPeersStays(t *testing.T) {
 	for i := 1; i < 3; i++ {
 		v.Members[i].Pod.Current, v.Members[i].ActivePeers = true, []string{v.Members[0].ID}
 	}
-	if got := plan(v); !strings.Contains(got, "can't reach each other") || strings.Contains(got, "TransferLeader") {
+	if got := plan(v); !strings.Contains(got, "cannot reach each other") || strings.Contains(got, "TransferLeader") {
 		t.Errorf("want a wait before the transfer, got\n%s", got)
 	}
 }

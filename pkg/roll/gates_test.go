@@ -85,7 +85,7 @@ func TestGates(t *testing.T) {
 		"unknown data, no mount":  {copying(""), unknownData(model.Measurement{Impossible: "exclusive"}), "annotate it", anyStep},
 		"the address of a pod":    {copying(""), byAddress("192.0.2.1"), "Refuse, rule 15, PeerURLsUnknown", anyStep},
 		"that of a Service":       {copying(""), byAddress("192.0.2.9"), done, "Refuse"},
-		"owned":                   {rollVolumes("fast", ""), owned(nil, false), "Flux reconciles the StatefulSet, so that is not deleted", "OrphanSet"},
+		"owned":                   {rollVolumes("fast", ""), owned(nil, false), "Flux reconciles the StatefulSet, so the task does not delete the StatefulSet", "OrphanSet"},
 		"owned, new template":     {rollVolumes("fast", ""), owned(new(false), false), "Refuse, rule 18, OwnerNotPaused", anyStep},
 		"owned, paused":           {rollVolumes("fast", ""), owned(new(false), true), "OrphanSet", "Refuse"},
 		"one volume is full":      {copying("20Gi"), crashed(2), done, "evict the pod of main-2"},
@@ -128,28 +128,28 @@ func TestGatesDuringTask(t *testing.T) {
 		change      func(*roll.View, *roll.Member)
 		want, never string
 	}{
-		"downtime is announced": {copying, func(v *roll.View, _ *roll.Member) { v.Task.MaxDowntime = time.Minute }, "it will be down for about 20s", "AbandonCopy"},
+		"downtime is announced": {copying, func(v *roll.View, _ *roll.Member) { v.Task.MaxDowntime = time.Minute }, "The member will be down for about 20s", "AbandonCopy"},
 		"downtime is too long":  {copying, func(v *roll.View, _ *roll.Member) { v.Task.MaxDowntime = 10 * time.Second }, "--max-downtime is 10s", "HoldMember"},
-		"a slow probe":          {copying, func(_ *roll.View, m *roll.Member) { m.Restart.ReadyTakes = 17 * time.Second }, "it will be down for about 29s", "AbandonCopy"},
+		"a slow probe":          {copying, func(_ *roll.View, m *roll.Member) { m.Restart.ReadyTakes = 17 * time.Second }, "The member will be down for about 29s", "AbandonCopy"},
 		"denied meanwhile":      {copying, func(_ *roll.View, m *roll.Member) { m.Restart.Next = &model.NextPod{Denied: "quota"} }, "Wait, rule 23, NextPodFails", "HoldMember"},
 		"a right is missing": {copying, func(v *roll.View, m *roll.Member) {
 			v.Task.Created, m.Restart.Next = now, &model.NextPod{Unchecked: []string{"Secret s"}}
 		}, "evict the pod of main-1; not checked for the next pod: Secret s", "=> Wait"},
 		"cordoned meanwhile": {copying, func(_ *roll.View, m *roll.Member) { m.Restart.NoNodeForNew = "cordoned" }, "Wait, rule 15, Unschedulable", "HoldMember"},
 		"the node dies": {copying, func(_ *roll.View, m *roll.Member) { lastPass(m); m.Restart.NodeLost = true },
-			"keeps those that it has: node a of main-1 can't be reached", "SwitchVolumes"},
+			"keeps its current volumes: node a of main-1 is unreachable", "SwitchVolumes"},
 		"the last pass hangs": {copying, func(v *roll.View, m *roll.Member) { lastPass(m); v.Now = now.Add(time.Hour) }, "ReleaseMember", "SwitchVolumes"},
 		"the node has no room": {copying, func(v *roll.View, m *roll.Member) {
 			m.Copy.Copier.Pending, v.Now = "1 Too many pods", now.Add(time.Hour)
 		},
-			"make room there", "StorageClass"},
+			"Free up capacity on that node", "StorageClass"},
 		"a restart for the file system": {"task rollVolumes expand begun keep-template\nmember main-1 begun resize=NeedsPod\n",
 			func(_ *roll.View, m *roll.Member) { m.Restart.NoNodeForOld = "cordoned" }, "Wait, rule 15, Unschedulable", "EvictPod"},
 		"aborted before a rolling update": {
 			"task rollVolumes copy begun keep-template aborted\nset RollingUpdate\nmember main-1 begun released=1h pod=new down\n",
 			func(v *roll.View, _ *roll.Member) { v.Members[2].Pod.Current = false }, "Wait, rule 2, OtherRevision", "Aborted",
 		},
-		"the claim was deleted": {"task rollVolumes copy\nmembers 3 hibernated\n", func(_ *roll.View, m *roll.Member) { m.Claims = nil }, "main-1 has no claim", "SkipMember"},
+		"the claim was deleted": {"task rollVolumes copy\nmembers 3 hibernated\n", func(_ *roll.View, m *roll.Member) { m.Claims = nil }, "main-1 has no PVC", "SkipMember"},
 	} {
 		v, err := shape(c.shape)
 		if err != nil {
@@ -175,7 +175,7 @@ func TestWaitNamesLostNode(t *testing.T) {
 	m.Pod.Terminating, m.Pod.Node = true, "a"
 	for _, lost := range []bool{false, true} {
 		m.Restart.NodeLost = lost
-		if d := roll.Decide(v); d.Reason != v1alpha1.TaskReasonPodTerminating || strings.Contains(d.Message, "node a of main-1 can't be reached") != lost {
+		if d := roll.Decide(v); d.Reason != v1alpha1.TaskReasonPodTerminating || strings.Contains(d.Message, "node a of main-1 is unreachable") != lost {
 			t.Errorf("node lost: %v: got %s (%s)", lost, d.Reason, d.Message)
 		}
 	}

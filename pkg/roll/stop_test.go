@@ -10,17 +10,17 @@ import (
 // TestWhereItStops: a task that is to pause says where it stands, and one that must not stop yet says when it will (rule 6).
 func TestWhereItStops(t *testing.T) {
 	for _, c := range []struct{ name, shape, kind, reason, message string }{
-		{"before anything", "task rollVolumes renew paused", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-1: resume or abort it"},
-		{"before the next member", "task rollVolumes renew paused proved\nmember main-1 done", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-2: resume or abort it"},
-		{"before a point of no return", "task rollVolumes renew paused proved\nmember main-1 begun", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before the point of no return of main-1: resume or abort it"},
+		{"before anything", "task rollVolumes renew paused", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-1. Resume or abort the task"},
+		{"before the next member", "task rollVolumes renew paused proved\nmember main-1 done", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-2. Resume or abort the task"},
+		{"before a point of no return", "task rollVolumes renew paused proved\nmember main-1 begun", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before the point of no return of main-1. Resume or abort the task"},
 		{"past it", "task rollVolumes renew paused proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
-			"the StatefulSet has not recreated the pod of main-1 yet; the task pauses after main-1 is a healthy voter again"},
+			"the StatefulSet has not recreated the pod of main-1 yet. The task pauses after main-1 is a healthy voter again"},
 		{"past it, to be aborted", "task rollVolumes renew aborted proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
-			"the StatefulSet has not recreated the pod of main-1 yet; the task ends after main-1 is a healthy voter again"},
+			"the StatefulSet has not recreated the pod of main-1 yet. The task ends after main-1 is a healthy voter again"},
 		{"not to stop", "task rollVolumes renew proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
 			"the StatefulSet has not recreated the pod of main-1 yet"},
 		{"without its set", "task rollVolumes renew paused proved\nset orphaned state=Deleting", "Wait", v1alpha1.TaskReasonSetDeleting,
-			"the StatefulSet is being deleted; the task pauses after the StatefulSet is recreated"},
+			"the StatefulSet is being deleted. The task pauses after the StatefulSet is recreated"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			v, err := shape(c.shape)

@@ -122,11 +122,11 @@ func TestAnnouncedDowntime(t *testing.T) {
 		change func(*roll.View)
 		want   string
 	}{
-		"the first member":   {func(*roll.View) {}, "it will be down for about 8s"},
-		"an attached volume": {func(v *roll.View) { v.Members[1].Copy.Claims[0].StandIn.Attached = true }, "it will be down for about 18s"},
-		"a later member":     {measured, "it will be down for about 37s"},
+		"the first member":   {func(*roll.View) {}, "The member will be down for about 8s"},
+		"an attached volume": {func(v *roll.View) { v.Members[1].Copy.Claims[0].StandIn.Attached = true }, "The member will be down for about 18s"},
+		"a later member":     {measured, "The member will be down for about 37s"},
 		"the previous member exceeded the limit": {
-			func(v *roll.View) { measured(v); v.Task.MaxDowntime = 20 * time.Second }, "it would be down for about 37s (main-2 was down for 39s)",
+			func(v *roll.View) { measured(v); v.Task.MaxDowntime = 20 * time.Second }, "the member would be down for about 37s (main-2 was down for 39s)",
 		},
 	} {
 		v := mustShape(t, "task rollVolumes copy begun keep-template\nmember main-1 begun copying=1000\n")

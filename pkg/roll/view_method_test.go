@@ -53,7 +53,7 @@ func TestMethod(t *testing.T) {
 		"druid, another class":        {class: "fast", change: druid, method: copied, intent: fast},
 		"druid, a pinned size":        {size: "5Gi", change: func(o *observed) { druid(o); o.w.SizePinned = true }, method: copied, intent: model.ClaimIntent{Size: 5 * gi}},
 		"druid, an attributes class":  {change: func(o *observed) { druid(o); request(o).VolumeAttributesClassName = "x" }, method: grow, intent: model.ClaimIntent{AttributesClass: "x"}},
-		"druid, a class by rejoining": {class: "fast", change: func(o *observed) { druid(o); request(o).Method = v1alpha1.RollByRejoin }, method: rejoin, intent: fast, refusal: "spec.storageClass of an Etcd is immutable (it is slow)"},
+		"druid, a class by rejoining": {class: "fast", change: func(o *observed) { druid(o); request(o).Method = v1alpha1.RollByRejoin }, method: rejoin, intent: fast, refusal: "spec.storageClass of an Etcd is immutable (the class is slow)"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := observe(rollVolumes(c.class, c.size))

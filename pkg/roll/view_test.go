@@ -49,14 +49,14 @@ func TestLook(t *testing.T) {
 			for i := range 3 {
 				o.c.Members[i].Live.Value.Serves = false
 			}
-		}, want{"known": false, "why": "no member answers linearizable reads", "leader": ""}},
+		}, want{"known": false, "why": "no member responds to linearizable reads", "leader": ""}},
 		"nobody may be asked": {pods, func(o *observed) {
 			for i := range 3 {
 				o.silent(i, model.Live{Err: "reading Secret x: forbidden", NotAsked: true})
 			}
-		}, want{"known": false, "why": "no member answers linearizable reads; main-0 could not be asked: reading Secret x: forbidden"}},
+		}, want{"known": false, "why": "no member responds to linearizable reads; main-0 could not be queried: reading Secret x: forbidden"}},
 		"a serving member tells no membership, the others do": {pods, func(o *observed) { o.c.Members[0].Live.Value.List = nil }, want{"known": true, "leader": "main-0"}},
-		"nobody tells it":            {pods, func(o *observed) { o.lists(nil); o.c.Members[2].Live.Value.ListErr = "denied" }, want{"known": false, "why": "main-2 did not return it: denied"}},
+		"nobody tells it":            {pods, func(o *observed) { o.lists(nil); o.c.Members[2].Live.Value.ListErr = "denied" }, want{"known": false, "why": "main-2 did not return the member list: denied"}},
 		"two leaders":                {pods, func(o *observed) { o.c.Members[1].Live.Value.Leader = id(1) }, want{"known": true, "leader": ""}},
 		"one knows no leader":        {pods, func(o *observed) { o.c.Members[1].Live.Value.Leader = "" }, want{"leader": ""}},
 		"the leader is nobody known": {pods, func(o *observed) { leadBy(o, "ff") }, want{"leader": ""}},
@@ -97,7 +97,7 @@ func TestLook(t *testing.T) {
 		"down":                      {pods, func(o *observed) { o.silent(2, model.Live{Err: "connection refused", Reached: true}) }, want{"main-2.unknown": false, "main-2.answers": false, "main-2.why": "connection refused", "main-2.listed": roll.Voter, "main-2.id": "2a", "main-2.db": int64(-1)}},
 		"not asked":                 {pods, func(o *observed) { o.silent(2, model.Live{Err: "forbidden", NotAsked: true}) }, want{"main-2.unknown": true, "main-2.answers": false, "main-2.serves": false}},
 		"refused":                   {pods, func(o *observed) { o.silent(2, model.Live{Err: "permission denied", Reached: true, Refused: true}) }, want{"main-2.unknown": true}},
-		"nobody asked":              {pods, func(o *observed) { o.c.Members[2].Live = model.Fact[model.Live]{} }, want{"main-2.unknown": true, "main-2.why": "it was not asked"}},
+		"nobody asked":              {pods, func(o *observed) { o.c.Members[2].Live = model.Fact[model.Live]{} }, want{"main-2.unknown": true, "main-2.why": "no query was sent"}},
 		"nothing known":             {pods, func(o *observed) { o.c.Members = o.c.Members[:2] }, want{"members": 3, "main-2.unknown": true, "main-2.claimsUnknown": true, "main-2.podUnknown": false, "main-2.listed": roll.Voter, "main-2.wanted": true}},
 		"pods not read":             {pods, func(o *observed) { o.c.Members, o.c.PodsRead = o.c.Members[:2], false }, want{"main-2.podUnknown": true}},
 		"a pod not read":            {pods, func(o *observed) { o.c.Members[2].PodState = model.Fact[model.Pod]{} }, want{"main-2.podUnknown": true, "main-2.pod": false}},
@@ -163,13 +163,13 @@ func TestLook(t *testing.T) {
 			o.druid(model.Etcd{Generation: 2, ObservedGeneration: 1, Suspended: true})
 			o.step(roll.SetCapacity)
 		}, want{"operation": ""}},
-		"the set is unseen": {pods, func(o *observed) { o.c.Set.Value.Generation = 2 }, want{"operation": "the StatefulSet was changed, and its controller has not observed it yet"}},
+		"the set is unseen": {pods, func(o *observed) { o.c.Set.Value.Generation = 2 }, want{"operation": "the StatefulSet was changed, and its controller has not observed the change yet"}},
 		"the set replaces pods": {volumes, func(o *observed) {
 			o.c.Set.Value.UpdateStrategy = "RollingUpdate"
 			o.c.Members[2].PodState.Value.RevisionHash = "r0"
 		}, want{"operation": "the StatefulSet's controller is replacing pods, because its template was changed"}},
 		"the set replaces none": {volumes, func(o *observed) { o.c.Members[2].PodState.Value.RevisionHash = "r0" }, want{"operation": ""}},
-		"the set is scaled":     {pods, func(o *observed) { o.c.Set.Value.Replicas = 4 }, want{"operation": "the StatefulSet requests 4 replicas and the cluster 3 members"}},
+		"the set is scaled":     {pods, func(o *observed) { o.c.Set.Value.Replicas = 4 }, want{"operation": "the StatefulSet requests 4 replicas, but the cluster should have 3 members"}},
 		"a failed operation, before a task that does not cure it": {volumes, func(o *observed) {
 			o.druid(model.Etcd{LastOperation: model.Operation{Type: "Reconcile", State: "Error"}})
 		}, want{"operation": "etcd-druid's last operation (Reconcile) is Error: "}},
@@ -266,7 +266,7 @@ func TestLook(t *testing.T) {
 		"some have it":               {volumes, func(o *observed) { o.c.Members[1].Claim.Value.StorageClass = "fast" }, want{"main-0.claim.right": false, "main-1.claim.right": true, "expand": false}},
 		"no such class":              {rollVolumes("gone", ""), func(o *observed) {}, want{"missing": "gone"}},
 		"its own class is gone":      {bigger, func(o *observed) { delete(o.w.Classes.Value, "slow") }, want{"missing": "slow", "expand": false}},
-		"size, and the class can't":  {bigger, func(o *observed) {}, want{"expand": false, "wrong": "claim template data requests 10Gi, not 20Gi", "main-1.claim.wrong": "it requests 10Gi, not 20Gi"}},
+		"size, and the class can't":  {bigger, func(o *observed) {}, want{"expand": false, "wrong": "claim template data requests 10Gi, not 20Gi", "main-1.claim.wrong": "the PVC requests 10Gi, not 20Gi"}},
 		"size, and the class can":    {bigger, func(o *observed) { elastic(o) }, want{"expand": true, "main-1.claim.resize": roll.ResizeNone}},
 		"smaller, and the class can": {rollVolumes("", "5Gi"), func(o *observed) { elastic(o) }, want{"expand": false}},
 		"one of another class":       {bigger, func(o *observed) { elastic(o); o.c.Members[2].Claim.Value.StorageClass = "slow" }, want{"expand": false}},
@@ -283,7 +283,7 @@ func TestLook(t *testing.T) {
 			o.c.Members[1].Claim.Value.Requested, o.c.Members[1].Claim.Value.Resizing = 20*gi, true
 		}, want{"expand": true, "main-1.claim.resize": roll.ResizeAsked, "main-0.claim.resize": roll.ResizeNone}},
 		"it has grown":            {bigger, func(o *observed) { grown(o, model.Claim{Capacity: 20 * gi}) }, want{"main-1.claim.resize": roll.ResizeDone, "main-1.claim.right": true}},
-		"its file system has not": {bigger, func(o *observed) { grown(o, model.Claim{Capacity: 10 * gi, NeedsPod: true}) }, want{"main-1.claim.resize": roll.ResizeNeedsPod, "main-1.claim.wrong": "it has 10Gi of 20Gi"}},
+		"its file system has not": {bigger, func(o *observed) { grown(o, model.Claim{Capacity: 10 * gi, NeedsPod: true}) }, want{"main-1.claim.resize": roll.ResizeNeedsPod, "main-1.claim.wrong": "the PVC has 10Gi of the requested 20Gi"}},
 		"its kubelet may yet see to it": {bigger, func(o *observed) {
 			grown(o, model.Claim{Capacity: 10 * gi, NeedsPod: true, NeedsPodSince: now.Add(-2 * time.Minute)})
 		}, want{"main-1.claim.resize": roll.ResizeAsked}},
@@ -317,12 +317,12 @@ func TestLook(t *testing.T) {
 		"a claim was grown by hand": {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Requested = 15 * gi }, want{
 			"small": ""}},
 		"only the Etcd asks for less": {volumes, func(o *observed) { o.druid(refusedCapacity("5Gi")) }, want{
-			"small": "claim data-main-0 of main-0 requests 10Gi, but new claims would request 5Gi: set the size with --size"}},
+			"small": "PVC data-main-0 of main-0 requests 10Gi, but new PVCs would request 5Gi. Set the size with --size"}},
 		"the same, and the size is said": {rollVolumes("fast", "15Gi"), func(o *observed) { o.c.Members[1].Claim.Value.Requested = 15 * gi }, want{"small": ""}},
 		"an archive that is not built": {volumes, func(o *observed) {
 			o.t.Spec.Config.RollVolumes.Archive = &v1alpha1.Archive{Mode: v1alpha1.ArchiveStore}
 		}, want{
-			"unsupported": "archive mode Store is not supported yet: omit it, and the old volumes are retained"}},
+			"unsupported": "archive mode Store is not supported yet. Omit the mode to retain the old volumes"}},
 		"an archive that is": {volumes, func(o *observed) {
 			o.t.Spec.Config.RollVolumes.Archive = &v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}
 		}, want{"unsupported": ""}},
@@ -331,9 +331,9 @@ func TestLook(t *testing.T) {
 		"no backups are wanted": {volumes, func(o *observed) {}, want{"backup": ""}},
 		"fresh":                 {volumes, func(o *observed) { backup(o, now.Add(-24*time.Hour)) }, want{"backup": ""}},
 		"just fresh":            {volumes, func(o *observed) { backup(o, now.Add(-25*time.Hour)) }, want{"backup": ""}},
-		"stale":                 {volumes, func(o *observed) { backup(o, now.Add(-25*time.Hour-time.Minute)) }, want{"backup": "the last full backup is 25h1m0s old: take one first"}},
-		"of another interval":   {volumes, func(o *observed) { backup(o, now.Add(-8*time.Hour)); o.c.Backups.Value.FullInterval = 6 * time.Hour }, want{"backup": "the last full backup is 8h0m0s old: take one first"}},
-		"never":                 {volumes, func(o *observed) { backup(o, time.Time{}) }, want{"backup": "there is no full backup yet: take one first (with etcd-druid: an EtcdOpsTask)"}},
+		"stale":                 {volumes, func(o *observed) { backup(o, now.Add(-25*time.Hour-time.Minute)) }, want{"backup": "the last full backup is 25h1m0s old. Take a full backup first"}},
+		"of another interval":   {volumes, func(o *observed) { backup(o, now.Add(-8*time.Hour)); o.c.Backups.Value.FullInterval = 6 * time.Hour }, want{"backup": "the last full backup is 8h0m0s old. Take a full backup first"}},
+		"never":                 {volumes, func(o *observed) { backup(o, time.Time{}) }, want{"backup": "there is no full backup yet. Take a full backup first (with etcd-druid, create an EtcdOpsTask)"}},
 		"unreadable": {volumes, func(o *observed) { backup(o, now); o.c.Backups.Value.Full.Unreadable = "bad holder" }, want{
 			"backup": "the state of the backups is unknown: bad holder"}},
 

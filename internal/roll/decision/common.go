@@ -18,7 +18,7 @@ func TransferLeadership(from, to *view.Member) *Decision {
 // AwaitMember waits for a member that is not a healthy voter. If the member's soak has begun, the soak is reset first.
 func AwaitMember(m *view.Member, reason, message string, args ...any) *Decision {
 	if m.Restart.NodeLost {
-		message, args = message+"; %s", append(args, member.ExplainLostNode(m))
+		message, args = message+", and %s", append(args, member.ExplainLostNode(m))
 	}
 	if !m.Record.VotingSince.IsZero() {
 		return Act(step.Step{Name: step.RestartSoak, Member: m.Name}, message, args...)

@@ -110,7 +110,8 @@ func refuseUnmeasurable(s *state.State, m *view.Member) *decision.Decision {
 				"Run 'df -h' on each member's data directory, and pass the smallest available space with --free-space", m.Name, formatWholeMiB(member.SpaceToDefragment(m.DBInUse)))
 	}
 	return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonRoomNotKnown,
-		"no pod can measure the free space on the volume of %s, because %s. Add the agent to the members as a sidecar, which reports the free space. Alternatively, %s", m.Name, m.Measurement.Impossible, measureByHand)
+		"no pod can measure the free space on the volume of %s, because %s. Add the agent to the members as a sidecar, which reports the free space. Alternatively, %s",
+		m.Name, m.Measurement.Impossible, measureByHand)
 }
 
 func refuseTooLittleSpace(s *state.State, m *view.Member) *decision.Decision {

@@ -41,7 +41,8 @@ func checkDataWasKept(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case s.HasEffect(effect.AppliesTemplate) && m.Revision < m.Record.Revision:
 		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
-			"%s has revision %d in its new pod, but had %d before. Stop the clients, check that etcd's data directory is on the member's PVC, and restore a snapshot", m.Name, m.Revision, m.Record.Revision)
+			"%s has revision %d in its new pod, but had %d before. Stop the clients, check that etcd's data directory is on the member's PVC, and restore a snapshot",
+			m.Name, m.Revision, m.Record.Revision)
 	case !s.HasEffect(effect.CopiesVolumes):
 		return nil
 	case m.Record.OldID != "" && m.ID != m.Record.OldID:
@@ -63,7 +64,8 @@ func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decis
 	}
 	if s.Revision < before.Revision {
 		return decision.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonDataNotKept,
-			"after %s came back, the cluster has revision %d, but had %d before the task. Stop the cluster's clients, and run '%s'", m.Name, s.Revision, before.Revision, advice.Plugin("doctor").For(s.Key).With("--live"))
+			"after %s came back, the cluster has revision %d, but had %d before the task. Stop the cluster's clients, and run '%s'",
+			m.Name, s.Revision, before.Revision, advice.Plugin("doctor").For(s.Key).With("--live"))
 	}
 	for _, voter := range before.Voters {
 		// A keeper may be adding the member again, so the task only waits.

@@ -128,7 +128,8 @@ func checkPeerURLsAreKnown(s *state.State, m *view.Member) *decision.Decision {
 		return nil
 	case len(m.Join.PeerURLs) == 0:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPeerURLsUnknown,
-			"%s is not in the member list, and its peer URLs cannot be derived from the other members' URLs. Add the member with '%s', and run the command again", m.Name, advice.Etcdctl("member add", m.Name).With("--learner --peer-urls URL"))
+			"%s is not in the member list, and its peer URLs cannot be derived from the other members' URLs. Add the member with '%s', and run the command again",
+			m.Name, advice.Etcdctl("member add", m.Name).With("--learner --peer-urls URL"))
 	}
 	return nil
 }

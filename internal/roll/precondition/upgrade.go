@@ -34,7 +34,8 @@ func checkTemplateCanChange(s *state.State, _ *view.Member) *decision.Decision {
 		return nil
 	case s.Workload.Template.Repository != "":
 		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonOtherRepository,
-			"the image is not from repository %s. Using another repository requires the verb anyImage on etcdmembertasks, which ClusterRole etcdmember-operator grants", s.Workload.Template.Repository)
+			"the image is not from repository %s. Using another repository requires the verb anyImage on etcdmembertasks, which ClusterRole etcdmember-operator grants",
+			s.Workload.Template.Repository)
 	case s.Workload.Template.Problem != "":
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s", s.Workload.Template.Problem)
 	case !s.Task.Image.Recorded && s.Workload.Template.State != model.TemplateNew && s.HasOutdatedPod():

@@ -118,5 +118,5 @@ func mentionVolume(c view.Claim) string {
 	if c.Volume == "" {
 		return ", which has no volume"
 	}
-	return "; its volume " + c.Volume + " is retained"
+	return ", and retain its volume " + c.Volume
 }
