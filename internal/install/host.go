@@ -50,7 +50,7 @@ func hostedController(r *embedded.Record) *Controller {
 	c.Pods = advice.Kubectl("get pods").In(r.Namespace).Flag("--field-selector", "spec.serviceAccountName="+r.ServiceAccount)
 	switch {
 	case !r.Runs(time.Now()):
-		c.Down, c.Cure = whereItRuns(r), "do not install a second controller. Check the operator's pods: "+c.Pods.String()
+		c.Down, c.Cure = describeHost(r), "do not install a second controller. Check the operator's pods: "+c.Pods.String()
 	case r.MembersOnly:
 		c.MembersOnly, c.Down = true, "the controller inside "+r.Host()+" carries out no tasks"
 		c.Cure = fmt.Sprintf("run '%s', bind the controller's roles to that operator, and make the operator call controller.Setup without the option MembersOnly (docs/look-up/embedding.md)",
@@ -59,7 +59,7 @@ func hostedController(r *embedded.Record) *Controller {
 	return c
 }
 
-func whereItRuns(r *embedded.Record) string {
+func describeHost(r *embedded.Record) string {
 	if r.Runs(time.Now()) {
 		return "the controller runs inside " + r.Host()
 	}
@@ -73,7 +73,7 @@ func (o *Installer) checkHost(ctx context.Context) error {
 	case r == nil:
 	case !slices.ContainsFunc(o.items, func(i *object) bool { return i.kind.Kind == "Deployment" && i.live != nil }):
 		return failure.Refusef("%s. Two controllers must not run at the same time, so nothing was changed. Install the rest with '%s'. "+
-			"If that operator no longer includes the controller, run '%s' and install again", whereItRuns(r), advice.Plugin("install --without=controller"), forgetHost)
+			"If that operator no longer includes the controller, run '%s' and install again", describeHost(r), advice.Plugin("install --without=controller"), forgetHost)
 	case r.Runs(time.Now()):
 		o.Report.Printf("warning: %s", twoControllers(r))
 	}
@@ -90,7 +90,7 @@ func (o *Uninstaller) checkHost(in *installation) error {
 		return nil
 	}
 	return failure.Refusef("%s, which needs the CustomResourceDefinitions and roles, so nothing was deleted. "+
-		"Turn the controller off in that operator, run '%s', and uninstall again", whereItRuns(in.host), forgetHost)
+		"Turn the controller off in that operator, run '%s', and uninstall again", describeHost(in.host), forgetHost)
 }
 
 // deleteHostRecord deletes the record of a controller that no longer runs.

@@ -93,7 +93,7 @@ func (o *Installer) applyOne(ctx context.Context, item *object, check bool) (*un
 	}
 	c := resourceOf(o.Client, item.kind, want.GetNamespace())
 	after, err := kubeapi.Apply(ctx, c, item.live, want, options)
-	if check && onlyKubectl(err) {
+	if check && isKubectlConflict(err) {
 		options.Force = true // takeOver resolves the conflict
 		after, err = kubeapi.Apply(ctx, c, item.live, want, options)
 	}
@@ -134,8 +134,8 @@ const (
 
 var conflictManager = regexp.MustCompile(`^conflict with "([^"]*)"( with subresource)?`)
 
-// onlyKubectl reports whether an apply fails only because kubectl has applied or created the object.
-func onlyKubectl(err error) bool {
+// isKubectlConflict reports whether an apply fails only because kubectl has applied or created the object.
+func isKubectlConflict(err error) bool {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) || status.Status().Details == nil {
 		return false

@@ -36,7 +36,7 @@ func (o *Installer) WaitForController(ctx context.Context) error {
 			why, cure := whyDown(obj)
 			return false, fmt.Errorf("everything is installed, but %s, so tasks cannot run. To fix this, %s", why, cure)
 		}
-		return available(d), nil
+		return isRolledOut(d), nil
 	})
 	if errors.Is(err, errTimedOut) {
 		return failure.Timeoutf("%s in namespace %s is installed, but not available after %s: %s; "+
@@ -49,8 +49,8 @@ func (o *Installer) WaitForController(ctx context.Context) error {
 	return nil
 }
 
-// available reports whether a Deployment is rolled out.
-func available(d *appsv1.Deployment) bool {
+// isRolledOut reports whether a Deployment is rolled out.
+func isRolledOut(d *appsv1.Deployment) bool {
 	want := int32(1)
 	if d.Spec.Replicas != nil {
 		want = *d.Spec.Replicas

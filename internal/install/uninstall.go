@@ -52,7 +52,7 @@ func (o *Uninstaller) Uninstall(ctx context.Context) error {
 	}
 	if len(in.objects) == 0 && len(in.crds) == 0 {
 		if in.host != nil {
-			o.Report.Printf("nothing was deleted: %s, and can be turned off only there", whereItRuns(in.host))
+			o.Report.Printf("nothing was deleted: %s, and can be turned off only there", describeHost(in.host))
 		} else {
 			o.Report.Printf("nothing is installed")
 		}
@@ -141,7 +141,7 @@ func (o *Uninstaller) stopController(ctx context.Context, in *installation) erro
 	}
 	if blocked := append(in.unfinished, in.finalizing...); len(blocked) > 0 {
 		return fmt.Errorf("%s began while the controller was being removed, and the rest was not deleted; "+
-			"run '%s', and uninstall again", named(blocked), advice.Plugin("install"))
+			"run '%s', and uninstall again", describeObjects(blocked), advice.Plugin("install"))
 	}
 	return nil
 }

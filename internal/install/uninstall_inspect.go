@@ -188,8 +188,8 @@ func (o *Uninstaller) inspectTasks(ctx context.Context, in *installation) error 
 	return nil
 }
 
-// named lists up to five objects with their namespaces.
-func named(objects []*unstructured.Unstructured) string {
+// describeObjects lists up to five objects with their namespaces.
+func describeObjects(objects []*unstructured.Unstructured) string {
 	const most = 5
 	var words []string
 	for i, obj := range objects {

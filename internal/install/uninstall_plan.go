@@ -25,7 +25,7 @@ func (o *Uninstaller) reportPlan(ctx context.Context, in *installation) {
 		o.Report.Printf("  %s", line)
 	}
 	if o.All && in.host != nil {
-		o.Report.Printf("  the record that %s", whereItRuns(in.host))
+		o.Report.Printf("  the record that %s", describeHost(in.host))
 	}
 	o.Report.Printf("Will stay:")
 	o.Report.Printf("  etcd with its data, volumes and backups")

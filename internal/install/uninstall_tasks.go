@@ -23,14 +23,14 @@ func (o *Uninstaller) checkTasks(ctx context.Context, in *installation) error {
 	if deployment == nil && in.host != nil {
 		return failure.Refusef("%s can be ended only by the controller inside %s, so nothing was deleted. "+
 			"Keep that controller running until the tasks have ended, and uninstall again",
-			named(append(in.unfinished, in.finalizing...)), in.host.Host())
+			describeObjects(append(in.unfinished, in.finalizing...)), in.host.Host())
 	}
 	if deployment == nil {
 		return failure.Refusef("%s can be ended only by the controller, which is not in namespace %s, so nothing was deleted; "+
-			"run '%s', and uninstall again", named(append(in.unfinished, in.finalizing...)), o.Namespace, advice.Plugin("install"))
+			"run '%s', and uninstall again", describeObjects(append(in.unfinished, in.finalizing...)), o.Namespace, advice.Plugin("install"))
 	}
 	if len(in.unfinished) > 0 && !o.AbortTasks {
-		return failure.Refusef("nothing was deleted, because of unfinished tasks: %s. Wait for the tasks to finish, or abort them with --abort-tasks", named(in.unfinished))
+		return failure.Refusef("nothing was deleted, because of unfinished tasks: %s. Wait for the tasks to finish, or abort them with --abort-tasks", describeObjects(in.unfinished))
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func (o *Uninstaller) endTasks(ctx context.Context, in *installation) error {
 			return len(now.unfinished)+len(now.finalizing) == 0, nil
 		})
 		if errors.Is(err, errTimedOut) {
-			return failure.Timeoutf("the controller has not released %s after %s, so nothing was deleted. See '%s', and uninstall again", named(waiting), o.Timeout, advice.Plugin("rollout history -A"))
+			return failure.Timeoutf("the controller has not released %s after %s, so nothing was deleted. See '%s', and uninstall again", describeObjects(waiting), o.Timeout, advice.Plugin("rollout history -A"))
 		}
 		if err != nil {
 			return err

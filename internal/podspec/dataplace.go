@@ -29,16 +29,16 @@ func DataPlace(running *Pod, next Pod) model.DataPlace {
 		return model.DataPlace{Ephemeral: moved}
 	}
 	before, after = before.annotated(), after.annotated()
-	for _, lost := range []string{before.unclaimed(), after.unclaimed(), before.movedTo(after)} {
+	for _, lost := range []string{before.describeOutsidePVCs(), after.describeOutsidePVCs(), before.movedTo(after)} {
 		if lost != "" {
 			return model.DataPlace{Ephemeral: lost}
 		}
 	}
-	if before.places.known() && !after.places.known() { // Inspecting the running etcd would prove nothing.
+	if before.places.isKnown() && !after.places.isKnown() { // Inspecting the running etcd would prove nothing.
 		return model.DataPlace{Ephemeral: "the pod template no longer names etcd's directories, so they may have moved: " + after.whyUnknown()}
 	}
 	for _, s := range []storage{before, after} {
-		if !s.places.known() {
+		if !s.places.isKnown() {
 			return model.DataPlace{Unknown: s.whyUnknown()}
 		}
 	}
@@ -48,7 +48,7 @@ func DataPlace(running *Pod, next Pod) model.DataPlace {
 // DatabaseDir returns the directory of a pod's database, as a path on its volume. It returns the volume's root if the directory of the
 // database or of the WAL is unknown.
 func DatabaseDir(p Pod) string {
-	if at := storageOf(p, "").annotated().places; at.known() {
+	if at := storageOf(p, "").annotated().places; at.isKnown() {
 		return path.Join("/", at[0].within)
 	}
 	return "/"
@@ -57,7 +57,7 @@ func DatabaseDir(p Pod) string {
 // WALDir returns the directory of a pod's WAL on the database's volume. It returns an empty string if the WAL is on another volume, or if
 // the directory is unknown.
 func WALDir(p Pod) string {
-	if at := storageOf(p, "").annotated().places; at.known() && at[0].volume == at[1].volume {
+	if at := storageOf(p, "").annotated().places; at.isKnown() && at[0].volume == at[1].volume {
 		return path.Join("/", at[1].within)
 	}
 	return ""
@@ -78,13 +78,13 @@ func storageOf(p Pod, subject string) storage {
 
 // annotated applies the user's annotation if the settings do not show the directories, or if a script or the image may override them.
 func (s storage) annotated() storage {
-	if !s.places.known() || (!s.certain && s.unclaimed() != "") {
+	if !s.places.isKnown() || (!s.certain && s.describeOutsidePVCs() != "") {
 		s.places = Read(s.pod).places
 	}
 	return s
 }
 
-func (s storage) unclaimed() string {
+func (s storage) describeOutsidePVCs() string {
 	for i, at := range s.places {
 		if at.known && s.pod.claim(at.volume) == "" {
 			return fmt.Sprintf("%s has its %s in %s, which is on none of its PVCs", s.subject, contents[i], at.dir)

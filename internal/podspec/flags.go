@@ -137,7 +137,7 @@ func parseFlags(args []string) (f Flags, more bool) {
 			f[a.Name] = a.Value
 		}
 		// After a boolean flag, such a word looks like its value.
-		more = more || isUnknown(a.Name) || beginsUnknown(a.Words[len(a.Words)-1])
+		more = more || isUnknown(a.Name) || hasUnknownPrefix(a.Words[len(a.Words)-1])
 	}
 	return f, more
 }
@@ -158,9 +158,9 @@ func (f Flags) merge(other Flags, required ...string) {
 	}
 }
 
-// either returns the value for a variable that may have either of two different values. Scripts collect flags in variables, so the flags
+// mergeValues returns the value for a variable that may have either of two different values. Scripts collect flags in variables, so the flags
 // that both values share stay known.
-func either(a, b string) string {
+func mergeValues(a, b string) string {
 	first, _ := parseFlags(strings.Fields(a))
 	second, _ := parseFlags(strings.Fields(b))
 	first.merge(second, slices.Concat(first.Names(), second.Names())...)
@@ -174,6 +174,6 @@ func either(a, b string) string {
 // isUnknown reports whether a part of a text is unknown, or a reference that nothing has replaced.
 func isUnknown(text string) bool { return strings.ContainsAny(text, unknown+"$") }
 
-func beginsUnknown(text string) bool {
+func hasUnknownPrefix(text string) bool {
 	return strings.HasPrefix(text, unknown) || strings.HasPrefix(text, "$")
 }

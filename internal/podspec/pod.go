@@ -146,7 +146,7 @@ func absolute(dir, file string) string {
 	switch {
 	case path.IsAbs(file):
 		return path.Clean(file)
-	case beginsUnknown(file), !path.IsAbs(dir):
+	case hasUnknownPrefix(file), !path.IsAbs(dir):
 		return unknown
 	}
 	return path.Join(dir, file)

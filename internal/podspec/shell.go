@@ -54,13 +54,13 @@ func (s *shell) follow(words []string) start {
 		s.run(words)
 	}
 	if s.steps > maxSteps {
-		s.startAnyhow()
+		s.addUnknownStart()
 	}
 	switch {
 	case len(s.starts) > 0:
-		return agreed(s.starts, flagDataDir, flagWALDir, flagForce)
+		return mergeStarts(s.starts, flagDataDir, flagWALDir, flagForce)
 	case len(s.others) > 0:
-		return agreed(s.others, flagForce)
+		return mergeStarts(s.others, flagForce)
 	case s.scripted:
 		return s.startWith(nil, false)
 	}
@@ -68,9 +68,9 @@ func (s *shell) follow(words []string) start {
 	return s.startWith(words[slices.Index(words, "--")+1:], onlyFlags || (len(words) == 0 && etcdImages.MatchString(c.Image)))
 }
 
-// agreed merges the flags of all starts. A start may omit flags that are not required, because etcd needs many flags only for the first
+// mergeStarts merges the flags of all starts. A start may omit flags that are not required, because etcd needs many flags only for the first
 // start.
-func agreed(starts []start, required ...string) start {
+func mergeStarts(starts []start, required ...string) start {
 	all := starts[0]
 	for _, other := range starts[1:] {
 		all.given.merge(other.given)
@@ -79,8 +79,8 @@ func agreed(starts []start, required ...string) start {
 	return all
 }
 
-// startAnyhow records a start with unknown flags, for a script that cannot be followed.
-func (s *shell) startAnyhow() {
+// addUnknownStart records a start with unknown flags, for a script that cannot be followed.
+func (s *shell) addUnknownStart() {
 	s.starts = append(s.starts, s.startWith([]string{"--" + flagDataDir, unknown, "--" + flagPeerURLs, unknown}, false))
 }
 
@@ -197,5 +197,5 @@ func (s *shell) runScript(text string, args []string) {
 			return
 		}
 	}
-	s.startAnyhow()
+	s.addUnknownStart()
 }

@@ -139,7 +139,7 @@ func (s *shell) branches(all ...[]*syntax.Stmt) {
 		}
 		for _, name := range slices.AppendSeq(slices.Collect(maps.Keys(after)), maps.Keys(s.vars)) {
 			if after[name] != s.vars[name] {
-				after[name] = either(after[name], s.vars[name])
+				after[name] = mergeValues(after[name], s.vars[name])
 			}
 		}
 	}

@@ -38,7 +38,7 @@ func (p Pod) places(f Flags, env variables) places {
 	return all
 }
 
-func (p places) known() bool { return p[0].known && p[1].known }
+func (p places) isKnown() bool { return p[0].known && p[1].known }
 
 // DataVolume returns the volume that contains the database, or an empty string if the database is on no volume. known is false if the
 // settings do not show the volume.

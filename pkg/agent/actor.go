@@ -42,15 +42,15 @@ func (a *actor) next() *v1alpha1.MemberAction {
 		return nil
 	}
 	asked := object.Spec.Action
-	if action.Finished(asked, a.core.facts().Action) || !a.begin(asked) {
+	if action.Finished(asked, a.core.facts().Action) || !a.tryBegin(asked) {
 		return nil
 	}
 	return asked
 }
 
-// mayBegin reports whether a hold is in force. That is the case if the hold has started and not failed, or if it is new and its deadline
+// isHoldInForce reports whether a hold is in force. That is the case if the hold has started and not failed, or if it is new and its deadline
 // has not passed.
-func (a *actor) mayBegin(asked *v1alpha1.MemberAction) bool {
+func (a *actor) isHoldInForce(asked *v1alpha1.MemberAction) bool {
 	last := a.core.facts().Action
 	if last != nil && last.ID == asked.ID {
 		return last.State != v1alpha1.OutcomeFailed
@@ -59,8 +59,8 @@ func (a *actor) mayBegin(asked *v1alpha1.MemberAction) bool {
 	return !expired
 }
 
-// answer publishes the progress or result of the action.
-func (a *actor) answer(asked *v1alpha1.MemberAction, result action.Result) {
+// publishResult publishes the progress or result of the action.
+func (a *actor) publishResult(asked *v1alpha1.MemberAction, result action.Result) {
 	status := result.Status(asked, a.core.facts().Action, time.Now())
 	if a.remember != nil {
 		if err := a.remember(status); err != nil {
@@ -75,24 +75,24 @@ func (a *actor) answer(asked *v1alpha1.MemberAction, result action.Result) {
 // supported are the actions that this agent carries out.
 var supported = []v1alpha1.MemberActionType{v1alpha1.MemberActionHold, v1alpha1.MemberActionVerify, v1alpha1.MemberActionStepDown}
 
-// begin reports whether the action may run now. An action that can never run is reported as failed.
-func (a *actor) begin(asked *v1alpha1.MemberAction) bool {
+// tryBegin reports whether the action may run now. An action that can never run is reported as failed.
+func (a *actor) tryBegin(asked *v1alpha1.MemberAction) bool {
 	last := a.core.facts().Action
 	begun := last != nil && last.ID == asked.ID
 	late, expired := action.Expired(asked, time.Now())
 	switch {
 	case !begun && expired:
-		a.answer(asked, late)
+		a.publishResult(asked, late)
 		return false
 	case asked.Type == v1alpha1.MemberActionHold && a.paths == nil:
-		a.answer(asked, action.Failed(action.ReasonNotSupported, "this agent runs in sidecar mode and does not start etcd, so the agent cannot hold the member"))
+		a.publishResult(asked, action.Failed(action.ReasonNotSupported, "this agent runs in sidecar mode and does not start etcd, so the agent cannot hold the member"))
 		return false
 	case !slices.Contains(supported, asked.Type): // The type may also come from a newer API.
-		a.answer(asked, action.Failed(action.ReasonNotSupported, fmt.Sprintf("this version of the agent does not support %s", asked.Type)))
+		a.publishResult(asked, action.Failed(action.ReasonNotSupported, fmt.Sprintf("this version of the agent does not support %s", asked.Type)))
 		return false
 	}
 	if !begun {
-		a.answer(asked, action.Result{State: v1alpha1.OutcomeInProgress, Reason: action.ReasonBegun})
+		a.publishResult(asked, action.Result{State: v1alpha1.OutcomeInProgress, Reason: action.ReasonBegun})
 	}
 	return true
 }
@@ -107,9 +107,9 @@ func (a *actor) whileStopped(ctx context.Context) {
 	}
 	switch asked.Type {
 	case v1alpha1.MemberActionHold:
-		a.answer(asked, action.Succeeded(action.ReasonHeld, "etcd is stopped, and does not start until spec.action is removed"))
+		a.publishResult(asked, action.Succeeded(action.ReasonHeld, "etcd is stopped, and does not start until spec.action is removed"))
 	case v1alpha1.MemberActionStepDown:
-		a.answer(asked, action.Succeeded(action.ReasonNotRunning, "etcd is stopped, so this member is not the leader"))
+		a.publishResult(asked, action.Succeeded(action.ReasonNotRunning, "etcd is stopped, so this member is not the leader"))
 	case v1alpha1.MemberActionVerify:
 		a.verifyStopped(ctx, asked)
 	default: // next returns supported actions only.
@@ -136,7 +136,7 @@ func (a *actor) whileRunning(ctx context.Context) {
 	if result.State == v1alpha1.OutcomeFailed && a.isEnding(ctx) {
 		return // The action will start again.
 	}
-	a.answer(asked, result)
+	a.publishResult(asked, result)
 }
 
 // isEnding reports whether etcd or the agent is shutting down, in which case a failed call says nothing about the member. It waits a

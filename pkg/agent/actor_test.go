@@ -29,7 +29,7 @@ func TestActionOfTheController(t *testing.T) {
 			{"finished", asked, finished, finished},
 			{"removed", nil, finished, nil},
 		} {
-			k.core.see(edm(func(m *v1alpha1.EtcdMember) {
+			k.core.setObject(edm(func(m *v1alpha1.EtcdMember) {
 				m.ResourceVersion, m.Spec.Action, m.Status.Action = strconv.Itoa(i+2), step.asked, step.published
 			}), time.Now())
 			k.actor.whileRunning(t.Context())
@@ -39,7 +39,7 @@ func TestActionOfTheController(t *testing.T) {
 			}
 			seen := status.DeepCopy()
 			seen.Action = step.published
-			if why := significant(status, seen); why != "" && step.published != own {
+			if why := significantChange(status, seen); why != "" && step.published != own {
 				t.Errorf("%s %s: the agent publishes again because of %s", kind, step.name, why)
 			}
 		}

@@ -30,8 +30,8 @@ type bootstrapper struct {
 }
 
 var (
-	// errVoid means that a permit is not valid for bootstrapping a cluster.
-	errVoid = errors.New("the permit can't be used")
+	// errInvalidPermit means that a permit is not valid for bootstrapping a cluster.
+	errInvalidPermit = errors.New("the permit can't be used")
 	// errGone means that the EtcdMember with the permit has been deleted.
 	errGone = errors.New("bootstrapping a cluster: the EtcdMember is gone")
 	// errHadData explains why a member that has lost its data does not bootstrap a cluster, even if no cluster ID was ever published.
@@ -51,8 +51,8 @@ func (b *bootstrapper) usePermit(ctx context.Context, s *startupState, todo step
 		b.core.enter(lifecycle.New, reason, message, time.Now())
 	}
 	if err := b.checkPermit(ctx, todo.permit); err != nil {
-		if errors.Is(err, errVoid) {
-			s.void, s.whyVoid = todo.permit, err.Error()
+		if errors.Is(err, errInvalidPermit) {
+			s.invalidPermit, s.whyPermitInvalid = todo.permit, err.Error()
 			return nil
 		}
 		return err
@@ -94,11 +94,11 @@ func (b *bootstrapper) publishUse(ctx context.Context, permit v1alpha1.UID) (boo
 		case object == nil:
 			return false, errGone
 		case object.Status.BootstrapPermitUsed == permit:
-			b.core.see(object, time.Now())
+			b.core.setObject(object, time.Now())
 			return true, nil
 		case object.Spec.Bootstrap == nil || object.Spec.Bootstrap.Permit != permit,
 			object.Spec.Action != nil && object.Spec.Action.Type == v1alpha1.MemberActionHold:
-			b.core.see(object, time.Now())
+			b.core.setObject(object, time.Now())
 			return false, nil
 		}
 		if !sleep.Until(ctx, b.wake, time.Now().Add(500*time.Millisecond)) {
@@ -119,25 +119,25 @@ func (b *bootstrapper) checkPermit(ctx context.Context, permit v1alpha1.UID) err
 	record, err := b.api.GetConfigMap(ctx, name)
 	if apierrors.IsNotFound(err) {
 		return fmt.Errorf("%w: permit %s has no bootstrap record, ConfigMap %s. Create permits with: %s",
-			errVoid, permit, name, adoptCommand(b.namespace).With("--bootstrap"))
+			errInvalidPermit, permit, name, adoptCommand(b.namespace).With("--bootstrap"))
 	}
 	if err != nil {
 		return fmt.Errorf("bootstrapping a cluster: reading the bootstrap record of permit %s, ConfigMap %s: %w", permit, name, err)
 	}
-	return permitted(permit, object, name, record)
+	return validatePermit(permit, object, name, record)
 }
 
-// permitted checks that the permit belongs to the bootstrap record, that it was issued to this EtcdMember's UID, and that the record has no
+// validatePermit checks that the permit belongs to the bootstrap record, that it was issued to this EtcdMember's UID, and that the record has no
 // cluster ID yet. An EtcdMember that is restored from a backup or a repository has the old permit, but not the status that marks the permit
 // as used. Such an EtcdMember must not bootstrap a cluster.
-func permitted(permit v1alpha1.UID, object *v1alpha1.EtcdMember, name string, record *corev1.ConfigMap) error {
+func validatePermit(permit v1alpha1.UID, object *v1alpha1.EtcdMember, name string, record *corev1.ConfigMap) error {
 	switch {
 	case v1alpha1.UID(record.UID) != permit:
-		return fmt.Errorf("%w: permit %s belongs to another bootstrap record than ConfigMap %s, whose UID is %s", errVoid, permit, name, record.UID)
+		return fmt.Errorf("%w: permit %s belongs to another bootstrap record than ConfigMap %s, whose UID is %s", errInvalidPermit, permit, name, record.UID)
 	case !slices.Contains(strings.Split(record.Data[v1alpha1.BootstrapKeyMemberUIDs], ","), object.Name+"="+string(object.UID)):
-		return fmt.Errorf("%w: permit %s was given to another EtcdMember %s. ConfigMap %s lists %s, but the UID of this EtcdMember is %s", errVoid, permit, object.Name, name, record.Data[v1alpha1.BootstrapKeyMemberUIDs], object.UID)
+		return fmt.Errorf("%w: permit %s was given to another EtcdMember %s. ConfigMap %s lists %s, but the UID of this EtcdMember is %s", errInvalidPermit, permit, object.Name, name, record.Data[v1alpha1.BootstrapKeyMemberUIDs], object.UID)
 	case record.Data[v1alpha1.BootstrapKeyClusterID] != "":
-		return fmt.Errorf("%w: according to ConfigMap %s, the permit has bootstrapped cluster %s already", errVoid, name, record.Data[v1alpha1.BootstrapKeyClusterID])
+		return fmt.Errorf("%w: according to ConfigMap %s, the permit has bootstrapped cluster %s already", errInvalidPermit, name, record.Data[v1alpha1.BootstrapKeyClusterID])
 	}
 	return nil
 }
@@ -153,15 +153,15 @@ func (b *bootstrapper) awaitMembers(ctx context.Context) error {
 		return nil
 	}
 	// The other members wait for the same report from this member, whose last transition may be a hold.
-	if !saysEmpty(b.core.transitions()) {
+	if !hasAlwaysBeenEmpty(b.core.transitions()) {
 		b.core.enter(lifecycle.New, v1alpha1.ReasonNoPermit, "the data directory is empty, and the bootstrap permit has not been used yet", time.Now())
-		if !saysEmpty(b.core.transitions()) {
+		if !hasAlwaysBeenEmpty(b.core.transitions()) {
 			return errHadData
 		}
 	}
 	signal(b.publish)
-	for until := time.Now().Add(askEvery); ; {
-		why, err := b.unproven(ctx, object)
+	for until := time.Now().Add(recheckInterval); ; {
+		why, err := b.whyOthersMayHaveData(ctx, object)
 		if err != nil || why == "" {
 			return err
 		}
@@ -171,8 +171,8 @@ func (b *bootstrapper) awaitMembers(ctx context.Context) error {
 	}
 }
 
-// unproven returns the reason why another initial member may have data, or an empty string if none has data.
-func (b *bootstrapper) unproven(ctx context.Context, object *v1alpha1.EtcdMember) (string, error) {
+// whyOthersMayHaveData returns the reason why another initial member may have data, or an empty string if none has data.
+func (b *bootstrapper) whyOthersMayHaveData(ctx context.Context, object *v1alpha1.EtcdMember) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	for _, name := range object.Spec.Bootstrap.InitialCluster {
@@ -183,7 +183,7 @@ func (b *bootstrapper) unproven(ctx context.Context, object *v1alpha1.EtcdMember
 		if err != nil {
 			return "", fmt.Errorf("bootstrapping a cluster: checking whether %s has data: %w", name, err)
 		}
-		if why := notEmpty(name, object.Spec.Bootstrap.Permit, other); why != "" {
+		if why := whyNotEmpty(name, object.Spec.Bootstrap.Permit, other); why != "" {
 			return why, nil
 		}
 	}

@@ -22,7 +22,7 @@ func TestPermitted(t *testing.T) {
 		"the record has a cluster by now": {"p", map[string]string{v1alpha1.BootstrapKeyMemberUIDs: "main-0=u", v1alpha1.BootstrapKeyClusterID: "c1"}, false},
 	} {
 		record := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{UID: "p"}, Data: test.data}
-		if err := permitted(test.permit, edm(nil), "record", record); (err == nil) != test.good || err != nil && !errors.Is(err, errVoid) {
+		if err := validatePermit(test.permit, edm(nil), "record", record); (err == nil) != test.good || err != nil && !errors.Is(err, errInvalidPermit) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

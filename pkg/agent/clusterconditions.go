@@ -68,7 +68,7 @@ func (g *conditionsGuard) run(ctx context.Context) {
 
 func (g *conditionsGuard) check(ctx context.Context, now time.Time) error {
 	object, _ := g.core.seen()
-	withdrawn := unconfirmed(object)
+	withdrawn := unconfirmedConditions(object)
 	if len(withdrawn) == 0 {
 		g.version = ""
 		return nil
@@ -98,8 +98,8 @@ func (g *conditionsGuard) check(ctx context.Context, now time.Time) error {
 	return nil
 }
 
-// unconfirmed returns the cluster's conditions that are True, unless the member is ready, which shows that there is a quorum.
-func unconfirmed(m *v1alpha1.EtcdMember) []metav1.Condition {
+// unconfirmedConditions returns the cluster's conditions that are True, unless the member is ready, which shows that there is a quorum.
+func unconfirmedConditions(m *v1alpha1.EtcdMember) []metav1.Condition {
 	if m == nil || meta.IsStatusConditionTrue(m.Status.Conditions, v1alpha1.ConditionReady) {
 		return nil
 	}

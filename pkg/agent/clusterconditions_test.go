@@ -61,7 +61,7 @@ func TestControllerLost(t *testing.T) {
 				meta.SetStatusCondition(&o.Status.Conditions, metav1.Condition{Type: kind, Status: status, Reason: "Test"})
 			}
 			c := &core{version: "v1"}
-			c.see(o, t0)
+			c.setObject(o, t0)
 			server := &conditionsServer{}
 			g := &conditionsGuard{core: c, api: server, lease: types.NamespacedName{Namespace: "system", Name: "controller"}, log: testLog(t)}
 			for i, m := range tc.minutes {

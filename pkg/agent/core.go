@@ -38,8 +38,8 @@ type memberFacts struct {
 	recorded []v1alpha1.Transition
 	// changed is signalled when the history has changed. It may be nil.
 	changed chan<- struct{}
-	// looked is when the last observation ended.
-	looked time.Time
+	// observedAt is when the last observation ended.
+	observedAt time.Time
 	// corrupt describes the damage to the data. It is meaningful only if checked is true, which means that the data was validated.
 	corrupt string
 	checked bool
@@ -48,7 +48,7 @@ type memberFacts struct {
 // newCore returns a core whose last observation time is now. identifies is true if the agent looks up the data volume. changed is signalled
 // when the member's transitions change.
 func newCore(identifies bool, changed chan<- struct{}) *core {
-	return &core{version: version.Version, memberFacts: memberFacts{looked: time.Now(), changed: changed}, volumeFacts: volumeFacts{identifying: identifies}}
+	return &core{version: version.Version, memberFacts: memberFacts{observedAt: time.Now(), changed: changed}, volumeFacts: volumeFacts{identifying: identifies}}
 }
 
 // facts returns a copy of the values that will be published next.

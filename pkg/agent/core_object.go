@@ -13,7 +13,7 @@ import (
 func (c *core) seen() (object *v1alpha1.EtcdMember, answered bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.object, c.asked
+	return c.object, c.apiResponded
 }
 
 // member is the name of the EtcdMember, or empty.
@@ -26,22 +26,22 @@ func (c *core) member() string {
 	return c.object.Name
 }
 
-// see stores the object that was just read, which is nil if the EtcdMember does not exist. An object older than the stored one is ignored,
+// setObject stores the object that was just read, which is nil if the EtcdMember does not exist. An object older than the stored one is ignored,
 // because a watch lags behind the agent's own writes.
-func (c *core) see(object *v1alpha1.EtcdMember, now time.Time) {
+func (c *core) setObject(object *v1alpha1.EtcdMember, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.asked = true
+	c.apiResponded = true
 	if object == nil {
 		c.object, c.staleSince = nil, time.Time{}
 		return
 	}
-	if c.object != nil && c.object.UID == object.UID && older(object.ResourceVersion, c.object.ResourceVersion) {
+	if c.object != nil && c.object.UID == object.UID && isOlderVersion(object.ResourceVersion, c.object.ResourceVersion) {
 		return
 	}
 	c.object = object
 	if c.joined != object.UID {
-		c.join(object)
+		c.mergeObject(object)
 	}
 	c.takeRestorationByTask(object.Status.LastRestoration)
 	if asked := object.Spec.Action; asked != nil && action.NeedsTask(asked.Type) {
@@ -63,13 +63,13 @@ func (f *memberFacts) takeRestorationByTask(r *v1alpha1.Restoration) {
 func (c *core) reread(object *v1alpha1.EtcdMember) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if object != nil && c.object != nil && c.object.UID == object.UID && older(object.ResourceVersion, c.object.ResourceVersion) {
+	if object != nil && c.object != nil && c.object.UID == object.UID && isOlderVersion(object.ResourceVersion, c.object.ResourceVersion) {
 		c.object = nil
 	}
 }
 
-// join merges the known values with the status of an object that the agent sees for the first time.
-func (c *core) join(object *v1alpha1.EtcdMember) {
+// mergeObject merges the known values with the status of an object that the agent sees for the first time.
+func (c *core) mergeObject(object *v1alpha1.EtcdMember) {
 	if c.joined != "" && c.known.ID == "" && object.Status.ID == "" {
 		// A user has recreated the EtcdMember of a member without data. Forget what was published to the deleted EtcdMember.
 		c.known.ClusterID, c.known.BootstrapPermitUsed = "", ""
@@ -80,7 +80,7 @@ func (c *core) join(object *v1alpha1.EtcdMember) {
 	}
 	c.joined = object.UID
 	own := c.history.Last()
-	if published := object.Status.Transitions; c.onlyRecorded(published) {
+	if published := object.Status.Transitions; c.hasOnlyOutdatedRecord(published) {
 		own = lifecycle.Unknown
 		c.setHistory(history(nil).Resume(published))
 	} else {
@@ -94,9 +94,9 @@ func (c *core) join(object *v1alpha1.EtcdMember) {
 	c.refreshAt = time.Time{}
 }
 
-// onlyRecorded reports whether the history comes only from the volume's record and is older than the published history. That happens if the
+// hasOnlyOutdatedRecord reports whether the history comes only from the volume's record and is older than the published history. That happens if the
 // volume was detached or not writable. Such a history does not show the member's current stage.
-func (f *memberFacts) onlyRecorded(published []v1alpha1.Transition) bool {
+func (f *memberFacts) hasOnlyOutdatedRecord(published []v1alpha1.Transition) bool {
 	m, n := len(f.recorded), len(published)
 	return m > 0 && n > 0 && sameTransitions(f.history, f.recorded) && f.recorded[m-1].TransitionTime.Before(&published[n-1].TransitionTime)
 }
@@ -120,7 +120,7 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 		return
 	}
 	p := published.DeepCopy()
-	if newerAction(f.known.Action, object) {
+	if isRecordedActionNewer(f.known.Action, object) {
 		p.Action = f.known.Action
 	}
 	if f.known.ID == "" {
@@ -143,9 +143,9 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 	f.known.VolumeMismatches, f.known.BootstrapPermitUsed, f.known.Action = p.VolumeMismatches, p.BootstrapPermitUsed, p.Action
 }
 
-// newerAction reports whether the recorded status of an action is newer than the published status. That is the case if the action is still
+// isRecordedActionNewer reports whether the recorded status of an action is newer than the published status. That is the case if the action is still
 // requested, or was removed before the result could be published.
-func newerAction(recorded *v1alpha1.MemberActionStatus, object *v1alpha1.EtcdMember) bool {
+func isRecordedActionNewer(recorded *v1alpha1.MemberActionStatus, object *v1alpha1.EtcdMember) bool {
 	if recorded == nil {
 		return false
 	}

@@ -35,7 +35,7 @@ type etcdState struct {
 func (c *core) observe(o *observation) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.looked = o.at
+	c.observedAt = o.at
 	defer c.noteStale(o.at)
 	if o.volume != nil {
 		c.files = o.volume
@@ -75,18 +75,18 @@ func (c *core) learn(o *observation) {
 		k.DBSizeQuota = quantity(quota)
 	}
 	k.Revision = s.Revision
-	k.Raft = &v1alpha1.RaftStatus{Term: signed(s.RaftTerm), Index: c.logged(o), AppliedIndex: signed(s.RaftAppliedIndex)}
+	k.Raft = &v1alpha1.RaftStatus{Term: signed(s.RaftTerm), Index: c.durableIndex(o), AppliedIndex: signed(s.RaftAppliedIndex)}
 	k.Version = s.Version
 	k.Alarms = etcd.OwnAlarms(s.Alarms, s.MemberID)
 	c.setHistory(c.history.Advance(stage, o.at))
 }
 
-// logged returns the raft index to publish, which is the last index that is certainly in the log on the member's volume. The commit index
+// durableIndex returns the raft index to publish, which is the last index that is certainly in the log on the member's volume. The commit index
 // can be ahead of the disk, so after a node reset intact data would look as if the volume had been rolled back. etcd responds to a
 // linearizable read only after writing all entries that it knew to be committed before the read.
-func (f *memberFacts) logged(o *observation) int64 {
+func (f *memberFacts) durableIndex(o *observation) int64 {
 	switch {
-	case o.serves():
+	case o.isServing():
 		return signed(o.status.RaftIndex)
 	case f.known.Raft != nil:
 		return f.known.Raft.Index
@@ -110,8 +110,8 @@ func (c *core) checkIdentity(status *etcd.Status) error {
 	return c.identityError(status)
 }
 
-// saw records a stage that etcd has reported between two observations.
-func (c *core) saw(at stage, now time.Time) {
+// recordStage records a stage that etcd has reported between two observations.
+func (c *core) recordStage(at stage, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.down != "" {
@@ -127,7 +127,7 @@ func (c *core) setDown(message string, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.down, c.startedAt = message, time.Time{}
-	c.ready = readiness{believed: verdict{status: metav1.ConditionFalse, reason: v1alpha1.ReadyReasonNotStarted, message: message}}
+	c.ready = readiness{current: verdict{status: metav1.ConditionFalse, reason: v1alpha1.ReadyReasonNotStarted, message: message}}
 	c.noteStale(now)
 }
 
@@ -144,7 +144,7 @@ func (c *core) setStarted(id etcd.ID, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.etcdState = etcdState{startedAt: now, expected: id}
-	c.ready.believed.message = "etcd has been started and has not responded yet"
+	c.ready.current.message = "etcd has been started and has not responded yet"
 	c.noteStale(now)
 }
 
@@ -162,19 +162,19 @@ func (c *core) isDown() bool {
 	return c.down != ""
 }
 
-// answeredSinceStart reports whether etcd has responded since the last start.
-func (c *core) answeredSinceStart() bool {
+// hasRespondedSinceStart reports whether etcd has responded since the last start.
+func (c *core) hasRespondedSinceStart() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.down == "" && !c.ready.answered.IsZero()
 }
 
-// serves reports whether the member is a voter that serves reads, and gives the reason. A member with a full database counts as serving, as
+// isServing reports whether the member is a voter that serves reads, and gives the reason. A member with a full database counts as serving, as
 // in etcd's own /readyz, because clients must reach the member to delete keys and free space.
-func (c *core) serves() (bool, string) {
+func (c *core) isServing() (bool, string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	v := c.ready.believed
+	v := c.ready.current
 	return v.status == metav1.ConditionTrue || (v.reason == v1alpha1.ReadyReasonAlarm && c.ready.full), v.reason + ": " + v.message
 }
 
@@ -182,7 +182,7 @@ func (c *core) serves() (bool, string) {
 func (c *core) verdict() (verdict, stage) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.ready.believed, stage{State: c.known.State, SubState: c.known.SubState}
+	return c.ready.current, stage{State: c.known.State, SubState: c.known.SubState}
 }
 
 // quantity returns a size that is printed with a binary suffix if that is exact.

@@ -29,16 +29,16 @@ const (
 
 // publication tracks the EtcdMember and the agent's writes to the status.
 type publication struct {
-	// asked is true once the API server has reported whether the EtcdMember exists.
-	asked bool
+	// apiResponded is true once the API server has reported whether the EtcdMember exists.
+	apiResponded bool
 	// object is the EtcdMember as last seen. It is nil if the EtcdMember does not exist or has not been read yet.
 	object *v1alpha1.EtcdMember
 	// joined is the UID of the object that the history was last merged with.
 	joined types.UID
 	// staleSince is when the object began to differ significantly from the known values. It is zero if the object is up to date.
 	staleSince time.Time
-	// silent is true if the heartbeat cannot be renewed, for example for lack of permission. The publisher then counts as lost.
-	silent bool
+	// heartbeatFailed is true if the heartbeat cannot be renewed, for example for lack of permission. The publisher then counts as lost.
+	heartbeatFailed bool
 	// refreshAt is when to publish even without a change.
 	refreshAt time.Time
 	// applied is the status that was last applied, and appliedVersion the object's resource version after that.
@@ -46,31 +46,31 @@ type publication struct {
 	appliedVersion string
 }
 
-// settled reports whether enough is known to publish. That takes one successful observation or two failed ones. The first attempt to
+// canPublish reports whether enough is known to publish. That takes one successful observation or two failed ones. The first attempt to
 // identify the volume must also have ended, or a restarted agent would remove the PVC from the status and add it again.
-func (c *core) settled() bool {
-	return c.object != nil && c.ready.believed.reason != "" && !c.identifying
+func (c *core) canPublish() bool {
+	return c.object != nil && c.ready.current.reason != "" && !c.identifying
 }
 
 // noteStale keeps staleSince up to date. It must be called after each change of what is known.
 func (c *core) noteStale(now time.Time) {
 	switch {
-	case c.object == nil || c.urgent(now) == "":
+	case c.object == nil || c.urgentField(now) == "":
 		c.staleSince = time.Time{}
 	case c.staleSince.IsZero():
 		c.staleSince = now
 	}
 }
 
-// urgent names a field of the object that differs significantly from the known values. It returns an empty string if no field differs,
+// urgentField names a field of the object that differs significantly from the known values. It returns an empty string if no field differs,
 // nothing can be published yet, or publishing again would not help.
-func (c *core) urgent(now time.Time) string {
-	if !c.settled() {
+func (c *core) urgentField(now time.Time) string {
+	if !c.canPublish() {
 		return ""
 	}
 	want := c.status(now)
-	why := significant(want, &c.object.Status)
-	if why != "" && c.applied != nil && c.object.ResourceVersion == c.appliedVersion && significant(want, c.applied) == "" {
+	why := significantChange(want, &c.object.Status)
+	if why != "" && c.applied != nil && c.object.ResourceVersion == c.appliedVersion && significantChange(want, c.applied) == "" {
 		return "" // The same status was applied, and the server pruned a field. See published.
 	}
 	return why
@@ -80,10 +80,10 @@ func (c *core) urgent(now time.Time) string {
 func (c *core) plan(now time.Time) (why string, before time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.settled() {
+	if !c.canPublish() {
 		return "", time.Time{}
 	}
-	if why := c.urgent(now); why != "" {
+	if why := c.urgentField(now); why != "" {
 		return why, now
 	}
 	if c.refreshAt.IsZero() {
@@ -102,7 +102,7 @@ func (c *core) plan(now time.Time) (why string, before time.Time) {
 func (c *core) draft(now time.Time) (*v1alpha1.EtcdMember, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.settled() {
+	if !c.canPublish() {
 		return nil, false
 	}
 	m := &v1alpha1.EtcdMember{
@@ -116,7 +116,7 @@ func (c *core) draft(now time.Time) (*v1alpha1.EtcdMember, bool) {
 // published records that a draft was written, together with the result. It returns the name of a field that the server has dropped, if any.
 // A CustomResourceDefinition of another version prunes unknown fields, so applying the same draft again would not help.
 func (c *core) published(draft, result *v1alpha1.EtcdMember, now time.Time) (lost string) {
-	c.see(result, now)
+	c.setObject(result, now)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.applied, c.appliedVersion = &draft.Status, result.ResourceVersion
@@ -126,7 +126,7 @@ func (c *core) published(draft, result *v1alpha1.EtcdMember, now time.Time) (los
 	if slices.ContainsFunc(result.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == v1alpha1.FieldManagerObserver }) {
 		return "" // The controller's observations stay in the status until the controller notices the agent.
 	}
-	return significant(&draft.Status, &result.Status)
+	return significantChange(&draft.Status, &result.Status)
 }
 
 // isPublished says whether there is an EtcdMember with a status that an agent has published.
@@ -140,14 +140,14 @@ func (c *core) isPublished() bool {
 func (c *core) isUpToDate(now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return !c.settled() || c.urgent(now) == ""
+	return !c.canPublish() || c.urgentField(now) == ""
 }
 
 // isCurrent says whether the published status is recent enough for the heartbeat to confirm it.
 func (c *core) isCurrent(now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.object == nil || c.object.Status.PublishedAt == nil || now.Sub(c.looked) > observeWithin {
+	if c.object == nil || c.object.Status.PublishedAt == nil || now.Sub(c.observedAt) > observeWithin {
 		return false
 	}
 	return c.staleSince.IsZero() || now.Sub(c.staleSince) <= publishWithin
@@ -157,14 +157,14 @@ func (c *core) isCurrent(now time.Time) bool {
 func (c *core) isObserving(now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return now.Sub(c.looked) <= observeWithin
+	return now.Sub(c.observedAt) <= observeWithin
 }
 
 // setHeartbeat records whether the heartbeat was renewed.
 func (c *core) setHeartbeat(renewed bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.silent = !renewed
+	c.heartbeatFailed = !renewed
 }
 
 // status returns the status to publish. Unknown fields are omitted, so the agent does not own them.
@@ -219,10 +219,10 @@ func (c *core) actionStatus() *v1alpha1.MemberActionStatus {
 }
 
 func (c *core) readyCondition(now time.Time) metav1.Condition {
-	if seen := meta.FindStatusCondition(c.object.Status.Conditions, v1alpha1.ConditionReady); c.silent && seen != nil && seen.Reason == v1alpha1.ReadyReasonPublisherLost {
+	if seen := meta.FindStatusCondition(c.object.Status.Conditions, v1alpha1.ConditionReady); c.heartbeatFailed && seen != nil && seen.Reason == v1alpha1.ReadyReasonPublisherLost {
 		return *seen // Without a heartbeat, the controller would immediately set PublisherLost again.
 	}
-	v := c.ready.believed
+	v := c.ready.current
 	message := c.ready.message(c.knownFrom)
 	if v.reason == v1alpha1.ReadyReasonLearner && c.unpromoted != "" {
 		message += "; " + c.unpromoted

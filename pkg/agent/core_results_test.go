@@ -18,7 +18,7 @@ func TestResultsOfTasks(t *testing.T) {
 	o = o.DeepCopy()
 	o.Status.LastComparison = &v1alpha1.Comparison{Result: v1alpha1.ComparisonDiffers, ComparedAt: new(metav1.NewTime(t0)), MemberID: o.Status.ID}
 	o.Status.LastRestoration = &v1alpha1.Restoration{Reason: v1alpha1.ReasonRestoredByTask, StartTime: new(metav1.NewTime(t0))}
-	c.see(o, t0)
+	c.setObject(o, t0)
 	s := c.status(t0)
 	if !meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionDataCorrupt) || s.LastRestoration.Reason != v1alpha1.ReasonRestoredByTask || s.LastComparison != nil {
 		t.Errorf("the agent publishes %+v", s)

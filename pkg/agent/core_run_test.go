@@ -107,7 +107,7 @@ func ready(s *v1alpha1.EtcdMemberStatus) string {
 func TestDownAndUp(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	c := runningCore(at)
-	c.see(edm(nil), at)
+	c.setObject(edm(nil), at)
 	want := func(what, wanted string) {
 		t.Helper()
 		draft, ok := c.draft(at)
@@ -135,12 +135,12 @@ func TestDownAndUp(t *testing.T) {
 	look(2*time.Second, false)
 	look(2*time.Second, false)
 	want("an etcd that is starting", "False/NotStarted")
-	if c.answeredSinceStart() {
+	if c.hasRespondedSinceStart() {
 		t.Error("it has answered")
 	}
 	look(time.Second, true)
 	want("an etcd that has answered", "True/Serving")
-	if ok, _ := c.serves(); !ok || !c.answeredSinceStart() {
+	if ok, _ := c.isServing(); !ok || !c.hasRespondedSinceStart() {
 		t.Error("it does not serve")
 	}
 	look(2*time.Second, false)
@@ -158,7 +158,7 @@ func TestDownAndUp(t *testing.T) {
 	c.setDown("held", at)
 	look(time.Second, true)
 	want("held", "False/NotStarted")
-	if ok, why := c.serves(); ok || why != "NotStarted: held" {
+	if ok, why := c.isServing(); ok || why != "NotStarted: held" {
 		t.Errorf("it serves, or not: %s", why)
 	}
 	c.setStarted(ownID, at)
@@ -188,7 +188,7 @@ func TestTakeOver(t *testing.T) {
 		Action:      &v1alpha1.MemberActionStatus{ID: "a", Type: v1alpha1.MemberActionVerify, State: v1alpha1.OutcomeSucceeded},
 	})
 	c.enter(lifecycle.Full, v1alpha1.ReasonDetectedPreviousUncleanExit, "", at)
-	c.see(published, at)
+	c.setObject(published, at)
 	draft, ok := c.draft(at)
 	if !ok {
 		t.Fatal("there is nothing to publish")
@@ -210,7 +210,7 @@ func TestTakeOver(t *testing.T) {
 	if s.Action == nil || s.Action.State != v1alpha1.OutcomeSucceeded {
 		t.Errorf("the answer that the volume remembers is lost: %+v", s.Action)
 	}
-	if why := significant(&s, &published.Status); why == "" {
+	if why := significantChange(&s, &published.Status); why == "" {
 		t.Error("there is nothing significant in it")
 	}
 }
@@ -220,7 +220,7 @@ func TestUnpublishedAnswer(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	c := runningCore(at)
 	c.resumeRecord(&record{Action: &v1alpha1.MemberActionStatus{ID: "a", State: v1alpha1.OutcomeSucceeded}})
-	c.see(edm(func(m *v1alpha1.EtcdMember) {
+	c.setObject(edm(func(m *v1alpha1.EtcdMember) {
 		m.Status = v1alpha1.EtcdMemberStatus{PublishedBy: &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent},
 			Action: &v1alpha1.MemberActionStatus{ID: "a", State: v1alpha1.OutcomeInProgress}}
 	}), at)
@@ -236,7 +236,7 @@ func TestOlderRecord(t *testing.T) {
 	published := remembered.Enter(lifecycle.New, v1alpha1.ReasonVolumeMismatch, "", at.Add(-time.Minute))
 	c := runningCore(at)
 	c.resumeRecord(&record{Transitions: remembered})
-	c.see(edm(func(m *v1alpha1.EtcdMember) {
+	c.setObject(edm(func(m *v1alpha1.EtcdMember) {
 		m.Status = v1alpha1.EtcdMemberStatus{State: v1alpha1.StateNew, Transitions: published, PublishedBy: &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent}}
 	}), at)
 	if got := c.transitions(); !sameTransitions(got, published) {
@@ -268,7 +268,7 @@ func TestUsedPermitStaysUsed(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	for _, by := range []*v1alpha1.Publisher{nil, {Type: v1alpha1.PublisherObserver}, {Type: v1alpha1.PublisherAgent}} {
 		c := runningCore(at)
-		c.see(edm(func(m *v1alpha1.EtcdMember) {
+		c.setObject(edm(func(m *v1alpha1.EtcdMember) {
 			m.Status = v1alpha1.EtcdMemberStatus{BootstrapPermitUsed: "p", PublishedBy: by}
 		}), at)
 		if draft, ok := c.draft(at); !ok || draft.Status.BootstrapPermitUsed != "p" {

@@ -67,7 +67,7 @@ func publishing(t *testing.T, role stage) (*core, *v1alpha1.EtcdMember) {
 	c := &core{version: "v1"}
 	c.observe(with(answers(t0, role), func(o *observation) { tls := true; o.peerTLS = &tls }))
 	o := object("uid-1")
-	c.see(o, t0)
+	c.setObject(o, t0)
 	o = publish(t, c, o, t0)
 	return c, o
 }
@@ -82,13 +82,13 @@ func wantPlan(t *testing.T, c *core, now time.Time, want string) {
 func TestPublishesNothingWithoutObjectOrLook(t *testing.T) {
 	c := &core{}
 	wantPlan(t, c, t0, "")
-	c.see(object("uid-1"), t0)
+	c.setObject(object("uid-1"), t0)
 	wantPlan(t, c, t0, "")
 	c.observe(frozen(t0))
 	wantPlan(t, c, t0, "") // One look without an answer says nothing yet.
 	c.observe(frozen(t0))
 	wantPlan(t, c, t0, "first publication")
-	c.see(nil, t0)
+	c.setObject(nil, t0)
 	wantPlan(t, c, t0, "")
 }
 
@@ -184,7 +184,7 @@ func TestVolume(t *testing.T) {
 
 	restarted := &core{version: "v1", volumeFacts: volumeFacts{identifying: true}}
 	restarted.observe(answers(t0, lifecycle.Follower))
-	restarted.see(o, t0)
+	restarted.setObject(o, t0)
 	wantPlan(t, restarted, t0, "")
 	restarted.identify(mount, t0)
 	wantPlan(t, restarted, t0, "")
@@ -203,8 +203,8 @@ func TestOthersWrites(t *testing.T) {
 	o = o.DeepCopy()
 	o.ResourceVersion = next(o.ResourceVersion)
 	meta.SetStatusCondition(&o.Status.Conditions, metav1.Condition{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionFalse, Reason: "X"})
-	c.see(o, later)
-	if why := c.urgent(later); why != "" {
+	c.setObject(o, later)
+	if why := c.urgentField(later); why != "" {
 		t.Errorf("a condition of the controller's is written over because of %s", why)
 	}
 
@@ -216,10 +216,10 @@ func TestOthersWrites(t *testing.T) {
 			o.Status.Conditions[i] = lost
 		}
 	}
-	c.see(o, later)
+	c.setObject(o, later)
 	// Without a heartbeat the controller would mark the publisher as lost again, every few seconds.
 	c.setHeartbeat(false)
-	if why := c.urgent(later); why != "" {
+	if why := c.urgentField(later); why != "" {
 		t.Errorf("without a heartbeat it writes because of %s", why)
 	}
 	c.setHeartbeat(true)
@@ -237,7 +237,7 @@ func TestOthersWrites(t *testing.T) {
 // TestLaggingWatch: an event from before our own write does not make us write again.
 func TestLaggingWatch(t *testing.T) {
 	c, o := publishing(t, lifecycle.Follower)
-	c.see(object("uid-1"), t0) // As it was before the first publication.
+	c.setObject(object("uid-1"), t0) // As it was before the first publication.
 	wantPlan(t, c, t0, "")
 	if c.object.ResourceVersion != o.ResourceVersion {
 		t.Error("went back to an older object")
@@ -248,7 +248,7 @@ func TestSpecChangeIsAcknowledged(t *testing.T) {
 	c, o := publishing(t, lifecycle.Follower)
 	o = o.DeepCopy()
 	o.Generation, o.ResourceVersion = 2, next(o.ResourceVersion)
-	c.see(o, t0)
+	c.setObject(o, t0)
 	wantPlan(t, c, t0, "observedGeneration")
 	if o = apply(t, c, o, t0); o.Status.ObservedGeneration != 2 || o.Status.Conditions[0].ObservedGeneration != 2 {
 		t.Errorf("status is %+v", o.Status)
@@ -264,14 +264,14 @@ func TestOldStatusIsNoAnswer(t *testing.T) {
 	c := &core{version: "v1"}
 	c.setDown("etcd has not been started yet", t0)
 	c.setUndecided(true, t0)
-	c.see(o, t0)
-	if o = publish(t, c, o, t0); o.Status.ObservedGeneration != 1 || !saysEmpty(o.Status.Transitions) {
+	c.setObject(o, t0)
+	if o = publish(t, c, o, t0); o.Status.ObservedGeneration != 1 || !hasAlwaysBeenEmpty(o.Status.Transitions) {
 		t.Errorf("status is %+v: want the old one, for the old generation", o.Status)
 	}
 	wantPlan(t, c, t0, "")
 	c.enter(lifecycle.Pending, v1alpha1.ReasonWaitingToJoinAsLearner, "", t0)
 	c.setUndecided(false, t0)
-	if o = apply(t, c, o, t0); o.Status.ObservedGeneration != 2 || saysEmpty(o.Status.Transitions) {
+	if o = apply(t, c, o, t0); o.Status.ObservedGeneration != 2 || hasAlwaysBeenEmpty(o.Status.Transitions) {
 		t.Errorf("status is %+v: want the new one, for the new generation", o.Status)
 	}
 }
@@ -310,10 +310,10 @@ func TestAgentRestart(t *testing.T) {
 			t.Run(name, func(t *testing.T) {
 				c := &core{version: "v1"}
 				if order {
-					c.see(o, now)
+					c.setObject(o, now)
 				}
 				c.observe(with(answers(now, lifecycle.Follower), func(o *observation) { tls := true; o.peerTLS = &tls }))
-				c.see(o, now)
+				c.setObject(o, now)
 				wantPlan(t, c, now, "")
 				if _, at := c.plan(now); at.After(t0.Add(331 * time.Second)) {
 					t.Errorf("refreshes at %s: want five minutes after the last agent's publication", at)
@@ -327,7 +327,7 @@ func TestAgentRestart(t *testing.T) {
 	t.Run("member leads now", func(t *testing.T) {
 		c := &core{version: "v1"}
 		c.observe(answers(now, lifecycle.Leader))
-		c.see(o, now)
+		c.setObject(o, now)
 		wantPlan(t, c, now, "state")
 		again := apply(t, c, o, now)
 		if tr := again.Status.Transitions; len(tr) != 2 || tr[1].Reason != v1alpha1.ReasonGainedClusterLeadership {
@@ -341,7 +341,7 @@ func TestAgentRestart(t *testing.T) {
 		c := &core{version: "v1"}
 		c.observe(frozen(now))
 		c.observe(frozen(now))
-		c.see(o, now)
+		c.setObject(o, now)
 		wantPlan(t, c, now, "condition Ready")
 		again := apply(t, c, o, now)
 		if again.Status.ID != "a1" || again.Status.Revision != 7 || again.Status.SubState != v1alpha1.SubStateFollower {
@@ -354,7 +354,7 @@ func TestAgentRestart(t *testing.T) {
 	t.Run("new agent version", func(t *testing.T) {
 		c := &core{version: "v2"}
 		c.observe(answers(now, lifecycle.Follower))
-		c.see(o, now)
+		c.setObject(o, now)
 		wantPlan(t, c, now, "publishedBy")
 	})
 	t.Run("after an observer", func(t *testing.T) {
@@ -362,7 +362,7 @@ func TestAgentRestart(t *testing.T) {
 		o.Status.PublishedBy.Type = v1alpha1.PublisherObserver
 		c := &core{version: "v1"}
 		c.observe(answers(now, lifecycle.Follower))
-		c.see(o, now)
+		c.setObject(o, now)
 		wantPlan(t, c, now, "publishedBy")
 		if again := apply(t, c, o, now); again.Status.Snapshots != nil {
 			t.Error("took over what an observer published")
@@ -375,10 +375,10 @@ func TestRecreatedObject(t *testing.T) {
 	c, _ := publishing(t, lifecycle.Follower)
 	now := t0.Add(time.Minute)
 	c.observe(answers(now, lifecycle.Leader))
-	c.see(nil, now)
+	c.setObject(nil, now)
 	o := object("uid-2")
 	o.ResourceVersion = "5" // Even if it were older by number.
-	c.see(o, now)
+	c.setObject(o, now)
 	wantPlan(t, c, now, "first publication")
 	draft, _ := c.draft(now)
 	if draft.UID != "uid-2" {
@@ -426,7 +426,7 @@ func TestIsCurrent(t *testing.T) {
 	if c.isCurrent(now.Add(61 * time.Second)) {
 		t.Error("the status is current although there are no more observations")
 	}
-	if c.see(nil, now); c.isCurrent(now) {
+	if c.setObject(nil, now); c.isCurrent(now) {
 		t.Error("a status without an object is current")
 	}
 }
@@ -479,7 +479,7 @@ func TestForeignDefinition(t *testing.T) {
 	wantPlan(t, c, now, "")
 	o = o.DeepCopy()
 	o.ResourceVersion = next(o.ResourceVersion) // Another writer has changed the object, or its definition.
-	c.see(o, now)
+	c.setObject(o, now)
 	wantPlan(t, c, now, "clusterID")
 }
 

@@ -50,7 +50,7 @@ func (f *finder) find(ctx context.Context, addresses map[string][]string) *clust
 		names = append(names, name)
 		for _, u := range urls {
 			calls.Go(func() {
-				a := f.ask(ctx, u)
+				a := f.query(ctx, u)
 				mu.Lock()
 				defer mu.Unlock()
 				all = append(all, a)
@@ -160,7 +160,7 @@ func (f *finder) lastVoters(context.Context) []etcd.Config {
 	return configs
 }
 
-func (f *finder) ask(ctx context.Context, u string) answer {
+func (f *finder) query(ctx context.Context, u string) answer {
 	a := answer{url: u}
 	client, err := f.client(u)
 	if err != nil {

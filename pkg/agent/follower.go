@@ -55,10 +55,10 @@ func (f *follower) run(ctx context.Context) {
 			found, err := f.find(ctx)
 			if err != nil || found == "" {
 				if err == nil {
-					f.core.see(nil, time.Now())
+					f.core.setObject(nil, time.Now())
 					signal(f.wake)
 				}
-				if err == nil && f.appears(ctx) {
+				if err == nil && f.waitForCreation(ctx) {
 					continue
 				}
 				failures = f.pause(ctx, err, failures)
@@ -99,9 +99,9 @@ func (f *follower) pause(ctx context.Context, err error, failures int) int {
 	return failures
 }
 
-// appears waits until an EtcdMember with the pod's name appears or the next search is due. Most EtcdMembers are named after their pod. It
+// waitForCreation waits until an EtcdMember with the pod's name appears or the next search is due. Most EtcdMembers are named after their pod. It
 // returns false if the API server refuses the watch.
-func (f *follower) appears(ctx context.Context) bool {
+func (f *follower) waitForCreation(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, jitter(findEvery))
 	defer cancel()
 	_, version, err := f.api.GetMember(ctx, f.pod)
@@ -217,7 +217,7 @@ func (f *follower) see(object *v1alpha1.EtcdMember, name string) {
 		f.waiting = ""
 		f.log.Info("Publishing to EtcdMember", "member", object.Name, "uid", object.UID)
 	}
-	f.core.see(object, time.Now())
+	f.core.setObject(object, time.Now())
 	signal(f.wake)
 }
 

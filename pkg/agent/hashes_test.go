@@ -20,7 +20,7 @@ func TestVerifyRunning(t *testing.T) {
 	defer client.Close()
 	k.actor.etcd = client
 	k.core.setStarted(ownID, time.Now())
-	k.core.see(edm(func(m *v1alpha1.EtcdMember) {
+	k.core.setObject(edm(func(m *v1alpha1.EtcdMember) {
 		m.ResourceVersion, m.Spec.Action = "2", &v1alpha1.MemberAction{ID: "v", Type: v1alpha1.MemberActionVerify}
 	}), time.Now())
 	k.actor.whileRunning(t.Context())

@@ -81,16 +81,16 @@ func (h *heartbeat) beat(ctx context.Context, member string) time.Duration {
 	case ctx.Err() != nil:
 	case apierrors.IsNotFound(err):
 		h.metrics.renewed("missing")
-		h.complain(err, name, "There is no heartbeat Lease. Create the Lease with: "+adoptCommand(h.core.namespace).String())
+		h.logFailure(err, name, "There is no heartbeat Lease. Create the Lease with: "+adoptCommand(h.core.namespace).String())
 	default:
 		h.metrics.renewed("error")
-		h.complain(err, name, "Renewing the heartbeat failed")
+		h.logFailure(err, name, "Renewing the heartbeat failed")
 		return jitter(beatRetry)
 	}
 	return beatEvery - time.Since(begun)
 }
 
-func (h *heartbeat) complain(err error, lease, text string) {
+func (h *heartbeat) logFailure(err error, lease, text string) {
 	if time.Since(h.complained) < beatComplainEvery {
 		return
 	}

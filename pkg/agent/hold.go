@@ -19,11 +19,11 @@ type hold struct {
 	object v1alpha1.UID
 }
 
-// by updates the recorded hold and returns the action's ID. It returns an empty string if the member is not held.
-func (h *holder) by(object *v1alpha1.EtcdMember) string {
+// syncHold updates the recorded hold and returns the action's ID. It returns an empty string if the member is not held.
+func (h *holder) syncHold(object *v1alpha1.EtcdMember) string {
 	rec := h.record.get()
 	was := hold{rec.Held, rec.HeldFor}
-	is := nextHold(was, object, h.actor.mayBegin)
+	is := nextHold(was, object, h.actor.isHoldInForce)
 	if is == was {
 		return was.action
 	}

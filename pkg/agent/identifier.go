@@ -45,7 +45,7 @@ func (i *identifier) run(ctx context.Context) {
 	logged := ""
 	for {
 		call, cancel := context.WithTimeout(ctx, callTimeout)
-		volume, err := i.ask(call)
+		volume, err := i.lookUp(call)
 		cancel()
 		i.core.identify(volume, time.Now())
 		signal(i.wake)
@@ -67,8 +67,8 @@ func (i *identifier) run(ctx context.Context) {
 	}
 }
 
-// ask reads the pod, the PVC and the PV. After an error, it also returns the partial result.
-func (i *identifier) ask(ctx context.Context) (*v1alpha1.Volume, error) {
+// lookUp reads the pod, the PVC and the PV. After an error, it also returns the partial result.
+func (i *identifier) lookUp(ctx context.Context) (*v1alpha1.Volume, error) {
 	pod, err := i.api.GetPod(ctx, i.pod)
 	if err != nil {
 		return nil, fmt.Errorf("reading pod %s: %w", i.pod, err)

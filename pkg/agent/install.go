@@ -115,7 +115,7 @@ func sameBytes(a, b io.Reader) (bool, error) {
 		// Both parts have the same length, so either both files have ended or none.
 		switch {
 		case errA == nil && errB == nil:
-		case ended(errA) && ended(errB):
+		case isEOF(errA) && isEOF(errB):
 			return true, nil
 		default:
 			return false, errors.Join(errA, errB)
@@ -123,4 +123,4 @@ func sameBytes(a, b io.Reader) (bool, error) {
 	}
 }
 
-func ended(err error) bool { return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) }
+func isEOF(err error) bool { return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) }

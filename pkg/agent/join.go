@@ -62,7 +62,7 @@ func (j *joiner) remove(ctx context.Context, s *startupState, id etcd.ID, waitin
 
 // update writes this member's current peer URLs to the member list.
 func (j *joiner) update(ctx context.Context, s *startupState, id etcd.ID, waiting string) error {
-	if slices.ContainsFunc(s.cluster.members, func(m etcd.Member) bool { return m.ID == id && !j.mayAdvertise(ctx, m) }) {
+	if slices.ContainsFunc(s.cluster.members, func(m etcd.Member) bool { return m.ID == id && !j.canAdvertise(ctx, m) }) {
 		return nil // memberSyncer tries again
 	}
 	return j.change(ctx, s, waiting, "Updating this member's peer URLs", func(ctx context.Context, c *etcd.Client) error {
@@ -78,7 +78,7 @@ func (j *joiner) checkRemoval(ctx context.Context, c *cluster, id etcd.ID) error
 		old = c.members[i]
 	}
 	at := slices.IndexFunc(old.ClientURLs, func(u string) bool {
-		a := j.finder.ask(ctx, u)
+		a := j.finder.query(ctx, u)
 		return a.status != nil && a.status.MemberID == id
 	})
 	err := membership.Removal{Runs: at >= 0, QuorumWithout: c.confirmed}.Check()

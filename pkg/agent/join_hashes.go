@@ -66,7 +66,7 @@ func (f *finder) hashes(ctx context.Context, members []etcd.Member, revision int
 	var clients []*etcd.Client
 	var positions []int
 	for i, m := range members {
-		if unstarted(m) {
+		if isUnstarted(m) {
 			results[i].Err = errors.New("the member has not started")
 			continue
 		}

@@ -150,7 +150,7 @@ func TestBackoff(t *testing.T) {
 }
 
 func TestHealth(t *testing.T) {
-	c, m := &core{memberFacts: memberFacts{looked: time.Now()}}, newMetrics()
+	c, m := &core{memberFacts: memberFacts{observedAt: time.Now()}}, newMetrics()
 	get := func(path string) (int, string) {
 		recorder := httptest.NewRecorder()
 		newHandler(c, m, false).ServeHTTP(recorder, httptest.NewRequest(http.MethodGet, path, nil))
@@ -167,7 +167,7 @@ func TestHealth(t *testing.T) {
 	now := time.Now()
 	c.observe(answers(now, lifecycle.Follower))
 	o := object("u")
-	c.see(o, now)
+	c.setObject(o, now)
 	want("/readyz", 503, "nothing has been published")
 	publish(t, c, o, now)
 	want("/readyz", 200, "main-0")

@@ -212,7 +212,7 @@ func role(s stage) func(time.Time) *observation {
 // run runs all loops against a world, in virtual time, while the script plays.
 func run(t *testing.T, memberName string, script func(w *world)) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{t: t, promoted: make(chan struct{}, 1), look: role(lifecycle.Follower), core: &core{version: "v1", memberFacts: memberFacts{looked: time.Now()}}}
+		w := &world{t: t, promoted: make(chan struct{}, 1), look: role(lifecycle.Follower), core: &core{version: "v1", memberFacts: memberFacts{observedAt: time.Now()}}}
 		wake, lost, m, log := make(chan struct{}, 1), make(chan struct{}, 1), newMetrics(), testLog(t)
 		loops := []func(context.Context){
 			(&observer{core: w.core, etcd: w, metrics: m, log: log, interval: 2 * time.Second, wake: wake, promoted: w.promoted}).run,
@@ -269,12 +269,12 @@ func TestReadyAtPromotion(t *testing.T) {
 		w.create("uid-1")
 		pass(time.Minute + time.Second)
 		w.is(role(lifecycle.Follower))
-		if serves, _ := w.core.serves(); serves {
+		if serves, _ := w.core.isServing(); serves {
 			t.Fatal("a learner serves")
 		}
 		signal(w.promoted)
 		pass(100 * time.Millisecond)
-		if serves, why := w.core.serves(); !serves {
+		if serves, why := w.core.isServing(); !serves {
 			t.Errorf("it waits for the next poll: %s", why)
 		}
 	})

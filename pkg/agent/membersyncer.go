@@ -33,10 +33,10 @@ func (c *memberSyncer) sync(ctx context.Context, check *check) {
 	if err != nil {
 		return
 	}
-	c.stamp(ctx, status)
+	c.updateMarker(ctx, status)
 	if status.Learner {
 		// The learner may be promoted before the observer's next poll.
-		c.core.saw(lifecycle.Learner, time.Now())
+		c.core.recordStage(lifecycle.Learner, time.Now())
 		if err := c.promote(ctx, status, check); err != nil {
 			why := err.Error()
 			c.core.setUnpromoted(why)
@@ -47,7 +47,7 @@ func (c *memberSyncer) sync(ctx context.Context, check *check) {
 		}
 		return
 	}
-	c.restored()
+	c.finishRestoration()
 	if due(&c.membersAt, membersEvery) {
 		if err := c.recordMembers(ctx, status.MemberID); err != nil {
 			c.membersAt = time.Time{}
@@ -55,14 +55,14 @@ func (c *memberSyncer) sync(ctx context.Context, check *check) {
 	}
 }
 
-// stamp records whose volume this is, and that the member has entered its cluster.
-func (c *memberSyncer) stamp(ctx context.Context, status *etcd.Status) {
+// updateMarker records whose volume this is, and that the member has entered its cluster.
+func (c *memberSyncer) updateMarker(ctx context.Context, status *etcd.Status) {
 	object, _ := c.core.seen()
 	expected := c.volume.expected(object)
 	expected.ClusterID = idOf(status.ClusterID)
 	rec := c.record.get()
 	spent := rec.Spent
-	if object != nil && spent != object.Annotations[v1alpha1.AnnotationAcceptVolume] && c.caughtUp(ctx, status, &object.Status) {
+	if object != nil && spent != object.Annotations[v1alpha1.AnnotationAcceptVolume] && c.hasCaughtUp(ctx, status, &object.Status) {
 		// The data has caught up with the published status, so the annotation has served its purpose.
 		spent = object.Annotations[v1alpha1.AnnotationAcceptVolume]
 	}
@@ -77,8 +77,8 @@ func (c *memberSyncer) stamp(ctx context.Context, status *etcd.Status) {
 	}
 }
 
-// caughtUp reports whether the log on the volume has reached the published raft index. See core.logged.
-func (c *memberSyncer) caughtUp(ctx context.Context, status *etcd.Status, published *v1alpha1.EtcdMemberStatus) bool {
+// hasCaughtUp reports whether the log on the volume has reached the published raft index. See core.logged.
+func (c *memberSyncer) hasCaughtUp(ctx context.Context, status *etcd.Status, published *v1alpha1.EtcdMemberStatus) bool {
 	if published.ID != idOf(status.MemberID) || published.Raft == nil || signed(status.RaftIndex) < published.Raft.Index {
 		return false
 	}
@@ -98,7 +98,7 @@ func (c *memberSyncer) recordMembers(ctx context.Context, own etcd.ID) error {
 		if m.ID != own && m.Name != "" && len(m.ClientURLs) > 0 {
 			others[m.Name] = m.ClientURLs
 		}
-		if m.ID == own && !sameURLs(m.PeerURLs, c.command.AdvertisePeers) && c.mayAdvertise(ctx, m) {
+		if m.ID == own && !sameURLs(m.PeerURLs, c.command.AdvertisePeers) && c.canAdvertise(ctx, m) {
 			c.log.Info("Updating this member's peer URLs", "from", m.PeerURLs, "to", c.command.AdvertisePeers)
 			if err = c.etcd.UpdateMember(ctx, m.ID, c.command.AdvertisePeers); err != nil {
 				c.log.Error(err, "Updating this member's peer URLs")

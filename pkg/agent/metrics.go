@@ -122,7 +122,7 @@ var pollResults = map[string]string{
 
 // polled counts the result of a single observation. Unlike the Ready condition, this metric shows isolated slow responses.
 func (m *metrics) polled(o *observation) {
-	m.polls.WithLabelValues(pollResults[judge(o).reason]).Inc()
+	m.polls.WithLabelValues(pollResults[evaluateObservation(o).reason]).Inc()
 	m.at(o.stage())
 }
 

@@ -79,8 +79,8 @@ func nextStep(s *startupState) step {
 		return step{do: doInspect}
 	case *s.contents == datadir.Present:
 		todo := withData(s)
-		if starts := todo.do == doStart || todo.do == doUpdate || todo.do == doCompare; starts && s.panics() != "" {
-			return step{do: doWait, message: s.panics()}
+		if starts := todo.do == doStart || todo.do == doUpdate || todo.do == doCompare; starts && s.whyEtcdWouldPanic() != "" {
+			return step{do: doWait, message: s.whyEtcdWouldPanic()}
 		}
 		return todo
 	case s.readOnly:

@@ -15,7 +15,7 @@ const readOnlyMessage = "the data volume's file system is read-only, so etcd can
 
 // withData decides for a member that has data.
 func withData(s *startupState) step {
-	full, why := s.full(), ""
+	full, why := s.needsFullValidation(), ""
 	at, reason := lifecycle.Sanity, v1alpha1.ReasonDetectedPreviousCleanExit
 	if full {
 		at, reason = lifecycle.Full, v1alpha1.ReasonDetectedPreviousUncleanExit
@@ -49,10 +49,10 @@ func withData(s *startupState) step {
 	if bad != "" {
 		return withBadData(s, bad)
 	}
-	if why := cmp.Or(older, s.rolledBack()); why != "" {
+	if why := cmp.Or(older, s.whyRolledBack()); why != "" {
 		return withOldData(s, why)
 	}
-	todo := withSoundData(s)
+	todo := withIntactData(s)
 	confirmed := s.cluster != nil && s.cluster.confirmed
 	if starts := todo.do == doStart || todo.do == doUpdate; starts && full && s.compared == nil && confirmed {
 		// Keys are compared last, because the other members must read their whole databases.
@@ -61,8 +61,8 @@ func withData(s *startupState) step {
 	return todo
 }
 
-// panics explains why this version of etcd would panic at every start with this data. It returns an empty string if etcd can start.
-func (s *startupState) panics() string {
+// whyEtcdWouldPanic explains why this version of etcd would panic at every start with this data. It returns an empty string if etcd can start.
+func (s *startupState) whyEtcdWouldPanic() string {
 	if s.version.Before(3, 7) || s.check.survey.V2Request == 0 {
 		return ""
 	}
@@ -70,18 +70,18 @@ func (s *startupState) panics() string {
 		"See docs/change/upgrade.md", s.version, s.check.survey.V2Request)
 }
 
-// full reports whether the data needs a full validation, because etcd did not exit cleanly or the files have changed since.
-func (s *startupState) full() bool { return s.record.Clean == nil || s.changed != "" }
+// needsFullValidation reports whether the data needs a full validation, because etcd did not exit cleanly or the files have changed since.
+func (s *startupState) needsFullValidation() bool { return s.record.Clean == nil || s.changed != "" }
 
-// rolledBack returns a message if the volume is older than the member's published status, and an empty string otherwise. In that case the
+// whyRolledBack returns a message if the volume is older than the member's published status, and an empty string otherwise. In that case the
 // member has acknowledged entries that are missing. Only the log is compared, because the published index was in the log. Entries that only
 // the database has applied are not enough.
-func (s *startupState) rolledBack() string {
+func (s *startupState) whyRolledBack() string {
 	survey := s.check.survey
-	if s.promisedBy != idOf(survey.MemberID) || survey.LastIndex >= s.promised {
+	if s.publishedID != idOf(survey.MemberID) || survey.LastIndex >= s.publishedIndex {
 		return ""
 	}
-	return fmt.Sprintf("the data ends at log entry %d, but this member has published entry %d: the volume was rolled back", survey.LastIndex, s.promised)
+	return fmt.Sprintf("the data ends at log entry %d, but this member has published entry %d: the volume was rolled back", survey.LastIndex, s.publishedIndex)
 }
 
 // withOldData decides for a member whose volume was rolled back.
@@ -89,7 +89,7 @@ func withOldData(s *startupState, why string) step {
 	wait := step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch}
 	switch {
 	case s.alone && s.accepted:
-		return withSoundData(s)
+		return withIntactData(s)
 	case s.alone:
 		wait.message = why + ". To accept this data and lose the later writes, run: " + acceptCommand(s.namespace, s.name, s.volume)
 		if s.record.Spent == s.volume {
@@ -102,15 +102,15 @@ func withOldData(s *startupState, why string) step {
 			adoptCommand(s.namespace).String()
 		return wait
 	case s.check.survey.ClusterID != s.cluster.clusterID:
-		return withSoundData(s)
+		return withIntactData(s)
 	}
 	return step{do: doSetAside, at: lifecycle.New, reason: v1alpha1.ReasonDBValidationFailed, message: why, kept: "RolledBack"}
 }
 
-// withSoundData decides for a member whose data is valid and complete.
-func withSoundData(s *startupState) step {
+// withIntactData decides for a member whose data is valid and complete.
+func withIntactData(s *startupState) step {
 	survey := s.check.survey
-	if name := s.another(); name != "" && !s.accepted {
+	if name := s.otherDataOwner(); name != "" && !s.accepted {
 		wait := step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
 			message: fmt.Sprintf("the data belongs to member %s (%s), and no quorum confirms that this member replaces that one. To give the data to this member, run: %s", survey.MemberID, name, acceptCommand(s.namespace, s.name, s.volume))}
 		if s.record.Spent != "" && s.record.Spent == s.volume {
@@ -136,7 +136,7 @@ func withSoundData(s *startupState) step {
 	if sameURLs(m.PeerURLs, s.peerURLs) {
 		return step{do: doStart}
 	}
-	if m.Name != s.name && !unstarted(m) {
+	if m.Name != s.name && !isUnstarted(m) {
 		// Two pods would be the same member, even if a user has accepted the volume. The member list must have this member's URLs first.
 		return step{do: doWait, at: lifecycle.New, reason: v1alpha1.ReasonVolumeMismatch,
 			message: fmt.Sprintf("the data belongs to member %s (%s), whose peer URLs are %s", m.ID, m.Name, strings.Join(m.PeerURLs, " and "))}
@@ -148,13 +148,13 @@ func withSoundData(s *startupState) step {
 	return step{do: doStart}
 }
 
-// another returns the name of the other member that owns this data, according to the member list stored in the data. It returns an empty
+// otherDataOwner returns the name of the other member that owns this data, according to the member list stored in the data. It returns an empty
 // string if no other member owns the data. The check applies only while no quorum confirms the membership. Without the check, two pods
 // could be the same member, or a directory restored to several volumes could start several separate clusters.
 //
 // By default, etcdutl restores data with neither this member's name nor its URL. Only the first member by name may start with such data.
 // The other members treat the data as taken.
-func (s *startupState) another() string {
+func (s *startupState) otherDataOwner() string {
 	if s.alone || s.cluster.confirmed {
 		return ""
 	}

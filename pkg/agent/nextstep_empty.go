@@ -24,12 +24,12 @@ func empty(s *startupState) step {
 		return step{do: doFindCluster}
 	}
 	confirmed := s.cluster != nil && s.cluster.confirmed
-	if f := s.record.Bootstrap; f != nil && s.mayBootstrap() {
+	if f := s.record.Bootstrap; f != nil && s.canBootstrap() {
 		// Continue a bootstrap that was interrupted before etcd wrote a log.
-		if s.permitUsed == f.Permit && (!confirmed || s.listedUnstarted()) {
+		if s.permitUsed == f.Permit && (!confirmed || s.isListedAsUnstarted()) {
 			return step{do: doBootstrap, permit: f.Permit, members: f.InitialCluster}
 		}
-		if s.api == apiAway && !confirmed {
+		if s.api == apiUnreachable && !confirmed {
 			return noPermit("the bootstrap was interrupted, and the API server can't be reached to verify its permit")
 		}
 	}
@@ -37,30 +37,30 @@ func empty(s *startupState) step {
 		return join(s)
 	}
 	p := s.permit
-	if p != nil && p.Permit == s.void {
-		return noPermit("%s", s.whyVoid)
+	if p != nil && p.Permit == s.invalidPermit {
+		return noPermit("%s", s.whyPermitInvalid)
 	}
 	switch {
-	case s.api == apiAway:
+	case s.api == apiUnreachable:
 		return noPermit("the data directory is empty, and the API server can't be reached to read the bootstrap permit")
 	case s.api == apiNone:
 		return noPermit("the data directory is empty, and this pod has no EtcdMember. Create one with: %s", adoptCommand(s.namespace))
 	case p == nil:
-		return noPermit("the data directory is empty, and spec.bootstrap has no permit to bootstrap a cluster. The member cannot join a cluster, because %s", s.noCluster())
+		return noPermit("the data directory is empty, and spec.bootstrap has no permit to bootstrap a cluster. The member cannot join a cluster, because %s", s.whyNoCluster())
 	case s.permitUsed == p.Permit || (s.permitUsed != "" && s.clusterID != ""):
 		return noPermit("the data directory is empty, and permit %s has been used, so a second cluster is never bootstrapped. The member cannot rejoin, because %s",
-			s.permitUsed, s.noCluster())
-	case !s.mayBootstrap():
+			s.permitUsed, s.whyNoCluster())
+	case !s.canBootstrap():
 		return noPermit("the data directory is empty, and the member was in cluster %s, so a second cluster is never bootstrapped. The member cannot rejoin, because %s",
-			s.knownCluster(), s.noCluster())
+			s.knownCluster(), s.whyNoCluster())
 	case !slices.Contains(p.InitialCluster, s.name):
 		return noPermit("spec.bootstrap names %s, but this member is %s", strings.Join(p.InitialCluster, ", "), s.name)
 	}
 	return step{do: doUsePermit, permit: p.Permit, members: p.InitialCluster}
 }
 
-// mayBootstrap reports whether the member has never been in a cluster, according to both the volume and the API.
-func (s *startupState) mayBootstrap() bool { return s.knownCluster() == "" }
+// canBootstrap reports whether the member has never been in a cluster, according to both the volume and the API.
+func (s *startupState) canBootstrap() bool { return s.knownCluster() == "" }
 
 func (s *startupState) knownCluster() v1alpha1.EtcdID {
 	if m := s.record.Marker; m != nil && m.ClusterID != "" {
@@ -69,12 +69,12 @@ func (s *startupState) knownCluster() v1alpha1.EtcdID {
 	return s.clusterID
 }
 
-// notEmpty explains why another initial member may have data, based on the status that the member published after getting the permit. It
+// whyNotEmpty explains why another initial member may have data, based on the status that the member published after getting the permit. It
 // returns an empty string if the member has no data. m is nil if the EtcdMember does not exist.
 //
 // A cluster that never published a status may have lost some volumes. The empty members must not start a second cluster beside the
 // remaining members.
-func notEmpty(name string, permit v1alpha1.UID, m *v1alpha1.EtcdMember) string {
+func whyNotEmpty(name string, permit v1alpha1.UID, m *v1alpha1.EtcdMember) string {
 	switch {
 	case m == nil:
 		return "EtcdMember " + name + " is gone: the permit needs all initial members"
@@ -82,7 +82,7 @@ func notEmpty(name string, permit v1alpha1.UID, m *v1alpha1.EtcdMember) string {
 		return "" // The member had no data when the permit was used.
 	case len(m.Status.Transitions) == 0 || m.Spec.Bootstrap == nil || m.Spec.Bootstrap.Permit != permit || m.Status.ObservedGeneration < m.Generation:
 		return "waiting until " + name + " reports that it has no data. The pod of that member must be running"
-	case m.Status.ClusterID != "" || !saysEmpty(m.Status.Transitions):
+	case m.Status.ClusterID != "" || !hasAlwaysBeenEmpty(m.Status.Transitions):
 		return fmt.Sprintf("%s may have data of a cluster, and a second cluster is never bootstrapped. That member is %s: %s",
 			name, history(m.Status.Transitions).Last(), readyMessage(m))
 	default:
@@ -90,9 +90,9 @@ func notEmpty(name string, permit v1alpha1.UID, m *v1alpha1.EtcdMember) string {
 	}
 }
 
-// saysEmpty reports whether a member has only ever been in state New, and is there for lack of data. A member that was in any other state
+// hasAlwaysBeenEmpty reports whether a member has only ever been in state New, and is there for lack of data. A member that was in any other state
 // has had data, even if the data is gone.
-func saysEmpty(h history) bool {
+func hasAlwaysBeenEmpty(h history) bool {
 	if slices.ContainsFunc(h, func(t v1alpha1.Transition) bool { return t.State != v1alpha1.StateNew }) {
 		return false
 	}
@@ -106,26 +106,26 @@ func readyMessage(m *v1alpha1.EtcdMember) string {
 	return "no reason is published"
 }
 
-// noCluster explains why there is no cluster to join.
-func (s *startupState) noCluster() string {
+// whyNoCluster explains why there is no cluster to join.
+func (s *startupState) whyNoCluster() string {
 	if s.cluster == nil || len(s.cluster.asked) == 0 {
 		return "no other member is known"
 	}
 	return s.cluster.whyUnconfirmed
 }
 
-// listedUnstarted reports whether this member is listed as a voter that has never started, which means a late initial member. The ID must
+// isListedAsUnstarted reports whether this member is listed as a voter that has never started, which means a late initial member. The ID must
 // be the one derived from the permit. A different ID means that the others bootstrapped with another token, and this member would start a
 // separate cluster.
-func (s *startupState) listedUnstarted() bool {
+func (s *startupState) isListedAsUnstarted() bool {
 	return slices.ContainsFunc(s.cluster.members, func(m etcd.Member) bool {
-		return unstarted(m) && !m.Learner && m.ID == s.initialID && sameURLs(m.PeerURLs, s.peerURLs)
+		return isUnstarted(m) && !m.Learner && m.ID == s.initialID && sameURLs(m.PeerURLs, s.peerURLs)
 	})
 }
 
-// unstarted reports whether the member has never started. A member publishes client URLs at the first start. The name is no evidence,
+// isUnstarted reports whether the member has never started. A member publishes client URLs at the first start. The name is no evidence,
 // because an initial member has a name earlier.
-func unstarted(m etcd.Member) bool { return len(m.ClientURLs) == 0 }
+func isUnstarted(m etcd.Member) bool { return len(m.ClientURLs) == 0 }
 
 // join decides for an empty member whose cluster has a leader.
 func join(s *startupState) step {
@@ -140,14 +140,14 @@ func join(s *startupState) step {
 				"Only if the new cluster replaces the old one, for example after a restore, delete this member's %s", known, s.cluster.clusterID, gone)}
 	}
 	p := s.permit
-	usable := p != nil && p.Permit != s.void && s.permitUsed != p.Permit
-	if usable && s.mayBootstrap() && s.listedUnstarted() && slices.Contains(p.InitialCluster, s.name) {
+	usable := p != nil && p.Permit != s.invalidPermit && s.permitUsed != p.Permit
+	if usable && s.canBootstrap() && s.isListedAsUnstarted() && slices.Contains(p.InitialCluster, s.name) {
 		return step{do: doUsePermit, permit: p.Permit, members: p.InitialCluster}
 	}
 	if id := s.record.Joining; id != "" {
 		for _, m := range s.cluster.members {
 			// Only a learner may start empty. A voter has received the leader's log, and that copy is gone.
-			if idOf(m.ID) == id && unstarted(m) && m.Learner {
+			if idOf(m.ID) == id && isUnstarted(m) && m.Learner {
 				pending.do = doStart
 				return pending
 			}
@@ -167,7 +167,7 @@ func join(s *startupState) step {
 	case membership.OtherLearner:
 		m := s.cluster.members[i]
 		name := m.Name
-		if unstarted(m) {
+		if isUnstarted(m) {
 			name = "not started yet, at " + strings.Join(m.PeerURLs, " and ")
 		}
 		pending.message = fmt.Sprintf("waiting until %s (%s) is promoted, because only one learner at a time can join. "+

@@ -75,13 +75,13 @@ func TestNextStep(t *testing.T) {
 		{name: "sound after a clean end, keys not compared", s: startupState{contents: contents(datadir.Present), record: record{Clean: ended}, check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart, uncompared: true},
 		{name: "sound after a crash, no member to compare with", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: silent}, do: doStart, uncompared: true},
 		{name: "a majority has other keys", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third), compared: &comparison{against: "other keys"}}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", message: "other keys"},
-		{name: "a volume that was rolled back", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 8}}, promised: 10, promisedBy: "a0", cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "entry 9", check: func(s step) bool { return s.kept == "RolledBack" }},
-		{name: "a volume that was rolled back, no quorum elsewhere", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, promised: 10, promisedBy: "a0", cluster: silent}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "published entry 10"},
-		{name: "the only member's volume was rolled back", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, promised: 10, promisedBy: "a0", alone: true, volume: "vol-1"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "accept-volume=vol-1"},
-		{name: "the only member's volume was rolled back, and a person has accepted it", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, promised: 10, promisedBy: "a0", alone: true, accepted: true}, do: doStart},
-		{name: "what another self was published with", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, promised: 10, promisedBy: "a9", cluster: confirmedBy(self, other, third)}, do: doStart},
-		{name: "applied further than its log", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 10}}, promised: 9, promisedBy: "a0", cluster: confirmedBy(self, other, third)}, do: doStart},
-		{name: "applied further than its log, which has lost its end", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 10}}, promised: 10, promisedBy: "a0", cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "entry 9", check: func(s step) bool { return s.kept == "RolledBack" }},
+		{name: "a volume that was rolled back", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 8}}, publishedIndex: 10, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "entry 9", check: func(s step) bool { return s.kept == "RolledBack" }},
+		{name: "a volume that was rolled back, no quorum elsewhere", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a0", cluster: silent}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "published entry 10"},
+		{name: "the only member's volume was rolled back", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a0", alone: true, volume: "vol-1"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "accept-volume=vol-1"},
+		{name: "the only member's volume was rolled back, and a person has accepted it", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a0", alone: true, accepted: true}, do: doStart},
+		{name: "what another self was published with", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a9", cluster: confirmedBy(self, other, third)}, do: doStart},
+		{name: "applied further than its log", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 10}}, publishedIndex: 9, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doStart},
+		{name: "applied further than its log, which has lost its end", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 10}}, publishedIndex: 10, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "entry 9", check: func(s step) bool { return s.kept == "RolledBack" }},
 		{name: "sound data of another member", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa1}}, cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "belongs to member a1 (main-1)"},
 		{name: "sound data of another member that has given way", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa1}}, cluster: confirmedBy(etcd.Member{ID: 0xa1, Name: "main-1", PeerURLs: []string{ownURL}, ClientURLs: served}, third)}, do: doStart},
 		{name: "sound data, a learner's peer URLs have changed", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(etcd.Member{ID: 0xa0, Learner: true, PeerURLs: []string{"https://x:2380"}}, other)}, do: doStart},
@@ -127,8 +127,8 @@ func TestNextStep(t *testing.T) {
 		{name: "another cluster answers, by the volume's marker", check: func(s step) bool {
 			return strings.Contains(s.message, ", delete this member's PVC, pod and EtcdMember")
 		}, s: startupState{contents: contents(datadir.Empty), record: record{Marker: &marker{ClusterID: "c9"}}, cluster: confirmedBy(other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
-		{name: "a permit that is void", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, void: "p", whyVoid: "no bootstrap record", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "no bootstrap record"},
-		{name: "a late initial member whose permit is void", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, void: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "a permit that is void", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, invalidPermit: "p", whyPermitInvalid: "no bootstrap record", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "no bootstrap record"},
+		{name: "a late initial member whose permit is void", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, invalidPermit: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
 		{name: "has lost its volume", s: startupState{contents: contents(datadir.Empty), api: apiKnown, clusterID: "c1", cluster: confirmedBy(self, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", check: func(s step) bool { return s.id == 0xa0 }},
 		{name: "has lost its volume after a permit that is used", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
 		{name: "no room, and a former self", s: startupState{contents: contents(datadir.Empty), api: apiKnown, available: 1 << 20, cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "has 1Mi left"},
@@ -172,7 +172,7 @@ func TestNextStepNever(t *testing.T) {
 		for _, check := range checks {
 			for _, rec := range records {
 				for _, cl := range clusters {
-					for _, api := range []apiKnowledge{apiAway, apiNone, apiKnown} {
+					for _, api := range []apiKnowledge{apiUnreachable, apiNone, apiKnown} {
 						for _, permit := range []*v1alpha1.BootstrapPermit{nil, aPermit} {
 							for _, used := range []v1alpha1.UID{"", "p", "o"} {
 								for _, id := range []v1alpha1.EtcdID{"", "c1"} {
@@ -194,7 +194,7 @@ func TestNextStepNever(t *testing.T) {
 												s.compared.against = "x"
 											}
 										} else if flags&32 != 0 {
-											s.promised, s.promisedBy = 10, "a0"
+											s.publishedIndex, s.publishedID = 10, "a0"
 										}
 										all++
 										got := nextStep(s)
@@ -254,7 +254,7 @@ func forbidden(s *startupState, got step) string {
 		return "starts with data that is not known to be sound"
 	case got.do == doStart && has && s.record.Clean == nil && confirmed && s.compared == nil:
 		return "starts after a crash without comparing its keys"
-	case starts && has && !s.alone && s.promised > s.check.survey.LastIndex:
+	case starts && has && !s.alone && s.publishedIndex > s.check.survey.LastIndex:
 		return "starts with an older state of its volume"
 	case (got.do == doRemove || got.do == doAdd || starts && !has) && confirmed && s.knownCluster() != "" && s.knownCluster() != idOf(s.cluster.clusterID):
 		return "joins another cluster"
@@ -325,7 +325,7 @@ func TestUnnamedDataOnAll(t *testing.T) {
 func TestWholeClusterBroughtBack(t *testing.T) {
 	for _, accepted := range []bool{false, true} {
 		got := nextStep(&startupState{name: "main-0", peerURLs: []string{ownURL}, available: -1, api: apiKnown, contents: contents(datadir.Present), compared: &comparison{},
-			check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9}}, promised: 1000, promisedBy: "a0", cluster: silent, accepted: accepted, volume: "vol-1"})
+			check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9}}, publishedIndex: 1000, publishedID: "a0", cluster: silent, accepted: accepted, volume: "vol-1"})
 		if got.do == doWait && !strings.Contains(got.message, "delete") && !strings.Contains(got.message, "annotate") {
 			t.Errorf("accepted=%v: it waits for ever, and says no way out: %s", accepted, got.message)
 		}
@@ -334,11 +334,11 @@ func TestWholeClusterBroughtBack(t *testing.T) {
 	// Nor does it help to delete the EtcdMember, which owns nothing: the agent publishes again what the former one had.
 	at := time.Now()
 	c := runningCore(at)
-	c.see(edm(func(m *v1alpha1.EtcdMember) {
+	c.setObject(edm(func(m *v1alpha1.EtcdMember) {
 		m.Status = v1alpha1.EtcdMemberStatus{ID: "a0", ClusterID: "c1", Raft: &v1alpha1.RaftStatus{Index: 1000}, PublishedBy: &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent}}
 	}), at)
-	c.see(nil, at)
-	c.see(edm(func(m *v1alpha1.EtcdMember) { m.UID = "another" }), at)
+	c.setObject(nil, at)
+	c.setObject(edm(func(m *v1alpha1.EtcdMember) { m.UID = "another" }), at)
 	if d, ok := c.draft(at); ok && d.Status.Raft != nil && d.Status.ID == "a0" {
 		t.Errorf("the new EtcdMember gets ID %s and raft index %d of the former one, by which the data is too old again", d.Status.ID, d.Status.Raft.Index)
 	}
@@ -379,7 +379,7 @@ func TestNotEmpty(t *testing.T) {
 		{"it is yet to be given the permit", but(member("NoPermit"), func(m *v1alpha1.EtcdMember) { m.Spec.Bootstrap = nil }), "waiting until main-2 reports"},
 		{"it is not there", nil, "EtcdMember main-2 is gone"},
 	} {
-		if got := notEmpty("main-2", aPermit.Permit, test.other); !strings.Contains(got, test.want) || (got == "") != (test.want == "") {
+		if got := whyNotEmpty("main-2", aPermit.Permit, test.other); !strings.Contains(got, test.want) || (got == "") != (test.want == "") {
 			t.Errorf("%s: %q, want %q", test.name, got, test.want)
 		}
 	}

@@ -33,8 +33,8 @@ type fileSystem struct {
 	readOnly bool
 }
 
-// serves reports whether a linearizable read succeeded after the status request.
-func (o *observation) serves() bool {
+// isServing reports whether a linearizable read succeeded after the status request.
+func (o *observation) isServing() bool {
 	return o.status != nil && !o.status.Learner && o.status.Leader != 0 && o.readErr == nil
 }
 

@@ -52,8 +52,8 @@ func (p *peers) find(ctx context.Context, check *check) *cluster {
 	return p.finder.find(ctx, p.addresses(check))
 }
 
-// none reports whether this member is known to be the only member.
-func (p *peers) none(check *check) bool { return p.pods != nil && len(p.addresses(check)) == 0 }
+// isOnlyMember reports whether this member is known to be the only member.
+func (p *peers) isOnlyMember(check *check) bool { return p.pods != nil && len(p.addresses(check)) == 0 }
 
 // addresses returns the client URLs of all known other members, by name. The sources are the data itself, the last member list,
 // --member-urls and the API, and a later source overrides an earlier one. etcd's --initial-cluster is used only for members that have no

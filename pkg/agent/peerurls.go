@@ -15,9 +15,9 @@ import (
 // lookupTimeout bounds how long DNS can delay a member's start.
 const lookupTimeout = 5 * time.Second
 
-// mayAdvertise reports whether the member's entry may be updated to the peer URLs from etcd's flags. If all entries got unreachable URLs,
+// canAdvertise reports whether the member's entry may be updated to the peer URLs from etcd's flags. If all entries got unreachable URLs,
 // no quorum would be left to correct them.
-func (l *localMember) mayAdvertise(ctx context.Context, entry etcd.Member) bool {
+func (l *localMember) canAdvertise(ctx context.Context, entry etcd.Member) bool {
 	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
 	err := checkPeerURLs(entry.PeerURLs, l.command.AdvertisePeers, l.command.ListenPeers, func(host string) error {

@@ -80,8 +80,8 @@ func (c *memberSyncer) awaitPromotion(ctx context.Context) {
 	})
 }
 
-// restored marks a running restoration as succeeded, because a learner that has become a voter has all data.
-func (c *memberSyncer) restored() {
+// finishRestoration marks a running restoration as succeeded, because a learner that has become a voter has all data.
+func (c *memberSyncer) finishRestoration() {
 	if r := c.core.facts().LastRestoration; r == nil || r.Status != v1alpha1.OutcomeInProgress {
 		return
 	}

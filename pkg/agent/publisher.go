@@ -76,7 +76,7 @@ func (p *publisher) run(ctx context.Context) {
 		default:
 			failures++
 			delay := backoff(failures)
-			p.complain(err, failures, delay)
+			p.logFailure(err, failures, delay)
 			if !sleep.For(ctx, delay) {
 				return
 			}
@@ -120,12 +120,12 @@ func (p *publisher) publish(ctx context.Context, why string) error {
 // because the API server ignores the UID when a status is applied. That is harmless, because the new object also belongs to this member.
 func (p *publisher) forget(draft *v1alpha1.EtcdMember) {
 	p.log.Info("The EtcdMember is gone or was replaced", "member", draft.Name)
-	p.core.see(nil, time.Now())
+	p.core.setObject(nil, time.Now())
 	p.gone()
 }
 
-// complain logs the first failure, and then the second, fourth, eighth and so on.
-func (p *publisher) complain(err error, failures int, delay time.Duration) {
+// logFailure logs the first failure, and then the second, fourth, eighth and so on.
+func (p *publisher) logFailure(err error, failures int, delay time.Duration) {
 	if failures&(failures-1) != 0 {
 		return
 	}

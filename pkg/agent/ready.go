@@ -17,15 +17,15 @@ type verdict struct {
 	status  metav1.ConditionStatus
 	reason  string
 	message string
-	// passing marks a failure that may be transient, for example because of load or an election. Such a failure counts only if it persists.
-	passing bool
+	// transient marks a failure that may be transient, for example because of load or an election. Such a failure counts only if it persists.
+	transient bool
 }
 
 // same reports whether two verdicts have the same status and reason.
 func (v verdict) same(o verdict) bool { return v.status == o.status && v.reason == o.reason }
 
-// judge evaluates a single observation.
-func judge(o *observation) verdict {
+// evaluateObservation evaluates a single observation.
+func evaluateObservation(o *observation) verdict {
 	switch err := o.statusErr; {
 	case etcd.IsPermissionDenied(err):
 		return verdict{metav1.ConditionUnknown, v1alpha1.ReadyReasonPermissionDenied,
@@ -50,14 +50,14 @@ func judge(o *observation) verdict {
 	}
 }
 
-// believeAfter is how many consecutive observations must show a transient failure before it is published. One slow response is not an
+// failureThreshold is how many consecutive observations must show a transient failure before it is published. One slow response is not an
 // outage.
-const believeAfter = 2
+const failureThreshold = 2
 
 // readiness combines the verdicts on single observations into one that does not flap.
 type readiness struct {
-	// believed is the published verdict. Its reason is empty until there are enough observations.
-	believed verdict
+	// current is the published verdict. Its reason is empty until there are enough observations.
+	current verdict
 	// failures counts consecutive observations with a transient failure. alike counts how many of the most recent ones have the same
 	// reason.
 	failures, alike int
@@ -68,15 +68,15 @@ type readiness struct {
 	answered time.Time
 }
 
-// consider processes one observation. A transient failure takes effect after believeAfter observations, and any other verdict immediately.
-// One transient failure replaces another after believeAfter observations with the new reason.
+// consider processes one observation. A transient failure takes effect after failureThreshold observations, and any other verdict immediately.
+// One transient failure replaces another after failureThreshold observations with the new reason.
 func (r *readiness) consider(o *observation) {
 	if o.status != nil {
 		r.answered = o.at
 	}
-	v := judge(o)
-	if !v.passing {
-		r.believed, r.failures, r.alike, r.lastReason = v, 0, 0, ""
+	v := evaluateObservation(o)
+	if !v.transient {
+		r.current, r.failures, r.alike, r.lastReason = v, 0, 0, ""
 		r.full = v.reason == v1alpha1.ReadyReasonAlarm && slices.Equal(etcd.OwnAlarms(o.status.Alarms, o.status.MemberID), []string{etcd.AlarmNoSpace})
 		return
 	}
@@ -85,26 +85,26 @@ func (r *readiness) consider(o *observation) {
 		r.lastReason, r.alike = v.reason, 0
 	}
 	r.alike++
-	failing := r.believed.passing
-	beginsToFail := !failing && r.failures >= believeAfter
-	failsSteadily := failing && (r.alike >= believeAfter || v.same(r.believed))
+	failing := r.current.transient
+	beginsToFail := !failing && r.failures >= failureThreshold
+	failsSteadily := failing && (r.alike >= failureThreshold || v.same(r.current))
 	if beginsToFail || failsSteadily {
-		r.believed = v
+		r.current = v
 	}
 }
 
 // message returns the verdict's message. If the member does not respond, the message also says how old the other published fields are.
 // knownFrom is when an earlier agent published those fields.
 func (r *readiness) message(knownFrom time.Time) string {
-	if r.believed.reason != v1alpha1.ReadyReasonNotAnswering {
-		return r.believed.message
+	if r.current.reason != v1alpha1.ReadyReasonNotAnswering {
+		return r.current.message
 	}
 	since := r.answered
 	if since.IsZero() {
 		since = knownFrom
 	}
 	if since.IsZero() {
-		return r.believed.message + ". The member has not responded to this agent yet. After a start, etcd responds only once there is a quorum"
+		return r.current.message + ". The member has not responded to this agent yet. After a start, etcd responds only once there is a quorum"
 	}
-	return fmt.Sprintf("%s; all other fields are as of %s", r.believed.message, since.UTC().Format(time.RFC3339))
+	return fmt.Sprintf("%s; all other fields are as of %s", r.current.message, since.UTC().Format(time.RFC3339))
 }

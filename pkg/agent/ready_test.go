@@ -36,8 +36,8 @@ func TestJudge(t *testing.T) {
 		}), metav1.ConditionFalse, "NoLeader", true}, // With reason Alarm it would count for the quorum.
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := judge(tc.look)
-			if v.status != tc.status || v.reason != tc.reason || v.passing != tc.passing || v.message == "" {
+			v := evaluateObservation(tc.look)
+			if v.status != tc.status || v.reason != tc.reason || v.transient != tc.passing || v.message == "" {
 				t.Errorf("got %+v: want %s/%s, passing %t, and a message", v, tc.status, tc.reason, tc.passing)
 			}
 			if pollResults[v.reason] == "" {
@@ -80,7 +80,7 @@ func TestReadiness(t *testing.T) {
 			got := ""
 			for i, l := range tc.looks {
 				r.consider(look[l](t0.Add(time.Duration(i) * 2 * time.Second)))
-				got += letter[r.believed.reason]
+				got += letter[r.current.reason]
 			}
 			if got != tc.want {
 				t.Errorf("looks %s: believed %s: want %s", tc.looks, got, tc.want)
@@ -128,16 +128,16 @@ func TestFullServes(t *testing.T) {
 		"a learner":        {answers(t0, lifecycle.Learner), false},
 	} {
 		c := &core{}
-		for range believeAfter {
+		for range failureThreshold {
 			c.ready.consider(tc.look)
 		}
-		if ok, why := c.serves(); ok != tc.serves || c.ready.believed.status != metav1.ConditionFalse {
+		if ok, why := c.isServing(); ok != tc.serves || c.ready.current.status != metav1.ConditionFalse {
 			t.Errorf("%s: serves: %t, %s", name, ok, why)
 		}
-		for range believeAfter {
+		for range failureThreshold {
 			c.ready.consider(frozen(t0))
 		}
-		if ok, _ := c.serves(); ok {
+		if ok, _ := c.isServing(); ok {
 			t.Errorf("%s, and then frozen: it serves", name)
 		}
 	}

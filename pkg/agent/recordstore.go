@@ -92,8 +92,8 @@ func (s *recordStore) change(change func(*record)) error {
 	return nil
 }
 
-// claim takes ownership of another member's volume.
-func (s *recordStore) claim() {
+// takeOwnership takes ownership of another member's volume.
+func (s *recordStore) takeOwnership() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.foreign = false

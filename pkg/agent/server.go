@@ -25,7 +25,7 @@ func newHandler(c *core, m *metrics, runsEtcd bool) http.Handler {
 	})
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) {
 		if runsEtcd {
-			if ok, why := c.serves(); !ok {
+			if ok, why := c.isServing(); !ok {
 				http.Error(w, "the member does not serve: "+why, http.StatusServiceUnavailable)
 				return
 			} else if !c.isObserving(time.Now()) {

@@ -17,8 +17,8 @@ type signals struct {
 // endsAgent says whether a signal ends the agent, and is not for etcd alone.
 func endsAgent(s os.Signal) bool { return s == syscall.SIGTERM || s == syscall.SIGINT }
 
-// pending says whether signals have arrived that are not handled yet.
-func (s *signals) pending() bool { return len(s.received) > 0 }
+// hasPending says whether signals have arrived that are not handled yet.
+func (s *signals) hasPending() bool { return len(s.received) > 0 }
 
 // end drains the signals that arrived while etcd was not running, and returns the signal that stops the agent, if any. Other signals are
 // discarded.
@@ -46,7 +46,7 @@ func (s *signals) interrupt(ctx context.Context) (context.Context, context.Cance
 			case <-ctx.Done():
 				return
 			case <-ticker.C:
-				if s.pending() {
+				if s.hasPending() {
 					cancel()
 					return
 				}

@@ -24,9 +24,9 @@ func jitter(d time.Duration) time.Duration {
 	return d - d/10 + rand.N(d/5)
 }
 
-// significant names the first differing field that justifies an immediate write, or returns an empty string. seen is the object's current
+// significantChange names the first differing field that justifies an immediate write, or returns an empty string. seen is the object's current
 // status rather than the agent's last write, so that changes by other writers are also corrected.
-func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
+func significantChange(want, seen *v1alpha1.EtcdMemberStatus) string {
 	switch common := lifecycle.ChangedField(want, seen); {
 	case seen.PublishedAt == nil || seen.PublishedBy == nil:
 		return "first publication"
@@ -36,7 +36,7 @@ func significant(want, seen *v1alpha1.EtcdMemberStatus) string {
 		return common
 	case volumeIdentity(want.Volume) != volumeIdentity(seen.Volume):
 		return "volume"
-	case crossedFull(want.Volume, seen.Volume):
+	case hasCrossedFullThreshold(want.Volume, seen.Volume):
 		return "volume.available"
 	case want.ObservedGeneration != seen.ObservedGeneration:
 		return "observedGeneration"
@@ -73,9 +73,9 @@ func isLeftToController(want, seen *v1alpha1.MemberActionStatus) bool {
 
 func sameTransitions(a, b []v1alpha1.Transition) bool { return slices.EqualFunc(a, b, lifecycle.Same) }
 
-// crossedFull reports whether free space has crossed 10% of the volume, below which doctor reports DataVolumeFull. A change of less than 1%
+// hasCrossedFullThreshold reports whether free space has crossed 10% of the volume, below which doctor reports DataVolumeFull. A change of less than 1%
 // is ignored, because a volume near the threshold would otherwise cause a write at every check.
-func crossedFull(want, seen *v1alpha1.Volume) bool {
+func hasCrossedFullThreshold(want, seen *v1alpha1.Volume) bool {
 	is, known := freeShare(want)
 	was, published := freeShare(seen)
 	crossed := (is < 0.1) != (was < 0.1)
@@ -101,8 +101,8 @@ func volumeIdentity(v *v1alpha1.Volume) string {
 	return strings.Join([]string{v.Claim, string(v.ClaimUID), v.Volume, v.VolumeHandle, v.StorageClass, readOnly}, "\x00")
 }
 
-// older says whether resource version a is before b. If they can't be compared, the one that arrived last counts as the newest.
-func older(a, b string) bool {
+// isOlderVersion says whether resource version a is before b. If they can't be compared, the one that arrived last counts as the newest.
+func isOlderVersion(a, b string) bool {
 	order, err := resourceversion.CompareResourceVersion(a, b)
 	return err == nil && order < 0
 }

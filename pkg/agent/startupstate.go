@@ -40,15 +40,15 @@ type startupState struct {
 	permit     *v1alpha1.BootstrapPermit
 	permitUsed v1alpha1.UID
 	clusterID  v1alpha1.EtcdID
-	// void is a permit that was found invalid, and whyVoid is the reason. void is empty if no such permit is known.
-	void    v1alpha1.UID
-	whyVoid string
+	// invalidPermit is a permit that was found invalid, and whyPermitInvalid is the reason. void is empty if no such permit is known.
+	invalidPermit    v1alpha1.UID
+	whyPermitInvalid string
 	// initialID is the ID that etcd gives this member when bootstrapping a cluster with the permit.
 	initialID etcd.ID
-	// promised is the last committed log index that was published for the member, or zero if unknown. promisedBy is the member's ID at that
+	// publishedIndex is the last committed log index that was published for the member, or zero if unknown. publishedID is the member's ID at that
 	// time.
-	promised   uint64
-	promisedBy v1alpha1.EtcdID
+	publishedIndex uint64
+	publishedID    v1alpha1.EtcdID
 	// volume is the annotation value that would accept the volume. accepted is true if a user has set that value and the value is not
 	// spent.
 	volume   string
@@ -61,9 +61,9 @@ type startupState struct {
 	changed string
 
 	contents *datadir.Contents
-	// looked is the fingerprint of the files when contents was determined.
-	looked *fingerprint
-	check  *check
+	// inspectedFiles is the fingerprint of the files when contents was determined.
+	inspectedFiles *fingerprint
+	check          *check
 	// alone says that no other member is known to exist.
 	alone   bool
 	cluster *cluster
@@ -77,8 +77,8 @@ type startupState struct {
 type apiKnowledge int
 
 const (
-	// apiAway means that the API server has not been reached.
-	apiAway apiKnowledge = iota
+	// apiUnreachable means that the API server has not been reached.
+	apiUnreachable apiKnowledge = iota
 	// apiNone means that this member has no EtcdMember.
 	apiNone
 	// apiKnown means that the EtcdMember has been read.
@@ -131,7 +131,7 @@ func (s *supervisor) refreshState() *startupState {
 	case answered:
 		state.api, state.permit, state.permitUsed = apiNone, nil, ""
 	default:
-		state.api, state.permit = apiAway, nil
+		state.api, state.permit = apiUnreachable, nil
 	}
 	var permit v1alpha1.UID
 	if state.record.Bootstrap != nil {
@@ -140,10 +140,10 @@ func (s *supervisor) refreshState() *startupState {
 		permit = state.permit.Permit
 	}
 	state.initialID, _ = s.command.InitialID(permit) // The bootstrap itself returns the error.
-	state.heldBy = s.hold.by(object)
+	state.heldBy = s.hold.syncHold(object)
 	state.heldForAnother = object != nil && object.Spec.Action == nil
 	state.mismatch = s.volume.mismatch(object)
-	state.alone = state.api == apiKnown && s.peers.none(state.check)
+	state.alone = state.api == apiKnown && s.peers.isOnlyMember(state.check)
 	return state
 }
 
@@ -154,9 +154,9 @@ func (s *supervisor) takeFromObject(object *v1alpha1.EtcdMember) {
 	state.api = apiKnown
 	state.permit = permitOf(object, s.pod, s.command.Name)
 	state.permitUsed, state.clusterID = object.Status.BootstrapPermitUsed, s.core.facts().ClusterID
-	state.promised, state.promisedBy = 0, object.Status.ID
+	state.publishedIndex, state.publishedID = 0, object.Status.ID
 	if raft := object.Status.Raft; raft != nil && raft.Index > 0 {
-		state.promised = uint64(raft.Index)
+		state.publishedIndex = uint64(raft.Index)
 	}
 	accepted := object.Annotations[v1alpha1.AnnotationAcceptVolume]
 	state.volume = cmp.Or(s.volume.expected(object).VolumeID, unnamedVolume)

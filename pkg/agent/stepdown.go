@@ -12,7 +12,7 @@ import (
 func (a *actor) statusOf(ctx context.Context, m etcd.Member) (*etcd.Status, error) {
 	why := []error{fmt.Errorf("member %s does not respond", m.ID)}
 	for _, u := range m.ClientURLs {
-		answer := a.finder.ask(ctx, u)
+		answer := a.finder.query(ctx, u)
 		if answer.err == nil && answer.status.MemberID == m.ID {
 			return answer.status, nil
 		}

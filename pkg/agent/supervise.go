@@ -92,7 +92,7 @@ type etcdRun struct {
 // only because of a hold.
 func (s *supervisor) supervise(ctx context.Context, p *etcdproc.Process) (again bool) {
 	r := &etcdRun{supervisor: s, process: p}
-	ticker := time.NewTicker(askEvery)
+	ticker := time.NewTicker(recheckInterval)
 	defer ticker.Stop()
 	caring, cancel := context.WithCancel(ctx)
 	var tasks sync.WaitGroup
@@ -117,13 +117,13 @@ func (s *supervisor) supervise(ctx context.Context, p *etcdproc.Process) (again 
 		if r.stopped != nil {
 			continue
 		}
-		r.answered = r.answered || s.core.answeredSinceStart()
+		r.answered = r.answered || s.core.hasRespondedSinceStart()
 		select {
 		case busy <- struct{}{}:
 			tasks.Go(func() {
 				defer func() { <-busy }()
 				s.memberSyncer.sync(caring, s.state.check)
-				if s.core.answeredSinceStart() {
+				if s.core.hasRespondedSinceStart() {
 					s.actor.whileRunning(caring)
 				}
 			})
@@ -163,11 +163,11 @@ func (r *etcdRun) check() {
 		r.mismatch = why
 		r.log.Error(nil, "The volume's marker says that the volume belongs to another member. etcd keeps running, but will not start on this volume again", "why", why)
 	}
-	if id := r.hold.by(object); id != "" && r.stopped == nil {
+	if id := r.hold.syncHold(object); id != "" && r.stopped == nil {
 		r.log.Info("Stopping etcd: the member is held", "action", id)
 		r.held, r.killAt = true, time.Now().Add(stopWithin)
 		if object != nil && object.Spec.Action != nil && object.Spec.Action.ID == id {
-			r.actor.answer(object.Spec.Action, action.Result{State: v1alpha1.OutcomeInProgress, Reason: action.ReasonHolding, Message: "stopping etcd"})
+			r.actor.publishResult(object.Spec.Action, action.Result{State: v1alpha1.OutcomeInProgress, Reason: action.ReasonHolding, Message: "stopping etcd"})
 		}
 		r.stop(syscall.SIGTERM, "held by action "+id+": stopping etcd")
 	}

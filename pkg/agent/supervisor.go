@@ -19,8 +19,8 @@ const (
 	// waitForAPI is how long a starting agent waits to learn from the API whether the member is held and which volume is mounted. After
 	// that time a member with data starts anyway, because etcd must not depend on the API server.
 	waitForAPI = 10 * time.Second
-	// askEvery is how often a waiting member checks again.
-	askEvery = 2 * time.Second
+	// recheckInterval is how often a waiting member checks again.
+	recheckInterval = 2 * time.Second
 )
 
 // memberAPI has the reads from the API server that run mode needs.
@@ -116,7 +116,7 @@ func (s *supervisor) bringUp(ctx context.Context) *etcdproc.Process {
 			s.record.load()
 		}
 		// Record the hold on the volume before reporting success, so that the hold survives a restart.
-		s.hold.by(s.object())
+		s.hold.syncHold(s.object())
 		stopped, cancel := s.signals.interrupt(ctx)
 		s.actor.whileStopped(stopped)
 		cancel()
@@ -138,7 +138,7 @@ func (s *supervisor) bringUp(ctx context.Context) *etcdproc.Process {
 		}
 		// A step that was interrupted by the context or a signal has not failed. The start of the loop handles both cases.
 		if err != nil && ctx.Err() == nil && !errors.Is(err, context.Canceled) {
-			s.waitAnew(ctx, state, err.Error())
+			s.waitAndForget(ctx, state, err.Error())
 		}
 	}
 }
@@ -149,9 +149,9 @@ func (s *supervisor) do(ctx context.Context, state *startupState, todo step) (*e
 	defer cancel()
 	switch todo.do {
 	case doWait:
-		s.waitAnew(ctx, state, todo.message)
+		s.waitAndForget(ctx, state, todo.message)
 		// The outcome of a comparison of the keys is valid for as long as the data is the same.
-		state.updated, state.void = false, ""
+		state.updated, state.invalidPermit = false, ""
 	case doInspect:
 		return nil, s.data.inspect(state)
 	case doValidate:
@@ -188,7 +188,7 @@ func (s *supervisor) do(ctx context.Context, state *startupState, todo step) (*e
 // awaitAPI waits up to waitForAPI for the API server to respond.
 func (s *supervisor) awaitAPI(ctx context.Context) {
 	deadline := time.Now().Add(waitForAPI)
-	for time.Now().Before(deadline) && ctx.Err() == nil && !s.signals.pending() {
+	for time.Now().Before(deadline) && ctx.Err() == nil && !s.signals.hasPending() {
 		_, answered := s.core.seen()
 		_, identified := s.core.mounted()
 		if answered && identified {
@@ -210,13 +210,13 @@ func (s *supervisor) wait(ctx context.Context, why string) {
 	defer cancel()
 	// The minimum delay keeps frequent changes from flooding the other members with queries.
 	if sleep.For(ctx, 200*time.Millisecond) {
-		sleep.Until(ctx, s.wake, time.Now().Add(jitter(askEvery)))
+		sleep.Until(ctx, s.wake, time.Now().Add(jitter(recheckInterval)))
 	}
 }
 
-// waitAnew waits, and then discards the facts that may be outdated, so that no step relies on them. These are the other members' responses
+// waitAndForget waits, and then discards the facts that may be outdated, so that no step relies on them. These are the other members' responses
 // and the state of the data, which a user may have repaired or removed.
-func (s *supervisor) waitAnew(ctx context.Context, state *startupState, why string) {
+func (s *supervisor) waitAndForget(ctx context.Context, state *startupState, why string) {
 	s.wait(ctx, why)
 	state.cluster = nil
 	if state.alone {

@@ -62,7 +62,7 @@ func newTestSupervisor(t *testing.T, api *clusterAPI, clients map[string][]strin
 	}
 	command.MemberURLs = clients
 	c, log, wake := runningCore(time.Now()), testLog(t), make(chan struct{}, 1)
-	c.see(edm(nil), time.Now())
+	c.setObject(edm(nil), time.Now())
 	f := &finder{log: log}
 	local := newLocalMember(c, api, command, f, newMetrics(), log, "main-0", "ns")
 	local.record.load()
@@ -157,7 +157,7 @@ func TestWaitingForRoom(t *testing.T) {
 		why := ""
 		for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
 			signal(wake)
-			if _, why = k.core.serves(); strings.Contains(why, part) {
+			if _, why = k.core.isServing(); strings.Contains(why, part) {
 				return
 			}
 		}
@@ -288,7 +288,7 @@ func TestAcceptedOnce(t *testing.T) {
 	version := 1
 	published := func(index int64, accepted string) {
 		version++
-		k.core.see(edm(func(m *v1alpha1.EtcdMember) {
+		k.core.setObject(edm(func(m *v1alpha1.EtcdMember) {
 			m.ResourceVersion, m.Annotations = strconv.Itoa(version), map[string]string{v1alpha1.AnnotationAcceptVolume: accepted}
 			m.Status = v1alpha1.EtcdMemberStatus{ID: idOf(ownID), Raft: &v1alpha1.RaftStatus{Index: index}}
 		}), time.Now())
@@ -327,7 +327,7 @@ func TestHeldByTheVolume(t *testing.T) {
 		}
 		return nil
 	}
-	k.core.see(edm(func(m *v1alpha1.EtcdMember) {
+	k.core.setObject(edm(func(m *v1alpha1.EtcdMember) {
 		m.ResourceVersion, m.Spec.Action = "2", &v1alpha1.MemberAction{ID: "h", Type: v1alpha1.MemberActionHold}
 	}), time.Now())
 	ctx, cancel := context.WithCancel(t.Context())
@@ -353,7 +353,7 @@ func TestInterruptedVerification(t *testing.T) {
 		if !down {
 			k.core.setStarted(ownID, time.Now())
 		}
-		k.core.see(edm(func(m *v1alpha1.EtcdMember) {
+		k.core.setObject(edm(func(m *v1alpha1.EtcdMember) {
 			m.ResourceVersion, m.Spec.Action = "2", &v1alpha1.MemberAction{ID: "v", Type: v1alpha1.MemberActionVerify}
 		}), time.Now())
 		k.actor.whileRunning(t.Context())
@@ -370,7 +370,7 @@ func TestInterruptedVerification(t *testing.T) {
 // TestUnknownAction: an action that this agent does not support is answered, so that no client waits for it.
 func TestUnknownAction(t *testing.T) {
 	k, _ := newTestSupervisor(t, &clusterAPI{}, nil)
-	k.core.see(edm(func(m *v1alpha1.EtcdMember) {
+	k.core.setObject(edm(func(m *v1alpha1.EtcdMember) {
 		m.ResourceVersion, m.Spec.Action = "2", &v1alpha1.MemberAction{ID: "a", Type: "OfAnotherYear"}
 	}), time.Now())
 	k.actor.whileRunning(t.Context())
@@ -386,13 +386,13 @@ func TestHoldOutlivesItsObject(t *testing.T) {
 	asked := edm(func(m *v1alpha1.EtcdMember) {
 		m.Spec.Action = &v1alpha1.MemberAction{ID: "restore-1", Type: v1alpha1.MemberActionHold}
 	})
-	if got := k.hold.by(asked); got != "restore-1" {
+	if got := k.hold.syncHold(asked); got != "restore-1" {
 		t.Fatalf("held by %q", got)
 	}
-	if got := k.hold.by(nil); got != "restore-1" {
+	if got := k.hold.syncHold(nil); got != "restore-1" {
 		t.Fatalf("held by %q while there is no EtcdMember", got)
 	}
-	if got := k.hold.by(edm(func(m *v1alpha1.EtcdMember) { m.UID = "another" })); got == "" {
+	if got := k.hold.syncHold(edm(func(m *v1alpha1.EtcdMember) { m.UID = "another" })); got == "" {
 		t.Error("it is released, and etcd is started")
 	}
 }

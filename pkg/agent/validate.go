@@ -37,7 +37,7 @@ func (d *dataChecker) inspect(s *startupState) error {
 		return err
 	}
 	s.contents, s.check, s.compared = &contents, nil, nil
-	s.looked, err = d.fingerprint()
+	s.inspectedFiles, err = d.fingerprint()
 	if contents != datadir.Present {
 		d.core.forgetMember(time.Now())
 	}
@@ -46,7 +46,7 @@ func (d *dataChecker) inspect(s *startupState) error {
 	case err != nil:
 		s.changed = err.Error()
 	default:
-		s.changed = s.record.Clean.differs(s.looked)
+		s.changed = s.record.Clean.differs(s.inspectedFiles)
 	}
 	return nil
 }
@@ -58,7 +58,7 @@ func (d *dataChecker) dropIfChanged(s *startupState) {
 	}
 	now, err := d.fingerprint()
 	readable := *s.contents == datadir.Present && (s.check == nil || s.check.err == nil)
-	if readable && err == nil && s.looked != nil && s.looked.differs(now) == "" {
+	if readable && err == nil && s.inspectedFiles != nil && s.inspectedFiles.differs(now) == "" {
 		return
 	}
 	s.contents = nil

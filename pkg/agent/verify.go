@@ -14,7 +14,7 @@ import (
 func (a *actor) verifyStopped(ctx context.Context, asked *v1alpha1.MemberAction) {
 	contents, err := datadir.Look(*a.paths)
 	if err == nil && contents != datadir.Present {
-		a.answer(asked, action.Failed(action.ReasonFailed, "there is no data to verify"))
+		a.publishResult(asked, action.Failed(action.ReasonFailed, "there is no data to verify"))
 		return
 	}
 	_, err = datadir.Full(ctx, *a.paths)
@@ -25,10 +25,10 @@ func (a *actor) verifyStopped(ctx context.Context, asked *v1alpha1.MemberAction)
 	switch {
 	case errors.As(err, &corrupt):
 		a.core.setCorrupt(corrupt.Error(), time.Now())
-		a.answer(asked, action.Failed(v1alpha1.ReasonDBCorruptionDetected, corrupt.Error()))
+		a.publishResult(asked, action.Failed(v1alpha1.ReasonDBCorruptionDetected, corrupt.Error()))
 		return
 	case err != nil:
-		a.answer(asked, action.Failed(action.ReasonFailed, err.Error()))
+		a.publishResult(asked, action.Failed(action.ReasonFailed, err.Error()))
 		return
 	}
 	hash, compacted, revision, err := datadir.Hash(ctx, *a.paths, 0)
@@ -36,10 +36,10 @@ func (a *actor) verifyStopped(ctx context.Context, asked *v1alpha1.MemberAction)
 		return
 	}
 	if err != nil {
-		a.answer(asked, action.Failed(action.ReasonFailed, "the data is intact, but the keys could not be hashed: "+err.Error()))
+		a.publishResult(asked, action.Failed(action.ReasonFailed, "the data is intact, but the keys could not be hashed: "+err.Error()))
 		return
 	}
 	result := action.Succeeded(action.ReasonVerified, "every page, key and WAL record of the stopped member is intact")
 	result.Hash = &etcd.Hash{Hash: hash, HashRevision: revision, CompactRevision: compacted}
-	a.answer(asked, result)
+	a.publishResult(asked, result)
 }

@@ -67,7 +67,7 @@ func (g *volumeGuard) mismatch(object *v1alpha1.EtcdMember) string {
 		_, why := g.compare(expected)
 		return why
 	}
-	if !g.core.answeredSinceStart() {
+	if !g.core.hasRespondedSinceStart() {
 		// Compare the cluster ID only until etcd responds, because the ID of a running etcd is authoritative. A user may have installed
 		// other data, such as a backup, and memberSyncer then updates the marker.
 		expected.ClusterID = g.core.facts().ClusterID
@@ -95,7 +95,7 @@ func (g *volumeGuard) accept(accepted string, expected marker) {
 		}
 	case accepted != "" && accepted == expected.VolumeID && accepted != rec.Accepted && rec.Marker.differs(expected) != "":
 		g.log.Info("Accepting the volume for this member, as the annotation requests", "annotation", v1alpha1.AnnotationAcceptVolume, "volume", accepted, "was", rec.Marker)
-		g.record.claim()
+		g.record.takeOwnership()
 		if err := g.record.change(func(r *record) { r.Marker, r.Accepted = &expected, accepted }); err != nil {
 			g.log.Error(err, "Writing the volume's marker")
 		}

@@ -64,9 +64,9 @@ func newMover(c changes, dirs []string) (*mover, error) {
 		}
 		data := m.roots[0].dir
 		switch {
-		case within(dir, data):
+		case isWithin(dir, data):
 			continue // The directory moves with the data directory.
-		case within(data, dir):
+		case isWithin(data, dir):
 			return nil, fmt.Errorf("the data directory %s is inside the WAL directory %s, which etcd deletes when creating a new WAL. Move one of the directories", data, dir)
 		}
 		// etcd creates a new log beside the old one, and may have been interrupted.
@@ -76,8 +76,8 @@ func newMover(c changes, dirs []string) (*mover, error) {
 	return m, nil
 }
 
-// within reports whether path is dir or is below dir.
-func within(path, dir string) bool {
+// isWithin reports whether path is dir or is below dir.
+func isWithin(path, dir string) bool {
 	rel, err := filepath.Rel(dir, path)
 	return err == nil && rel != ".." && !strings.HasPrefix(rel, ".."+string(filepath.Separator))
 }
@@ -104,7 +104,7 @@ func (m *mover) quarantine(reason string, now time.Time, most int) (Kept, error)
 			return Kept{}, m.failed("reading "+r.dir, err)
 		}
 		found = found || len(names) > 0
-		if err := r.oneVolume(names); err != nil {
+		if err := r.checkSameVolume(names); err != nil {
 			return Kept{}, m.failed("nothing was moved", err)
 		}
 	}
@@ -138,8 +138,8 @@ func (m *mover) quarantine(reason string, now time.Time, most int) (Kept, error)
 	return m.kept(name)
 }
 
-// oneVolume makes sure that all entries are on the root's file system, so that they can be renamed.
-func (r root) oneVolume(names []string) error {
+// checkSameVolume makes sure that all entries are on the root's file system, so that they can be renamed.
+func (r root) checkSameVolume(names []string) error {
 	var dir syscall.Stat_t
 	if err := syscall.Lstat(r.dir, &dir); err != nil {
 		if errors.Is(err, fs.ErrNotExist) {

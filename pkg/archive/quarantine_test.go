@@ -352,10 +352,10 @@ func TestUnwritable(t *testing.T) {
 // TestOtherVolume: what is mounted in a data directory can't be moved.
 func TestOtherVolume(t *testing.T) {
 	r := root{dir: "/"}
-	if err := r.oneVolume([]string{"proc"}); err == nil || !strings.Contains(err.Error(), "/proc") {
+	if err := r.checkSameVolume([]string{"proc"}); err == nil || !strings.Contains(err.Error(), "/proc") {
 		t.Errorf("%v", err)
 	}
-	if err := r.oneVolume([]string{filepath.Base(os.Args[0]) + "-none"}); !errors.Is(err, fs.ErrNotExist) {
+	if err := r.checkSameVolume([]string{filepath.Base(os.Args[0]) + "-none"}); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("%v", err)
 	}
 }

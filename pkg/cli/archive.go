@@ -93,7 +93,7 @@ func (o *archiveOptions) archivesOf(ctx context.Context, clusters []model.Cluste
 		o.warn("%s %v%s", p.Subject, p.Err, kubeapi.Hint(p.Err))
 	}
 	return slices.DeleteFunc(all, func(a model.Archive) bool {
-		return len(o.clusters) > 0 && !slices.ContainsFunc(o.clusters, func(c clusterArg) bool { return c.matches(foundCluster{key: a.Cluster, set: true}) })
+		return len(o.clusters) > 0 && !slices.ContainsFunc(o.clusters, func(c clusterArg) bool { return c.matches(foundCluster{key: a.Cluster, hasStatefulSet: true}) })
 	}), nil
 }
 
@@ -106,7 +106,7 @@ func (o *archiveOptions) find(ctx context.Context, name string) (model.Archive, 
 	if i := slices.IndexFunc(all, func(a model.Archive) bool { return a.Name == name }); i >= 0 {
 		return all[i], nil
 	}
-	return model.Archive{}, fmt.Errorf("no archive %s%s; see '%s'", name, o.where(), advice.Plugin("archive list -A"))
+	return model.Archive{}, fmt.Errorf("no archive %s%s; see '%s'", name, o.scopeSuffix(), advice.Plugin("archive list -A"))
 }
 
 func exactlyOneArchive(cmd *cobra.Command, args []string) error {
@@ -211,7 +211,7 @@ func (o *archiveListOptions) run(ctx context.Context, document printers.Resource
 		}
 		return nil
 	case len(all) == 0:
-		fmt.Fprintln(o.ErrOut, o.nothing())
+		fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
 		return nil
 	}
 	return printer.WriteArchives(o.Out, all, o.serverNow(), o.output.is("wide"), printer.StatusOptions{NoHeaders: o.noHeaders, Namespaces: o.namespace == ""})

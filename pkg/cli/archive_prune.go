@@ -165,7 +165,7 @@ func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archiv
 		}
 	}
 	if len(reports) == 0 && (len(all) == 0 || !selector.Empty()) {
-		o.warn("no cluster is selected%s; see '%s'", o.where(), advice.Plugin("archive list -A"))
+		o.warn("no cluster is selected%s; see '%s'", o.scopeSuffix(), advice.Plugin("archive list -A"))
 	}
 	if !selector.Empty() { // This saves a request for the namespace of each cluster that is not selected.
 		all = slices.DeleteFunc(all, func(a model.Archive) bool { return reports[a.Cluster] == nil })
@@ -252,15 +252,15 @@ func (o *archivePruneOptions) run(ctx context.Context) error {
 	}
 	for _, why := range slices.Sorted(maps.Keys(kept)) {
 		first := kept[why][0]
-		o.tell(list, fmt.Sprintf("keeps %s: %s (first: %s of %s -n %s)",
+		o.printMessage(list, fmt.Sprintf("keeps %s: %s (first: %s of %s -n %s)",
 			describeArchives(kept[why]), why, first.Name, first.Cluster.Argument(), first.Cluster.Namespace))
 	}
 	if len(kept) > 0 {
-		o.tell(o.ErrOut, fmt.Sprintf("note: '%s' shows why each archive is kept. 'archive delete' deletes an archive by name.", o.listCommand()))
+		o.printMessage(o.ErrOut, fmt.Sprintf("note: '%s' shows why each archive is kept. 'archive delete' deletes an archive by name.", o.listCommand()))
 	}
 	o.warnOfNFS(due...)
 	if len(due) > 0 {
-		o.tell(o.ErrOut, "note: Only etcd's data is known to be kept elsewhere. Other files on these volumes, such as snapshots, are deleted with them.")
+		o.printMessage(o.ErrOut, "note: Only etcd's data is known to be kept elsewhere. Other files on these volumes, such as snapshots, are deleted with them.")
 	}
 	if len(due) == 0 || o.dryRun != kubeapi.DryRunNone {
 		_, err := fmt.Fprintln(o.Out, "freed "+describeArchives(due)+o.dryRun.Suffix())

@@ -72,12 +72,12 @@ func (o *archiveVerifyOptions) run(ctx context.Context, name string) error {
 	}
 	reader := archivepod.New(clients, version.AgentImage())
 	stop := o.reportActivity("reading archive " + a.Name)
-	data, err := reader.ReadArchive(ctx, a, o.agent, func(progress string) { o.tell(o.ErrOut, progress) })
+	data, err := reader.ReadArchive(ctx, a, o.agent, func(progress string) { o.printMessage(o.ErrOut, progress) })
 	stop()
 	if data == nil {
 		return fmt.Errorf("can't verify archive %s: %w", a.Name, err)
 	}
-	if err := errors.Join(err, o.tellAll(o.Out, func(w io.Writer) error { return printer.WriteArchivedData(w, a, data) })); err != nil {
+	if err := errors.Join(err, o.printWithRoute(o.Out, func(w io.Writer) error { return printer.WriteArchivedData(w, a, data) })); err != nil {
 		return err
 	}
 	switch {

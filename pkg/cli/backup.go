@@ -40,7 +40,7 @@ func newBackupVerifyCommand(f *Factory) *cobra.Command {
 		},
 	}
 	o := &restoreOptions{restore: &restoreFlags{}, taskCommand: taskCommand{taskOptions: newTaskOptions(f, kind), results: f.newResults()}}
-	saved := &savedOptions{Factory: f}
+	saved := &snapshotReadOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:   "verify CLUSTER",
 		Short: "Check whether the latest backup or snapshot can be restored",
@@ -97,7 +97,7 @@ Exit codes:
 }
 
 // verifySnapshot checks a snapshot within --timeout.
-func (o *restoreOptions) verifySnapshot(ctx context.Context, saved *savedOptions) error {
+func (o *restoreOptions) verifySnapshot(ctx context.Context, saved *snapshotReadOptions) error {
 	if o.timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeoutCause(ctx, o.timeout, failure.Timeoutf("%s was not verified within %s: raise --timeout", saved.from, o.timeout))

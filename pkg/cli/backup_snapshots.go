@@ -27,8 +27,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// savedOptions select the snapshots that 'backup list' and 'backup verify' read.
-type savedOptions struct {
+// snapshotReadOptions select the snapshots that 'backup list' and 'backup verify' read.
+type snapshotReadOptions struct {
 	*Factory
 	text, image string
 	s3          s3Flags
@@ -38,14 +38,14 @@ type savedOptions struct {
 	schedule snapshotjob.Schedule
 }
 
-func (o *savedOptions) addFlags(cmd *cobra.Command, usage string) {
+func (o *snapshotReadOptions) addFlags(cmd *cobra.Command, usage string) {
 	cmd.Flags().StringVar(&o.text, "from", "", usage)
 	cmd.Flags().StringVar(&o.image, "agent-image", "", "Image of etcdmember-agent for the Job that reads --from pvc/NAME. "+agentImageDefault)
 	o.s3.add(cmd.Flags())
 }
 
 // complete parses the arguments. Without --from, the location is the destination of the cluster's CronJob, if there is one.
-func (o *savedOptions) complete(ctx context.Context, args []string, kinds ...location.Kind) (err error) {
+func (o *snapshotReadOptions) complete(ctx context.Context, args []string, kinds ...location.Kind) (err error) {
 	if len(args) > 1 {
 		return fmt.Errorf("name one cluster, not %d arguments", len(args))
 	}
@@ -80,7 +80,7 @@ func (o *savedOptions) complete(ctx context.Context, args []string, kinds ...loc
 var errWhichSnapshot = fmt.Errorf("name a cluster, or a file in --from; '%s' shows both", advice.Plugin("backup list"))
 
 // read lists the snapshots, or verifies the newest snapshot.
-func (o *savedOptions) read(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
+func (o *snapshotReadOptions) read(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
 	dir, file := o.from.Split()
 	var selection snapshots.Selection
 	switch o.from.Kind {
@@ -130,7 +130,7 @@ func (o *savedOptions) read(ctx context.Context, reading snapshotjob.Reading) (f
 }
 
 // readClaim reads the PVC with a Job, and deletes the Job afterwards.
-func (o *savedOptions) readClaim(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
+func (o *snapshotReadOptions) readClaim(ctx context.Context, reading snapshotjob.Reading) (found []snapshots.Snapshot, err error) {
 	api, namespace, err := o.clients()
 	if err != nil {
 		return nil, err
@@ -143,7 +143,7 @@ func (o *savedOptions) readClaim(ctx context.Context, reading snapshotjob.Readin
 	if err := useClaim(ctx, api, s, o.from); err != nil {
 		return nil, err
 	}
-	if err := fitJob(ctx, jobs, s, o.controller(ctx), o.image); err != nil {
+	if err := configureJobPod(ctx, jobs, s, o.controller(ctx), o.image); err != nil {
 		return nil, err
 	}
 	job, err := createJob(ctx, api, s, kubeapi.DryRunNone)
@@ -151,7 +151,7 @@ func (o *savedOptions) readClaim(ctx context.Context, reading snapshotjob.Readin
 		return nil, err
 	}
 	defer func() {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lookWithin)
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), optionalRequestTimeout)
 		defer cancel()
 		_ = jobs.Delete(ctx, namespace, job.GetName()) // If this fails, Kubernetes deletes the Job after an hour.
 	}()
@@ -188,7 +188,7 @@ func printSnapshots(w io.Writer, p printers.ResourcePrinter, found []snapshots.S
 }
 
 // verify checks the newest snapshot and prints the result.
-func (o *savedOptions) verify(ctx context.Context, out *results) (err error) {
+func (o *snapshotReadOptions) verify(ctx context.Context, out *results) (err error) {
 	if err := out.validate(); err != nil {
 		return err
 	}
@@ -201,7 +201,7 @@ func (o *savedOptions) verify(ctx context.Context, out *results) (err error) {
 	}
 	s := found[0]
 	var p printers.ResourcePrinter
-	if !out.lines() {
+	if !out.isLineOutput() {
 		p, _ = out.flags.ToPrinter() // validate has already checked the format.
 	}
 	if *out.flags.OutputFormat == "" {
@@ -228,7 +228,7 @@ func asBackup(s snapshots.Snapshot) *v1alpha1.RestoreBackup {
 }
 
 func newBackupListCommand(f *Factory) *cobra.Command {
-	o, output, noHeaders := &savedOptions{Factory: f}, &outputFlags{}, false
+	o, output, noHeaders := &snapshotReadOptions{Factory: f}, &outputFlags{}, false
 	cmd := &cobra.Command{
 		Use:   "list [CLUSTER]",
 		Short: "List the snapshots in a bucket or on a PVC, oldest first",

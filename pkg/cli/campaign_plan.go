@@ -59,8 +59,8 @@ func (o *campaignPlanner) addFlags(cmd *cobra.Command) {
 	addLimitFlags(fs, &o.limits, " Applies only to a campaign.")
 }
 
-// wanted reports whether the flags ask for a campaign.
-func (o *campaignPlanner) wanted() (bool, error) {
+// isRequested reports whether the flags ask for a campaign.
+func (o *campaignPlanner) isRequested() (bool, error) {
 	if o.all || o.AllNamespaces || o.flags.Changed("contexts") {
 		return true, nil
 	}
@@ -164,11 +164,11 @@ func (o *campaignPlanner) selectClusters(ctx context.Context, args []string) (*d
 	p.PlannedAt = first.serverNow().UTC().Truncate(time.Second)
 	campaign.MakeRepeatable(&p.Task, p.PlannedAt)
 	p.Metadata.Name = cmp.Or(o.name, campaign.DefaultName(p.Task, slices.Concat([]string{first.namespace, o.Selector}, args, o.contexts.patterns)...))
-	if err := fleet.missing(); err != nil {
+	if err := fleet.checkClustersFound(); err != nil {
 		return nil, nil, err
 	}
 	if len(rows) == 0 {
-		return nil, nil, fmt.Errorf("no cluster is selected%s; see '%s'", first.where(), advice.Plugin("clusters -A"))
+		return nil, nil, fmt.Errorf("no cluster is selected%s; see '%s'", first.scopeSuffix(), advice.Plugin("clusters -A"))
 	}
 	return p, rows, campaign.Validate(p)
 }

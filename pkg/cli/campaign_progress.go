@@ -19,7 +19,7 @@ type statusLine struct {
 }
 
 func (s *statusLine) show(text string) {
-	if !redraws(s.out) {
+	if !canRedraw(s.out) {
 		return
 	}
 	s.mu.Lock()
@@ -79,7 +79,7 @@ func (p *campaignProgress) update(r document.CampaignResult) {
 		p.last[i] = state
 	}
 	news := first || ended || r.Message != p.message
-	if news && !redraws(p.out) && r.State != document.StateDone { // The final result reports that the campaign is done.
+	if news && !canRedraw(p.out) && r.State != document.StateDone { // The final result reports that the campaign is done.
 		p.println(printer.CampaignLine(r))
 	}
 	p.message = r.Message

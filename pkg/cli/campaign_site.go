@@ -101,7 +101,7 @@ func (s *campaignSite) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 		if c == nil {
 			return nil, cmp.Or(found.Err, errors.New("the cluster is gone"))
 		}
-		if err := s.command.granter().give(ctx, s.command.findLacks(ctx, c)); err != nil {
+		if err := s.command.granter().applyGrants(ctx, s.command.findMissingGrants(ctx, c)); err != nil {
 			return nil, err
 		}
 	}

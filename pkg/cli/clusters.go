@@ -25,8 +25,8 @@ type clustersOptions struct {
 
 	printer printers.ResourcePrinter // nil for table output
 	fleet   *fleet
-	// headed is true once a watch that appends rows has printed the header.
-	headed bool
+	// hasPrintedHeader is true once a watch that appends rows has printed the header.
+	hasPrintedHeader bool
 }
 
 func newClustersCommand(f *Factory) *cobra.Command {
@@ -111,7 +111,7 @@ func (o *clustersOptions) run(ctx context.Context) error {
 		return err
 	}
 	o.warnAll(warnings)
-	if err := o.fleet.missing(); err != nil || !o.exitCode {
+	if err := o.fleet.checkClustersFound(); err != nil || !o.exitCode {
 		return err
 	}
 	verdicts := make([]health.Report, len(rows))
@@ -152,14 +152,14 @@ func (o *clustersOptions) print(w io.Writer, rows []printer.ClusterRow, all bool
 			}
 		}
 		return nil
-	case len(rows) == 0 && o.fleet.missing() == nil:
-		fmt.Fprintln(o.ErrOut, o.fleet.contexts[0].nothing())
+	case len(rows) == 0 && o.fleet.checkClustersFound() == nil:
+		fmt.Fprintln(o.ErrOut, o.fleet.contexts[0].noResourcesMessage())
 		return nil
 	case len(rows) == 0:
 		return nil
 	}
 	options := printer.StatusOptions{
-		Wide: o.output.is("wide"), NoHeaders: o.noHeaders || o.headed, Namespaces: o.fleet.severalNamespaces(), Color: printer.Color(o.Out),
+		Wide: o.output.is("wide"), NoHeaders: o.noHeaders || o.hasPrintedHeader, Namespaces: o.fleet.hasSeveralNamespaces(), Color: printer.Color(o.Out),
 	}
 	if err := printer.WriteClusters(w, rows, options); err != nil || o.noHeaders || !all {
 		return err
@@ -176,7 +176,7 @@ func (o *clustersOptions) watchRows(ctx context.Context) error {
 		began := o.Now()
 		rows, warnings, err := o.fleet.read(ctx)
 		if err == nil && last == nil {
-			err = o.fleet.missing()
+			err = o.fleet.checkClustersFound()
 		}
 		switch {
 		case ctx.Err() != nil:
@@ -186,7 +186,7 @@ func (o *clustersOptions) watchRows(ctx context.Context) error {
 		case err != nil:
 			rows = []printer.ClusterRow{{Err: err}} // Do not show an old state as current.
 		}
-		if o.output.isTable() && o.printer == nil && redraws(o.Out) {
+		if o.output.isTable() && o.printer == nil && canRedraw(o.Out) {
 			last, err = map[string]string{}, o.redraw(rows, warnings)
 		} else {
 			if last, err = o.printChanged(rows, last); !slices.Equal(warnings, warned) {
@@ -248,6 +248,6 @@ func (o *clustersOptions) printChanged(rows []printer.ClusterRow, last map[strin
 		return now, nil
 	}
 	err := o.print(o.Out, changed, last == nil)
-	o.headed = o.headed || len(changed) > 0
+	o.hasPrintedHeader = o.hasPrintedHeader || len(changed) > 0
 	return now, err
 }

@@ -21,7 +21,7 @@ func confirm(ctx context.Context, f *Factory, yes bool, what, word string) error
 	if yes {
 		return nil
 	}
-	if !interactive(f) {
+	if !isInteractive(f) {
 		return fmt.Errorf("can't ask for confirmation to %s: standard input is not a terminal; confirm with --yes", what)
 	}
 	answer, err := ask(ctx, f, fmt.Sprintf("To %s, type %s: ", what, printer.Sanitize(word)))
@@ -31,8 +31,8 @@ func confirm(ctx context.Context, f *Factory, yes bool, what, word string) error
 	return err
 }
 
-// interactive reports whether standard input is a terminal, so that the user can be prompted.
-func interactive(f *Factory) bool {
+// isInteractive reports whether standard input is a terminal, so that the user can be prompted.
+func isInteractive(f *Factory) bool {
 	in, ok := f.In.(*os.File)
 	return ok && term.IsTerminal(int(in.Fd()))
 }

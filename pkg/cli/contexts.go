@@ -66,7 +66,7 @@ func (c *contextsFlag) names(f *Factory) ([]string, error) {
 func (f *Factory) forContexts(names []string) map[string]*Factory {
 	factories, errOut := map[string]*Factory{}, &lockedWriter{w: f.ErrOut}
 	for _, name := range names {
-		one := &Factory{IOStreams: f.IOStreams, Config: f.Config, Now: f.Now, PKI: f.PKI, ownKubeconfig: f.ownKubeconfig, manyClusters: true}
+		one := &Factory{IOStreams: f.IOStreams, Config: f.Config, Now: f.Now, PKI: f.PKI, defaultKubeconfig: f.defaultKubeconfig, manyClusters: true}
 		one.ErrOut, factories[name] = errOut, one
 		if name == "" {
 			continue

@@ -43,7 +43,7 @@ func (o *taskCommand) printCronJob(args []string) error {
 	case o.local.freeSpace == 0:
 		return errors.New("the CronJob cannot measure the members' disks. Set --free-space to the space that is always free on each disk")
 	}
-	if o.results.lines() {
+	if o.results.isLineOutput() {
 		*o.results.flags.OutputFormat = "yaml"
 	}
 	if err := cmp.Or(o.completeTask(), o.results.validate()); err != nil {

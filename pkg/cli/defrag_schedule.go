@@ -40,8 +40,8 @@ func (s *defragSchedule) addFlags(fs *pflag.FlagSet) {
 		"kubeadm, k3s, rke2 or k0s.")
 }
 
-// schedules reports whether the flags ask for a schedule instead of a task.
-func (o *taskCommand) schedules() bool {
+// isScheduleRequested reports whether the flags ask for a schedule instead of a task.
+func (o *taskCommand) isScheduleRequested() bool {
 	return o.kind.schedule != nil && (o.flags.Changed("schedule") || o.flags.Changed("beside-sidecar"))
 }
 
@@ -105,7 +105,7 @@ func (o *taskCommand) prepareSchedule(ctx context.Context, c *model.Cluster, pol
 			return nil, err
 		}
 	}
-	if err := o.granter().offer(ctx, o.findLacks(ctx, c)); err != nil {
+	if err := o.granter().offer(ctx, o.findMissingGrants(ctx, c)); err != nil {
 		return nil, err
 	}
 	text, err := json.Marshal(policy)

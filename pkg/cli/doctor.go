@@ -105,7 +105,7 @@ func (o *doctorOptions) run(ctx context.Context) error {
 	reports, err := o.read(ctx)
 	var noCRD *source.MissingCRDError
 	if len(reports) == 0 && (err == nil || errors.As(err, &noCRD)) {
-		if r := o.findOutside(ctx); r != nil {
+		if r := o.findEtcdOutsidePods(ctx); r != nil {
 			reports, err = []health.Report{*r}, nil
 			o.found = append(o.found, newFound(&r.Cluster))
 		}
@@ -127,14 +127,14 @@ func (o *doctorOptions) run(ctx context.Context) error {
 	if o.skippedLogs > 0 {
 		fmt.Fprintf(o.ErrOut, "note: Only %d logs of ready pods were read, and %d were not. To read all logs, name fewer clusters.\n", source.MostReadyLogs, o.skippedLogs)
 	}
-	if err := o.missing(); err != nil {
+	if err := o.checkClustersFound(); err != nil {
 		return err
 	}
 	return verdictError(reports)
 }
 
-// findOutside evaluates an etcd that does not run in a pod. It returns nil if there is no such etcd, or if another cluster was found.
-func (o *doctorOptions) findOutside(ctx context.Context) *health.Report {
+// findEtcdOutsidePods evaluates an etcd that does not run in a pod. It returns nil if there is no such etcd, or if another cluster was found.
+func (o *doctorOptions) findEtcdOutsidePods(ctx context.Context) *health.Report {
 	named := slices.ContainsFunc(o.clusters, func(a clusterArg) bool { return a != clusterArg{name: "etcd"} })
 	switch {
 	case named, len(o.found) > 0:

@@ -17,8 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// withDataDir lists the flags of doctor that can be used with --data-dir.
-var withDataDir = []string{"data-dir", "wal-dir", "base", "trust-base", "output", "template", "allow-missing-template-keys"}
+// flagsAllowedWithDataDir lists the flags of doctor that can be used with --data-dir.
+var flagsAllowedWithDataDir = []string{"data-dir", "wal-dir", "base", "trust-base", "output", "template", "allow-missing-template-keys"}
 
 func (o *doctorOptions) checkDataDirFlags(cmd *cobra.Command, args []string) (err error) {
 	switch {
@@ -28,7 +28,7 @@ func (o *doctorOptions) checkDataDirFlags(cmd *cobra.Command, args []string) (er
 		return fmt.Errorf("%s can't be used with --data-dir, which reads files: leave it out", args[0])
 	}
 	cmd.LocalNonPersistentFlags().VisitAll(func(f *pflag.Flag) {
-		if f.Changed && !slices.Contains(withDataDir, f.Name) {
+		if f.Changed && !slices.Contains(flagsAllowedWithDataDir, f.Name) {
 			err = fmt.Errorf("--%s can't be used with --data-dir, which reads a stopped member's files", f.Name)
 		}
 	})

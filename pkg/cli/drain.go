@@ -39,7 +39,7 @@ func (o *doctorOptions) runDrain(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := o.missing(); err != nil {
+	if err := o.checkClustersFound(); err != nil {
 		return err
 	}
 	unread := o.unrecognized

@@ -58,7 +58,7 @@ func (o *readOptions) completeEndpoints() error {
 	}
 	given, err := o.live.readTLS()
 	if errors.Is(err, os.ErrPermission) && defaults {
-		return notRoot(err)
+		return explainNeedsRoot(err)
 	}
 	if err != nil {
 		return err
@@ -67,7 +67,7 @@ func (o *readOptions) completeEndpoints() error {
 	if err != nil {
 		return err
 	}
-	o.toMembers = o.routeToMembers()
+	o.memberRoute = o.routeToMembers()
 	o.live.disks = node.Disks{}
 	o.live.direct = live.NewEndpoints(live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Details: o.live.details,

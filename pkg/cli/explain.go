@@ -35,7 +35,7 @@ command lists all findings. No connection to a cluster is needed.`,
   kubectl etcdmember explain`,
 		Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: func(_ *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-			return slices.DeleteFunc(explained(), func(code string) bool { return len(args) > 0 || !strings.HasPrefix(code, typed) }), cobra.ShellCompDirectiveNoFileComp
+			return slices.DeleteFunc(explainableNames(), func(code string) bool { return len(args) > 0 || !strings.HasPrefix(code, typed) }), cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
 			index, err := fs.ReadFile(findings.Pages, "README.md")
@@ -91,8 +91,8 @@ func taskReasons() map[string]string {
 	return all
 }
 
-// explained returns the names of all findings and reasons.
-func explained() []string {
+// explainableNames returns the names of all findings and reasons.
+func explainableNames() []string {
 	names := slices.AppendSeq(findingCodes(), maps.Keys(taskReasons()))
 	slices.Sort(names)
 	return slices.Compact(names)
@@ -100,7 +100,7 @@ func explained() []string {
 
 // explain returns the page of a finding or a reason. If a name is both a finding and a reason, the page has both texts.
 func explain(name, index string) (page string, err error) {
-	names, wanted := explained(), strings.ToLower(strings.Trim(name, ":()"))
+	names, wanted := explainableNames(), strings.ToLower(strings.Trim(name, ":()"))
 	i := slices.IndexFunc(names, func(n string) bool { return strings.ToLower(n) == wanted })
 	if i < 0 {
 		suggestion := ""

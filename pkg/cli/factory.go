@@ -27,10 +27,10 @@ type Factory struct {
 	PKI NodePKI
 
 	clock serverClock
-	// ownKubeconfig is the default kubeconfig that the program has set. Printed commands do not need --kubeconfig for this file.
-	ownKubeconfig string
-	// toMembers has the flags that printed commands need to reach the members. The field is set after these flags are validated.
-	toMembers advice.Route
+	// defaultKubeconfig is the default kubeconfig that the program has set. Printed commands do not need --kubeconfig for this file.
+	defaultKubeconfig string
+	// memberRoute has the flags that printed commands need to reach the members. The field is set after these flags are validated.
+	memberRoute advice.Route
 	// manyClusters lifts the client's rate limit. Commands for many clusters limit how many they read at once instead.
 	manyClusters bool
 }

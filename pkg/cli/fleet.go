@@ -76,7 +76,7 @@ func (f *fleet) read(ctx context.Context) (rows []printer.ClusterRow, warnings [
 			continue
 		}
 		selected := slices.DeleteFunc(reports[i], func(r health.Report) bool { return !f.selector.Matches(labels.Set(r.Labels)) })
-		for _, text := range slices.Concat(c.warnings, unreadable(selected)) {
+		for _, text := range slices.Concat(c.warnings, unreadableMessages(selected)) {
 			if c.name != "" {
 				text = "context " + c.name + ": " + text
 			}
@@ -89,8 +89,8 @@ func (f *fleet) read(ctx context.Context) (rows []printer.ClusterRow, warnings [
 	return rows, warnings, nil
 }
 
-// missing returns an error if a named cluster was not found in any context.
-func (f *fleet) missing() error {
+// checkClustersFound returns an error if a named cluster was not found in any context.
+func (f *fleet) checkClustersFound() error {
 	var all *readOptions
 	for _, c := range f.contexts {
 		if c.listError == nil {
@@ -101,11 +101,11 @@ func (f *fleet) missing() error {
 		}
 		all.found = slices.Concat(all.found, c.found)
 	}
-	return all.missing()
+	return all.checkClustersFound()
 }
 
-// severalNamespaces reports whether the rows must show their namespaces. This is always true with --contexts, because each context has its
+// hasSeveralNamespaces reports whether the rows must show their namespaces. This is always true with --contexts, because each context has its
 // own default namespace.
-func (f *fleet) severalNamespaces() bool {
-	return f.contexts[0].name != "" || f.contexts[0].manyNamespaces()
+func (f *fleet) hasSeveralNamespaces() bool {
+	return f.contexts[0].name != "" || f.contexts[0].hasSeveralNamespaces()
 }

@@ -76,7 +76,7 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		w.last = o.last
 	}
 	defer func() { o.last = w.last }()
-	w.redraw, w.watch.find = redraws(f.ErrOut), f.findController
+	w.redraw, w.watch.find = canRedraw(f.ErrOut), f.findController
 	t, err := w.follow(limited, t, until)
 	seen := t
 	if err != nil && t != nil && limited.Err() != nil && o.onGiveUp != nil {
@@ -87,10 +87,10 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		w.finish()
 		return t, nil
 	case ctx.Err() != nil:
-		f.tell(f.ErrOut, fmt.Sprintf("interrupted; task/%s %s", t.Name, whatFollows(t)))
+		f.printMessage(f.ErrOut, fmt.Sprintf("interrupted; task/%s %s", t.Name, describeNextSteps(t)))
 		return t, ctx.Err()
 	case limited.Err() != nil:
-		err = failure.Timeoutf("task/%s is %s after %s, and %s", t.Name, describeUnfinished(seen), o.timeout, whatFollows(t))
+		err = failure.Timeoutf("task/%s is %s after %s, and %s", t.Name, describeUnfinished(seen), o.timeout, describeNextSteps(t))
 		if w.watch.warned && task.Attended(t) && !t.Status.Phase.Finished() {
 			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller. To follow the task: %s",
 				t.Name, describeUnfinished(seen), o.timeout, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name))
@@ -111,8 +111,8 @@ func describeUnfinished(t *v1alpha1.EtcdMemberTask) string {
 	return "still " + string(t.Status.Phase)
 }
 
-// whatFollows describes what an unfinished task will do after this command has exited, and suggests commands to control the task.
-func whatFollows(t *v1alpha1.EtcdMemberTask) string {
+// describeNextSteps describes what an unfinished task will do after this command has exited, and suggests commands to control the task.
+func describeNextSteps(t *v1alpha1.EtcdMemberTask) string {
 	rollout := func(words string) string {
 		return advice.Plugin("rollout").With(words).ForTask(t.Namespace, t.Name).String()
 	}
@@ -157,7 +157,7 @@ func printTask(f *Factory, r *results, t *v1alpha1.EtcdMemberTask) error {
 		if isRejectedRestore(t) {
 			return nil // The caller returns the reason as an error.
 		}
-		return f.tellAll(f.Out, func(w io.Writer) error { return printer.WriteTask(w, t, f.Now()) })
+		return f.printWithRoute(f.Out, func(w io.Writer) error { return printer.WriteTask(w, t, f.Now()) })
 	}
 	obj, err := taskclient.Object(t)
 	if err != nil {

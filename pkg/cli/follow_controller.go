@@ -13,8 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
-// controllerEvery is how often the controller is looked up while a task's status does not change.
-const controllerEvery = 20 * time.Second
+// controllerCheckInterval is how often the controller is looked up while a task's status does not change.
+const controllerCheckInterval = 20 * time.Second
 
 // controllerWatch detects that the controller of a task has stopped. Only the local clock is used, so clock skew does not matter.
 type controllerWatch struct {
@@ -23,34 +23,34 @@ type controllerWatch struct {
 	// found is the most recent result of find.
 	found *install.Controller
 	// status is the task's most recent status, and changed is when that status was first seen.
-	status         *v1alpha1.EtcdMemberTaskStatus
-	changed, asked time.Time
-	warned         bool
+	status              *v1alpha1.EtcdMemberTaskStatus
+	changed, lastLookup time.Time
+	warned              bool
 }
 
 // check returns a warning once for each outage of the controller, and otherwise an empty string.
 func (w *controllerWatch) check(ctx context.Context, t *v1alpha1.EtcdMemberTask, now time.Time) (warning string) {
 	if !equality.Semantic.DeepEqual(w.status, &t.Status) {
-		w.status, w.changed, w.asked, w.warned = t.Status.DeepCopy(), now, now, false
+		w.status, w.changed, w.lastLookup, w.warned = t.Status.DeepCopy(), now, now, false
 	}
 	if w.warned {
 		return ""
 	}
-	if w.find != nil && now.Sub(w.asked) >= controllerEvery {
-		w.asked, w.found = now, w.find(ctx)
+	if w.find != nil && now.Sub(w.lastLookup) >= controllerCheckInterval {
+		w.lastLookup, w.found = now, w.find(ctx)
 		warning = controllerWarning(w.found, t)
 	}
 	waits := t.Status.Phase == v1alpha1.TaskWaiting || t.Status.Phase == v1alpha1.TaskPaused
 	sampled := t.Status.Evidence != nil && t.Status.Evidence.LastSampleAt != nil
 	if warning == "" && waits && sampled && now.Sub(w.changed) >= health.TaskRefresh {
-		warning = fmt.Sprintf("no controller has updated task/%s for %s; %s", t.Name, health.TaskRefresh, w.checkThat("runs"))
+		warning = fmt.Sprintf("no controller has updated task/%s for %s; %s", t.Name, health.TaskRefresh, w.adviseCheck("runs"))
 	}
 	w.warned = warning != ""
 	return warning
 }
 
-// checkThat returns advice on where to check a controller that does not update the task.
-func (w *controllerWatch) checkThat(it string) string {
+// adviseCheck returns advice on where to check a controller that does not update the task.
+func (w *controllerWatch) adviseCheck(it string) string {
 	if c := w.found; c != nil && c.Host != "" {
 		return fmt.Sprintf("check that the controller inside %s %s, with '%s'", c.Host, it, c.Pods)
 	}

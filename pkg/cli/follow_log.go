@@ -63,8 +63,8 @@ func (w *taskFollower) describeMembers(t *v1alpha1.EtcdMemberTask) string {
 	return text
 }
 
-// changes prints a line for each change since the task was last printed.
-func (w *taskFollower) changes(t *v1alpha1.EtcdMemberTask) {
+// logChanges prints a line for each change since the task was last printed.
+func (w *taskFollower) logChanges(t *v1alpha1.EtcdMemberTask) {
 	last, now := w.last, w.serverNow()
 	if last == nil {
 		last = &v1alpha1.EtcdMemberTask{}
@@ -76,7 +76,7 @@ func (w *taskFollower) changes(t *v1alpha1.EtcdMemberTask) {
 	for _, s := range t.Status.Steps {
 		if !printed[s.Number] {
 			w.logAt(t, s.RecordedAt.Time, "%s", printer.StepLine(s))
-			w.waited = nil
+			w.printedCauses = nil
 		}
 	}
 	was := map[string]v1alpha1.TaskMemberPhase{}
@@ -99,11 +99,11 @@ func (w *taskFollower) changes(t *v1alpha1.EtcdMemberTask) {
 	if heldUp && (w.until == nil || !w.until(t)) {
 		// Print only new causes of waiting. A changing count, causes that alternate, and a retried step are not new causes.
 		line, before := printer.PhaseLine(t), printer.PhaseLine(last)
-		if cause := withoutCounts(line); cause != withoutCounts(before) && !slices.Contains(w.waited, cause) {
+		if cause := withoutCounts(line); cause != withoutCounts(before) && !slices.Contains(w.printedCauses, cause) {
 			w.logAt(t, now, "%s", line)
-			w.waited = append(w.waited, cause)
+			w.printedCauses = append(w.printedCauses, cause)
 			if p != last.Status.Phase && p != v1alpha1.TaskWaiting {
-				w.waited = nil
+				w.printedCauses = nil
 			}
 		}
 	}

@@ -27,11 +27,11 @@ const (
 	// followInterval is how often a task is read. The status lists all steps, so none is missed. Reads survive a restart of the API
 	// server, which would end a watch.
 	followInterval = time.Second
-	// pickUpWithin is how long a controller may take to pick up a new task. A running controller does so at once.
-	pickUpWithin = 30 * time.Second
-	// refusedFor is how long to retry requests that are forbidden after they were permitted before. A restarted API server forbids all
+	// pickUpTimeout is how long a controller may take to pick up a new task. A running controller does so at once.
+	pickUpTimeout = 30 * time.Second
+	// forbiddenRetryTimeout is how long to retry requests that are forbidden after they were permitted before. A restarted API server forbids all
 	// requests until the RBAC roles are loaded (kubernetes#121635).
-	refusedFor = 2 * time.Minute
+	forbiddenRetryTimeout = 2 * time.Minute
 )
 
 // taskFollower prints the progress of a task: a page that is redrawn on a terminal, and a line for each change otherwise.
@@ -47,14 +47,14 @@ type taskFollower struct {
 	drawn int
 	// lastLogged is when a line of progress was last printed, by the local clock.
 	lastLogged time.Time
-	// waited lists the causes of waiting that were already printed, with their numbers removed. The list is reset when another step or
+	// printedCauses lists the causes of waiting that were already printed, with their numbers removed. The list is reset when another step or
 	// phase is printed.
-	waited []string
+	printedCauses []string
 	// warned is true after the warning that no controller picks the task up. failure is the last read error.
 	warned  bool
 	failure string
-	// permitted is the time of the most recent request that was not forbidden.
-	permitted time.Time
+	// lastPermitted is the time of the most recent request that was not forbidden.
+	lastPermitted time.Time
 	// until is the condition that the caller waits for. The caller reports that state, so the follower does not.
 	until func(*v1alpha1.EtcdMemberTask) bool
 }
@@ -114,7 +114,7 @@ func (w *taskFollower) read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v
 	cancel()
 	refused := apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err)
 	if !refused {
-		w.permitted = w.Now()
+		w.lastPermitted = w.Now()
 	}
 	deadline, limited := ctx.Deadline()
 	switch {
@@ -123,7 +123,7 @@ func (w *taskFollower) read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v
 	case apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err), err == nil && obj.GetUID() != t.UID: // A 404 from a gateway does not prove a deletion.
 		return nil, fmt.Errorf("task/%s in namespace %s was deleted; check the cluster: %s",
 			t.Name, t.Namespace, advice.Plugin("status").For(task.Key(t)).With("--live"))
-	case refused && w.Now().Sub(w.permitted) > refusedFor:
+	case refused && w.Now().Sub(w.lastPermitted) > forbiddenRetryTimeout:
 		return nil, kubeapi.Explain(err, "follow task/%s in namespace %s", t.Name, t.Namespace)
 	case err != nil:
 		w.fail(fmt.Sprintf("can't read task/%s: %v; retrying", t.Name, err))
@@ -144,7 +144,7 @@ func (w *taskFollower) fail(message string) {
 }
 
 func (w *taskFollower) printf(format string, a ...any) {
-	w.tell(w.ErrOut, fmt.Sprintf(format, a...))
+	w.printMessage(w.ErrOut, fmt.Sprintf(format, a...))
 }
 
 // printProgress prints what has changed.
@@ -153,7 +153,7 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 	if task.Attended(t) {
 		w.lastAttended = w.Now()
 	}
-	if !w.warned && w.Now().Sub(w.lastAttended) > pickUpWithin {
+	if !w.warned && w.Now().Sub(w.lastAttended) > pickUpTimeout {
 		w.warned = true
 		w.clear()
 		what, instead := "read the change of task/"+t.Name, ""
@@ -161,13 +161,13 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 			what, instead = "picked up task/"+t.Name, fmt.Sprintf(". The task has not started. To delete the task: %s",
 				advice.Kubectl("delete etcdmembertasks", t.Name).In(t.Namespace))
 		}
-		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpWithin, w.watch.checkThat("runs and watches namespace "+t.Namespace), instead)
+		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpTimeout, w.watch.adviseCheck("runs and watches namespace "+t.Namespace), instead)
 	}
 	if w.redraw {
-		w.page(t)
+		w.drawPage(t)
 		return
 	}
-	w.changes(t)
+	w.logChanges(t)
 	w.heartbeat(t)
 	w.last = t
 }
@@ -178,8 +178,8 @@ const (
 	wrap   = "\x1b[?7h"
 )
 
-// page draws the task over the previous page.
-func (w *taskFollower) page(t *v1alpha1.EtcdMemberTask) {
+// drawPage draws the task over the previous page.
+func (w *taskFollower) drawPage(t *v1alpha1.EtcdMemberTask) {
 	width, height := terminalSize(w.ErrOut)
 	t, route := t.DeepCopy(), w.route()
 	t.Status.Message = route.Message(t.Status.Message)
@@ -190,7 +190,7 @@ func (w *taskFollower) page(t *v1alpha1.EtcdMemberTask) {
 	if w.failure != "" {
 		text += printer.Break("NOT CURRENT: "+printer.Sanitize(w.failure), width) + "\n"
 	}
-	text = fit(text, height)
+	text = fitToHeight(text, height)
 	var b strings.Builder
 	b.WriteString(noWrap)
 	if w.drawn > 0 {
@@ -202,9 +202,9 @@ func (w *taskFollower) page(t *v1alpha1.EtcdMemberTask) {
 	_, _ = io.WriteString(w.ErrOut, b.String())
 }
 
-// fit shortens a page to the height of the terminal, because lines that have scrolled away cannot be redrawn. The first line is kept for
+// fitToHeight shortens a page to the height of the terminal, because lines that have scrolled away cannot be redrawn. The first line is kept for
 // the progress, and the last lines for the current step and reason. A height of 0 means that the height is unknown.
-func fit(page string, height int) string {
+func fitToHeight(page string, height int) string {
 	lines := slices.Collect(strings.Lines(page))
 	room := max(height-1, 1) // the cursor is below the page
 	if height <= 0 || len(lines) <= room {

@@ -98,7 +98,7 @@ func TestFit(t *testing.T) {
 	for height, want := range map[int]string{
 		0: page, 6: page, 7: page, 5: "head\nmain-1\nstep\nwhy\n", 3: "head\nwhy\n", 2: "head\n", 1: "head\n",
 	} {
-		if got := fit(page, height); got != want {
+		if got := fitToHeight(page, height); got != want {
 			t.Errorf("on %d lines: %q, want %q", height, got, want)
 		}
 	}
@@ -254,7 +254,7 @@ func TestWhatFollows(t *testing.T) {
 	} {
 		task := followed()
 		task.Spec.Desired, task.Status.Phase = tc.desired, tc.phase
-		if got := whatFollows(task); got != tc.want {
+		if got := describeNextSteps(task); got != tc.want {
 			t.Errorf("%s, and %s is desired: %q, want %q", tc.phase, tc.desired, got, tc.want)
 		}
 	}
@@ -303,7 +303,7 @@ func TestGivingUpBeforeConfirmation(t *testing.T) {
 func TestWhatFollowsUnconfirmed(t *testing.T) {
 	waiting := followed()
 	waiting.Status.Reason = v1alpha1.TaskReasonFinishNotConfirmed
-	if got := whatFollows(waiting); !strings.HasPrefix(got, "waits until it is confirmed") || !strings.Contains(got, "rollout finish task/roll") {
+	if got := describeNextSteps(waiting); !strings.HasPrefix(got, "waits until it is confirmed") || !strings.Contains(got, "rollout finish task/roll") {
 		t.Error(got)
 	}
 }

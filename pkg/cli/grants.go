@@ -25,8 +25,8 @@ import (
 const grantUsage = "Grant the controller any missing access to this cluster: permission to read the cluster's Secrets, " +
 	"and a copy of the pull secret that 'make deploy' created."
 
-// lack is a permission or a pull secret that the controller needs for a cluster, but does not have.
-type lack struct {
+// missingGrant is a permission or a pull secret that the controller needs for a cluster, but does not have.
+type missingGrant struct {
 	*install.Grant
 	// fatal is true if the controller would reject the task without this grant.
 	fatal bool
@@ -65,9 +65,9 @@ func checkRoot(ctx context.Context, querier *live.Querier, c *model.Cluster) err
 	return nil
 }
 
-// findLacks returns the grants that the controller is missing for a task on a cluster. A grant that the user has no permission to check is
+// findMissingGrants returns the grants that the controller is missing for a task on a cluster. A grant that the user has no permission to check is
 // assumed to exist, because the controller checks again.
-func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []lack) {
+func (o *taskOptions) findMissingGrants(ctx context.Context, c *model.Cluster) (lacks []missingGrant) {
 	if err := snapshotsource.PodsCanLogIn(c); err != nil {
 		o.warn("the controller can't log in: %v", err)
 	}
@@ -101,7 +101,7 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 			if assumed {
 				g.Lack = "if the controller runs in namespace " + controller.Namespace + ", " + g.Lack
 			}
-			lacks = append(lacks, lack{g, fatal && (!assumed || slices.ContainsFunc(c.Members, denied))})
+			lacks = append(lacks, missingGrant{g, fatal && (!assumed || slices.ContainsFunc(c.Members, denied))})
 		}
 	}
 	typ := o.kind.typ
@@ -122,8 +122,8 @@ func (o *taskOptions) findLacks(ctx context.Context, c *model.Cluster) (lacks []
 	return lacks
 }
 
-// warnOfLacks prints each missing grant, with instructions for adding the grant.
-func (o *readOptions) warnOfLacks(lacks []lack) {
+// warnOfMissingGrants prints each missing grant, with instructions for adding the grant.
+func (o *readOptions) warnOfMissingGrants(lacks []missingGrant) {
 	for _, l := range lacks {
 		how := "To copy the pull secret, add --grant to a command that creates a task, or to 'snapshot'"
 		if len(l.Commands) > 0 {
@@ -147,13 +147,13 @@ func (o *taskCommand) granter() granter {
 	return granter{readOptions: &o.readOptions, client: o.client, results: o.results, dryRun: o.dryRun, grant: o.grant, yes: o.yes}
 }
 
-// agree returns the grants that the user agrees to, without applying them. It returns an error if the task cannot work without a grant that
+// confirmGrants returns the grants that the user agrees to, without applying them. It returns an error if the task cannot work without a grant that
 // will not be applied.
-func (g granter) agree(ctx context.Context, lacks []lack) ([]lack, error) {
+func (g granter) confirmGrants(ctx context.Context, lacks []missingGrant) ([]missingGrant, error) {
 	if len(lacks) == 0 {
 		return nil, nil
 	}
-	agreed, asks := g.grant, !g.grant && !g.yes && interactive(g.Factory) && g.dryRun == kubeapi.DryRunNone
+	agreed, asks := g.grant, !g.grant && !g.yes && isInteractive(g.Factory) && g.dryRun == kubeapi.DryRunNone
 	var offers []string
 	for _, l := range lacks {
 		offers = append(offers, l.Offer)
@@ -175,15 +175,15 @@ func (g granter) agree(ctx context.Context, lacks []lack) ([]lack, error) {
 	if agreed {
 		return lacks, nil
 	}
-	g.warnOfLacks(lacks)
-	if g.dryRun == kubeapi.DryRunNone && slices.ContainsFunc(lacks, func(l lack) bool { return l.fatal }) {
+	g.warnOfMissingGrants(lacks)
+	if g.dryRun == kubeapi.DryRunNone && slices.ContainsFunc(lacks, func(l missingGrant) bool { return l.fatal }) {
 		return nil, failure.Refusef("no task was created, because the controller lacks a permission and would reject the task. Grant the permission first")
 	}
 	return nil, nil
 }
 
-// give applies the grants that the user has agreed to.
-func (g granter) give(ctx context.Context, grants []lack) error {
+// applyGrants applies the grants that the user has agreed to.
+func (g granter) applyGrants(ctx context.Context, grants []missingGrant) error {
 	for _, l := range grants {
 		if g.dryRun == kubeapi.DryRunNone {
 			if err := l.Give(ctx, g.client, g.dryRun); err != nil {
@@ -197,13 +197,13 @@ func (g granter) give(ctx context.Context, grants []lack) error {
 
 // offer combines agree and give, for commands that have no plan to confirm in between. No grant is treated as required, because these
 // commands can at least start without the grants.
-func (g granter) offer(ctx context.Context, lacks []lack) error {
+func (g granter) offer(ctx context.Context, lacks []missingGrant) error {
 	for i := range lacks {
 		lacks[i].fatal = false
 	}
-	grants, err := g.agree(ctx, lacks)
+	grants, err := g.confirmGrants(ctx, lacks)
 	if err != nil {
 		return err
 	}
-	return g.give(ctx, grants)
+	return g.applyGrants(ctx, grants)
 }

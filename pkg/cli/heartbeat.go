@@ -30,7 +30,7 @@ func (f *Factory) startHeartbeat(describe func() string) (stop func()) {
 		return func() {}
 	}
 	began := time.Now()
-	return repeat(heartbeatInterval, func() { f.tell(f.ErrOut, withElapsed(time.Since(began), describe())) })
+	return repeat(heartbeatInterval, func() { f.printMessage(f.ErrOut, withElapsed(time.Since(began), describe())) })
 }
 
 // reportActivity starts a heartbeat for work that has no progress to report. The activity is printed after the word "still".

@@ -105,8 +105,10 @@ func (p *helpPage) wrap(prefix, indent, text string) {
 	p.WriteString(prefix + strings.ReplaceAll(text, "\n", "\n"+indent) + "\n")
 }
 
-// hang writes a prefix followed by wrapped text with a hanging indent.
-func (p *helpPage) hang(prefix, text string) { p.wrap(prefix, strings.Repeat(" ", len(prefix)), text) }
+// wrapHanging writes a prefix followed by wrapped text with a hanging indent.
+func (p *helpPage) wrapHanging(prefix, text string) {
+	p.wrap(prefix, strings.Repeat(" ", len(prefix)), text)
+}
 
 // section begins a part of the page.
 func (p *helpPage) section(title string) {
@@ -114,7 +116,7 @@ func (p *helpPage) section(title string) {
 		p.WriteString("\n")
 	}
 	if title != "" {
-		p.hang("", title+":")
+		p.wrapHanging("", title+":")
 	}
 }
 
@@ -128,14 +130,14 @@ func (p *helpPage) prose(text string) {
 		var words string
 		flush := func() {
 			if words != "" {
-				p.hang("", words)
+				p.wrapHanging("", words)
 			}
 			words = ""
 		}
 		for line := range strings.SplitSeq(paragraph, "\n") {
 			if m := definition.FindStringSubmatch(line); m != nil {
 				flush()
-				p.hang(m[1], m[2])
+				p.wrapHanging(m[1], m[2])
 			} else {
 				words += " " + line
 			}
@@ -168,9 +170,9 @@ func (p *helpPage) usage(cmd *cobra.Command) string {
 	}
 	p.section("")
 	if cmd.HasAvailableSubCommands() {
-		p.hang("", "Use '"+cmd.CommandPath()+" COMMAND --help' for more information about a command.")
+		p.wrapHanging("", "Use '"+cmd.CommandPath()+" COMMAND --help' for more information about a command.")
 	}
-	p.hang("", "Use '"+cmd.Root().CommandPath()+" options' for the flags that all commands accept, such as -n and --context.")
+	p.wrapHanging("", "Use '"+cmd.Root().CommandPath()+" options' for the flags that all commands accept, such as -n and --context.")
 	return p.String()
 }
 
@@ -206,7 +208,7 @@ func (p *helpPage) commandList(title string, commands []*cobra.Command) {
 		p.section(title)
 	}
 	for _, sub := range commands {
-		p.hang(fmt.Sprintf("  %-*s  ", sub.NamePadding(), sub.Name()), sub.Short)
+		p.wrapHanging(fmt.Sprintf("  %-*s  ", sub.NamePadding(), sub.Name()), sub.Short)
 	}
 }
 
@@ -255,6 +257,6 @@ func (p *helpPage) flags(title string, flags []*pflag.Flag) {
 			usage += " (default " + f.DefValue + ")"
 		}
 		p.WriteString("  " + name + "\n")
-		p.hang("      ", usage)
+		p.wrapHanging("      ", usage)
 	}
 }

@@ -16,16 +16,16 @@ import (
 )
 
 const (
-	// reachWithin is how long a new controller may need to become the leader and to query each member twice. reachEvery is the polling
+	// reachTimeout is how long a new controller may need to become the leader and to query each member twice. reachInterval is the polling
 	// interval.
-	reachWithin, reachEvery = 45 * time.Second, 3 * time.Second
-	// mostUnreached is the maximum number of unreachable clusters to list. On a Gardener seed, hundreds of clusters can have the same
+	reachTimeout, reachInterval = 45 * time.Second, 3 * time.Second
+	// maxUnreachableListed is the maximum number of unreachable clusters to list. On a Gardener seed, hundreds of clusters can have the same
 	// problem.
-	mostUnreached = 10
+	maxUnreachableListed = 10
 )
 
-// unreached is a cluster whose members the controller can't query.
-type unreached struct {
+// unreachableCluster is a cluster whose members the controller can't query.
+type unreachableCluster struct {
 	cluster model.Key
 	why     string
 	// secret is true if the controller lacks permission to read a Secret. Waiting does not help in that case.
@@ -43,25 +43,25 @@ func (o *installOptions) reportUnreached(ctx context.Context) {
 		return
 	}
 	o.Report.Printf("warning: the controller can't reach %s, so it can neither observe their members nor carry out tasks:", plural.Of(len(found), "cluster"))
-	for _, u := range found[:min(len(found), mostUnreached)] {
+	for _, u := range found[:min(len(found), maxUnreachableListed)] {
 		o.Report.Printf("  %s in namespace %s: %s", u.cluster.Argument(), u.cluster.Namespace, u.why)
 	}
-	if more := len(found) - mostUnreached; more > 0 {
+	if more := len(found) - maxUnreachableListed; more > 0 {
 		o.Report.Printf("  and %d more: see '%s'", more, advice.Plugin("doctor -A"))
 	}
-	if slices.ContainsFunc(found, func(u unreached) bool { return u.secret }) {
+	if slices.ContainsFunc(found, func(u unreachableCluster) bool { return u.secret }) {
 		o.Report.Printf("The command that creates a cluster's first task offers to grant access to the cluster's Secrets. " +
 			"To grant access to all Secrets, install again with --read-secrets.")
 	}
-	if slices.ContainsFunc(found, func(u unreached) bool { return !u.secret }) {
+	if slices.ContainsFunc(found, func(u unreachableCluster) bool { return !u.secret }) {
 		o.Report.Printf("If NetworkPolicies require labels of the controller's pod, set them with --pod-labels.")
 	}
-	if o.profile == "" && slices.ContainsFunc(found, func(u unreached) bool { return u.cluster.Kind == model.KindEtcd }) {
+	if o.profile == "" && slices.ContainsFunc(found, func(u unreachableCluster) bool { return u.cluster.Kind == model.KindEtcd }) {
 		o.Report.Printf("On a Gardener seed, uninstall the controller, and install again with --profile %s.", manifests.ProfileGardener)
 	}
 }
 
-func (o *installOptions) awaitReach(ctx context.Context) ([]unreached, error) {
+func (o *installOptions) awaitReach(ctx context.Context) ([]unreachableCluster, error) {
 	cfg, err := o.factory.RESTConfig()
 	if err != nil {
 		return nil, err
@@ -70,7 +70,7 @@ func (o *installOptions) awaitReach(ctx context.Context) ([]unreached, error) {
 	if err != nil {
 		return nil, err
 	}
-	denied, limit := map[model.Key]string{}, reachWithin
+	denied, limit := map[model.Key]string{}, reachTimeout
 	if o.Timeout > 0 {
 		limit = min(limit, o.Timeout)
 	}
@@ -79,33 +79,33 @@ func (o *installOptions) awaitReach(ctx context.Context) ([]unreached, error) {
 		if err != nil {
 			return nil, err
 		}
-		var found []unreached
+		var found []unreachableCluster
 		for _, c := range set.Clusters() {
-			if !slices.ContainsFunc(c.Members, shouldAnswer) {
+			if !slices.ContainsFunc(c.Members, hasReadyPod) {
 				continue
 			}
 			if _, asked := denied[c.Key]; !asked {
 				denied[c.Key] = o.deniedSecret(ctx, &c)
 			}
 			if name := denied[c.Key]; name != "" {
-				found = append(found, unreached{c.Key, "the controller lacks permission to read Secret " + name, true})
+				found = append(found, unreachableCluster{c.Key, "the controller lacks permission to read Secret " + name, true})
 			} else if why := whyUnreached(&c); why != "" {
-				found = append(found, unreached{c.Key, why, false})
+				found = append(found, unreachableCluster{c.Key, why, false})
 			}
 		}
-		if time.Since(began) > limit || !slices.ContainsFunc(found, func(u unreached) bool { return !u.secret }) {
+		if time.Since(began) > limit || !slices.ContainsFunc(found, func(u unreachableCluster) bool { return !u.secret }) {
 			return found, nil
 		}
 		select {
 		case <-ctx.Done():
 			return nil, ctx.Err()
-		case <-time.After(reachEvery):
+		case <-time.After(reachInterval):
 		}
 	}
 }
 
-// shouldAnswer reports whether the pod of a member is ready.
-func shouldAnswer(m model.Member) bool { return m.PodState.Value.Ready == "True" }
+// hasReadyPod reports whether the pod of a member is ready.
+func hasReadyPod(m model.Member) bool { return m.PodState.Value.Ready == "True" }
 
 // deniedSecret returns the name of one of the cluster's Secrets that the controller may not read. The name is empty if there is no such
 // Secret, or if the user lacks permission to check.
@@ -127,7 +127,7 @@ func (o *installOptions) deniedSecret(ctx context.Context, c *model.Cluster) str
 func whyUnreached(c *model.Cluster) (why string) {
 	for _, m := range c.Members {
 		switch ready := m.Ready.Value; {
-		case !shouldAnswer(m):
+		case !hasReadyPod(m):
 		case !m.Published.Known():
 			if why == "" && (m.HasEtcdMember || c.Key.Kind == model.KindEtcd) {
 				why = "the controller has not published any status yet"

@@ -60,17 +60,17 @@ func (o *liveOptions) addConnectionFlags(fs *pflag.FlagSet, requires, implies st
 	fs.DurationVar(&o.MemberTimeout, "member-timeout", etcd.DefaultTimeout, "Timeout for all requests to one member."+requires)
 }
 
-// wanted reports whether to connect to the members.
-func (o *liveOptions) wanted() bool { return o.Live || o.InCluster || o.Hash }
+// isRequested reports whether to connect to the members.
+func (o *liveOptions) isRequested() bool { return o.Live || o.InCluster || o.Hash }
 
-// longest returns how long the requests to the members can take.
-func (o *liveOptions) longest() time.Duration {
+// maxQueryDuration returns how long the requests to the members can take.
+func (o *liveOptions) maxQueryDuration() time.Duration {
 	switch {
 	case o.Hash:
 		return time.Hour // The transfer has limits of its own, which depend on the size of the databases.
 	case o.direct != nil:
 		return 2 * o.MemberTimeout // The members at --endpoints are queried before the other members.
-	case !o.wanted():
+	case !o.isRequested():
 		return 0
 	default:
 		return o.MemberTimeout
@@ -79,7 +79,7 @@ func (o *liveOptions) longest() time.Duration {
 
 // completeLive checks the flags, and creates the client for the members.
 func (o *readOptions) completeLive() error {
-	if !o.live.wanted() {
+	if !o.live.isRequested() {
 		for _, name := range liveFlags {
 			if o.flags.Changed(name) {
 				return fmt.Errorf("--%s works only with --live or --endpoints", name)
@@ -105,7 +105,7 @@ func (o *readOptions) completeLive() error {
 	if err != nil {
 		return err
 	}
-	o.toMembers = o.routeToMembers()
+	o.memberRoute = o.routeToMembers()
 	o.live.querier, err = live.New(cfg, live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", Suggest: true,
 		TLS: given, User: user, Hash: o.live.Hash, Hasher: compare.Each, HashProgress: hashProgress(o.ErrOut),
@@ -149,7 +149,7 @@ func (o *readOptions) queryMembers(ctx context.Context, clusters []model.Cluster
 	}
 	var ask []*model.Cluster
 	for i := range clusters {
-		if slices.ContainsFunc(clusters[i].Members, o.shows) {
+		if slices.ContainsFunc(clusters[i].Members, o.isMemberShown) {
 			ask = append(ask, &clusters[i])
 		}
 	}
@@ -160,7 +160,7 @@ func (o *readOptions) queryMembers(ctx context.Context, clusters []model.Cluster
 	return nil
 }
 
-// shows reports whether a member is shown.
-func (o *readOptions) shows(m model.Member) bool {
+// isMemberShown reports whether a member is shown.
+func (o *readOptions) isMemberShown(m model.Member) bool {
 	return o.selector.Matches(labels.Set(m.Labels)) && (o.live.members == nil || slices.Contains(o.live.members, m.Name))
 }

@@ -52,12 +52,12 @@ func (p NodePKI) read() (etcd.TLSPEM, error) {
 	o.CACert, o.Cert, o.Key = p.files()
 	pem, err := o.readTLS()
 	if errors.Is(err, os.ErrPermission) {
-		err = notRoot(err)
+		err = explainNeedsRoot(err)
 	}
 	return pem, err
 }
 
-// notRoot rewords a permission error from readTLS, because the original error mentions a flag that the user has not set.
-func notRoot(err error) error {
+// explainNeedsRoot rewords a permission error from readTLS, because the original error mentions a flag that the user has not set.
+func explainNeedsRoot(err error) error {
 	return fmt.Errorf("can't read the certificates of this node's etcd: %w; run this as root, or name files with --cacert, --cert and --key", errors.Unwrap(err))
 }

@@ -61,7 +61,7 @@ func newPlanTypeCommand(f *Factory, kind *taskType) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if wanted, err := fleet.wanted(); err != nil {
+			if wanted, err := fleet.isRequested(); err != nil {
 				return err
 			} else if wanted {
 				if err := o.rejectLocalFlags("is for one cluster, and not for a campaign"); err != nil {
@@ -90,7 +90,7 @@ func (o *taskOptions) show(ctx context.Context, output *outputFlags, document pr
 	if err != nil {
 		return err
 	}
-	o.warnOfLacks(o.lacks)
+	o.warnOfMissingGrants(o.missingGrants)
 	notAfter, err := parseNotAfter(o.notAfter, o.serverNow())
 	if err != nil {
 		return err

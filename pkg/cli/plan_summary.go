@@ -18,7 +18,7 @@ import (
 // task would wait or be refused.
 func (f *Factory) writePlan(w io.Writer, p printer.TaskPlan, wide bool) error {
 	if wide || p.Summary == nil || p.End.Kind != string(roll.Done) || !printers.IsTerminal(w) {
-		return f.tellAll(w, func(w io.Writer) error { return printer.WritePlan(w, p) })
+		return f.printWithRoute(w, func(w io.Writer) error { return printer.WritePlan(w, p) })
 	}
 	_, err := io.WriteString(w, planSummary(p, printer.Width(w), f.route()))
 	return err

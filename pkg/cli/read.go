@@ -57,7 +57,7 @@ func (o *readOptions) observeOnce(ctx context.Context) ([]model.Cluster, health.
 	if o.live.direct != nil {
 		return o.observeEndpoints(ctx)
 	}
-	set, judgement, err := o.set(ctx)
+	set, judgement, err := o.readObjects(ctx)
 	if err != nil {
 		return nil, judgement, err
 	}
@@ -78,7 +78,7 @@ func (o *readOptions) observeOnce(ctx context.Context) ([]model.Cluster, health.
 				o.members[m.Name] = c.Key
 			}
 		}
-		return !o.wants(&c)
+		return !o.isClusterRequested(&c)
 	})
 	for i := range clusters {
 		if o.check == nil {
@@ -123,7 +123,7 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 	route := o.route()
 	for i := range clusters {
 		addRoute(&clusters[i], route)
-		r := health.Judge(clusters[i], o.judgementOf(clusters[i].Key, judgement))
+		r := health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
 		clusters[i].Members = nil // The report contains the members.
 		// The verdict above considers all members. The selector only hides some of them.
 		if !o.selector.Empty() {
@@ -156,9 +156,9 @@ func (o *readOptions) addController(ctx context.Context, clusters []model.Cluste
 	}
 }
 
-// judgementOf returns the options for evaluating a cluster. A cluster from a report is evaluated with the report's original options, unless
+// healthOptionsFor returns the options for evaluating a cluster. A cluster from a report is evaluated with the report's original options, unless
 // --now is set.
-func (o *readOptions) judgementOf(key model.Key, j health.Options) health.Options {
+func (o *readOptions) healthOptionsFor(key model.Key, j health.Options) health.Options {
 	if r, ok := o.reported[key]; ok && o.At == "" {
 		j.Now, j.FreshnessUnknown, j.Offline = r.Now, r.FreshnessUnknown, r.Offline
 		j.ControllerDown, j.ControllerCure = r.ControllerDown, r.ControllerCure
@@ -166,10 +166,10 @@ func (o *readOptions) judgementOf(key model.Key, j health.Options) health.Option
 	return j
 }
 
-func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, error) {
+func (o *readOptions) readObjects(ctx context.Context) (*source.Set, health.Options, error) {
 	if len(o.Files) > 0 {
 		set, err := source.ReadFilesWith(ctx, o.Files, interruptible(ctx, o.In), source.FileOptions{
-			Names: o.setNames(), Namespace: o.namespace, DefaultNamespace: cmp.Or(o.namespace, "default"), Keep: o.sink,
+			Names: o.statefulSetNames(), Namespace: o.namespace, DefaultNamespace: cmp.Or(o.namespace, "default"), Keep: o.sink,
 			Large: func() { debug.SetGCPercent(20) }, // By default, Go lets the heap grow to twice the size of the live data.
 		})
 		if err != nil {
@@ -190,8 +190,8 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 		}
 	}
 	set, err := o.server.Read(ctx, source.ReadOptions{
-		Namespace: o.namespace, StatefulSets: sets, Pods: o.allPods || o.live.wanted(), Volumes: o.allPods,
-		Causes: true, Logs: o.withLogs, Snapshots: true, Now: o.serverNow, Discover: o.discovers(), Others: o.drain != "", Hibernated: o.hibernated,
+		Namespace: o.namespace, StatefulSets: sets, Pods: o.allPods || o.live.isRequested(), Volumes: o.allPods,
+		Causes: true, Logs: o.withLogs, Snapshots: true, Now: o.serverNow, Discover: o.needsDiscovery(), Others: o.drain != "", Hibernated: o.hibernated,
 	})
 	if kubeapi.Unreachable(err) {
 		return nil, health.Options{}, fmt.Errorf("%w%s; if the API server is down because of etcd, query etcd directly: %s",
@@ -212,7 +212,7 @@ func (o *readOptions) set(ctx context.Context) (*source.Set, health.Options, err
 }
 
 func (o *readOptions) warn(format string, a ...any) {
-	o.tell(o.ErrOut, "warning: "+fmt.Sprintf(format, a...))
+	o.printMessage(o.ErrOut, "warning: "+fmt.Sprintf(format, a...))
 }
 
 // interruptible returns a reader that fails when the context ends, even if the underlying reader blocks.
@@ -226,8 +226,8 @@ func interruptible(ctx context.Context, in io.Reader) io.Reader {
 	return r
 }
 
-// unreadable returns the messages of the Unreadable findings, for output that does not show findings.
-func unreadable(reports []health.Report) []string {
+// unreadableMessages returns the messages of the Unreadable findings, for output that does not show findings.
+func unreadableMessages(reports []health.Report) []string {
 	var texts []string
 	for _, r := range reports {
 		for _, f := range r.Findings {
@@ -241,7 +241,7 @@ func unreadable(reports []health.Report) []string {
 
 // warnUnreadable prints the Unreadable findings as warnings.
 func (o *readOptions) warnUnreadable(reports []health.Report) {
-	for _, text := range unreadable(reports) {
+	for _, text := range unreadableMessages(reports) {
 		o.warn("%s", text)
 	}
 }
@@ -266,5 +266,5 @@ func (o *readOptions) noteUnverified(reports []health.Report) {
 
 // printerOptions returns the printer options that all commands share.
 func (o *readOptions) printerOptions() printer.StatusOptions {
-	return printer.StatusOptions{Namespaces: o.manyNamespaces(), Color: printer.Color(o.Out), Width: printer.Width(o.Out)}
+	return printer.StatusOptions{Namespaces: o.hasSeveralNamespaces(), Color: printer.Color(o.Out), Width: printer.Width(o.Out)}
 }

@@ -22,15 +22,15 @@ type clusterArg struct {
 // foundCluster has the properties of a cluster that arguments are matched against.
 type foundCluster struct {
 	key model.Key
-	// set is true if the cluster has a StatefulSet of the same name. An Etcd's StatefulSet has the Etcd's name.
-	set bool
+	// hasStatefulSet is true if the cluster has a StatefulSet of the same name. An Etcd's StatefulSet has the Etcd's name.
+	hasStatefulSet bool
 }
 
 func newFound(c *model.Cluster) foundCluster { return foundCluster{c.Key, !c.NoSet} }
 
 func (a clusterArg) matches(c foundCluster) bool {
 	anyKind := a.kind == "" || c.key.Kind == ""
-	byItsSet := a.kind == model.KindStatefulSet && c.set
+	byItsSet := a.kind == model.KindStatefulSet && c.hasStatefulSet
 	return a.name == c.key.Name && (anyKind || a.kind == c.key.Kind || byItsSet)
 }
 
@@ -43,7 +43,7 @@ func (o *readOptions) assemble(set *source.Set) []model.Cluster {
 	for name, sets := range o.candidates {
 		kind, cluster, err := parseClusterArg(name)
 		if !slices.ContainsFunc(clusters, func(c model.Cluster) bool {
-			if !o.wants(&c) {
+			if !o.isClusterRequested(&c) {
 				return false
 			}
 			named := err == nil && clusterArg{kind, cluster}.matches(newFound(&c))
@@ -63,9 +63,9 @@ func (o *readOptions) assemble(set *source.Set) []model.Cluster {
 	return clusters
 }
 
-// wants reports whether a cluster is requested. With --drain, all clusters are requested, and arguments only add StatefulSets that would
+// isClusterRequested reports whether a cluster is requested. With --drain, all clusters are requested, and arguments only add StatefulSets that would
 // not be recognized.
-func (o *readOptions) wants(c *model.Cluster) bool {
+func (o *readOptions) isClusterRequested(c *model.Cluster) bool {
 	inNamespace := o.namespace == "" || c.Key.Namespace == o.namespace
 	all := len(o.clusters) == 0 || o.drain != ""
 	return inNamespace && (all || slices.ContainsFunc(o.clusters, func(a clusterArg) bool { return a.matches(newFound(c)) }))
@@ -83,8 +83,8 @@ func (o *readOptions) statefulSets() []model.Key {
 	return keys
 }
 
-// setNames returns the names of all StatefulSets that the arguments may refer to, either directly or through the name of a member.
-func (o *readOptions) setNames() []string {
+// statefulSetNames returns the names of all StatefulSets that the arguments may refer to, either directly or through the name of a member.
+func (o *readOptions) statefulSetNames() []string {
 	var names []string
 	for _, key := range o.statefulSets() {
 		names = append(names, key.Name)
@@ -95,9 +95,9 @@ func (o *readOptions) setNames() []string {
 	return names
 }
 
-// discovers reports whether to search for clusters that no EtcdMember, Etcd or argument refers to. An argument without a kind also needs
+// needsDiscovery reports whether to search for clusters that no EtcdMember, Etcd or argument refers to. An argument without a kind also needs
 // the search, because a cluster of static pods has no kind.
-func (o *readOptions) discovers() bool {
+func (o *readOptions) needsDiscovery() bool {
 	return len(o.clusters) == 0 || o.drain != "" || slices.ContainsFunc(o.clusters, func(a clusterArg) bool { return a.kind == "" })
 }
 
@@ -119,9 +119,9 @@ func (o *readOptions) addCandidates(name string, cluster, member bool) {
 	o.candidates[name] = sets
 }
 
-// missing returns an error if a named cluster was not found. If some objects could not be read, the cluster may exist, and the error
+// checkClustersFound returns an error if a named cluster was not found. If some objects could not be read, the cluster may exist, and the error
 // says so.
-func (o *readOptions) missing() error {
+func (o *readOptions) checkClustersFound() error {
 	var names []string
 	onlyEtcds := true
 	for _, a := range o.clusters {
@@ -133,7 +133,7 @@ func (o *readOptions) missing() error {
 		}
 		if err := o.listError(a.kind); err != nil {
 			return fmt.Errorf("can't check whether etcd cluster %s exists%s: %w%s",
-				model.Key{Kind: a.kind, Name: a.name}.Argument(), o.where(), err, kubeapi.Hint(err))
+				model.Key{Kind: a.kind, Name: a.name}.Argument(), o.scopeSuffix(), err, kubeapi.Hint(err))
 		}
 		names = append(names, model.Key{Kind: a.kind, Name: a.name}.Argument())
 		onlyEtcds = onlyEtcds && a.kind == model.KindEtcd
@@ -141,7 +141,7 @@ func (o *readOptions) missing() error {
 	if len(names) == 0 {
 		return nil
 	}
-	what := "no etcd cluster " + strings.Join(names, ", ") + o.where()
+	what := "no etcd cluster " + strings.Join(names, ", ") + o.scopeSuffix()
 	if onlyEtcds {
 		return fmt.Errorf("%s: no Etcd of etcd-druid has that name; leave out etcd/ to find a StatefulSet, too", what)
 	}
@@ -151,22 +151,22 @@ func (o *readOptions) missing() error {
 	return fmt.Errorf("%s: no Etcd, EtcdMember or StatefulSet has that name; see '%s'", what, advice.Kubectl("get etcds,statefulsets").In(o.namespace))
 }
 
-// exist returns an error unless a cluster of each name exists.
-func (o *readOptions) exist(ctx context.Context, names []string) error {
+// checkClustersExist returns an error unless a cluster of each name exists.
+func (o *readOptions) checkClustersExist(ctx context.Context, names []string) error {
 	if err := o.complete(names); err != nil {
 		return err
 	}
 	if _, _, err := o.observe(ctx); err != nil {
 		return err
 	}
-	return o.missing()
+	return o.checkClustersFound()
 }
 
-// nothing returns exactly what kubectl prints if there are no objects, because scripts compare it.
-func (o *readOptions) nothing() string {
+// noResourcesMessage returns exactly what kubectl prints if there are no objects, because scripts compare it.
+func (o *readOptions) noResourcesMessage() string {
 	switch {
 	case len(o.Files) > 0:
-		return "No resources found" + o.where() + "."
+		return "No resources found" + o.scopeSuffix() + "."
 	case o.namespace == "":
 		return "No resources found"
 	default:
@@ -174,7 +174,7 @@ func (o *readOptions) nothing() string {
 	}
 }
 
-func (o *readOptions) where() string {
+func (o *readOptions) scopeSuffix() string {
 	switch {
 	case len(o.Files) > 0:
 		return " in the files"
@@ -185,8 +185,8 @@ func (o *readOptions) where() string {
 	}
 }
 
-// manyNamespaces reports whether the output can span several namespaces, and must therefore show the namespace of each cluster.
-func (o *readOptions) manyNamespaces() bool { return o.namespace == "" && o.live.direct == nil }
+// hasSeveralNamespaces reports whether the output can span several namespaces, and must therefore show the namespace of each cluster.
+func (o *readOptions) hasSeveralNamespaces() bool { return o.namespace == "" && o.live.direct == nil }
 
 // findMember returns the member with a name, and its cluster.
 func (o *readOptions) findMember(reports []health.Report, name string) (health.Report, health.MemberReport, error) {
@@ -209,9 +209,9 @@ func (o *readOptions) findMember(reports []health.Report, name string) (health.R
 			return report, member, fmt.Errorf("%s is a cluster, not a member; use '%s'", name, advice.Plugin("status", name).In(o.namespace))
 		}
 		if err := o.listError(""); err != nil {
-			return report, member, fmt.Errorf("can't check whether member %s exists%s: %w%s", name, o.where(), err, kubeapi.Hint(err))
+			return report, member, fmt.Errorf("can't check whether member %s exists%s: %w%s", name, o.scopeSuffix(), err, kubeapi.Hint(err))
 		}
-		return report, member, fmt.Errorf("no member %s%s", name, o.where())
+		return report, member, fmt.Errorf("no member %s%s", name, o.scopeSuffix())
 	default:
 		return report, member, fmt.Errorf("several members are named %s: one of %s in namespace %s, and one of %s in namespace %s; choose one with --namespace",
 			name, clusters[0].Argument(), clusters[0].Namespace, clusters[1].Argument(), clusters[1].Namespace)

@@ -70,15 +70,15 @@ func (o *taskOptions) planRemoval(ctx context.Context, c *model.Cluster, member 
 	// Do not suggest another tool as a way around a failed precondition. The exception is a state that cannot be observed from here,
 	// because the other tool may know more.
 	objects := planner.Refusal(p) != nil && p.End.Reason != v1alpha1.TaskReasonNotObserved
-	if note := o.ownWayToRemove(c); note != "" && !objects {
+	if note := o.distributionRemovalAdvice(c); note != "" && !objects {
 		p.Notes = append(p.Notes, note)
 	}
 	return p, nil
 }
 
-// ownWayToRemove describes the Kubernetes distribution's own procedure for removing a member. If the distribution is unknown, all known
+// distributionRemovalAdvice describes the Kubernetes distribution's own procedure for removing a member. If the distribution is unknown, all known
 // procedures are listed.
-func (o *taskOptions) ownWayToRemove(c *model.Cluster) string {
+func (o *taskOptions) distributionRemovalAdvice(c *model.Cluster) string {
 	if c.Unmanaged == "" {
 		return ""
 	}

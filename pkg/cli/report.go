@@ -87,7 +87,7 @@ func (o *reportOptions) complete(cmd *cobra.Command, args []string) error {
 		return errors.New("--selector can't be used with report, which saves whole clusters")
 	}
 	if o.to == "" {
-		o.to = "etcdmember-report-" + o.Now().UTC().Format(stamp) + ".tar.gz"
+		o.to = "etcdmember-report-" + o.Now().UTC().Format(reportTimeFormat) + ".tar.gz"
 	}
 	if _, err := os.Lstat(o.to); o.to != "-" && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s exists: name another file", o.to)
@@ -103,11 +103,11 @@ func (o *reportOptions) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := o.missing(); err != nil {
+	if err := o.checkClustersFound(); err != nil {
 		return err
 	}
 	if len(clusters) == 0 {
-		return errors.New("there is nothing to report: " + o.nothing())
+		return errors.New("there is nothing to report: " + o.noResourcesMessage())
 	}
 	if len(o.reported) > 0 {
 		return fmt.Errorf("%s already contains a report. Copy that report instead", strings.Join(o.Files, ", "))
@@ -125,7 +125,7 @@ func (o *reportOptions) save(ctx context.Context, in collect.Input) error {
 		return err
 	}
 	at := in.Judgement.Now
-	folder := "etcdmember-report-" + at.UTC().Format(stamp)
+	folder := "etcdmember-report-" + at.UTC().Format(reportTimeFormat)
 	size, err := o.write(func(w io.Writer) error { return report.WriteArchive(w, folder, at, files) })
 	if err != nil {
 		return fmt.Errorf("can't write the report to %s: %w", o.to, err)
@@ -175,8 +175,8 @@ func (w *countingWriter) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// stamp is the time format in the names of a report's file and folder.
-const stamp = "20060102T150405Z"
+// reportTimeFormat is the time format in the names of a report's file and folder.
+const reportTimeFormat = "20060102T150405Z"
 
 // commandLine returns the command with the flags that were given.
 func commandLine(cmd *cobra.Command, args []string) []any {

@@ -225,7 +225,7 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	if err := o.setNotAfter(t); err != nil {
 		return nil, err
 	}
-	if err := o.granter().offer(ctx, o.findLacks(ctx, c)); err != nil {
+	if err := o.granter().offer(ctx, o.findMissingGrants(ctx, c)); err != nil {
 		return nil, err
 	}
 	if err := o.createMembers(ctx, t, kubeapi.DryRunNone, o.ErrOut); err != nil {
@@ -256,14 +256,14 @@ func (o *restoreOptions) announceEndingTask(c *model.Cluster) error {
 			return failure.Refusef("task/%s is waiting and holds the cluster's lock, and a plan does not end a task. Run %s instead. "+
 				"That command ends the waiting task, shows the same plan, and asks before it stops a member", other.Name, advice.Plugin("restore").For(c.Key).Quoted())
 		}
-		o.tell(o.ErrOut, "task/"+other.Name+" is waiting. If the cluster has no quorum, that task cleans up and ends first, and does not resume")
+		o.printMessage(o.ErrOut, "task/"+other.Name+" is waiting. If the cluster has no quorum, that task cleans up and ends first, and does not resume")
 	}
 	return nil
 }
 
 func (o *restoreOptions) run(ctx context.Context) error {
 	defer func() {
-		if dir := o.restore.target.temporary; dir != "" {
+		if dir := o.restore.target.tempDir; dir != "" {
 			_ = os.RemoveAll(dir)
 		}
 	}()
@@ -361,7 +361,7 @@ func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) e
 			fmt.Fprintln(o.ErrOut, printer.Sanitize("sending "+o.restore.file+" to pod "+pod.GetName()))
 			err := transfer.Send(ctx, func(ctx context.Context, _, _ string) (net.Conn, error) {
 				return live.DialPod(ctx, cfg, t.Namespace, pod.GetName(), transfer.UploadPort)
-			}, o.restore.file, o.restore.unalarmed())
+			}, o.restore.file, o.restore.isFromMemberWithoutCorruptAlarm())
 			if err == nil {
 				return nil
 			}
@@ -393,7 +393,7 @@ func (o *restoreOptions) abort(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		return
 	}
 	if t = o.setAborted(ctx, t); !t.Status.Phase.Finished() {
-		o.results.Printf("task/%s %s", t.Name, whatFollows(t))
+		o.results.Printf("task/%s %s", t.Name, describeNextSteps(t))
 	}
 }
 

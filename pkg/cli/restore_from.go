@@ -46,9 +46,9 @@ func (r *restoreFlags) readFrom(config *v1alpha1.Restore) (err error) {
 	return r.s3.complete(r.at)
 }
 
-// unalarmed reports whether the snapshot is known to come from a member without the CORRUPT alarm. A member with that alarm is used only if
+// isFromMemberWithoutCorruptAlarm reports whether the snapshot is known to come from a member without the CORRUPT alarm. A member with that alarm is used only if
 // the user names the member, and such a snapshot never gets a generated file name.
-func (r *restoreFlags) unalarmed() bool {
+func (r *restoreFlags) isFromMemberWithoutCorruptAlarm() bool {
 	return (r.target.snapshot && r.target.member == "") || (r.at.Kind == location.Bucket && snapshots.SavedByJob(r.at.Path))
 }
 
@@ -74,8 +74,8 @@ func (o *restoreOptions) restoredCluster(ctx context.Context) (*model.Cluster, e
 // download fetches the snapshot from the bucket into a temporary directory, before the task is created.
 func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
 	r, of := o.restore, clusterArg{c.Key.Kind, c.Key.Name}
-	if r.target.ofName != "" {
-		of = clusterArg{name: r.target.ofName}
+	if r.target.sourceName != "" {
+		of = clusterArg{name: r.target.sourceName}
 	}
 	dir, file := r.at.Split()
 	r.s3.inherit(o.Factory, o.scheduleOf(ctx, of), dir)
@@ -86,10 +86,10 @@ func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
 	if file == "" {
 		file = b.Resolve(ctx)
 	}
-	if r.target.temporary, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
+	if r.target.tempDir, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
 		return fmt.Errorf("making a directory for the snapshot: %w", err)
 	}
-	r.file, err = snapshots.InBucket(b, of.name, file, r.target.temporary).Fetch(ctx, func(s snapshots.Snapshot) {
+	r.file, err = snapshots.InBucket(b, of.name, file, r.target.tempDir).Fetch(ctx, func(s snapshots.Snapshot) {
 		r.at = b.Dir.Join(s.Name)
 		fmt.Fprintln(o.ErrOut, printer.Sanitize("downloading "+r.at.String()))
 		o.compareOrigin(ctx, s.Origin, c.Key.Namespace)

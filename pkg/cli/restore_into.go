@@ -19,12 +19,12 @@ import (
 type intoOptions struct {
 	// name is the StatefulSet of the new cluster. If name is empty, the cluster is restored in place.
 	name string
-	// of is the argument that names the old cluster, and ofName is the name without the kind.
-	of, ofName string
+	// sourceArg is the argument that names the old cluster, and sourceName is the name without the kind.
+	sourceArg, sourceName string
 	// snapshot is true if a snapshot of the old cluster must be taken. member optionally selects the source member, and temporary is the
 	// directory for the file.
-	snapshot          bool
-	member, temporary string
+	snapshot        bool
+	member, tempDir string
 }
 
 // configInto adapts the configuration of a restore for restoring into a new cluster.
@@ -39,10 +39,10 @@ func (r *restoreFlags) configInto(flags v1alpha1.Restore) (v1alpha1.TaskConfig, 
 		r.target.snapshot, r.target.member = true, flags.Member
 		flags.Source, flags.Member, flags.CompareBackup = v1alpha1.RestoreFromFile, "", nil
 	case v1alpha1.RestoreFromBackup:
-		flags.BackupOf = r.target.ofName
+		flags.BackupOf = r.target.sourceName
 	case v1alpha1.RestoreFromClaim:
 		if path.Ext(flags.Path) != ".db" {
-			flags.Path = path.Join(flags.Path, r.target.ofName) // Select the old cluster's newest snapshot in that directory.
+			flags.Path = path.Join(flags.Path, r.target.sourceName) // Select the old cluster's newest snapshot in that directory.
 		}
 	case v1alpha1.RestoreFromArchive, v1alpha1.RestoreFromFile:
 	}
@@ -62,11 +62,11 @@ func (o *restoreOptions) complete(ctx context.Context, args []string) error {
 	if kind == model.KindEtcd {
 		return errors.New("--into takes a StatefulSet, because etcd-druid starts the members of a new Etcd automatically")
 	}
-	into.name, into.of = name, args[0]
-	if _, into.ofName, err = parseClusterArg(args[0]); err != nil {
+	into.name, into.sourceArg = name, args[0]
+	if _, into.sourceName, err = parseClusterArg(args[0]); err != nil {
 		return err
 	}
-	if into.name == into.ofName {
+	if into.name == into.sourceName {
 		return failure.Refusef("--into %s names the cluster itself, which would lose its data: name a new StatefulSet", into.name)
 	}
 	return o.taskCommand.complete(ctx, []string{"sts/" + name})
@@ -77,16 +77,16 @@ func (o *restoreOptions) complete(ctx context.Context, args []string) error {
 func (o *restoreOptions) prepareInto(ctx context.Context) (err error) {
 	into := &o.restore.target
 	a := &adopt.Adopter{Client: o.client, Namespace: o.namespace, FieldManager: o.fieldManager, Report: newResults(o.ErrOut, o.ErrOut)}
-	if err := clone.Prepare(ctx, a, into.name, into.ofName); err != nil || !into.snapshot {
+	if err := clone.Prepare(ctx, a, into.name, into.sourceName); err != nil || !into.snapshot {
 		return err
 	}
-	if into.temporary, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
+	if into.tempDir, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
 		return fmt.Errorf("making a directory for the snapshot: %w", err)
 	}
-	o.restore.file = filepath.Join(into.temporary, into.ofName+".db")
+	o.restore.file = filepath.Join(into.tempDir, into.sourceName+".db")
 	old := newReadOptions(o.Factory)
 	old.flags, old.live = o.flags, o.live
-	if err := old.complete([]string{into.of}); err != nil {
+	if err := old.complete([]string{into.sourceArg}); err != nil {
 		return err
 	}
 	c, err := old.onlyCluster(ctx)

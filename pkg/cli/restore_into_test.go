@@ -53,7 +53,7 @@ func TestRestoreIntoFrom(t *testing.T) {
 		"pvc/backups/a":    {v1alpha1.Restore{Source: v1alpha1.RestoreFromClaim, ClaimName: "backups", Path: "a/main"}, false, ""},
 		"pvc/backups/b.db": {v1alpha1.Restore{Source: v1alpha1.RestoreFromClaim, ClaimName: "backups", Path: "b.db"}, false, ""},
 	} {
-		r := &restoreFlags{from: from, target: intoOptions{name: "drill", ofName: "main"}}
+		r := &restoreFlags{from: from, target: intoOptions{name: "drill", sourceName: "main"}}
 		config, err := r.config(nil)
 		if err != nil {
 			t.Errorf("%s: %v", from, err)

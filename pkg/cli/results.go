@@ -61,19 +61,21 @@ func (r *results) validate() (err error) {
 
 // validateName replaces validate for commands that use addNameFlag.
 func (r *results) validateName() error {
-	if !r.lines() {
+	if !r.isLineOutput() {
 		return fmt.Errorf("unknown output format %q; use name", *r.flags.OutputFormat)
 	}
 	return nil
 }
 
-// lines reports whether each object is printed as a line.
-func (r *results) lines() bool { return *r.flags.OutputFormat == "" || *r.flags.OutputFormat == "name" }
+// isLineOutput reports whether each object is printed as a line.
+func (r *results) isLineOutput() bool {
+	return *r.flags.OutputFormat == "" || *r.flags.OutputFormat == "name"
+}
 
 // Changed prints a line for a changed object, or stores the object for flush. An object that changes several times gets several lines, but
 // only the latest state is stored.
 func (r *results) Changed(obj *unstructured.Unstructured, verb string) error {
-	if !r.lines() {
+	if !r.isLineOutput() {
 		for i := range r.objects {
 			if o := &r.objects[i]; o.GroupVersionKind() == obj.GroupVersionKind() && o.GetNamespace() == obj.GetNamespace() && o.GetName() == obj.GetName() {
 				*o = *obj.DeepCopy()
@@ -115,7 +117,7 @@ func (r *results) flush() error {
 
 // Deleted prints a line for a deleted object. Formats that print whole objects omit deleted objects.
 func (r *results) Deleted(obj *unstructured.Unstructured) error {
-	if !r.lines() {
+	if !r.isLineOutput() {
 		return nil
 	}
 	return r.Changed(obj, "deleted")

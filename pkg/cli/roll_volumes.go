@@ -141,9 +141,9 @@ the volumes are copied. The plan shows which method was chosen.`,
 		},
 		warning: func(c *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
 			if size := t.Spec.Config.RollVolumes.Size; size != nil {
-				if claim := larger(c, size.Value()); claim != nil {
+				if claim := findLargerClaim(c, size.Value()); claim != nil {
 					return fmt.Sprintf("the new volumes are smaller: PVC %s requests %s now%s",
-						claim.Name, resource.NewQuantity(claim.Requested, resource.BinarySI), littleRoom(c, size.Value()))
+						claim.Name, resource.NewQuantity(claim.Requested, resource.BinarySI), lowSpaceWarning(c, size.Value()))
 				}
 			}
 			return ""
@@ -162,9 +162,9 @@ func parseCreatedBefore(text string, now time.Time) (*time.Time, error) {
 	return nil, fmt.Errorf("invalid --created-before %q: use a date like 2026-12-01, or a time like 2026-12-01T15:04:05Z", text)
 }
 
-// littleRoom returns a warning if the size is too small for a fully grown WAL plus a defragmentation, and otherwise an empty string. etcd
+// lowSpaceWarning returns a warning if the size is too small for a fully grown WAL plus a defragmentation, and otherwise an empty string. etcd
 // keeps five WAL segments and preallocates a sixth.
-func littleRoom(c *model.Cluster, size int64) string {
+func lowSpaceWarning(c *model.Cluster, size int64) string {
 	const mebi, fullLog = 1 << 20, 6 * 64 << 20
 	var database int64
 	for i := range c.Members {
@@ -178,8 +178,8 @@ func littleRoom(c *model.Cluster, size int64) string {
 	return ""
 }
 
-// larger returns a data PVC that requests more than size, or nil if there is none.
-func larger(c *model.Cluster, size int64) *model.Claim {
+// findLargerClaim returns a data PVC that requests more than size, or nil if there is none.
+func findLargerClaim(c *model.Cluster, size int64) *model.Claim {
 	for i := range c.Members {
 		if claim := &c.Members[i].Claim.Value; claim.Requested > size {
 			return claim

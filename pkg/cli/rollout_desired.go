@@ -103,9 +103,9 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 	if o.dryRun != kubeapi.DryRunNone {
 		return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 	}
-	o.tell(o.ErrOut, taskclient.WhatNext(t, o.desired))
+	o.printMessage(o.ErrOut, taskclient.WhatNext(t, o.desired))
 	if o.wait && !t.Status.Phase.Finished() {
-		if t, err = o.follow(ctx, o.Factory, o.client, o.results, t, o.reached); err != nil {
+		if t, err = o.follow(ctx, o.Factory, o.client, o.results, t, o.hasReachedDesired); err != nil {
 			return err
 		}
 		if obj, err = taskclient.Object(t); err != nil {
@@ -119,8 +119,8 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 	}
 	if t.Status.Phase.Finished() && (!wasFinished || o.force) {
 		// The message names any member that was left in a changed state.
-		o.tell(o.ErrOut, t.Status.Message)
-		_ = o.tellAll(o.ErrOut, func(w io.Writer) error { printer.WriteLeft(w, t); return nil })
+		o.printMessage(o.ErrOut, t.Status.Message)
+		_ = o.printWithRoute(o.ErrOut, func(w io.Writer) error { printer.WriteLeft(w, t); return nil })
 	}
 	return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 }
@@ -139,8 +139,8 @@ func (o *desiredOptions) change(ctx context.Context, t *v1alpha1.EtcdMemberTask)
 	return o.tasks().Force(ctx, t)
 }
 
-// reached reports whether the task is in the desired state or has ended.
-func (o *desiredOptions) reached(t *v1alpha1.EtcdMemberTask) bool {
+// hasReachedDesired reports whether the task is in the desired state or has ended.
+func (o *desiredOptions) hasReachedDesired(t *v1alpha1.EtcdMemberTask) bool {
 	switch {
 	case t.Status.Phase.Finished():
 		return true

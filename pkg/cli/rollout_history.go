@@ -85,7 +85,7 @@ func (o *rolloutHistoryOptions) run(ctx context.Context) error {
 		return err
 	}
 	if len(o.clusters) > 0 {
-		tasks = slices.DeleteFunc(tasks, func(t v1alpha1.EtcdMemberTask) bool { return !o.selects(t) })
+		tasks = slices.DeleteFunc(tasks, func(t v1alpha1.EtcdMemberTask) bool { return !o.isSelected(t) })
 	}
 	// A deleted cluster can still have tasks, so check the existence only of clusters that have no tasks.
 	without := slices.DeleteFunc(slices.Clone(o.args), func(arg string) bool {
@@ -93,7 +93,7 @@ func (o *rolloutHistoryOptions) run(ctx context.Context) error {
 		return len(task.On(tasks, kind, name)) > 0
 	})
 	if len(without) > 0 {
-		err = o.read.exist(ctx, without)
+		err = o.read.checkClustersExist(ctx, without)
 	}
 	if err != nil && len(tasks) == 0 && o.printer == nil {
 		return err
@@ -101,8 +101,8 @@ func (o *rolloutHistoryOptions) run(ctx context.Context) error {
 	return errors.Join(o.print(tasks), err)
 }
 
-// selects reports whether a task belongs to one of the named clusters.
-func (o *rolloutHistoryOptions) selects(t v1alpha1.EtcdMemberTask) bool {
+// isSelected reports whether a task belongs to one of the named clusters.
+func (o *rolloutHistoryOptions) isSelected(t v1alpha1.EtcdMemberTask) bool {
 	return slices.ContainsFunc(o.clusters, func(c clusterArg) bool {
 		return len(task.On([]v1alpha1.EtcdMemberTask{t}, c.kind, c.name)) > 0
 	})
@@ -111,7 +111,7 @@ func (o *rolloutHistoryOptions) selects(t v1alpha1.EtcdMemberTask) bool {
 // print prints the tasks. A document is always a list, even for a single task, like in kubectl.
 func (o *rolloutHistoryOptions) print(tasks []v1alpha1.EtcdMemberTask) error {
 	if len(tasks) == 0 && o.printer == nil {
-		fmt.Fprintln(o.ErrOut, (&readOptions{namespace: o.namespace}).nothing())
+		fmt.Fprintln(o.ErrOut, (&readOptions{namespace: o.namespace}).noResourcesMessage())
 		return nil
 	}
 	if o.output.isTable() {

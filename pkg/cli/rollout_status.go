@@ -82,7 +82,7 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 		return errors.Join(err, endError(t))
 	}
 	if warning := controllerWarning(o.findController(ctx), t); warning != "" {
-		o.tell(o.ErrOut, "warning: "+warning)
+		o.printMessage(o.ErrOut, "warning: "+warning)
 	}
 	return err
 }

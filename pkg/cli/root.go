@@ -52,7 +52,7 @@ can also manage EtcdMembers, the resources in which members publish their state.
 		}
 		return fmt.Errorf("%w; see '%s --help'", err, cmd.CommandPath())
 	})
-	f.ownKubeconfig = ptr.Deref(f.Config.KubeConfig, "")
+	f.defaultKubeconfig = ptr.Deref(f.Config.KubeConfig, "")
 	f.Config.AddFlags(cmd.PersistentFlags())
 	completeConfigFlags(cmd, f)
 	logging := flagSet()

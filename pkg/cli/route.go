@@ -18,7 +18,7 @@ import (
 // route returns the connection flags that the user passed. Printed commands repeat these flags, because they would otherwise act on the
 // current context.
 func (f *Factory) route() advice.Route {
-	r, c := f.toMembers, f.Config
+	r, c := f.memberRoute, f.Config
 	if c == nil {
 		return r
 	}
@@ -31,7 +31,7 @@ func (f *Factory) route() advice.Route {
 		{"certificate-authority", c.CAFile}, {"client-certificate", c.CertFile}, {"client-key", c.KeyFile},
 		{"as", c.Impersonate}, {"as-uid", c.ImpersonateUID},
 	} {
-		if value := ptr.Deref(flag.value, ""); value != "" && (flag.value != c.KubeConfig || value != f.ownKubeconfig) {
+		if value := ptr.Deref(flag.value, ""); value != "" && (flag.value != c.KubeConfig || value != f.defaultKubeconfig) {
 			r.Kubectl += " --" + flag.name + " " + advice.Quote(printer.Sanitize(value))
 		}
 	}
@@ -56,13 +56,13 @@ func withoutLogin(server string) string {
 	return server[at+1:]
 }
 
-// tell prints a one-line message, and adds the user's connection flags to the commands in the message.
-func (f *Factory) tell(w io.Writer, message string) {
+// printMessage prints a one-line message, and adds the user's connection flags to the commands in the message.
+func (f *Factory) printMessage(w io.Writer, message string) {
 	fmt.Fprintln(w, printer.Sanitize(f.route().Message(message)))
 }
 
-// tellAll prints the output of write, and adds the user's connection flags to the commands in that output.
-func (f *Factory) tellAll(w io.Writer, write func(io.Writer) error) error {
+// printWithRoute prints the output of write, and adds the user's connection flags to the commands in that output.
+func (f *Factory) printWithRoute(w io.Writer, write func(io.Writer) error) error {
 	var text strings.Builder
 	err := write(&text)
 	_, writeErr := io.WriteString(w, f.route().Message(text.String()))

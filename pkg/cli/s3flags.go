@@ -26,8 +26,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
-// lookWithin is the timeout for optional requests, which a command can do without.
-const lookWithin = 10 * time.Second
+// optionalRequestTimeout is the timeout for optional requests, which a command can do without.
+const optionalRequestTimeout = 10 * time.Second
 
 // s3Flags configure the connection to a bucket. Flags take precedence over the Secret, and the Secret over local environment variables.
 type s3Flags struct {
@@ -124,12 +124,12 @@ func (s *s3Flags) open(ctx context.Context, f *Factory, dir location.Location) (
 		}
 		settings.CA = string(ca)
 	}
-	return bucket.Open(dir, settings, getenv, f.throughService(settings))
+	return bucket.Open(dir, settings, getenv, f.serviceDialer(settings))
 }
 
-// throughService returns a dialer that reaches a Service's host name from outside the Kubernetes cluster, through a port-forward. It
+// serviceDialer returns a dialer that reaches a Service's host name from outside the Kubernetes cluster, through a port-forward. It
 // returns nil if the server should be dialled directly.
-func (f *Factory) throughService(settings location.S3) bucket.Dial {
+func (f *Factory) serviceDialer(settings location.S3) bucket.Dial {
 	server, err := settings.Server()
 	if err != nil || os.Getenv("KUBERNETES_SERVICE_HOST") != "" {
 		return nil
@@ -177,7 +177,7 @@ func (f *Factory) scheduleOf(ctx context.Context, cluster clusterArg) snapshotjo
 	if err != nil || cluster.name == "" {
 		return snapshotjob.Schedule{}
 	}
-	ctx, cancel := context.WithTimeout(ctx, lookWithin)
+	ctx, cancel := context.WithTimeout(ctx, optionalRequestTimeout)
 	defer cancel()
 	for _, kind := range []model.Kind{model.KindStatefulSet, model.KindEtcd} {
 		if cmp.Or(cluster.kind, kind) != kind {

@@ -144,7 +144,7 @@ func (o *snapshotOptions) run(ctx context.Context) error {
 	switch {
 	case err != nil:
 		return err
-	case o.byJob():
+	case o.needsJob():
 		return o.saveByJob(ctx, c)
 	case o.to.Kind == location.Bucket:
 		return o.upload(ctx, c)
@@ -162,7 +162,7 @@ func (o *readOptions) onlyCluster(ctx context.Context) (*model.Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := o.missing(); err != nil {
+	if err := o.checkClustersFound(); err != nil {
 		return nil, err
 	}
 	if len(clusters) != 1 {
@@ -186,7 +186,7 @@ func checkPages(ctx context.Context, file string) error {
 // empty, a member is chosen automatically.
 func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member, to string, result io.Writer) error {
 	var size int64
-	m, err := o.fromSoundMember(ctx, c, member, func(_ *model.Member, client *etcd.Client) (err error) {
+	m, err := o.saveFromIntactMember(ctx, c, member, func(_ *model.Member, client *etcd.Client) (err error) {
 		if to == "-" {
 			size, err = client.Snapshot(ctx, o.Out)
 			return err
@@ -204,9 +204,9 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 	return err
 }
 
-// fromSoundMember calls save for the best member, and tries the next member whenever save returns errDamaged. The result is the member
+// saveFromIntactMember calls save for the best member, and tries the next member whenever save returns errDamaged. The result is the member
 // whose snapshot was saved.
-func (o *readOptions) fromSoundMember(ctx context.Context, c *model.Cluster, member string, save func(*model.Member, *etcd.Client) error) (*model.Member, error) {
+func (o *readOptions) saveFromIntactMember(ctx context.Context, c *model.Cluster, member string, save func(*model.Member, *etcd.Client) error) (*model.Member, error) {
 	see := advice.Plugin("doctor", c.Key.Argument()).With("--live").In(c.Key.Namespace)
 	if o.flags.Changed("endpoints") {
 		see = advice.Plugin("doctor").ToMembers(o.route())
@@ -228,7 +228,7 @@ func (o *readOptions) fromSoundMember(ctx context.Context, c *model.Cluster, mem
 		// Fall back only to a serving member, because a member without quorum may have older data.
 		if next, none := snapshotsource.ChooseMember(&rest, member, see.String()); none == nil && next.Live.Value.Serves {
 			o.warn("%s: %v; trying %s", m.Name, err, next.Name)
-			return o.fromSoundMember(ctx, &rest, member, save)
+			return o.saveFromIntactMember(ctx, &rest, member, save)
 		}
 		err = fmt.Errorf("%w. Choose another member with --member, or save the damaged snapshot with --to -", err)
 	}

@@ -58,7 +58,7 @@ func (o *snapshotOptions) upload(ctx context.Context, c *model.Cluster) (err err
 	defer os.RemoveAll(job.Dir)
 	var saved *snapshots.Saved
 	var notPruned error
-	m, err := o.fromSoundMember(ctx, c, o.member, func(m *model.Member, client *etcd.Client) (err error) {
+	m, err := o.saveFromIntactMember(ctx, c, o.member, func(m *model.Member, client *etcd.Client) (err error) {
 		if c.Unmanaged == model.ByEndpoints {
 			job.Origin = "cluster/" + m.ClusterID.Value
 		}
@@ -115,11 +115,11 @@ func (o *snapshotOptions) useBucket(ctx context.Context, jobs *snapshotjob.Clien
 // tryBucket lists the bucket with the CronJob's settings, so that a mistake is found now and not hours later. An unreachable server causes
 // only a warning, because pods may reach a server that this machine cannot reach.
 func (o *snapshotOptions) tryBucket(ctx context.Context, settings location.S3, getenv func(string) string) error {
-	b, err := bucket.Open(o.to, settings, getenv, o.throughService(settings))
+	b, err := bucket.Open(o.to, settings, getenv, o.serviceDialer(settings))
 	if err != nil {
 		return err
 	}
-	limited, cancel := context.WithTimeout(ctx, lookWithin)
+	limited, cancel := context.WithTimeout(ctx, optionalRequestTimeout)
 	defer cancel()
 	if _, err = b.List(limited); bucket.Misconfigured(err) {
 		return err

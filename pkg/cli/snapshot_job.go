@@ -58,8 +58,8 @@ func (t *jobFlags) addFlags(cmd *cobra.Command, f *Factory) {
 	t.results.addFlags(cmd)
 }
 
-// byJob reports whether a pod saves the snapshot instead of this machine.
-func (o *snapshotOptions) byJob() bool {
+// needsJob reports whether a pod saves the snapshot instead of this machine.
+func (o *snapshotOptions) needsJob() bool {
 	inPod := o.s3.Secret != "" || o.flags.Changed("schedule")
 	return o.to.Kind == location.Claim || (o.to.Kind == location.Bucket && inPod)
 }
@@ -69,7 +69,7 @@ func (o *snapshotOptions) completeJob() error {
 	t := &o.job
 	for _, name := range []string{"schedule", "keep", "agent-image", "grant", "dry-run", "output"} {
 		switch {
-		case o.byJob() || !o.flags.Changed(name):
+		case o.needsJob() || !o.flags.Changed(name):
 		case o.to.Kind != location.Bucket:
 			return fmt.Errorf("--%s works only with --to pvc/NAME or s3://BUCKET", name)
 		case name != "keep":
@@ -83,7 +83,7 @@ func (o *snapshotOptions) completeJob() error {
 		return errors.New("--schedule is empty")
 	}
 	for _, name := range []string{"member", "endpoints"} {
-		if o.byJob() && o.flags.Changed(name) {
+		if o.needsJob() && o.flags.Changed(name) {
 			return fmt.Errorf("--%s does not work with --to pvc/NAME or --s3-secret, where a Job chooses the member", name)
 		}
 	}
@@ -116,7 +116,7 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 		return err
 	}
 	installed := o.controller(ctx)
-	if err := fitJob(ctx, jobs, s, installed, o.job.image); err != nil {
+	if err := configureJobPod(ctx, jobs, s, installed, o.job.image); err != nil {
 		return err
 	}
 	if err := o.offerPullSecret(ctx, api.Dynamic, s, installed); err != nil {
@@ -173,9 +173,9 @@ func endpointsForPods(c *model.Cluster) ([]string, error) {
 	return endpoints, nil
 }
 
-// fitJob chooses the agent image unless one is given, and copies settings from the members' pods to the Job's pod. installed is nil if no
+// configureJobPod chooses the agent image unless one is given, and copies settings from the members' pods to the Job's pod. installed is nil if no
 // controller was found.
-func fitJob(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, installed *install.Controller, given string) error {
+func configureJobPod(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, installed *install.Controller, given string) error {
 	image, err := jobs.AgentImageOf(ctx, s.Cluster)
 	if err != nil {
 		return err
@@ -202,7 +202,7 @@ func (o *snapshotOptions) offerPullSecret(ctx context.Context, client dynamic.In
 		return nil
 	}
 	g := granter{readOptions: &o.readOptions, client: client, results: o.job.results, dryRun: o.job.dryRun, grant: o.job.grant}
-	return g.offer(ctx, []lack{{Grant: missing}})
+	return g.offer(ctx, []missingGrant{{Grant: missing}})
 }
 
 func createJob(ctx context.Context, api *kubeclient.Clients, s *snapshotjob.Snapshots, dryRun kubeapi.DryRun) (*unstructured.Unstructured, error) {
@@ -272,7 +272,7 @@ func (f *Factory) awaitJob(ctx context.Context, jobs *snapshotjob.Client, job *u
 			return outcome, nil
 		case outcome.Message != "" && outcome.Message != told:
 			told = outcome.Message
-			f.tell(f.ErrOut, "waiting: "+told)
+			f.printMessage(f.ErrOut, "waiting: "+told)
 		}
 		select {
 		case <-ctx.Done():

@@ -129,7 +129,7 @@ func (o *statusOptions) complete(args []string) error {
 	}
 	o.allPods = o.output.is("wide") && !o.usage.Usage
 	o.live.details = o.live.details || o.output.is("wide") || o.printer != nil || o.ExitCode // These formats must give the same verdict.
-	o.withLogs, o.failingOnly = true, o.Watch || (o.live.wanted() && !o.live.details)
+	o.withLogs, o.failingOnly = true, o.Watch || (o.live.isRequested() && !o.live.details)
 	return o.readOptions.complete(args)
 }
 
@@ -153,7 +153,7 @@ func (o *statusOptions) run(ctx context.Context) error {
 	if o.output.isTable() {
 		o.noteUnverified(reports)
 	}
-	if err := o.missing(); err != nil {
+	if err := o.checkClustersFound(); err != nil {
 		return err
 	}
 	if o.ExitCode {
@@ -179,8 +179,8 @@ func (o *statusOptions) print(w io.Writer, reports []health.Report) error {
 		return printDocument(o.printer, object, w)
 	}
 	if len(reports) == 0 {
-		if o.missing() == nil {
-			fmt.Fprintln(o.ErrOut, o.nothing())
+		if o.checkClustersFound() == nil {
+			fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
 			if o.server != nil && len(o.found) == 0 {
 				fmt.Fprintln(o.ErrOut, "note: If a StatefulSet runs etcd but was not recognized, name the StatefulSet: "+
 					advice.Plugin("status sts/NAME --live").In(o.namespace).Via(o.route()).String())

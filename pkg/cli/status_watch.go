@@ -27,7 +27,7 @@ const readTimeout = 5 * time.Second
 func (o *statusOptions) watch(ctx context.Context) error {
 	w := watcher{statusOptions: o, last: map[model.Key]string{}}
 	o.deferWarnings = true
-	w.redraw = o.printer == nil && !o.output.is("name") && redraws(o.Out)
+	w.redraw = o.printer == nil && !o.output.is("name") && canRedraw(o.Out)
 	tick := time.NewTicker(watchInterval)
 	defer tick.Stop()
 	for {
@@ -60,25 +60,25 @@ type watcher struct {
 // refresh reads once, and prints the result.
 func (w *watcher) refresh(ctx context.Context) error {
 	// If the API server stops responding, the screen must not keep showing an old state as current.
-	bounded, cancel := context.WithTimeout(ctx, readTimeout+w.live.longest())
+	bounded, cancel := context.WithTimeout(ctx, readTimeout+w.live.maxQueryDuration())
 	reports, err := w.read(bounded)
 	cancel()
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
 	if err == nil && !w.begun {
-		err = w.missing()
+		err = w.checkClustersFound()
 	}
 	switch {
 	case err != nil && !w.begun:
 		return err
 	case err != nil:
-		return w.failed(err)
+		return w.reportFailure(err)
 	}
 	if w.redraw {
 		for _, r := range w.shown {
-			if err := w.mayExist(r.Key); err != nil {
-				return w.failed(err)
+			if err := w.checkDeleted(r.Key); err != nil {
+				return w.reportFailure(err)
 			}
 		}
 	}
@@ -86,7 +86,7 @@ func (w *watcher) refresh(ctx context.Context) error {
 	w.takeWarnings(reports)
 	defer func() { w.begun = true }()
 	if w.redraw {
-		return w.page("")
+		return w.drawPage("")
 	}
 	return w.printChanged(reports)
 }
@@ -97,7 +97,7 @@ func (w *watcher) takeWarnings(reports []health.Report) {
 	before := w.warned
 	w.warned = slices.Clone(w.warnings)
 	if w.printer == nil {
-		w.warned = append(w.warned, unreadable(reports)...)
+		w.warned = append(w.warned, unreadableMessages(reports)...)
 	}
 	if w.redraw {
 		return
@@ -109,8 +109,8 @@ func (w *watcher) takeWarnings(reports []health.Report) {
 	}
 }
 
-// mayExist returns an error if a cluster was not found, but may exist, because some objects could not be read.
-func (w *watcher) mayExist(key model.Key) error {
+// checkDeleted returns an error if a cluster was not found, but may exist, because some objects could not be read.
+func (w *watcher) checkDeleted(key model.Key) error {
 	if slices.ContainsFunc(w.found, func(c foundCluster) bool { return c.key == key }) {
 		return nil
 	}
@@ -120,12 +120,12 @@ func (w *watcher) mayExist(key model.Key) error {
 	return nil
 }
 
-// failed warns that the previous output may be outdated. A terminal shows the warning in the page. For other outputs, each new error is
+// reportFailure warns that the previous output may be outdated. A terminal shows the warning in the page. For other outputs, each new error is
 // printed once.
-func (w *watcher) failed(err error) error {
+func (w *watcher) reportFailure(err error) error {
 	message := fmt.Sprintf("%v; retrying", err)
 	if w.redraw {
-		return w.page(message)
+		return w.drawPage(message)
 	}
 	if w.failure != err.Error() {
 		w.failure = err.Error()
@@ -134,15 +134,15 @@ func (w *watcher) failed(err error) error {
 	return nil
 }
 
-// page redraws the terminal. If the last read failed, the first line says how old the state is.
-func (w *watcher) page(failure string) error {
+// drawPage redraws the terminal. If the last read failed, the first line says how old the state is.
+func (w *watcher) drawPage(failure string) error {
 	var text strings.Builder
 	if failure != "" && len(w.shown) > 0 {
 		fmt.Fprintf(&text, "NOT CURRENT, as of %s: %s\n", w.shown[0].At.Format(time.TimeOnly), printer.Sanitize(w.route().Message(failure)))
 	} else if failure != "" {
 		fmt.Fprintf(&text, "NOT CURRENT: %s\n", printer.Sanitize(w.route().Message(failure)))
 	} else if len(w.shown) == 0 {
-		fmt.Fprintln(&text, w.nothing())
+		fmt.Fprintln(&text, w.noResourcesMessage())
 	}
 	if err := printer.WriteStatus(&text, w.shown, w.tableOptions()); err != nil {
 		return err
@@ -162,8 +162,8 @@ func redrawScreen(w io.Writer, page string) error {
 	return err
 }
 
-// redraws reports whether output can be drawn again in place.
-func redraws(w io.Writer) bool { return printers.IsTerminal(w) && os.Getenv("TERM") != "dumb" }
+// canRedraw reports whether output can be drawn again in place.
+func canRedraw(w io.Writer) bool { return printers.IsTerminal(w) && os.Getenv("TERM") != "dumb" }
 
 // printChanged prints the clusters whose fingerprint has changed. It also reports clusters that no longer exist, so that the last
 // output about them is not that they are healthy.
@@ -181,7 +181,7 @@ func (w *watcher) printChanged(reports []health.Report) error {
 		if there[key] {
 			continue
 		}
-		if err := w.mayExist(key); err != nil {
+		if err := w.checkDeleted(key); err != nil {
 			if w.last[key] != unsureFingerprint { // Warn only once.
 				w.last[key] = unsureFingerprint
 				w.warn("%v; retrying", err)

@@ -40,8 +40,8 @@ type taskCommand struct {
 	followOptions
 
 	client dynamic.Interface
-	// from is the plan that --plan names, or nil without that flag.
-	from *printer.TaskPlan
+	// savedPlan is the plan that --plan names, or nil without that flag.
+	savedPlan *printer.TaskPlan
 }
 
 func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
@@ -53,7 +53,7 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 		Long:    kind.long + kind.howItRuns(),
 		Example: kind.example,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if o.byEndpoints() && o.flags.Changed("schedule") {
+			if o.hasEndpoints() && o.flags.Changed("schedule") {
 				return o.printCronJob(args)
 			}
 			if kind.schedule != nil && (o.flags.Changed("image") || o.flags.Changed("distribution")) {
@@ -62,7 +62,7 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 			if err := o.complete(cmd.Context(), args); err != nil {
 				return err
 			}
-			if o.schedules() {
+			if o.isScheduleRequested() {
 				return o.scheduleDefrag(cmd.Context())
 			}
 			return o.run(cmd.Context())
@@ -102,10 +102,10 @@ func (o *taskCommand) complete(ctx context.Context, args []string) (err error) {
 	if err := o.results.validate(); err != nil {
 		return err
 	}
-	if alwaysHere := o.local.wanted || o.byEndpoints() || o.kind.typ == removal.Type; alwaysHere && !o.wait {
+	if alwaysHere := o.local.wanted || o.hasEndpoints() || o.kind.typ == removal.Type; alwaysHere && !o.wait {
 		return errNoWait
 	}
-	if o.schedules() {
+	if o.isScheduleRequested() {
 		if err := o.validateSchedule(args); err != nil {
 			return err
 		}
@@ -119,7 +119,7 @@ func (o *taskCommand) complete(ctx context.Context, args []string) (err error) {
 	default:
 		err = o.taskOptions.complete(args)
 	}
-	if err == nil && !o.byEndpoints() { // Connect last, so that a kubeconfig error does not hide an invalid flag.
+	if err == nil && !o.hasEndpoints() { // Connect last, so that a kubeconfig error does not hide an invalid flag.
 		o.client, err = o.Dynamic()
 	}
 	return err
@@ -154,8 +154,8 @@ func (o *taskCommand) completePlan(ctx context.Context, args []string) error {
 		}
 	}
 	switch atEndpoints := key.Namespace == "" && key.Kind == ""; {
-	case atEndpoints && o.byEndpoints():
-		o.from = &p
+	case atEndpoints && o.hasEndpoints():
+		o.savedPlan = &p
 		return o.completeClusters(nil)
 	case atEndpoints:
 		return fmt.Errorf("%s was planned with --endpoints. Pass the same --endpoints again", o.planFile)
@@ -165,7 +165,7 @@ func (o *taskCommand) completePlan(ctx context.Context, args []string) error {
 	if ns := *o.Config.Namespace; ns != "" && ns != key.Namespace {
 		return fmt.Errorf("%s is a plan for namespace %s, not for %s", o.planFile, key.Namespace, ns)
 	}
-	o.from = &p
+	o.savedPlan = &p
 	err = o.completeCluster(key.Argument())
 	o.namespace = key.Namespace
 	return err
@@ -194,7 +194,7 @@ func (f *Factory) readFile(ctx context.Context, name string) (text []byte, err e
 }
 
 func (o *taskCommand) run(ctx context.Context) error {
-	p, err := o.planned(ctx)
+	p, err := o.currentPlan(ctx)
 	if err != nil {
 		return err
 	}
@@ -214,7 +214,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 		return nil
 	}
 	if o.runner != nil {
-		return o.runHere(ctx, p)
+		return o.runLocally(ctx, p)
 	}
 	key := task.Key(p.Task)
 	if o.dryRun == kubeapi.DryRunNone {
@@ -223,7 +223,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 			return err
 		}
 	}
-	grants, err := o.granter().agree(ctx, o.lacks)
+	grants, err := o.granter().confirmGrants(ctx, o.missingGrants)
 	if err != nil {
 		return err
 	}
@@ -235,7 +235,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 	if err := o.setNotAfter(p.Task); err != nil {
 		return err
 	}
-	if err := o.granter().give(ctx, grants); err != nil {
+	if err := o.granter().applyGrants(ctx, grants); err != nil {
 		return err
 	}
 	if err := o.createMembers(ctx, p.Task, o.dryRun, o.ErrOut); err != nil {
@@ -256,9 +256,9 @@ func (o *taskCommand) run(ctx context.Context) error {
 	return o.followToEnd(ctx, o.Factory, o.client, o.results, t)
 }
 
-// planned returns the plan for the current state of the cluster.
-func (o *taskCommand) planned(ctx context.Context) (printer.TaskPlan, error) {
-	if o.from == nil {
+// currentPlan returns the plan for the current state of the cluster.
+func (o *taskCommand) currentPlan(ctx context.Context) (printer.TaskPlan, error) {
+	if o.savedPlan == nil {
 		return o.plan(ctx)
 	}
 	c, err := o.cluster(ctx)
@@ -266,15 +266,15 @@ func (o *taskCommand) planned(ctx context.Context) (printer.TaskPlan, error) {
 		return printer.TaskPlan{}, err
 	}
 	var p printer.TaskPlan
-	if o.runsHere(c) {
-		p, err = o.planHere(ctx, c, o.from, o.planFile)
-	} else if p, err = o.planner.Replan(ctx, c, *o.from, o.planFile); err == nil {
-		o.warnOf(ctx, c, p.Task)
+	if o.isLocalTask(c) {
+		p, err = o.planLocally(ctx, c, o.savedPlan, o.planFile)
+	} else if p, err = o.planner.Replan(ctx, c, *o.savedPlan, o.planFile); err == nil {
+		o.warnAboutTask(ctx, c, p.Task)
 	}
 	if err != nil {
 		return p, err
 	}
-	if !planner.SameSteps(*o.from, p) {
+	if !planner.SameSteps(*o.savedPlan, p) {
 		o.warn("the steps differ from those in %s; the current steps are shown below", o.planFile)
 	}
 	return p, nil
@@ -294,9 +294,9 @@ func (o *taskCommand) create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*
 		obj, err = o.tasks().Create(ctx, t)
 	}
 	if ctx.Err() != nil && errors.Is(err, taskclient.ErrMayExist) { // Main does not print the error of an interrupted command.
-		o.tell(o.ErrOut, taskclient.ErrMayExist.Error()+"; "+taskclient.SeeHistory(t))
+		o.printMessage(o.ErrOut, taskclient.ErrMayExist.Error()+"; "+taskclient.SeeHistory(t))
 	}
-	if err == nil && o.dryRun == kubeapi.DryRunClient && o.results.lines() {
+	if err == nil && o.dryRun == kubeapi.DryRunClient && o.results.isLineOutput() {
 		obj.SetName(obj.GetGenerateName() + "*") // The API server would generate the rest of the name.
 	}
 	return obj, o.withRoles(ctx, err, t)

@@ -71,8 +71,8 @@ func (o *taskOptions) addLocalFlags(fs *pflag.FlagSet) {
 	}
 }
 
-// byEndpoints reports whether --endpoints names the cluster.
-func (o *taskOptions) byEndpoints() bool { return o.flags.Changed("endpoints") }
+// hasEndpoints reports whether --endpoints names the cluster.
+func (o *taskOptions) hasEndpoints() bool { return o.flags.Changed("endpoints") }
 
 // completeAtEndpoints parses the flags and arguments for --endpoints. All arguments are members.
 func (o *taskOptions) completeAtEndpoints(args []string) error {
@@ -86,22 +86,22 @@ func (o *taskOptions) completeAtEndpoints(args []string) error {
 	return o.completeClusters(nil)
 }
 
-// runsHere reports whether the task for this cluster runs in the plugin instead of the controller.
-func (o *taskOptions) runsHere(c *model.Cluster) bool {
+// isLocalTask reports whether the task for this cluster runs in the plugin instead of the controller.
+func (o *taskOptions) isLocalTask(c *model.Cluster) bool {
 	noController := c.Unmanaged == model.StaticPods || c.Unmanaged == model.ByEndpoints || o.kind.typ == removal.Type
 	return o.kind.local && (o.local.wanted || noController)
 }
 
-// changeable returns an error if this type of task cannot change the cluster.
-func (o *taskOptions) changeable(c *model.Cluster) error {
+// checkChangeable returns an error if this type of task cannot change the cluster.
+func (o *taskOptions) checkChangeable(c *model.Cluster) error {
 	if o.kind.local && c.Unmanaged == model.StaticPods {
 		return nil
 	}
 	return planner.Changeable(c, o.kind.typ, o.kind.staticPods)
 }
 
-// planHere plans a task that runs in the plugin. saved is the plan that was read from file, or nil without --plan.
-func (o *taskOptions) planHere(ctx context.Context, c *model.Cluster, saved *printer.TaskPlan, file string) (p printer.TaskPlan, err error) {
+// planLocally plans a task that runs in the plugin. saved is the plan that was read from file, or nil without --plan.
+func (o *taskOptions) planLocally(ctx context.Context, c *model.Cluster, saved *printer.TaskPlan, file string) (p printer.TaskPlan, err error) {
 	if err := o.prepareRunner(c); err != nil {
 		return p, err
 	}
@@ -130,7 +130,7 @@ func (o *taskOptions) planHere(ctx context.Context, c *model.Cluster, saved *pri
 func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
 	answers := func(m model.Member) bool { return m.Live.Value.Err == "" }
 	if len(c.Members) > 0 && !slices.ContainsFunc(c.Members, answers) {
-		return o.noneAnswers(c)
+		return o.noResponseError(c)
 	}
 	if i := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Proxy }); i >= 0 {
 		return failure.Refusef("%s is etcd's gRPC proxy, not a member. Use the members' own URLs, which are in the proxy's --endpoints", c.Members[i].Live.Value.Endpoint)
@@ -142,7 +142,7 @@ func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
 		Cluster: o.onlyCluster, Connect: o.memberClient, Now: now, Workloads: o.planner.Workloads,
 		FreeSpace: int64(o.local.freeSpace), Quota: int64(o.local.quota),
 	}
-	if !o.byEndpoints() {
+	if !o.hasEndpoints() {
 		o.runner.Kubernetes, err = o.Dynamic()
 		return err
 	}
@@ -155,9 +155,9 @@ func (o *taskOptions) prepareRunner(c *model.Cluster) (err error) {
 	return nil
 }
 
-// noneAnswers returns the error for a cluster in which no member responds. If missing certificates may be the cause, the error includes the
+// noResponseError returns the error for a cluster in which no member responds. If missing certificates may be the cause, the error includes the
 // command to run on a control-plane node.
-func (o *taskOptions) noneAnswers(c *model.Cluster) error {
+func (o *taskOptions) noResponseError(c *model.Cluster) error {
 	first := c.Members[0]
 	why, _, _ := strings.Cut(first.Live.Value.Err, live.OnNode)
 	err := fmt.Errorf("cannot query any member of %s. %s: %s", c.Key.Argument(), first.Name, why)
@@ -208,14 +208,14 @@ func (o *taskOptions) rejectLocalFlags(why string) error {
 
 var errNoWait = errors.New("--wait=false needs the controller, but this command carries out the task itself")
 
-// runHere asks for confirmation, runs the planned task in this process, and prints the progress and the result.
-func (o *taskCommand) runHere(ctx context.Context, p printer.TaskPlan) error {
+// runLocally asks for confirmation, runs the planned task in this process, and prints the progress and the result.
+func (o *taskCommand) runLocally(ctx context.Context, p printer.TaskPlan) error {
 	if !o.wait {
 		return errNoWait
 	}
 	if o.dryRun != kubeapi.DryRunNone {
 		fmt.Fprintln(o.ErrOut, "nothing was changed (dry run)")
-		if o.results.lines() {
+		if o.results.isLineOutput() {
 			return nil
 		}
 		return printTask(o.Factory, o.results, p.Task)
@@ -233,7 +233,7 @@ func (o *taskCommand) runHere(ctx context.Context, p printer.TaskPlan) error {
 		limited, cancel = context.WithTimeoutCause(ctx, o.timeout, failure.Timeoutf("the task has not ended after %s; %s", o.timeout, again))
 	}
 	defer cancel()
-	follower := &taskFollower{Factory: o.Factory, redraw: redraws(o.ErrOut), lastAttended: o.Now()}
+	follower := &taskFollower{Factory: o.Factory, redraw: canRedraw(o.ErrOut), lastAttended: o.Now()}
 	show, stopShowing := follower.followLocal()
 	t, err := o.runner.Run(limited, p.Task, show)
 	stopShowing()
@@ -244,7 +244,7 @@ func (o *taskCommand) runHere(ctx context.Context, p printer.TaskPlan) error {
 	case ctx.Err() != nil:
 		fmt.Fprintln(o.ErrOut, "interrupted; "+again)
 		return ctx.Err()
-	case !o.results.lines():
+	case !o.results.isLineOutput():
 		return errors.Join(printTask(o.Factory, o.results, t), err)
 	}
 	return err

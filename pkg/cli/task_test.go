@@ -83,7 +83,7 @@ func TestNewTask(t *testing.T) {
 func TestLarger(t *testing.T) {
 	c := &model.Cluster{Members: []model.Member{{}, {Claim: model.Known(model.Claim{Name: "data-main-1", Requested: 350 << 20}, model.SourceClaim, time.Time{})}}}
 	for size, want := range map[int64]bool{300 << 20: true, 350 << 20: false, 400 << 20: false} {
-		if got := larger(c, size); (got != nil) != want {
+		if got := findLargerClaim(c, size); (got != nil) != want {
 			t.Errorf("%d: %+v", size, got)
 		}
 	}

@@ -43,8 +43,8 @@ type taskOptions struct {
 	config      v1alpha1.TaskConfig
 	filter      document.MemberFilter
 	planner     planner.Planner
-	// lacks lists the controller's missing grants, which are found during planning.
-	lacks []lack
+	// missingGrants lists the controller's missing grants, which are found during planning.
+	missingGrants []missingGrant
 
 	local       localFlags
 	commandPath func() string
@@ -95,7 +95,7 @@ func (o *taskOptions) complete(args []string) error {
 	if len(args) == 0 && o.kind.typ.Has(task.OneMember) {
 		return fmt.Errorf("name a member; see '%s'", advice.Plugin(o.kind.typ.Command()).With("--help"))
 	}
-	if o.byEndpoints() {
+	if o.hasEndpoints() {
 		return o.completeAtEndpoints(args)
 	}
 	if len(args) == 0 {
@@ -150,8 +150,8 @@ func (o *taskOptions) completeClusters(args []string) error {
 		return errors.New("--snapshot must name a file")
 	}
 	o.allPods, o.live.Live, o.hibernated = true, true, o.kind.typ.Has(task.WhileStopped)
-	o.check = o.changeable
-	if err := o.readOptions.complete(args); err != nil || o.byEndpoints() {
+	o.check = o.checkChangeable
+	if err := o.readOptions.complete(args); err != nil || o.hasEndpoints() {
 		return err
 	}
 	cfg, err := o.RESTConfig()
@@ -203,7 +203,7 @@ func (o *taskOptions) cluster(ctx context.Context) (*model.Cluster, error) {
 			return o.cluster(ctx)
 		}
 	}
-	if err := o.missing(); err != nil {
+	if err := o.checkClustersFound(); err != nil {
 		return nil, err
 	}
 	if len(clusters) > 1 {
@@ -225,8 +225,8 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 	if err != nil {
 		return printer.TaskPlan{}, err
 	}
-	if o.runsHere(c) {
-		return o.planHere(ctx, c, nil, "")
+	if o.isLocalTask(c) {
+		return o.planLocally(ctx, c, nil, "")
 	}
 	if err := o.rejectLocalFlags("needs --local, because the controller measures this value automatically"); err != nil {
 		return printer.TaskPlan{}, err
@@ -239,7 +239,7 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 		return o.planAfterEtcdStatus(ctx)
 	}
 	if err == nil {
-		o.warnOf(ctx, c, p.Task)
+		o.warnAboutTask(ctx, c, p.Task)
 	}
 	return p, err
 }
@@ -256,9 +256,9 @@ func (o *taskOptions) request() planner.Request {
 	return r
 }
 
-// warnOf records the controller's missing grants, and prints any warning about the task that the plan does not show.
-func (o *taskOptions) warnOf(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) {
-	o.lacks = o.findLacks(ctx, c)
+// warnAboutTask records the controller's missing grants, and prints any warning about the task that the plan does not show.
+func (o *taskOptions) warnAboutTask(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) {
+	o.missingGrants = o.findMissingGrants(ctx, c)
 	if o.kind.warning == nil {
 		return
 	}

@@ -36,7 +36,7 @@ func mayListMembersSoon(c *model.Cluster, now time.Time) bool {
 // planAfterEtcdStatus waits briefly until the status of the Etcd lists all members, and then plans again.
 func (o *taskOptions) planAfterEtcdStatus(ctx context.Context) (printer.TaskPlan, error) {
 	o.hasAwaitedEtcdStatus = true
-	o.tell(o.ErrOut, "waiting for etcd-druid to list the members that have just started")
+	o.printMessage(o.ErrOut, "waiting for etcd-druid to list the members that have just started")
 	err := wait.PollUntilContextTimeout(ctx, etcdStatusInterval, etcdStatusLag, false, func(context.Context) (bool, error) {
 		c, err := o.cluster(ctx)
 		return err == nil && !mayListMembersSoon(c, o.serverNow()), err

@@ -65,9 +65,9 @@ func (s *soakFlag) value(fs *pflag.FlagSet) *metav1.Duration {
 func (k *taskType) howItRuns() string {
 	switch {
 	case k.typ == removal.Type:
-		return inPluginOnly
+		return localOnlyHelp
 	case k.local:
-		return byControllerHelp + orInPlugin
+		return byControllerHelp + localAlternativeHelp
 	}
 	return byControllerHelp
 }
@@ -90,13 +90,13 @@ Exit codes:
   124  --timeout expired. The task continues.
   130  The command was interrupted. The task continues.`
 
-const orInPlugin = `
+const localAlternativeHelp = `
 
 The command runs the task itself if you use --local, if you use --endpoints instead of CLUSTER, or if the members are static pods.
 Nothing has to be installed in these cases, but an interrupt or --timeout ends the task. To finish the work, run the command
 again.`
 
-const inPluginOnly = `
+const localOnlyHelp = `
 
 The command first shows the plan and asks you to type the name of the cluster. Without a terminal, --yes is required. The command
 runs the steps itself, so nothing has to be installed.

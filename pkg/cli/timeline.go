@@ -97,12 +97,12 @@ func (o *timelineOptions) run(ctx context.Context) error {
 		if len(reports) > 0 {
 			fmt.Fprintln(o.ErrOut, "No changes of state found. Changes are recorded only for members whose status is published in an EtcdMember.")
 		} else {
-			fmt.Fprintln(o.ErrOut, o.nothing())
+			fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
 		}
 		return nil
 	}
 	return printer.WriteTimeline(o.Out, entries, reports[0].At, printer.StatusOptions{
-		NoHeaders: o.NoHeaders, Namespaces: o.manyNamespaces(),
+		NoHeaders: o.NoHeaders, Namespaces: o.hasSeveralNamespaces(),
 	})
 }
 
@@ -139,9 +139,9 @@ func (o *timelineOptions) narrow(reports []health.Report) ([]health.Report, erro
 		}
 		kind, _, _ := parseClusterArg(n)
 		if err := o.listError(kind); err != nil {
-			return nil, fmt.Errorf("can't check whether %s is a cluster or a member%s: %w%s", n, o.where(), err, kubeapi.Hint(err))
+			return nil, fmt.Errorf("can't check whether %s is a cluster or a member%s: %w%s", n, o.scopeSuffix(), err, kubeapi.Hint(err))
 		}
-		return nil, fmt.Errorf("%s is neither an etcd cluster nor a member of one%s", n, o.where())
+		return nil, fmt.Errorf("%s is neither an etcd cluster nor a member of one%s", n, o.scopeSuffix())
 	}
 	return left, nil
 }

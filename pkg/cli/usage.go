@@ -98,10 +98,10 @@ func (o *statusOptions) runUsage(ctx context.Context) error {
 		}
 		return fmt.Errorf("--usage reads the keys of one cluster: name one of %s", strings.Join(names, ", "))
 	case len(clusters) == 0:
-		if err := o.missing(); err != nil {
+		if err := o.checkClustersFound(); err != nil {
 			return err
 		}
-		fmt.Fprintln(o.ErrOut, o.nothing())
+		fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
 		return nil
 	}
 	c := &clusters[0]

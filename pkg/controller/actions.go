@@ -49,7 +49,7 @@ func (r *ActionReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 		return err
 	}
 	err = builder.ControllerManagedBy(mgr).Named("etcdmember-actions").
-		For(&v1alpha1.EtcdMember{}, builder.WithPredicates(predicate.NewPredicateFuncs(func(o client.Object) bool { return unanswered(o.(*v1alpha1.EtcdMember)) }))).
+		For(&v1alpha1.EtcdMember{}, builder.WithPredicates(predicate.NewPredicateFuncs(func(o client.Object) bool { return hasPendingAction(o.(*v1alpha1.EtcdMember)) }))).
 		WithOptions(controller.Options{MaxConcurrentReconciles: 8}).
 		Complete(r)
 	if err != nil {
@@ -58,7 +58,7 @@ func (r *ActionReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 	return actiontask.Setup(mgr, core.MembersOf)
 }
 
-func unanswered(m *v1alpha1.EtcdMember) bool {
+func hasPendingAction(m *v1alpha1.EtcdMember) bool {
 	return m.Spec.Action != nil && !action.NeedsTask(m.Spec.Action.Type) && !action.Finished(m.Spec.Action, m.Status.Action)
 }
 
@@ -66,28 +66,28 @@ func unanswered(m *v1alpha1.EtcdMember) bool {
 // again.
 func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	m := &v1alpha1.EtcdMember{}
-	if err := r.cache.Get(ctx, request.NamespacedName, m); err != nil || !unanswered(m) {
+	if err := r.cache.Get(ctx, request.NamespacedName, m); err != nil || !hasPendingAction(m) {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	key := core.KeyOf(m.Namespace, m.Spec.ClusterRef)
-	if !r.withoutAgent(ctx, key, m) {
+	if !r.hasNoAgent(ctx, key, m) {
 		return reconcile.Result{RequeueAfter: DefaultSamplingInterval}, nil // The agent might be removed later.
 	}
 	// Read from the API server. The cache may not have the last result yet, and an action must run only once.
 	m = &v1alpha1.EtcdMember{}
-	if err := r.live.Get(ctx, request.NamespacedName, m); err != nil || !unanswered(m) {
+	if err := r.live.Get(ctx, request.NamespacedName, m); err != nil || !hasPendingAction(m) {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	asked := m.Spec.Action
 	begun := m.Status.Action != nil && m.Status.Action.ID == asked.ID
 	if result, expired := action.Expired(asked, time.Now()); expired && !begun {
-		return reconcile.Result{}, r.answer(ctx, m, result)
+		return reconcile.Result{}, r.publishResult(ctx, m, result)
 	}
-	if why := notFromOutside(key, m); why != "" {
-		return reconcile.Result{}, r.answer(ctx, m, action.Failed(action.ReasonNotSupported, why))
+	if why := unsupportedActionMessage(key, m); why != "" {
+		return reconcile.Result{}, r.publishResult(ctx, m, action.Failed(action.ReasonNotSupported, why))
 	}
 	if !begun {
-		if err := r.answer(ctx, m, action.Result{State: v1alpha1.OutcomeInProgress, Reason: action.ReasonBegun}); err != nil {
+		if err := r.publishResult(ctx, m, action.Result{State: v1alpha1.OutcomeInProgress, Reason: action.ReasonBegun}); err != nil {
 			return reconcile.Result{}, err
 		}
 	}
@@ -95,11 +95,11 @@ func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Requ
 	if err != nil || ctx.Err() != nil {
 		return reconcile.Result{}, err
 	}
-	return reconcile.Result{}, r.answer(ctx, m, result)
+	return reconcile.Result{}, r.publishResult(ctx, m, result)
 }
 
-// withoutAgent reports whether the member has no agent that will handle the action.
-func (r *ActionReconciler) withoutAgent(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) bool {
+// hasNoAgent reports whether the member has no agent that will handle the action.
+func (r *ActionReconciler) hasNoAgent(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) bool {
 	if core.HasAgent(r.Heartbeats, m) {
 		return core.AgentRemoved(ctx, r.cache, key, m)
 	}
@@ -113,9 +113,9 @@ func (r *ActionReconciler) withoutAgent(ctx context.Context, key model.Key, m *v
 	return seen != nil && seen.EtcdStartedAt != nil && seen.AnsweredAt != nil && time.Since(seen.EtcdStartedAt.Time) > r.Heartbeats.LostAfter
 }
 
-// notFromOutside explains why the controller cannot carry out a member's action, and what to use instead. The result is empty if the
+// unsupportedActionMessage explains why the controller cannot carry out a member's action, and what to use instead. The result is empty if the
 // controller supports the action.
-func notFromOutside(key model.Key, m *v1alpha1.EtcdMember) string {
+func unsupportedActionMessage(key model.Key, m *v1alpha1.EtcdMember) string {
 	switch m.Spec.Action.Type {
 	case v1alpha1.MemberActionVerify, v1alpha1.MemberActionStepDown:
 		return ""
@@ -137,7 +137,7 @@ func stopCommand(key model.Key) string {
 
 // carryOut carries out Verify or StepDown. If an error is returned, the action is retried.
 func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) (action.Result, error) {
-	c, err := r.ask(ctx, key)
+	c, err := r.queryMembers(ctx, key)
 	if err != nil {
 		return action.Result{}, err
 	}
@@ -171,8 +171,8 @@ func (r *ActionReconciler) carryOut(ctx context.Context, key model.Key, m *v1alp
 	}), nil
 }
 
-// ask queries all members of a cluster, if it has pods.
-func (r *ActionReconciler) ask(ctx context.Context, key model.Key) (*model.Cluster, error) {
+// queryMembers queries all members of a cluster, if it has pods.
+func (r *ActionReconciler) queryMembers(ctx context.Context, key model.Key) (*model.Cluster, error) {
 	spec, err := core.ReadSpec(ctx, r.cache, key)
 	if err != nil || !spec.HasMembers() {
 		return &model.Cluster{Key: key}, core.IgnoreNotUnderstood(err)
@@ -192,8 +192,8 @@ func (r *ActionReconciler) ask(ctx context.Context, key model.Key) (*model.Clust
 	return c, r.querier.Ask(ctx, []*model.Cluster{c})
 }
 
-// answer publishes the status of the action. The status includes the action's ID, and so remains correct even if spec.action has changed in
+// publishResult publishes the status of the action. The status includes the action's ID, and so remains correct even if spec.action has changed in
 // the meantime.
-func (r *ActionReconciler) answer(ctx context.Context, m *v1alpha1.EtcdMember, result action.Result) error {
+func (r *ActionReconciler) publishResult(ctx context.Context, m *v1alpha1.EtcdMember, result action.Result) error {
 	return client.IgnoreNotFound(r.answers.Write(ctx, m, m.Spec.Action, result))
 }

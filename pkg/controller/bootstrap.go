@@ -116,7 +116,7 @@ func (r *BootstrapReconciler) Reconcile(ctx context.Context, key model.Key) (rec
 		}
 	}
 	spec, err := core.ReadSpec(ctx, r.cache, key)
-	if err != nil || spec == nil || !requestsBootstrap(spec) {
+	if err != nil || spec == nil || !isBootstrapRequested(spec) {
 		return reconcile.Result{}, client.IgnoreNotFound(core.IgnoreNotUnderstood(err))
 	}
 	members, err := core.MembersOf(ctx, r.cache, key)
@@ -126,7 +126,7 @@ func (r *BootstrapReconciler) Reconcile(ctx context.Context, key model.Key) (rec
 	c := bootstrap.Cluster{Key: key}
 	if complete {
 		if isLeftOver(spec, record, members) {
-			r.refused(ctx, spec, fmt.Errorf("ConfigMap %s in namespace %s is older than %s and records a former cluster of that name, so no bootstrap permit was given. %s",
+			r.reportRefusal(ctx, spec, fmt.Errorf("ConfigMap %s in namespace %s is older than %s and records a former cluster of that name, so no bootstrap permit was given. %s",
 				record.Name, key.Namespace, key.Resource(), c.HowToOverrule()))
 		}
 		return reconcile.Result{}, nil
@@ -145,14 +145,14 @@ func (r *BootstrapReconciler) Reconcile(ctx context.Context, key model.Key) (rec
 	}
 	err = r.bootstrap(ctx, spec, c)
 	if bootstrap.IsRefused(err) {
-		r.refused(ctx, spec, err)
+		r.reportRefusal(ctx, spec, err)
 		return reconcile.Result{}, nil // Do not retry until something changes.
 	}
 	return reconcile.Result{}, err
 }
 
-// refused reports why a cluster is not bootstrapped.
-func (r *BootstrapReconciler) refused(ctx context.Context, spec *core.ClusterSpec, why error) {
+// reportRefusal reports why a cluster is not bootstrapped.
+func (r *BootstrapReconciler) reportRefusal(ctx context.Context, spec *core.ClusterSpec, why error) {
 	r.events.Eventf(spec.Set, nil, corev1.EventTypeWarning, reasonBootstrapRefused, "Bootstrap", "%s", core.Clip(why.Error(), core.MaxNote))
 	log.FromContext(ctx).Info("Not bootstrapping a cluster", "cluster", spec.Key.Resource(), "namespace", spec.Key.Namespace, "because", why.Error())
 }
@@ -164,8 +164,8 @@ func isLeftOver(spec *core.ClusterSpec, record metav1.Object, members []v1alpha1
 	return recorded.Before(&made) && !slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.ClusterID != "" })
 }
 
-// requestsBootstrap reports whether a StatefulSet requests the bootstrap of its cluster.
-func requestsBootstrap(spec *core.ClusterSpec) bool {
+// isBootstrapRequested reports whether a StatefulSet requests the bootstrap of its cluster.
+func isBootstrapRequested(spec *core.ClusterSpec) bool {
 	sizeFits := spec.Replicas > 0 && spec.Replicas <= v1alpha1.MaxInitialMembers
 	return spec.Kept && spec.Object.GetDeletionTimestamp().IsZero() && spec.Set.Annotations[v1alpha1.AnnotationBootstrap] == "true" && sizeFits
 }
@@ -176,7 +176,7 @@ func (r *BootstrapReconciler) bootstrap(ctx context.Context, cached *core.Cluste
 	if err != nil {
 		return err
 	}
-	requested := spec != nil && requestsBootstrap(spec)
+	requested := spec != nil && isBootstrapRequested(spec)
 	if !requested || spec.Set.UID != cached.Set.UID || spec.Replicas != cached.Replicas || spec.Start != cached.Start {
 		return nil // The cache is stale. The next update triggers another reconciliation.
 	}
@@ -238,7 +238,7 @@ func (r *BootstrapReconciler) recordClusterID(ctx context.Context, key model.Key
 		if names := data[v1alpha1.BootstrapKeyMembers]; names != "" {
 			initial = strings.Split(names, ",")
 		}
-		id := majority(initial, ids)
+		id := majorityClusterID(initial, ids)
 		if id == "" {
 			return nil
 		}
@@ -254,8 +254,8 @@ func (r *BootstrapReconciler) recordClusterID(ctx context.Context, key model.Key
 	return nil
 }
 
-// majority returns the cluster ID that more than half of the members publish, or an empty ID if there is none.
-func majority(members []string, ids map[string]v1alpha1.EtcdID) v1alpha1.EtcdID {
+// majorityClusterID returns the cluster ID that more than half of the members publish, or an empty ID if there is none.
+func majorityClusterID(members []string, ids map[string]v1alpha1.EtcdID) v1alpha1.EtcdID {
 	count := map[v1alpha1.EtcdID]int{}
 	for _, m := range members {
 		if id := ids[m]; id != "" {

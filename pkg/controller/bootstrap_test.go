@@ -42,7 +42,7 @@ func TestMajority(t *testing.T) {
 		{map[string]v1alpha1.EtcdID{"a": "2", "b": "1", "c": "1"}, "1"},
 		{map[string]v1alpha1.EtcdID{"a": "1", "d": "1", "e": "1"}, ""},
 	} {
-		if got := majority(initial, c.ids); got != c.want {
+		if got := majorityClusterID(initial, c.ids); got != c.want {
 			t.Errorf("%v: %q, want %q", c.ids, got, c.want)
 		}
 	}

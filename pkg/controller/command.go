@@ -100,7 +100,7 @@ func start(ctx context.Context, mgr manager.Manager) error {
 	}
 	// Until the caches have synced, a manager ignores the cancellation of its context
 	// (https://github.com/kubernetes-sigs/controller-runtime/pull/3440). At that point, nothing is running that needs a graceful shutdown.
-	if filled(context.Background(), mgr.GetCache()) != nil {
+	if checkCacheSynced(context.Background(), mgr.GetCache()) != nil {
 		return nil
 	}
 	return <-ended

@@ -41,9 +41,9 @@ type ConditionsReconciler struct {
 	missing sync.Map
 }
 
-// madeAnewWithin is how long a StatefulSet can be missing before the conditions change. The delay is needed because a roll of volumes
+// recreationGracePeriod is how long a StatefulSet can be missing before the conditions change. The delay is needed because a roll of volumes
 // deletes and recreates the StatefulSet.
-const madeAnewWithin = 15 * time.Second
+const recreationGracePeriod = 15 * time.Second
 
 // SetupWithManager registers the reconciler.
 func (r *ConditionsReconciler) SetupWithManager(mgr manager.Manager) error {
@@ -53,7 +53,7 @@ func (r *ConditionsReconciler) SetupWithManager(mgr manager.Manager) error {
 	r.cache, r.client, r.livenessOf = mgr.GetCache(), mgr.GetClient(), core.LivenessBy(r.Heartbeats)
 	c, err := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-conditions").
 		Watches(&appsv1.StatefulSet{}, core.ToSet, builder.WithPredicates(core.SpecChanged)).
-		Watches(&v1alpha1.EtcdMember{}, core.ToCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: clusterMatters})).
+		Watches(&v1alpha1.EtcdMember{}, core.ToCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: needsConditionsUpdate})).
 		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 4}).
 		Build(r)
 	if err != nil {
@@ -62,17 +62,17 @@ func (r *ConditionsReconciler) SetupWithManager(mgr manager.Manager) error {
 	return core.WatchEtcds(mgr, c)
 }
 
-// clusterMatters reports whether a member has published anything that may change the conditions of its cluster.
-func clusterMatters(e event.UpdateEvent) bool {
+// needsConditionsUpdate reports whether a member has published anything that may change the conditions of its cluster.
+func needsConditionsUpdate(e event.UpdateEvent) bool {
 	a, b := e.ObjectOld.(*v1alpha1.EtcdMember), e.ObjectNew.(*v1alpha1.EtcdMember)
 	otherIdentity := a.UID != b.UID || a.Status.ID != b.Status.ID || a.Status.ClusterID != b.Status.ClusterID
-	otherPublisher := withdrawn(b) || core.PublishedBy(a) != core.PublishedBy(b)
+	otherPublisher := hasWithdrawnConditions(b) || core.PublishedBy(a) != core.PublishedBy(b)
 	otherState := core.ReadyReason(a) != core.ReadyReason(b) || a.Status.State != b.Status.State || a.Status.SubState != b.Status.SubState
 	return otherIdentity || otherPublisher || otherState || !equality.Semantic.DeepEqual(a.Status.LastRestoration, b.Status.LastRestoration)
 }
 
-// withdrawn reports whether an agent has withdrawn the cluster conditions because no controller was running.
-func withdrawn(m *v1alpha1.EtcdMember) bool {
+// hasWithdrawnConditions reports whether an agent has withdrawn the cluster conditions because no controller was running.
+func hasWithdrawnConditions(m *v1alpha1.EtcdMember) bool {
 	return slices.ContainsFunc(m.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ClusterReasonControllerLost })
 }
 
@@ -82,7 +82,7 @@ func (r *ConditionsReconciler) Reconcile(ctx context.Context, key model.Key) (re
 	if err != nil || len(members) == 0 {
 		r.missing.Delete(key)
 		if err == nil {
-			r.Metrics.withoutMembers(ctx, r.cache, key)
+			r.Metrics.recordEmptyCluster(ctx, r.cache, key)
 		}
 		return reconcile.Result{}, err
 	}
@@ -96,14 +96,14 @@ func (r *ConditionsReconciler) Reconcile(ctx context.Context, key model.Key) (re
 	now := time.Now()
 	if spec != nil || err != nil || key.Kind != model.KindStatefulSet {
 		r.missing.Delete(key)
-	} else if since, _ := r.missing.LoadOrStore(key, now); now.Sub(since.(time.Time)) < madeAnewWithin {
-		return reconcile.Result{RequeueAfter: madeAnewWithin - now.Sub(since.(time.Time))}, nil
+	} else if since, _ := r.missing.LoadOrStore(key, now); now.Sub(since.(time.Time)) < recreationGracePeriod {
+		return reconcile.Result{RequeueAfter: recreationGracePeriod - now.Sub(since.(time.Time))}, nil
 	}
-	c, again, decided, err := r.judged(now, key, spec, members)
+	c, again, decided, err := r.clusterWithHeartbeats(now, key, spec, members)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	r.Metrics.judged(c, decided, now)
+	r.Metrics.recordCluster(c, decided, now)
 	if !decided {
 		return reconcile.Result{RequeueAfter: again}, nil
 	}
@@ -116,9 +116,9 @@ func (r *ConditionsReconciler) Reconcile(ctx context.Context, key model.Key) (re
 	return reconcile.Result{RequeueAfter: again}, nil
 }
 
-// judged returns the cluster's model, including the state of the heartbeats, and the delay until the next reconciliation. decided is false
+// clusterWithHeartbeats returns the cluster's model, including the state of the heartbeats, and the delay until the next reconciliation. decided is false
 // until all heartbeats have been watched for long enough. Until then, the conditions are not changed.
-func (r *ConditionsReconciler) judged(now time.Time, key model.Key, spec *core.ClusterSpec, members []v1alpha1.EtcdMember) (c *model.Cluster, again time.Duration, decided bool, err error) {
+func (r *ConditionsReconciler) clusterWithHeartbeats(now time.Time, key model.Key, spec *core.ClusterSpec, members []v1alpha1.EtcdMember) (c *model.Cluster, again time.Duration, decided bool, err error) {
 	var objects []runtime.Object
 	if spec != nil {
 		objects = append(objects, spec.Object)

@@ -20,7 +20,7 @@ func TestConditionsOfMissingSet(t *testing.T) {
 	if err != nil || writes.writer.n != 0 || result.RequeueAfter <= 0 {
 		t.Errorf("just gone: %d writes, %+v, %v", writes.writer.n, result, err)
 	}
-	r.missing.Store(key, time.Now().Add(-madeAnewWithin))
+	r.missing.Store(key, time.Now().Add(-recreationGracePeriod))
 	if _, err := r.Reconcile(t.Context(), key); err != nil || writes.writer.n != 1 {
 		t.Errorf("gone for long: %d writes, %v", writes.writer.n, err)
 	}
@@ -39,7 +39,7 @@ func TestConditionsLookAgain(t *testing.T) {
 	m.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: "main"}
 	m.Status.PublishedBy = &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent}
 	r := &ConditionsReconciler{Heartbeats: &Heartbeats{LostAfter: time.Minute}, livenessOf: always(core.Lost)}
-	_, again, decided, err := r.judged(time.Now(), core.KeyOf(m.Namespace, m.Spec.ClusterRef), nil, []v1alpha1.EtcdMember{m})
+	_, again, decided, err := r.clusterWithHeartbeats(time.Now(), core.KeyOf(m.Namespace, m.Spec.ClusterRef), nil, []v1alpha1.EtcdMember{m})
 	if err != nil || !decided || again < time.Minute {
 		t.Errorf("decided %v, again in %s, %v", decided, again, err)
 	}

@@ -25,9 +25,9 @@ import (
 )
 
 const (
-	// defragLate is the longest delay with which a scheduled defragmentation can still start, for example after a controller restart or
+	// maxDefragDelay is the longest delay with which a scheduled defragmentation can still start, for example after a controller restart or
 	// while the cluster is busy.
-	defragLate = 10 * time.Minute
+	maxDefragDelay = 10 * time.Minute
 	// defragRetry is the interval between attempts to start a defragmentation that is due.
 	defragRetry = 30 * time.Second
 )
@@ -77,22 +77,22 @@ func (r *defragScheduler) Reconcile(ctx context.Context, key model.Key) (reconci
 	now := r.now()
 	// Find the most recent scheduled time that has passed. ParseDefragPolicy has already validated the schedule.
 	var due time.Time
-	next, _ := planner.NextRun(policy.Schedule, now.Add(-defragLate))
+	next, _ := planner.NextRun(policy.Schedule, now.Add(-maxDefragDelay))
 	for ; !next.IsZero() && !next.After(now); next, _ = planner.NextRun(policy.Schedule, next) {
 		due = next
 	}
 	again := next.Sub(now)
 	if !due.IsZero() {
 		again = min(again, defragRetry)
-		if err := r.begin(ctx, key, workload, policy, due); err != nil {
+		if err := r.createScheduledTask(ctx, key, workload, policy, due); err != nil {
 			r.warn(workload, err)
 		}
 	}
 	return reconcile.Result{RequeueAfter: again}, nil
 }
 
-// begin creates the task for a scheduled time, unless the task exists, the cluster is busy, or no member needs defragmentation.
-func (r *defragScheduler) begin(ctx context.Context, key model.Key, workload client.Object, policy planner.DefragPolicy, due time.Time) error {
+// createScheduledTask creates the task for a scheduled time, unless the task exists, the cluster is busy, or no member needs defragmentation.
+func (r *defragScheduler) createScheduledTask(ctx context.Context, key model.Key, workload client.Object, policy planner.DefragPolicy, due time.Time) error {
 	busy, err := core.UnfinishedTasks(ctx, r.cache, key)
 	if err != nil || len(busy) > 0 {
 		return err
@@ -117,7 +117,7 @@ func (r *defragScheduler) begin(ctx context.Context, key model.Key, workload cli
 		return err
 	}
 	task.SetName(t, due.Format(time.RFC3339))
-	planner.SetNotAfter(t, r.now().Add(defragLate))
+	planner.SetNotAfter(t, r.now().Add(maxDefragDelay))
 	if r.cache.Get(ctx, client.ObjectKeyFromObject(t), &v1alpha1.EtcdMemberTask{}) == nil {
 		return nil
 	}

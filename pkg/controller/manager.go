@@ -78,11 +78,11 @@ func NewManager(cfg *rest.Config, o ManagerOptions) (manager.Manager, error) {
 	if err := mgr.AddHealthzCheck("ping", healthz.Ping); err != nil {
 		return nil, err
 	}
-	return mgr, mgr.AddReadyzCheck("caches", func(r *http.Request) error { return filled(r.Context(), mgr.GetCache()) })
+	return mgr, mgr.AddReadyzCheck("caches", func(r *http.Request) error { return checkCacheSynced(r.Context(), mgr.GetCache()) })
 }
 
-// filled returns an error until the cache has synced. If a permission or a kind is missing, the cache never syncs, and no reconciler runs.
-func filled(ctx context.Context, c cache.Cache) error {
+// checkCacheSynced returns an error until the cache has synced. If a permission or a kind is missing, the cache never syncs, and no reconciler runs.
+func checkCacheSynced(ctx context.Context, c cache.Cache) error {
 	ctx, cancel := context.WithTimeout(ctx, 500*time.Millisecond)
 	defer cancel()
 	if !c.WaitForCacheSync(ctx) {

@@ -30,9 +30,9 @@ type Metrics struct {
 	noTasks bool
 }
 
-// undecidedWithin is how long a cluster's heartbeats can be undecided before the exported state is replaced. Heartbeats are undecided for a
+// undecidedTimeout is how long a cluster's heartbeats can be undecided before the exported state is replaced. Heartbeats are undecided for a
 // minute after the controller starts, and whenever the API server does not respond.
-const undecidedWithin = 2 * health.StaleAfter
+const undecidedTimeout = 2 * health.StaleAfter
 
 // exportedCluster is the exported state of a cluster. It has no pointers into the objects of the cache, and is never changed.
 type exportedCluster struct {
@@ -90,8 +90,8 @@ func (m *Metrics) Start(ctx context.Context) error {
 	return nil
 }
 
-// judged records the state of a cluster. decided is false while the state of some heartbeats is still unknown.
-func (m *Metrics) judged(c *model.Cluster, decided bool, now time.Time) {
+// recordCluster records the state of a cluster. decided is false while the state of some heartbeats is still unknown.
+func (m *Metrics) recordCluster(c *model.Cluster, decided bool, now time.Time) {
 	if m == nil {
 		return
 	}
@@ -103,7 +103,7 @@ func (m *Metrics) judged(c *model.Cluster, decided bool, now time.Time) {
 			m.set(c.Key, &exportedCluster{at: now})
 			return
 		}
-		if now.Sub(before.at) < undecidedWithin {
+		if now.Sub(before.at) < undecidedTimeout {
 			return
 		}
 	}
@@ -121,15 +121,15 @@ func (m *Metrics) set(key model.Key, c *exportedCluster) {
 	m.clusters[key] = c
 }
 
-// withoutMembers records a cluster that has no EtcdMembers. Such a cluster is either hibernated or deleted.
-func (m *Metrics) withoutMembers(ctx context.Context, c client.Reader, key model.Key) {
+// recordEmptyCluster records a cluster that has no EtcdMembers. Such a cluster is either hibernated or deleted.
+func (m *Metrics) recordEmptyCluster(ctx context.Context, c client.Reader, key model.Key) {
 	if m == nil {
 		return
 	}
 	spec, err := core.ReadSpec(ctx, c, key)
 	if err == nil && spec != nil && spec.Kept && spec.Replicas == 0 {
 		now := time.Now()
-		m.judged(&model.Cluster{Key: key, Wanted: model.Known(0, model.SourceWorkload, now)}, true, now)
+		m.recordCluster(&model.Cluster{Key: key, Wanted: model.Known(0, model.SourceWorkload, now)}, true, now)
 		return
 	}
 	m.mu.Lock()

@@ -112,7 +112,7 @@ func (m *Metrics) collect(out chan<- prometheus.Metric, seen map[model.Key]bool)
 
 func (c *exportedCluster) collect(out chan<- prometheus.Metric, labels labelSet) {
 	for _, v := range verdicts {
-		out <- &series{metricVerdict, labels.with("verdict", string(v)), number(v == c.verdict)}
+		out <- &series{metricVerdict, labels.with("verdict", string(v)), boolToFloat(v == c.verdict)}
 	}
 	if c.desired >= 0 {
 		out <- &series{metricDesired, labels, float64(c.desired)}
@@ -156,7 +156,7 @@ func (m *Metrics) tasks() map[model.Key][]*v1alpha1.EtcdMemberTask {
 		key := task.Key(t)
 		if !t.Status.Phase.Finished() {
 			tasks[key] = append(tasks[key], t)
-		} else if before := last[key]; before == nil || finishedBefore(before, t) {
+		} else if before := last[key]; before == nil || hasFinishedBefore(before, t) {
 			last[key] = t
 		}
 	}
@@ -166,7 +166,7 @@ func (m *Metrics) tasks() map[model.Key][]*v1alpha1.EtcdMemberTask {
 	return tasks
 }
 
-func finishedBefore(a, b *v1alpha1.EtcdMemberTask) bool {
+func hasFinishedBefore(a, b *v1alpha1.EtcdMemberTask) bool {
 	at := func(t *v1alpha1.EtcdMemberTask) int64 {
 		if t.Status.FinishedAt == nil {
 			return t.CreationTimestamp.Unix()
@@ -184,7 +184,7 @@ func collectTasks(out chan<- prometheus.Metric, labels labelSet, tasks []*v1alph
 		if t.Status.Phase.Finished() {
 			continue
 		}
-		out <- &series{metricStalled, one, number(task.Stalled(t) != "")}
+		out <- &series{metricStalled, one, boolToFloat(task.Stalled(t) != "")}
 		if n := len(t.Status.Steps); n > 0 {
 			step := t.Status.Steps[n-1]
 			at := step.RecordedAt
@@ -196,7 +196,7 @@ func collectTasks(out chan<- prometheus.Metric, labels labelSet, tasks []*v1alph
 	}
 }
 
-func number(is bool) float64 {
+func boolToFloat(is bool) float64 {
 	if is {
 		return 1
 	}

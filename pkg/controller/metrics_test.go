@@ -256,7 +256,7 @@ func TestMetricsUndecided(t *testing.T) {
 		t.Errorf("undecided for a moment (-before +now):\n%s", d)
 	}
 	for _, c := range r.Metrics.clusters {
-		c.at = c.at.Add(-undecidedWithin)
+		c.at = c.at.Add(-undecidedTimeout)
 	}
 	if text := reconcileConditions(t, r); !strings.Contains(text, `verdict="Unknown"} 1`) {
 		t.Errorf("undecided for long:\n%s", text)
@@ -271,8 +271,8 @@ func TestMetricsOfAnyText(t *testing.T) {
 		c.Members = append(c.Members, model.Member{Name: name, SubState: model.Known("Lead\ner", model.SourceAgent, time.Now())})
 	}
 	a, b := &Metrics{cache: tasksCache{}}, &Metrics{cache: tasksCache{}}
-	a.judged(c, true, time.Now())
-	b.judged(c, true, time.Now())
+	a.recordCluster(c, true, time.Now())
+	b.recordCluster(c, true, time.Now())
 	text := scraped(t, a, b)
 	if found := lines(text, `etcdmember_cluster_quorum{cluster="a\"} 1\nb{c=\"\\",`); len(found) != 1 {
 		t.Errorf("its name is not as it was:\n%s", text)
@@ -364,7 +364,7 @@ func BenchmarkScrape(b *testing.B) {
 				DBSize: model.Known(int64(1), model.SourceAgent, now), DBSizeInUse: model.Known(int64(1), model.SourceAgent, now), DBSizeQuota: model.Known(int64(1), model.SourceAgent, now),
 			})
 		}
-		m.judged(c, true, now)
+		m.recordCluster(c, true, now)
 	}
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(&exporter{active: []*Metrics{m}})

@@ -28,8 +28,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// tasksAtOnce is the number of concurrent task reconciliations. The value does not limit how many clusters are being changed.
-const tasksAtOnce = 16
+// maxConcurrentTasks is the number of concurrent task reconciliations. The value does not limit how many clusters are being changed.
+const maxConcurrentTasks = 16
 
 // DefaultMaxDisruptedClusters is how many clusters tasks may disrupt at once.
 const DefaultMaxDisruptedClusters = 20
@@ -84,7 +84,7 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 		// The controller's own status updates do not need to trigger a reconciliation.
 		For(&v1alpha1.EtcdMemberTask{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, deleting(), givingUp()))).
 		Watches(&appsv1.StatefulSet{}, wake).
-		WithOptions(controller.Options{MaxConcurrentReconciles: tasksAtOnce}).
+		WithOptions(controller.Options{MaxConcurrentReconciles: maxConcurrentTasks}).
 		Build(r)
 	if err != nil {
 		return err

@@ -189,7 +189,7 @@ func unlogged(log *walScan, db *backend.Facts, last position, names []string) (u
 	}
 	// The only voter is the leader, and a leader applies entries after its log has them, except the first one, which adds the member itself.
 	alone := voters == 1 && self && (last.index > 0 || db.ConsistentIndex > 1)
-	if alone || n > maxUnlogged || log.shortened(names) {
+	if alone || n > maxUnlogged || log.isShortened(names) {
 		return 0, log.corrupt(log.dir, "the WAL ends with entry %d, but the database has applied %d, so the end of the WAL is lost", last.index, db.ConsistentIndex)
 	}
 	return n, nil

@@ -129,7 +129,7 @@ func (c *checker) scanSegment(s *walScan, i int, crc uint32, metadata *[]byte) (
 	}
 	if last {
 		s.lastSize, s.lastEnd = info.Size(), decoder.LastOffset()
-		lost, err := lostRecords(c.ctx, f, decoder.LastOffset(), s.lastSize)
+		lost, err := hasLostRecords(c.ctx, f, decoder.LastOffset(), s.lastSize)
 		switch {
 		case c.ctx.Err() != nil:
 			return 0, fmt.Errorf("reading %s: %w", path, c.ctx.Err())
@@ -227,8 +227,8 @@ func (s *walScan) replay(from position) (position, error) {
 	return last, nil
 }
 
-// shortened says that the end of the log was removed.
-func (s *walScan) shortened(names []string) bool {
+// isShortened says that the end of the log was removed.
+func (s *walScan) isShortened(names []string) bool {
 	return s.segments[len(s.segments)-1].Shortened(s.lastSize, s.lastEnd, names)
 }
 
@@ -238,9 +238,9 @@ func (s *walScan) shortened(names []string) bool {
 // tighter limit, which is its last published index.
 const maxUnlogged = 1<<20/16 + 1
 
-// lostRecords says whether synced records are missing at the offset where the log seems to end. A crash may leave parts of the last batch, which was
+// hasLostRecords says whether synced records are missing at the offset where the log seems to end. A crash may leave parts of the last batch, which was
 // not synced. etcd itself would treat the offset as the log's end, and overwrite what follows.
-func lostRecords(ctx context.Context, f file, offset, size int64) (bool, error) {
+func hasLostRecords(ctx context.Context, f file, offset, size int64) (bool, error) {
 	const block = 1 << 20
 	buf := make([]byte, block)
 	for ; offset < size; offset += block {

@@ -371,8 +371,8 @@ func SortMembers(ms []Member) {
 func CompareNatural(a, b string) int {
 	for a != "" && b != "" {
 		if isDigit(a[0]) && isDigit(b[0]) {
-			x, restA := number(a)
-			y, restB := number(b)
+			x, restA := splitLeadingNumber(a)
+			y, restB := splitLeadingNumber(b)
 			if c := cmp.Or(cmp.Compare(len(x), len(y)), cmp.Compare(x, y)); c != 0 {
 				return c
 			}
@@ -389,8 +389,8 @@ func CompareNatural(a, b string) int {
 
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
-// number splits s after its leading digits and drops their leading zeros.
-func number(s string) (digits, rest string) {
+// splitLeadingNumber splits s after its leading digits and drops their leading zeros.
+func splitLeadingNumber(s string) (digits, rest string) {
 	i := 0
 	for i < len(s) && isDigit(s[i]) {
 		i++

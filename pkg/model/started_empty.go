@@ -9,10 +9,10 @@ import (
 )
 
 const (
-	// createdTogether is the longest time between the PVCs of pods that a StatefulSet creates at once.
-	createdTogether = 10 * time.Second
-	// createdInOrder is the longest time between the PVCs of a new StatefulSet that waits for each pod.
-	createdInOrder = time.Hour
+	// maxParallelCreationGap is the longest time between the PVCs of pods that a StatefulSet creates at once.
+	maxParallelCreationGap = 10 * time.Second
+	// maxOrderedCreationGap is the longest time between the PVCs of a new StatefulSet that waits for each pod.
+	maxOrderedCreationGap = time.Hour
 )
 
 // EmptyMajority describes a quorum of members that started without data, and that may never have received the data of the other members.
@@ -79,11 +79,11 @@ func (c *Cluster) isClaimLaterThan(m, other *Member) bool {
 		since = other.Claim.Value.Created
 	}
 	gap := claim.Created.Sub(since)
-	if since.IsZero() || gap <= createdTogether || claim.FilledBy != "" || claim.RestoredBy != "" {
+	if since.IsZero() || gap <= maxParallelCreationGap || claim.FilledBy != "" || claim.RestoredBy != "" {
 		return false
 	}
 	isInOrder := c.Set.Value.PodManagement != "Parallel" && CompareNatural(other.Name, m.Name) < 0
-	return !isInOrder || gap > createdInOrder || other.Claim.Value.RestoredBy != "" || m.HasServedBeforeClaim()
+	return !isInOrder || gap > maxOrderedCreationGap || other.Claim.Value.RestoredBy != "" || m.HasServedBeforeClaim()
 }
 
 // hasStartedWithoutJoining reports whether a member with a late PVC has started without being added to the cluster of the older members.
@@ -110,7 +110,7 @@ func (c *Cluster) hasStartedWithoutJoining(m *Member, late []*Member, quorum int
 	}
 	// If a quorum loses its volumes at once, no quorum is left that could add these members again.
 	together := slices.DeleteFunc(slices.Clone(late), func(o *Member) bool {
-		return o.Claim.Value.Created.Sub(m.Claim.Value.Created).Abs() >= createdTogether
+		return o.Claim.Value.Created.Sub(m.Claim.Value.Created).Abs() >= maxParallelCreationGap
 	})
 	return len(together) >= quorum && c.WasMemberBeforeClaim(m)
 }
@@ -139,7 +139,7 @@ func isBootstrapID(clusterID string, memberIDs []string) bool {
 func (c *Cluster) WasMemberBeforeClaim(m *Member) bool {
 	return m.HasServedBeforeClaim() || slices.ContainsFunc(c.Members, func(o Member) bool {
 		p := o.PodState.Value
-		return o.Name != m.Name && m.Claim.Value.Created.Sub(p.Created) > createdTogether && slices.Contains(p.PeerNames(), m.Name)
+		return o.Name != m.Name && m.Claim.Value.Created.Sub(p.Created) > maxParallelCreationGap && slices.Contains(p.PeerNames(), m.Name)
 	})
 }
 

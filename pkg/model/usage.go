@@ -33,25 +33,25 @@ type PrefixUsage struct {
 	Keys, Bytes int64
 }
 
-// mostPrefixes limits memory use when nearly every key has a different prefix.
-const mostPrefixes = 50_000
+// maxPrefixes limits memory use when nearly every key has a different prefix.
+const maxPrefixes = 50_000
 
 // Add counts a key. value is the size of the key's value in bytes.
 func (u *Usage) Add(key string, value int) {
 	size := int64(len(key) + value)
 	u.Keys, u.Bytes = u.Keys+1, u.Bytes+size
-	p := u.of(u.prefix(key))
+	p := u.counterFor(u.prefix(key))
 	p.Keys, p.Bytes = p.Keys+1, p.Bytes+size
 }
 
-func (u *Usage) of(prefix string) *PrefixUsage {
+func (u *Usage) counterFor(prefix string) *PrefixUsage {
 	if u.last != nil && u.last.Prefix == prefix {
 		return u.last // Keys usually arrive in order.
 	}
 	p := u.prefixes[prefix]
 	switch {
 	case p != nil:
-	case len(u.prefixes) >= mostPrefixes:
+	case len(u.prefixes) >= maxPrefixes:
 		return &u.others
 	default:
 		if u.prefixes == nil {

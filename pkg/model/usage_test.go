@@ -52,11 +52,11 @@ func TestUsageAddsUp(t *testing.T) {
 // TestUsageIsBounded: a prefix of its own for each key does not take memory for each key.
 func TestUsageIsBounded(t *testing.T) {
 	u := &Usage{}
-	for i := range mostPrefixes + 3 {
+	for i := range maxPrefixes + 3 {
 		u.Add(fmt.Sprintf("%06d/a/k", i), 1)
 	}
 	got, others := u.Prefixes()
-	if len(got) != mostPrefixes || others != (PrefixUsage{Keys: 3, Bytes: 33}) || u.Keys != mostPrefixes+3 {
+	if len(got) != maxPrefixes || others != (PrefixUsage{Keys: 3, Bytes: 33}) || u.Keys != maxPrefixes+3 {
 		t.Errorf("%d prefixes, others %+v, %d keys", len(got), others, u.Keys)
 	}
 }

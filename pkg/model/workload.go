@@ -175,8 +175,8 @@ type Proof struct {
 	Message string
 }
 
-// logSize is the space that etcd allocates for the WAL at startup, which is two segments (wal.SegmentSizeBytes).
-const logSize = 2 * 64 << 20
+// initialWALSize is the space that etcd allocates for the WAL at startup, which is two segments (wal.SegmentSizeBytes).
+const initialWALSize = 2 * 64 << 20
 
 // CopyRoom returns the free space, in bytes, that a member needs to copy a database of the given size from the other members.
-func CopyRoom(database int64) int64 { return database + logSize }
+func CopyRoom(database int64) int64 { return database + initialWALSize }

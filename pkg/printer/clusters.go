@@ -66,7 +66,7 @@ var clusterColumns = []struct {
 	{"VERSION", func(r *health.Report) string {
 		return distinct(r, func(m *health.MemberReport) string { return m.Version.Or(unknown) })
 	}},
-	{"DB", fullest},
+	{"DB", largestDatabase},
 	{"VOLUME", func(r *health.Report) string {
 		return distinct(r, func(m *health.MemberReport) string { return volume(m.Member) })
 	}},
@@ -88,7 +88,7 @@ func WriteClusters(w io.Writer, rows []ClusterRow, o StatusOptions) error {
 		cells := []string{row.Context, row.key().Namespace, row.key().Argument(), string(row.Verdict())}
 		if row.Report == nil {
 			cells = append(cells, slices.Repeat([]string{unknown}, len(clusterColumns)-1)...)
-			table.Rows = append(table.Rows, append(cells, notRead(row.Err, o.Wide)...))
+			table.Rows = append(table.Rows, append(cells, unreadContextCells(row.Err, o.Wide)...))
 			continue
 		}
 		for _, c := range clusterColumns {
@@ -124,9 +124,9 @@ func (t *Table) skipColumns(n int) {
 	}
 }
 
-// notRead returns the last cells for a context that could not be read. Advice after a semicolon is dropped, because that advice is meant
+// unreadContextCells returns the last cells for a context that could not be read. Advice after a semicolon is dropped, because that advice is meant
 // for commands with a single context.
-func notRead(err error, wide bool) []string {
+func unreadContextCells(err error, wide bool) []string {
 	cause, _, _ := strings.Cut(err.Error(), "; ")
 	if wide {
 		return []string{"NotRead", cause}
@@ -154,8 +154,8 @@ func distinct(r *health.Report, value func(*health.MemberReport) string) string 
 	return orUnknown(strings.Join(values, ","))
 }
 
-// fullest returns the size of the largest database, and the percentage of the quota that the database uses.
-func fullest(r *health.Report) string {
+// largestDatabase returns the size of the largest database, and the percentage of the quota that the database uses.
+func largestDatabase(r *health.Report) string {
 	var largest *health.MemberReport
 	for i := range r.Members {
 		if m := &r.Members[i]; m.DBSize.Known() && (largest == nil || m.DBSize.Value > largest.DBSize.Value) {

@@ -119,13 +119,13 @@ func (d *description) operations(m health.MemberReport, now time.Time) {
 		if at := cmp.Or(p.End, p.Start); !at.IsZero() {
 			text += ", " + since(at, now) + " ago"
 		}
-		d.line(name, strings.TrimSuffix(text+": "+marked(message, p.Reconstructed), ": "))
+		d.line(name, strings.TrimSuffix(text+": "+markReconstructed(message, p.Reconstructed), ": "))
 	}
 	if r := m.Restoration; r != nil {
 		add("Restoration", r.Progress, r.Message)
 	}
 	if f := m.Defragmentation; f != nil {
-		add("Defragmentation", f.Progress, defragmentation(f))
+		add("Defragmentation", f.Progress, describeDefragmentation(f))
 	}
 	if a := m.Action; a != nil {
 		add("Action", *a, a.Message)

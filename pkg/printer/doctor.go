@@ -28,7 +28,7 @@ func WriteFindings(w io.Writer, reports []health.Report, o StatusOptions) error 
 			b.WriteString(wrap("  ", "    ", line, o.Width))
 		}
 		said := map[string]bool{}
-		for _, g := range grouped(r, o.Wide) {
+		for _, g := range groupFindings(r, o.Wide) {
 			severity := strings.ToUpper(string(g.Severity))
 			if o.Color {
 				severity = paintSeverity(g.Severity, severity)
@@ -76,12 +76,12 @@ func (g group) subjects() string {
 	}
 }
 
-// details matches the text that varies between members that fail for the same cause. This covers durations, restart counts, times,
+// varyingDetails matches the text that varies between members that fail for the same cause. This covers durations, restart counts, times,
 // addresses, IDs, and the two states between which a failing image pull alternates.
-var details = regexp.MustCompile(`\b(\d+(\.\d+)?(d|h|ms|m|s))+\b|\d+ times?\b|\d[\dT:.-]*:\d\d[\d.]*Z?|\d+(\.\d+){3}(:\d+)?|\b[0-9a-f-]{12,}\b|\((ErrImagePull|ImagePullBackOff).*`)
+var varyingDetails = regexp.MustCompile(`\b(\d+(\.\d+)?(d|h|ms|m|s))+\b|\d+ times?\b|\d[\dT:.-]*:\d\d[\d.]*Z?|\d+(\.\d+){3}(:\d+)?|\b[0-9a-f-]{12,}\b|\((ErrImagePull|ImagePullBackOff).*`)
 
-// grouped combines equivalent findings about different members. If apart is true, each finding is a separate group.
-func grouped(r health.Report, apart bool) []group {
+// groupFindings combines equivalent findings about different members. If apart is true, each finding is a separate group.
+func groupFindings(r health.Report, apart bool) []group {
 	var own []string
 	for _, m := range slices.Backward(r.Members) { // Replace main-10 before main-1.
 		own = append(own, m.Name, "MEMBER")
@@ -93,7 +93,7 @@ func grouped(r health.Report, apart bool) []group {
 	var groups []group
 	at := map[string]int{}
 	for _, f := range r.Findings {
-		key := fmt.Sprint(f.Severity, f.Code, details.ReplaceAllString(anyMember.Replace(f.Message), "N"))
+		key := fmt.Sprint(f.Severity, f.Code, varyingDetails.ReplaceAllString(anyMember.Replace(f.Message), "N"))
 		i, again := at[key]
 		ofAnotherSubject := again && f.Subject != "" && groups[i].Subject != "" && groups[i].Subject != f.Subject
 		if apart || !ofAnotherSubject {

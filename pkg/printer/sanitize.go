@@ -15,7 +15,7 @@ func Sanitize(s string) string { return sanitize(s, false) }
 func SanitizeMultiline(s string) string { return sanitize(s, true) }
 
 func sanitize(s string, lines bool) string {
-	if clean(s) {
+	if isPrintableASCII(s) {
 		return s
 	}
 	var b strings.Builder
@@ -30,7 +30,7 @@ func sanitize(s string, lines bool) string {
 			b.WriteRune(utf8.RuneError)
 		case r == 0x1b:
 			b.WriteString("^[")
-		case !printable(r):
+		case !isPrintable(r):
 			b.WriteRune(utf8.RuneError)
 		default:
 			b.WriteRune(r)
@@ -40,8 +40,8 @@ func sanitize(s string, lines bool) string {
 	return b.String()
 }
 
-// clean reports whether s needs no change, which is true for nearly all strings.
-func clean(s string) bool {
+// isPrintableASCII reports whether s needs no change, which is true for nearly all strings.
+func isPrintableASCII(s string) bool {
 	for i := 0; i < len(s); i++ {
 		if s[i] < 0x20 || s[i] >= 0x7f {
 			return false
@@ -50,8 +50,8 @@ func clean(s string) bool {
 	return true
 }
 
-// printable reports whether r is visible. It excludes control characters, and characters that are invisible or change the text direction.
-func printable(r rune) bool {
+// isPrintable reports whether r is visible. It excludes control characters, and characters that are invisible or change the text direction.
+func isPrintable(r rune) bool {
 	switch {
 	case unicode.Is(unicode.Cf, r), unicode.Is(unicode.Co, r), r == 0x2028, r == 0x2029:
 		return false

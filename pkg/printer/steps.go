@@ -22,9 +22,9 @@ func writeSteps(b *strings.Builder, steps string, width int) {
 	}
 }
 
-// scripts returns the positions of the steps' commands in the text. If the steps provide no such command, the text is searched for
+// findCommandSpans returns the positions of the steps' commands in the text. If the steps provide no such command, the text is searched for
 // commands, because stored messages have no steps.
-func scripts(text string, steps advice.Steps) (all []advice.Span) {
+func findCommandSpans(text string, steps advice.Steps) (all []advice.Span) {
 	from := 0
 	add := func(start, end int) {
 		if len(all) > 0 && text[from:start] == " && " {
@@ -60,7 +60,7 @@ func writeAdvice(b *strings.Builder, text string, steps advice.Steps, width int)
 			prefix = nextIndent
 		}
 	}
-	for _, at := range scripts(text, steps) {
+	for _, at := range findCommandSpans(text, steps) {
 		line(text[from:at.Start], width)
 		line(text[at.Start:at.End], 0)
 		from = at.End
@@ -84,7 +84,7 @@ func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 		return steps
 	case first >= 0:
 		return steps[:first+1].Do("more steps follow", explain)
-	case len(scripts(text, nil)) > 0:
+	case len(findCommandSpans(text, nil)) > 0:
 		return steps
 	}
 	for _, at := range slices.Backward(sentenceEnd.FindAllStringIndex(text, -1)) {

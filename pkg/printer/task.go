@@ -67,7 +67,7 @@ func taskMembers(t *v1alpha1.EtcdMemberTask, typ task.Type, now time.Time) *Tabl
 	}
 	seen := map[string]v1alpha1.TaskMemberStatus{}
 	for _, m := range t.Status.Members {
-		seen[m.Name] = asEnded(t, m)
+		seen[m.Name] = memberStatusAtEnd(t, m)
 	}
 	for _, name := range t.MemberNames() {
 		m := seen[name]
@@ -98,9 +98,9 @@ func taskMembers(t *v1alpha1.EtcdMemberTask, typ task.Type, now time.Time) *Tabl
 	return table
 }
 
-// asEnded returns the status to show for a member that was still in progress when the task ended. A discarded new volume is removed from
+// memberStatusAtEnd returns the status to show for a member that was still in progress when the task ended. A discarded new volume is removed from
 // the result, because the stored status still names that volume.
-func asEnded(t *v1alpha1.EtcdMemberTask, m v1alpha1.TaskMemberStatus) v1alpha1.TaskMemberStatus {
+func memberStatusAtEnd(t *v1alpha1.EtcdMemberTask, m v1alpha1.TaskMemberStatus) v1alpha1.TaskMemberStatus {
 	if !t.Status.Phase.Finished() || m.Phase != v1alpha1.TaskMemberInProgress {
 		return m
 	}

@@ -56,17 +56,17 @@ func Timeline(reports []health.Report) []TimelineEntry {
 				})
 			}
 			if d := m.Defragmentation; d != nil && !d.Start.IsZero() {
-				add("Defragmentation", defragmented(m.Transitions, d))
+				add("Defragmentation", defragmentationEntry(m.Transitions, d))
 			}
 		}
 	}
-	slices.SortStableFunc(entries, func(a, b TimelineEntry) int { return at(a.Time).Compare(at(b.Time)) })
+	slices.SortStableFunc(entries, func(a, b TimelineEntry) int { return timeOrZero(a.Time).Compare(timeOrZero(b.Time)) })
 	return entries
 }
 
-// defragmented converts a defragmentation to a timeline entry, with the state that the member had at that time.
-func defragmented(transitions []model.Transition, d *model.Defragmentation) model.Transition {
-	entry := model.Transition{State: "Started", Reason: "Defragmentation" + d.Status, Message: defragmentation(d), Time: d.Start, Reconstructed: d.Reconstructed}
+// defragmentationEntry converts a defragmentation to a timeline entry, with the state that the member had at that time.
+func defragmentationEntry(transitions []model.Transition, d *model.Defragmentation) model.Transition {
+	entry := model.Transition{State: "Started", Reason: "Defragmentation" + d.Status, Message: describeDefragmentation(d), Time: d.Start, Reconstructed: d.Reconstructed}
 	for _, t := range transitions {
 		if !t.Time.After(d.Start) {
 			entry.State, entry.SubState = t.State, t.SubState
@@ -75,16 +75,16 @@ func defragmented(transitions []model.Transition, d *model.Defragmentation) mode
 	return entry
 }
 
-// defragmentation describes how a defragmentation has changed the size of the database.
-func defragmentation(d *model.Defragmentation) string {
+// describeDefragmentation describes how a defragmentation has changed the size of the database.
+func describeDefragmentation(d *model.Defragmentation) string {
 	if d.Before == 0 || d.After == 0 {
 		return d.Message
 	}
 	return strings.TrimSuffix("from "+Bytes(d.Before)+" to "+Bytes(d.After)+"; "+d.Message, "; ")
 }
 
-// marked adds the prefix "(reconstructed)" to a message if reconstructed is true.
-func marked(message string, reconstructed bool) string {
+// markReconstructed adds the prefix "(reconstructed)" to a message if reconstructed is true.
+func markReconstructed(message string, reconstructed bool) string {
 	if !reconstructed {
 		return message
 	}
@@ -118,7 +118,7 @@ func WriteTimeline(w io.Writer, entries []TimelineEntry, now time.Time, o Status
 			// Several elections can happen within a second.
 			when = e.Time.Format("2006-01-02T15:04:05.000Z")
 		}
-		row := []string{when, since(at(e.Time), now), e.cluster.Argument(), e.Metadata.Name, e.State, e.SubState, e.Reason, marked(e.Message, e.Reconstructed)}
+		row := []string{when, since(timeOrZero(e.Time), now), e.cluster.Argument(), e.Metadata.Name, e.State, e.SubState, e.Reason, markReconstructed(e.Message, e.Reconstructed)}
 		if o.Namespaces {
 			row = append([]string{e.Metadata.Namespace}, row...)
 		}
@@ -127,7 +127,7 @@ func WriteTimeline(w io.Writer, entries []TimelineEntry, now time.Time, o Status
 	return t.write(w, o.NoHeaders)
 }
 
-func at(t *time.Time) time.Time {
+func timeOrZero(t *time.Time) time.Time {
 	if t == nil {
 		return time.Time{}
 	}

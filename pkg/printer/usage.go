@@ -70,16 +70,16 @@ func NewKeyUsage(u *model.Usage, stopped error) KeyUsage {
 	}
 	prefixes, others := u.Prefixes()
 	for _, p := range prefixes {
-		d.Prefixes = append(d.Prefixes, d.part(p))
+		d.Prefixes = append(d.Prefixes, d.prefixUsage(p))
 	}
 	if others.Keys > 0 {
-		o := d.part(others)
+		o := d.prefixUsage(others)
 		d.OtherPrefixes = &o
 	}
 	return d
 }
 
-func (d *KeyUsage) part(p model.PrefixUsage) PrefixUsage {
+func (d *KeyUsage) prefixUsage(p model.PrefixUsage) PrefixUsage {
 	percent := math.Round(1000*float64(p.Bytes)/float64(max(d.Bytes, 1))) / 10
 	return PrefixUsage{Prefix: keyText(p.Prefix), Keys: p.Keys, Bytes: p.Bytes, Percent: percent}
 }

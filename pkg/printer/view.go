@@ -305,8 +305,8 @@ func newMemberStatus(m health.MemberReport, at time.Time) MemberStatus {
 			s.Volume.AvailableBytes = &v.Available
 		}
 	}
-	s.observed(m.Member)
-	s.vitals(m.Live.Value, at)
+	s.addObserved(m.Member)
+	s.addCertificatesAndLatencies(m.Live.Value, at)
 	if c, ok := m.Ready.Get(); ok {
 		s.Ready = &Ready{Status: c.Status, Reason: c.Reason, Message: c.Message, Since: document.Timestamp(c.Since)}
 	}
@@ -320,8 +320,8 @@ func newSnapshot(s model.Snapshot) *Snapshot {
 	return &Snapshot{Time: document.Timestamp(s.Time), Revision: s.Revision}
 }
 
-// observed adds what Kubernetes objects show about a member, and the member's own responses.
-func (s *MemberStatus) observed(m model.Member) {
+// addObserved adds what Kubernetes objects show about a member, and the member's own responses.
+func (s *MemberStatus) addObserved(m model.Member) {
 	positive := func(n int64) *int64 {
 		if n <= 0 {
 			return nil

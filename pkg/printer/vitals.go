@@ -20,8 +20,8 @@ type Certificate struct {
 	DaysLeft  int        `json:"daysLeft"`
 }
 
-// vitals adds the member's certificates and write latencies.
-func (s *MemberStatus) vitals(l model.Live, at time.Time) {
+// addCertificatesAndLatencies adds the member's certificates and write latencies.
+func (s *MemberStatus) addCertificatesAndLatencies(l model.Live, at time.Time) {
 	for _, c := range l.Certificates {
 		s.Certificates = append(s.Certificates, Certificate{
 			Use: string(c.Use), NotBefore: document.Timestamp(c.NotBefore), NotAfter: document.Timestamp(c.NotAfter), DaysLeft: c.DaysLeft(at),

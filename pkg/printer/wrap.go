@@ -27,7 +27,7 @@ func wrap(first, rest, text string, width int) string {
 	}
 	var words []string
 	from := 0
-	for _, at := range scripts(text, nil) {
+	for _, at := range findCommandSpans(text, nil) {
 		end := len(text)
 		if space := strings.IndexByte(text[at.End:], ' '); space >= 0 {
 			end = at.End + space // Include the trailing punctuation.

@@ -24,7 +24,7 @@ func (c *Server) findNodes(ctx context.Context, s *Set, volumes []volumeObject, 
 	unread := false
 	for _, at := range byLabel {
 		err := collect(s, c.list(ctx, apiCore, "", "nodes", at.selector()), &nodes)
-		if lost(err) {
+		if isNoResponse(err) {
 			return fmt.Errorf("can't list Nodes: %w", err)
 		}
 		unread = unread || err != nil

@@ -40,8 +40,8 @@ type volumeSnapshotObject struct {
 	}] `json:"status"`
 }
 
-// keepingTask holds the fields of an EtcdMemberTask that refer to volumes.
-type keepingTask struct {
+// archiveTaskObject holds the fields of an EtcdMemberTask that refer to volumes.
+type archiveTaskObject struct {
 	Metadata objectMeta `json:"metadata"`
 	Spec     lax[struct {
 		ClusterRef lax[typedReference] `json:"clusterRef"`
@@ -69,7 +69,7 @@ type keepingTask struct {
 }
 
 // names reports whether the task names a volume or snapshot in any way.
-func (t *keepingTask) names(archive string) bool {
+func (t *archiveTaskObject) names(archive string) bool {
 	if t.Spec.Value.Config.Value.Restore.Value.Archive.Value == archive {
 		return true
 	}
@@ -92,10 +92,10 @@ func (t *keepingTask) names(archive string) bool {
 type archiveSet struct {
 	volumes   []volumeObject
 	snapshots []volumeSnapshotObject
-	tasks     []keepingTask
+	tasks     []archiveTaskObject
 	clusters  []model.Cluster
-	// hidden is true if PersistentVolumes cannot be listed. Volumes are then known only from tasks.
-	hidden bool
+	// volumesUnlisted is true if PersistentVolumes cannot be listed. Volumes are then known only from tasks.
+	volumesUnlisted bool
 	// uids, sharedWith, onNFS and namedAfterClaim are keyed by volume name.
 	uids, sharedWith       map[string]string
 	onNFS, namedAfterClaim map[string]bool
@@ -128,12 +128,12 @@ func (c *Server) Archives(ctx context.Context, namespace string, clusters []mode
 	tasks := c.list(ctx, apiDruid, namespace, v1alpha1.EtcdMemberTaskResource.Resource, "")
 	volumesErr, snapshotsErr, tasksErr := found.collectVolumes(s, volumes), collect(s, snapshots, &found.snapshots), collect(s, tasks, &found.tasks)
 	for what, err := range map[string]error{"PersistentVolumes": volumesErr, "VolumeSnapshots": snapshotsErr, "EtcdMemberTasks": tasksErr} {
-		if lost(err) {
+		if isNoResponse(err) {
 			return nil, nil, fmt.Errorf("can't list %s: %w", what, err)
 		}
 	}
 	if volumesErr != nil {
-		found.hidden = true
+		found.volumesUnlisted = true
 		s.problem("PersistentVolumes", fmt.Errorf("cannot be listed, so the only known volumes are those that tasks have retained in the last week: %w", volumesErr))
 	}
 	if snapshotsErr != nil && !apierrors.IsNotFound(snapshotsErr) {
@@ -157,8 +157,8 @@ func (s *archiveSet) archives(namespace string) []model.Archive {
 	for i := range s.snapshots {
 		all = append(all, s.snapshot(&s.snapshots[i]))
 	}
-	if s.hidden {
-		all = append(all, s.told()...)
+	if s.volumesUnlisted {
+		all = append(all, s.archivesFromTasks()...)
 	}
 	for i := range all {
 		for j := range s.tasks {
@@ -184,7 +184,7 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 		Manual: v.Metadata.Annotations.Value[annotationProvisioner] == "", Message: st.Message.Value,
 	}
 	a.SharedWith, a.NFS = s.sharedWith[a.Name], s.onNFS[a.Name]
-	recorded := s.record(&a, &v.Metadata)
+	recorded := s.addRecord(&a, &v.Metadata)
 	switch phase := st.Phase.Value; {
 	case phase == "Bound" && !recorded:
 		return a, false
@@ -199,8 +199,8 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 	default:
 		a.State = model.ArchiveKept
 	}
-	a.Recorded = recorded || s.keptByTask(&a)
-	is := a.Recorded || s.claimed(&a)
+	a.Recorded = recorded || s.attributeByTask(&a)
+	is := a.Recorded || s.attributeByClaim(&a)
 	// The clusters were read before the volumes, so the list includes the volume of every PVC that was bound at that time.
 	a.Awaited = s.namedAfterClaim[a.Name] && slices.ContainsFunc(s.clusters, func(c model.Cluster) bool {
 		return c.Key.Namespace == a.Cluster.Namespace && c.Key.Name == a.Cluster.Name && safety.AwaitsVolume(&c, a.Claim)
@@ -208,8 +208,8 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 	return a, is
 }
 
-// record adds the information from AnnotationArchive, and reports whether the object has a valid record.
-func (s *archiveSet) record(a *model.Archive, meta *objectMeta) bool {
+// addRecord adds the information from AnnotationArchive, and reports whether the object has a valid record.
+func (s *archiveSet) addRecord(a *model.Archive, meta *objectMeta) bool {
 	var r v1alpha1.ArchiveRecord
 	if json.Unmarshal([]byte(meta.Annotations.Value[v1alpha1.AnnotationArchive]), &r) != nil || r.Member == "" {
 		return false
@@ -221,13 +221,13 @@ func (s *archiveSet) record(a *model.Archive, meta *objectMeta) bool {
 	return true
 }
 
-// keptByTask adds the information from the task that created the archive, and reports whether such a task exists.
-func (s *archiveSet) keptByTask(a *model.Archive) bool {
+// attributeByTask adds the information from the task that created the archive, and reports whether such a task exists.
+func (s *archiveSet) attributeByTask(a *model.Archive) bool {
 	for i := range s.tasks {
 		t := &s.tasks[i]
 		for _, kept := range t.Status.Value.Archives.Value {
 			if kept.Value.Location.Value == a.Name && t.Metadata.Namespace.Value == a.Cluster.Namespace {
-				by(a, t, kept.Value.Member.Value, time.Time(kept.Value.Created.Value))
+				setArchiveTask(a, t, kept.Value.Member.Value, time.Time(kept.Value.Created.Value))
 				return true
 			}
 		}
@@ -235,8 +235,8 @@ func (s *archiveSet) keptByTask(a *model.Archive) bool {
 	return false
 }
 
-// claimed assigns the archive to the member that has a PVC with the same name, and reports whether such a member exists.
-func (s *archiveSet) claimed(a *model.Archive) bool {
+// attributeByClaim assigns the archive to the member that has a PVC with the same name, and reports whether such a member exists.
+func (s *archiveSet) attributeByClaim(a *model.Archive) bool {
 	for i := range s.clusters {
 		c := &s.clusters[i]
 		for j := range c.Members {
@@ -261,7 +261,7 @@ func (s *archiveSet) snapshot(o *volumeSnapshotObject) model.Archive {
 		Size: int64(st.Size.Value), UID: o.Metadata.UID.Value, Version: o.Metadata.ResourceVersion.Value, Message: st.Error.Value.Message.Value,
 	}
 	a.Cluster.Name, a.Member = o.Metadata.Labels.Value[v1alpha1.LabelArchiveOf], o.Metadata.Labels.Value[v1alpha1.LabelArchiveMember]
-	s.record(&a, &o.Metadata)
+	s.addRecord(&a, &o.Metadata)
 	if st.Time.OK {
 		a.Time = time.Time(st.Time.Value)
 	}
@@ -278,22 +278,22 @@ func (s *archiveSet) snapshot(o *volumeSnapshotObject) model.Archive {
 	return a
 }
 
-// told returns the archives that tasks have recorded. These archives may have been deleted since.
-func (s *archiveSet) told() []model.Archive {
+// archivesFromTasks returns the archives that tasks have recorded. These archives may have been deleted since.
+func (s *archiveSet) archivesFromTasks() []model.Archive {
 	var all []model.Archive
 	for i := range s.tasks {
 		t := &s.tasks[i]
 		for _, kept := range t.Status.Value.Archives.Value {
 			a := model.Archive{Name: kept.Value.Location.Value, State: model.ArchiveUnknown, Recorded: true, Cluster: model.Key{Namespace: t.Metadata.Namespace.Value}}
-			by(&a, t, kept.Value.Member.Value, time.Time(kept.Value.Created.Value))
+			setArchiveTask(&a, t, kept.Value.Member.Value, time.Time(kept.Value.Created.Value))
 			all = append(all, a)
 		}
 	}
 	return all
 }
 
-// by records the task that has kept an archive.
-func by(a *model.Archive, t *keepingTask, member string, at time.Time) {
+// setArchiveTask records the task that has kept an archive.
+func setArchiveTask(a *model.Archive, t *archiveTaskObject, member string, at time.Time) {
 	ref := t.Spec.Value.ClusterRef.Value
 	a.Cluster.Kind, a.Cluster.Name, a.Member = model.Kind(ref.Kind.Value), ref.Name.Value, member
 	a.Task, a.Time = t.Metadata.Name.Value, at

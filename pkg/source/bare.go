@@ -17,21 +17,21 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// mostBareLogs is the maximum number of logs whose text is kept, for use if the files contain no Kubernetes objects.
-const mostBareLogs = 20
+// maxBareLogs is the maximum number of logs whose text is kept, for use if the files contain no Kubernetes objects.
+const maxBareLogs = 20
 
 // ownLines matches log lines that only a member writes. Error messages are not enough, because clients also log etcd's errors.
 var ownLines = regexp.MustCompile(`"caller":"(?:etcdmain|etcdserver|rafthttp|mvcc|wal)/| \| (?:etcdmain|etcdserver|rafthttp): `)
 
 func (f *fileSink) keepBare(l dump.Log, entries []model.LogEntry) {
-	if l.Etcdctl || !l.Certain || len(f.bareLogs) > mostBareLogs {
+	if l.Etcdctl || !l.Certain || len(f.bareLogs) > maxBareLogs {
 		return
 	}
 	if !l.Named && !f.isNamed(filepath.Base(l.File)) && !ownLines.Match(l.Text) {
 		return
 	}
 	parts := logs.Split(string(l.Text))
-	for _, text := range parts[:min(len(parts), mostBareLogs+1)] {
+	for _, text := range parts[:min(len(parts), maxBareLogs+1)] {
 		if len(parts) > 1 {
 			entries = logs.ParseAfter(l.Alarms, text)
 		}
@@ -41,11 +41,11 @@ func (f *fileSink) keepBare(l dump.Log, entries []model.LogEntry) {
 
 // limitedLogs returns the standalone logs to evaluate, and a problem if logs were skipped because of the limit.
 func (f *fileSink) limitedLogs() ([]etcdfiles.Log, []model.Problem) {
-	if len(f.bareLogs) <= mostBareLogs {
+	if len(f.bareLogs) <= maxBareLogs {
 		return f.bareLogs, nil
 	}
-	why := fmt.Errorf("skipped, together with any later logs. Without Kubernetes objects, only %d logs are evaluated", mostBareLogs)
-	return f.bareLogs[:mostBareLogs], []model.Problem{{Subject: f.bareLogs[mostBareLogs].File, Err: why}}
+	why := fmt.Errorf("skipped, together with any later logs. Without Kubernetes objects, only %d logs are evaluated", maxBareLogs)
+	return f.bareLogs[:maxBareLogs], []model.Problem{{Subject: f.bareLogs[maxBareLogs].File, Err: why}}
 }
 
 // AddLogFiles adds logs from files to the members of a cluster that was queried by endpoints. Unusable input is reported in the cluster's
@@ -73,9 +73,9 @@ func (f *fileSink) addBare() bool {
 	if len(f.bareLogs) == 0 && f.etcdctl.Empty() {
 		return false
 	}
-	runs := slices.ContainsFunc(s.pods, func(p podObject) bool { return !p.isManifest() && p.runs(etcd.Container.MayBeMember) })
+	runs := slices.ContainsFunc(s.pods, func(p podObject) bool { return !p.isManifest() && p.hasContainer(etcd.Container.MayBeMember) })
 	deployed := slices.ContainsFunc(s.statefulSets, func(o statefulSetObject) bool {
-		return s.discovers(&o) || slices.Contains(f.Names, o.Metadata.Name.Value)
+		return s.isDiscoverable(&o) || slices.Contains(f.Names, o.Metadata.Name.Value)
 	})
 	if runs || deployed || len(s.members)+len(s.etcds)+len(s.reports) > 0 {
 		f.logs = slices.DeleteFunc(f.logs, func(l savedLog) bool {

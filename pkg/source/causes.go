@@ -12,8 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// mostExplained is the maximum number of pods whose nodes, volumes and warnings are read. Each pod needs separate requests.
-const mostExplained = 20
+// maxExplainedPods is the maximum number of pods whose nodes, volumes and warnings are read. Each pod needs separate requests.
+const maxExplainedPods = 20
 
 // readCauses reads the objects that explain missing or unready pods: nodes, the volumes that pods are waiting for, warnings and logs. This
 // information is optional. If a read fails, for example without permission to read nodes, the information stays unknown.
@@ -45,7 +45,7 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 		}
 	}
 	troubled = append(troubled, restarted...)
-	troubled = troubled[:min(len(troubled), mostExplained)]
+	troubled = troubled[:min(len(troubled), maxExplainedPods)]
 	for _, o := range troubled {
 		r.warnings(ctx, "Pod", o.Metadata)
 		if node := o.Spec.Value.NodeName; node.Value != "" {
@@ -60,7 +60,7 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 		}
 	}
 	if withLogs {
-		ctx, cancel := context.WithTimeout(ctx, logsWithin)
+		ctx, cancel := context.WithTimeout(ctx, logsTimeout)
 		defer cancel()
 		for _, o := range troubled {
 			for _, of := range o.logsOfTrouble(s.at) {

@@ -27,7 +27,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 	for _, p := range c.pods {
 		name := p.Metadata.Name.Value
 		pods[name] = p
-		if c.member(name); p.static() {
+		if c.member(name); p.isStatic() {
 			c.member(name).ListedAs = p.Spec.Value.NodeName.Value // kubeadm and OpenShift name members after their nodes.
 		}
 	}
@@ -40,7 +40,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 	}
 	// A desired member is listed even without a pod. The member is found through a Lease or a PVC, or is added by pkg/health.
 	for _, o := range b.claimsOf[c.Key.Namespace] {
-		if pod := c.claimant(o, templates); pod != "" && (c.IsDesired(pod) || (b.hibernated && c.Wanted.Or(-1) == 0)) {
+		if pod := c.podOfClaim(o, templates); pod != "" && (c.IsDesired(pod) || (b.hibernated && c.Wanted.Or(-1) == 0)) {
 			c.member(pod)
 		}
 	}
@@ -63,14 +63,14 @@ func (b *builder) podsAndClaims(c *cluster) {
 		m.NoLease = m.NoLease || (c.etcd != nil && b.leasesRead && !m.Lease.Known())
 	}
 	b.looseClaims(c, templates)
-	c.APIServerReady = storesLeases(&c.Cluster) && b.hasReadyAPIServer(c)
+	c.APIServerReady = isControlPlaneEtcd(&c.Cluster) && b.hasReadyAPIServer(c)
 }
 
 // pod adds the facts from a member's pod.
 func (b *builder) pod(c *cluster, m *model.Member, o *podObject) {
 	p := o.pod()
 	p.Trouble = b.lastWarning("Pod", c.Key.Namespace, m.Pod, p.UID, "")
-	if c.set != nil && c.set.harmlessHook() {
+	if c.set != nil && c.set.hasHarmlessHook() {
 		p.Etcd.LeavesOnStop = false
 	}
 	m.PodState = model.Known(p, model.SourcePod, b.readAt)
@@ -145,7 +145,7 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 		} else {
 			claim.Zone = strings.Join(at.values, ", ")
 		}
-		claim.NoNode = b.nowhere(v.place())
+		claim.NoNode = b.hasNoNodeIn(v.place())
 		claim.Capacity = cmp.Or(claim.Capacity, int64(v.Spec.Value.Capacity.Value.Storage.Value))
 	}
 	return claim
@@ -171,7 +171,7 @@ func (b *builder) looseClaims(c *cluster, templates []string) {
 			continue
 		}
 		// The PVC of a desired member is not unused, even while the member has no pod.
-		if pod := c.claimant(o, templates); (pod != "" && !c.IsDesired(pod)) || (pod == "" && c.isOfEarlierTemplate(o)) {
+		if pod := c.podOfClaim(o, templates); (pod != "" && !c.IsDesired(pod)) || (pod == "" && c.isOfEarlierTemplate(o)) {
 			c.LooseClaims = append(c.LooseClaims, b.readClaim(o))
 		}
 	}
@@ -192,8 +192,8 @@ func (c *cluster) isOfEarlierTemplate(o *claimObject) bool {
 	return len(selector) > 0 && slices.ContainsFunc(c.members, func(m *model.Member) bool { return strings.HasSuffix(o.Metadata.Name.Value, "-"+m.Pod) })
 }
 
-// claimant returns the name of the pod that a PVC was created for, or an empty string if the PVC does not belong to the cluster.
-func (c *cluster) claimant(o *claimObject, templates []string) string {
+// podOfClaim returns the name of the pod that a PVC was created for, or an empty string if the PVC does not belong to the cluster.
+func (c *cluster) podOfClaim(o *claimObject, templates []string) string {
 	for _, t := range templates {
 		if pod, ok := strings.CutPrefix(o.Metadata.Name.Value, t+"-"); ok {
 			if _, ours := model.Ordinal(c.Key.Name, pod); ours {

@@ -17,7 +17,7 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 	if s.bare != nil {
 		return []model.Cluster{*s.bare}
 	}
-	s.once()
+	s.deduplicate()
 	b := &builder{Set: s, clusters: map[model.Key]*cluster{}, readAt: s.at}
 	if b.readAt.IsZero() {
 		b.readAt, _ = s.Now()
@@ -28,10 +28,10 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 		b.etcd(&b.etcds[i])
 	}
 	for _, key := range b.expand(statefulSets) {
-		b.named(key)
+		b.addStatefulSet(key)
 	}
 	if b.discover {
-		b.discovered()
+		b.addDiscovered()
 	}
 	for _, c := range b.clusters {
 		b.workload(c)
@@ -65,8 +65,8 @@ type builder struct {
 	readAt time.Time
 
 	// The following indexes are keyed by namespace/name, or by name for cluster-scoped objects.
-	sets   map[string]*statefulSetObject
-	druids map[string]*etcdObject
+	sets        map[string]*statefulSetObject
+	etcdsByName map[string]*etcdObject
 	// prefixed holds the Etcds that have a member name prefix. The key is namespace/PREFIX-NAME, because member names begin with
 	// PREFIX-NAME.
 	prefixed       map[string]*etcdObject
@@ -106,7 +106,7 @@ func (b *builder) cluster(key model.Key) *cluster {
 	if c == nil {
 		c = &cluster{Cluster: model.Cluster{Key: key}, byPod: map[string]*model.Member{}}
 		if key.Kind == model.KindEtcd {
-			c.etcd = b.druids[key.Namespace+"/"+key.Name]
+			c.etcd = b.etcdsByName[key.Namespace+"/"+key.Name]
 		}
 		b.clusters[key] = c
 	}
@@ -160,7 +160,7 @@ func (b *builder) etcdMembers() {
 			continue
 		}
 		c := b.cluster(b.resolve(clusterKey(o)))
-		if b.agentRemoved(c, o) {
+		if b.isAgentRemoved(c, o) {
 			o = &memberObject{Metadata: o.Metadata, Spec: o.Spec}
 		}
 		m, problems := member(o)
@@ -181,9 +181,9 @@ func (b *builder) etcdMembers() {
 	}
 }
 
-// agentRemoved reports whether a member's status was published by an agent that the current pod no longer has. The result is false for an
+// isAgentRemoved reports whether a member's status was published by an agent that the current pod no longer has. The result is false for an
 // unready pod, because the old status may be the only record of the member's data.
-func (b *builder) agentRemoved(c *cluster, o *memberObject) bool {
+func (b *builder) isAgentRemoved(c *cluster, o *memberObject) bool {
 	st := o.Status.Value
 	return publisher(st) == model.SourceAgent && slices.ContainsFunc(b.podsOf[c.Key.Namespace+"/"+c.Key.Name], func(p *podObject) bool {
 		newer := time.Time(p.Metadata.CreationTimestamp.Value).After(time.Time(st.PublishedAt.Value))

@@ -169,8 +169,8 @@ type stateDetail struct {
 	FinishedAt lax[instant] `json:"finishedAt"`
 }
 
-// in returns m with the container's runtime state added.
-func (c containerState) in(m model.Container) model.Container {
+// withState returns m with the container's runtime state added.
+func (c containerState) withState(m model.Container) model.Container {
 	m.Name, m.Ready, m.Restarts = c.Name.Value, c.Ready.Value, int(c.RestartCount.Value)
 	m.Last = termination(c.LastState.Value["terminated"])
 	for state, detail := range c.State.Value {
@@ -198,9 +198,9 @@ func termination(d lax[stateDetail]) model.Termination {
 	}
 }
 
-// harmlessHook reports whether the preStop hook is declared harmless, and nothing except the script's path suggests otherwise. Tasks apply
+// hasHarmlessHook reports whether the preStop hook is declared harmless, and nothing except the script's path suggests otherwise. Tasks apply
 // the same rule.
-func (o *statefulSetObject) harmlessHook() bool {
+func (o *statefulSetObject) hasHarmlessHook() bool {
 	if o.Metadata.Annotations.Value[v1alpha1.AnnotationHarmlessPreStop] != "true" {
 		return false
 	}

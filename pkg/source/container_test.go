@@ -17,7 +17,7 @@ func TestBootstraps(t *testing.T) {
 		`{"command":["/agent/etcdmember-agent","run","--","etcd","--initial-cluster=a=u"]}`:                          false,
 	} {
 		var c container
-		if err := json.Unmarshal([]byte(text), &c); err != nil || c.bootstraps(c.settings(nil).Flags) != want {
+		if err := json.Unmarshal([]byte(text), &c); err != nil || c.isInitialStateNew(c.settings(nil).Flags) != want {
 			t.Errorf("%s: want %t; %v", text, want, err)
 		}
 	}

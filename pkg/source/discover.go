@@ -15,13 +15,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ownPods lists label selectors for etcd pods that no StatefulSet has created. The selectors use kubeadm's label, the label of OpenShift
+// standalonePodSelectors lists label selectors for etcd pods that no StatefulSet has created. The selectors use kubeadm's label, the label of OpenShift
 // and older operators, and the label that Kubernetes recommends. They let the API server find a few pods among many.
-var ownPods = []string{
+var standalonePodSelectors = []string{
 	"component=etcd,!" + appsv1.StatefulSetPodNameLabel, "app=etcd,!" + appsv1.StatefulSetPodNameLabel, "app.kubernetes.io/name=etcd,!" + appsv1.StatefulSetPodNameLabel,
 }
 
-// discovery holds the pods that the ownPods selectors find.
+// discovery holds the pods that the standalonePodSelectors selectors find.
 type discovery struct {
 	done     chan struct{}
 	pods     []podObject
@@ -37,11 +37,11 @@ func (c *Server) discover(ctx context.Context, namespace string) *discovery {
 	cache := &Server{client: c.client, cached: true, Keep: c.Keep}
 	var mu sync.Mutex
 	var g errgroup.Group
-	for _, selector := range ownPods {
+	for _, selector := range standalonePodSelectors {
 		g.Go(func() error {
 			pods, problems, err := listOf[podObject](ctx, cache, namespace, "pods", selector, nil)
-			if lost(err) {
-				return fmt.Errorf("can't list Pods%s: %w", in(namespace), err)
+			if isNoResponse(err) {
+				return fmt.Errorf("can't list Pods%s: %w", namespaceSuffix(namespace), err)
 			}
 			mu.Lock()
 			defer mu.Unlock()
@@ -77,7 +77,7 @@ func (d *discovery) add(s *Set, o *ReadOptions) error {
 		return nil
 	}
 	for i := range s.statefulSets {
-		if set := &s.statefulSets[i]; s.discovers(set) {
+		if set := &s.statefulSets[i]; s.isDiscoverable(set) {
 			o.StatefulSets = append(o.StatefulSets, set.key())
 		}
 	}
@@ -94,8 +94,8 @@ func anyContainer(cs []lax[container], workload string, labels map[string]string
 	})
 }
 
-// runs reports whether a container of the pod matches the predicate.
-func (o *podObject) runs(is func(etcd.Container) bool) bool {
+// hasContainer reports whether a container of the pod matches the predicate.
+func (o *podObject) hasContainer(is func(etcd.Container) bool) bool {
 	workload, ofSet := podSet(o)
 	if !ofSet {
 		workload = o.Metadata.controller().Name
@@ -103,9 +103,9 @@ func (o *podObject) runs(is func(etcd.Container) bool) bool {
 	return anyContainer(o.Spec.Value.Containers.Value, workload, o.Metadata.Labels.Value, is)
 }
 
-// discovers reports whether discovery treats a StatefulSet as an etcd cluster. The StatefulSets of etcd-druid are normally found through
+// isDiscoverable reports whether discovery treats a StatefulSet as an etcd cluster. The StatefulSets of etcd-druid are normally found through
 // their Etcds, and are discovered only in files, which can lack the Etcds.
-func (s *Set) discovers(set *statefulSetObject) bool {
+func (s *Set) isDiscoverable(set *statefulSetObject) bool {
 	spec := set.Spec.Value
 	return anyContainer(spec.Template.Value.Spec.Value.Containers.Value, set.Metadata.Name.Value, spec.Selector.Value.MatchLabels.Value, etcd.Container.IsMember) &&
 		(s.at.IsZero() || set.Metadata.controller().Kind != string(model.KindEtcd))
@@ -115,27 +115,27 @@ func (o *statefulSetObject) key() model.Key {
 	return model.Key{Namespace: o.Metadata.Namespace.Value, Kind: model.KindStatefulSet, Name: o.Metadata.Name.Value}
 }
 
-// discovered adds the clusters that no EtcdMember, Etcd or caller refers to. These are StatefulSets that run etcd, and etcd pods without a
+// addDiscovered adds the clusters that no EtcdMember, Etcd or caller refers to. These are StatefulSets that run etcd, and etcd pods without a
 // StatefulSet.
-func (b *builder) discovered() {
+func (b *builder) addDiscovered() {
 	for i := range b.statefulSets {
-		if set := &b.statefulSets[i]; b.discovers(set) {
-			b.named(set.key())
+		if set := &b.statefulSets[i]; b.isDiscoverable(set) {
+			b.addStatefulSet(set.key())
 		}
 	}
 	var own []*podObject
 	for i := range b.pods {
 		p := &b.pods[i]
-		if !p.runs(etcd.Container.IsMember) {
+		if !p.hasContainer(etcd.Container.IsMember) {
 			continue
 		}
 		name, ofSet := podSet(p)
 		key := model.Key{Namespace: p.Metadata.Namespace.Value, Kind: model.KindStatefulSet, Name: name}
 		switch {
-		case !ofSet || p.static():
+		case !ofSet || p.isStatic():
 			own = append(own, p)
 		case b.sets[key.Namespace+"/"+name] == nil: // Known StatefulSets were handled above.
-			b.named(key)
+			b.addStatefulSet(key)
 		}
 	}
 	// If members joined one after another, each member lists only the earlier members. So use the longest list.
@@ -153,23 +153,23 @@ func (b *builder) discovered() {
 		if peers == nil {
 			peers = p.pod().PeerNames()
 		}
-		b.unmanaged(p, peers)
+		b.addUnmanagedPod(p, peers)
 	}
 }
 
-// static reports whether the pod is a static pod. The API server has only a mirror of such a pod, which no controller manages.
-func (o *podObject) static() bool {
+// isStatic reports whether the pod is a static pod. The API server has only a mirror of such a pod, which no controller manages.
+func (o *podObject) isStatic() bool {
 	_, mirror := o.Metadata.Annotations.Value["kubernetes.io/config.mirror"]
 	return mirror || o.Metadata.controller().Kind == "Node"
 }
 
-// unmanaged adds a pod without a StatefulSet to a cluster. Pods are grouped by owner, and static pods are grouped by namespace and name.
-func (b *builder) unmanaged(p *podObject, peers []string) {
+// addUnmanagedPod adds a pod without a StatefulSet to a cluster. Pods are grouped by owner, and static pods are grouped by namespace and name.
+func (b *builder) addUnmanagedPod(p *podObject, peers []string) {
 	owner, labels := p.Metadata.controller(), p.Metadata.Labels.Value
 	key := model.Key{Namespace: p.Metadata.Namespace.Value, Name: owner.Name}
 	runs, by := model.OwnPods, strings.Trim(owner.Kind+"/"+owner.Name, "/")
 	switch {
-	case p.static():
+	case p.isStatic():
 		runs, by = model.StaticPods, ""
 		name, ok := strings.CutSuffix(p.Metadata.Name.Value, "-"+cmp.Or(p.Spec.Value.NodeName.Value, owner.Name)) // The kubelet appends the node's name.
 		if key.Name = name; !ok {

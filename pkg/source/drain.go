@@ -17,11 +17,11 @@ func (c *Server) ReadDrain(ctx context.Context, s *Set, namespace, node string) 
 	r.podsOn(ctx, namespace, node)
 	_ = r.Wait() // no request returns an error
 	err := collect(s, c.list(ctx, apiPolicy, namespace, "poddisruptionbudgets", ""), &s.budgets)
-	if lost(err) {
-		return fmt.Errorf("can't list PodDisruptionBudgets%s: %w", in(namespace), err)
+	if isNoResponse(err) {
+		return fmt.Errorf("can't list PodDisruptionBudgets%s: %w", namespaceSuffix(namespace), err)
 	}
 	if err != nil {
-		s.problem("PodDisruptionBudgets"+in(namespace), fmt.Errorf("can't be listed, so it is unknown which pods may be evicted: %w", err))
+		s.problem("PodDisruptionBudgets"+namespaceSuffix(namespace), fmt.Errorf("can't be listed, so it is unknown which pods may be evicted: %w", err))
 	}
 	s.budgetsRead = err == nil
 	return nil
@@ -34,7 +34,7 @@ func (r *causeReading) podsOn(ctx context.Context, namespace, node string) {
 		if err != nil {
 			r.mu.Lock()
 			defer r.mu.Unlock()
-			r.set.podsOnNodeErr = fmt.Errorf("can't list the Pods on node %s%s: %w", node, in(namespace), err)
+			r.set.podsOnNodeErr = fmt.Errorf("can't list the Pods on node %s%s: %w", node, namespaceSuffix(namespace), err)
 			return
 		}
 		r.addItems(raw, func(item json.RawMessage) { add(&Set{}, &r.set.podsOnNode, item, "a Pod") })
@@ -66,7 +66,7 @@ func (s *Set) Strangers(node string, clusters []model.Cluster) ([]Stranger, erro
 		p := &pods[i]
 		phase := p.Status.Value.Phase.Value
 		ended := phase == "Succeeded" || phase == "Failed" || p.Metadata.controller().Kind == "Job"
-		if p.Spec.Value.NodeName.Value != node || known[p.Metadata.key()] || ended || !p.runs(etcd.Container.MayBeMember) {
+		if p.Spec.Value.NodeName.Value != node || known[p.Metadata.key()] || ended || !p.hasContainer(etcd.Container.MayBeMember) {
 			continue
 		}
 		set, _ := podSet(p)

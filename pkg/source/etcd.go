@@ -17,22 +17,22 @@ func (b *builder) etcd(o *etcdObject) {
 	c := b.cluster(key)
 	subject := "Etcd " + o.Metadata.key()
 	r := reader{subject: subject, source: model.SourceEtcdStatus, at: b.readAt}
-	bad(&r, "spec", o.Spec)
-	bad(&r, "spec.replicas", o.Spec.Value.Replicas)
-	bad(&r, "spec.etcd", o.Spec.Value.Etcd)
-	bad(&r, "spec.etcd.quota", o.Spec.Value.Etcd.Value.Quota)
-	bad(&r, "spec.etcd.clientPort", o.Spec.Value.Etcd.Value.ClientPort)
-	bad(&r, "spec.etcd.clientUrlTls", o.Spec.Value.Etcd.Value.ClientURLTLS)
-	bad(&r, "spec.storageCapacity", o.Spec.Value.StorageCapacity)
-	bad(&r, "status", o.Status)
-	bad(&r, "status.conditions", o.Status.Value.Conditions)
-	bad(&r, "status.members", o.Status.Value.Members)
+	reportMalformed(&r, "spec", o.Spec)
+	reportMalformed(&r, "spec.replicas", o.Spec.Value.Replicas)
+	reportMalformed(&r, "spec.etcd", o.Spec.Value.Etcd)
+	reportMalformed(&r, "spec.etcd.quota", o.Spec.Value.Etcd.Value.Quota)
+	reportMalformed(&r, "spec.etcd.clientPort", o.Spec.Value.Etcd.Value.ClientPort)
+	reportMalformed(&r, "spec.etcd.clientUrlTls", o.Spec.Value.Etcd.Value.ClientURLTLS)
+	reportMalformed(&r, "spec.storageCapacity", o.Spec.Value.StorageCapacity)
+	reportMalformed(&r, "status", o.Status)
+	reportMalformed(&r, "status.conditions", o.Status.Value.Conditions)
+	reportMalformed(&r, "status.members", o.Status.Value.Members)
 
 	c.Etcd = model.Known(o.etcd(), model.SourceEtcdStatus, b.readAt)
 	c.Access, c.PeerTLSWanted = o.access(), o.peerTLS()
 	c.backups(b, o)
 	for _, t := range b.tasksOf[o.Metadata.key()] {
-		if t.unfinished() {
+		if t.isUnfinished() {
 			c.Tasks = append(c.Tasks, t.task())
 		}
 	}
@@ -45,17 +45,17 @@ func (b *builder) etcd(o *etcdObject) {
 		m.ID, m.ClusterID = model.Merge(m.ID, facts.ID), model.Merge(m.ClusterID, facts.ClusterID)
 	}
 	for _, l := range o.Status.Value.Members.Value {
-		if bad(&r, "an entry of status.members", l) || !l.Value.Name.OK {
+		if reportMalformed(&r, "an entry of status.members", l) || !l.Value.Name.OK {
 			continue
 		}
-		bad(&r, "the ID of "+l.Value.Name.Value+" in status.members", l.Value.ID)
+		reportMalformed(&r, "the ID of "+l.Value.Name.Value+" in status.members", l.Value.ID)
 		m := c.member(c.podName(l.Value.Name.Value))
 		m.EtcdStatus = model.Known(model.EtcdStatusMember{
 			ID: string(l.Value.ID.Value), Role: l.Value.Role.Value, Status: l.Value.Status.Value, Reason: l.Value.Reason.Value,
 			Since: time.Time(l.Value.LastTransitionTime.Value),
 		}, model.SourceEtcdStatus, b.readAt)
 	}
-	bad(&r, "spec.externallyManagedMemberAddresses", o.Spec.Value.External)
+	reportMalformed(&r, "spec.externallyManagedMemberAddresses", o.Spec.Value.External)
 	c.external(o.Spec.Value.External.Value)
 	c.advertised(&r, o)
 	c.sourceCluster(&r, o)

@@ -67,8 +67,8 @@ func firstSet(ts ...lax[instant]) time.Time {
 	return time.Time{}
 }
 
-// mostEvents is how many events about one object are kept.
-const mostEvents = 20
+// maxEvents is how many events about one object are kept.
+const maxEvents = 20
 
 // warningsAbout returns the most recent warnings about an object, oldest first. Three kinds of Normal events are included too: a kill by a
 // probe, a kill for a new sandbox, and waiting for a provisioner.
@@ -85,7 +85,7 @@ func (b *builder) warningsAbout(kind, namespace, name, uid string) []model.Event
 		}
 	}
 	slices.SortStableFunc(all, func(a, b model.Event) int { return a.Last.Compare(b.Last) })
-	return all[max(0, len(all)-mostEvents):]
+	return all[max(0, len(all)-maxEvents):]
 }
 
 const killing, sandboxChanged, provisioning = "Killing", "SandboxChanged", "ExternalProvisioning"

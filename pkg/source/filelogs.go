@@ -114,7 +114,7 @@ func (f *fileSink) podIndex() *podIndex {
 			containers = append(containers, c.Value.Name.Value)
 		}
 		set, _ := podSet(p)
-		x.add(p.Metadata.Namespace.Value, p.Metadata.Name.Value, p.pod(), slices.Contains(f.Names, set) || p.runs(etcd.Container.MayBeMember), containers...)
+		x.add(p.Metadata.Namespace.Value, p.Metadata.Name.Value, p.pod(), slices.Contains(f.Names, set) || p.hasContainer(etcd.Container.MayBeMember), containers...)
 	}
 	for _, r := range f.set.reports {
 		for i := range r.Clusters {
@@ -149,8 +149,10 @@ var (
 	namespaceInPath = regexp.MustCompile(`(?:^|/)(?:namespaces/([^/]+)/pods|cluster-resources/pods/logs/([^/]+))/`)
 )
 
-// says reports whether a word in a file name can be part of a pod or container name.
-func says(w string) bool { return !slices.Contains(fillWords, w) && !slices.Contains(previousWords, w) }
+// isNameWord reports whether a word in a file name can be part of a pod or container name.
+func isNameWord(w string) bool {
+	return !slices.Contains(fillWords, w) && !slices.Contains(previousWords, w)
+}
 
 // find returns the pods that a log can belong to.
 func (x *podIndex) find(l *savedLog) match {
@@ -180,12 +182,12 @@ func (x *podIndex) find(l *savedLog) match {
 	if !l.Near {
 		return match{}
 	}
-	short := strings.Join(slices.DeleteFunc(slices.Clone(name), func(w string) bool { return !says(w) }), "-")
+	short := strings.Join(slices.DeleteFunc(slices.Clone(name), func(w string) bool { return !isNameWord(w) }), "-")
 	if pods := slices.Concat(x.byName[short], x.byEnd[short]); pods != nil {
-		return match{pods: pods, rest: slices.DeleteFunc(name, says)}
+		return match{pods: pods, rest: slices.DeleteFunc(name, isNameWord)}
 	}
 	if pods := slices.Concat(x.byName[joined(l.member)], x.byEnd[joined(l.member)]); l.member != "" && pods != nil {
-		return match{pods: pods, rest: slices.DeleteFunc(name, says)}
+		return match{pods: pods, rest: slices.DeleteFunc(name, isNameWord)}
 	}
 	// A file with a name such as etcd.log probably belongs to the failing pod. If the name contains a number, the log belongs to a pod that
 	// is not in the files.
@@ -245,7 +247,7 @@ func (p *loggedPod) container(m match) (name string, unknown int) {
 		}
 	}
 	for _, w := range words(strings.Replace(rest, "-"+found+"-", "-", 1)) {
-		if says(w) && w[0] > '9' {
+		if isNameWord(w) && w[0] > '9' {
 			unknown++
 		}
 	}
@@ -261,7 +263,7 @@ func (f *fileSink) addLogs() {
 	if len(f.logs) == 0 {
 		return
 	}
-	f.set.once()
+	f.set.deduplicate()
 	x, best := f.podIndex(), map[LogOf]int{}
 	var homeless []string
 	for i := range f.logs {

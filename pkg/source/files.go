@@ -174,10 +174,10 @@ func (f *fileSink) isOther(t dump.Type, raw []byte) bool {
 
 // concernsEtcd reports whether a pod may run etcd or an etcd tool, or uses a member's PVC.
 func (f *fileSink) concernsEtcd(p *podObject) bool {
-	isOfControlPlane := p.static() || p.isOwnAPIServer()
+	isOfControlPlane := p.isStatic() || p.isOwnAPIServer()
 	return f.isNamed(p.Metadata.Name.Value) || isOfControlPlane ||
 		slices.ContainsFunc(p.Spec.Value.Volumes.Value, func(v lax[podVolume]) bool { return f.isNamed(v.Value.Claim.Value.Name.Value) }) ||
-		p.runs(func(c etcd.Container) bool {
+		p.hasContainer(func(c etcd.Container) bool {
 			return f.isNamed(c.Name+" "+c.Image+" "+strings.Join(c.Command[:min(1, len(c.Command))], "")) || c.MayBeMember()
 		})
 }

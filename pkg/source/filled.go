@@ -21,15 +21,15 @@ func (b *builder) filledClaims() {
 			continue
 		}
 		for _, m := range c.members {
-			if claim := &m.Claim.Value; claim.FilledBy == "" && claim.UID != "" && t.filled(claim.UID) {
+			if claim := &m.Claim.Value; claim.FilledBy == "" && claim.UID != "" && t.hasFilled(claim.UID) {
 				claim.FilledBy = t.Metadata.Name.Value
 			}
 		}
 	}
 }
 
-// filled reports whether the task has completed a member whose PVC has the given UID and a new volume.
-func (o *memberTaskObject) filled(uid string) bool {
+// hasFilled reports whether the task has completed a member whose PVC has the given UID and a new volume.
+func (o *memberTaskObject) hasFilled(uid string) bool {
 	for _, m := range o.Status.Value.Members.Value {
 		for _, c := range m.Value.Claims.Value {
 			if m.Value.Phase.Value == string(v1alpha1.TaskMemberDone) && c.Value.NewUID.Value == uid && c.Value.New.Value != c.Value.Old.Value {

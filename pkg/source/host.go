@@ -15,7 +15,7 @@ func (o *podObject) files(p *model.Pod, settings podspec.Settings) {
 	if log, known := settings.LogVolume(); known {
 		p.LogOffClaim = !slices.ContainsFunc(volumes, func(v lax[podVolume]) bool { return v.Value.Name.Value == log && v.Value.Claim.OK })
 	}
-	if !o.static() {
+	if !o.isStatic() {
 		return
 	}
 	flag := func(name string) string {
@@ -39,7 +39,7 @@ func (o *podObject) files(p *model.Pod, settings podspec.Settings) {
 func (o *podObject) distribution() string {
 	runs, _ := etcdContainer(o.Spec.Value.Containers.Value)
 	switch d := distribution.ByPath(strings.Join(slices.Concat(runs.Command.Value, runs.Args.Value), " ")); {
-	case !o.static():
+	case !o.isStatic():
 	case o.Metadata.Namespace.Value == "openshift-etcd":
 		return distribution.OpenShift.Name
 	case d != nil:

@@ -12,14 +12,14 @@ import (
 
 // index builds the lookup maps for the set's objects.
 func (b *builder) index() {
-	b.sets, b.druids = map[string]*statefulSetObject{}, map[string]*etcdObject{}
+	b.sets, b.etcdsByName = map[string]*statefulSetObject{}, map[string]*etcdObject{}
 	for i := range b.statefulSets {
 		b.sets[b.statefulSets[i].Metadata.key()] = &b.statefulSets[i]
 	}
 	b.prefixed = map[string]*etcdObject{}
 	for i := range b.etcds {
 		e := &b.etcds[i]
-		b.druids[e.Metadata.key()] = e
+		b.etcdsByName[e.Metadata.key()] = e
 		if prefix := e.Spec.Value.MemberNamePrefix.Value; prefix != "" {
 			b.prefixed[e.Metadata.Namespace.Value+"/"+prefix+"-"+e.Metadata.Name.Value] = e
 		}
@@ -110,7 +110,7 @@ func (b *builder) resolve(key model.Key) model.Key {
 	var e *etcdObject
 	switch key.Kind {
 	case "":
-		e = cmp.Or(b.druids[of], b.prefixed[of])
+		e = cmp.Or(b.etcdsByName[of], b.prefixed[of])
 	case model.KindStatefulSet:
 		e = b.etcdOf(of)
 	case model.KindEtcd:
@@ -126,13 +126,13 @@ func (b *builder) resolve(key model.Key) model.Key {
 func (b *builder) etcdOf(set string) *etcdObject {
 	o := b.sets[set]
 	if o == nil {
-		return b.druids[set]
+		return b.etcdsByName[set]
 	}
 	owner := o.Metadata.controller()
 	if owner.Kind != string(model.KindEtcd) {
 		return nil
 	}
-	return b.druids[o.Metadata.Namespace.Value+"/"+owner.Name]
+	return b.etcdsByName[o.Metadata.Namespace.Value+"/"+owner.Name]
 }
 
 // expand replaces each key that has no namespace with the keys of all StatefulSets that have that name.
@@ -161,13 +161,13 @@ func (b *builder) expand(keys []model.Key) []model.Key {
 	return expanded
 }
 
-// named adds the cluster of a StatefulSet that the caller has named. Nothing is added if the StatefulSet belongs to a known Etcd, or if
+// addStatefulSet adds the cluster of a StatefulSet that the caller has named. Nothing is added if the StatefulSet belongs to a known Etcd, or if
 // neither the StatefulSet nor any pod exists.
-func (b *builder) named(key model.Key) {
+func (b *builder) addStatefulSet(key model.Key) {
 	of := key.Namespace + "/" + key.Name
 	set := b.sets[of]
 	switch {
-	case set == nil && len(b.podsOf[of]) == 0, b.druids[of] != nil, b.etcdOf(of) != nil:
+	case set == nil && len(b.podsOf[of]) == 0, b.etcdsByName[of] != nil, b.etcdOf(of) != nil:
 		return
 	case set != nil && b.clusters[model.Key{Namespace: key.Namespace, Kind: model.Kind(set.Metadata.controller().Kind), Name: set.Metadata.controller().Name}] != nil:
 		return // The EtcdMembers have already added the cluster, under an Etcd that was not read.

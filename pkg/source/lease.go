@@ -28,9 +28,9 @@ type leaseObject struct {
 
 func (o *leaseObject) subject() string { return "Lease " + o.Metadata.key() }
 
-// foreign reports whether the Lease is renewed by a node or a Kubernetes component instead of an etcd member. The namespace alone is not
+// isForeign reports whether the Lease is renewed by a node or a Kubernetes component instead of an etcd member. The namespace alone is not
 // enough, because etcd can also run in kube-system.
-func (o *leaseObject) foreign() bool {
+func (o *leaseObject) isForeign() bool {
 	switch o.Metadata.Labels.Value[v1alpha1.LabelComponent] {
 	case v1alpha1.ComponentHeartbeat, componentMemberLease, componentSnapshotLease:
 		return false

@@ -56,10 +56,10 @@ func (s *Set) withLogs(clusters []model.Cluster) []model.Cluster {
 }
 
 const (
-	// logsWithin is the timeout for reading all logs, so that an unresponsive kubelet does not block the verdict.
-	logsWithin = 5 * time.Second
-	// restartedLately is how long after a restart the logs of a running container are still read.
-	restartedLately = time.Hour
+	// logsTimeout is the timeout for reading all logs, so that an unresponsive kubelet does not block the verdict.
+	logsTimeout = 5 * time.Second
+	// recentRestartWindow is how long after a restart the logs of a running container are still read.
+	recentRestartWindow = time.Hour
 )
 
 // logsOfTrouble returns the logs that can explain why a pod is not ready, or why containers have restarted.
@@ -70,14 +70,14 @@ func (o *podObject) logsOfTrouble(now time.Time) []LogOf {
 	}
 	var all []LogOf
 	for _, status := range slices.Concat(st.InitContainerStatuses.Value, st.ContainerStatuses.Value) {
-		c := status.Value.in(model.Container{})
+		c := status.Value.withState(model.Container{})
 		of := LogOf{Namespace: o.Metadata.Namespace.Value, Pod: o.Metadata.Name.Value, Container: c.Name}
 		if c.State == "Terminated" && c.Last.ExitCode == 0 && c.Name != p.Etcd.Name {
 			continue // an init container that has succeeded
 		}
 		// Ready containers of an unready pod are included, because the unready container may be waiting for them, as with etcd-druid's
 		// sidecar.
-		runsAgain := c.State == "Running" && now.Sub(c.Last.Time) < restartedLately
+		runsAgain := c.State == "Running" && now.Sub(c.Last.Time) < recentRestartWindow
 		restarted := !c.Last.Time.IsZero() && (c.State == "Waiting" || runsAgain)
 		if c.State == "Terminated" || (c.State == "Running" && (p.Ready != "True" || restarted)) {
 			all = append(all, of)
@@ -102,7 +102,7 @@ func (r *causeReading) log(ctx context.Context, of LogOf) {
 	case apierrors.IsForbidden(err):
 		r.set.addUnreadLog(of, "you may not get pods/log in namespace "+of.Namespace)
 	case err != nil && ctx.Err() != nil:
-		r.set.addUnreadLog(of, "the kubelet did not send the log within "+logsWithin.String())
+		r.set.addUnreadLog(of, "the kubelet did not send the log within "+logsTimeout.String())
 	case err != nil:
 		r.set.addUnreadLog(of, errors.Unwrap(err).Error())
 	case bytes.HasPrefix(text, []byte("unable to retrieve container logs")): // The kubelet reports this error with status 200.

@@ -23,18 +23,18 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	if m.Pod == "" {
 		m.Pod = m.Name
 	}
-	bad(&r, "spec", o.Spec)
-	bad(&r, "spec.clusterRef", o.Spec.Value.ClusterRef)
-	bad(&r, "spec.podName", o.Spec.Value.PodName)
-	bad(&r, "status", o.Status)
+	reportMalformed(&r, "spec", o.Spec)
+	reportMalformed(&r, "spec.clusterRef", o.Spec.Value.ClusterRef)
+	reportMalformed(&r, "spec.podName", o.Spec.Value.PodName)
+	reportMalformed(&r, "status", o.Status)
 
 	st := o.Status.Value
 	r.source, r.at = publisher(st), time.Time(st.PublishedAt.Value)
-	bad(&r, "status.publishedAt", st.PublishedAt)
+	reportMalformed(&r, "status.publishedAt", st.PublishedAt)
 	if st.PublishedAt.OK {
 		m.Published = model.Known(r.at, r.source, r.at)
 	}
-	bad(&r, "status.publishedBy.samplingInterval", st.PublishedBy.Value.SamplingInterval)
+	reportMalformed(&r, "status.publishedBy.samplingInterval", st.PublishedBy.Value.SamplingInterval)
 	m.SamplingInterval = time.Duration(st.PublishedBy.Value.SamplingInterval.Value)
 	if by := st.PublishedBy.Value; by.Version.OK {
 		m.PublisherSchema = max(1, int(by.SchemaVersion.Value))
@@ -44,14 +44,14 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	m.State = text(&r, "status.state", st.State)
 	m.SubState = text(&r, "status.subState", st.SubState)
 	m.PeerTLS = fact(&r, "status.peerTLSEnabled", st.PeerTLSEnabled, func(v bool) bool { return v })
-	m.DBSize = whole(&r, "status.dbSize", st.DBSize)
-	m.DBSizeInUse = whole(&r, "status.dbSizeInUse", st.DBSizeInUse)
-	m.DBSizeQuota = whole(&r, "status.dbSizeQuota", st.DBSizeQuota)
-	m.Revision = whole(&r, "status.revision", st.Revision)
-	bad(&r, "status.raft", st.Raft)
-	m.RaftTerm = whole(&r, "status.raft.term", st.Raft.Value.Term)
-	m.RaftIndex = whole(&r, "status.raft.index", st.Raft.Value.Index)
-	m.RaftAppliedIndex = whole(&r, "status.raft.appliedIndex", st.Raft.Value.AppliedIndex)
+	m.DBSize = intFact(&r, "status.dbSize", st.DBSize)
+	m.DBSizeInUse = intFact(&r, "status.dbSizeInUse", st.DBSizeInUse)
+	m.DBSizeQuota = intFact(&r, "status.dbSizeQuota", st.DBSizeQuota)
+	m.Revision = intFact(&r, "status.revision", st.Revision)
+	reportMalformed(&r, "status.raft", st.Raft)
+	m.RaftTerm = intFact(&r, "status.raft.term", st.Raft.Value.Term)
+	m.RaftIndex = intFact(&r, "status.raft.index", st.Raft.Value.Index)
+	m.RaftAppliedIndex = intFact(&r, "status.raft.appliedIndex", st.Raft.Value.AppliedIndex)
 	m.Version = text(&r, "status.version", st.Version)
 	m.Alarms = r.alarms(st)
 	noData := !st.ID.OK && !st.Raft.OK && !st.DBSize.OK
@@ -70,10 +70,10 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	if seen := st.Observation.Value; seen.HighestRevision.OK {
 		m.HighestRevision = model.Known(seen.HighestRevision.Value, r.source, time.Time(seen.HighestRevisionAt.Value))
 	}
-	bad(&r, "status.snapshots", st.Snapshots)
+	reportMalformed(&r, "status.snapshots", st.Snapshots)
 	m.LastFull = r.snapshot("status.snapshots.lastFull", st.Snapshots.Value.LastFull)
 	m.LastDelta = r.snapshot("status.snapshots.lastDelta", st.Snapshots.Value.LastDelta)
-	bad(&r, "status.volumeMismatches", st.VolumeMismatches)
+	reportMalformed(&r, "status.volumeMismatches", st.VolumeMismatches)
 	for _, v := range st.VolumeMismatches.Value {
 		if v.OK && v.Value.VolumeID.OK && !v.Value.FixedAt.OK {
 			m.VolumeMismatch = model.Known(v.Value.VolumeID.Value, r.source, r.at)
@@ -102,7 +102,7 @@ type reader struct {
 	problems []model.Problem
 }
 
-func bad[T any](r *reader, field string, l lax[T]) bool {
+func reportMalformed[T any](r *reader, field string, l lax[T]) bool {
 	if l.Bad == "" {
 		return false
 	}
@@ -111,7 +111,7 @@ func bad[T any](r *reader, field string, l lax[T]) bool {
 }
 
 func fact[T, V any](r *reader, field string, l lax[T], convert func(T) V) model.Fact[V] {
-	if bad(r, field, l) || !l.OK {
+	if reportMalformed(r, field, l) || !l.OK {
 		return model.Fact[V]{}
 	}
 	return model.Known(convert(l.Value), r.source, r.at)
@@ -126,26 +126,26 @@ func text[T ~string](r *reader, field string, l lax[T]) model.Fact[string] {
 	return f
 }
 
-func whole[T ~int64](r *reader, field string, l lax[T]) model.Fact[int64] {
+func intFact[T ~int64](r *reader, field string, l lax[T]) model.Fact[int64] {
 	return fact(r, field, l, func(v T) int64 { return int64(v) })
 }
 
 // alarms returns the member's alarms. If the publisher has queried etcd, a missing list means that there are no alarms. Otherwise the fact
 // is unknown.
 func (r *reader) alarms(st memberStatus) model.Fact[[]string] {
-	if bad(r, "status.alarms", st.Alarms) || (!st.Alarms.OK && !st.Revision.OK) {
+	if reportMalformed(r, "status.alarms", st.Alarms) || (!st.Alarms.OK && !st.Revision.OK) {
 		return model.Fact[[]string]{}
 	}
 	return model.Known(st.Alarms.Value, r.source, r.at)
 }
 
 func (r *reader) volume(st memberStatus) model.Fact[model.Volume] {
-	if bad(r, "status.volume", st.Volume) || !st.Volume.OK {
+	if reportMalformed(r, "status.volume", st.Volume) || !st.Volume.OK {
 		return model.Fact[model.Volume]{}
 	}
 	v := st.Volume.Value
-	bad(r, "status.volume.capacity", v.Capacity)
-	bad(r, "status.volume.available", v.Available)
+	reportMalformed(r, "status.volume.capacity", v.Capacity)
+	reportMalformed(r, "status.volume.available", v.Available)
 	return model.Known(model.Volume{
 		Claim: v.Claim.Value, ClaimUID: v.ClaimUID.Value, Name: v.Volume.Value, Handle: v.VolumeHandle.Value,
 		StorageClass: v.StorageClass.Value, Capacity: int64(v.Capacity.Value), Available: int64(v.Available.Value),
@@ -154,9 +154,9 @@ func (r *reader) volume(st memberStatus) model.Fact[model.Volume] {
 }
 
 func (r *reader) conditions(m *model.Member, st memberStatus) {
-	bad(r, "status.conditions", st.Conditions)
+	reportMalformed(r, "status.conditions", st.Conditions)
 	for _, l := range st.Conditions.Value {
-		if bad(r, "a condition", l) {
+		if reportMalformed(r, "a condition", l) {
 			continue
 		}
 		f := model.Known(l.Value.model(), r.source, r.at)
@@ -172,9 +172,9 @@ func (r *reader) conditions(m *model.Member, st memberStatus) {
 }
 
 func (r *reader) transitions(m *model.Member, st memberStatus) {
-	bad(r, "status.transitions", st.Transitions)
+	reportMalformed(r, "status.transitions", st.Transitions)
 	for _, l := range st.Transitions.Value {
-		if bad(r, "a transition", l) {
+		if reportMalformed(r, "a transition", l) {
 			continue
 		}
 		t := l.Value
@@ -186,6 +186,6 @@ func (r *reader) transitions(m *model.Member, st memberStatus) {
 }
 
 func (r *reader) snapshot(field string, l lax[snapshotObject]) model.Fact[time.Time] {
-	bad(r, field, l)
+	reportMalformed(r, field, l)
 	return fact(r, field+".timestamp", l.Value.Timestamp, func(t instant) time.Time { return time.Time(t) })
 }

@@ -108,13 +108,13 @@ func (b *builder) nodeFacts(namespace string, m *model.Member) {
 		n.ClockAhead = b.clocks[pod.Node]
 		m.Node = model.Known(n, model.SourceNode, b.readAt)
 	} else {
-		m.NoNode = b.missingNodes[pod.Node] || b.allNodes()
+		m.NoNode = b.missingNodes[pod.Node] || b.hasAllNodes()
 	}
 }
 
-// mostVolumeNodes is the maximum length of Member.VolumeNodes. If more nodes can use a volume, no single node is the cause of a pending
+// maxVolumeNodes is the maximum length of Member.VolumeNodes. If more nodes can use a volume, no single node is the cause of a pending
 // pod.
-const mostVolumeNodes = 3
+const maxVolumeNodes = 3
 
 // volumeNodes adds the nodes that the volume of a pending pod can be used on, or is still attached to.
 func (b *builder) volumeNodes(namespace string, m *model.Member) {
@@ -135,7 +135,7 @@ func (b *builder) volumeNodes(namespace string, m *model.Member) {
 			}
 		}
 	}
-	if len(m.VolumeNodes) > mostVolumeNodes {
+	if len(m.VolumeNodes) > maxVolumeNodes {
 		m.VolumeNodes = nil
 	}
 	// Not every driver lists attached volumes in the Node. Fall back to the node on which the PVC was first used.
@@ -183,9 +183,9 @@ func (p place) has(n *nodeObject) bool {
 	return slices.Contains(p.values, n.Metadata.Labels.Value[p.label]) || (p.isNode() && p.values[0] == n.Metadata.Name.Value)
 }
 
-// nowhere reports whether the place is known to contain no node.
-func (b *builder) nowhere(p place) bool {
-	if p.label == "" || (!b.missingNodes[p.selector()] && !b.allNodes()) {
+// hasNoNodeIn reports whether the place is known to contain no node.
+func (b *builder) hasNoNodeIn(p place) bool {
+	if p.label == "" || (!b.missingNodes[p.selector()] && !b.hasAllNodes()) {
 		return false
 	}
 	return !slices.ContainsFunc(b.nodes, func(n nodeObject) bool {
@@ -196,12 +196,12 @@ func (b *builder) nowhere(p place) bool {
 // selector returns a label selector for the nodes in the place.
 func (p place) selector() string { return p.label + " in (" + strings.Join(p.values, ",") + ")" }
 
-// allNodes reports whether the Set contains all nodes. Files with several nodes are assumed to list all nodes.
-func (b *builder) allNodes() bool { return b.at.IsZero() && len(b.nodesByName) > 1 }
+// hasAllNodes reports whether the Set contains all nodes. Files with several nodes are assumed to list all nodes.
+func (b *builder) hasAllNodes() bool { return b.at.IsZero() && len(b.nodesByName) > 1 }
 
-// clocksDiffer is the largest normal difference between the renewal times of ready nodes. Kubelets renew their Leases every 10 s, and a
+// maxLeaseSpread is the largest normal difference between the renewal times of ready nodes. Kubelets renew their Leases every 10 s, and a
 // node becomes unready after 50 s.
-const clocksDiffer = time.Minute
+const maxLeaseSpread = time.Minute
 
 // nodeClocks compares the renewal times in the Leases of ready nodes. If most nodes agree, the results are the median time, and how far
 // each deviating node is ahead.
@@ -225,7 +225,7 @@ func (s *Set) nodeClocks() (most time.Time, ahead map[string]time.Duration) {
 	slices.SortFunc(all, time.Time.Compare)
 	most, ahead = all[len(all)/2], map[string]time.Duration{}
 	for name, t := range renewed {
-		if d := t.Sub(most); d.Abs() > clocksDiffer {
+		if d := t.Sub(most); d.Abs() > maxLeaseSpread {
 			ahead[name] = d
 		}
 	}

@@ -46,8 +46,8 @@ type ownerReference struct {
 // key returns namespace/name.
 func (m objectMeta) key() string { return m.Namespace.Value + "/" + m.Name.Value }
 
-// stored reports whether the object came from an API server. A manifest lacks the fields that the API server adds.
-func (m objectMeta) stored() bool {
+// isStored reports whether the object came from an API server. A manifest lacks the fields that the API server adds.
+func (m objectMeta) isStored() bool {
 	return m.UID.Value != "" || m.ResourceVersion.Value != "" || m.CreationTimestamp.OK || m.Generation.Value > 0
 }
 

@@ -11,33 +11,33 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 )
 
-// once removes duplicates. Files can have the same object from several dumps, and two lists of a server can overlap.
-func (s *Set) once() {
-	s.pods = onceEach(s, "Pod", s.pods, func(o *podObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
+// deduplicate removes duplicates. Files can have the same object from several dumps, and two lists of a server can overlap.
+func (s *Set) deduplicate() {
+	s.pods = deduplicateKind(s, "Pod", s.pods, func(o *podObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
 	if !s.at.IsZero() {
 		return // lists of other kinds do not overlap
 	}
-	s.members = onceEach(s, "EtcdMember", s.members, func(o *memberObject) (*objectMeta, time.Time) {
+	s.members = deduplicateKind(s, "EtcdMember", s.members, func(o *memberObject) (*objectMeta, time.Time) {
 		return &o.Metadata, time.Time(o.Status.Value.PublishedAt.Value)
 	})
-	s.leases = onceEach(s, "Lease", s.leases, func(o *leaseObject) (*objectMeta, time.Time) {
+	s.leases = deduplicateKind(s, "Lease", s.leases, func(o *leaseObject) (*objectMeta, time.Time) {
 		return &o.Metadata, time.Time(o.Spec.Value.RenewTime.Value)
 	})
-	s.etcds = onceEach(s, "Etcd", s.etcds, func(o *etcdObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
-	s.tasks = onceEach(s, "EtcdOpsTask", s.tasks, func(o *taskObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
-	s.memberTasks = onceEach(s, kindEtcdMemberTask, s.memberTasks, func(o *memberTaskObject) (*objectMeta, time.Time) { return &o.Metadata.objectMeta, time.Time{} })
-	s.statefulSets = onceEach(s, "StatefulSet", s.statefulSets, func(o *statefulSetObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
-	s.claims = onceEach(s, "PersistentVolumeClaim", s.claims, func(o *claimObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
-	s.budgets = onceEach(s, "PodDisruptionBudget", s.budgets, func(o *budgetObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
-	s.cronJobs = onceEach(s, "CronJob", s.cronJobs, func(o *cronJobObject) (*objectMeta, time.Time) {
+	s.etcds = deduplicateKind(s, "Etcd", s.etcds, func(o *etcdObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
+	s.tasks = deduplicateKind(s, "EtcdOpsTask", s.tasks, func(o *taskObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
+	s.memberTasks = deduplicateKind(s, kindEtcdMemberTask, s.memberTasks, func(o *memberTaskObject) (*objectMeta, time.Time) { return &o.Metadata.objectMeta, time.Time{} })
+	s.statefulSets = deduplicateKind(s, "StatefulSet", s.statefulSets, func(o *statefulSetObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
+	s.claims = deduplicateKind(s, "PersistentVolumeClaim", s.claims, func(o *claimObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
+	s.budgets = deduplicateKind(s, "PodDisruptionBudget", s.budgets, func(o *budgetObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
+	s.cronJobs = deduplicateKind(s, "CronJob", s.cronJobs, func(o *cronJobObject) (*objectMeta, time.Time) {
 		return &o.Metadata, time.Time(o.Status.Value.LastSuccessfulTime.Value)
 	})
-	s.volumes = onceEach(s, "PersistentVolume", s.volumes, func(o *volumeObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
+	s.volumes = deduplicateKind(s, "PersistentVolume", s.volumes, func(o *volumeObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
 }
 
-// onceEach removes duplicate objects of one kind. Among copies of the same object, the newest copy is kept. Among different objects with
+// deduplicateKind removes duplicate objects of one kind. Among copies of the same object, the newest copy is kept. Among different objects with
 // the same name, the object that was created last is kept. meta returns an object's metadata, and the time of the last write if known.
-func onceEach[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMeta, time.Time)) []T {
+func deduplicateKind[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMeta, time.Time)) []T {
 	at := make(map[string]int, len(objects))
 	kept := objects[:0]
 	var copies, alike, different repeated
@@ -56,8 +56,8 @@ func onceEach[T any](s *Set, kind string, objects []T, meta func(*T) (*objectMet
 		old, oldWritten := meta(&kept[j])
 		newer := false
 		switch {
-		case m.stored() != old.stored(): // Prefer the stored object to its manifest.
-			newer = m.stored()
+		case m.isStored() != old.isStored(): // Prefer the stored object to its manifest.
+			newer = m.isStored()
 		case m.UID.OK && old.UID.OK && m.UID.Value != old.UID.Value:
 			different.add(key)
 			newer = time.Time(m.CreationTimestamp.Value).After(time.Time(old.CreationTimestamp.Value))

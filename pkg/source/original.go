@@ -79,7 +79,7 @@ func (c *Server) KeepEvents(ctx context.Context, namespace string) []error {
 		for range l.items { // Keep has already received the items.
 		}
 		if l.err != nil {
-			failed = append(failed, fmt.Errorf("can't list %s%s: %w", l.name, in(namespace), l.err))
+			failed = append(failed, fmt.Errorf("can't list %s%s: %w", l.name, namespaceSuffix(namespace), l.err))
 		}
 	}
 	return failed
@@ -91,7 +91,7 @@ func (c *Server) KeepPods(ctx context.Context, selector string) error {
 	for range l.items { // Keep has already received the items.
 	}
 	if l.err != nil {
-		return fmt.Errorf("can't list pods%s: %w", in(""), l.err)
+		return fmt.Errorf("can't list pods%s: %w", namespaceSuffix(""), l.err)
 	}
 	return nil
 }

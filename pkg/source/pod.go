@@ -66,7 +66,7 @@ func (o *podObject) isManifest() bool {
 	noStatus := !st.Phase.OK && !st.Conditions.OK && !st.ContainerStatuses.OK
 	meta := o.Metadata
 	meta.UID.Value, meta.CreationTimestamp.OK = "", false // RKE2's manifests have a UID, and an exported manifest keeps the creation time.
-	return !meta.stored() && o.Spec.Value.Containers.OK && !o.Spec.Value.NodeName.OK && noStatus
+	return !meta.isStored() && o.Spec.Value.Containers.OK && !o.Spec.Value.NodeName.OK && noStatus
 }
 
 func (o *podObject) pod() model.Pod {
@@ -108,7 +108,7 @@ func (o *podObject) pod() model.Pod {
 func (o *podObject) containers(p *model.Pod) {
 	spec, st := o.Spec.Value, o.Status.Value
 	state := func(c lax[containerState]) model.Container {
-		m := c.Value.in(spec.container(c.Value.Name.Value).model())
+		m := c.Value.withState(spec.container(c.Value.Name.Value).model())
 		m.User = cmp.Or(m.User, int64(spec.Security.Value.User.Value))
 		return m
 	}
@@ -132,9 +132,9 @@ func (o *podObject) containers(p *model.Pod) {
 		p.NoAgent = !slices.ContainsFunc(slices.Concat(spec.Containers.Value, spec.InitContainers.Value), func(c lax[container]) bool {
 			return etcd.Container{Name: c.Value.Name.Value, Image: c.Value.Image.Value, Command: c.Value.Command.Value, Args: c.Value.Args.Value}.MayRunAgent()
 		})
-		p.Etcd, p.ReadsWhenReady = runs.model(), runs.Readiness.Value.reads()
+		p.Etcd, p.ReadsWhenReady = runs.model(), runs.Readiness.Value.needsQuorum()
 		settings := runs.settings(nil)
-		p.EmptyDir, p.Etcd.NeverCompacts = o.emptyDir(runs, settings), runs.neverCompacts(settings)
+		p.EmptyDir, p.Etcd.NeverCompacts = o.hasDataOnEmptyDir(runs, settings), runs.isCompactionDisabled(settings)
 		o.shape(p, runs, settings)
 		o.files(p, settings)
 	}
@@ -150,8 +150,8 @@ func (o *podObject) containers(p *model.Pod) {
 	}
 }
 
-// emptyDir reports whether the etcd container keeps its data on an emptyDir.
-func (o *podObject) emptyDir(runs container, settings podspec.Settings) bool {
+// hasDataOnEmptyDir reports whether the etcd container keeps its data on an hasDataOnEmptyDir.
+func (o *podObject) hasDataOnEmptyDir(runs container, settings podspec.Settings) bool {
 	mounted := map[string]bool{}
 	for _, m := range runs.VolumeMounts.Value {
 		mounted[m.Value.Name.Value] = true

@@ -45,8 +45,8 @@ type memberURLs struct {
 
 func (c *cluster) advertised(r *reader, o *etcdObject) {
 	e := o.Spec.Value.Etcd.Value
-	bad(r, "spec.etcd.additionalAdvertisedURLs", e.URLs)
-	bad(r, "spec.etcd.additionalAdvertisePeerURLs", e.PeerURLs)
+	reportMalformed(r, "spec.etcd.additionalAdvertisedURLs", e.URLs)
+	reportMalformed(r, "spec.etcd.additionalAdvertisePeerURLs", e.PeerURLs)
 	urls := map[string][]string{}
 	for _, l := range slices.Concat(e.URLs.Value.Client.Value.Members.Value, e.URLs.Value.Peer.Value.Members.Value, e.PeerURLs.Value) {
 		name := l.Value.Name.Value + l.Value.MemberName.Value // each version has one of the two
@@ -69,8 +69,8 @@ type sourceCluster struct {
 // joining. A member that is no longer in the spec therefore counts only until etcd-druid has removed the member.
 func (c *cluster) sourceCluster(r *reader, o *etcdObject) {
 	spec, status := o.Spec.Value.Etcd.Value.Source, o.Status.Value.Source
-	bad(r, "spec.etcd.bootstrapWithExistingCluster", spec)
-	bad(r, "status.bootstrapWithExistingCluster", status)
+	reportMalformed(r, "spec.etcd.bootstrapWithExistingCluster", spec)
+	reportMalformed(r, "status.bootstrapWithExistingCluster", status)
 	members := spec.Value.Members.Value
 	e := c.Etcd.Value
 	if scaling, scales := e.Scaling(); e.Generation > e.ObservedGeneration || (scales && scaling.Reason == model.BootstrapMembersRemoval) {

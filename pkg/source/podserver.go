@@ -22,9 +22,9 @@ import (
 // parallelReads is how many clusters' pods are read at the same time.
 const parallelReads = 8
 
-// manyLists is the maximum number of clusters or namespaces that are listed separately. Above this number, one large list is faster than
+// maxSeparateLists is the maximum number of clusters or namespaces that are listed separately. Above this number, one large list is faster than
 // many small lists, and needs fewer requests.
-const manyLists = 10
+const maxSeparateLists = 10
 
 // readPods reads pods and PVCs. Unless ReadOptions.Pods is set, clusters whose members are all ready and publishing are skipped.
 func (c *Server) readPods(ctx context.Context, s *Set, o ReadOptions) error {
@@ -75,8 +75,8 @@ func (r *podReading) allNamespaces(ctx context.Context) error {
 			objects, problems, err := listOf(ctx, r.Server, "", "pods", group.shared.String(), func(o *podObject) bool {
 				return slices.ContainsFunc(group.selectors[o.Metadata.Namespace.Value], func(s labels.Selector) bool { return s.Matches(labels.Set(o.Metadata.Labels.Value)) })
 			})
-			if lost(err) {
-				return fmt.Errorf("can't list Pods%s: %w", in(""), err)
+			if isNoResponse(err) {
+				return fmt.Errorf("can't list Pods%s: %w", namespaceSuffix(""), err)
 			}
 			if err != nil {
 				return nil
@@ -91,11 +91,11 @@ func (r *podReading) allNamespaces(ctx context.Context) error {
 			return nil
 		})
 	}
-	if len(namespaces) > manyLists {
+	if len(namespaces) > maxSeparateLists {
 		g.Go(func() error {
 			objects, problems, err := listOf(ctx, r.Server, "", "persistentvolumeclaims", "", func(o *claimObject) bool { return namespaces[o.Metadata.Namespace.Value] != nil })
-			if lost(err) {
-				return fmt.Errorf("can't list PersistentVolumeClaims%s: %w", in(""), err)
+			if isNoResponse(err) {
+				return fmt.Errorf("can't list PersistentVolumeClaims%s: %w", namespaceSuffix(""), err)
 			}
 			if err != nil {
 				return nil
@@ -146,7 +146,7 @@ func podGroups(selectors map[model.Key]string) []*podGroup {
 		g.clusters, g.selectors[key.Namespace] = append(g.clusters, key), append(g.selectors[key.Namespace], set.AsSelectorPreValidated())
 		maps.DeleteFunc(g.shared, func(name, value string) bool { return !set.Has(name) || set[name] != value })
 	}
-	return slices.DeleteFunc(slices.Collect(maps.Values(groups)), func(g *podGroup) bool { return len(g.clusters) <= manyLists })
+	return slices.DeleteFunc(slices.Collect(maps.Values(groups)), func(g *podGroup) bool { return len(g.clusters) <= maxSeparateLists })
 }
 
 // oneByOne lists the pods of each cluster and the PVCs of each namespace separately.
@@ -157,8 +157,8 @@ func (r *podReading) oneByOne(ctx context.Context) error {
 	for key, selector := range r.pods {
 		g.Go(func() error {
 			objects, problems, err := listOf[podObject](ctx, r.Server, key.Namespace, "pods", selector, nil)
-			if lost(err) {
-				return fmt.Errorf("can't list Pods%s: %w", in(key.Namespace), err)
+			if isNoResponse(err) {
+				return fmt.Errorf("can't list Pods%s: %w", namespaceSuffix(key.Namespace), err)
 			}
 			r.mu.Lock()
 			defer r.mu.Unlock()
@@ -173,8 +173,8 @@ func (r *podReading) oneByOne(ctx context.Context) error {
 	for namespace, keys := range r.claims {
 		g.Go(func() error {
 			objects, problems, err := listOf[claimObject](ctx, r.Server, namespace, "persistentvolumeclaims", "", nil)
-			if lost(err) {
-				return fmt.Errorf("can't list PersistentVolumeClaims%s: %w", in(namespace), err)
+			if isNoResponse(err) {
+				return fmt.Errorf("can't list PersistentVolumeClaims%s: %w", namespaceSuffix(namespace), err)
 			}
 			r.mu.Lock()
 			defer r.mu.Unlock()
@@ -208,7 +208,7 @@ func (r *podReading) addProblems() {
 		namespaces := slices.Sorted(maps.Keys(failed))
 		const few = 3
 		for i, namespace := range namespaces {
-			subject := kind.what + in(namespace)
+			subject := kind.what + namespaceSuffix(namespace)
 			if len(namespaces) > few {
 				subject = fmt.Sprintf("%s, and in %d other namespaces", subject, len(namespaces)-1)
 			}
@@ -281,7 +281,7 @@ func (c *Server) readVolumes(ctx context.Context, s *Set, o ReadOptions) error {
 
 // needPods returns the clusters whose pods must be read, with the selectors that find them.
 func (s *Set) needPods(o ReadOptions) map[model.Key]string {
-	s.once()
+	s.deduplicate()
 	b := &builder{Set: s, clusters: map[model.Key]*cluster{}, readAt: s.at}
 	b.index()
 	published := map[model.Key]int{}
@@ -332,7 +332,7 @@ func (b *builder) podSelector(key model.Key, set *statefulSetObject) string {
 	if key.Kind != model.KindEtcd {
 		return ""
 	}
-	if e := b.druids[key.Namespace+"/"+key.Name]; e != nil && e.Status.Value.Selector.Value != "" {
+	if e := b.etcdsByName[key.Namespace+"/"+key.Name]; e != nil && e.Status.Value.Selector.Value != "" {
 		return e.Status.Value.Selector.Value
 	}
 	return labels.SelectorFromSet(labels.Set{v1alpha1.LabelManagedBy: managedByDruid, v1alpha1.LabelPartOf: key.Name}).String()

@@ -142,7 +142,7 @@ func TestReadThatEnds(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
 			api.Before(list, cancel)
 			s, err := serverOf(t, api).Read(ctx, ReadOptions{Now: time.Now, StatefulSets: []model.Key{{Kind: model.KindStatefulSet, Name: "main"}}})
-			if err == nil || !lost(err) || !strings.HasPrefix(err.Error(), "can't list ") {
+			if err == nil || !isNoResponse(err) || !strings.HasPrefix(err.Error(), "can't list ") {
 				t.Errorf("got %+v, %v", s, err)
 			}
 		})

@@ -43,9 +43,9 @@ func (p probe) text(ports []lax[containerPort]) string {
 	return p.HTTPGet.Value.Path.Value + ":" + port
 }
 
-// reads reports whether the probe succeeds only if etcd serves a linearizable read, which requires quorum. That applies to etcd's /readyz
+// needsQuorum reports whether the probe succeeds only if etcd serves a linearizable read, which requires quorum. That applies to etcd's /readyz
 // and /health, to 'etcdctl endpoint health', and to the Bitnami script that runs this command. Only /health also succeeds for a learner.
-func (p probe) reads() bool {
+func (p probe) needsQuorum() bool {
 	at, query, _ := strings.Cut(p.HTTPGet.Value.Path.Value, "?")
 	switch strings.Trim(at, "/") {
 	case "readyz":
@@ -53,11 +53,11 @@ func (p probe) reads() bool {
 	case "health":
 		return !strings.Contains(query, "serializable=true")
 	}
-	return p.runsHealth()
+	return p.isEtcdctlHealth()
 }
 
-// runsHealth reports whether the probe runs 'etcdctl endpoint health'.
-func (p probe) runsHealth() bool {
+// isEtcdctlHealth reports whether the probe runs 'etcdctl endpoint health'.
+func (p probe) isEtcdctlHealth() bool {
 	command := strings.Join(p.Exec.Value.Command.Value, " ")
 	return strings.Contains(command, "endpoint health") || strings.Contains(command, "/bitnami/scripts/etcd/healthcheck.sh")
 }
@@ -70,7 +70,7 @@ func (p probe) onAlarm() model.AlarmProbe {
 	switch {
 	case strings.Trim(at, "/") == "health" && !slices.Contains(values["exclude"], "NOSPACE"):
 		return model.FailsOnAlarm
-	case p.runsHealth():
+	case p.isEtcdctlHealth():
 		return model.MayFailOnAlarm
 	default:
 		return ""

@@ -23,8 +23,8 @@ func TestProbeReads(t *testing.T) {
 		`null`:                                                                     false,
 	} {
 		var p lax[probe]
-		if err := json.Unmarshal([]byte(text), &p); err != nil || p.Value.reads() != want {
-			t.Errorf("%s: %t, %v", text, p.Value.reads(), err)
+		if err := json.Unmarshal([]byte(text), &p); err != nil || p.Value.needsQuorum() != want {
+			t.Errorf("%s: %t, %v", text, p.Value.needsQuorum(), err)
 		}
 	}
 }

@@ -16,7 +16,7 @@ const MostReadyLogs = 60
 // Kubernetes control plane, the nodes' Leases are read too. Information that cannot be read stays unknown. The result is the number of logs
 // that were skipped because of MostReadyLogs.
 func (c *Server) ReadReady(ctx context.Context, clusters []model.Cluster) (skipped int) {
-	ctx, cancel := context.WithTimeout(ctx, logsWithin)
+	ctx, cancel := context.WithTimeout(ctx, logsTimeout)
 	defer cancel()
 	r := &causeReading{Server: c, set: &Set{}}
 	r.SetLimit(parallelReads)
@@ -25,7 +25,7 @@ func (c *Server) ReadReady(ctx context.Context, clusters []model.Cluster) (skipp
 		cluster := &clusters[i]
 		for k := range cluster.Members {
 			m := &cluster.Members[k]
-			if node := m.PodState.Value.Node; node != "" && storesLeases(cluster) {
+			if node := m.PodState.Value.Node; node != "" && isControlPlaneEtcd(cluster) {
 				r.Go(func() error { r.nodeLease(ctx, cluster, node); return nil })
 			}
 			for _, of := range readyLogs(cluster, m) {
@@ -69,9 +69,9 @@ func readyLogs(c *model.Cluster, m *model.Member) (all []LogOf) {
 	return all
 }
 
-// storesLeases reports whether a cluster is the main etcd of the Kubernetes control plane. A separate etcd, for example for events, has a
+// isControlPlaneEtcd reports whether a cluster is the main etcd of the Kubernetes control plane. A separate etcd, for example for events, has a
 // different name.
-func storesLeases(c *model.Cluster) bool {
+func isControlPlaneEtcd(c *model.Cluster) bool {
 	return c.Unmanaged == model.StaticPods && c.Key.Name == "etcd" && (c.Key.Namespace == systemNamespace || c.Key.Namespace == "openshift-etcd")
 }
 
@@ -110,7 +110,7 @@ func (r *causeReading) nodeLease(ctx context.Context, c *model.Cluster, node str
 }
 
 func addNodeLease(c *model.Cluster, l *leaseObject) {
-	if at := time.Time(l.Spec.Value.RenewTime.Value); storesLeases(c) && l.Metadata.Namespace.Value == nodeLeaseNamespace && at.After(c.NodeRenewed) {
+	if at := time.Time(l.Spec.Value.RenewTime.Value); isControlPlaneEtcd(c) && l.Metadata.Namespace.Value == nodeLeaseNamespace && at.After(c.NodeRenewed) {
 		c.NodeRenewed = at
 	}
 }

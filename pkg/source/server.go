@@ -86,7 +86,7 @@ type ReadOptions struct {
 // fails if no cluster was found, and a list that could contain clusters was unreadable. All other failures are reported in Set.Problems.
 func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	s := &Set{podsRead: map[model.Key]bool{}, claimsRead: map[model.Key]bool{}}
-	where := in(o.Namespace)
+	where := namespaceSuffix(o.Namespace)
 	// All lists are read at the same time. If there are no members, the others are cancelled.
 	ctx, cancel := context.WithCancel(klog.NewContext(ctx, klog.New(quiet{klog.FromContext(ctx).GetSink()})))
 	defer cancel()
@@ -113,11 +113,11 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 		pods = c.discover(ctx, o.Namespace)
 	}
 	membersErr := collect(s, members, &s.members)
-	if lost(membersErr) {
+	if isNoResponse(membersErr) {
 		return nil, fmt.Errorf("can't list EtcdMembers%s: %w", where, membersErr)
 	}
 	etcdsErr := collect(s, etcds, &s.etcds)
-	if lost(etcdsErr) {
+	if isNoResponse(etcdsErr) {
 		return nil, fmt.Errorf("can't list Etcds%s: %w", where, etcdsErr)
 	}
 	s.at = o.Now()
@@ -134,7 +134,7 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	}
 	if o.Discover {
 		var err error
-		if s.statefulSets, err = sets.wait(); lost(err) {
+		if s.statefulSets, err = sets.wait(); isNoResponse(err) {
 			return nil, fmt.Errorf("can't list StatefulSets%s: %w", where, err)
 		}
 		if err := pods.add(s, &o); err != nil {
@@ -153,13 +153,13 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	}
 	s.leasesRead, s.workloadsRead = true, workloads
 	var err error
-	if s.leases, err = leases.wait(); lost(err) {
+	if s.leases, err = leases.wait(); isNoResponse(err) {
 		return nil, fmt.Errorf("can't list Leases%s: %w", where, err)
 	} else if err != nil {
 		s.leasesRead = false
 		s.problem("Leases"+where, fmt.Errorf("can't be listed, so the heartbeats of members are unknown: %w", err))
 	}
-	if s.statefulSets, err = sets.wait(); lost(err) {
+	if s.statefulSets, err = sets.wait(); isNoResponse(err) {
 		return nil, fmt.Errorf("can't list StatefulSets%s: %w", where, err)
 	} else if err != nil {
 		s.workloadsRead = false
@@ -185,7 +185,7 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	}
 	if snapshots != nil {
 		// Without permission to list CronJobs, the schedule is unknown, just as if there were none.
-		if err := collect(s, snapshots, &s.cronJobs); lost(err) {
+		if err := collect(s, snapshots, &s.cronJobs); isNoResponse(err) {
 			return nil, fmt.Errorf("can't list CronJobs%s: %w", where, err)
 		}
 	}
@@ -196,7 +196,7 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 // collectTasks adds EtcdMemberTasks and EtcdOpsTasks. Either list may be nil.
 func (s *Set) collectTasks(ours, druids *listing, where string) error {
 	if ours != nil {
-		if err := collect(s, ours, &s.memberTasks); lost(err) {
+		if err := collect(s, ours, &s.memberTasks); isNoResponse(err) {
 			return fmt.Errorf("can't list EtcdMemberTasks%s: %w", where, err)
 		} else if err != nil && !apierrors.IsNotFound(err) {
 			s.problem("EtcdMemberTasks"+where, fmt.Errorf("can't be listed, so unfinished tasks are unknown: %w", err))
@@ -204,7 +204,7 @@ func (s *Set) collectTasks(ours, druids *listing, where string) error {
 	}
 	if druids != nil {
 		// Older versions of druid have no EtcdOpsTasks.
-		if err := collect(s, druids, &s.tasks); lost(err) {
+		if err := collect(s, druids, &s.tasks); isNoResponse(err) {
 			return fmt.Errorf("can't list EtcdOpsTasks%s: %w", where, err)
 		} else if err != nil && !apierrors.IsNotFound(err) {
 			s.problem("EtcdOpsTasks"+where, fmt.Errorf("can't be listed, so druid's operations are unknown: %w", err))
@@ -213,15 +213,15 @@ func (s *Set) collectTasks(ours, druids *listing, where string) error {
 	return nil
 }
 
-// lostError is the error of a request that got no response.
-type lostError struct{ error }
+// noResponseError is the error of a request that got no response.
+type noResponseError struct{ error }
 
-func (e *lostError) Unwrap() error { return e.error }
+func (e *noResponseError) Unwrap() error { return e.error }
 
-// lost reports whether a request failed because the server did not respond or the context ended. Unlike a response such as Forbidden, such
+// isNoResponse reports whether a request failed because the server did not respond or the context ended. Unlike a response such as Forbidden, such
 // a failure provides no information.
-func lost(err error) bool {
-	var e *lostError
+func isNoResponse(err error) bool {
+	var e *noResponseError
 	return errors.As(err, &e) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
 }
 
@@ -244,7 +244,7 @@ const (
 	apiApps         = "apis/apps/v1"
 )
 
-func in(namespace string) string {
+func namespaceSuffix(namespace string) string {
 	if namespace == "" {
 		return " in all namespaces"
 	}
@@ -316,7 +316,7 @@ func (c *Server) pages(ctx context.Context, prefix, namespace, resource, selecto
 				continue
 			}
 			if !errors.As(err, &status) {
-				return &lostError{err}
+				return &noResponseError{err}
 			}
 			// The server checks RBAC first, and so returns Forbidden even for a resource that is not installed.
 			if prefix == apiDruid && apierrors.IsForbidden(err) && c.Lacks(ctx, resource) {

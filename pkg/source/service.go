@@ -21,7 +21,7 @@ func (s *Set) addService(raw []byte) {
 // service reads the Service of a StatefulSet that has pods which are not ready.
 func (r *causeReading) service(ctx context.Context, o *statefulSetObject) {
 	namespace, name := o.Metadata.Namespace.Value, o.Spec.Value.ServiceName.Value
-	if st := o.Status.Value; name == "" || st.ReadyReplicas.Value >= st.Replicas.Value || !r.set.discovers(o) {
+	if st := o.Status.Value; name == "" || st.ReadyReplicas.Value >= st.Replicas.Value || !r.set.isDiscoverable(o) {
 		return
 	}
 	r.once("service/"+namespace+"/"+name, func() {

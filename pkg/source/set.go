@@ -129,7 +129,7 @@ func (s *Set) Now() (now time.Time, known bool) {
 		if l.Metadata.Name.Value == report.TimeLease {
 			return time.Time(l.Spec.Value.RenewTime.Value), true
 		}
-		if l.foreign() {
+		if l.isForeign() {
 			newest(&others, time.Time(l.Spec.Value.RenewTime.Value))
 		} else {
 			newest(&own, time.Time(l.Spec.Value.RenewTime.Value))

@@ -70,18 +70,18 @@ func (c container) isEtcd() bool {
 	return len(c.Command.Value) > 0 && path.Base(c.Command.Value[0]) == "etcd"
 }
 
-// bootstraps reports whether etcd starts with the initial cluster state "new", which is the default. A script that mentions both states
+// isInitialStateNew reports whether etcd starts with the initial cluster state "new", which is the default. A script that mentions both states
 // chooses the state at run time, as the agent does.
-func (c container) bootstraps(flags podspec.Flags) bool {
+func (c container) isInitialStateNew(flags podspec.Flags) bool {
 	if flags.Has("initial-cluster-state") {
 		return flags.Get("initial-cluster-state") == "new"
 	}
 	return c.isEtcd() && flags.Has("initial-cluster")
 }
 
-// neverCompacts reports whether automatic compaction is known to be disabled. The result is false if a ConfigMap or a script in the image
+// isCompactionDisabled reports whether automatic compaction is known to be disabled. The result is false if a ConfigMap or a script in the image
 // may add settings.
-func (c container) neverCompacts(s podspec.Settings) bool {
+func (c container) isCompactionDisabled(s podspec.Settings) bool {
 	visible := s.Flags.Has("advertise-client-urls") && !s.Given.Has("config-file") && len(c.EnvFrom.Value) == 0
 	retention := s.Flags.Get("auto-compaction-retention")
 	return visible && (retention == "" || retention == "0")
@@ -106,7 +106,7 @@ func (o *statefulSetObject) settings() *templateSettings {
 	}
 	runs, _ := etcdContainer(o.Spec.Value.Template.Value.Spec.Value.Containers.Value)
 	s := runs.settings(o.Metadata.Annotations.Value)
-	o.read = &templateSettings{bootstraps: runs.bootstraps(s.Flags), neverCompacts: runs.neverCompacts(s), claims: s.UsedVolumes(o.claimTemplates())}
+	o.read = &templateSettings{bootstraps: runs.isInitialStateNew(s.Flags), neverCompacts: runs.isCompactionDisabled(s), claims: s.UsedVolumes(o.claimTemplates())}
 	o.read.isStateExisting = s.InitialClusterState() == "existing"
 	o.read.access = access.OfContainer(o.typed(), runs.typed(), s.Flags)
 	o.read.peerScheme, _ = access.FirstURL(s.Flags.Get("initial-advertise-peer-urls"))

@@ -12,7 +12,7 @@ import (
 // shape adds what etcd's flags and mounts say about the kind of member that a pod runs.
 func (o *podObject) shape(p *model.Pod, runs container, settings podspec.Settings) {
 	flags, peers := settings.Given, settings.Flags.InitialMembers()
-	p.Proxy, p.Peers = runs.proxy(), strings.Join(peers, " ")
+	p.Proxy, p.Peers = runs.isProxy(), strings.Join(peers, " ")
 	// A script, a configuration file or variables from elsewhere can set anything.
 	byImage := len(runs.Command.Value) == 0 && strings.HasPrefix(path.Base(runs.Image.Value), "etcd:") && runs.plain().IsMember()
 	if direct := runs.isEtcd() || byImage; !direct || runs.EnvFrom.OK || flags.Has("config-file") || p.Proxy {
@@ -20,9 +20,9 @@ func (o *podObject) shape(p *model.Pod, runs container, settings podspec.Setting
 	}
 	joins := slices.ContainsFunc(flags.Names(), func(f string) bool { return strings.HasPrefix(f, "discovery") }) || flags.Get("initial-cluster-state") == "existing"
 	noPeers := len(peers) == 1 || !flags.Has("initial-cluster")
-	p.Alone = flags.Has("listen-client-urls") && !joins && noPeers && !o.static()
+	p.Alone = flags.Has("listen-client-urls") && !joins && noPeers && !o.isStatic()
 	switch volume, known := settings.DataVolume(); {
-	case o.static() || runs.VolumeMounts.Bad != "" || o.Spec.Value.Volumes.Bad != "":
+	case o.isStatic() || runs.VolumeMounts.Bad != "" || o.Spec.Value.Volumes.Bad != "":
 	case known && len(flags) > 0:
 		p.NoVolume = volume == ""
 	default:
@@ -32,8 +32,8 @@ func (o *podObject) shape(p *model.Pod, runs container, settings podspec.Setting
 	}
 }
 
-// proxy reports whether the container runs etcd's gRPC proxy or its gateway.
-func (c container) proxy() bool {
+// isProxy reports whether the container runs etcd's gRPC proxy or its gateway.
+func (c container) isProxy() bool {
 	program := strings.Join(slices.Concat(c.Command.Value, c.Args.Value), " ")
 	return strings.Contains(program, "grpc-proxy start") || strings.Contains(program, "gateway start")
 }
@@ -45,7 +45,7 @@ func (o *podObject) restarted() []model.Container {
 		if s.Value.RestartCount.Value == 0 {
 			continue
 		}
-		if c := s.Value.in(o.Spec.Value.container(s.Value.Name.Value).model()); c.State == "Running" {
+		if c := s.Value.withState(o.Spec.Value.container(s.Value.Name.Value).model()); c.State == "Running" {
 			all = append(all, c)
 		}
 	}

@@ -10,13 +10,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// mostSurrounded is the maximum number of pods for which nodes and PDBs are read. Each node needs one request.
-const mostSurrounded = 60
+// maxPodsWithSurroundings is the maximum number of pods for which nodes and PDBs are read. Each node needs one request.
+const maxPodsWithSurroundings = 60
 
 // ReadSurroundings adds objects that show whether another failure would be fatal, or why a pod is blocked. These are the nodes of all pods,
 // the PodDisruptionBudgets, and the warnings about unbound PVCs. This information is optional, and stays unknown if a read fails.
 func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string) {
-	if len(s.pods) == 0 || len(s.pods) > mostSurrounded {
+	if len(s.pods) == 0 || len(s.pods) > maxPodsWithSurroundings {
 		return
 	}
 	r := &causeReading{Server: c, set: s, asked: map[string]bool{}}
@@ -41,7 +41,7 @@ func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string)
 	waiting := map[string]bool{}
 	for i := range s.pods {
 		o := &s.pods[i]
-		if o.static() {
+		if o.isStatic() {
 			nodes(rolePrefix + "control-plane")
 		}
 		if node := o.Spec.Value.NodeName.Value; node != "" {
@@ -93,7 +93,7 @@ const systemNamespace = "kube-system"
 // searched.
 func (s *Set) Outside(namespace string) (model.Cluster, bool) {
 	c := model.Cluster{Key: model.Key{Namespace: systemNamespace, Name: "etcd"}, Unmanaged: model.NotInPods}
-	if (namespace == "" || namespace == systemNamespace) && s.onNodes(&c) {
+	if (namespace == "" || namespace == systemNamespace) && s.addNodeMembers(&c) {
 		return c, true
 	}
 	for i := range s.pods {
@@ -105,7 +105,7 @@ func (s *Set) Outside(namespace string) (model.Cluster, bool) {
 			runs, name := l.Value.plain(), p.Metadata.Name.Value
 			urls, prefix := runs.FlagAnywhere("etcd-servers"), "etcd-"
 			c.Outside.Sign = "pod " + name + " uses an external etcd"
-			if l.Value.proxy() {
+			if l.Value.isProxy() {
 				urls, prefix = runs.FlagAnywhere("endpoints"), ""
 				c.Outside.Sign = "pod " + name + " is not a member, but a proxy that forwards to an etcd elsewhere"
 			}
@@ -122,8 +122,8 @@ func (s *Set) Outside(namespace string) (model.Cluster, bool) {
 	return model.Cluster{}, false
 }
 
-// onNodes adds a member for each node that runs etcd directly, and reports whether there is such a node.
-func (s *Set) onNodes(c *model.Cluster) bool {
+// addNodeMembers adds a member for each node that runs etcd directly, and reports whether there is such a node.
+func (s *Set) addNodeMembers(c *model.Cluster) bool {
 	for i := range s.nodes {
 		o := &s.nodes[i]
 		info, annotations := o.Status.Value.Info.Value, o.Metadata.Annotations.Value

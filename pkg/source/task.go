@@ -61,8 +61,8 @@ func (o *memberTaskObject) clusterKey() model.Key {
 	return model.Key{Namespace: o.Metadata.Namespace.Value, Kind: model.Kind(ref.Kind.Value), Name: ref.Name.Value}
 }
 
-// unfinished reports whether the task has not ended. An unknown phase counts as unfinished.
-func (o *memberTaskObject) unfinished() bool {
+// isUnfinished reports whether the task has not ended. An unknown phase counts as unfinished.
+func (o *memberTaskObject) isUnfinished() bool {
 	return !v1alpha1.TaskPhase(o.Status.Value.Phase.Value).Finished()
 }
 
@@ -111,7 +111,7 @@ func (b *builder) unfinishedTasks() {
 		o := &b.memberTasks[i]
 		switch c, t := b.clusters[b.resolve(o.clusterKey())], o.task(); {
 		case c == nil:
-		case o.unfinished():
+		case o.isUnfinished():
 			c.MemberTasks = append(c.MemberTasks, t)
 		case t.Type == "replace" && (c.LastReplace == nil || t.Created.After(c.LastReplace.Created)):
 			c.LastReplace = &t

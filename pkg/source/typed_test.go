@@ -43,7 +43,7 @@ func TestTypedPreStopHook(t *testing.T) {
 			t.Fatal(err)
 		}
 		typedStatefulSet(&typed, &fromServer)
-		if server, file := fromServer.harmlessHook(), fromFile.harmlessHook(); server != want || file != want {
+		if server, file := fromServer.hasHarmlessHook(), fromFile.hasHarmlessHook(); server != want || file != want {
 			t.Errorf("%s: harmless is %t for a server and %t for a file, want %t", lifecycle, server, file, want)
 		}
 	}

@@ -23,7 +23,7 @@ import (
 // FileUsage sums the sizes of the keys in a snapshot or in the database of a stopped member. The file is not modified. If the context ends,
 // the partial result is returned together with the error.
 func FileUsage(ctx context.Context, path string, depth int, progress func(*model.Usage)) (u *model.Usage, err error) {
-	if err := looksLikeDatabase(path); err != nil {
+	if err := checkDatabasePath(path); err != nil {
 		return nil, err
 	}
 	// bbolt maps the file into memory and trusts the contents. A damaged file can cause a panic or an access outside the mapping.
@@ -51,8 +51,8 @@ func FileUsage(ctx context.Context, path string, depth int, progress func(*model
 	return r.usage, err
 }
 
-// looksLikeDatabase returns a specific error for paths that users commonly mistake for a snapshot.
-func looksLikeDatabase(path string) error {
+// checkDatabasePath returns a specific error for paths that users commonly mistake for a snapshot.
+func checkDatabasePath(path string) error {
 	info, err := os.Stat(path)
 	switch {
 	case err != nil:

@@ -270,7 +270,7 @@ func (o *statefulSetObject) hasAll(found int) bool {
 	if o == nil || o.Status.Value.ObservedGeneration.Value < o.Metadata.Generation.Value {
 		return false
 	}
-	if found == 0 && !o.Metadata.stored() {
+	if found == 0 && !o.Metadata.isStored() {
 		return false // Go programs render manifests with a status of zeros
 	}
 	r := o.Status.Value.Replicas
@@ -317,9 +317,9 @@ type taskObject struct {
 	}] `json:"status"`
 }
 
-// unfinished reports whether the task has not ended. The final states in etcd-druid are Succeeded, Failed and Rejected. An unknown state
+// isUnfinished reports whether the task has not ended. The final states in etcd-druid are Succeeded, Failed and Rejected. An unknown state
 // counts as unfinished.
-func (o *taskObject) unfinished() bool {
+func (o *taskObject) isUnfinished() bool {
 	switch o.Status.Value.State.Value {
 	case "Succeeded", "Failed", "Rejected":
 		return false

@@ -40,15 +40,15 @@ func Holder(tasks []v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask {
 
 // Took returns how long a task has taken so far. begun is false if it has not started.
 func Took(t *v1alpha1.EtcdMemberTask, now time.Time) (d time.Duration, begun bool) {
-	return took(t.Status.StartedAt, t.Status.FinishedAt, now)
+	return elapsedBetween(t.Status.StartedAt, t.Status.FinishedAt, now)
 }
 
 // MemberTook returns how long a task has taken for one member so far.
 func MemberTook(m v1alpha1.TaskMemberStatus, now time.Time) (d time.Duration, begun bool) {
-	return took(m.StartedAt, m.FinishedAt, now)
+	return elapsedBetween(m.StartedAt, m.FinishedAt, now)
 }
 
-func took(from, to *metav1.Time, now time.Time) (time.Duration, bool) {
+func elapsedBetween(from, to *metav1.Time, now time.Time) (time.Duration, bool) {
 	switch {
 	case from == nil:
 		return 0, false

@@ -64,11 +64,11 @@ func (t Type) OnAbort() string { return t.info().onAbort }
 type typeInfo struct {
 	typ Type
 	// command is the command that creates such a task. does describes the task, in a phrase that a cluster's name completes.
-	command, does string
-	traits        Trait
-	onAbort       string
-	// in reports whether the type's field is set in a configuration. The other functions are called only if the field is set.
-	in func(config) bool
+	command, verbPhrase string
+	traits              Trait
+	onAbort             string
+	// isSetIn reports whether the type's field is set in a configuration. The other functions are called only if the field is set.
+	isSetIn func(config) bool
 	// soak returns the soak time, and is nil if the type has no soak time.
 	soak func(config) *metav1.Duration
 	// validate checks the other settings as the API server does, and is nil if there is nothing to check.
@@ -78,44 +78,44 @@ type typeInfo struct {
 // types lists all task types of the API.
 var types = []typeInfo{
 	{
-		typ: RollPods, command: "roll-pods", does: "replace the pods of", traits: ReplacesPods | Maintains,
-		in: func(c config) bool { return c.RollPods != nil }, soak: func(c config) *metav1.Duration { return c.RollPods.Soak },
+		typ: RollPods, command: "roll-pods", verbPhrase: "replace the pods of", traits: ReplacesPods | Maintains,
+		isSetIn: func(c config) bool { return c.RollPods != nil }, soak: func(c config) *metav1.Duration { return c.RollPods.Soak },
 	},
 	{
-		typ: RollVolumes, command: "roll-volumes", does: "replace the volumes of", traits: WhileStopped | ReplacesVolumes | Maintains, validate: validateRollVolumes,
-		in: func(c config) bool { return c.RollVolumes != nil }, soak: func(c config) *metav1.Duration { return c.RollVolumes.Soak },
+		typ: RollVolumes, command: "roll-volumes", verbPhrase: "replace the volumes of", traits: WhileStopped | ReplacesVolumes | Maintains, validate: validateRollVolumes,
+		isSetIn: func(c config) bool { return c.RollVolumes != nil }, soak: func(c config) *metav1.Duration { return c.RollVolumes.Soak },
 	},
 	{
-		typ: Archive, command: "archive", does: "archive the data of", traits: WhileStopped | LeavesMembers,
-		in: func(c config) bool { return c.Archive != nil }, validate: func(c config, bad report) { validateArchive("config.archive", *c.Archive, bad) },
+		typ: Archive, command: "archive", verbPhrase: "archive the data of", traits: WhileStopped | LeavesMembers,
+		isSetIn: func(c config) bool { return c.Archive != nil }, validate: func(c config, bad report) { validateArchive("config.archive", *c.Archive, bad) },
 	},
 	{
-		typ: Restore, command: "restore", does: "restore", traits: WholeCluster | WhileStopped | ReplacesVolumes | NeedsFinish | Repairs,
-		in:       func(c config) bool { return c.Restore != nil },
+		typ: Restore, command: "restore", verbPhrase: "restore", traits: WholeCluster | WhileStopped | ReplacesVolumes | NeedsFinish | Repairs,
+		isSetIn:  func(c config) bool { return c.Restore != nil },
 		validate: func(c config, bad report) { validateArchive("config.restore.archive", c.Restore.Archive, bad) },
 	},
 	{
-		typ: Defragment, command: "defrag", does: "defragment the databases of", traits: Maintains, validate: validateDefragment,
-		in: func(c config) bool { return c.Defragment != nil },
+		typ: Defragment, command: "defrag", verbPhrase: "defragment the databases of", traits: Maintains, validate: validateDefragment,
+		isSetIn: func(c config) bool { return c.Defragment != nil },
 	},
 	{
-		typ: MoveLeader, command: "move-leader", does: "move the leadership of", traits: WholeCluster | NotByMember | LeavesMembers,
-		in: func(c config) bool { return c.MoveLeader != nil },
+		typ: MoveLeader, command: "move-leader", verbPhrase: "move the leadership of", traits: WholeCluster | NotByMember | LeavesMembers,
+		isSetIn: func(c config) bool { return c.MoveLeader != nil },
 	},
-	{typ: Snapshot, command: "snapshot", does: "take a backup of", in: func(c config) bool { return c.Snapshot != nil }},
+	{typ: Snapshot, command: "snapshot", verbPhrase: "take a backup of", isSetIn: func(c config) bool { return c.Snapshot != nil }},
 	{
-		typ: Upgrade, command: "upgrade", does: "upgrade", traits: WholeCluster | ReplacesPods | NeedsFinish | Maintains, validate: validateUpgrade,
+		typ: Upgrade, command: "upgrade", verbPhrase: "upgrade", traits: WholeCluster | ReplacesPods | NeedsFinish | Maintains, validate: validateUpgrade,
 		onAbort: "rolls the members back to the old image, one at a time, unless the last member was already upgraded",
-		in:      func(c config) bool { return c.Upgrade != nil }, soak: func(c config) *metav1.Duration { return c.Upgrade.Soak },
+		isSetIn: func(c config) bool { return c.Upgrade != nil }, soak: func(c config) *metav1.Duration { return c.Upgrade.Soak },
 	},
 	{
-		typ: Replace, command: "replace", does: "replace a member of", traits: OneMember | ReplacesVolumes | Repairs,
-		in: func(c config) bool { return c.Replace != nil }, soak: func(c config) *metav1.Duration { return c.Replace.Soak },
+		typ: Replace, command: "replace", verbPhrase: "replace a member of", traits: OneMember | ReplacesVolumes | Repairs,
+		isSetIn: func(c config) bool { return c.Replace != nil }, soak: func(c config) *metav1.Duration { return c.Replace.Soak },
 	},
 }
 
 // removeMember is not a task type of the API. Only the plugin carries out this operation.
-var removeMember = typeInfo{typ: "removeMember", command: "remove-member", does: "remove a member of", traits: OneMember | Repairs}
+var removeMember = typeInfo{typ: "removeMember", command: "remove-member", verbPhrase: "remove a member of", traits: OneMember | Repairs}
 
 // info returns the description of the type, or the zero value for an unknown type.
 func (t Type) info() typeInfo {
@@ -141,12 +141,12 @@ func Types() []Type {
 func (t Type) Command() string { return cmp.Or(t.info().command, string(t)) }
 
 // Does describes a task of the type. A cluster's name completes the phrase, for example "replace the pods of main".
-func (t Type) Does() string { return cmp.Or(t.info().does, string(t)) }
+func (t Type) Does() string { return cmp.Or(t.info().verbPhrase, string(t)) }
 
 // TypeOf returns the type of a task's configuration. ok is false unless exactly one field is set, as the API requires.
 func TypeOf(c v1alpha1.TaskConfig) (typ Type, ok bool) {
 	for _, t := range types {
-		if !t.in(c) {
+		if !t.isSetIn(c) {
 			continue
 		}
 		if ok {

@@ -12,8 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// mostMembers is the API's limit for spec.members.
-const mostMembers = 15
+// maxMembers is the API's limit for spec.members.
+const maxMembers = 15
 
 // Validate checks a task's spec like the API server, and returns all errors, so that they can be reported before anything is sent.
 func Validate(t *v1alpha1.EtcdMemberTask) error {
@@ -30,8 +30,8 @@ func Validate(t *v1alpha1.EtcdMemberTask) error {
 	if s.ClusterRef.Name == "" {
 		bad("clusterRef.name", "is empty")
 	}
-	if n := len(s.Members); n == 0 || n > mostMembers {
-		bad("members", "has %d members, but must have 1 to %d", n, mostMembers)
+	if n := len(s.Members); n == 0 || n > maxMembers {
+		bad("members", "has %d members, but must have 1 to %d", n, maxMembers)
 	}
 	names := map[string]bool{}
 	for _, m := range s.Members {

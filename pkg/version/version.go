@@ -30,13 +30,13 @@ func init() {
 		return
 	}
 	if build, ok := debug.ReadBuildInfo(); ok {
-		Version, Commit, Date = of(build)
+		Version, Commit, Date = fromBuildInfo(build)
 	}
 }
 
-// of extracts the version, the commit and the commit date from the build information, where available. This module can be the main module
+// fromBuildInfo extracts the version, the commit and the commit date from the build information, where available. This module can be the main module
 // or a dependency.
-func of(build *debug.BuildInfo) (version, commit, date string) {
+func fromBuildInfo(build *debug.BuildInfo) (version, commit, date string) {
 	ours := &build.Main
 	for _, m := range build.Deps {
 		if m.Path == module {

@@ -28,7 +28,7 @@ func TestOfBuild(t *testing.T) {
 		"a program that does not have it":  {debug.BuildInfo{Main: operator, Settings: git}, [3]string{"dev"}},
 		"a program built without a module": {debug.BuildInfo{}, [3]string{"dev"}},
 	} {
-		version, commit, date := of(&tc.build)
+		version, commit, date := fromBuildInfo(&tc.build)
 		if got := [3]string{version, commit, date}; got != tc.want {
 			t.Errorf("%s: %q, want %q", name, got, tc.want)
 		}

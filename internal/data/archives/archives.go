@@ -28,8 +28,8 @@ var (
 	snapshotResource = schema.GroupVersionResource{Group: "snapshot.storage.k8s.io", Version: "v1", Resource: "volumesnapshots"}
 )
 
-// deletedWithin is how long to wait until the storage driver has deleted a volume.
-const deletedWithin = time.Minute
+// deletionTimeout is how long to wait until the storage driver has deleted a volume.
+const deletionTimeout = time.Minute
 
 // Deletable returns the reason why an archive must not be deleted. It returns nil if the archive may be deleted.
 func Deletable(a model.Archive) error {
@@ -81,7 +81,7 @@ func Delete(ctx context.Context, client dynamic.Interface, a model.Archive) erro
 	if err := remove(ctx, client, a); err != nil {
 		return err
 	}
-	err := wait.PollUntilContextTimeout(ctx, time.Second, deletedWithin, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, time.Second, deletionTimeout, true, func(ctx context.Context) (bool, error) {
 		_, err := resource(client, a).Get(ctx, a.Name, metav1.GetOptions{})
 		if apierrors.IsNotFound(err) {
 			return true, nil

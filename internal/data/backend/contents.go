@@ -192,7 +192,7 @@ func Scan(b *boltfile.File, visit func(run []*Record)) (roots []*boltfile.File, 
 	err = b.Scan(func(id uint64, p *boltfile.Page) {
 		if p.Count > 0 && string(p.Key(0)) == bucketAlarm { // the first of etcd's buckets
 			root := b.From(id)
-			if applied[root] = appliedIn(root); applied[root] > 0 {
+			if applied[root] = readConsistentIndex(root); applied[root] > 0 {
 				roots = append(roots, root)
 			}
 		}
@@ -217,8 +217,8 @@ func Scan(b *boltfile.File, visit func(run []*Record)) (roots []*boltfile.File, 
 	return roots, err
 }
 
-// appliedIn reads only the consistent index. It returns 0 if the file has no consistent index.
-func appliedIn(b *boltfile.File) uint64 {
+// readConsistentIndex reads only the consistent index. It returns 0 if the file has no consistent index.
+func readConsistentIndex(b *boltfile.File) uint64 {
 	f, w := newFacts(b), b.Walker()
 	_ = w.Buckets(func(name, value []byte) error {
 		if string(name) != BucketMeta {

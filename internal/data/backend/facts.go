@@ -66,7 +66,7 @@ func Skim(b *boltfile.File) (*Facts, error) {
 			d.Revision = max(d.Revision, r.Main)
 			return nil
 		}
-		if !d.wants(name) {
+		if !d.isSkimmed(name) {
 			return nil
 		}
 		return w.Bucket(name, value, func(key, value []byte) error { return d.element(b, string(name), key, value) })
@@ -103,8 +103,8 @@ func newFacts(b *boltfile.File) *Facts {
 	return &Facts{DBSize: b.Size(), Revision: 1, CompactRevision: NotCompacted, Swept: NotCompacted}
 }
 
-// wants says whether Skim reads a bucket.
-func (d *Facts) wants(name []byte) bool {
+// isSkimmed says whether Skim reads a bucket.
+func (d *Facts) isSkimmed(name []byte) bool {
 	return slices.Contains([]string{BucketMeta, bucketAlarm, BucketMembers, BucketRemoved}, string(name))
 }
 

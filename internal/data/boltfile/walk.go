@@ -53,7 +53,7 @@ type visitor func(key, value []byte, bucket bool) error
 // tree visits the tree below a page in the order of its keys. It reads pages into the buffers, one for each level.
 func (w *Walker) tree(root uint64, buffers *[maxTreeDepth][]byte, visit visitor) error {
 	t := &treeWalk{Walker: w, buffers: buffers, visit: visit}
-	return t.below(root, nil, nil, 0)
+	return t.visitSubtree(root, nil, nil, 0)
 }
 
 // treeWalk is a walk through one tree.
@@ -65,11 +65,11 @@ type treeWalk struct {
 	depth int
 }
 
-// below visits a page and its subtree. All keys must be less than the bound "to", unless that bound is nil.
+// visitSubtree visits a page and its subtree. All keys must be less than the bound "to", unless that bound is nil.
 //
 // If the disk drops a write, an older page remains, which is still well-formed. To detect this, below also checks that the page begins with
 // the key "from", by which bbolt finds the page in its parent, and that all leaves are on the same level.
-func (t *treeWalk) below(id uint64, from, to []byte, level int) error {
+func (t *treeWalk) visitSubtree(id uint64, from, to []byte, level int) error {
 	if level >= maxTreeDepth {
 		return t.Corrupt("page %d is nested too deep", id)
 	}
@@ -105,7 +105,7 @@ func (t *treeWalk) below(id uint64, from, to []byte, level int) error {
 		if i+1 < p.Count {
 			end = p.Key(i + 1)
 		}
-		if err := t.below(p.Child(i), start, end, level+1); err != nil && t.Skip != nil {
+		if err := t.visitSubtree(p.Child(i), start, end, level+1); err != nil && t.Skip != nil {
 			t.Skip(start, end, err)
 		} else if err != nil {
 			return err

@@ -110,8 +110,8 @@ func TestErrors(t *testing.T) {
 
 // TestSilence: a server that stops in the middle of an answer, and keeps the connection, does not hold a command for ever.
 func TestSilence(t *testing.T) {
-	defer func(before time.Duration) { silence = before }(silence)
-	silence = time.Second
+	defer func(before time.Duration) { idleTimeout = before }(idleTimeout)
+	idleTimeout = time.Second
 	server := s3server.Start(t)
 	server.Intercept(func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
 		w.Header().Set("Last-Modified", time.Now().UTC().Format(http.TimeFormat))

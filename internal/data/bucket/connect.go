@@ -22,14 +22,14 @@ import (
 )
 
 const (
-	// attempts is the maximum number of times that a request is sent. connectWithin is the timeout for connecting.
-	attempts, connectWithin = 4, 10 * time.Second
+	// attempts is the maximum number of times that a request is sent. connectTimeout is the timeout for connecting.
+	attempts, connectTimeout = 4, 10 * time.Second
 	// envMetadata is the variable that overrides the address of the instance metadata service.
 	envMetadata = "AWS_EC2_METADATA_SERVICE_ENDPOINT"
 )
 
-// silence is how long a connection may be idle. A timeout for whole requests would abort slow uploads that are still making progress.
-var silence = time.Minute
+// idleTimeout is how long a connection may be idle. A timeout for whole requests would abort slow uploads that are still making progress.
+var idleTimeout = time.Minute
 
 // Dial opens a connection.
 type Dial func(ctx context.Context, network, address string) (net.Conn, error)
@@ -85,7 +85,7 @@ func instanceCredentials(getenv func(string) string) *credentials.Credentials {
 	// Do not use a proxy, which would fetch the credentials of its own machine. Only the token exchange of a web identity leaves this
 	// machine.
 	transport := &http.Transport{}
-	identity := &credentials.IAM{Client: &http.Client{Transport: transport, Timeout: connectWithin}}
+	identity := &credentials.IAM{Client: &http.Client{Transport: transport, Timeout: connectTimeout}}
 	switch {
 	case getenv("AWS_WEB_IDENTITY_TOKEN_FILE") != "":
 		identity.Endpoint, transport.Proxy = getenv("AWS_ENDPOINT_URL_STS"), http.ProxyFromEnvironment
@@ -101,17 +101,17 @@ func newTransport(ca string, dial Dial) (*http.Transport, error) {
 	if ca != "" && !roots.AppendCertsFromPEM([]byte(ca)) {
 		return nil, errors.New("the CA of the S3 server has no certificate in PEM: correct --s3-cacert, or the key ca.crt of the Secret")
 	}
-	t := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, MaxIdleConnsPerHost: threads, IdleConnTimeout: silence / 2, DisableCompression: true}
+	t := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, MaxIdleConnsPerHost: threads, IdleConnTimeout: idleTimeout / 2, DisableCompression: true}
 	if dial == nil {
-		dial, t.Proxy = (&net.Dialer{Timeout: connectWithin}).DialContext, http.ProxyFromEnvironment
+		dial, t.Proxy = (&net.Dialer{Timeout: connectTimeout}).DialContext, http.ProxyFromEnvironment
 	}
-	limit := silence
+	limit := idleTimeout
 	t.DialContext = func(ctx context.Context, network, address string) (net.Conn, error) {
 		conn, err := dial(ctx, network, address)
 		if err != nil {
 			return nil, err
 		}
-		w := &watched{Conn: conn, limit: limit}
+		w := &idleClosingConn{Conn: conn, limit: limit}
 		w.timer = time.AfterFunc(limit, func() {
 			w.silent.Store(true)
 			_ = conn.Close()
@@ -135,18 +135,18 @@ func publicRoots() *x509.CertPool {
 	return pool
 }
 
-// watched is a connection that a timer closes after an idle period. A timer is needed because a port-forward does not support deadlines.
-type watched struct {
+// idleClosingConn is a connection that a timer closes after an idle period. A timer is needed because a port-forward does not support deadlines.
+type idleClosingConn struct {
 	net.Conn
 	limit  time.Duration
 	timer  *time.Timer
 	silent atomic.Bool
 }
 
-func (w *watched) Read(p []byte) (int, error)  { return w.note(w.Conn.Read(p)) }
-func (w *watched) Write(p []byte) (int, error) { return w.note(w.Conn.Write(p)) }
+func (w *idleClosingConn) Read(p []byte) (int, error)  { return w.note(w.Conn.Read(p)) }
+func (w *idleClosingConn) Write(p []byte) (int, error) { return w.note(w.Conn.Write(p)) }
 
-func (w *watched) note(n int, err error) (int, error) {
+func (w *idleClosingConn) note(n int, err error) (int, error) {
 	if err != nil && w.silent.Load() {
 		return n, fmt.Errorf("the server was silent for %s", w.limit)
 	}

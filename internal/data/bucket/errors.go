@@ -31,18 +31,18 @@ func (e *Error) Is(target error) bool { return target == fs.ErrNotExist && e.cod
 // machine too.
 func Misconfigured(err error) bool {
 	e := (*Error)(nil)
-	return errors.As(err, &e) && (cures[e.code] == wrongKey || e.code == minio.NoSuchBucket)
+	return errors.As(err, &e) && (fixesByCode[e.code] == wrongKey || e.code == minio.NoSuchBucket)
 }
 
 const (
 	wrongKey    = "check the credentials, and that they are for this server"
 	wrongRegion = "name the bucket's region with --s3-region"
-	// mostText is how much of a server's message is shown. A proxy may send a whole page.
-	mostText = 300
+	// maxMessageLength is how much of a server's message is shown. A proxy may send a whole page.
+	maxMessageLength = 300
 )
 
-// cures maps S3 error codes to advice.
-var cures = map[string]string{
+// fixesByCode maps S3 error codes to advice.
+var fixesByCode = map[string]string{
 	"InvalidAccessKeyId": wrongKey, "SignatureDoesNotMatch": wrongKey, "InvalidToken": wrongKey, "ExpiredToken": wrongKey,
 	"AuthorizationHeaderMalformed": wrongRegion, "PermanentRedirect": wrongRegion,
 	"RequestTimeTooSkewed": "correct this machine's clock",
@@ -57,7 +57,7 @@ func (b *Bucket) explain(verb, name string, err error) error {
 		return nil
 	}
 	answer, why := minio.ToErrorResponse(err), err.Error()
-	todo := cures[answer.Code]
+	todo := fixesByCode[answer.Code]
 	if failed := (*url.Error)(nil); errors.As(err, &failed) {
 		why = failed.Err.Error()
 	}
@@ -74,7 +74,7 @@ func (b *Bucket) explain(verb, name string, err error) error {
 			why = strings.ReplaceAll(why, secret, "***")
 		}
 	}
-	text := fmt.Sprintf("can't %s %s at %s: %.*s", verb, b.Dir.Join(name), b.server, mostText, strings.TrimSuffix(why, "."))
+	text := fmt.Sprintf("can't %s %s at %s: %.*s", verb, b.Dir.Join(name), b.server, maxMessageLength, strings.TrimSuffix(why, "."))
 	if todo != "" {
 		text += "; " + todo
 	}

@@ -115,20 +115,20 @@ func (b *Bucket) Read(ctx context.Context, name string, read func(io.Reader) err
 		return b.explain("download", name, err)
 	}
 	defer body.Close()
-	r := &noting{Reader: body}
+	r := &errorRecorder{Reader: body}
 	if err = read(r); r.err != nil {
 		return b.explain("download", name, r.err)
 	}
 	return err
 }
 
-// noting remembers why reading has failed.
-type noting struct {
+// errorRecorder remembers why reading has failed.
+type errorRecorder struct {
 	io.Reader
 	err error
 }
 
-func (r *noting) Read(p []byte) (int, error) {
+func (r *errorRecorder) Read(p []byte) (int, error) {
 	n, err := r.Reader.Read(p)
 	if !errors.Is(err, io.EOF) {
 		r.err = err

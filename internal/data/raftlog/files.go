@@ -47,11 +47,11 @@ func Segments(dir string, names []string) []Segment {
 // full, etcd creates the next segment before applying more entries.
 func (s Segment) Shortened(size, end int64, names []string) bool {
 	repaired := slices.Contains(names, filepath.Base(s.Path)+".broken")
-	return (size < wal.SegmentSizeBytes && !repaired) || (end >= wal.SegmentSizeBytes && !s.noRoomForNext(names))
+	return (size < wal.SegmentSizeBytes && !repaired) || (end >= wal.SegmentSizeBytes && !s.hasFailedPreallocation(names))
 }
 
-// noRoomForNext reports whether etcd failed to preallocate the next segment. etcd exits when that segment is needed.
-func (s Segment) noRoomForNext(names []string) bool {
+// hasFailedPreallocation reports whether etcd failed to preallocate the next segment. etcd exits when that segment is needed.
+func (s Segment) hasFailedPreallocation(names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool {
 		info, err := os.Stat(filepath.Join(filepath.Dir(s.Path), name))
 		return filepath.Ext(name) == ".tmp" && err == nil && info.Size() < wal.SegmentSizeBytes

@@ -108,7 +108,7 @@ func (l *Log) find(index uint64) (int, bool) {
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-func follows(crc uint32, rec *walpb.Record) bool {
+func hasValidChecksum(crc uint32, rec *walpb.Record) bool {
 	return crc32.Update(crc, castagnoli, rec.GetData()) == rec.GetCrc()
 }
 
@@ -161,7 +161,7 @@ func eachIn(ctx context.Context, path string, entries []entry, visit func(*raftp
 		}
 		var rec walpb.Record
 		var e raftpb.Entry
-		if ParseFrame(frame, &rec) == 0 || !follows(at.before, &rec) || proto.Unmarshal(rec.GetData(), &e) != nil {
+		if ParseFrame(frame, &rec) == 0 || !hasValidChecksum(at.before, &rec) || proto.Unmarshal(rec.GetData(), &e) != nil {
 			return fmt.Errorf("entry %d in %s has changed while it was read. Stop etcd, or copy the directory to a healthy disk", at.index, path)
 		}
 		if err := visit(&e); err != nil {

@@ -24,8 +24,8 @@ var ErrLocked = errors.New("a running etcd has locked the file")
 const (
 	// sector is the smallest unit that a disk writes at once.
 	sector = 512
-	// mostDamage is the maximum number of damaged places that are listed.
-	mostDamage = 5
+	// maxDamageReports is the maximum number of damaged places that are listed.
+	maxDamageReports = 5
 )
 
 // reader has the state between two records.
@@ -102,7 +102,7 @@ func (r *reader) load(path string) error {
 
 func (r *reader) damage(format string, args ...any) {
 	// Do not report damage that only results from the preceding damage.
-	if !r.hole && len(r.Damage) < mostDamage {
+	if !r.hole && len(r.Damage) < maxDamageReports {
 		r.Damage = append(r.Damage, fmt.Sprintf(format, args...))
 	}
 	r.hole = true
@@ -126,8 +126,8 @@ func (r *reader) segment(ctx context.Context, file int) {
 		if r.checked {
 			break
 		}
-		if last && !r.hole && r.unwritten(at) {
-			if synced, _ := HasSyncedRecords(ctx, r.data[at:min(len(r.data), used+sector)]); !synced && !r.laterBatch(at, used) {
+		if last && !r.hole && r.isUnwritten(at) {
+			if synced, _ := HasSyncedRecords(ctx, r.data[at:min(len(r.data), used+sector)]); !synced && !r.hasLaterBatch(at, used) {
 				r.Torn = true
 				break
 			}
@@ -146,9 +146,9 @@ func (r *reader) segment(ctx context.Context, file int) {
 	}
 }
 
-// unwritten reports whether etcd treats an offset as the end of the WAL. That is the case if the record there has no length, or has a
+// isUnwritten reports whether etcd treats an offset as the end of the WAL. That is the case if the record there has no length, or has a
 // sector of only zeros.
-func (r *reader) unwritten(at int) bool {
+func (r *reader) isUnwritten(at int) bool {
 	zero := func(from, to int) bool { return len(bytes.TrimLeft(r.data[from:min(to, len(r.data))], "\x00")) == 0 }
 	_, size := frameLength(r.data[at:])
 	if size == 0 || size > uint64(len(r.data)-at) {
@@ -162,9 +162,9 @@ func (r *reader) unwritten(at int) bool {
 	return false
 }
 
-// laterBatch reports whether a state and an entry follow an offset, and that entry is later than the expected next entry. If so, the
+// hasLaterBatch reports whether a state and an entry follow an offset, and that entry is later than the expected next entry. If so, the
 // expected entry was in a batch that etcd had synced.
-func (r *reader) laterBatch(from, used int) bool {
+func (r *reader) hasLaterBatch(from, used int) bool {
 	next := r.Last() + 1
 	for index := range r.snapshots {
 		next = max(next, index+1)
@@ -173,7 +173,7 @@ func (r *reader) laterBatch(from, used int) bool {
 	var e raftpb.Entry
 	for at := from; at < used; at += FrameSize {
 		size := ParseFrame(r.data[at:], &state)
-		chained := size > 0 && state.GetType() == wal.StateType && ParseFrame(r.data[at+size:], &rec) > 0 && follows(state.GetCrc(), &rec)
+		chained := size > 0 && state.GetType() == wal.StateType && ParseFrame(r.data[at+size:], &rec) > 0 && hasValidChecksum(state.GetCrc(), &rec)
 		if chained && rec.GetType() == wal.EntryType && proto.Unmarshal(rec.GetData(), &e) == nil && e.GetIndex() > next {
 			return true
 		}
@@ -187,7 +187,7 @@ func (r *reader) resume(from, used int) int {
 	var first, second walpb.Record
 	for at := from; at < used; at += FrameSize {
 		size := ParseFrame(r.data[at:], &first)
-		if size > 0 && ParseFrame(r.data[at+size:], &second) > 0 && len(second.GetData()) > 0 && follows(first.GetCrc(), &second) {
+		if size > 0 && ParseFrame(r.data[at+size:], &second) > 0 && len(second.GetData()) > 0 && hasValidChecksum(first.GetCrc(), &second) {
 			r.crc = first.GetCrc()
 			return at + size
 		}
@@ -206,15 +206,15 @@ func (r *reader) record(file, at int) int {
 		r.crc = rec.GetCrc()
 		return size
 	}
-	if size == 0 || !follows(r.crc, &rec) || !r.take(&rec, entry{file: file, offset: at, size: size, before: r.crc}) {
+	if size == 0 || !hasValidChecksum(r.crc, &rec) || !r.applyRecord(&rec, entry{file: file, offset: at, size: size, before: r.crc}) {
 		return 0
 	}
 	r.crc = rec.GetCrc()
 	return size
 }
 
-// take applies a record to the reader's state. It returns false if etcd cannot have written the record at this position.
-func (r *reader) take(rec *walpb.Record, place entry) bool {
+// applyRecord applies a record to the reader's state. It returns false if etcd cannot have written the record at this position.
+func (r *reader) applyRecord(rec *walpb.Record, place entry) bool {
 	switch rec.GetType() {
 	case wal.MetadataType:
 		var m etcdserverpb.Metadata

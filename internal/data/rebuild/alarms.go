@@ -32,9 +32,9 @@ type alarm struct {
 	listed bool
 }
 
-// ofAnother reports whether the alarm is about another member's data. If the origin of the database is unknown, any listed member may be
+// isAboutOtherMember reports whether the alarm is about another member's data. If the origin of the database is unknown, any listed member may be
 // the origin.
-func (a alarm) ofAnother(d Database) bool {
+func (a alarm) isAboutOtherMember(d Database) bool {
 	cannotBeOwn := a.id != d.Of && (d.Of != 0 || d.Unalarmed || !a.listed)
 	return a.kind == pb.AlarmType_CORRUPT && a.id != 0 && cannotBeOwn
 }
@@ -66,7 +66,7 @@ func disarmOthers(from Database) error {
 	err := backend.Update(from.File, backend.Synced, func(tx *bbolt.Tx) error {
 		all, err := alarmsOf(tx)
 		for _, a := range all {
-			if a.ofAnother(from) {
+			if a.isAboutOtherMember(from) {
 				err = errors.Join(err, tx.Bucket(alarmBucket).Delete(a.key))
 			}
 		}
@@ -88,7 +88,7 @@ func keptAlarms(from Database) (string, error) {
 			if a.kind == pb.AlarmType_CORRUPT && a.id != 0 {
 				name += fmt.Sprintf(" of %.63s", cmp.Or(a.name, a.id.String()))
 			}
-			if !a.ofAnother(from) && !slices.Contains(names, name) && len(names) < maxAlarms {
+			if !a.isAboutOtherMember(from) && !slices.Contains(names, name) && len(names) < maxAlarms {
 				names = append(names, name)
 			}
 		}

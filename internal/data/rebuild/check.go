@@ -26,7 +26,7 @@ func (p *Pod) Check(ctx context.Context) error {
 	if err := p.Programs.check(ctx, p.Job.Version); err != nil {
 		return err
 	}
-	return p.room(restore.Room(p.Job.Size))
+	return p.checkFreeSpace(restore.Room(p.Job.Size))
 }
 
 // check fails unless both programs run and have the given minor version. An empty version accepts any. Members cannot start with data that
@@ -83,8 +83,8 @@ func (p Programs) checkVersion(ctx context.Context, database string) error {
 	return nil
 }
 
-// checkRoom fails unless copies of the files, and a log, fit on the new volume.
-func (p *Pod) checkRoom(files ...string) error {
+// checkFilesFit fails unless copies of the files, and a log, fit on the new volume.
+func (p *Pod) checkFilesFit(files ...string) error {
 	var size int64
 	for _, file := range files {
 		info, err := os.Stat(file)
@@ -93,11 +93,11 @@ func (p *Pod) checkRoom(files ...string) error {
 		}
 		size += info.Size()
 	}
-	return p.room(restore.Room(size))
+	return p.checkFreeSpace(restore.Room(size))
 }
 
-// room fails if the new volume has too little space.
-func (p *Pod) room(needed int64) error {
+// checkFreeSpace fails if the new volume has too little space.
+func (p *Pod) checkFreeSpace(needed int64) error {
 	dir := pathsOf(p.New, p.Job.Layout).Data
 	for ; dir != p.New && dir != "/"; dir = filepath.Dir(dir) {
 		if _, err := os.Stat(dir); err == nil {

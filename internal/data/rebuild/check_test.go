@@ -15,14 +15,14 @@ import (
 // TestRoom: a volume does not grow by itself, so that nobody tries again.
 func TestRoom(t *testing.T) {
 	p := &Pod{New: t.TempDir(), Job: restore.Job{Layout: restore.Layout{Data: "not/there/yet"}}}
-	if err := p.room(1); err != nil {
+	if err := p.checkFreeSpace(1); err != nil {
 		t.Error(err)
 	}
-	if err := p.room(1 << 62); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) || !strings.Contains(err.Error(), "Request a larger volume in annotation") {
+	if err := p.checkFreeSpace(1 << 62); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) || !strings.Contains(err.Error(), "Request a larger volume in annotation") {
 		t.Error(err)
 	}
 	p.Job.Token = "new"
-	if _, _, err := p.once(t.Context(), func(string, *restore.Made) error { return syscall.ENOSPC }); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) {
+	if _, _, err := p.buildOnce(t.Context(), func(string, *restore.Made) error { return syscall.ENOSPC }); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) {
 		t.Errorf("the volume fills up: %v", err)
 	}
 }

@@ -29,9 +29,9 @@ func examine(ctx context.Context, s rescue.Source) (d *rescue.Data, err error) {
 
 var errLacksWrites = errors.New("the data is damaged, although etcd may still start")
 
-// judge combines datadir.Full with the evidence that 'doctor --data-dir' requires, because well-formed pages can still lack writes. The
+// checkExamined combines datadir.Full with the evidence that 'doctor --data-dir' requires, because well-formed pages can still lack writes. The
 // arguments d and err are the results of Examine.
-func judge(ctx context.Context, paths datadir.Paths, d *rescue.Data, err error) (*datadir.Survey, error) {
+func checkExamined(ctx context.Context, paths datadir.Paths, d *rescue.Data, err error) (*datadir.Survey, error) {
 	if failure.IsRefused(err) {
 		return nil, datadir.ErrLocked
 	}
@@ -129,7 +129,7 @@ func (p *Pod) recoverDamaged(ctx context.Context, from datadir.Paths, work strin
 	if lost := losses(d, plan); lost != "" && !p.Job.AllowLoss {
 		return Database{}, fmt.Errorf("%w: %s. Accept the loss with --allow-data-loss", ErrFinal, lost)
 	}
-	if err := p.room(restore.Room(plan.Base.DBSize)); err != nil {
+	if err := p.checkFreeSpace(restore.Room(plan.Base.DBSize)); err != nil {
 		return Database{}, err
 	}
 	file, err := plan.Replay(p.Programs.Etcd, work).Run(ctx)

@@ -53,7 +53,7 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 	if err != nil {
 		return err
 	}
-	result, dir, err := p.once(ctx, func(work string, report *restore.Made) error {
+	result, dir, err := p.buildOnce(ctx, func(work string, report *restore.Made) error {
 		if err := p.Programs.check(ctx, p.Job.Version); err != nil {
 			return err
 		}
@@ -88,7 +88,7 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 		return Restore(ctx, from, target)
 	})
 	if err != nil {
-		return p.final(err)
+		return p.markFinal(err)
 	}
 	_ = os.Remove(p.receivedFile())
 	if err := made(result, dir); err != nil {
@@ -107,7 +107,7 @@ func (p *Pod) RunTarget(ctx context.Context, address string) (made restore.Made,
 	if err != nil {
 		return made, "", err
 	}
-	return p.once(ctx, func(work string, _ *restore.Made) error {
+	return p.buildOnce(ctx, func(work string, _ *restore.Made) error {
 		file := filepath.Join(work, "db")
 		if err := transfer.Fetch(ctx, address, config, file); err != nil {
 			return err
@@ -120,9 +120,9 @@ func (p *Pod) RunTarget(ctx context.Context, address string) (made restore.Made,
 	})
 }
 
-// once builds the member's data in an empty work directory, checks the data, and returns the data directory. Data that an earlier attempt
+// buildOnce builds the member's data in an empty work directory, checks the data, and returns the data directory. Data that an earlier attempt
 // has completed is kept, because other members may already have a copy.
-func (p *Pod) once(ctx context.Context, build func(work string, report *restore.Made) error) (made restore.Made, dir string, err error) {
+func (p *Pod) buildOnce(ctx context.Context, build func(work string, report *restore.Made) error) (made restore.Made, dir string, err error) {
 	to := pathsOf(p.New, p.Job.Layout)
 	work := filepath.Join(to.Data, workDir)
 	defer os.RemoveAll(work)
@@ -184,7 +184,7 @@ func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 		return p.recoverDamaged(ctx, from, work)
 	}
 	received, _ := filepath.Glob(filepath.Join(from.Data, "member", "snap", "*.snap.db"))
-	if err := p.checkRoom(append(received, databaseIn(from.Data))...); err != nil {
+	if err := p.checkFilesFit(append(received, databaseIn(from.Data))...); err != nil {
 		return Database{}, err
 	}
 	return Replay(ctx, Source{Paths: from, Etcd: p.Programs.Etcd, Work: work})

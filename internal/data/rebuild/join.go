@@ -147,7 +147,7 @@ func writeEmptyDatabase(file string, job model.JoinJob) error {
 	}
 	db, err := bbolt.Open(staged, 0o600, nil)
 	if err == nil {
-		err = errors.Join(db.Close(), giveToEtcd(staged, job.Layout))
+		err = errors.Join(db.Close(), chownToEtcd(staged, job.Layout))
 	}
 	if err == nil && job.MemberID != "" {
 		err = os.Rename(staged, file)
@@ -167,11 +167,11 @@ func makeOwnDir(dir string, l model.DataLayout) error {
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return err
 	}
-	return errors.Join(giveToEtcd(dir, l), disk.Sync(dir), disk.Sync(parent))
+	return errors.Join(chownToEtcd(dir, l), disk.Sync(dir), disk.Sync(parent))
 }
 
-// giveToEtcd makes etcd's user the owner of a file. Only root can do so. A process that is not root already runs as etcd's user.
-func giveToEtcd(path string, l model.DataLayout) error {
+// chownToEtcd makes etcd's user the owner of a file. Only root can do so. A process that is not root already runs as etcd's user.
+func chownToEtcd(path string, l model.DataLayout) error {
 	if os.Geteuid() != 0 {
 		return nil
 	}
@@ -192,7 +192,7 @@ func writeLog(dir string, metadata []byte, job model.JoinJob) error {
 	}
 	for _, file := range segments(datadir.Paths{WAL: staged}) {
 		if err == nil {
-			err = giveToEtcd(file, job.Layout)
+			err = chownToEtcd(file, job.Layout)
 		}
 		if err == nil && job.MemberID != "" {
 			err = os.Rename(file, filepath.Join(dir, filepath.Base(file)))

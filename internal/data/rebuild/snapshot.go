@@ -67,7 +67,7 @@ func (p *Pod) copySnapshot(ctx context.Context, file string) (unalarmed bool, er
 	if err != nil {
 		return false, err
 	}
-	if err := p.checkRoom(kept); err != nil {
+	if err := p.checkFilesFit(kept); err != nil {
 		return false, err
 	}
 	name, _ := os.Readlink(kept)
@@ -134,7 +134,7 @@ func (p *Pod) receive(ctx context.Context, file string) (unalarmed bool, err err
 		return false, err
 	}
 	const killed = "the container exited while restoring the snapshot file. If the container was killed, give it more memory. Then run the command again"
-	return unalarmed, errors.Join(p.noteReceived(killed), p.checkRoom())
+	return unalarmed, errors.Join(p.noteReceived(killed), p.checkFilesFit())
 }
 
 func (p *Pod) receivedFile() string {
@@ -150,8 +150,8 @@ func (p *Pod) received() (why string, ok bool) {
 	return strings.CutPrefix(string(text), p.Job.Token+"\n")
 }
 
-// final wraps any failure after the file's arrival in ErrFinal, and stores the message for the container's next start.
-func (p *Pod) final(err error) error {
+// markFinal wraps any failure after the file's arrival in ErrFinal, and stores the message for the container's next start.
+func (p *Pod) markFinal(err error) error {
 	if _, received := p.received(); err == nil || !received {
 		return err
 	}

@@ -38,7 +38,7 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 	if err != nil && !errors.Is(err, errOnlyWAL) {
 		return restore.Found{Err: err.Error()}
 	}
-	found := restore.Found{Layout: layoutOf(root, paths), Written: written(paths)}
+	found := restore.Found{Layout: layoutOf(root, paths), Written: lastWALWrite(paths)}
 	if err != nil {
 		found.Corrupt = errOnlyWAL.Error()
 		surveyDamaged(ctx, paths, nil, &found)
@@ -52,7 +52,7 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 	if err == nil {
 		defer d.Close()
 	}
-	s, err := judge(ctx, paths, d, err)
+	s, err := checkExamined(ctx, paths, d, err)
 	locked := errors.Is(err, datadir.ErrLocked)
 	if locked {
 		s, err = peek(ctx, paths)
@@ -170,8 +170,8 @@ func segments(p datadir.Paths) []string {
 	return files
 }
 
-// written returns the time of the last write to the WAL.
-func written(p datadir.Paths) (last time.Time) {
+// lastWALWrite returns the time of the last write to the WAL.
+func lastWALWrite(p datadir.Paths) (last time.Time) {
 	for _, file := range segments(p) {
 		if info, err := os.Stat(file); err == nil && info.ModTime().After(last) {
 			last = info.ModTime()

@@ -52,7 +52,7 @@ type audit struct {
 }
 
 // Limits that keep an audit's time linear.
-const mostPossible, mostRanges = 16, 256
+const maxPossibleRevisions, maxRanges = 16, 256
 
 func (d *Data) audit(ctx context.Context, keys *keyspace) (*audit, error) {
 	a := &audit{
@@ -85,20 +85,20 @@ func (a *audit) followRevisions(index uint64, r *pb.InternalRaftRequest) {
 	}
 	for _, revision := range revisions {
 		denied, records := a.possible[revision], a.keys.Of(revision)
-		if revision > oldest && a.effectOf(r, index, revision-1, nil).makes(records) {
+		if revision > oldest && a.effectOf(r, index, revision-1, nil).canProduce(records) {
 			allow(revision-1, denied)
 			// No earlier entry can have created this revision, unless that entry is older than the run and nothing was written since.
 			if slices.ContainsFunc(records, func(r *backend.Record) bool { return a.writerOf(r) == index }) {
-				a.guessing = len(between(a.dated, a.first, index-1)) < mostPossible
+				a.guessing = len(between(a.dated, a.first, index-1)) < maxPossibleRevisions
 				break
 			}
 		}
 		if !a.effectOf(r, index, revision, nil).writes() {
 			allow(revision, denied)
-		} else if a.denial.possible(index, r.GetHeader()) {
+		} else if a.denial.isPossible(index, r.GetHeader()) {
 			allow(revision, denied+1)
 		}
-		if len(before) >= mostPossible {
+		if len(before) >= maxPossibleRevisions {
 			a.guessing = true
 			break
 		}
@@ -118,9 +118,9 @@ func (a *audit) followKeys(index uint64, r *pb.InternalRaftRequest) {
 	operations(r, func(p *pb.PutRequest) {
 		switch key := string(p.GetKey()); {
 		case a.changed[key]:
-		case gives(p, a.last(key)):
+		case canPutProduce(p, a.last(key)):
 			a.changed[key] = true
-		case a.last(key) == nil && (a.neverDeleted(key) || (hasLease(a.keys.Contents, p.GetLease()) && !a.mayBeInDeletedRange(key))):
+		case a.last(key) == nil && (a.isNeverDeleted(key) || (hasLease(a.keys.Contents, p.GetLease()) && !a.mayBeInDeletedRange(key))):
 			a.unwritten[key] = true
 		}
 	}, func(d *pb.DeleteRangeRequest) {
@@ -134,7 +134,7 @@ func (a *audit) followKeys(index uint64, r *pb.InternalRaftRequest) {
 		_, granted := a.leaseEvent(revoke.GetID(), a.first, index-1)
 		a.expired = a.expired || !granted
 	}
-	if e := a.effectOf(r, index, a.keys.Revision, a.unchanged); e.writes() && !a.denial.possible(index, r.GetHeader()) {
+	if e := a.effectOf(r, index, a.keys.Revision, a.isUnchanged); e.writes() && !a.denial.isPossible(index, r.GetHeader()) {
 		a.unapplied = index
 		for key, put := range e.changes {
 			a.undeleted[key] = a.undeleted[key] || put == nil
@@ -145,20 +145,20 @@ func (a *audit) followKeys(index uint64, r *pb.InternalRaftRequest) {
 
 func (a *audit) last(key string) *backend.Record { return a.keys.at(key, a.keys.Revision) }
 
-func (a *audit) unchanged(key string) bool {
+func (a *audit) isUnchanged(key string) bool {
 	if a.last(key) != nil {
 		return !a.changed[key]
 	}
-	return !a.expired && a.neverDeleted(key)
+	return !a.expired && a.isNeverDeleted(key)
 }
 
-// neverDeleted reports whether no visited entry can have deleted a missing key, provided that the key had no lease before.
-func (a *audit) neverDeleted(key string) bool {
+// isNeverDeleted reports whether no visited entry can have deleted a missing key, provided that the key had no lease before.
+func (a *audit) isNeverDeleted(key string) bool {
 	return !a.changed[key] && !a.leased[a.keyHash(key)] && !a.mayBeInDeletedRange(key)
 }
 
 func (a *audit) mayBeInDeletedRange(key string) bool {
-	if len(a.deleted) > mostRanges {
+	if len(a.deleted) > maxRanges {
 		return true
 	}
 	for r := range a.deleted {

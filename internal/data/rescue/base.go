@@ -91,8 +91,10 @@ func (b *Base) HasWrongContents() bool {
 // Keys counts the keys that exist at the revision of the base.
 func (b *Base) Keys() int { return len(newKeyspace(b.Contents).current()) }
 
-// flawless says that nothing is known to be wrong with the base.
-func (b *Base) flawless() bool { return b.State == Sound && b.fit.differs == "" && len(b.losses) == 0 }
+// isFlawless says that nothing is known to be wrong with the base.
+func (b *Base) isFlawless() bool {
+	return b.State == Sound && b.fit.differs == "" && len(b.losses) == 0
+}
 
 // version returns the minor version that the members had agreed on, or an empty string if they had not agreed yet.
 func (b *Base) version() string { return safety.Minor(string(b.Buckets[bucketCluster][keyVersion])) }
@@ -173,8 +175,8 @@ func (b *Base) derive(m Method, c *backend.Contents) *Base {
 	return derived
 }
 
-// judge checks that a base with intact pages is consistent with itself, the WAL and the snapshot.
-func (d *Data) judge(ctx context.Context, b *Base) (err error) {
+// checkHistory checks that a base with intact pages is consistent with itself, the WAL and the snapshot.
+func (d *Data) checkHistory(ctx context.Context, b *Base) (err error) {
 	if b.State != Sound || b.audit != nil {
 		return nil
 	}
@@ -205,7 +207,7 @@ func (d *Data) disagreement(other *backend.Contents, b *Base) string {
 	// Without a compaction in between, the later database has only added records. This shortcut avoids a second index of all keys.
 	if !slices.EqualFunc(earlier.Records, later.UpTo(earlier.Revision), (*backend.Record).Equal) {
 		keys := map[*backend.Contents]*keyspace{b.Contents: b.audit.keys, other: newKeyspace(other)}
-		what = disagreement(keys[earlier], keys[later], func(key string) bool { return logged && b.audit.neverDeleted(key) })
+		what = disagreement(keys[earlier], keys[later], func(key string) bool { return logged && b.audit.isNeverDeleted(key) })
 	}
 	if what == "" && logged {
 		return d.requests.leaseDisagreement(earlier, later)

@@ -22,8 +22,8 @@ type Deletion struct {
 	Key, End string
 }
 
-// near is how many entries may lie between two deletions of one group.
-const near = 100
+// maxGroupDistance is how many entries may lie between two deletions of one group.
+const maxGroupDistance = 100
 
 // Deletions lists the deletions in the WAL. If group is true, single keys in the same directory are merged into one row, because Kubernetes
 // deletes each object separately.
@@ -33,7 +33,7 @@ func (d *Data) Deletions(ctx context.Context, group bool) ([]Deletion, error) {
 	leased := map[int64]string{} // the common prefix of each lease's keys in the WAL
 	add := func(next Deletion) {
 		at := [2]string{next.Kind, directory(next.Key)}
-		if i, found := open[at]; found && next.Index-all[i].Last <= near {
+		if i, found := open[at]; found && next.Index-all[i].Last <= maxGroupDistance {
 			row := &all[i]
 			if row.Key != next.Key {
 				row.Kind, row.Key = strings.Replace(next.Kind, "Key", "Keys", 1), at[1]

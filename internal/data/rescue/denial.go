@@ -39,7 +39,7 @@ func newDenial(c *backend.Contents, q *requests) denial {
 	return d
 }
 
-func (d denial) possible(index uint64, by *pb.RequestHeader) bool {
+func (d denial) isPossible(index uint64, by *pb.RequestHeader) bool {
 	allowed := slices.Contains(d.roots, by.GetUsername()) && bytes.Equal(binary.BigEndian.AppendUint64(nil, by.GetAuthRevision()), d.authRevision)
 	return index <= d.until || (d.authenticates && !allowed)
 }

@@ -25,8 +25,8 @@ type effect struct {
 	undecided, mayFail bool
 }
 
-// mostVisits bounds the keys that an audit visits for ranges. Requests beyond that are undecided.
-const mostVisits = 20_000_000
+// maxVisits bounds the keys that an audit visits for ranges. Requests beyond that are undecided.
+const maxVisits = 20_000_000
 
 func (a *audit) effectOf(r *pb.InternalRaftRequest, index uint64, revision int64, known func(string) bool) *effect {
 	e := &effect{audit: a, index: index, revision: revision, known: known, changes: map[string]*pb.PutRequest{}}
@@ -39,17 +39,17 @@ func (a *audit) effectOf(r *pb.InternalRaftRequest, index uint64, revision int64
 			}
 		}
 	}
-	maps.DeleteFunc(e.changes, func(key string, _ *pb.PutRequest) bool { return !e.knows(key) })
+	maps.DeleteFunc(e.changes, func(key string, _ *pb.PutRequest) bool { return !e.isKnown(key) })
 	return e
 }
 
-func (e *effect) knows(key string) bool { return e.known == nil || e.known(key) }
+func (e *effect) isKnown(key string) bool { return e.known == nil || e.known(key) }
 
 // existing returns the keys of a range before the request.
 func (e *effect) existing(r keyRange) (all []*backend.Record) {
 	keys := e.keys.in(r)
 	if r.end != "" {
-		if e.visits += len(keys); e.visits > mostVisits {
+		if e.visits += len(keys); e.visits > maxVisits {
 			e.undecided = true
 			return nil
 		}
@@ -67,7 +67,7 @@ func (e *effect) apply(put *pb.PutRequest, del *pb.DeleteRangeRequest, txn *pb.T
 	case put != nil:
 		key := string(put.GetKey())
 		e.changes[key] = put
-		noKey := (put.GetIgnoreValue() || put.GetIgnoreLease()) && (!e.knows(key) || e.keys.at(key, e.revision) == nil)
+		noKey := (put.GetIgnoreValue() || put.GetIgnoreLease()) && (!e.isKnown(key) || e.keys.at(key, e.revision) == nil)
 		noLease := put.GetLease() != 0 && !e.hadLease(put.GetLease(), e.index)
 		e.mayFail = e.mayFail || noKey || noLease
 	case del != nil:
@@ -80,7 +80,7 @@ func (e *effect) apply(put *pb.PutRequest, del *pb.DeleteRangeRequest, txn *pb.T
 		}
 	case txn != nil:
 		branch := txn.GetSuccess()
-		if slices.ContainsFunc(txn.GetCompare(), func(c *pb.Compare) bool { return !e.holds(c) }) {
+		if slices.ContainsFunc(txn.GetCompare(), func(c *pb.Compare) bool { return !e.isMet(c) }) {
 			branch = txn.GetFailure()
 		}
 		for _, op := range branch {
@@ -90,21 +90,21 @@ func (e *effect) apply(put *pb.PutRequest, del *pb.DeleteRangeRequest, txn *pb.T
 	}
 }
 
-// holds evaluates a comparison. etcd does so before any operation, also in nested transactions.
-func (e *effect) holds(c *pb.Compare) bool {
+// isMet evaluates a comparison. etcd does so before any operation, also in nested transactions.
+func (e *effect) isMet(c *pb.Compare) bool {
 	r := keyRange{string(c.GetKey()), string(c.GetRangeEnd())}
-	if !e.knows(r.key) || (e.known != nil && r.end != "") {
+	if !e.isKnown(r.key) || (e.known != nil && r.end != "") {
 		e.undecided = true
 		return false
 	}
 	found := e.existing(r)
 	if len(found) == 0 {
-		return c.GetTarget() != pb.Compare_VALUE && e.holdsFor(c, &backend.Record{})
+		return c.GetTarget() != pb.Compare_VALUE && e.isMetBy(c, &backend.Record{})
 	}
-	return !slices.ContainsFunc(found, func(kv *backend.Record) bool { return !e.holdsFor(c, kv) })
+	return !slices.ContainsFunc(found, func(kv *backend.Record) bool { return !e.isMetBy(c, kv) })
 }
 
-func (e *effect) holdsFor(c *pb.Compare, kv *backend.Record) bool {
+func (e *effect) isMetBy(c *pb.Compare, kv *backend.Record) bool {
 	order := 0
 	switch c.GetTarget() {
 	case pb.Compare_VERSION:
@@ -135,19 +135,19 @@ func (e *effect) holdsFor(c *pb.Compare, kv *backend.Record) bool {
 // writes reports whether the request creates a revision, unless the request is denied.
 func (e *effect) writes() bool { return len(e.changes) > 0 && !e.undecided && !e.mayFail }
 
-// makes reports whether the request may have created the records of a revision.
-func (e *effect) makes(records []*backend.Record) bool {
+// canProduce reports whether the request may have created the records of a revision.
+func (e *effect) canProduce(records []*backend.Record) bool {
 	left := map[string]*backend.Record{}
 	for _, r := range records {
 		left[r.Key] = r
 	}
 	same := maps.EqualFunc(e.changes, left, func(put *pb.PutRequest, r *backend.Record) bool {
-		return (put == nil && r.Tombstone) || (put != nil && gives(put, r))
+		return (put == nil && r.Tombstone) || (put != nil && canPutProduce(put, r))
 	})
 	return len(records) > 0 && (same || e.undecided)
 }
 
-// gives reports whether a put may have created a record of its key.
-func gives(put *pb.PutRequest, r *backend.Record) bool {
+// canPutProduce reports whether a put may have created a record of its key.
+func canPutProduce(put *pb.PutRequest, r *backend.Record) bool {
 	return r != nil && !r.Tombstone && (put.GetIgnoreValue() || backend.Sum(put.GetValue()) == r.Value)
 }

@@ -174,18 +174,18 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	if d.requests, err = readRequests(ctx, d.Log); err != nil {
 		return err
 	}
-	d.askEtcdsReader(ctx)
-	if d.fromBeginning() {
+	d.checkStartable(ctx)
+	if d.hasCompleteHistory() {
 		d.Bases = append(d.Bases, &Base{Kind: Nothing, State: Sound, Contents: &backend.Contents{Facts: backend.Facts{Revision: 1}}, fit: fit{proven: true}})
 	}
 	for _, b := range slices.Backward(d.Bases) { // the snapshot first
 		if b.Kind == Nothing {
 			continue
 		}
-		if err := d.judge(ctx, b); err != nil {
+		if err := d.checkHistory(ctx, b); err != nil {
 			return err
 		}
-		if b.Kind == Snapshot && b.flawless() {
+		if b.Kind == Snapshot && b.isFlawless() {
 			d.snapshot = b
 		}
 	}
@@ -193,9 +193,9 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	return cmp.Or(d.recoverOwn(ctx, s.Scan), ctx.Err())
 }
 
-// askEtcdsReader finds problems that prevent etcd from starting although each part is intact, such as a database that is older than the
+// checkStartable finds problems that prevent etcd from starting although each part is intact, such as a database that is older than the
 // WAL's last snapshot.
-func (d *Data) askEtcdsReader(ctx context.Context) {
+func (d *Data) checkStartable(ctx context.Context) {
 	if d.Bases[0].State != Sound || len(d.Log.Damage) > 0 {
 		return
 	}
@@ -233,14 +233,14 @@ func linkAsMember(member string) (dir string, err error) {
 	return dir, os.Symlink(member, filepath.Join(dir, "member"))
 }
 
-// fromBeginning reports whether the WAL contains everything that the cluster has ever written.
-func (d *Data) fromBeginning() bool {
-	return d.Log.Around(0).Last > 0 && !d.Log.Restored() && !d.requests.earlier && !d.seeded()
+// hasCompleteHistory reports whether the WAL contains everything that the cluster has ever written.
+func (d *Data) hasCompleteHistory() bool {
+	return d.Log.Around(0).Last > 0 && !d.Log.Restored() && !d.requests.earlier && !d.isSeeded()
 }
 
-// seeded reports whether the WAL was started on a database that already had keys, for example after the previous WAL was deleted. Such a
+// isSeeded reports whether the WAL was started on a database that already had keys, for example after the previous WAL was deleted. Such a
 // database begins with keys that no entry names. If the WAL has any writes, the database ends with a key from the WAL.
-func (d *Data) seeded() bool {
+func (d *Data) isSeeded() bool {
 	records := d.Bases[0].Records
 	if len(records) == 0 {
 		return false

@@ -70,7 +70,7 @@ func (d *Data) compare(b, snapshot *Base) fit {
 		c.related, saved = snapshot.fit.proven, snapshot.Contents
 	}
 	c.walk(b.Records, saved)
-	whole := first == 1 && d.fromBeginning()
+	whole := first == 1 && d.hasCompleteHistory()
 	c.endRun(whole)
 	c.other = c.wrong > 0 && c.wrong >= c.matched+c.confirmed
 	c.proven = c.matched > 0 || (whole && c.values == 0 && len(between(c.writes, 1, index)) == 0)

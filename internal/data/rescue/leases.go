@@ -58,7 +58,7 @@ func (a *audit) hadLease(id int64, index uint64) bool {
 		return true
 	}
 	e, _ := a.leaseEvent(id, a.first, index-1)
-	return e.granted && !a.denial.possible(e.index, e.by)
+	return e.granted && !a.denial.isPossible(e.index, e.by)
 }
 
 // leaseFlaw describes how the leases contradict the WAL. It returns an empty string if they are consistent.
@@ -70,7 +70,7 @@ func (a *audit) leaseFlaw() string {
 			continue
 		}
 		e, found := a.leaseEvent(id, a.first, a.keys.ConsistentIndex)
-		if found && e.granted != hasLease(a.keys.Contents, id) && !a.denial.possible(e.index, e.by) {
+		if found && e.granted != hasLease(a.keys.Contents, id) && !a.denial.isPossible(e.index, e.by) {
 			return fmt.Sprintf("the state of lease %x contradicts entry %d of the WAL", id, e.index)
 		}
 	}

@@ -20,7 +20,7 @@ func (p *Plan) addLoss(format string, args ...any) {
 func (p *Plan) findLosses(wanted uint64, toEnd bool) {
 	d, b := p.data, p.Base
 	p.findLossesOfBase()
-	if b.flawless() && toEnd && d.servedDamaged() {
+	if b.isFlawless() && toEnd && d.mayHaveServedDamaged() {
 		p.addLoss("etcd may have served clients from the damaged database. Their transactions may have a different result on the repaired database.")
 	}
 	if !b.fit.other && p.Last < wanted {
@@ -51,7 +51,7 @@ func (p *Plan) findLossesOfBase() {
 	if p.AffectedKeys = b.affectedKeys; len(p.AffectedKeys) > 0 {
 		p.addLoss("According to the WAL, at least %s may be missing or old: %s.", plural.Of(len(p.AffectedKeys), "key"), keysText(p.AffectedKeys))
 	}
-	if n := len(between(p.data.requests.conditional, b.ConsistentIndex+1, p.Last)); n > 0 && !b.flawless() {
+	if n := len(between(p.data.requests.conditional, b.ConsistentIndex+1, p.Last)); n > 0 && !b.isFlawless() {
 		p.addLoss("etcd repeats %s from the WAL on this data. A transaction that compares a missing or old key may not repeat its original write.",
 			plural.Of(n, "transaction"))
 	}
@@ -75,7 +75,7 @@ func (p *Plan) findLossesAtEnd(lastLogged uint64) {
 	newer := d.databaseAfter(end)
 	if newer != nil {
 		state := ""
-		if !newer.flawless() {
+		if !newer.isFlawless() {
 			state = ", but is damaged"
 		}
 		p.addLoss("At least the writes of entries %d to %d are lost. The database %s had applied those entries%s.", end+1, newer.lastApplied(), newer.Path, state)
@@ -86,7 +86,7 @@ func (p *Plan) findLossesAtEnd(lastLogged uint64) {
 	case len(d.Log.Files) == 0:
 		p.isEndLost = true
 		p.addLoss("There is no WAL in %s, so any writes after entry %d are lost. If the WAL is elsewhere, name its directory with --wal-dir.", d.WAL, end)
-	case d.Log.EndLost, d.Log.Torn && d.droppedWrites(), p.Last > lastLogged && !mayBeAhead:
+	case d.Log.EndLost, d.Log.Torn && d.hasDroppedWrites(), p.Last > lastLogged && !mayBeAhead:
 		p.isEndLost = true
 		p.addLoss("The end of the WAL is lost, so any writes after entry %d are lost.", end)
 	case newer == nil && p.Last >= lastLogged:

@@ -12,7 +12,7 @@ import (
 
 // partlyReadable returns the commits from which addReadable can get more than the member's database gives as it is.
 func (d *Data) partlyReadable(commits []*Base) []*Base {
-	if own := d.Bases[0]; own.flawless() || own.fit.wrong > 0 || own.fit.other {
+	if own := d.Bases[0]; own.isFlawless() || own.fit.wrong > 0 || own.fit.other {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(commits), func(b *Base) bool { return b.ConsistentIndex == 0 })

@@ -51,7 +51,7 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 	var plans []*Plan
 	var reasons []string
 	for _, b := range d.Bases {
-		why := d.unusable(b, before)
+		why := d.whyUnusable(b, before)
 		switch {
 		case why == "" && b.replaced, b.Method == Salvaged && !d.Salvage:
 		case why == "":
@@ -63,14 +63,14 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 		}
 	}
 	if len(plans) == 0 {
-		return nil, failure.Refusef("there is no database to apply the WAL to: %s. %s", strings.Join(reasons, "; "), d.wayOut(before))
+		return nil, failure.Refusef("there is no database to apply the WAL to: %s. %s", strings.Join(reasons, "; "), d.adviseWithoutBase(before))
 	}
 	best := slices.MaxFunc(plans, better)
 	if best.Replays() && best.Version != "" && semver.Compare("v"+best.Version, "v"+oldestVersion) < 0 {
 		return nil, failure.Refusef("the data was written by etcd %s, and rescue needs %s or later. Restore a snapshot, or use another member's data", best.Version, oldestVersion)
 	}
 	for _, b := range d.Bases {
-		switch why := d.unusable(b, before); {
+		switch why := d.whyUnusable(b, before); {
 		case b.Kind == Snapshot && why != "":
 			best.addDoubt("The snapshot is not used, because %s.", why)
 		case b.isReceived && b.fit.other && b != best.Base:
@@ -84,7 +84,7 @@ func (d *Data) Plan(before uint64) (*Plan, error) {
 // PlanFromSnapshot is like Plan, but uses only the source's snapshot as the base.
 func (d *Data) PlanFromSnapshot() (*Plan, error) {
 	b := d.Bases[slices.IndexFunc(d.Bases, func(b *Base) bool { return b.Kind == Snapshot })]
-	if why := d.unusable(b, 0); why != "" {
+	if why := d.whyUnusable(b, 0); why != "" {
 		return nil, failure.Refusef("%s", strings.ReplaceAll(why, b.Name(), "the snapshot"))
 	}
 	return d.planFrom(b, 0), nil
@@ -107,7 +107,7 @@ func better(a, b *Plan) int {
 		prefer(func(p *Plan) bool { return p.Base.Method == Salvaged }), // Only a candidate on request.
 		prefer(func(p *Plan) bool { return !p.Base.fit.other }),
 		cmp.Compare(a.Last, b.Last),
-		prefer(func(p *Plan) bool { return p.Base.flawless() }),
+		prefer(func(p *Plan) bool { return p.Base.isFlawless() }),
 		prefer(func(p *Plan) bool { return p.Base.fit.proven }),
 		prefer(func(p *Plan) bool { return !p.Replays() && len(p.Base.Unchecked()) == 0 }), // Just as reliable, and needs no etcd.
 		prefer(func(p *Plan) bool { return p.Base.hasChecksum() }),
@@ -117,9 +117,9 @@ func better(a, b *Plan) int {
 	)
 }
 
-// unusable returns the reason why a base cannot be used, or an empty string. The member's own database is useful even without the WAL. A
+// whyUnusable returns the reason why a base cannot be used, or an empty string. The member's own database is useful even without the WAL. A
 // snapshot is not, because the user can restore the snapshot directly.
-func (d *Data) unusable(b *Base, before uint64) string {
+func (d *Data) whyUnusable(b *Base, before uint64) string {
 	index := b.ConsistentIndex
 	switch run := d.Log.Around(index); {
 	case b.State == Missing:
@@ -147,14 +147,14 @@ func (d *Data) unusable(b *Base, before uint64) string {
 	return ""
 }
 
-// wayOut advises what to do if there is no usable base.
-func (d *Data) wayOut(before uint64) string {
+// adviseWithoutBase advises what to do if there is no usable base.
+func (d *Data) adviseWithoutBase(before uint64) string {
 	runs := d.Log.Runs()
 	if len(runs) == 0 {
 		return "The WAL has no entries either. Restore a snapshot directly, or use another member's data"
 	}
 	restored := ""
-	if d.Log.Around(0).Last > 0 && !d.fromBeginning() {
+	if d.Log.Around(0).Last > 0 && !d.hasCompleteHistory() {
 		restored = "The cluster was restored, so the WAL lacks the keys that the cluster began with. No snapshot from before that restore matches the WAL. "
 	}
 	if before > 0 {

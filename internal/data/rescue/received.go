@@ -59,7 +59,7 @@ func (d *Data) checkReceived() {
 			b.fit.other = true
 			b.fit.differs = fmt.Sprintf("its entry %d is of term %d, but the WAL has reached term %d at entry %d", b.ConsistentIndex, b.ConsistentTerm, term, committed)
 		}
-		if !b.flawless() || !own.flawless() {
+		if !b.isFlawless() || !own.isFlawless() {
 			continue
 		}
 		if what := d.disagreement(own.Contents, b); what != "" {
@@ -81,7 +81,7 @@ func (b *Base) lastApplied() uint64 {
 func (d *Data) databaseAfter(index uint64) (newest *Base) {
 	for _, b := range d.Bases {
 		// Free pages can have a commit from before a restore, so a recovered commit counts only if it shares writes with the WAL.
-		isEvidence := b.Method == "" || (b.flawless() && b.fit.proven)
+		isEvidence := b.Method == "" || (b.isFlawless() && b.fit.proven)
 		if b.Kind == Database && !b.fit.other && isEvidence && b.lastApplied() > index {
 			newest, index = b, b.lastApplied()
 		}

@@ -10,8 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
 )
 
-// mostRoots is the maximum number of scanned root pages that are tried.
-const mostRoots = 4
+// maxRoots is the maximum number of scanned root pages that are tried.
+const maxRoots = 4
 
 // recoverOwn adds the bases that can be recovered from the member's database, unless all evidence shows that the database is intact. bbolt
 // writes a commit to free pages, so the previous commit stays complete until etcd writes again.
@@ -35,8 +35,8 @@ func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 		return err
 	}
 	isBetterThanPieces := func(b *Base) bool {
-		isWhole := found || (b.flawless() && d.reaches(b) >= d.Log.Last())
-		return isWhole && !b.replaced && d.unusable(b, 0) == "" && !d.isOwnFarAhead(b)
+		isWhole := found || (b.isFlawless() && d.lastReachable(b) >= d.Log.Last())
+		return isWhole && !b.replaced && d.whyUnusable(b, 0) == "" && !d.isOwnFarAhead(b)
 	}
 	if slices.ContainsFunc(d.Bases, isBetterThanPieces) {
 		return nil
@@ -61,7 +61,7 @@ func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 		return d.addReadable(ctx, commits, runs)
 	}
 	var scanned []*Base
-	for _, root := range roots[:min(len(roots), mostRoots)] {
+	for _, root := range roots[:min(len(roots), maxRoots)] {
 		scanned = append(scanned, own.derive(NewestRoot, own.reader.Read(root)))
 	}
 	if own.pages == nil {
@@ -77,7 +77,7 @@ func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 // writes, so more than a tenth of the records must be newer than that result, and they must outnumber the damaged revisions.
 func (d *Data) isOwnFarAhead(b *Base) bool {
 	own := d.Bases[0]
-	reached := b.Revision + int64(len(between(d.requests.writes, b.ConsistentIndex+1, d.reaches(b))))
+	reached := b.Revision + int64(len(between(d.requests.writes, b.ConsistentIndex+1, d.lastReachable(b))))
 	newer := len(own.Records) - len(own.UpTo(reached))
 	var damaged int64
 	for _, hole := range own.Holes {
@@ -101,8 +101,8 @@ func (d *Data) unloggedAfter(b *Base) int64 {
 	return 0
 }
 
-// reaches returns the last entry to which the WAL continues a base.
-func (d *Data) reaches(b *Base) uint64 { return d.Log.Around(b.ConsistentIndex).Last }
+// lastReachable returns the last entry to which the WAL continues a base.
+func (d *Data) lastReachable(b *Base) uint64 { return d.Log.Around(b.ConsistentIndex).Last }
 
 // recoverWhole looks for a base without a flaw in a file's last two commits.
 func (d *Data) recoverWhole(ctx context.Context, commits []*Base) (found bool, err error) {
@@ -110,32 +110,32 @@ func (d *Data) recoverWhole(ctx context.Context, commits []*Base) (found bool, e
 		return false, nil
 	}
 	own, last := d.Bases[0], commits[0]
-	if err := d.judge(ctx, last); err != nil {
+	if err := d.checkHistory(ctx, last); err != nil {
 		return false, err
 	}
-	if last.flawless() && last.ConsistentIndex > 0 {
+	if last.isFlawless() && last.ConsistentIndex > 0 {
 		if last != own {
 			d.Bases = append(d.Bases, last)
 		}
 		// A commit that is older than the WAL may have a stale root page.
-		if d.reaches(last) >= d.Log.Last() {
+		if d.lastReachable(last) >= d.Log.Last() {
 			return true, d.crossCheck(ctx, last, commits[len(commits)-1])
 		}
 	}
 	take := func(b *Base) bool {
 		// If no WAL continues the last commit, the previous commit is nearly as recent.
 		continued := d.Log.Term(last.ConsistentIndex) != 0
-		if !b.flawless() || (continued && d.reaches(b) < d.reaches(last)) {
+		if !b.isFlawless() || (continued && d.lastReachable(b) < d.lastReachable(last)) {
 			return false
 		}
 		if continued && own.State == Sound && d.unloggedAfter(b) > 0 {
 			return false // The WAL lacks the writes, not the database.
 		}
-		d.Bases, own.replaced = append(d.Bases, b), !own.flawless()
-		return continued || b.ConsistentIndex >= last.ConsistentIndex || !last.flawless()
+		d.Bases, own.replaced = append(d.Bases, b), !own.isFlawless()
+		return continued || b.ConsistentIndex >= last.ConsistentIndex || !last.isFlawless()
 	}
 	for _, previous := range commits[1:] {
-		if err := d.judge(ctx, previous); err != nil || take(previous) {
+		if err := d.checkHistory(ctx, previous); err != nil || take(previous) {
 			return true, err
 		}
 	}
@@ -167,7 +167,7 @@ func (d *Data) crossCheck(ctx context.Context, last, previous *Base) error {
 		return nil
 	}
 	// A flaw in the previous commit is not damage, because an interrupted commit may have begun to reuse its pages.
-	if err := d.judge(ctx, previous); err != nil || !previous.flawless() {
+	if err := d.checkHistory(ctx, previous); err != nil || !previous.isFlawless() {
 		return err
 	}
 	if what != "" {
@@ -175,7 +175,7 @@ func (d *Data) crossCheck(ctx context.Context, last, previous *Base) error {
 		previous.losses = []string{"The last two commits of the database differ in " + what + ", and perhaps in more. Nothing shows which is right."}
 	}
 	// Starting from the previous commit lets etcd itself decide about the last writes.
-	if d.reaches(previous) >= d.reaches(last) {
+	if d.lastReachable(previous) >= d.lastReachable(last) {
 		d.Bases, last.replaced = append(d.Bases, previous), what != "" || previous.audit.excused < last.audit.excused || previous.audit.gaveUp < last.audit.gaveUp
 	}
 	return nil
@@ -184,7 +184,7 @@ func (d *Data) crossCheck(ctx context.Context, last, previous *Base) error {
 // rewind drops the revisions of a commit from the first damaged one on, so that the WAL recreates them. It returns nil if that is
 // impossible, or if the result might be wrong.
 func (d *Data) rewind(ctx context.Context, b *Base) (*Base, error) {
-	if len(b.Incomplete) > 0 || b.ConsistentIndex == 0 || b.flawless() {
+	if len(b.Incomplete) > 0 || b.ConsistentIndex == 0 || b.isFlawless() {
 		return nil, nil
 	}
 	a, err := d.audit(ctx, newKeyspace(b.Contents))
@@ -218,7 +218,7 @@ func (d *Data) rewind(ctx context.Context, b *Base) (*Base, error) {
 			return nil, nil
 		}
 		rewound := b.derive(Rewound, c)
-		if err := d.judge(ctx, rewound); err != nil || rewound.audit.misfit == 0 {
+		if err := d.checkHistory(ctx, rewound); err != nil || rewound.audit.misfit == 0 {
 			return rewound, err
 		}
 		index = rewound.audit.misfit - 1

@@ -19,10 +19,10 @@ func (d *Data) Salvaged() int {
 // salvageGain counts the salvaged keys that the result of a plan lacks, or has in an older version.
 func (d *Data) salvageGain(p *Plan, before uint64) (gain int) {
 	salvaged := d.salvagedBase()
-	if salvaged == nil || salvaged == p.Base || len(p.Losses) == 0 || d.unusable(salvaged, before) != "" {
+	if salvaged == nil || salvaged == p.Base || len(p.Losses) == 0 || d.whyUnusable(salvaged, before) != "" {
 		return 0
 	}
-	if p.Base.flawless() && p.Last >= d.reaches(salvaged) {
+	if p.Base.isFlawless() && p.Last >= d.lastReachable(salvaged) {
 		return 0
 	}
 	records := salvaged.Records

@@ -56,7 +56,7 @@ func (b *Base) Unchecked() (all []string) {
 	if b.hasChecksum() {
 		return nil
 	}
-	if !b.flawless() {
+	if !b.isFlawless() {
 		return []string{"A database has no checksums, so changed bytes in other values would go unnoticed."}
 	}
 	if n := b.fit.values - b.fit.matched - b.fit.confirmed; n > 0 {
@@ -75,15 +75,15 @@ func (b *Base) Unchecked() (all []string) {
 	return all
 }
 
-// droppedWrites reports whether the disk has lost writes to the database. The disk may then have lost writes to the WAL, too.
-func (d *Data) droppedWrites() bool {
+// hasDroppedWrites reports whether the disk has lost writes to the database. The disk may then have lost writes to the WAL, too.
+func (d *Data) hasDroppedWrites() bool {
 	own := d.Bases[0]
 	return own.State == Corrupt || own.fit.differs != "" || d.NoStart != ""
 }
 
-// servedDamaged reports whether etcd may have started with a database that lacks writes, and then accepted new writes. Each start begins a
+// mayHaveServedDamaged reports whether etcd may have started with a database that lacks writes, and then accepted new writes. Each start begins a
 // new term.
-func (d *Data) servedDamaged() bool {
+func (d *Data) mayHaveServedDamaged() bool {
 	own := d.Bases[0]
 	if own.audit == nil || own.fit.wrong > 0 || own.fit.other {
 		return false

@@ -36,14 +36,14 @@ const (
 // sector size.
 func HasChecksum(size int64) bool { return size%512 != 0 }
 
-func pagesAndChecksum(size int64) bool {
+func isSnapshotSize(size int64) bool {
 	return size > smallestPage && size%smallestPage == sha256.Size
 }
 
 // Likely reports whether a file may be a snapshot, based only on its name and size.
 func Likely(name string, size int64) bool {
 	ending := filepath.Ext(name)
-	return slices.Contains([]string{".db", ".zip", ".snapshot"}, ending) || (pagesAndChecksum(size) && ending != ".part")
+	return slices.Contains([]string{".db", ".zip", ".snapshot"}, ending) || (isSnapshotSize(size) && ending != ".part")
 }
 
 // Unpack returns the file itself if the file is a snapshot or a database, even a damaged one. For a zip archive, Unpack returns a new file
@@ -71,14 +71,14 @@ func Unpack(ctx context.Context, file, dir string) (string, error) {
 			err = &datadir.CorruptError{Part: datadir.PartDatabase, Path: file, Detail: "the zip archive was cut off or changed: " + err.Error()}
 		}
 		return unpacked, err
-	case beginsDatabase(head), pagesAndChecksum(info.Size()):
+	case isDatabaseHeader(head), isSnapshotSize(info.Size()):
 		return file, nil
 	}
 	return "", fmt.Errorf("%w. The file is neither a snapshot of etcd nor a zip archive of a snapshot. If the file is compressed or encrypted, unpack it first", ErrFormat)
 }
 
-// beginsDatabase also returns true for zeros, which indicate damage rather than another format.
-func beginsDatabase(head []byte) bool {
+// isDatabaseHeader also returns true for zeros, which indicate damage rather than another format.
+func isDatabaseHeader(head []byte) bool {
 	for page := 0; page <= largestPage; page += smallestPage {
 		if binary.NativeEndian.Uint32(head[page+magicOffset:]) == magic {
 			return true
@@ -113,7 +113,7 @@ func unzip(ctx context.Context, from io.ReaderAt, size int64, dir string) (strin
 	if err != nil {
 		return "", err
 	}
-	if !beginsDatabase(head) {
+	if !isDatabaseHeader(head) {
 		return "", fmt.Errorf("%w: %.100q in the zip archive is not a snapshot of etcd. Specify another file", ErrFormat, files[0].Name)
 	}
 	to, err := os.CreateTemp(dir, "etcdmember-unzipped-*.db")

@@ -23,8 +23,8 @@ const (
 	noteKeys, noteOrigin = "Etcd-Keys", "Etcd-Origin"
 	// abandonedAfter is the age after which an unfinished upload cannot belong to a running Job.
 	abandonedAfter = 2 * time.Hour
-	// undoWithin is the timeout for cleaning up after a failed upload.
-	undoWithin = 15 * time.Second
+	// cleanupTimeout is the timeout for cleaning up after a failed upload.
+	cleanupTimeout = 15 * time.Second
 	// parallelRequests limits the concurrent reads of metadata, which need one request for each object.
 	parallelRequests = 4
 )
@@ -52,13 +52,13 @@ func (b *inBucket) publish(ctx context.Context, file, name string, has contents)
 			return name, nil
 		}
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoWithin)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 	defer cancel()
 	if !uploaded {
 		_ = b.AbortUploads(ctx, func(upload string) bool { return upload == name }) // If this fails, tidy cleans up later.
 		return "", err
 	}
-	if unreachable(err) == nil {
+	if onlyTransferError(err) == nil {
 		err = errors.New("the server has returned other data than was sent")
 	}
 	if failed := b.Remove(ctx, name); failed != nil {
@@ -139,7 +139,7 @@ func (b *inBucket) remove(ctx context.Context, name string) error { return b.Rem
 
 func (b *inBucket) tidy(ctx context.Context, cluster string) error {
 	return b.AbortUploads(ctx, func(name string) bool {
-		s := named(name, 0)
+		s := parseFileName(name, 0)
 		return s.Cluster == cluster && time.Since(s.Time) > abandonedAfter
 	})
 }

@@ -88,7 +88,7 @@ func (s Selection) Read(ctx context.Context, verify bool) ([]Snapshot, error) {
 	if s.file == "" {
 		all = among(files, s.cluster)
 	} else if i := slices.IndexFunc(files, func(f bucket.Object) bool { return f.Name == s.file }); i >= 0 {
-		all = []Snapshot{named(s.file, files[i].Size)}
+		all = []Snapshot{parseFileName(s.file, files[i].Size)}
 	}
 	_ = s.in.addOrigins(ctx, all) // Origins are optional, so permission to list is enough.
 	return all, ctx.Err()
@@ -99,14 +99,14 @@ var errNone = errors.New("there is no snapshot")
 // newest returns the selected file, or the cluster's newest snapshot and the earlier ones. If an earlier snapshot may be better,
 // last.Message gives the reason.
 func (s Selection) newest(ctx context.Context) (last Snapshot, earlier []Snapshot, err error) {
-	own := []Snapshot{named(s.file, 0)}
+	own := []Snapshot{parseFileName(s.file, 0)}
 	if s.file == "" {
 		all, err := list(ctx, s.in, "")
 		if err != nil {
 			return last, nil, err
 		}
 		if own = slices.DeleteFunc(slices.Clone(all), func(o Snapshot) bool { return o.Cluster != s.cluster || o.Cluster == "" }); len(own) == 0 {
-			return last, nil, s.none(all)
+			return last, nil, s.notFoundError(all)
 		}
 	}
 	if err := s.in.addOrigins(ctx, own); err != nil {
@@ -117,7 +117,7 @@ func (s Selection) newest(ctx context.Context) (last Snapshot, earlier []Snapsho
 			"The newest snapshots of these clusters are %s. Specify the snapshot to use, as in --from …/FILE, and give each cluster its own directory", len(each), s.cluster, plural.Enumerate(each))
 	}
 	last = own[len(own)-1]
-	if last.Message, err = doubt(ctx, s.in, own); last.Message != "" {
+	if last.Message, err = whyEarlierIsBetter(ctx, s.in, own); last.Message != "" {
 		last.Message += ". Specify the file to restore, as in --from …/FILE. If the keys were deleted on purpose, delete or move the earlier snapshots"
 	}
 	return last, own[:len(own)-1], err
@@ -140,8 +140,8 @@ func newestOfEachOrigin(all []Snapshot) (each []string) {
 	return each
 }
 
-// none returns the error for a missing snapshot, and names some snapshots that exist instead.
-func (s Selection) none(others []Snapshot) error {
+// notFoundError returns the error for a missing snapshot, and names some snapshots that exist instead.
+func (s Selection) notFoundError(others []Snapshot) error {
 	const shown = 3
 	var names []string
 	for _, o := range others[max(0, len(others)-shown):] {
@@ -174,7 +174,7 @@ func (s Selection) Fetch(ctx context.Context, chosen func(Snapshot)) (string, er
 	}
 	// The restore also checks the snapshot and reports all other errors, but cannot suggest an earlier snapshot.
 	if damage := damageIn(verifyFile(ctx, file, &last)); damage != "" {
-		return "", fmt.Errorf("the newest snapshot, %s, is damaged: %s%s", last.Name, damage, s.soundBefore(ctx, earlier))
+		return "", fmt.Errorf("the newest snapshot, %s, is damaged: %s%s", last.Name, damage, s.suggestEarlier(ctx, earlier))
 	}
 	return file, nil
 }
@@ -192,7 +192,7 @@ func (s Selection) verify(ctx context.Context) (Snapshot, error) {
 	case errors.Is(err, errNone), errors.Is(err, fs.ErrNotExist):
 		last.State, last.Message = v1alpha1.RestoreDataLost, err.Error()
 	case damage != "":
-		last.State, last.Message = v1alpha1.RestoreDataCorrupt, damage+s.soundBefore(ctx, earlier)
+		last.State, last.Message = v1alpha1.RestoreDataCorrupt, damage+s.suggestEarlier(ctx, earlier)
 	default:
 		return last, err
 	}
@@ -210,8 +210,8 @@ func damageIn(err error) string {
 	return ""
 }
 
-// soundBefore returns the end of the message about a damaged snapshot. The text names the newest earlier snapshot that is intact.
-func (s Selection) soundBefore(ctx context.Context, earlier []Snapshot) string {
+// suggestEarlier returns the end of the message about a damaged snapshot. The text names the newest earlier snapshot that is intact.
+func (s Selection) suggestEarlier(ctx context.Context, earlier []Snapshot) string {
 	const mostDownloads = 5
 	if len(earlier) == 0 {
 		return ""

@@ -50,8 +50,8 @@ func fileName(cluster string, at time.Time, revision int64) string {
 	return fmt.Sprintf("%s-%s-r%d.db", cluster, at.UTC().Format(timeFormat), revision)
 }
 
-// named describes a snapshot by its file name.
-func named(name string, size int64) Snapshot {
+// parseFileName describes a snapshot by its file name.
+func parseFileName(name string, size int64) Snapshot {
 	s := Snapshot{Name: name, Size: size}
 	if m := saved.FindStringSubmatch(name); m != nil {
 		s.Cluster = m[1]
@@ -72,7 +72,7 @@ func list(ctx context.Context, in store, cluster string) ([]Snapshot, error) {
 
 func among(files []bucket.Object, cluster string) (all []Snapshot) {
 	for _, f := range files {
-		if s := named(f.Name, f.Size); snapfile.Likely(f.Name, f.Size) && (cluster == "" || s.Cluster == cluster) {
+		if s := parseFileName(f.Name, f.Size); snapfile.Likely(f.Name, f.Size) && (cluster == "" || s.Cluster == cluster) {
 			all = append(all, s)
 		}
 	}
@@ -82,9 +82,9 @@ func among(files []bucket.Object, cluster string) (all []Snapshot) {
 	return all
 }
 
-// doubt returns the reason why an earlier snapshot of a cluster may be better than the newest. It returns an empty string if there is no
+// whyEarlierIsBetter returns the reason why an earlier snapshot of a cluster may be better than the newest. It returns an empty string if there is no
 // such reason.
-func doubt(ctx context.Context, in store, all []Snapshot) (string, error) {
+func whyEarlierIsBetter(ctx context.Context, in store, all []Snapshot) (string, error) {
 	last, largest := all[len(all)-1], all[len(all)-1]
 	for _, s := range slices.Backward(all) {
 		// Revisions fall only if a cluster loses data or is created again.
@@ -104,11 +104,11 @@ func doubt(ctx context.Context, in store, all []Snapshot) (string, error) {
 		}
 		keys, err := count()
 		if err != nil {
-			return "", unreachable(err) // Damage is reported when the snapshot is read.
+			return "", onlyTransferError(err) // Damage is reported when the snapshot is read.
 		}
-		is, err := fuller(ctx, in, better, keys)
+		is, err := hasTwiceTheKeys(ctx, in, better, keys)
 		if err != nil {
-			is, err = keys == 0, unreachable(err) // The file may belong to another user.
+			is, err = keys == 0, onlyTransferError(err) // The file may belong to another user.
 		}
 		if is || err != nil {
 			return fmt.Sprintf("the newest snapshot, %s, has less than half the keys of %s, so the cluster may have started empty in between", last.Name, better), err
@@ -127,7 +127,7 @@ const (
 // deleteOld keeps the newest keep snapshots up to the one just saved, and deletes the older ones. If keep is 0, all are kept. Snapshots
 // that are or were better than the newest, and snapshots of another cluster, are kept with a warning.
 func deleteOld(ctx context.Context, in store, name string, keep int, now contents) (deleted, warnings []string, err error) {
-	own := named(name, 0)
+	own := parseFileName(name, 0)
 	if err := in.tidy(ctx, own.Cluster); err != nil {
 		warnings = append(warnings, err.Error())
 	}
@@ -156,14 +156,14 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 		// Compare the previous snapshot immediately, in case it is the last one before a loss. By the time that snapshot is old, the
 		// cluster may have many keys again.
 		if previous := keep > 0 && i == len(all)-2; !spared && (old || previous) {
-			spared, err = fuller(ctx, in, all[i].Name, now.keys)
+			spared, err = hasTwiceTheKeys(ctx, in, all[i].Name, now.keys)
 		}
-		if err != nil && unreachable(err) == nil { // The file may belong to another user.
+		if err != nil && onlyTransferError(err) == nil { // The file may belong to another user.
 			warnings, err = append(warnings, fmt.Sprintf("%s is not deleted automatically, because its keys cannot be counted: %v", all[i].Name, err)), nil
 			continue
 		}
 		if spared && !marked[all[i].Name] && err == nil {
-			err = spare(ctx, in, all[i].Name, name)
+			err = markKept(ctx, in, all[i].Name, name)
 		}
 		if spared {
 			better = all[i].Name
@@ -183,8 +183,8 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 	return deleted, warnings, err
 }
 
-// spare records that a snapshot is better than a later one, unless the snapshot belongs to another cluster.
-func spare(ctx context.Context, in store, better, later string) error {
+// markKept records that a snapshot is better than a later one, unless the snapshot belongs to another cluster.
+func markKept(ctx context.Context, in store, better, later string) error {
 	if is, err := in.foreign(ctx, better); is || err != nil {
 		return err
 	}
@@ -204,19 +204,19 @@ func withoutForeign(ctx context.Context, in store, all []Snapshot) (own []Snapsh
 	return own, len(all) - len(own), nil
 }
 
-// fuller reports whether an intact snapshot has more than twice the given number of keys. Revisions are not enough, because a cluster that
+// hasTwiceTheKeys reports whether an intact snapshot has more than twice the given number of keys. Revisions are not enough, because a cluster that
 // has started empty eventually reaches the old revision.
-func fuller(ctx context.Context, in store, name string, than int64) (bool, error) {
+func hasTwiceTheKeys(ctx context.Context, in store, name string, than int64) (bool, error) {
 	keys, err := in.keys(ctx, name)
 	if Damaged(err) || errors.Is(err, fs.ErrNotExist) {
-		return false, unreachable(err)
+		return false, onlyTransferError(err)
 	}
 	return keys > 2*than, err
 }
 
-// unreachable returns err if it comes from a request to a bucket or from a download, and nil otherwise. Such an error says nothing about a
+// onlyTransferError returns err if it comes from a request to a bucket or from a download, and nil otherwise. Such an error says nothing about a
 // snapshot.
-func unreachable(err error) error {
+func onlyTransferError(err error) error {
 	if errors.As(err, new(*bucket.Error)) || errors.Is(err, errNotFetched) {
 		return err
 	}

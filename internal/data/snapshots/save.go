@@ -85,7 +85,7 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 			errNoMember, members[0].Endpoint(), members[i].Endpoint())
 	}
 	for _, m := range members {
-		if i := slices.IndexFunc(members, m.outruns); i >= 0 {
+		if i := slices.IndexFunc(members, m.hasDivergedFrom); i >= 0 {
 			return nil, fmt.Errorf("%s and %s serve different data, so neither is saved: see finding RevisionsDiffer", m.Endpoint(), members[i].Endpoint())
 		}
 	}
@@ -153,7 +153,7 @@ type member struct {
 	status *etcd.Status
 }
 
-func (m member) outruns(o member) bool {
+func (m member) hasDivergedFrom(o member) bool {
 	return model.Outruns(m.status.Revision-o.status.Revision, int64(m.status.RaftAppliedIndex)-int64(o.status.RaftAppliedIndex))
 }
 
@@ -164,7 +164,7 @@ type side struct{ cluster, leader etcd.ID }
 func (j *Job) members(ctx context.Context) (all []member, failures []string) {
 	var leaders []member
 	for _, endpoint := range j.Endpoints {
-		client, status, err := j.ask(ctx, endpoint)
+		client, status, err := j.connectIfUsable(ctx, endpoint)
 		if err != nil {
 			failures = append(failures, err.Error())
 		} else if m := (member{client, side{status.ClusterID, status.Leader}, status}); status.IsLeader() {
@@ -179,8 +179,8 @@ func (j *Job) members(ctx context.Context) (all []member, failures []string) {
 	return append(all, leaders...), failures
 }
 
-// ask connects to a member that has applied everything, votes, and is not corrupt.
-func (j *Job) ask(ctx context.Context, endpoint string) (*etcd.Client, *etcd.Status, error) {
+// connectIfUsable connects to a member that has applied everything, votes, and is not corrupt.
+func (j *Job) connectIfUsable(ctx context.Context, endpoint string) (*etcd.Client, *etcd.Status, error) {
 	client, err := etcd.New(etcd.Config{Endpoint: endpoint, TLS: j.TLS, Session: j.Session})
 	if err != nil {
 		return nil, nil, err

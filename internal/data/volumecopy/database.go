@@ -17,8 +17,8 @@ import (
 
 const (
 	databaseName = "db"
-	// lockedWithin is how long to wait for a restarting etcd to lock its database.
-	lockedWithin = 30 * time.Second
+	// lockTimeout is how long to wait for a restarting etcd to lock its database.
+	lockTimeout = 30 * time.Second
 )
 
 // lockDatabase takes a shared lock, or returns ErrInUse. A running etcd has an exclusive lock, and a starting etcd waits for that lock.
@@ -54,7 +54,7 @@ func DatabaseInUse(roots ...string) (bool, error) {
 		if errors.Is(err, ErrInUse) {
 			return err
 		}
-		if isRoot := e == nil; isRoot || !vanished(err) {
+		if isRoot := e == nil; isRoot || !isVanished(err) {
 			unread = cmp.Or(unread, err)
 		}
 		return nil
@@ -83,9 +83,9 @@ func (c *Copier) CheckDatabase() error {
 	return errNoData
 }
 
-// databaseVanishes watches the sources until the last pass is requested, so that a member whose files are deleted meanwhile is not stopped.
+// waitUntilDatabaseVanishes watches the sources until the last pass is requested, so that a member whose files are deleted meanwhile is not stopped.
 // One listing may miss a database that a defragmentation is just replacing.
-func (c *Copier) databaseVanishes(ctx context.Context, request func() string) bool {
+func (c *Copier) waitUntilDatabaseVanishes(ctx context.Context, request func() string) bool {
 	for missed := false; sleep.For(ctx, retryInterval) && request() == ""; {
 		missing := errors.Is(c.CheckDatabase(), errNoData)
 		if missing && missed {
@@ -108,10 +108,10 @@ func (c *Copier) CheckInUse(ctx context.Context, request func() string) error {
 		if inUse, err := DatabaseInUse(roots...); inUse || err != nil {
 			return err
 		}
-		if time.Since(began) >= lockedWithin {
+		if time.Since(began) >= lockTimeout {
 			return fmt.Errorf("%w. The volumes contain a database file, but no etcd has locked that file within %s. "+
 				"If the member was down, run the command again. If pods cannot see each other's locks on this storage, annotate the StatefulSet with "+
-				"etcdmember.github.io/etcd-flags=--data-dir=DIR", errNoData, lockedWithin)
+				"etcdmember.github.io/etcd-flags=--data-dir=DIR", errNoData, lockTimeout)
 		}
 		if !sleep.For(ctx, retryInterval) {
 			return ctx.Err()

@@ -25,7 +25,7 @@ func TestCheckInUse(t *testing.T) {
 		}
 		checked := make(chan error, 1)
 		go func() { checked <- c.CheckInUse(t.Context(), noRequest) }()
-		time.Sleep(lockedWithin / 2)
+		time.Sleep(lockTimeout / 2)
 		db, err := bbolt.Open(filepath.Join(data.Source, "snap/db"), 0o600, &bbolt.Options{Timeout: time.Second})
 		must(t, err) // the check keeps no lock
 		if err := errors.Join(<-checked, db.Close()); err != nil {

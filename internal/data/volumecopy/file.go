@@ -137,7 +137,7 @@ func (f *file) update(ctx context.Context, p *pass, source, target *os.File) err
 // updateChunk writes each run of changed blocks at once, and turns runs of zeros into holes.
 func (f *file) updateChunk(source, target *os.File, chunk *[chunkSize]byte, e extent) (w work, err error) {
 	known := f.sums[e.offset/blockSize:][:blocks(e.length)]
-	if err := learn(target, chunk, e, known); err != nil {
+	if err := readUnknownSums(target, chunk, e, known); err != nil {
 		return w, err
 	}
 	began, before := time.Now(), readFromDisks()
@@ -179,8 +179,8 @@ func (f *file) updateChunk(source, target *os.File, chunk *[chunkSize]byte, e ex
 	return w, nil
 }
 
-// learn reads the hashes of a chunk from the target, if one of them is unknown.
-func learn(target *os.File, chunk *[chunkSize]byte, e extent, known []uint64) error {
+// readUnknownSums reads the hashes of a chunk from the target, if one of them is unknown.
+func readUnknownSums(target *os.File, chunk *[chunkSize]byte, e extent, known []uint64) error {
 	var data []byte
 	for i := range known {
 		if known[i] != unknown {

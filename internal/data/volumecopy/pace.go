@@ -72,7 +72,7 @@ func newPacer(rate int64, sample *diskSample) *pacer {
 func (p *pacer) pause(ctx context.Context, w work) {
 	now := time.Now()
 	p.disk.add(w.disk)
-	if p.rate <= 0 || p.samples(now, w) {
+	if p.rate <= 0 || p.trySample(now, w) {
 		return
 	}
 	share := perSecond(p.rate).timeFor(max(w.written, w.read/cacheRateFactor, w.disk.bytes*diskRateDivisor))
@@ -86,8 +86,8 @@ func (p *pacer) pause(ctx context.Context, w work) {
 	p.owed = max(p.owed-slept, -2*time.Millisecond) // more credit would become a burst
 }
 
-// samples reports whether the disk's speed is being measured, and then counts the chunk.
-func (p *pacer) samples(now time.Time, w work) bool {
+// trySample reports whether the disk's speed is being measured, and then counts the chunk.
+func (p *pacer) trySample(now time.Time, w work) bool {
 	if p.sample == nil || p.disk.bytes < sampleAfter {
 		return false
 	}

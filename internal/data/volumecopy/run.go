@@ -54,7 +54,7 @@ func (c *Copier) Run(ctx context.Context, o Options) (model.CopyResult, error) {
 	defer background.Wait()
 	defer cancel(nil)
 	background.Go(func() {
-		if c.NeedsDatabase && c.databaseVanishes(ctx, o.Request) {
+		if c.NeedsDatabase && c.waitUntilDatabaseVanishes(ctx, o.Request) {
 			cancel(errNoData)
 		}
 	})
@@ -144,7 +144,7 @@ func (c *Copier) rest(ctx context.Context, r *reporter) error {
 		for i, source := range sources {
 			withoutTemporary(source)
 			backlog += source.growthSince(p.sources[i])
-			changed = changed || source.differs(p.sources[i], unchanged) != ""
+			changed = changed || source.firstDifference(p.sources[i], isUnchanged) != ""
 		}
 		expected := measured + perSecond(backlogRate).timeFor(backlog)
 		r.update(func(to *model.CopyProgress) {

@@ -78,8 +78,8 @@ func (t tree) growthSince(before tree) (n int64) {
 	return n
 }
 
-// vanished reports whether an error says that an entry was removed, or replaced by one of another type, since it was listed.
-func vanished(err error) bool {
+// isVanished reports whether an error says that an entry was removed, or replaced by one of another type, since it was listed.
+func isVanished(err error) bool {
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) || errors.Is(err, syscall.ELOOP)
 }
 
@@ -98,7 +98,7 @@ func list(root string, writable bool) (tree, error) {
 		if err == nil {
 			err = t.add(name, path, found, writable && name != ".")
 		}
-		if name != "." && vanished(err) {
+		if name != "." && isVanished(err) {
 			delete(t, name)
 			if found.IsDir() {
 				return fs.SkipDir
@@ -148,9 +148,9 @@ func (t tree) add(name, path string, found fs.DirEntry, writable bool) error {
 	return nil
 }
 
-// finishedSegment reports whether a file is a WAL segment that is followed by a later segment. etcd has synced such a file, and never
+// isFinishedSegment reports whether a file is a WAL segment that is followed by a later segment. etcd has synced such a file, and never
 // writes to the file again.
-func (t tree) finishedSegment(name string) bool {
+func (t tree) isFinishedSegment(name string) bool {
 	if filepath.Ext(name) != ".wal" {
 		return false
 	}
@@ -191,8 +191,8 @@ func (t tree) copyAttributes(root string) error {
 	return nil
 }
 
-// differs returns the first entry that is missing from one tree or differs between the trees. It returns an empty string if there is none.
-func (t tree) differs(other tree, same func(a, b entry) bool) string {
+// firstDifference returns the first entry that is missing from one tree or differs between the trees. It returns an empty string if there is none.
+func (t tree) firstDifference(other tree, same func(a, b entry) bool) string {
 	for _, name := range slices.Concat(t.paths(), other.paths()) {
 		a, here := t[name]
 		b, there := other[name]
@@ -203,12 +203,12 @@ func (t tree) differs(other tree, same func(a, b entry) bool) string {
 	return ""
 }
 
-func sameKind(a, b entry) bool { return a.mode.Type() == b.mode.Type() && a.link == b.link }
+func isSameKind(a, b entry) bool { return a.mode.Type() == b.mode.Type() && a.link == b.link }
 
-func unchanged(a, b entry) bool { return a.stamp == b.stamp }
+func isUnchanged(a, b entry) bool { return a.stamp == b.stamp }
 
-func copied(a, b entry) bool {
+func isCopied(a, b entry) bool {
 	samePermissions := a.link != "" || a.mode.Perm() == b.mode.Perm()
 	sameSize := !a.mode.IsRegular() || a.size == b.size
-	return sameKind(a, b) && samePermissions && sameSize
+	return isSameKind(a, b) && samePermissions && sameSize
 }

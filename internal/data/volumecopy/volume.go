@@ -89,7 +89,7 @@ func (v *volume) update(ctx context.Context, p *pass, source tree) error {
 		_, exists := target[name]
 		switch {
 		case e.mode.IsRegular():
-			err = v.updateFile(ctx, p, name, e, source.finishedSegment(name))
+			err = v.updateFile(ctx, p, name, e, source.isFinishedSegment(name))
 		case exists:
 		case e.mode.IsDir():
 			err = os.Mkdir(path, 0o700)
@@ -109,7 +109,7 @@ func (v *volume) prune(source, target tree) error {
 		has, path := target[name], filepath.Join(v.Target, name)
 		want, stays := source[name]
 		switch {
-		case !stays || !sameKind(has, want):
+		case !stays || !isSameKind(has, want):
 			delete(target, name)
 			if err := os.RemoveAll(path); err != nil {
 				return err
@@ -134,7 +134,7 @@ func (v *volume) updateFile(ctx context.Context, p *pass, name string, listed en
 		return nil
 	}
 	source, err := os.OpenFile(filepath.Join(v.Source, name), os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0)
-	if vanished(err) {
+	if isVanished(err) {
 		return nil // The next pass removes the file. A last pass notices the change.
 	}
 	if err != nil {
@@ -196,7 +196,7 @@ func (v *volume) complete(source tree) error {
 	if err != nil {
 		return err
 	}
-	if name := source.differs(now, unchanged); name != "" {
+	if name := source.firstDifference(now, isUnchanged); name != "" {
 		return fmt.Errorf("%w: %s has changed during the last pass", ErrInUse, filepath.Join(v.Source, name))
 	}
 	if err := source.copyAttributes(v.Target); err != nil {
@@ -206,7 +206,7 @@ func (v *volume) complete(source tree) error {
 	if err != nil {
 		return err
 	}
-	if name := source.differs(target, copied); name != "" {
+	if name := source.firstDifference(target, isCopied); name != "" {
 		return fmt.Errorf("%w: %s has another type, mode or size than its source", errDiffers, filepath.Join(v.Target, name))
 	}
 	return nil

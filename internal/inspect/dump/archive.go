@@ -71,8 +71,8 @@ func (r *reader) unpack(f file, magic []byte, in, origin io.Reader) (packed bool
 type archive struct {
 	*reader
 	of file
-	// danger describes the first entry that would be unsafe to unpack, or is nil.
-	danger *fault
+	// unsafeEntry describes the first entry that would be unsafe to unpack, or is nil.
+	unsafeEntry *fault
 }
 
 // archive reads an archive. If the archive is damaged, the complete files before the damage are still used.
@@ -81,10 +81,10 @@ func (r *reader) archive(f file, read func(*archive) error) error {
 	objects, reports := r.objects, r.reports
 	err := read(a)
 	switch {
-	case a.danger != nil && (r.reports > reports || r.objects == objects): // a report with such a file has been tampered with
-		return a.danger
-	case a.danger != nil:
-		r.sink.Problem(f.name, fmt.Errorf("the archive %w", a.danger.predicate), false)
+	case a.unsafeEntry != nil && (r.reports > reports || r.objects == objects): // a report with such a file has been tampered with
+		return a.unsafeEntry
+	case a.unsafeEntry != nil:
+		r.sink.Problem(f.name, fmt.Errorf("the archive %w", a.unsafeEntry.predicate), false)
 	}
 	switch {
 	case err == nil:
@@ -99,8 +99,8 @@ func (r *reader) archive(f file, read func(*archive) error) error {
 // inner returns the description of a file in the archive, and records an unsafe path.
 func (a *archive) inner(name string, size int64) file {
 	name = path.Clean(strings.ReplaceAll(name, `\`, "/")) // Windows PowerShell writes backslashes
-	if !filepath.IsLocal(name) && a.danger == nil {
-		a.danger = faultOf(a.of.name, "has the file %.80q, which would be written outside of the target folder. Do not unpack the archive", name)
+	if !filepath.IsLocal(name) && a.unsafeEntry == nil {
+		a.unsafeEntry = faultOf(a.of.name, "has the file %.80q, which would be written outside of the target folder. Do not unpack the archive", name)
 	}
 	// Most archives have one folder at the top.
 	return file{name: a.of.name + "/" + name, size: size, depth: a.of.depth + max(0, strings.Count(name, "/")-1), packed: a.of.packed}
@@ -117,10 +117,10 @@ func (a *archive) tar(in io.Reader) error {
 			return err
 		}
 		f := a.inner(h.Name, h.Size)
-		if h.Typeflag == tar.TypeSymlink && a.danger == nil && (path.IsAbs(h.Linkname) || !filepath.IsLocal(path.Join(path.Dir(h.Name), h.Linkname))) {
-			a.danger = faultOf(a.of.name, "has the link %.80q to %.80q, which is outside of the target folder. Do not unpack the archive", h.Name, h.Linkname)
+		if h.Typeflag == tar.TypeSymlink && a.unsafeEntry == nil && (path.IsAbs(h.Linkname) || !filepath.IsLocal(path.Join(path.Dir(h.Name), h.Linkname))) {
+			a.unsafeEntry = faultOf(a.of.name, "has the link %.80q to %.80q, which is outside of the target folder. Do not unpack the archive", h.Name, h.Linkname)
 		}
-		if h.Typeflag != tar.TypeReg || !a.fits(h.Size) {
+		if h.Typeflag != tar.TypeReg || !a.checkSizeLimit(h.Size) {
 			continue // a link's target is read as a separate entry
 		}
 		content := &counted{from: files} // these bytes are already counted for the archive

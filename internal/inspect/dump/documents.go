@@ -47,21 +47,21 @@ func (s *scanner) skipLine() {
 	}
 }
 
-// isMark reports whether a line separates documents. Separators are YAML document markers, Markdown fences, and the text that kubectl and
+// isSeparator reports whether a line separates documents. Separators are YAML document markers, Markdown fences, and the text that kubectl and
 // Helm print around objects.
-func isMark(line []byte) bool {
+func isSeparator(line []byte) bool {
 	switch line[0] {
 	case '-', '.':
-		return (begins(line, "---") || begins(line, "...")) && (len(line) == 3 || bytes.IndexByte([]byte(" \t\n"), line[3]) >= 0)
+		return (hasPrefix(line, "---") || hasPrefix(line, "...")) && (len(line) == 3 || bytes.IndexByte([]byte(" \t\n"), line[3]) >= 0)
 	case '`', '~', '=', 'C', 'N':
-		fence := begins(line, "```") || begins(line, "~~~")
-		return fence || begins(line, logBegins) || begins(line, "Cluster info dumped to ") || string(line) == helmNotes
+		fence := hasPrefix(line, "```") || hasPrefix(line, "~~~")
+		return fence || hasPrefix(line, logBegins) || hasPrefix(line, "Cluster info dumped to ") || string(line) == helmNotes
 	default:
 		return false
 	}
 }
 
-func begins(line []byte, text string) bool {
+func hasPrefix(line []byte, text string) bool {
 	return len(line) >= len(text) && string(line[:len(text)]) == text
 }
 
@@ -77,11 +77,11 @@ func (r *reader) nextDocument(f file, s *scanner) bool {
 		switch text := bytes.TrimSpace(line); {
 		case len(line) == 0, string(line) == helmNotes:
 			return false
-		case begins(line, logBegins):
+		case hasPrefix(line, logBegins):
 			r.logSection(f, s)
 		case len(text) == 0, text[0] == '#', line[0] == '%': // for example %YAML 1.2
 			s.skipLine()
-		case !s.begins || !isMark(line):
+		case !s.begins || !isSeparator(line):
 			return true
 		case line[0] == '-':
 			s.take(len("---")) // the document can begin in the same line
@@ -100,17 +100,17 @@ type document struct {
 	// text holds the start of the document, up to limit+1 bytes.
 	text  []byte
 	limit int
-	// zero is true if a NUL byte was read, which ends the document.
-	zero bool
+	// hasNUL is true if a NUL byte was read, which ends the document.
+	hasNUL bool
 }
 
 func (d *document) Read(p []byte) (int, error) {
 	n := 0
-	for n < len(p) && !d.zero {
+	for n < len(p) && !d.hasNUL {
 		line := d.peek()
-		typed := d.begins && begins(line, "apiVersion:")
+		typed := d.begins && hasPrefix(line, "apiVersion:")
 		repeated := typed && d.typed
-		nextDocument := (d.begins && len(line) > 0 && isMark(line)) || repeated
+		nextDocument := (d.begins && len(line) > 0 && isSeparator(line)) || repeated
 		if len(line) == 0 || nextDocument {
 			break
 		}
@@ -119,7 +119,7 @@ func (d *document) Read(p []byte) (int, error) {
 		d.take(copied)
 		n += copied
 	}
-	d.zero = d.zero || bytes.IndexByte(p[:n], 0) >= 0
+	d.hasNUL = d.hasNUL || bytes.IndexByte(p[:n], 0) >= 0
 	d.text = append(d.text, p[:min(n, d.limit+1-len(d.text))]...)
 	if n == 0 && len(p) > 0 {
 		return 0, io.EOF
@@ -140,8 +140,8 @@ type parser struct {
 	// n is the number of values that were read. undo discards the objects of the current value.
 	n    int
 	undo func()
-	// lost is true if the file has an unknown encoding, so that only ASCII characters can be read.
-	lost bool
+	// hasInvalidUTF8 is true if the file has an unknown encoding, so that only ASCII characters can be read.
+	hasInvalidUTF8 bool
 }
 
 // documents reads a stream of YAML or JSON documents. If an error occurs, the earlier documents are kept.
@@ -153,7 +153,7 @@ func (r *reader) documents(f file, s *scanner) error {
 			return err
 		}
 	}
-	if p.lost {
+	if p.hasInvalidUTF8 {
 		r.sink.Problem(f.name, errors.New("the file is not in UTF-8, so non-ASCII characters are lost. Kubernetes names are not affected"), false)
 	}
 	if p.n == 0 && r.logs == logs {
@@ -176,12 +176,12 @@ func (p *parser) checkpoint() {
 	p.undo = func() { undo(); p.objects = objects }
 }
 
-// valid replaces invalid UTF-8 in text, and records the loss.
-func (p *parser) valid(text []byte) []byte {
+// toValidUTF8 replaces invalid UTF-8 in text, and records the loss.
+func (p *parser) toValidUTF8(text []byte) []byte {
 	if utf8.Valid(text) {
 		return text
 	}
-	p.lost = true
+	p.hasInvalidUTF8 = true
 	return bytes.ToValidUTF8(text, []byte(string(utf8.RuneError)))
 }
 
@@ -200,7 +200,7 @@ func (p *parser) document(s *scanner) error {
 		p.undo() // a partial document can look complete
 		return unreadable(p.file, s.err)
 	}
-	if err == nil && !d.zero {
+	if err == nil && !d.hasNUL {
 		return nil
 	}
 	p.undo()
@@ -209,7 +209,7 @@ func (p *parser) document(s *scanner) error {
 	switch {
 	case p.end != nil:
 		return p.end
-	case d.zero:
+	case d.hasNUL:
 		return faultOf(p.file, "is neither YAML nor JSON: the file contains NUL bytes. Either it is not a text file, or it mixes encodings (>> in Windows "+
 			"PowerShell appends UTF-16). Save each part in a separate file")
 	case errors.Is(err, errPiece):

@@ -117,7 +117,7 @@ func (r *reader) argument(name string, stdin io.Reader) error {
 	if info.IsDir() {
 		return r.folder(name)
 	}
-	if !r.fits(info.Size()) {
+	if !r.checkSizeLimit(info.Size()) {
 		return r.end
 	}
 	return r.open(file{name: name, named: true, size: info.Size()})
@@ -125,9 +125,9 @@ func (r *reader) argument(name string, stdin io.Reader) error {
 
 var errTooMuch = fmt.Errorf("the files have more than %d GiB, unpacked, which is the limit: %s", maxInput>>30, Advice)
 
-// fits reports whether size more bytes are within the limit. If not, all reading stops immediately, so that the user does not wait for a
+// checkSizeLimit reports whether size more bytes are within the limit. If not, all reading stops immediately, so that the user does not wait for a
 // certain failure.
-func (r *reader) fits(size int64) bool {
+func (r *reader) checkSizeLimit(size int64) bool {
 	if size > r.left {
 		r.end = errTooMuch
 	}
@@ -145,7 +145,7 @@ type counted struct {
 func (c *counted) Read(p []byte) (int, error) {
 	n, err := c.from.Read(p)
 	if c.of != nil {
-		if !c.of.fits(int64(n)) {
+		if !c.of.checkSizeLimit(int64(n)) {
 			n, err = 0, c.of.end
 		}
 		c.of.left -= int64(n)

@@ -123,7 +123,7 @@ func (r *reader) text(f file, head []byte, text *bufio.Reader) error {
 	default:
 		return r.logFile(f, text, f.named)
 	}
-	if !r.fits(f.size - int64(2*(headSize+text.Size()))) { // the buffered bytes are already counted
+	if !r.checkSizeLimit(f.size - int64(2*(headSize+text.Size()))) { // the buffered bytes are already counted
 		return r.end
 	}
 	err := r.documents(f, &scanner{from: text})

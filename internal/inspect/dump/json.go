@@ -112,7 +112,7 @@ func (p *parser) jsonValue(j *jsonStream, first json.Token, from string, depth i
 	if _, err := j.Token(); err != nil {
 		return err
 	}
-	return l.end(p.valid(closed(head)))
+	return l.end(p.toValidUTF8(closed(head)))
 }
 
 // closed returns an object of the fields that were read so far.
@@ -141,7 +141,7 @@ func (l *list) jsonItems(j *jsonStream) error {
 		if l.skips(raw) {
 			continue
 		}
-		if err := l.item(l.valid(raw)); err != nil {
+		if err := l.item(l.toValidUTF8(raw)); err != nil {
 			return err
 		}
 	}

@@ -145,9 +145,9 @@ func (l *list) end(head []byte) error {
 	return l.object(l.Type, head, l.from)
 }
 
-// telltales are fields that identify a built-in kind. They are needed because objects that Go programs save from client-go have no type
+// identifyingFields are fields that identify a built-in kind. They are needed because objects that Go programs save from client-go have no type
 // fields.
-var telltales = []struct {
+var identifyingFields = []struct {
 	part, field string
 	Type
 }{
@@ -177,7 +177,7 @@ func typeByFields(raw []byte) Type {
 		}
 		return of[field] != nil
 	}
-	for _, t := range telltales {
+	for _, t := range identifyingFields {
 		if has("metadata", "name") && has(t.part, t.field) {
 			return t.Type
 		}

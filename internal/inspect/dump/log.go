@@ -53,14 +53,14 @@ type tail struct {
 	lines  int
 }
 
-// mostAlarms is enough for both alarms of seven members, and longestAlarm for a line of 'journalctl -o json'.
-const mostAlarms, longestAlarm = 14, 4 << 10
+// maxAlarmLines is enough for both alarms of seven members, and longestAlarm for a line of 'journalctl -o json'.
+const maxAlarmLines, longestAlarm = 14, 4 << 10
 
 func (t *tail) add(line []byte) {
 	t.lines++
 	if len(line) < longestAlarm && bytes.Contains(line, []byte("alarm ")) {
 		if _, ends := logs.Alarm(string(line)); ends || logs.Raises(string(line)) {
-			t.alarms = append(t.alarms[max(0, len(t.alarms)+1-mostAlarms):], string(line))
+			t.alarms = append(t.alarms[max(0, len(t.alarms)+1-maxAlarmLines):], string(line))
 		}
 	}
 	if t.text = append(t.text, line...); len(t.text) > 2*logs.MaxBytes {
@@ -102,7 +102,7 @@ func (r *reader) logFile(f file, text *bufio.Reader, certain bool) error {
 	current := &tail{}
 	tails := map[string]*tail{"": current}
 	for s := (&scanner{from: text}); len(s.peek()) > 0; s.take(len(s.line)) {
-		if s.begins && begins(s.line, "[pod/") {
+		if s.begins && hasPrefix(s.line, "[pod/") {
 			prefix := string(prefixOf.Find(s.line))
 			if tails[prefix] == nil && len(tails) <= maxPrefixes {
 				tails[prefix] = &tail{}

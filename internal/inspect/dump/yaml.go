@@ -43,7 +43,7 @@ func (p *parser) yamlWhole(text []byte, line int) error {
 	if helmHeader.Match(text) {
 		return nil
 	}
-	raw, err := toJSON(p.valid(text), line)
+	raw, err := toJSON(p.toValidUTF8(text), line)
 	if err != nil || string(raw) == "null" {
 		return err
 	}
@@ -105,7 +105,7 @@ func (y *yamlList) line(line []byte, number int) error {
 	if y.within {
 		text := bytes.TrimLeft(line, " ")
 		indent := len(line) - len(text)
-		dash := begins(text, "- ") || begins(text, "-\n")
+		dash := hasPrefix(text, "- ") || hasPrefix(text, "-\n")
 		switch {
 		case dash && (indent == y.indent || y.indent < 0):
 			err := y.endItem()
@@ -122,7 +122,7 @@ func (y *yamlList) line(line []byte, number int) error {
 		y.within = false
 	}
 	if line[0] == 'i' && y.indent < 0 && itemsLine.Match(line) {
-		head, err := toJSON(y.valid(y.head), 1)
+		head, err := toJSON(y.toValidUTF8(y.head), 1)
 		if err != nil {
 			return err
 		}
@@ -138,7 +138,7 @@ func (y *yamlList) endItem() error {
 	if y.text = y.text[:0]; len(text) == 0 || y.skips(text) {
 		return nil
 	}
-	raw, err := toJSON(y.valid(text), y.itemLine)
+	raw, err := toJSON(y.toValidUTF8(text), y.itemLine)
 	if err != nil {
 		return err
 	}
@@ -152,7 +152,7 @@ func (y *yamlList) finish(first int) error {
 	if len(y.head) == 0 {
 		return y.endArray()
 	}
-	head, err := toJSON(y.valid(y.head), first)
+	head, err := toJSON(y.toValidUTF8(y.head), first)
 	if err != nil {
 		return err
 	}

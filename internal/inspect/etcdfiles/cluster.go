@@ -43,7 +43,7 @@ type builder struct {
 // the files show none.
 func Cluster(o Output, all []Log) model.Cluster {
 	b := &builder{Cluster: model.Cluster{Key: model.Key{Name: "etcd"}, Unmanaged: model.ByEndpoints}, Output: o, byHost: map[string]int{}}
-	b.Problems, b.PartlyRead = o.problems, o.partly
+	b.Problems, b.PartlyRead = o.problems, o.isPartial
 	for _, s := range b.statuses {
 		listed := slices.ContainsFunc(b.list, func(l model.Listed) bool { return l.ID == s.id })
 		if b.list != nil && !listed && !strings.Contains(s.errors, "no leader") {
@@ -64,9 +64,9 @@ func Cluster(o Output, all []Log) model.Cluster {
 	for _, c := range b.checks {
 		b.check(c)
 	}
-	b.doubtFollowers()
+	b.markUnprovenFollowers()
 	b.logs(all)
-	b.share()
+	b.copyListAndAlarms()
 	model.SortMembers(b.Members)
 	return b.Cluster
 }
@@ -108,8 +108,8 @@ func (b *builder) member(name string, is func(model.Member) bool) int {
 	return len(b.Members) - 1
 }
 
-// answered returns a fact from a member's response. The fact is unknown if v is the zero value.
-func answered[T comparable](v T) model.Fact[T] {
+// liveFact returns a fact from a member's response. The fact is unknown if v is the zero value.
+func liveFact[T comparable](v T) model.Fact[T] {
 	var zero T
 	if v == zero {
 		return model.Fact[T]{}
@@ -141,10 +141,10 @@ func (b *builder) status(s status) {
 	}
 	m := &b.Members[i]
 	m.Live, m.Alarms = model.Known(live, model.SourceLive, time.Time{}), model.Known([]string(nil), model.SourceLive, time.Time{})
-	m.ID, m.ClusterID, m.Version = answered(s.id), answered(s.clusterID), answered(s.version)
-	m.State, m.SubState = answered(string(state)), answered(string(role))
-	m.DBSize, m.DBSizeInUse, m.DBSizeQuota, m.Revision = answered(s.size), answered(s.inUse), answered(s.quota), answered(s.revision)
-	m.RaftTerm, m.RaftIndex, m.RaftAppliedIndex = answered(s.term), answered(s.index), answered(s.applied)
+	m.ID, m.ClusterID, m.Version = liveFact(s.id), liveFact(s.clusterID), liveFact(s.version)
+	m.State, m.SubState = liveFact(string(state)), liveFact(string(role))
+	m.DBSize, m.DBSizeInUse, m.DBSizeQuota, m.Revision = liveFact(s.size), liveFact(s.inUse), liveFact(s.quota), liveFact(s.revision)
+	m.RaftTerm, m.RaftIndex, m.RaftAppliedIndex = liveFact(s.term), liveFact(s.index), liveFact(s.applied)
 }
 
 func (b *builder) check(c check) {
@@ -188,9 +188,9 @@ func (b *builder) mayLackTLS(endpoint string) bool {
 	})
 }
 
-// doubtFollowers marks a member as not queried if nothing proves that the member has a leader. The status rows of old etcdctl versions look
+// markUnprovenFollowers marks a member as not queried if nothing proves that the member has a leader. The status rows of old etcdctl versions look
 // the same with and without a leader.
-func (b *builder) doubtFollowers() {
+func (b *builder) markUnprovenFollowers() {
 	for _, s := range b.statuses {
 		l := &b.Members[b.byHost[host(s.endpoint)]].Live.Value
 		led := slices.ContainsFunc(b.statuses, func(o status) bool { return o.leads && o.term == s.term })
@@ -200,8 +200,8 @@ func (b *builder) doubtFollowers() {
 	}
 }
 
-// share copies the member list and the alarms to all members, because the files do not say which member returned them.
-func (b *builder) share() {
+// copyListAndAlarms copies the member list and the alarms to all members, because the files do not say which member returned them.
+func (b *builder) copyListAndAlarms() {
 	if len(b.Members) == 0 && len(b.alarms) > 0 {
 		b.Members = []model.Member{{Name: b.alarms[0].MemberID}}
 	}
@@ -224,9 +224,9 @@ func (b *builder) share() {
 	}
 }
 
-// giveLogs assigns each log to the member that writer selects, and returns the origin of the newest log. Several logs of one member are
+// assignLogs assigns each log to the member that writer selects, and returns the origin of the newest log. Several logs of one member are
 // concatenated, oldest first.
-func giveLogs(c *model.Cluster, all []Log, writer func(Log, logs.Origin) int) (last logs.Origin) {
+func assignLogs(c *model.Cluster, all []Log, writer func(Log, logs.Origin) int) (last logs.Origin) {
 	entries := map[int][]model.LogEntry{}
 	for _, l := range slices.SortedStableFunc(slices.Values(all), func(x, y Log) int { return x.End().Compare(y.End()) }) {
 		o := logs.OriginOf(l.Text)
@@ -246,7 +246,7 @@ func giveLogs(c *model.Cluster, all []Log, writer func(Log, logs.Origin) int) (l
 			c.Distribution = d.Name
 		}
 		entries[i], last = append(entries[i], logs.WithCutCrash(l.Text, l.Entries)...), o
-		logged(&c.Members[i], o, entries[i])
+		addLogFacts(&c.Members[i], o, entries[i])
 	}
 	return last
 }
@@ -261,7 +261,7 @@ func AddLogs(c *model.Cluster, all []Log) {
 		}
 	}
 	taken := ""
-	giveLogs(c, all, func(l Log, o logs.Origin) int {
+	assignLogs(c, all, func(l Log, o logs.Origin) int {
 		if i := slices.IndexFunc(c.Members, l.isOf(o)); i >= 0 || len(failing) != 1 {
 			return i
 		}
@@ -277,7 +277,7 @@ func AddLogs(c *model.Cluster, all []Log) {
 
 // logs adds the logs. If there is no etcdctl output, the members that the logs mention are added too.
 func (b *builder) logs(all []Log) {
-	last := giveLogs(&b.Cluster, all, b.writer)
+	last := assignLogs(&b.Cluster, all, b.writer)
 	if !b.Empty() {
 		return
 	}
@@ -328,8 +328,8 @@ func (b *builder) writer(l Log, o logs.Origin) int {
 	return b.member(l.writerName(o), l.isOf(o))
 }
 
-// logged adds the facts from a member's log. The member's own response takes precedence.
-func logged(m *model.Member, o logs.Origin, entries []model.LogEntry) {
+// addLogFacts adds the facts from a member's log. The member's own response takes precedence.
+func addLogFacts(m *model.Member, o logs.Origin, entries []model.LogEntry) {
 	etcd := model.Container{Name: "etcd", State: "Running"}
 	state, since := logs.End(entries)
 	answers := m.Live.Known() && m.Live.Value.Err == ""

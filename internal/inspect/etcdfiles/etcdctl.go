@@ -21,8 +21,8 @@ type Output struct {
 	// closedConnections are etcdctl's warnings about connections that a server has accepted and closed.
 	closedConnections []string
 	// problems describe the input that could not be parsed. partly is true if some of that input may be about members.
-	problems []model.Problem
-	partly   bool
+	problems  []model.Problem
+	isPartial bool
 }
 
 // status is the response of one endpoint. Numbers that the output format lacks are 0.
@@ -124,21 +124,21 @@ func (o *Output) readRow(cells []string) bool {
 // LEADER, and two columns after ERRORS.
 func (o *Output) readStatus(cells []string) bool {
 	at := slices.IndexFunc(cells, isBool)
-	if at == 4 && len(cells) == 7 && amount(cells[5]) > 0 {
+	if at == 4 && len(cells) == 7 && parseAmount(cells[5]) > 0 {
 		o.statuses = append(o.statuses, status{
-			endpoint: cells[0], id: cells[1], version: cells[2], size: amount(cells[3]), leads: cells[4] == "true",
-			term: amount(cells[5]), index: amount(cells[6]), hidesErrors: true,
+			endpoint: cells[0], id: cells[1], version: cells[2], size: parseAmount(cells[3]), leads: cells[4] == "true",
+			term: parseAmount(cells[5]), index: parseAmount(cells[6]), hidesErrors: true,
 		})
 		return true
 	}
 	if at < 4 || len(cells) < at+6 || !isBool(cells[at+1]) {
 		return false
 	}
-	s := status{endpoint: cells[0], id: cells[1], version: cells[2], size: amount(cells[3]), leads: cells[at] == "true", learner: cells[at+1] == "true"}
-	s.term, s.index, s.applied = amount(cells[at+2]), amount(cells[at+3]), amount(cells[at+4])
+	s := status{endpoint: cells[0], id: cells[1], version: cells[2], size: parseAmount(cells[3]), leads: cells[at] == "true", learner: cells[at+1] == "true"}
+	s.term, s.index, s.applied = parseAmount(cells[at+2]), parseAmount(cells[at+3]), parseAmount(cells[at+4])
 	errors := cells[at+5:]
 	if at == 8 {
-		s.size, s.inUse, s.quota = amount(cells[4]), amount(cells[5]), amount(cells[7])
+		s.size, s.inUse, s.quota = parseAmount(cells[4]), parseAmount(cells[5]), parseAmount(cells[7])
 		errors = errors[:max(1, len(errors)-2)]
 	}
 	s.errors = strings.Join(errors, " ")
@@ -146,8 +146,8 @@ func (o *Output) readStatus(cells []string) bool {
 	return true
 }
 
-// amount parses a number, or a size such as "2.1 GB". The result is 0 for any other text.
-func amount(cell string) int64 {
+// parseAmount parses a number, or a size such as "2.1 GB". The result is 0 for any other text.
+func parseAmount(cell string) int64 {
 	number, unit, _ := strings.Cut(cell, " ")
 	n, err := strconv.ParseFloat(number, 64)
 	if err != nil {

@@ -59,7 +59,7 @@ func (o *Output) noteUnread(file string, lines []string) {
 	example, cure := lines[0], ""
 	for _, line := range lines {
 		if namesMember.MatchString(line) {
-			example, cure, o.partly = line, ", so members may be missing (save the whole output, best with '-w json')", true
+			example, cure, o.isPartial = line, ", so members may be missing (save the whole output, best with '-w json')", true
 			break
 		}
 	}

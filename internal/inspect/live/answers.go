@@ -25,20 +25,20 @@ type query struct {
 	live   model.Live
 	// at is the time at which the status request completed or failed.
 	at time.Time
-	// distrusted is true if TLS or authentication failed with the current credentials.
-	distrusted bool
+	// hasAuthFailure is true if TLS or authentication failed with the current credentials.
+	hasAuthFailure bool
 	// mayUseTLS is true if the member closed a plaintext connection, and the workload does not specify whether clients use TLS.
 	mayUseTLS bool
 	// isUnresolved is true if the DNS lookup of the endpoint failed.
 	isUnresolved bool
-	// acts is true if the client must be bound to the member and cluster IDs that were already observed. The field is false for queries
+	// isBoundToIDs is true if the client must be bound to the member and cluster IDs that were already observed. The field is false for queries
 	// that discover the IDs.
-	acts bool
+	isBoundToIDs bool
 }
 
 // open makes the client.
 func (m *query) open(config etcd.Config) (err error) {
-	if m.acts {
+	if m.isBoundToIDs {
 		if config.MemberID, err = etcd.ParseID(m.ID.Value); err != nil {
 			config.MemberID = unknownID
 		}
@@ -96,13 +96,13 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 
 	m.live.Reached = statusErr == nil || m.route.Reached()
 	m.live.NeedsLogin = m.client.NeedsLogin()
-	m.distrusted = slices.ContainsFunc([]error{statusErr, listErr, readErr}, etcd.IsPermissionDenied)
+	m.hasAuthFailure = slices.ContainsFunc([]error{statusErr, listErr, readErr}, etcd.IsPermissionDenied)
 	m.live.Fsync, m.live.Commit = model.Latency(metrics.Fsync), model.Latency(metrics.Commit)
 	m.certificates(peer)
 	if statusErr == nil {
 		m.status.DBSizeQuota = cmp.Or(m.status.DBSizeQuota, metrics.Quota)
 		m.takeStatus()
-		m.live.Idle = (details || o.Hash) && readErr == nil && m.idle(ctx)
+		m.live.Idle = (details || o.Hash) && readErr == nil && m.isIdle(ctx)
 	} else {
 		m.failed(ctx, statusErr, credentials)
 		if details && m.live.Denied {
@@ -135,9 +135,9 @@ func (m *query) askAlarm(ctx context.Context) {
 	}
 }
 
-// idle reports whether the member had applied all entries and has received no more since. A second status is needed, because etcd does not
+// isIdle reports whether the member had applied all entries and has received no more since. A second status is needed, because etcd does not
 // read the numbers in one status atomically.
-func (m *query) idle(ctx context.Context) bool {
+func (m *query) isIdle(ctx context.Context) bool {
 	again, err := m.client.Status(ctx)
 	return err == nil && again.RaftIndex == m.status.RaftAppliedIndex && again.Revision == m.status.Revision
 }

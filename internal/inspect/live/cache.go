@@ -13,8 +13,8 @@ const cacheLimit = 64 << 20
 
 // secretCache caches the contents of Secrets, in memory only, for callers that query members continuously. A nil cache stores nothing.
 type secretCache struct {
-	// lasts is how long an entry is valid.
-	lasts time.Duration
+	// ttl is how long an entry is valid.
+	ttl time.Duration
 
 	mu    sync.Mutex
 	of    map[secretNames]cacheEntry
@@ -47,7 +47,7 @@ func (k *secretCache) get(names secretNames) (etcd.TLSPEM, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	p, ok := k.of[names]
-	if !ok || time.Since(p.read) >= k.lasts {
+	if !ok || time.Since(p.read) >= k.ttl {
 		return etcd.TLSPEM{}, false
 	}
 	return p.TLSPEM, true
@@ -62,10 +62,10 @@ func (k *secretCache) keep(names secretNames, pem etcd.TLSPEM) {
 	defer k.mu.Unlock()
 	now := time.Now()
 	k.remove(names)
-	if now.Sub(k.swept) >= k.lasts {
+	if now.Sub(k.swept) >= k.ttl {
 		k.swept = now
 		for other, p := range k.of {
-			if now.Sub(p.read) >= k.lasts {
+			if now.Sub(p.read) >= k.ttl {
 				k.remove(other)
 			}
 		}

@@ -105,13 +105,13 @@ func TestLiveKeepsTLS(t *testing.T) {
 	denies = false
 	want("it may", true, 2)
 
-	l.cache.lasts = 0
+	l.cache.ttl = 0
 	want("after its time", true, 2)
 }
 
 // TestKeptTLSIsBounded: what nobody asks for any more is dropped, and there is never more than a certain amount.
 func TestCacheIsBounded(t *testing.T) {
-	k := &secretCache{lasts: time.Hour, of: map[secretNames]cacheEntry{}}
+	k := &secretCache{ttl: time.Hour, of: map[secretNames]cacheEntry{}}
 	big := etcd.TLSPEM{CA: make([]byte, cacheLimit/2)}
 	for _, name := range []string{"a", "b", "b", "c"} {
 		k.keep(secretNames{namespace: name}, big)
@@ -119,7 +119,7 @@ func TestCacheIsBounded(t *testing.T) {
 	if _, ok := k.get(secretNames{namespace: "c"}); ok || len(k.of) != 2 || k.size != cacheLimit {
 		t.Errorf("%d are kept, of %d bytes", len(k.of), k.size)
 	}
-	k.lasts = time.Nanosecond
+	k.ttl = time.Nanosecond
 	k.keep(secretNames{namespace: "c"}, big)
 	if len(k.of) != 1 || k.size != cacheLimit/2 {
 		t.Errorf("%d are kept, of %d bytes", len(k.of), k.size)

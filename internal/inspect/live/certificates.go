@@ -15,8 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// peerPatience is the timeout for reading a member's peer certificate. A firewall may drop connections to the peer port.
-const peerPatience = time.Second
+// peerCertificateTimeout is the timeout for reading a member's peer certificate. A firewall may drop connections to the peer port.
+const peerCertificateTimeout = time.Second
 
 // certificates records the validity periods of the certificates that were seen.
 func (m *query) certificates(peer *x509.Certificate) {
@@ -34,8 +34,8 @@ func (m *query) certificates(peer *x509.Certificate) {
 	}
 }
 
-// invalid returns why a certificate is outside its validity period. The result is empty if the certificate is valid or was not seen.
-func (m *query) invalid(use model.CertificateUse) string {
+// validityProblem returns why a certificate is outside its validity period. The result is empty if the certificate is valid or was not seen.
+func (m *query) validityProblem(use model.CertificateUse) string {
 	for _, c := range m.live.Certificates {
 		switch {
 		case c.Use != use:
@@ -51,7 +51,7 @@ func (m *query) invalid(use model.CertificateUse) string {
 // peerCertificate reads the certificate that a member presents to other members. The result is nil if the member has no such certificate,
 // or if the peer port is unreachable.
 func (m *query) peerCertificate(ctx context.Context, id etcd.ID, list []etcd.Member) *x509.Certificate {
-	ctx, cancel := context.WithTimeout(ctx, peerPatience)
+	ctx, cancel := context.WithTimeout(ctx, peerCertificateTimeout)
 	defer cancel()
 	i := slices.IndexFunc(list, func(e etcd.Member) bool { return e.ID == id })
 	if i < 0 {
@@ -62,21 +62,21 @@ func (m *query) peerCertificate(ctx context.Context, id etcd.ID, list []etcd.Mem
 		if err != nil || !strings.EqualFold(u.Scheme, "https") || u.Port() == "" {
 			continue
 		}
-		if client, err := url.Parse(m.live.Endpoint); err == nil && onlyThere(u.Hostname()) {
+		if client, err := url.Parse(m.live.Endpoint); err == nil && isLoopbackHost(u.Hostname()) {
 			u.Host = net.JoinHostPort(client.Hostname(), u.Port())
 		}
 		conn, err := m.route.DialPeer(ctx, u.Host)
 		if err != nil {
 			return nil
 		}
-		return shown(ctx, conn, u.Hostname())
+		return readServerCertificate(ctx, conn, u.Hostname())
 	}
 	return nil
 }
 
-// shown reads a server's certificate, and closes the connection when the server requests a client certificate. Only older versions of etcd
+// readServerCertificate reads a server's certificate, and closes the connection when the server requests a client certificate. Only older versions of etcd
 // log a warning about the closed connection.
-func shown(ctx context.Context, conn net.Conn, host string) *x509.Certificate {
+func readServerCertificate(ctx context.Context, conn net.Conn, host string) *x509.Certificate {
 	defer conn.Close()
 	var seen *x509.Certificate
 	_ = tls.Client(conn, &tls.Config{

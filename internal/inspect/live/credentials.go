@@ -27,15 +27,15 @@ type credentials struct {
 	read   chan struct{}
 	scheme string
 	tls    etcd.TLSSource
-	// guessed is true if the workload does not specify whether clients use TLS.
-	guessed bool
+	// isSchemeGuessed is true if the workload does not specify whether clients use TLS.
+	isSchemeGuessed bool
 	// byURL is true if the user specified the members' URLs, whose scheme decides whether TLS is used.
 	byURL bool
 	err   error
 	// ca is set even if the certificate could not be read.
 	ca []byte
-	// anew reloads cached credentials, at most once for all members. The function is nil if the credentials did not come from the cache.
-	anew func() *credentials
+	// reload reloads cached credentials, at most once for all members. The function is nil if the credentials did not come from the cache.
+	reload func() *credentials
 }
 
 // cachedCredentials returns credentials that were read recently, or begins to read them.
@@ -44,8 +44,8 @@ func (l *Querier) cachedCredentials(ctx context.Context, c *model.Cluster) *cred
 	if !ok || !c.Access.TLS {
 		return l.credentials(ctx, c)
 	}
-	r := &credentials{read: make(chan struct{}), scheme: "https", tls: named(c, pem), ca: pem.CA, guessed: !c.Access.TLSKnown}
-	r.anew = sync.OnceValue(func() *credentials {
+	r := &credentials{read: make(chan struct{}), scheme: "https", tls: tlsSourceFor(c, pem), ca: pem.CA, isSchemeGuessed: !c.Access.TLSKnown}
+	r.reload = sync.OnceValue(func() *credentials {
 		l.cache.drop(namesOf(c))
 		return l.credentials(ctx, c)
 	})
@@ -55,7 +55,7 @@ func (l *Querier) cachedCredentials(ctx context.Context, c *model.Cluster) *cred
 
 // credentials begins to read the credentials of a cluster.
 func (l *Querier) credentials(ctx context.Context, c *model.Cluster) *credentials {
-	r := &credentials{read: make(chan struct{}), scheme: "http", guessed: !c.Access.TLSKnown}
+	r := &credentials{read: make(chan struct{}), scheme: "http", isSchemeGuessed: !c.Access.TLSKnown}
 	given := l.o.TLS
 	if !c.Access.TLS && (c.Access.TLSKnown || (len(given.CA) == 0 && len(given.Cert) == 0)) {
 		close(r.read)
@@ -64,22 +64,22 @@ func (l *Querier) credentials(ctx context.Context, c *model.Cluster) *credential
 	r.scheme = "https"
 	go func() {
 		defer close(r.read)
-		ctx, cancel := l.limited(ctx)
+		ctx, cancel := l.withMemberTimeout(ctx)
 		defer cancel()
 		pem, err := l.readTLS(ctx, c)
 		if r.ca = pem.CA; err != nil {
 			r.err = fmt.Errorf("the members of %s use TLS: %w", c.Key.Argument(), err)
 			return
 		}
-		r.tls = named(c, pem)
+		r.tls = tlsSourceFor(c, pem)
 		l.cache.keep(namesOf(c), pem)
 	}()
 	return r
 }
 
-// named returns a TLS source that verifies the endpoint's host name only for externally managed members. A port-forward needs no such
+// tlsSourceFor returns a TLS source that verifies the endpoint's host name only for externally managed members. A port-forward needs no such
 // check, because the API server selects the pod. Inside the cluster, a pod has several names, which namedTLS checks.
-func named(c *model.Cluster, pem etcd.TLSPEM) etcd.TLSSource {
+func tlsSourceFor(c *model.Cluster, pem etcd.TLSPEM) etcd.TLSSource {
 	pem.AnyName = len(c.External) == 0
 	return pem
 }
@@ -234,7 +234,7 @@ type missingError struct{ text string }
 
 func (e missingError) Error() string { return e.text }
 
-// lacking reports whether err means that credentials are missing or forbidden, so that a retry would not help.
-func lacking(err error) bool {
+// isMissingCredentials reports whether err means that credentials are missing or forbidden, so that a retry would not help.
+func isMissingCredentials(err error) bool {
 	return errors.As(err, &missingError{}) || apierrors.IsForbidden(err) || apierrors.IsNotFound(err)
 }

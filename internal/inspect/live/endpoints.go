@@ -27,7 +27,7 @@ type Endpoints struct {
 // NewEndpoints returns an Endpoints that uses the options Timeout, TLS, User, Hash, Hasher, HashProgress, Details and Dialer.
 func NewEndpoints(o Options) *Endpoints {
 	o.Timeout = cmp.Or(max(o.Timeout, 0), etcd.DefaultTimeout)
-	l := &Querier{o: o, slots: semaphore.NewWeighted(atOnce)}
+	l := &Querier{o: o, slots: semaphore.NewWeighted(maxConcurrentQueries)}
 	return &Endpoints{live: l, session: etcd.NewSession(l.user("", model.Access{}))}
 }
 
@@ -41,7 +41,7 @@ func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, 
 		given[i] = &query{Member: &model.Member{Name: host}, live: model.Live{Endpoint: u}}
 	}
 	e.ask(ctx, given, urls)
-	members, listed, strays := sortOut(withoutProxies(&c, given))
+	members, listed, strays := matchEndpoints(withoutProxies(&c, given))
 	var again []*query
 	if len(listed) > 0 { // otherwise every member has a given URL, and the advertised URLs may be unreachable
 		again = atOwnURLs(members)
@@ -50,7 +50,7 @@ func (e *Endpoints) Cluster(ctx context.Context, urls []string) (model.Cluster, 
 	for _, m := range again {
 		preferOwnURL(members, m)
 	}
-	for _, m := range eliminate(listed, strays) {
+	for _, m := range matchLastEndpoint(listed, strays) {
 		c.Problems = append(c.Problems, model.Problem{Subject: m.live.Endpoint, Err: fmt.Errorf("no member advertises this URL, and no member responds there: %s", m.live.Err)})
 	}
 	members = append(members, listed...)
@@ -103,10 +103,10 @@ func (e *Endpoints) askListed(ctx context.Context, members []*query, given []str
 	}
 }
 
-// eliminate attributes the failure of an unmatched endpoint to a member that could not be queried, if there is exactly one of each. The
+// matchLastEndpoint attributes the failure of an unmatched endpoint to a member that could not be queried, if there is exactly one of each. The
 // result contains the endpoints that remain unmatched.
-func eliminate(listed, strays []*query) []*query {
-	lost := slices.DeleteFunc(slices.Clone(listed), func(m *query) bool { return !m.live.NotAsked || m.unstarted() })
+func matchLastEndpoint(listed, strays []*query) []*query {
+	lost := slices.DeleteFunc(slices.Clone(listed), func(m *query) bool { return !m.live.NotAsked || m.isUnstarted() })
 	if len(lost) != 1 || len(strays) != 1 || !strays[0].live.Reached {
 		return strays
 	}
@@ -131,7 +131,7 @@ func (e *Endpoints) ask(ctx context.Context, members []*query, given []string) {
 }
 
 func (e *Endpoints) member(ctx context.Context, m *query, given []string) {
-	ctx, cancel := e.live.limited(ctx)
+	ctx, cancel := e.live.withMemberTimeout(ctx)
 	defer cancel()
 	r, err := e.connect(m, given)
 	if err != nil {
@@ -163,9 +163,9 @@ func (e *Endpoints) config(endpoint string, dial etcd.Dialer) etcd.Config {
 	return config
 }
 
-// sortOut matches the given endpoints to members. listed contains the members that are known only from the member list. strays contains the
+// matchEndpoints matches the given endpoints to members. listed contains the members that are known only from the member list. strays contains the
 // endpoints that did not respond and that no member advertises.
-func sortOut(given []*query) (members, listed, strays []*query) {
+func matchEndpoints(given []*query) (members, listed, strays []*query) {
 	list := bestList(given)
 	if list == nil {
 		return given, nil, nil
@@ -208,7 +208,7 @@ func sortOut(given []*query) (members, listed, strays []*query) {
 // replaced, because advice and measurements use them to identify the local member.
 func atOwnURLs(members []*query) (again []*query) {
 	for _, m := range members {
-		if u, err := url.Parse(m.live.Endpoint); err == nil && !onlyThere(u.Hostname()) && !m.isAtOwnURL() {
+		if u, err := url.Parse(m.live.Endpoint); err == nil && !isLoopbackHost(u.Hostname()) && !m.isAtOwnURL() {
 			again = append(again, listedOnly(m.ownEntry()))
 		}
 	}
@@ -276,12 +276,12 @@ func listedOnly(entry model.Listed) *query {
 	m := &query{Member: &model.Member{Name: cmp.Or(entry.Name, entry.ID), ID: model.Known(entry.ID, model.SourceMemberList, time.Now())}}
 	for _, raw := range entry.ClientURLs {
 		at, err := etcd.ParseEndpoint(raw, false)
-		if u, _ := url.Parse(at); err == nil && !onlyThere(u.Hostname()) {
+		if u, _ := url.Parse(at); err == nil && !isLoopbackHost(u.Hostname()) {
 			m.live.Endpoint = at
 			return m
 		}
 	}
-	if m.unstarted() {
+	if m.isUnstarted() {
 		m.notAsked(errors.New("the member has never started"))
 		return m
 	}
@@ -289,11 +289,11 @@ func listedOnly(entry model.Listed) *query {
 	return m
 }
 
-// unstarted reports whether the member has never started. Such a member has no name in the member list.
-func (m *query) unstarted() bool { return m.Name == m.ID.Value }
+// isUnstarted reports whether the member has never started. Such a member has no name in the member list.
+func (m *query) isUnstarted() bool { return m.Name == m.ID.Value }
 
-// onlyThere reports whether host is a loopback or unspecified address, which always refers to the caller's own machine.
-func onlyThere(host string) bool {
+// isLoopbackHost reports whether host is a loopback or unspecified address, which always refers to the caller's own machine.
+func isLoopbackHost(host string) bool {
 	ip := net.ParseIP(host)
 	return host == "localhost" || (ip != nil && (ip.IsLoopback() || ip.IsUnspecified()))
 }

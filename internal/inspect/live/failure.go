@@ -41,27 +41,27 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 		return
 	}
 	// gRPC returns handshake errors as text.
-	m.distrusted = m.distrusted || slices.ContainsFunc([]string{"tls: ", "authentication handshake failed", "error reading server preface"},
+	m.hasAuthFailure = m.hasAuthFailure || slices.ContainsFunc([]string{"tls: ", "authentication handshake failed", "error reading server preface"},
 		func(sign string) bool { return strings.Contains(text, sign) })
 	switch {
 	case strings.Contains(text, remoteAlert):
 		m.live.Refused = true
 		m.live.Err += ". The member does not accept the client certificate"
-		if why := m.invalid(model.ClientCertificate); why != "" {
+		if why := m.validityProblem(model.ClientCertificate); why != "" {
 			m.live.Err = fmt.Sprintf("%s does not accept the client certificate, which %s", m.live.Endpoint, why)
 		}
 	case strings.Contains(text, "certificate has expired"):
 		// According to this machine's clock, no new client can connect. Peers use other certificates, so the member may still vote.
 		m.live.NotAsked = true
-		why := "the server certificate " + m.invalid(model.ServerCertificate)
-		if m.invalid(model.ServerCertificate) == "" {
+		why := "the server certificate " + m.validityProblem(model.ServerCertificate)
+		if m.validityProblem(model.ServerCertificate) == "" {
 			why = "the CA of the server certificate has expired, or is not valid yet"
 		}
 		m.live.Err = fmt.Sprintf("no secure connection to %s: %s. Renew the certificate, or check this machine's clock", m.live.Endpoint, why)
-	case credentials.byURL && otherName(text):
+	case credentials.byURL && isHostnameError(text):
 		m.live.NotAsked = true
 		m.live.Err += ". Use a name or address that is in the certificate"
-	case otherName(text):
+	case isHostnameError(text):
 		m.live.NotAsked = true
 		m.live.Err += ": issue the member a server certificate with that name"
 	case strings.Contains(text, "failed to verify certificate: "):
@@ -82,7 +82,7 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 	case credentials.byURL && strings.Contains(text, "handshake failed: EOF"):
 		m.live.NotAsked = true // etcd closes such a connection silently
 		m.live.Err += ". If the member does not use TLS, the URL must begin with http://"
-	case credentials.guessed && strings.Contains(text, "error reading server preface"):
+	case credentials.isSchemeGuessed && strings.Contains(text, "error reading server preface"):
 		m.live.NotAsked, m.mayUseTLS = true, true
 		m.live.Err += ". The member may use TLS, although the workload does not say so. On the command line, give --cacert, and also --cert and --key if " +
 			"etcd requires a client certificate. For tasks, name the certificates' Secret in annotation " + v1alpha1.AnnotationClientTLSSecret + " of the StatefulSet"
@@ -92,7 +92,7 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 // handshake performs a TLS handshake without sending data, and returns the error. Since TLS 1.3, a server rejects a client certificate
 // after the client has begun to send, so a normal client may see only a broken connection.
 func (m *query) handshake(ctx context.Context, credentials *credentials) error {
-	ctx, cancel := context.WithTimeout(ctx, afterHandshake)
+	ctx, cancel := context.WithTimeout(ctx, rejectionTimeout)
 	defer cancel()
 	config, err := credentials.tls.TLSConfig()
 	if err != nil {
@@ -120,8 +120,8 @@ func (m *query) handshake(ctx context.Context, credentials *credentials) error {
 // remoteAlert is the prefix of the crypto/tls error for a rejection by the other side.
 const remoteAlert = "remote error: tls: "
 
-// otherName reports whether an error text comes from crypto/x509.HostnameError, which means that the certificate lacks the requested name.
-func otherName(text string) bool {
+// isHostnameError reports whether an error text comes from crypto/x509.HostnameError, which means that the certificate lacks the requested name.
+func isHostnameError(text string) bool {
 	return slices.ContainsFunc([]string{"certificate is valid for ", "certificate is not valid for any names", "doesn't contain any IP SANs", "relies on legacy Common Name"},
 		func(sign string) bool { return strings.Contains(text, sign) })
 }

@@ -164,7 +164,7 @@ func asks(o Options, addresses map[string]string) *Querier {
 		o.Timeout = inTime
 	}
 	o.Hasher = compare.Each
-	return &Querier{o: o, slots: semaphore.NewWeighted(atOnce), reach: func(_ context.Context, _ *model.Cluster, m *model.Member) route {
+	return &Querier{o: o, slots: semaphore.NewWeighted(maxConcurrentQueries), reach: func(_ context.Context, _ *model.Cluster, m *model.Member) route {
 		return &straight{to: addresses[m.Pod]}
 	}}
 }

@@ -44,8 +44,8 @@ type Sidecar struct {
 const (
 	// maxSidecarAnswer limits the size of a response. The list of one day's delta snapshots takes about 100 KiB.
 	maxSidecarAnswer = 4 << 20
-	// listStoreWithin is how long a sidecar may take to list the object store.
-	listStoreWithin = 10 * time.Second
+	// listStoreTimeout is how long a sidecar may take to list the object store.
+	listStoreTimeout = 10 * time.Second
 )
 
 // SidecarMetrics returns the metrics of the sidecar in a member's pod.
@@ -55,7 +55,7 @@ func (l *Querier) SidecarMetrics(ctx context.Context, c *model.Cluster, m *model
 
 // SidecarSnapshots returns the sidecar's list of the latest snapshots. The request makes the sidecar list the object store.
 func (l *Querier) SidecarSnapshots(ctx context.Context, c *model.Cluster, m *model.Member, s Sidecar) ([]byte, error) {
-	return l.sidecar(ctx, c, m, s, "/snapshot/latest", listStoreWithin)
+	return l.sidecar(ctx, c, m, s, "/snapshot/latest", listStoreTimeout)
 }
 
 // sidecar sends a GET request to the sidecar. Most of the sidecar's other paths trigger an action on any GET. For that reason, other

@@ -78,9 +78,9 @@ func New(cfg *rest.Config, o Options) (*Querier, error) {
 	if o.Timeout <= 0 {
 		o.Timeout = etcd.DefaultTimeout
 	}
-	l := &Querier{o: o, client: client, slots: semaphore.NewWeighted(atOnce)}
+	l := &Querier{o: o, client: client, slots: semaphore.NewWeighted(maxConcurrentQueries)}
 	if o.KeepTLS > 0 {
-		l.cache = &secretCache{lasts: o.KeepTLS, of: map[secretNames]cacheEntry{}}
+		l.cache = &secretCache{ttl: o.KeepTLS, of: map[secretNames]cacheEntry{}}
 	}
 	if o.InCluster {
 		l.reach = func(context.Context, *model.Cluster, *model.Member) route { return &directRoute{dial: o.Dialer} }
@@ -100,11 +100,11 @@ const (
 	coreAPI = "/api/v1"
 	// defaultClientPort is etcd's default port for clients.
 	defaultClientPort = 2379
-	// atOnce is how many members are queried at the same time.
-	atOnce = 64
-	// afterHandshake is how long a member may take to reject the client certificate. A member that accepts the certificate waits silently
+	// maxConcurrentQueries is how many members are queried at the same time.
+	maxConcurrentQueries = 64
+	// rejectionTimeout is how long a member may take to reject the client certificate. A member that accepts the certificate waits silently
 	// for data.
-	afterHandshake = 500 * time.Millisecond
+	rejectionTimeout = 500 * time.Millisecond
 )
 
 // Ask queries all members of the clusters, and stores the responses in the clusters, replacing older facts. Facts that a member does not
@@ -113,7 +113,7 @@ func (l *Querier) Ask(ctx context.Context, clusters []*model.Cluster) error {
 	var wg sync.WaitGroup
 	for _, c := range clusters {
 		// A cluster's members are queried at the same time, so that their responses are comparable.
-		slots := min(len(c.Members), atOnce)
+		slots := min(len(c.Members), maxConcurrentQueries)
 		if err := l.slots.Acquire(ctx, int64(slots)); err != nil {
 			break
 		}
@@ -160,20 +160,20 @@ func (l *Querier) cluster(ctx context.Context, c *model.Cluster, slots int) {
 // member queries one member for everything except the hash.
 func (l *Querier) member(ctx context.Context, c *model.Cluster, m *query, credentials *credentials) {
 	l.try(ctx, c, m, credentials)
-	if m.distrusted && credentials.anew != nil {
+	if m.hasAuthFailure && credentials.reload != nil {
 		// The certificates may have been renewed since they were cached, so retry before blaming the member.
 		m.close()
 		*m = query{Member: m.Member}
-		l.try(ctx, c, m, credentials.anew())
+		l.try(ctx, c, m, credentials.reload())
 	}
-	if m.distrusted {
+	if m.hasAuthFailure {
 		l.cache.drop(namesOf(c))
 	}
 }
 
 // try queries a member with these credentials.
 func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentials *credentials) {
-	ctx, cancel := l.limited(ctx)
+	ctx, cancel := l.withMemberTimeout(ctx)
 	defer cancel()
 	m.at = time.Now()
 	switch {
@@ -188,7 +188,7 @@ func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentia
 	}
 	if err := l.connect(ctx, c, m, credentials); err != nil {
 		m.notAsked(err)
-		m.live.NoCredentials = lacking(err)
+		m.live.NoCredentials = isMissingCredentials(err)
 		return
 	}
 	m.ask(ctx, credentials, l.o)
@@ -216,7 +216,7 @@ func (l *Querier) connect(ctx context.Context, c *model.Cluster, m *query, crede
 	config.Session, config.Others = l.session(c, m.Member), l.others(c, m.Name, credentials)
 	m.live.Endpoint = config.Endpoint
 	err := m.open(config)
-	m.distrusted = err != nil
+	m.hasAuthFailure = err != nil
 	return err
 }
 
@@ -244,8 +244,8 @@ func (l *Querier) config(c *model.Cluster, m *model.Member, route route, credent
 	return etcd.Config{Endpoint: endpoint, TLS: source, Timeout: l.o.Timeout, Dialer: route.Dial}
 }
 
-// limited returns a context with the timeout for all requests to one member.
-func (l *Querier) limited(ctx context.Context) (context.Context, context.CancelFunc) {
+// withMemberTimeout returns a context with the timeout for all requests to one member.
+func (l *Querier) withMemberTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
 	cause := fmt.Errorf("not done within %s", l.o.Timeout)
 	if l.o.TimeoutFlag != "" {
 		cause = fmt.Errorf("%w (%s)", cause, l.o.TimeoutFlag)
@@ -256,7 +256,7 @@ func (l *Querier) limited(ctx context.Context) (context.Context, context.CancelF
 // Client returns a client for sending other requests to one member. The caller must close the client. An error explains why the member
 // cannot be reached from here, such as a missing permission to read a Secret.
 func (l *Querier) Client(ctx context.Context, c *model.Cluster, member *model.Member) (*MemberClient, error) {
-	m := &query{Member: member, acts: true}
+	m := &query{Member: member, isBoundToIDs: true}
 	if err := l.connect(ctx, c, m, l.credentials(ctx, c)); err != nil {
 		m.close()
 		return nil, fmt.Errorf("cannot query member %s of %s in namespace %s: %w", member.Name, c.Key.Argument(), c.Key.Namespace, err)

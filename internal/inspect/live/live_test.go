@@ -238,12 +238,12 @@ func TestLiveBound(t *testing.T) {
 				}
 			}
 		}
-		if n := most.Load(); n > atOnce || n < 3 {
-			t.Errorf("%d members were asked at the same time: want 3 to %d", n, atOnce)
+		if n := most.Load(); n > maxConcurrentQueries || n < 3 {
+			t.Errorf("%d members were asked at the same time: want 3 to %d", n, maxConcurrentQueries)
 		}
 	}
 	// A cluster of more members than may be asked at once is asked all the same.
-	big := clusterOf(strings.Fields(strings.Repeat("main-0 ", 2*atOnce))...)
+	big := clusterOf(strings.Fields(strings.Repeat("main-0 ", 2*maxConcurrentQueries))...)
 	for _, hash := range []bool{false, true} {
 		l := asks(Options{Hash: hash}, map[string]string{"main-0": address})
 		if err := l.Ask(t.Context(), []*model.Cluster{big, big}); err != nil {
@@ -321,7 +321,7 @@ func TestInClusterNames(t *testing.T) {
 }
 
 func TestTimeoutNamesItsFlag(t *testing.T) {
-	ctx, cancel := (&Querier{o: Options{Timeout: time.Millisecond, TimeoutFlag: "--member-timeout"}}).limited(t.Context())
+	ctx, cancel := (&Querier{o: Options{Timeout: time.Millisecond, TimeoutFlag: "--member-timeout"}}).withMemberTimeout(t.Context())
 	defer cancel()
 	<-ctx.Done()
 	if got, want := context.Cause(ctx).Error(), "not done within 1ms (--member-timeout)"; got != want {

@@ -94,7 +94,7 @@ func startTunnel(ctx context.Context, subject string, open func(context.Context)
 			t.err = fmt.Errorf("opening a port-forward to %s: %w", subject, context.Cause(ctx))
 			go func() {
 				if r := <-results; r.err == nil {
-					part(r.conn, r.kill)
+					closeWithGrace(r.conn, r.kill)
 				}
 			}()
 		}
@@ -201,14 +201,14 @@ func (t *tunnel) Close() {
 			// An orderly close would wait forever for a stream that was created while the connection broke.
 			t.kill()
 		default:
-			part(t.conn, t.kill)
+			closeWithGrace(t.conn, t.kill)
 		}
 	}()
 }
 
-// part closes a connection, by force after closeGrace. Otherwise an unacknowledged stream or a stalled network would keep the connection
+// closeWithGrace closes a connection, by force after closeGrace. Otherwise an unacknowledged stream or a stalled network would keep the connection
 // open forever.
-func part(conn httpstream.Connection, kill func()) {
+func closeWithGrace(conn httpstream.Connection, kill func()) {
 	if kill != nil {
 		timer := time.AfterFunc(closeGrace, kill)
 		go func() {
@@ -300,7 +300,7 @@ func (t *tunnel) stream(ctx context.Context, kind string, port int, id int64) <-
 func (t *tunnel) create(headers http.Header) (httpstream.Stream, error) {
 	// Increment the counter first, so that either Close sees this stream or this function sees Close.
 	t.unacknowledged.Add(1)
-	if t.closing.Load() || t.ended() {
+	if t.closing.Load() || t.isClosed() {
 		return nil, io.EOF
 	}
 	stream, err := t.conn.CreateStream(headers)
@@ -310,8 +310,8 @@ func (t *tunnel) create(headers http.Header) (httpstream.Stream, error) {
 	return stream, err
 }
 
-// ended reports whether the tunnel's connection was closed, by either side.
-func (t *tunnel) ended() bool {
+// isClosed reports whether the tunnel's connection was closed, by either side.
+func (t *tunnel) isClosed() bool {
 	select {
 	case <-t.conn.CloseChan():
 		return true
@@ -355,9 +355,9 @@ type forwardedConn struct {
 	tunnel *tunnel
 	// answered is true if the other side has sent data.
 	answered atomic.Bool
-	// told is closed when the error stream has ended. failure is set before that, if there was an error.
-	told    chan struct{}
-	failure error
+	// errorStreamDone is closed when the error stream has ended. failure is set before that, if there was an error.
+	errorStreamDone chan struct{}
+	failure         error
 }
 
 var _ net.Conn = (*forwardedConn)(nil)
@@ -365,9 +365,9 @@ var _ net.Conn = (*forwardedConn)(nil)
 // connect makes a connection from a pair of streams.
 func (t *tunnel) connect(port int, failures, data httpstream.Stream) *forwardedConn {
 	near, far := net.Pipe()
-	c := &forwardedConn{Conn: near, tunnel: t, told: make(chan struct{})}
+	c := &forwardedConn{Conn: near, tunnel: t, errorStreamDone: make(chan struct{})}
 	go func() {
-		defer close(c.told)
+		defer close(c.errorStreamDone)
 		_ = failures.Close() // the error stream is only read
 		message, _ := io.ReadAll(io.LimitReader(failures, maxForwardError))
 		if len(message) > 0 {
@@ -382,7 +382,7 @@ func (t *tunnel) connect(port int, failures, data httpstream.Stream) *forwardedC
 		timer := time.NewTimer(closeGrace)
 		defer timer.Stop()
 		select {
-		case <-c.told:
+		case <-c.errorStreamDone:
 		case <-timer.C:
 		}
 		_ = far.Close()
@@ -409,7 +409,7 @@ func (a *answering) Write(p []byte) (int, error) {
 // Failure returns the error that the other side reported for this connection, or nil if no error has been reported yet.
 func (c *forwardedConn) Failure() error {
 	select {
-	case <-c.told:
+	case <-c.errorStreamDone:
 		return c.failure
 	default:
 		return nil
@@ -423,7 +423,7 @@ func (c *forwardedConn) Read(p []byte) (int, error) {
 		if failure := c.Failure(); failure != nil {
 			return n, failure
 		}
-		if c.tunnel.ended() {
+		if c.tunnel.isClosed() {
 			return n, fmt.Errorf("the port-forward to %s was closed: %w", c.tunnel.subject, io.ErrUnexpectedEOF)
 		}
 	}

@@ -51,7 +51,7 @@ func (l *Querier) RootCure(ctx context.Context, c *model.Cluster) string {
 	if !c.Access.ClientFound || c.Access.LoginSecret != "" || i < 0 {
 		return ""
 	}
-	ctx, cancel := l.limited(ctx)
+	ctx, cancel := l.withMemberTimeout(ctx)
 	defer cancel()
 	m, credentials := &query{Member: &c.Members[i]}, l.credentials(ctx, c)
 	defer m.close()
@@ -93,7 +93,7 @@ func (l *Querier) suggest(ctx context.Context, c *model.Cluster, ca []byte, only
 	if c.Key.Kind != model.KindStatefulSet || c.Unmanaged != "" {
 		return ""
 	}
-	ctx, cancel := l.limited(ctx)
+	ctx, cancel := l.withMemberTimeout(ctx)
 	defer cancel()
 	var found hidden
 	lacksCA := l.lacksCA(ctx, c)
@@ -185,7 +185,7 @@ func clientPairs(data map[string][]byte, roots *x509.CertPool) map[string]*x509.
 			continue
 		}
 		for _, cert := range names {
-			if pair, err := tls.X509KeyPair(data[cert], data[key]); err == nil && !pair.Leaf.IsCA && forClients(pair.Leaf, data[cert], roots) {
+			if pair, err := tls.X509KeyPair(data[cert], data[key]); err == nil && !pair.Leaf.IsCA && isValidForClients(pair.Leaf, data[cert], roots) {
 				pairs[cert+","+key] = pair.Leaf
 			}
 		}
@@ -193,7 +193,7 @@ func clientPairs(data map[string][]byte, roots *x509.CertPool) map[string]*x509.
 	return pairs
 }
 
-func forClients(leaf *x509.Certificate, chain []byte, roots *x509.CertPool) bool {
+func isValidForClients(leaf *x509.Certificate, chain []byte, roots *x509.CertPool) bool {
 	options := x509.VerifyOptions{Roots: roots, Intermediates: x509.NewCertPool(), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}
 	options.Intermediates.AppendCertsFromPEM(chain)
 	if roots == nil {

@@ -14,8 +14,8 @@ import (
 const (
 	// pageBytes is the target size of a page. Some pages are larger, because the sizes of the next keys are unknown.
 	pageBytes = 1 << 20
-	// mostKeys is the maximum number of keys in a page, and equals kubectl's page size. firstKeys is the number of keys in the first page.
-	mostKeys, firstKeys = 500, 16
+	// maxPageKeys is the maximum number of keys in a page, and equals kubectl's page size. firstKeys is the number of keys in the first page.
+	maxPageKeys, firstKeys = 500, 16
 	// bytesPerSecond is the maximum read rate.
 	bytesPerSecond = 32 << 20
 	// pageTimeout is the timeout for one page, and allows for 16 MiB over a slow connection.
@@ -89,13 +89,13 @@ func (r *usageReading) page(ctx context.Context) (more bool, size int, err error
 		largest = max(largest, len(k.Key)+k.Value)
 	}
 	// Assume that the next keys are as large as the largest key in this page. The limit grows again if small keys follow.
-	r.limit = min(max(pageBytes/int64(largest), 1), 2*r.limit, mostKeys)
+	r.limit = min(max(pageBytes/int64(largest), 1), 2*r.limit, maxPageKeys)
 	return r.window.next(page), size, nil
 }
 
 // Client returns a client for sending other requests to a member that Cluster returned. The caller must close the client.
 func (e *Endpoints) Client(member *model.Member) (*MemberClient, error) {
-	m := &query{Member: member, acts: true, live: model.Live{Endpoint: member.Live.Value.Endpoint}}
+	m := &query{Member: member, isBoundToIDs: true, live: model.Live{Endpoint: member.Live.Value.Endpoint}}
 	if _, err := e.connect(m, nil); err != nil {
 		return nil, fmt.Errorf("cannot query member %s: %w", member.Name, err)
 	}

@@ -21,10 +21,10 @@ func (w *window) next(p *etcd.KeyPage) bool {
 		if p.Count > manyKeys {
 			// Narrow the window to the page's common prefix. If the window already ends there, extend the prefix by one byte of the last
 			// key.
-			begin := common(first, last)
-			end := behind(last[:begin])
+			begin := commonPrefixLength(first, last)
+			end := prefixEnd(last[:begin])
 			if end == w.end {
-				end = behind(last[:min(begin+1, len(last))])
+				end = prefixEnd(last[:min(begin+1, len(last))])
 			}
 			w.end = end
 		}
@@ -35,12 +35,12 @@ func (w *window) next(p *etcd.KeyPage) bool {
 	}
 	// Widen the window exponentially, so that few requests return nothing.
 	w.from, w.ended = w.end, w.ended+1
-	w.end = behind(w.from[:max(len(w.from)-1<<(w.ended-1), 0)])
+	w.end = prefixEnd(w.from[:max(len(w.from)-1<<(w.ended-1), 0)])
 	return true
 }
 
-// common returns the length of the common prefix of two keys.
-func common(a, b string) int {
+// commonPrefixLength returns the length of the common prefix of two keys.
+func commonPrefixLength(a, b string) int {
 	n := 0
 	for n < len(a) && n < len(b) && a[n] == b[n] {
 		n++
@@ -48,8 +48,8 @@ func common(a, b string) int {
 	return n
 }
 
-// behind returns the first key after all keys with a prefix.
-func behind(prefix string) string {
+// prefixEnd returns the first key after all keys with a prefix.
+func prefixEnd(prefix string) string {
 	for n := len(prefix); n > 0; n-- {
 		if last := prefix[n-1]; last < 0xff {
 			return prefix[:n-1] + string([]byte{last + 1})

@@ -55,7 +55,7 @@ func TestWindow(t *testing.T) {
 			var got []string
 			w := window{from: etcd.NoEnd, end: etcd.NoEnd}
 			for more := true; more; {
-				p := s.page(w, mostKeys)
+				p := s.page(w, maxPageKeys)
 				for _, k := range p.Keys {
 					got = append(got, k.Key)
 				}
@@ -64,7 +64,7 @@ func TestWindow(t *testing.T) {
 			if !slices.Equal(got, s.keys) {
 				t.Fatalf("%d keys were read, want %d", len(got), len(s.keys))
 			}
-			if full := len(s.keys) / mostKeys; s.pages > 4*full || s.visited > 75*len(s.keys) {
+			if full := len(s.keys) / maxPageKeys; s.pages > 4*full || s.visited > 75*len(s.keys) {
 				t.Errorf("%d pages, and %d index entries for %d keys", s.pages, s.visited, len(s.keys))
 			}
 			t.Logf("%d keys, %d pages, %d visited", len(s.keys), s.pages, s.visited)

@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// carried is a log line as the program wrote it, with the metadata that the journal, a container runtime or a supervisor added. An empty
+// unwrappedLine is a log line as the program wrote it, with the metadata that the journal, a container runtime or a supervisor added. An empty
 // field means that the value is unknown.
-type carried struct {
+type unwrappedLine struct {
 	line             string
 	machine, program string
 	// writer distinguishes the members whose lines are mixed in one text.
@@ -33,14 +33,14 @@ var (
 	supervised = pattern(` component=([\w-]+)(?: stream=std(?:out|err))?$`)
 )
 
-// bystanders are other programs that write to the same journal. Their errors, such as an expired certificate, must not be attributed to
+// unrelatedPrograms are other programs that write to the same journal. Their errors, such as an expired certificate, must not be attributed to
 // etcd.
-var bystanders = []string{
+var unrelatedPrograms = []string{
 	"systemd", "kernel", "sshd", "kubelet", "containerd", "dockerd", "kube-apiserver", "kube-scheduler", "kube-controller-manager", "konnectivity",
 }
 
 // unwrap removes all prefixes and wrappers from a line. Lines from bystanders and from the journal itself become empty.
-func unwrap(line string) carried {
+func unwrap(line string) unwrappedLine {
 	c := outermost(colour().ReplaceAllString(strings.TrimRight(strings.TrimPrefix(line, "\ufeff"), " \r\n"), ""))
 	around := envelope().FindStringSubmatch(c.line)
 	c.line, c.at = c.line[len(around[0]):], cmp.Or(parseTime(around[1]), c.at)
@@ -53,34 +53,34 @@ func unwrap(line string) carried {
 			c.line, c.program = LogrusFields(c.line)["msg"], "k0s"
 		}
 	}
-	if slices.Contains(bystanders, author) {
+	if slices.Contains(unrelatedPrograms, author) {
 		c.line = ""
 	}
 	return c
 }
 
-func outermost(line string) carried {
+func outermost(line string) unwrappedLine {
 	if strings.HasPrefix(line, `{"log":`) || strings.Contains(line, `"__CURSOR"`) { // Docker's files, journalctl -o json
 		fields := jsonFields(line)
-		c := carried{line: strings.TrimRight(fields["log"]+fields["MESSAGE"], "\r\n"), machine: fields["_HOSTNAME"], program: fields["SYSLOG_IDENTIFIER"]}
+		c := unwrappedLine{line: strings.TrimRight(fields["log"]+fields["MESSAGE"], "\r\n"), machine: fields["_HOSTNAME"], program: fields["SYSLOG_IDENTIFIER"]}
 		if micro, err := strconv.ParseInt(fields["__REALTIME_TIMESTAMP"], 10, 64); err == nil {
 			c.at = time.UnixMicro(micro).UTC()
 		}
 		return c
 	}
 	if m := journal().FindStringSubmatch(line); m != nil {
-		return carried{line: line[len(m[0]):], at: parseTime(m[1]), machine: m[2], program: m[3] + m[4]}
+		return unwrappedLine{line: line[len(m[0]):], at: parseTime(m[1]), machine: m[2], program: m[3] + m[4]}
 	}
 	if strings.HasPrefix(line, "-- ") && strings.HasSuffix(line, " --") {
-		return carried{}
+		return unwrappedLine{}
 	}
 	if m := talos().FindStringSubmatch(line); m != nil {
-		return carried{line: m[2] + m[4], writer: m[1] + m[3]}
+		return unwrappedLine{line: m[2] + m[4], writer: m[1] + m[3]}
 	}
 	if m := compose().FindStringSubmatch(line); m != nil {
-		return carried{line: m[2], writer: m[1]}
+		return unwrappedLine{line: m[2], writer: m[1]}
 	}
-	return carried{line: line}
+	return unwrappedLine{line: line}
 }
 
 // Split separates the logs of several machines or containers in one text. A line without a prefix belongs to the same log as the previous

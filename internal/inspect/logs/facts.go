@@ -56,8 +56,8 @@ func withFacts(e model.LogEntry, fields map[string]string) model.LogEntry {
 	return e
 }
 
-// mostRemotes is how many addresses of rejected connections a message keeps.
-const mostRemotes = 5
+// maxRemotes is how many addresses of rejected connections a message keeps.
+const maxRemotes = 5
 
 // addRepeat counts an earlier message of the same kind. The message with the longest duration is the one that is quoted.
 func addRepeat(last *model.LogEntry, earlier model.LogEntry) {
@@ -66,7 +66,7 @@ func addRepeat(last *model.LogEntry, earlier model.LogEntry) {
 		last.Took, last.Text = earlier.Took, Quote(earlier.Text)
 	}
 	from, known := earlier.Rejected.From, strings.Fields(last.Rejected.From)
-	if from != "" && len(known) < mostRemotes && !slices.Contains(known, from) {
+	if from != "" && len(known) < maxRemotes && !slices.Contains(known, from) {
 		last.Rejected.From = strings.Join(slices.Sorted(slices.Values(append(known, from))), " ")
 	}
 }
@@ -74,9 +74,9 @@ func addRepeat(last *model.LogEntry, earlier model.LogEntry) {
 // connections is the set of peers to which a member connected later in the log. The log is read backwards.
 type connections map[string]bool
 
-// settles records a successful connection, and reports whether e is a certificate error that a later connection to a peer has made
+// isResolvedLater records a successful connection, and reports whether e is a certificate error that a later connection to a peer has made
 // obsolete.
-func (c connections) settles(e model.LogEntry) bool {
+func (c connections) isResolvedLater(e model.LogEntry) bool {
 	if strings.Contains(e.Text, "became active") {
 		c[e.Peer.ID] = true
 	}

@@ -35,9 +35,9 @@ var (
 	// fatal matches the first line of a Go program's crash or flag error.
 	fatal = pattern(`^(?:panic: |fatal error: |SIG[A-Z]+: |flag provided but not defined|flag needs an argument|bad flag syntax|invalid (?:boolean )?value .* for |` +
 		`(?:Error: )?unknown (?:shorthand )?flag|(?i:fatal\b))`)
-	// appendix matches the start of a usage text or a stack trace. Later lines match too, because a log tail can begin in the middle of
+	// usageOrStackTrace matches the start of a usage text or a stack trace. Later lines match too, because a log tail can begin in the middle of
 	// either.
-	appendix = pattern(`^(?:[Uu]sage(?: of \S+)?:|goroutine \d+ |runtime stack:|\s+--?[a-z][\w-]+(?: '.*| \S+)?$|\s+\S+\.(?:go|s):\d+)`)
+	usageOrStackTrace = pattern(`^(?:[Uu]sage(?: of \S+)?:|goroutine \d+ |runtime stack:|\s+--?[a-z][\w-]+(?: '.*| \S+)?$|\s+\S+\.(?:go|s):\d+)`)
 	// failure matches words that mark a line without a level as an error.
 	failure = pattern(`(?i)\b(?:error|err|fail(?:s|ed|ure)?|cannot|can't|could not|couldn't|unable|denied|refused|invalid|not (?:found|permitted|set)|no such|no space|` +
 		`read-only file|unbound variable|bad (?:substitution|address)|sh: line \d+|illegal|unexpected|unknown|timed out|segmentation fault|killed|must|missing|can only be run)\b`)
@@ -54,7 +54,7 @@ func (p *parser) add(line string) {
 		e, p.skipping = model.LogEntry{Level: model.LogFatal, Text: strings.TrimSuffix(line, " [recovered]")}, false
 	case begun().MatchString(line):
 		e, p.skipping = model.LogEntry{Text: line}, false
-	case appendix().MatchString(line), p.skipping:
+	case usageOrStackTrace().MatchString(line), p.skipping:
 		p.skipping = true
 		return
 	case c.program == "etcd", journalWarning().MatchString(line) && !strings.Contains(line, `"caller"`):

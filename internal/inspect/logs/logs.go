@@ -40,7 +40,7 @@ func ParseAfter(earlier []string, log string) []model.LogEntry {
 		if disarmed[alarm] && e.Level < model.LogFatal {
 			continue
 		}
-		if _, goesOn := at[kind]; connected.settles(e) && !goesOn {
+		if _, goesOn := at[kind]; connected.isResolvedLater(e) && !goesOn {
 			continue
 		}
 		disarmed[alarm] = disarmed[alarm] || ends

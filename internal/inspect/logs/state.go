@@ -128,7 +128,7 @@ func WithCutCrash(log string, entries []model.LogEntry) []model.LogEntry {
 }
 
 // writerOf returns the last line from etcd, or from a distribution that runs etcd. found is false if no such line mentions etcd.
-func writerOf(log string) (writer carried, found bool) {
+func writerOf(log string) (writer unwrappedLine, found bool) {
 	for _, line := range slices.Backward(tail(log)) {
 		c := unwrap(line)
 		if c.line == "" || !slices.Contains([]string{"etcd", "k3s", "rke2", "k0s"}, c.program) {

@@ -11,9 +11,9 @@ import (
 
 // The distributions in this file generate etcd's settings and add members themselves. They would revert an edit of a manifest.
 
-// untried returns a note that the distribution's steps were never run, or nil if no note is needed. Those steps are based on the
+// untestedNote returns a note that the distribution's steps were never run, or nil if no note is needed. Those steps are based on the
 // distribution's manual and source code.
-func (c Cluster) untried() advice.Steps {
+func (c Cluster) untestedNote() advice.Steps {
 	page := map[*distribution.Distribution]string{
 		distribution.K3s:       "https://docs.k3s.io/cli/etcd-snapshot",
 		distribution.RKE2:      "https://docs.rke2.io/backup_restore",
@@ -70,19 +70,19 @@ func (r rancher) joinSettings(to Member) string {
 func (r rancher) database() string { return path.Dir(r.Distribution.DataDir) }
 
 func (r rancher) moveAside() string {
-	return "mv " + r.database() + " " + r.database() + ".old" + unique
+	return "mv " + r.database() + " " + r.database() + ".old" + uniqueSuffix
 }
 
 func (r rancher) rejoin(m Member) advice.Steps {
 	// A server whose etcd is down has no kubelet, so the node cannot be drained.
 	return advice.Steps{
-		r.stopAll(m), r.deleteNode(m), shell(m.on() + r.joinSettings(r.helper(m)) + "."),
+		r.stopAll(m), r.deleteNode(m), shell(m.on() + r.joinSettings(r.servingPeer(m)) + "."),
 		shell("Move the member's data aside:", r.moveAside()), r.start(),
 	}
 }
 
 func (r rancher) remove(m Member) advice.Steps {
-	return advice.Steps{stayOff, r.deleteNode(m), shell("Before you start a new server, " + r.joinSettings(r.helper(m)) + ".")}
+	return advice.Steps{stayOff, r.deleteNode(m), shell("Before you start a new server, " + r.joinSettings(r.servingPeer(m)) + ".")}
 }
 
 func (r rancher) force(m Member) advice.Steps {
@@ -111,11 +111,11 @@ type k0s struct{ Cluster }
 
 func (k k0s) stop(m Member) advice.Step {
 	return shell(m.on()+"stop k0s, and keep a copy of etcd's data and the certificates:",
-		"k0s stop", "tar -C /var/lib/k0s -cf /var/lib/k0s-copy"+unique+".tar etcd pki")
+		"k0s stop", "tar -C /var/lib/k0s -cf /var/lib/k0s-copy"+uniqueSuffix+".tar etcd pki")
 }
 
 func (k k0s) leave(m Member) advice.Step {
-	return shell(k.helper(m).on()+"remove the failed member:", "k0s etcd leave --peer-address "+m.address())
+	return shell(k.servingPeer(m).on()+"remove the failed member:", "k0s etcd leave --peer-address "+m.address())
 }
 
 func (k k0s) join() advice.Steps {
@@ -170,12 +170,12 @@ func (t talos) beforeWipe(m Member) advice.Step {
 }
 
 func (t talos) copyData(m Member) advice.Step {
-	return shell("Keep a copy of the data on "+m.place()+":", talosctl(m, "cp /var/lib/etcd etcd-copy"+unique))
+	return shell("Keep a copy of the data on "+m.place()+":", talosctl(m, "cp /var/lib/etcd etcd-copy"+uniqueSuffix))
 }
 
 func (t talos) leave(m Member) advice.Step {
-	helper := t.helper(m)
-	return shell("Remove the member, using the ID in this list:", talosctl(helper, "etcd members"), talosctl(helper, "etcd remove-member "+or(m.ID, "ID")))
+	helper := t.servingPeer(m)
+	return shell("Remove the member, using the ID in this list:", talosctl(helper, "etcd members"), talosctl(helper, "etcd remove-member "+valueOrPlaceholder(m.ID, "ID")))
 }
 
 func (t talos) rejoin(m Member) advice.Steps {
@@ -212,12 +212,12 @@ func (o openShift) patch(text, patch string) advice.Step {
 }
 
 func (o openShift) replace(m Member, stop, create advice.Step) advice.Steps {
-	helper, node := o.helper(m), or(m.Node, "NODE")
+	helper, node := o.servingPeer(m), valueOrPlaceholder(m.Node, "NODE")
 	ctl := o.etcdctl(helper)
 	return advice.Steps{
 		shell("Compare these steps with 'Replacing an unhealthy etcd member' in your release's manual. "+helper.on()+"take a backup:", openShiftBackup),
 		stop,
-		shell("Remove the member, using the ID in this list:", ctl+" member list", ctl+" member remove "+or(m.ID, "ID")),
+		shell("Remove the member, using the ID in this list:", ctl+" member list", ctl+" member remove "+valueOrPlaceholder(m.ID, "ID")),
 		o.patch("Turn the quorum guard off:", `'{"spec":{"unsupportedConfigOverrides":{"useUnsupportedUnsafeNonHANonProductionUnstableEtcd":true}}}'`),
 		shell("Delete the member's certificates:", o.oc("delete secret -n openshift-etcd etcd-peer-")+node+" etcd-serving-"+node+" etcd-serving-metrics-"+node),
 		create, o.patch("When all members run, turn the quorum guard on:", `'{"spec":{"unsupportedConfigOverrides":null}}'`),
@@ -227,8 +227,8 @@ func (o openShift) replace(m Member, stop, create advice.Step) advice.Steps {
 func (o openShift) rejoin(m Member) advice.Steps {
 	return o.replace(m,
 		shell(m.on()+"stop etcd, and move its data aside:", "mv /etc/kubernetes/manifests/etcd-pod.yaml /var/lib/etcd-pod.yaml.old",
-			"sleep 20; while crictl ps -q --name '^etcd$' | grep -q .; do sleep 1; done", "mv /var/lib/etcd/member /var/lib/etcd.old"+unique),
-		o.patch("Make the operator add the member again:", `'{"spec":{"forceRedeploymentReason":"recovery'`+unique+`'"}}'`))
+			"sleep 20; while crictl ps -q --name '^etcd$' | grep -q .; do sleep 1; done", "mv /var/lib/etcd/member /var/lib/etcd.old"+uniqueSuffix),
+		o.patch("Make the operator add the member again:", `'{"spec":{"forceRedeploymentReason":"recovery'`+uniqueSuffix+`'"}}'`))
 }
 
 func (o openShift) remove(m Member) advice.Steps {

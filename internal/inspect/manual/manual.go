@@ -27,8 +27,10 @@ func shell(text string, lines ...string) advice.Step {
 	return Do(text, commands...)
 }
 
-// or returns value quoted for a shell, or the placeholder if value is empty.
-func or(value, placeholder string) string { return advice.Quote(cmp.Or(value, placeholder)) }
+// valueOrPlaceholder returns value quoted for a shell, or the placeholder if value is empty.
+func valueOrPlaceholder(value, placeholder string) string {
+	return advice.Quote(cmp.Or(value, placeholder))
+}
 
 // Member describes a member and the machine that hosts the member. An empty field means that the value is unknown.
 type Member struct {
@@ -59,11 +61,13 @@ func (m Member) peer() *url.URL {
 	return &url.URL{}
 }
 
-func (m Member) address() string { return or(cmp.Or(m.Address, m.peer().Hostname()), "ADDRESS") }
+func (m Member) address() string {
+	return valueOrPlaceholder(cmp.Or(m.Address, m.peer().Hostname()), "ADDRESS")
+}
 
 func (m Member) endpoint() string {
 	first, _, _ := strings.Cut(m.ClientURLs, ",")
-	return or(first, distribution.LocalEndpoint)
+	return valueOrPlaceholder(first, distribution.LocalEndpoint)
 }
 
 // Cluster describes an etcd cluster whose members are managed on their host machines.
@@ -92,22 +96,22 @@ type repairs interface {
 
 // Rejoin returns the steps that replace a member's data with a copy from the other members, which must have quorum.
 func (c Cluster) Rejoin(m Member) advice.Steps {
-	return c.untried().Then(c.repairs().rejoin(m)).That(advice.DiscardsData)
+	return c.untestedNote().Then(c.repairs().rejoin(m)).That(advice.DiscardsData)
 }
 
 // Remove returns the steps that remove the member of a lost machine. The other members must have quorum.
 func (c Cluster) Remove(m Member) advice.Steps {
-	return c.untried().Then(c.repairs().remove(m)).That(advice.DiscardsData)
+	return c.untestedNote().Then(c.repairs().remove(m)).That(advice.DiscardsData)
 }
 
 // Force returns the steps that make a member with intact data the only member.
 func (c Cluster) Force(m Member) advice.Steps {
-	return c.untried().Then(c.repairs().force(m)).That(advice.StartsCluster)
+	return c.untestedNote().Then(c.repairs().force(m)).That(advice.StartsCluster)
 }
 
 // Restore returns the steps that start a cluster from the file SNAPSHOT on a member's machine.
 func (c Cluster) Restore(m Member) advice.Steps {
-	return c.untried().Then(c.repairs().restore(m)).That(advice.StartsCluster)
+	return c.untestedNote().Then(c.repairs().restore(m)).That(advice.StartsCluster)
 }
 
 func (c Cluster) repairs() repairs {
@@ -126,8 +130,8 @@ func (c Cluster) repairs() repairs {
 	return plain{c, c.Distribution == distribution.Kubeadm}
 }
 
-// helper returns a serving member other than m, or a placeholder if none is known.
-func (c Cluster) helper(m Member) Member {
+// servingPeer returns a serving member other than m, or a placeholder if none is known.
+func (c Cluster) servingPeer(m Member) Member {
 	for _, o := range c.Members {
 		if o.Serves && o != m {
 			if o.Node+o.Name == "" {
@@ -143,7 +147,7 @@ func (c Cluster) dataDir(m Member) string {
 	if m.DataDir == "" && c.Distribution != nil {
 		return c.Distribution.DataDir
 	}
-	return or(m.DataDir, "DATA_DIR")
+	return valueOrPlaceholder(m.DataDir, "DATA_DIR")
 }
 
 // plugin returns a plugin command that connects to one member.
@@ -162,7 +166,7 @@ func (c Cluster) removeMember(helper Member, name string) advice.Command {
 
 // Promote returns the step that promotes a learner to a voter.
 func (c Cluster) Promote(m Member) advice.Steps {
-	return advice.Steps{shell("Promote the learner to a voter. etcd refuses until the learner has caught up:", c.etcdctl(c.helper(m))+" member promote "+or(m.ID, "ID"))}
+	return advice.Steps{shell("Promote the learner to a voter. etcd refuses until the learner has caught up:", c.etcdctl(c.servingPeer(m))+" member promote "+valueOrPlaceholder(m.ID, "ID"))}
 }
 
 // AskOthers returns a step that queries the other members for facts that one member's log cannot show. text is appended to the step's
@@ -203,10 +207,10 @@ func TLSFlags(ca, cert, key string) (flags string) {
 	return flags
 }
 
-// unique is a suffix for the name of a copy, so that a second attempt does not overwrite the first copy.
-const unique = "-$(date +%s)"
+// uniqueSuffix is a suffix for the name of a copy, so that a second attempt does not overwrite the first copy.
+const uniqueSuffix = "-$(date +%s)"
 
-func copyOf(dir string) string { return "cp -a " + dir + "/. " + dir + ".copy" + unique }
+func copyOf(dir string) string { return "cp -a " + dir + "/. " + dir + ".copy" + uniqueSuffix }
 
 // withOthers returns the step, or nil for a single-member cluster.
 func (c Cluster) withOthers(s advice.Step) advice.Steps {
@@ -237,7 +241,7 @@ func (c Cluster) rescue(dir, wal string) advice.Steps {
 func (c Cluster) SaveEach() advice.Steps {
 	steps := advice.Steps{Do("Stop the clients, such as every kube-apiserver, because each write makes the clusters diverge further.")}
 	for i, m := range c.Members {
-		file := or(m.Name, fmt.Sprint("member-", i+1)) + ".db"
+		file := valueOrPlaceholder(m.Name, fmt.Sprint("member-", i+1)) + ".db"
 		save := Do("Save the data on "+m.place()+":", c.plugin(m, "snapshot --to "+file))
 		switch {
 		case !m.Serves:
@@ -261,7 +265,7 @@ const CompactedAlready = "The error 'required revision has been compacted' is ha
 // Defragment returns the steps that free space on the serving members without a task. spare is true if the cluster keeps quorum while one
 // member is busy.
 func (c Cluster) Defragment(compact, spare bool) advice.Steps {
-	first := c.helper(Member{})
+	first := c.servingPeer(Member{})
 	ctl := c.etcdctl
 	var steps advice.Steps
 	defrag := " defrag --command-timeout 10m"

@@ -29,7 +29,7 @@ func (p plain) stop(m Member) advice.Step {
 			"Wait until etcd has exited.")
 	}
 	s := shell(m.on()+"stop etcd, so that the kubelet does not restart it. Take the next steps there, too:", "mv "+manifest+" "+parked,
-		"sleep 20; while ss -Hltn sport = :"+or(m.peer().Port(), "2380")+" | grep -q .; do sleep 1; done")
+		"sleep 20; while ss -Hltn sport = :"+valueOrPlaceholder(m.peer().Port(), "2380")+" | grep -q .; do sleep 1; done")
 	if m.DataDir == "" {
 		s.Text = "Paths are kubeadm's defaults: compare them with the manifest. " + s.Text
 	}
@@ -46,9 +46,9 @@ func (p plain) start(command string) advice.Step {
 // moveAside returns the commands that move a member's data aside. The data directory itself may be a mount point, and stays in place.
 func (p plain) moveAside(m Member) []string {
 	data := p.dataDir(m)
-	commands := []string{"[ ! -e " + data + "/member ] || mv " + data + "/member " + data + ".old" + unique}
+	commands := []string{"[ ! -e " + data + "/member ] || mv " + data + "/member " + data + ".old" + uniqueSuffix}
 	if log := advice.Quote(m.WALDir); m.WALDir != "" {
-		commands = append(commands, "mv "+log+" "+log+".old"+unique)
+		commands = append(commands, "mv "+log+" "+log+".old"+uniqueSuffix)
 	}
 	return commands
 }
@@ -85,7 +85,7 @@ func initialCluster(members ...Member) string {
 }
 
 func (p plain) rejoin(m Member) advice.Steps {
-	helper := p.helper(m)
+	helper := p.servingPeer(m)
 	steps := advice.Steps{p.stop(m)}
 	if !m.Removed {
 		steps = append(steps, Do("Remove the member from the member list, if it is still listed:", p.removeMember(helper, m.Name)))
@@ -94,8 +94,8 @@ func (p plain) rejoin(m Member) advice.Steps {
 	serving := slices.DeleteFunc(slices.Clone(next), func(o Member) bool { return !o.Serves || o == m })
 	// A new voter raises the quorum size even before starting.
 	learner := len(serving) < model.Quorum(len(next))
-	ctl, peer := p.etcdctl(helper), or(m.PeerURLs, "PEER_URL")
-	add := ctl + " member add " + or(m.Name, "NAME") + " --peer-urls " + peer
+	ctl, peer := p.etcdctl(helper), valueOrPlaceholder(m.PeerURLs, "PEER_URL")
+	add := ctl + " member add " + valueOrPlaceholder(m.Name, "NAME") + " --peer-urls " + peer
 	if learner {
 		add += " --learner"
 	}
@@ -131,7 +131,7 @@ func (p plain) joinFlags(list string) advice.Step {
 }
 
 func (p plain) remove(m Member) advice.Steps {
-	helper, name := p.helper(m), m.Name
+	helper, name := p.servingPeer(m), m.Name
 	if name == "" {
 		name = m.ID
 	}
@@ -161,7 +161,7 @@ func (p plain) force(m Member) advice.Steps {
 	if p.kubeadm {
 		force = shell("Start etcd once with --force-new-cluster, and wait until a snapshot succeeds:",
 			`sed 's|^\( *- \)--data-dir=.*|&\n\1--force-new-cluster|' `+parked+" > "+parked+".forced && mv "+parked+".forced "+manifest,
-			"until "+p.plugin(m, "snapshot --to forced"+unique+".db").String()+"; do sleep 5; done")
+			"until "+p.plugin(m, "snapshot --to forced"+uniqueSuffix+".db").String()+"; do sleep 5; done")
 		unforce = shell(once+":", putBack)
 	}
 	return advice.Steps{fence, p.stop(m), p.copyData(m), force, unforce, restartClients, p.join()}
@@ -171,8 +171,8 @@ var restartClients = Do("Restart the clients, such as every kube-apiserver: thei
 
 func (p plain) restore(m Member) advice.Steps {
 	data := p.dataDir(m)
-	restore := "etcdutl snapshot restore SNAPSHOT --data-dir " + data + ".new --name " + or(m.Name, "NAME") +
-		" --initial-cluster " + or(initialCluster(m), "NAME=PEER_URL") + " --initial-advertise-peer-urls " + or(m.PeerURLs, "PEER_URL") +
+	restore := "etcdutl snapshot restore SNAPSHOT --data-dir " + data + ".new --name " + valueOrPlaceholder(m.Name, "NAME") +
+		" --initial-cluster " + valueOrPlaceholder(initialCluster(m), "NAME=PEER_URL") + " --initial-advertise-peer-urls " + valueOrPlaceholder(m.PeerURLs, "PEER_URL") +
 		" --bump-revision 1000000000 --mark-compacted"
 	swap := append(p.moveAside(m), "mv "+data+".new/member "+data+"/member")
 	if m.WALDir != "" {

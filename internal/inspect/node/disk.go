@@ -37,13 +37,13 @@ func MeasureStopped(m *model.Member, dataDir string, now time.Time) {
 	}
 	snap := filepath.Join(dataDir, "member", "snap")
 	if volume := volumeAt(snap); volume.AvailableKnown {
-		volume.Leftover = leftover("", snap)
+		volume.Leftover = findDefragLeftover("", snap)
 		m.Volume = model.Known(volume, model.SourceLive, now)
 	}
 }
 
-// leftover returns the temporary database that a failed defragmentation left in dir below root, or an empty string if there is none.
-func leftover(root, dir string) string {
+// findDefragLeftover returns the temporary database that a failed defragmentation left in dir below root, or an empty string if there is none.
+func findDefragLeftover(root, dir string) string {
 	const writtenWithin = 10 * time.Second // a newer file may belong to a running defragmentation
 	copies, _ := filepath.Glob(root + dir + "/db.tmp*")
 	for _, file := range copies {

@@ -20,7 +20,7 @@ import (
 func databaseAt(endpoint string) string {
 	_, host, _ := strings.Cut(endpoint, "://")
 	at, err := netip.ParseAddrPort(strings.Replace(host, "localhost:", "127.0.0.1:", 1))
-	if err != nil || !isOwn(at.Addr()) {
+	if err != nil || !isLocalAddress(at.Addr()) {
 		return ""
 	}
 	v4, _ := os.ReadFile("/proc/net/tcp")
@@ -77,7 +77,7 @@ func volumeOf(fd string) model.Volume {
 	if !isDatabase(fd) {
 		return model.Volume{}
 	}
-	volume.Leftover = leftover(filepath.Join(fd, "../../root"), filepath.Dir(target(fd)))
+	volume.Leftover = findDefragLeftover(filepath.Join(fd, "../../root"), filepath.Dir(target(fd)))
 	return volume
 }
 

@@ -17,7 +17,7 @@ import (
 func Member(c *model.Cluster) *model.Member {
 	var here []*model.Member
 	for i := range c.Members {
-		if u, err := url.Parse(c.Members[i].Live.Value.Endpoint); err == nil && isHere(u.Hostname()) {
+		if u, err := url.Parse(c.Members[i].Live.Value.Endpoint); err == nil && isLocalHost(u.Hostname()) {
 			here = append(here, &c.Members[i])
 		}
 	}
@@ -30,15 +30,15 @@ func Member(c *model.Cluster) *model.Member {
 	return here[0]
 }
 
-func isHere(host string) bool {
+func isLocalHost(host string) bool {
 	if ip, err := netip.ParseAddr(host); err == nil {
-		return isOwn(ip)
+		return isLocalAddress(ip)
 	}
 	name, err := os.Hostname()
 	return host == "localhost" || (err == nil && host == name)
 }
 
-func isOwn(ip netip.Addr) bool {
+func isLocalAddress(ip netip.Addr) bool {
 	own, _ := net.InterfaceAddrs()
 	return ip.IsLoopback() || slices.ContainsFunc(own, func(a net.Addr) bool { return strings.HasPrefix(a.String(), ip.String()+"/") })
 }

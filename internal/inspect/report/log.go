@@ -44,7 +44,7 @@ func (r *Redactor) jsonLine(line string) string {
 			return quoted
 		case '"':
 		default: // a number
-			if secret || followsOption(last, quoted) {
+			if secret || isSecretArgument(last, quoted) {
 				return quote(r.Mark(quoted))
 			}
 			return quoted
@@ -63,7 +63,7 @@ func (r *Redactor) jsonLine(line string) string {
 		case colon != "":
 			secret = outer[len(outer)-1] || logField().MatchString(s)
 			s = r.Field(s)
-		case secret, followsOption(before, s):
+		case secret, isSecretArgument(before, s):
 			s = r.Mark(s)
 		default:
 			s = r.Text(s)

@@ -43,8 +43,8 @@ func (r *Redactor) Keep(names ...string) {
 	}
 }
 
-// has reports whether a word is the name or the ID of an object.
-func (r *Redactor) has(word string) bool { return r.kept[word] || r.ids[word] }
+// isKnownName reports whether a word is the name or the ID of an object.
+func (r *Redactor) isKnownName(word string) bool { return r.kept[word] || r.ids[word] }
 
 // memberID matches an ID that follows a word such as "member" or "cluster". Group 1 is the ID.
 var memberID = pattern(`\b(?:[Mm]ember|[Pp]eer|[Ll]eader|[Cc]luster)(?:[-_ ]?(?:id|ID))?[ "'=:]{1,4}([0-9a-f]{12,16})\b`)
@@ -118,11 +118,11 @@ const maxTexts = 10_000
 
 func (r *Redactor) text(s string) string {
 	s = pem().ReplaceAllStringFunc(s, r.Mark)
-	s = r.announced(s)
+	s = r.redactAnnouncedNumbers(s)
 	for _, secret := range []*regexp.Regexp{assigned(), given(), short(), key(), numbers()} {
 		s = r.values(secret, s)
 	}
-	keeps := func(_, word string) bool { return r.keeps(word) }
+	keeps := func(_, word string) bool { return r.isAllowedWord(word) }
 	// Keep existing markers unchanged.
 	var out strings.Builder
 	for {
@@ -137,8 +137,8 @@ func (r *Redactor) text(s string) string {
 	}
 }
 
-// announced replaces the numbers that follow the name of a secret within a few words.
-func (r *Redactor) announced(s string) string {
+// redactAnnouncedNumbers replaces the numbers that follow the name of a secret within a few words.
+func (r *Redactor) redactAnnouncedNumbers(s string) string {
 	const near = 120 // bytes
 	var out strings.Builder
 	r.words(&out, s, func(before, word string) bool {
@@ -190,7 +190,7 @@ func (r *Redactor) words(out *strings.Builder, s string, keeps func(before, word
 
 // Field redacts the name of a field, a flag or a variable. A name that consists of known words is kept, even if the value is a secret.
 func (r *Redactor) Field(name string) string {
-	if r.parts(name) {
+	if r.hasOnlyKnownParts(name) {
 		return name
 	}
 	return r.Mark(name)

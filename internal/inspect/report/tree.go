@@ -106,7 +106,7 @@ func (r *Redactor) tree(field string, v any) any {
 		return v
 	default: // a number, which can be a password, too
 		if secretField().MatchString(field) {
-			return r.Mark(written(v))
+			return r.Mark(formatScalar(v))
 		}
 		return v
 	}
@@ -124,7 +124,7 @@ func (r *Redactor) fields(field string, from map[string]any) map[string]any {
 		case name == "Value" && from["Source"] != nil: // a fact
 			all[name] = r.tree(field, v)
 		case secret:
-			all[r.Field(name)] = r.within(name, v)
+			all[r.Field(name)] = r.redactInsideSecret(name, v)
 		case field == "labels", field == "Labels", field == "matchLabels", field == "annotations" && ourAnnotations().MatchString(name):
 			all[r.Field(name)] = r.option(name, v)
 		case field == "annotations", field == "data", field == "stringData", field == "binaryData":
@@ -151,13 +151,13 @@ var references = map[string]bool{
 	"name": true, "namespace": true, "secretName": true, "key": true, "dataKey": true, "path": true, "mode": true, "defaultMode": true, "expirationSeconds": true,
 }
 
-// within redacts a field inside an object whose name indicates a secret. Only references are kept.
-func (r *Redactor) within(field string, v any) any {
+// redactInsideSecret redacts a field inside an object whose name indicates a secret. Only references are kept.
+func (r *Redactor) redactInsideSecret(field string, v any) any {
 	switch v.(type) {
 	case []any, map[string]any:
 		return r.tree("secret", v)
 	}
-	if !references[field] || (field == "key" && digits().MatchString(written(v))) {
+	if !references[field] || (field == "key" && digits().MatchString(formatScalar(v))) {
 		return r.remove(v)
 	}
 	return r.tree(field, v)
@@ -169,7 +169,7 @@ func (r *Redactor) remove(v any) any {
 		if _, flag := v.(bool); flag || v == nil {
 			return v
 		}
-		return r.Mark(written(v))
+		return r.Mark(formatScalar(v))
 	})
 }
 
@@ -185,7 +185,7 @@ func (r *Redactor) options(from map[string]any) map[string]any {
 // option redacts a value with an arbitrary key. If the key indicates a secret, the value is removed, unless the value names a known object
 // such as a Secret.
 func (r *Redactor) option(name string, v any) any {
-	if text, _ := v.(string); isSecret(name) && !(strings.HasSuffix(name, "-secret") && r.has(text)) {
+	if text, _ := v.(string); isSecret(name) && !(strings.HasSuffix(name, "-secret") && r.isKnownName(text)) {
 		return r.remove(v)
 	}
 	return r.each(v, r.Text)
@@ -240,7 +240,7 @@ func (r *Redactor) Arguments(from []any) []any {
 		argument, _ := v.(string)
 		name, password, login := strings.Cut(argument, ":")
 		switch {
-		case i > 0 && followsOption(from[i-1], v):
+		case i > 0 && isSecretArgument(from[i-1], v):
 			all[i] = r.remove(v)
 		case login && i > 0 && (from[i-1] == "--user" || from[i-1] == "-u"):
 			all[i] = r.Text(name) + ":" + r.Mark(password)
@@ -251,18 +251,18 @@ func (r *Redactor) Arguments(from []any) []any {
 	return all
 }
 
-// followsOption reports whether the preceding flag suggests that an argument is a secret.
-func followsOption(before, argument any) bool {
+// isSecretArgument reports whether the preceding flag suggests that an argument is a secret.
+func isSecretArgument(before, argument any) bool {
 	option, _ := before.(string)
 	if len(option) != 2 {
 		return strings.HasPrefix(option, "-") && !strings.ContainsAny(option, "= ") && isSecret(option)
 	}
-	at := short().FindStringIndex(option + " " + written(argument))
+	at := short().FindStringIndex(option + " " + formatScalar(argument))
 	return at != nil && at[0] == 0
 }
 
-// written formats a value as text. Numbers are formatted without an exponent.
-func written(v any) string {
+// formatScalar formats a value as text. Numbers are formatted without an exponent.
+func formatScalar(v any) string {
 	if f, ok := v.(float64); ok {
 		return strconv.FormatFloat(f, 'f', -1, 64)
 	}

@@ -37,14 +37,14 @@ var (
 	filePath = pattern(`^/+((var|etc|usr|proc|sys|opt|tmp|dev|run|data|bin|home|health|healthz|livez|readyz|metrics|version|members|raft|api|apis|snapshot|bitnami)(/|$|[?:.])|$)`)
 )
 
-// keeps reports whether a word may appear in a report.
-func (r *Redactor) keeps(word string) bool {
-	if r.has(word) {
+// isAllowedWord reports whether a word may appear in a report.
+func (r *Redactor) isAllowedWord(word string) bool {
+	if r.isKnownName(word) {
 		return true
 	}
 	word = strings.Trim(word, ".:!?*…")
 	switch {
-	case word == "" || r.has(word) || number().MatchString(word):
+	case word == "" || r.isKnownName(word) || number().MatchString(word):
 		return true
 	case strings.Contains(word, "@"): // credentials in a URL, or an email address
 		return false
@@ -54,7 +54,7 @@ func (r *Redactor) keeps(word string) bool {
 	if plain, err := url.PathUnescape(word); err == nil && plain != word && r.Text(plain) != plain {
 		return false
 	}
-	if of := generated().FindStringSubmatch(word); of != nil && r.has(of[1]) {
+	if of := generated().FindStringSubmatch(word); of != nil && r.isKnownName(of[1]) {
 		return true
 	}
 	if _, err := netip.ParseAddr(word); err == nil {
@@ -78,21 +78,21 @@ func (r *Redactor) keeps(word string) bool {
 			return false
 		}
 	}
-	return r.parts(word)
+	return r.hasOnlyKnownParts(word)
 }
 
-// parts reports whether all parts of a word are known.
-func (r *Redactor) parts(word string) bool {
+// hasOnlyKnownParts reports whether all parts of a word are known.
+func (r *Redactor) hasOnlyKnownParts(word string) bool {
 	for _, part := range strings.FieldsFunc(word, isPunctuation) {
-		if !r.part(part) {
+		if !r.isKnownPart(part) {
 			return false
 		}
 	}
 	return true
 }
 
-func (r *Redactor) part(s string) bool {
-	knownWord := len(s) == 1 || r.has(s) || vocabulary()[strings.ToLower(s)]
+func (r *Redactor) isKnownPart(s string) bool {
+	knownWord := len(s) == 1 || r.isKnownName(s) || vocabulary()[strings.ToLower(s)]
 	if knownWord || number().MatchString(s) || amount().MatchString(s) || apiVersion().MatchString(s) {
 		return true
 	}

@@ -38,12 +38,12 @@ func New(api *kubeclient.Clients, agentImage string) *Client {
 }
 
 const (
-	// removeWithin is the timeout for deleting the pod, the PVC and the temporary PersistentVolume.
-	removeWithin = time.Minute
-	// tellAfter is how long the pod may be pending before the reason is reported.
-	tellAfter = 15 * time.Second
-	// readWithin is the pod's deadline for reading the volume, in seconds.
-	readWithin = 3600
+	// cleanupTimeout is the timeout for deleting the pod, the PVC and the temporary PersistentVolume.
+	cleanupTimeout = time.Minute
+	// reportPendingAfter is how long the pod may be pending before the reason is reported.
+	reportPendingAfter = 15 * time.Second
+	// readDeadlineSeconds is the pod's deadline for reading the volume, in seconds.
+	readDeadlineSeconds = 3600
 )
 
 // archiveReading reads an archived volume in a pod. The pod uses a temporary PersistentVolume that refers to the same storage. The archived
@@ -53,7 +53,7 @@ type archiveReading struct {
 	// name is the name of the temporary PersistentVolume, the PVC and the pod.
 	name      string
 	namespace string
-	tell      func(string)
+	progress  func(string)
 	builder   worker.Builder
 }
 
@@ -69,14 +69,14 @@ func (c *Client) ReadArchive(ctx context.Context, a model.Archive, agent string,
 	if string(kept.UID) != a.UID || !unclaimed {
 		return nil, fmt.Errorf("PersistentVolume %s is %s, or was recreated. A volume can be read only if no PVC uses the volume", a.Name, phase)
 	}
-	r := &archiveReading{Client: c, name: kubeclient.Shorten(a.Name, "-verify"), namespace: a.Cluster.Namespace, tell: tell}
-	pod, err := r.pod(ctx, a, agent)
+	r := &archiveReading{Client: c, name: kubeclient.Shorten(a.Name, "-verify"), namespace: a.Cluster.Namespace, progress: tell}
+	pod, err := r.buildPod(ctx, a, agent)
 	if err != nil {
 		return nil, err
 	}
 	data, err := r.read(ctx, kept, pod)
 	// Clean up even if the command was interrupted.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), removeWithin)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 	defer cancel()
 	return data, errors.Join(err, r.remove(ctx))
 }
@@ -85,8 +85,8 @@ func (r *archiveReading) meta() metav1.ObjectMeta {
 	return metav1.ObjectMeta{Name: r.name, Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelComponent: v1alpha1.ComponentArchiveReader}}
 }
 
-// pod builds the same kind of pod that surveys a cluster's data for a restore.
-func (r *archiveReading) pod(ctx context.Context, a model.Archive, agent string) (*corev1.Pod, error) {
+// buildPod builds the same kind of pod that surveys a cluster's data for a restore.
+func (r *archiveReading) buildPod(ctx context.Context, a model.Archive, agent string) (*corev1.Pod, error) {
 	set, err := r.sets.ReadSet(ctx, a.Cluster.Namespace, a.Cluster.Name)
 	if err != nil {
 		return nil, err
@@ -101,7 +101,7 @@ func (r *archiveReading) pod(ctx context.Context, a model.Archive, agent string)
 		return nil, errors.New("the agent is needed to read the data, but the cluster's pods have no agent. Specify the agent's image with --agent-image")
 	}
 	pod := r.builder.AgentPod(r.meta(), "restore", agent, "restore", "survey", "--keys")
-	pod.Namespace, pod.Spec.ActiveDeadlineSeconds = r.namespace, new(int64(readWithin))
+	pod.Namespace, pod.Spec.ActiveDeadlineSeconds = r.namespace, new(int64(readDeadlineSeconds))
 	worker.MountClaim(pod, "archive", r.name, worker.OldDir)
 	return pod, nil
 }
@@ -131,12 +131,12 @@ func (r *archiveReading) read(ctx context.Context, kept *corev1.PersistentVolume
 	if err != nil {
 		return nil, fmt.Errorf("creating pod %s/%s: %w", r.namespace, r.name, err)
 	}
-	r.tell(fmt.Sprintf("pod %s/%s is reading the volume", r.namespace, r.name))
-	return r.result(ctx, created.UID)
+	r.progress(fmt.Sprintf("pod %s/%s is reading the volume", r.namespace, r.name))
+	return r.waitForResult(ctx, created.UID)
 }
 
-// result waits for the pod to finish, and returns the pod's result.
-func (r *archiveReading) result(ctx context.Context, uid types.UID) (data *model.ArchivedData, err error) {
+// waitForResult waits for the pod to finish, and returns the pod's result.
+func (r *archiveReading) waitForResult(ctx context.Context, uid types.UID) (data *model.ArchivedData, err error) {
 	began, told := time.Now(), ""
 	err = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 		pod, err := r.api.Core.Pods(r.namespace).Get(ctx, r.name, metav1.GetOptions{})
@@ -161,9 +161,9 @@ func (r *archiveReading) result(ctx context.Context, uid types.UID) (data *model
 		if time.Since(began) > worker.MountWithin {
 			return false, fmt.Errorf("the volume can't be read: %s", why)
 		}
-		if time.Since(began) > tellAfter && why != told {
+		if time.Since(began) > reportPendingAfter && why != told {
 			told = why
-			r.tell(why)
+			r.progress(why)
 		}
 		return false, nil
 	})

@@ -54,7 +54,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.S
 	selected := []labels.Set{labels.Merge(set.Spec.Template.Labels, labels.Set{appsv1.StatefulSetPodNameLabel: set.Name + "-0"})}
 	others := []*corev1.Pod{}
 	for i := range pods.Value {
-		if p := &pods.Value[i]; ofSet(p, set, selector) {
+		if p := &pods.Value[i]; isPodOfSet(p, set, selector) {
 			selected = append(selected, p.Labels)
 		} else {
 			others = append(others, p)
@@ -84,7 +84,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.S
 				running = p.Name
 			}
 		}
-		m, err := budget(b, cluster.Wanted.Or(replicas), ended)
+		m, err := evaluateBudget(b, cluster.Wanted.Or(replicas), ended)
 		if err != nil {
 			return unknown, err
 		}
@@ -94,18 +94,18 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, set *appsv1.S
 	return model.Known(budgets, model.SourceWorkload, time.Now()), nil
 }
 
-// ofSet reports whether a pod belongs to the StatefulSet. Other pods may have the same labels, such as the pods of etcd-druid's compaction
+// isPodOfSet reports whether a pod belongs to the StatefulSet. Other pods may have the same labels, such as the pods of etcd-druid's compaction
 // Jobs.
-func ofSet(p *corev1.Pod, set *appsv1.StatefulSet, selector labels.Selector) bool {
+func isPodOfSet(p *corev1.Pod, set *appsv1.StatefulSet, selector labels.Selector) bool {
 	if owner := metav1.GetControllerOf(p); owner != nil {
 		return owner.Kind == "StatefulSet" && owner.Name == set.Name
 	}
 	return selector.Matches(labels.Set(p.Labels))
 }
 
-// budget evaluates a PodDisruptionBudget for a number of pods. Like the disruption controller (kubernetes/pkg/controller/disruption), it
+// evaluateBudget evaluates a PodDisruptionBudget for a number of pods. Like the disruption controller (kubernetes/pkg/controller/disruption), it
 // rounds percentages up. That controller also counts finished pods, which cannot be evicted.
-func budget(b *policyv1.PodDisruptionBudget, wanted, finished int) (model.Budget, error) {
+func evaluateBudget(b *policyv1.PodDisruptionBudget, wanted, finished int) (model.Budget, error) {
 	m := model.Budget{Name: b.Name}
 	if owner := metav1.GetControllerOf(b); owner != nil && owner.Kind == v1alpha1.EtcdMemberTaskKind.Kind {
 		m.Task = string(owner.UID)

@@ -35,7 +35,7 @@ func TestOfSet(t *testing.T) {
 		if c.owner != nil {
 			p.OwnerReferences = []metav1.OwnerReference{*c.owner}
 		}
-		if got := ofSet(p, set, selector); got != c.want {
+		if got := isPodOfSet(p, set, selector); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
@@ -102,20 +102,20 @@ func TestBudget(t *testing.T) {
 		{"neither", policyv1.PodDisruptionBudgetSpec{}, 3, 3, 3},
 	} {
 		b := &policyv1.PodDisruptionBudget{Spec: c.spec, Status: policyv1.PodDisruptionBudgetStatus{ExpectedPods: c.expected, DisruptionsAllowed: 1}}
-		got, err := budget(b, c.wanted, 0)
+		got, err := evaluateBudget(b, c.wanted, 0)
 		if err != nil || got.Spare != c.want || got.Allowed != 1 {
 			t.Errorf("%s: %+v %v; want spare %d", c.name, got, err, c.want)
 		}
 		b.Generation = 2 // its controller has not seen this spec
-		if got, _ := budget(b, c.wanted, 0); got.Allowed != 0 {
+		if got, _ := evaluateBudget(b, c.wanted, 0); got.Allowed != 0 {
 			t.Errorf("%s: allows %d by a status of another spec", c.name, got.Allowed)
 		}
 	}
 	b := &policyv1.PodDisruptionBudget{Spec: policyv1.PodDisruptionBudgetSpec{MinAvailable: value("2")}, Status: policyv1.PodDisruptionBudgetStatus{ExpectedPods: 5}}
-	if got, err := budget(b, 3, 2); err != nil || got.Spare != 1 {
+	if got, err := evaluateBudget(b, 3, 2); err != nil || got.Spare != 1 {
 		t.Errorf("with 2 finished pods it lets %d go: %v", got.Spare, err)
 	}
-	if _, err := budget(&policyv1.PodDisruptionBudget{Spec: policyv1.PodDisruptionBudgetSpec{MinAvailable: value("many")}}, 3, 0); err == nil {
+	if _, err := evaluateBudget(&policyv1.PodDisruptionBudget{Spec: policyv1.PodDisruptionBudgetSpec{MinAvailable: value("many")}}, 3, 0); err == nil {
 		t.Error("a budget that can't be understood is no error")
 	}
 }

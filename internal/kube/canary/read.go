@@ -18,17 +18,17 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-func canaryOf(t *v1alpha1.EtcdMemberTask) metav1.ListOptions {
+func canaryListOptions(t *v1alpha1.EtcdMemberTask) metav1.ListOptions {
 	return metav1.ListOptions{LabelSelector: v1alpha1.LabelComponent + "=" + v1alpha1.ComponentProof + "," + v1alpha1.LabelProofOf + "=" + string(t.UID)}
 }
 
 // listCanary lists the PVCs and pods of a task's canary.
 func (c *Client) listCanary(ctx context.Context, t *v1alpha1.EtcdMemberTask) ([]corev1.PersistentVolumeClaim, []corev1.Pod, error) {
-	claims, err := c.api.Core.PersistentVolumeClaims(t.Namespace).List(ctx, canaryOf(t))
+	claims, err := c.api.Core.PersistentVolumeClaims(t.Namespace).List(ctx, canaryListOptions(t))
 	if err != nil {
 		return nil, nil, fmt.Errorf("listing the canary PVCs: %w", err)
 	}
-	pods, err := c.api.Core.Pods(t.Namespace).List(ctx, canaryOf(t))
+	pods, err := c.api.Core.Pods(t.Namespace).List(ctx, canaryListOptions(t))
 	if err != nil {
 		return nil, nil, fmt.Errorf("listing the canary pods: %w", err)
 	}
@@ -44,7 +44,7 @@ func (c *Client) Read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (model.Pr
 	p := model.Proof{Left: true}
 	volumes := map[string]*corev1.PersistentVolumeClaim{}
 	for i := range claims {
-		p.Pods = max(p.Pods, canaryPods(&claims[i]))
+		p.Pods = max(p.Pods, canaryPodCount(&claims[i]))
 		p.Late = p.Late || time.Since(claims[i].CreationTimestamp.Time) > worker.MountWithin
 		if claims[i].Status.Phase != corev1.ClaimBound {
 			volumes[claims[i].Labels[v1alpha1.LabelProofPod]] = &claims[i]
@@ -55,7 +55,7 @@ func (c *Client) Read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (model.Pr
 	var warnings map[types.UID]string
 	for i := range pods {
 		pod := &pods[i]
-		p.Pods = max(p.Pods, canaryPods(pod))
+		p.Pods = max(p.Pods, canaryPodCount(pod))
 		where := pod.Annotations[v1alpha1.AnnotationProofPlace]
 		switch {
 		case worker.Mounted(pod):
@@ -78,14 +78,14 @@ func (c *Client) Read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (model.Pr
 		waiting = append(waiting, fmt.Sprintf("%d of %d pods exist", there, p.Pods))
 	}
 	p.Message = strings.Join(waiting, "; ")
-	if left := canaryLeaving(claims, pods); left != "" {
+	if left := describeTerminating(claims, pods); left != "" {
 		p.Leaving, p.Message = true, left
 	}
 	return p, nil
 }
 
-// canaryLeaving lists the PVCs and pods of a canary if all of them are terminating. Otherwise it returns an empty string.
-func canaryLeaving(claims []corev1.PersistentVolumeClaim, pods []corev1.Pod) string {
+// describeTerminating lists the PVCs and pods of a canary if all of them are terminating. Otherwise it returns an empty string.
+func describeTerminating(claims []corev1.PersistentVolumeClaim, pods []corev1.Pod) string {
 	var left []string
 	for i := range pods {
 		if pods[i].DeletionTimestamp == nil {
@@ -102,8 +102,8 @@ func canaryLeaving(claims []corev1.PersistentVolumeClaim, pods []corev1.Pod) str
 	return strings.Join(left, ", ")
 }
 
-// canaryPods returns the total number of pods in the canary.
-func canaryPods(o metav1.Object) int {
+// canaryPodCount returns the total number of pods in the canary.
+func canaryPodCount(o metav1.Object) int {
 	n, err := strconv.Atoi(o.GetAnnotations()[v1alpha1.AnnotationProofPods])
 	if err != nil {
 		return 1

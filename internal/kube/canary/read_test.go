@@ -13,11 +13,11 @@ func TestCanaryLeaving(t *testing.T) {
 	gone := metav1.ObjectMeta{Name: "x", DeletionTimestamp: &now}
 	claims := []corev1.PersistentVolumeClaim{{ObjectMeta: gone}}
 	pods := []corev1.Pod{{ObjectMeta: gone, Spec: corev1.PodSpec{NodeName: "n"}}}
-	if got := canaryLeaving(claims, pods); got != "pod x on node n, claim x" {
+	if got := describeTerminating(claims, pods); got != "pod x on node n, claim x" {
 		t.Errorf("it says %q", got)
 	}
 	pods[0].DeletionTimestamp = nil
-	if got := canaryLeaving(claims, pods); got != "" {
+	if got := describeTerminating(claims, pods); got != "" {
 		t.Errorf("it says %q, and a pod is there", got)
 	}
 }

@@ -34,8 +34,8 @@ func New(api *kubeclient.Clients) *Client {
 
 var etcdResource = v1alpha1.GroupVersion.WithResource("etcds")
 
-// suspending lists the annotations that turn off etcd-druid's reconciliation and component protection. Their values do not matter.
-var suspending = []string{v1alpha1.AnnotationDruidSuspend, v1alpha1.AnnotationDruidUnprotected}
+// suspendAnnotations lists the annotations that turn off etcd-druid's reconciliation and component protection. Their values do not matter.
+var suspendAnnotations = []string{v1alpha1.AnnotationDruidSuspend, v1alpha1.AnnotationDruidUnprotected}
 
 // readEtcd reads the cluster's Etcd resource. It returns nil if the resource does not exist.
 func (c *Client) readEtcd(ctx context.Context, cluster *model.Cluster) (*unstructured.Unstructured, error) {
@@ -69,13 +69,13 @@ func (c *Client) patchEtcd(ctx context.Context, etcd *unstructured.Unstructured,
 	return c.api.Dynamic.Resource(etcdResource).Namespace(etcd.GetNamespace()).Patch(ctx, etcd.GetName(), types.MergePatchType, patch, kubeclient.PatchOptions())
 }
 
-// ours returns the suspending annotations that the task has set, according to the record on the Etcd resource.
-func ours(etcd *unstructured.Unstructured, t *v1alpha1.EtcdMemberTask) []string {
+// annotationsSetByTask returns the suspending annotations that the task has set, according to the record on the Etcd resource.
+func annotationsSetByTask(etcd *unstructured.Unstructured, t *v1alpha1.EtcdMemberTask) []string {
 	annotations := etcd.GetAnnotations()
 	if t.UID == "" || annotations[v1alpha1.AnnotationSuspendedBy] != string(t.UID) {
 		return nil
 	}
-	return slices.DeleteFunc(strings.Split(annotations[v1alpha1.AnnotationSuspendedWith], ","), func(a string) bool { return !slices.Contains(suspending, a) })
+	return slices.DeleteFunc(strings.Split(annotations[v1alpha1.AnnotationSuspendedWith], ","), func(a string) bool { return !slices.Contains(suspendAnnotations, a) })
 }
 
 // SuspendedBy reads which suspending annotations the task has set.
@@ -87,14 +87,14 @@ func (c *Client) SuspendedBy(ctx context.Context, cluster *model.Cluster, t *v1a
 	if err != nil || etcd == nil {
 		return nil, err
 	}
-	return ours(etcd, t), nil
+	return annotationsSetByTask(etcd, t), nil
 }
 
 // Suspend turns off etcd-druid's reconciliation and component protection for the cluster. It returns the annotations that this task has
 // set, in this call or before a crash. Release must not remove annotations that another client has set. Suspend takes over annotations that
 // an earlier task left behind, because only one task runs on a cluster at a time.
 func (c *Client) Suspend(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (annotations []string, err error) {
-	return c.annotateEtcd(ctx, cluster, t, suspending)
+	return c.annotateEtcd(ctx, cluster, t, suspendAnnotations)
 }
 
 // Unprotect is like Suspend, but etcd-druid continues to reconcile. That is enough for replacing PVCs. Release undoes the change.
@@ -124,7 +124,7 @@ func (c *Client) annotateEtcd(ctx context.Context, cluster *model.Cluster, t *v1
 		annotations = nil
 		missing := false
 		set := map[string]any{}
-		for _, a := range suspending {
+		for _, a := range suspendAnnotations {
 			_, there := has[a]
 			if !there && !slices.Contains(wanted, a) {
 				continue
@@ -172,8 +172,8 @@ func (c *Client) Release(ctx context.Context, cluster *model.Cluster, annotation
 			return nil
 		}
 		change := map[string]any{}
-		for _, a := range slices.Concat(annotations, ours(etcd, t)) {
-			if _, there := has[a]; there && slices.Contains(suspending, a) {
+		for _, a := range slices.Concat(annotations, annotationsSetByTask(etcd, t)) {
+			if _, there := has[a]; there && slices.Contains(suspendAnnotations, a) {
 				change[a] = nil
 			}
 		}
@@ -185,7 +185,7 @@ func (c *Client) Release(ctx context.Context, cluster *model.Cluster, annotation
 		if len(change) == 0 {
 			return nil
 		}
-		if _, ours := change[v1alpha1.AnnotationDruidSuspend]; ours && changedByTask(etcd, t) {
+		if _, ours := change[v1alpha1.AnnotationDruidSuspend]; ours && isChangedOnlyByTask(etcd, t) {
 			change[v1alpha1.AnnotationDruidOperation] = "reconcile"
 		}
 		if _, err := c.patchEtcd(ctx, etcd, map[string]any{"annotations": change}, nil); err != nil && !apierrors.IsNotFound(err) {
@@ -195,9 +195,9 @@ func (c *Client) Release(ctx context.Context, cluster *model.Cluster, annotation
 	})
 }
 
-// changedByTask reports whether the task's size is the only change to the Etcd's spec that etcd-druid has not reconciled. By default,
+// isChangedOnlyByTask reports whether the task's size is the only change to the Etcd's spec that etcd-druid has not reconciled. By default,
 // etcd-druid reconciles a changed spec only on request, and no other task can begin until then.
-func changedByTask(etcd *unstructured.Unstructured, t *v1alpha1.EtcdMemberTask) bool {
+func isChangedOnlyByTask(etcd *unstructured.Unstructured, t *v1alpha1.EtcdMemberTask) bool {
 	r := t.Spec.Config.RollVolumes
 	if r == nil {
 		return false

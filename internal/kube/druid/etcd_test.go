@@ -36,7 +36,7 @@ func TestChangedByTask(t *testing.T) {
 		}}
 		task := &v1alpha1.EtcdMemberTask{}
 		task.Spec.Config.RollVolumes = &v1alpha1.RollVolumes{Size: ptr.To(resource.MustParse("20Gi"))}
-		if got := changedByTask(etcd, task); got != c.want {
+		if got := isChangedOnlyByTask(etcd, task); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

@@ -23,7 +23,7 @@ func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *mo
 	trial := &nextpod.Trial{API: c.api, Set: set, Pods: pods, Task: t.UID}
 	for i := range cluster.Members {
 		m := &cluster.Members[i]
-		if !awaitsStop(t, m) {
+		if !isAwaitingStop(t, m) {
 			continue
 		}
 		facts := w.Restarts[m.Pod]
@@ -43,9 +43,9 @@ func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *mo
 	return nil
 }
 
-// awaitsStop reports whether the task has yet to stop a member. It returns false for a member that is stopping or was released onto its
+// isAwaitingStop reports whether the task has yet to stop a member. It returns false for a member that is stopping or was released onto its
 // copy, because each additional request would extend the downtime.
-func awaitsStop(t *v1alpha1.EtcdMemberTask, m *model.Member) bool {
+func isAwaitingStop(t *v1alpha1.EtcdMemberTask, m *model.Member) bool {
 	_, concerned := newVolumesOf(t, m.Name)
 	record := recordOf(t, m.Name)
 	released := record.Copy != nil && record.Copy.ReleasedAt != nil

@@ -34,7 +34,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 	if err != nil {
 		return nil, err
 	}
-	if err := sameSet(cluster, set); err != nil {
+	if err := checkSameSet(cluster, set); err != nil {
 		return nil, err
 	}
 	rolls, upgrade := t.Spec.Config.RollVolumes != nil || t.Spec.Config.Replace != nil, t.Spec.Config.Upgrade
@@ -101,7 +101,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, set *statefulset.Manifest) error {
 	readTemplates(w, &set.Set)
 	statefulset.CorrectDataClaims(cluster, &set.Set)
-	pods, err := c.pods(ctx, cluster.Key.Namespace)
+	pods, err := c.listPods(ctx, cluster.Key.Namespace)
 	if err != nil {
 		return err
 	}
@@ -119,7 +119,7 @@ func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model
 	if w.Restarts, err = c.readRestarts(ctx, cluster, t, &set.Set, pods.Value); err != nil {
 		return err
 	}
-	if t.Spec.Config.Defragment != nil || mayLookForData(w.Restarts) {
+	if t.Spec.Config.Defragment != nil || mayNeedDataSearch(w.Restarts) {
 		if w.Measurements, err = c.measure.Read(ctx, cluster, t, pods.Value); err != nil {
 			return err
 		}
@@ -153,9 +153,9 @@ func (c *Client) readNodeStates(ctx context.Context, cluster *model.Cluster, t *
 	return model.Known(nodes, model.SourceNode, time.Now()), nil
 }
 
-// sameSet returns an error if the StatefulSet was deleted or created after the cluster was read. Facts about two different StatefulSets
+// checkSameSet returns an error if the StatefulSet was deleted or created after the cluster was read. Facts about two different StatefulSets
 // must not be mixed.
-func sameSet(cluster *model.Cluster, set *statefulset.Manifest) error {
+func checkSameSet(cluster *model.Cluster, set *statefulset.Manifest) error {
 	seen, known := cluster.Set.Get()
 	switch {
 	case known && set == nil, known && set.SetUID != seen.UID, cluster.NoSet && set != nil:
@@ -180,10 +180,10 @@ func readTemplates(w *model.Workload, set *appsv1.StatefulSet) {
 	spec := &set.Spec.Template.Spec
 	runs := etcd.ContainerIn(spec)
 	if runs != nil && runs.ReadinessProbe != nil {
-		w.ReadinessProbe, w.LearnersReady = true, passesLearners(runs.ReadinessProbe)
+		w.ReadinessProbe, w.LearnersReady = true, canLearnerPass(runs.ReadinessProbe)
 	}
 	if runs != nil && runs.LivenessProbe != nil {
-		w.LivenessPatience = patience(runs.LivenessProbe)
+		w.LivenessPatience = timeUntilProbeFails(runs.LivenessProbe)
 	}
 	switch {
 	case runs != nil && statefulset.RunsAgent(runs):
@@ -193,9 +193,9 @@ func readTemplates(w *model.Workload, set *appsv1.StatefulSet) {
 	}
 }
 
-// passesLearners reports whether a learner passes the probe. For /health, etcd does an internal read, which is allowed on a learner.
+// canLearnerPass reports whether a learner passes the probe. For /health, etcd does an internal read, which is allowed on a learner.
 // /readyz fails on a learner.
-func passesLearners(p *corev1.Probe) bool {
+func canLearnerPass(p *corev1.Probe) bool {
 	if p.HTTPGet != nil {
 		at, _, _ := strings.Cut(p.HTTPGet.Path, "?")
 		return slices.Contains([]string{"health", "livez", "version", "metrics"}, strings.Trim(at, "/"))
@@ -203,10 +203,10 @@ func passesLearners(p *corev1.Probe) bool {
 	return p.TCPSocket != nil
 }
 
-// patience returns how long etcd can be unresponsive before the probe reaches its failure threshold. It returns 0 if the probe does not
+// timeUntilProbeFails returns how long etcd can be unresponsive before the probe reaches its failure threshold. It returns 0 if the probe does not
 // depend on a response from etcd. For example, etcd accepts TCP connections even during defragmentation, and /healthz is served by the
 // agent.
-func patience(p *corev1.Probe) time.Duration {
+func timeUntilProbeFails(p *corev1.Probe) time.Duration {
 	if p.HTTPGet == nil && p.Exec == nil {
 		return 0
 	}
@@ -240,9 +240,9 @@ func classNames(cluster *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMembe
 	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return name == "" })
 }
 
-// pods lists all pods in a namespace, because pods outside the cluster may match a PDB or use the cluster's PVCs. The result is unknown
+// listPods lists all pods in a namespace, because pods outside the cluster may match a PDB or use the cluster's PVCs. The result is unknown
 // without permission to list pods.
-func (c *Client) pods(ctx context.Context, namespace string) (model.Fact[[]corev1.Pod], error) {
+func (c *Client) listPods(ctx context.Context, namespace string) (model.Fact[[]corev1.Pod], error) {
 	list, err := c.api.Core.Pods(namespace).List(ctx, metav1.ListOptions{})
 	if apierrors.IsForbidden(err) {
 		return model.Fact[[]corev1.Pod]{}, nil

@@ -85,7 +85,7 @@ func TestSameSet(t *testing.T) {
 		{"none", &model.Cluster{NoSet: true}, nil, true},
 		{"not told", &model.Cluster{}, m, true},
 	} {
-		if err := sameSet(c.cluster, c.set); (err == nil) != c.ok {
+		if err := checkSameSet(c.cluster, c.set); (err == nil) != c.ok {
 			t.Errorf("%s: %v", c.name, err)
 		}
 	}
@@ -95,7 +95,7 @@ func TestSameSet(t *testing.T) {
 func TestLearnerProbes(t *testing.T) {
 	for path, passes := range map[string]bool{"/health": true, "/livez": true, "/version": true, "/metrics": true, "/readyz": false, "/healthz": false} {
 		p := &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: path, Port: intstr.FromInt32(2381)}}}
-		if got := passesLearners(p); got != passes {
+		if got := canLearnerPass(p); got != passes {
 			t.Errorf("%s passes: %v", path, got)
 		}
 	}

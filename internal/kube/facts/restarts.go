@@ -78,8 +78,8 @@ func newVolumesOf(t *v1alpha1.EtcdMemberTask, member string) (volumes []string, 
 	return nil, t.Status.StartedAt == nil && slices.ContainsFunc(t.Spec.Members, func(m v1alpha1.TaskMember) bool { return m.Name == member })
 }
 
-// mayLookForData reports whether a helper pod may have to search for a database. That is the case for a single member, and if the location
+// mayNeedDataSearch reports whether a helper pod may have to search for a database. That is the case for a single member, and if the location
 // of a database is unknown.
-func mayLookForData(all map[string]model.Restart) bool {
+func mayNeedDataSearch(all map[string]model.Restart) bool {
 	return len(all) == 1 || slices.ContainsFunc(slices.Collect(maps.Values(all)), func(r model.Restart) bool { return r.Data.Unknown != "" })
 }

@@ -24,7 +24,7 @@ func Hint(err error) string {
 		return "; request the permission from an administrator, or use another user with --context or --as"
 	case apierrors.IsUnauthorized(err):
 		return "; log in again, or use another --context"
-	case Unreachable(err) && atDefaultAddress(err):
+	case Unreachable(err) && isAtDefaultAddress(err):
 		return "; this default address is used when no kubeconfig is found, so set --kubeconfig or KUBECONFIG"
 	case Unreachable(err):
 		return "; check that the cluster is running and that --context is right"
@@ -33,8 +33,8 @@ func Hint(err error) string {
 	}
 }
 
-// atDefaultAddress reports whether a request went to the address that client-go uses without a kubeconfig.
-func atDefaultAddress(err error) bool {
+// isAtDefaultAddress reports whether a request went to the address that client-go uses without a kubeconfig.
+func isAtDefaultAddress(err error) bool {
 	var request *url.Error
 	return errors.As(err, &request) && strings.HasPrefix(request.URL, "http://localhost:8080/")
 }

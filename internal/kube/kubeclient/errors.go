@@ -36,15 +36,15 @@ func IsRefusal(err error) bool {
 	if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) || apierrors.IsTooManyRequests(err) {
 		return false // A terminating namespace ends the task anyway. TooManyRequests asks for a retry.
 	}
-	ours := errors.Is(err, ErrNoAgentImage) || errors.As(err, &unsafeError{})
+	ours := errors.Is(err, ErrNoAgentImage) || errors.As(err, &refusalError{})
 	return ours || apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || IsDenied(err)
 }
 
-// unsafeError is a refusal that comes from our own checks, not from the API server.
-type unsafeError struct{ error }
+// refusalError is a refusal that comes from our own checks, not from the API server.
+type refusalError struct{ error }
 
 // Refuse wraps an error so that IsRefusal returns true.
-func Refuse(err error) error { return unsafeError{err} }
+func Refuse(err error) error { return refusalError{err} }
 
 // PolicyAdvice is the advice for an admission policy that reads tasks and is not in effect. The API server's admission plugin looks up the
 // tasks' kind only every 30 seconds.

@@ -38,8 +38,8 @@ func IsEvictionRefused(err error) bool {
 	return errors.As(err, &refused)
 }
 
-// pod reads a pod. It returns nil if no pod has that name and UID, or if the pod is terminating.
-func (c *Client) pod(ctx context.Context, namespace, name, uid string) (*corev1.Pod, error) {
+// findActivePod reads a pod. It returns nil if no pod has that name and UID, or if the pod is terminating.
+func (c *Client) findActivePod(ctx context.Context, namespace, name, uid string) (*corev1.Pod, error) {
 	pod, err := c.api.Core.Pods(namespace).Get(ctx, name, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err):
@@ -57,7 +57,7 @@ func (c *Client) pod(ctx context.Context, namespace, name, uid string) (*corev1.
 // against the PDB. Evict does nothing if the pod is gone, is terminating, or has another UID.
 func (c *Client) Evict(ctx context.Context, namespace, name, uid string, dryRun bool) error {
 	// Check the UID first, because the API server counts an eviction against the PDB before comparing UIDs.
-	pod, err := c.pod(ctx, namespace, name, uid)
+	pod, err := c.findActivePod(ctx, namespace, name, uid)
 	if err != nil || pod == nil {
 		return err
 	}
@@ -79,18 +79,18 @@ func (c *Client) Evict(ctx context.Context, namespace, name, uid string, dryRun 
 	case err == nil || apierrors.IsNotFound(err):
 		return nil
 	case apierrors.HasStatusCause(err, policyv1.DisruptionBudgetCause):
-		return &EvictionRefusedError{Pod: namespace + "/" + name, Message: refusal(err)}
+		return &EvictionRefusedError{Pod: namespace + "/" + name, Message: refusalMessage(err)}
 	case apierrors.IsConflict(err):
 		// The pod may have been replaced meanwhile.
-		if pod, lookErr := c.pod(ctx, namespace, name, uid); lookErr == nil && pod == nil {
+		if pod, lookErr := c.findActivePod(ctx, namespace, name, uid); lookErr == nil && pod == nil {
 			return nil
 		}
 	}
 	return fmt.Errorf("evicting pod %s/%s (UID %s): %w", namespace, name, uid, err)
 }
 
-// refusal returns the API server's explanation of a refused eviction, which includes the PDB's name.
-func refusal(err error) string {
+// refusalMessage returns the API server's explanation of a refused eviction, which includes the PDB's name.
+func refusalMessage(err error) string {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return err.Error()
@@ -120,7 +120,7 @@ func (c *Client) DeleteReadyPod(ctx context.Context, namespace, name, uid string
 
 func (c *Client) deletePod(ctx context.Context, namespace, name, uid string, mayBeReady bool) error {
 	return kubeclient.OnConflict(func() error {
-		pod, err := c.pod(ctx, namespace, name, uid)
+		pod, err := c.findActivePod(ctx, namespace, name, uid)
 		if err != nil || pod == nil {
 			return err
 		}

@@ -64,7 +64,7 @@ func (c *Client) StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mo
 	if _, err := c.recordDeniedRead(ctx, t, m); err != nil {
 		return err
 	}
-	onlyTry, err := c.singleMount(ctx, t.Namespace, state)
+	onlyTry, err := c.detectSingleMount(ctx, t.Namespace, state)
 	if err != nil {
 		return err
 	}
@@ -75,11 +75,11 @@ func (c *Client) StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mo
 	// Pods cannot see each other's file locks in sandboxes and on some network file systems. On such a file system, the user declares the
 	// data directory.
 	declared := strings.Contains(set.Annotations[v1alpha1.AnnotationEtcdFlags], "data-dir")
-	unlocked := member != nil && (!etcdReady(member) || member.Spec.RuntimeClassName != nil || declared)
-	return c.replaceCopier(ctx, t, m, copyJob{sources: sources, node: state.Pod.Node, onlyTry: onlyTry, crashed: unlocked})
+	unlocked := member != nil && (!isEtcdReady(member) || member.Spec.RuntimeClassName != nil || declared)
+	return c.replaceCopier(ctx, t, m, copyJob{sources: sources, node: state.Pod.Node, testOnly: onlyTry, crashed: unlocked})
 }
 
-func etcdReady(pod *corev1.Pod) bool {
+func isEtcdReady(pod *corev1.Pod) bool {
 	runs := etcd.ContainerIn(&pod.Spec)
 	return runs != nil && slices.ContainsFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == runs.Name && s.Ready })
 }
@@ -98,7 +98,7 @@ func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 		if state.Requested == member.UID {
 			return nil
 		}
-		if takesRequest(copier) {
+		if canReceiveRequest(copier) {
 			patch := kubeclient.JSONPatch(kubeclient.SameUID(state.UID), kubeclient.Op("add", "/metadata/annotations/"+kubeclient.EscapePointer(v1alpha1.AnnotationLastPass), member.UID))
 			if _, err := c.api.Core.Pods(t.Namespace).Patch(ctx, copier.Name, types.JSONPatchType, patch, kubeclient.PatchOptions()); err != nil {
 				return fmt.Errorf("requesting the last pass of the copy from pod %s/%s: %w", t.Namespace, copier.Name, err)
@@ -148,9 +148,9 @@ func (c *Client) copySources(ctx context.Context, t *v1alpha1.EtcdMemberTask, m 
 	return sources, nil
 }
 
-// singleMount reports whether a second pod cannot mount the member's PVCs. If the copier failed to mount them, singleMount records the
+// detectSingleMount reports whether a second pod cannot mount the member's PVCs. If the copier failed to mount them, detectSingleMount records the
 // failure on a temporary PVC, because the copier is about to be replaced.
-func (c *Client) singleMount(ctx context.Context, namespace string, state *model.Copy) (bool, error) {
+func (c *Client) detectSingleMount(ctx context.Context, namespace string, state *model.Copy) (bool, error) {
 	i := slices.IndexFunc(state.Claims, func(c model.CopiedClaim) bool { return c.Claim.Exclusive })
 	if i < 0 || !worker.RefusedMount.MatchString(state.Copier.Pending) {
 		return i >= 0, nil
@@ -162,12 +162,12 @@ func (c *Client) singleMount(ctx context.Context, namespace string, state *model
 	return true, nil
 }
 
-// takesRequest reports whether a copier mounts the volumes while the member is running, and waits for the request for the last pass.
-func takesRequest(copier *corev1.Pod) bool {
+// canReceiveRequest reports whether a copier mounts the volumes while the member is running, and waits for the request for the last pass.
+func canReceiveRequest(copier *corev1.Pod) bool {
 	return slices.ContainsFunc(copier.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == requestVolume })
 }
 
-func awaitsLock(copier *corev1.Pod) bool {
+func isAwaitingLock(copier *corev1.Pod) bool {
 	return slices.ContainsFunc(copier.Spec.Containers, func(c corev1.Container) bool { return slices.Contains(c.Args, flagRunning) })
 }
 
@@ -176,7 +176,7 @@ func awaitsLock(copier *corev1.Pod) bool {
 type copyJob struct {
 	sources     []*corev1.PersistentVolumeClaim
 	node, token string
-	onlyTry     bool
+	testOnly    bool
 	// crashed means that the database does not have to be locked, because the member's etcd is not ready or the lock is not visible to the
 	// copier.
 	crashed bool
@@ -204,7 +204,7 @@ func (c *Client) replaceCopier(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, member string, job copyJob) *corev1.Pod {
 	pod := w.AgentPod(copyMeta(t, copierName(t, member)), copyContainer, agent, "copy", "--id="+string(t.UID))
 	pod.Spec.RestartPolicy = corev1.RestartPolicyOnFailure
-	own, node, token, onlyTry := &pod.Spec.Containers[0], job.node, job.token, job.onlyTry
+	own, node, token, onlyTry := &pod.Spec.Containers[0], job.node, job.token, job.testOnly
 	for i, claim := range job.sources {
 		source := worker.ClaimSource(claim.Name)
 		// Make the PVC source read-only, so that the kubelet changes neither the owners nor the SELinux labels of the member's files.

@@ -35,7 +35,7 @@ const (
 // needsWritableClaims reports whether a worker was denied a read that the kubelet would make possible if the member's PVCs were not read-only.
 // Any other denial is final, because stopping the member would not help.
 func needsWritableClaims(pod *corev1.Pod) bool {
-	if pod == nil || !mountsOldClaim(pod, true) {
+	if pod == nil || !hasOldClaimMount(pod, true) {
 		return false
 	}
 	security := ptr.Deref(pod.Spec.SecurityContext, corev1.PodSecurityContext{})
@@ -63,8 +63,8 @@ func isDeniedByOwnLevel(pod *corev1.Pod, failure model.CopyResult) bool {
 	return cmp.Or(ofContainer, ofPod, &corev1.SELinuxOptions{}).Level == ""
 }
 
-// mountsOldClaim reports whether a worker mounts one of the member's PVCs with the given setting of readOnly.
-func mountsOldClaim(pod *corev1.Pod, readOnly bool) bool {
+// hasOldClaimMount reports whether a worker mounts one of the member's PVCs with the given setting of readOnly.
+func hasOldClaimMount(pod *corev1.Pod, readOnly bool) bool {
 	return slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool {
 		return strings.HasPrefix(v.Name, oldVolumePrefix) && v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ReadOnly == readOnly
 	})
@@ -93,7 +93,7 @@ func (c *Client) recordDeniedRead(ctx context.Context, t *v1alpha1.EtcdMemberTas
 // the released member. The kubelet starts no container of a terminating pod, so the release does not wait until the pod is gone.
 func (c *Client) stopRelabelling(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) error {
 	copier, err := c.api.FindPod(ctx, t.Namespace, copierName(t, m.Pod))
-	if copier == nil || copier.DeletionTimestamp != nil || !mountsOldClaim(copier, false) {
+	if copier == nil || copier.DeletionTimestamp != nil || !hasOldClaimMount(copier, false) {
 		return err
 	}
 	err = c.api.Core.Pods(t.Namespace).Delete(ctx, copier.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &copier.UID}})

@@ -52,7 +52,7 @@ func (c *Client) recordClaims(ctx context.Context, t *v1alpha1.EtcdMemberTask, m
 		}
 		was, recorded := found[move.Name]
 		if !recorded {
-			if was.New, err = c.successor(ctx, t, m, i); err != nil {
+			if was.New, err = c.newClaimRecord(ctx, t, m, i); err != nil {
 				return nil, err
 			}
 		}
@@ -69,8 +69,8 @@ func (c *Client) recordClaims(ctx context.Context, t *v1alpha1.EtcdMemberTask, m
 	return c.volumes.ChangeClaimRecords(ctx, t, func(records volumes.ClaimRecords) { maps.Copy(records, found) })
 }
 
-// successor returns the record of one of a move's new PVCs.
-func (c *Client) successor(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, i int) (*volumes.ClaimRecord, error) {
+// newClaimRecord returns the record of one of a move's new PVCs.
+func (c *Client) newClaimRecord(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, i int) (*volumes.ClaimRecord, error) {
 	_, origins, err := c.moveOrigins(ctx, t, m)
 	if err != nil {
 		return nil, err
@@ -100,8 +100,8 @@ func (c *Client) tryEmptyClaim(ctx context.Context, namespace, name string, next
 	return err
 }
 
-// guardInForce reports whether the policy denies creating each of a member's PVCs without a volume name.
-func (c *Client) guardInForce(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, records volumes.ClaimRecords) (bool, error) {
+// isGuardInEffect reports whether the policy denies creating each of a member's PVCs without a volume name.
+func (c *Client) isGuardInEffect(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, records volumes.ClaimRecords) (bool, error) {
 	for _, move := range m.Claims {
 		switch err := c.tryEmptyClaim(ctx, t.Namespace, move.Name, records[move.Name].New); {
 		case kubeclient.IsDenied(err) && strings.Contains(err.Error(), "'"+guardPolicy+"'"):

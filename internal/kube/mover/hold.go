@@ -42,7 +42,7 @@ func (c *Client) HoldMember(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 			return "", fmt.Errorf("holding pod %s/%s: there is no PVC %s with UID %s", t.Namespace, m.Pod, move.Name, move.UID)
 		}
 	}
-	if inForce, err := kubeclient.Settle(ctx, func() (bool, error) { return c.guardInForce(ctx, t, m, records) }); err != nil {
+	if inForce, err := kubeclient.Settle(ctx, func() (bool, error) { return c.isGuardInEffect(ctx, t, m, records) }); err != nil {
 		return "", err
 	} else if !inForce {
 		return "", fmt.Errorf("holding pod %s/%s: ValidatingAdmissionPolicy %s is not in force, so the member could start on an empty volume. %s",

@@ -83,7 +83,7 @@ func (c *Client) nodeFor(ctx context.Context, w worker.Builder, stand *corev1.Pe
 	if class == nil {
 		return "", nil
 	}
-	withinTopologies(scout.Spec.Affinity, class.AllowedTopologies)
+	restrictToTopologies(scout.Spec.Affinity, class.AllowedTopologies)
 	if err := c.workers.Create(ctx, w, scout); err != nil {
 		return "", err
 	}
@@ -98,8 +98,8 @@ func (c *Client) nodeFor(ctx context.Context, w worker.Builder, stand *corev1.Pe
 	return scout.Spec.NodeName, errors.Join(err, c.api.Core.Pods(scout.Namespace).Delete(ctx, scout.Name, metav1.DeleteOptions{GracePeriodSeconds: new(int64)}))
 }
 
-// withinTopologies restricts an affinity to the nodes that a StorageClass allows.
-func withinTopologies(a *corev1.Affinity, allowed []corev1.TopologySelectorTerm) {
+// restrictToTopologies restricts an affinity to the nodes that a StorageClass allows.
+func restrictToTopologies(a *corev1.Affinity, allowed []corev1.TopologySelectorTerm) {
 	if len(allowed) == 0 {
 		return
 	}

@@ -21,8 +21,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// logWithin is the timeout for reading the progress from a copier's log.
-const logWithin = 2 * time.Second
+// logTimeout is the timeout for reading the progress from a copier's log.
+const logTimeout = 2 * time.Second
 
 // attacherFinalizer is the prefix of the finalizer that a CSI driver's external-attacher puts on each attached volume. Reading the
 // finalizer needs no permission for CSIDrivers or VolumeAttachments.
@@ -70,7 +70,7 @@ func (c *Client) ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 	}
 	state.Guarded = slices.ContainsFunc(m.Claims, func(move ClaimMove) bool { _, held := records[move.Name]; return held })
 	if state.Guarded {
-		if state.GuardConfirmed, err = c.guardInForce(ctx, t, m, records); err != nil {
+		if state.GuardConfirmed, err = c.isGuardInEffect(ctx, t, m, records); err != nil {
 			return nil, err
 		}
 	}
@@ -83,7 +83,7 @@ func (c *Client) ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 			return nil, err
 		}
 		s.Pending = worker.WhyPending(copier, unbound, warnings)
-		if takesRequest(copier) && worker.RefusedMount.MatchString(s.Pending) {
+		if canReceiveRequest(copier) && worker.RefusedMount.MatchString(s.Pending) {
 			s.Stale = true
 			for i := range state.Claims {
 				state.Claims[i].Claim.Exclusive = true
@@ -161,7 +161,7 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	forOtherPod := s.Requested != "" && s.Requested != member.UID
 	onOtherNode := member.Node != "" && s.Node != "" && s.Node != member.Node
 	// If the cluster was hibernated, no etcd will start and lock the database.
-	waitsInVain := member.UID == "" && !s.InSync && awaitsLock(pod)
+	waitsInVain := member.UID == "" && !s.InSync && isAwaitingLock(pod)
 	outdated := forOtherPod || onOtherNode || waitsInVain
 	s.Stale = evicted || pod.DeletionTimestamp != nil || outdated
 	if needsWritableClaims(pod) {
@@ -178,7 +178,7 @@ func (c *Client) readCopier(ctx context.Context, pod *corev1.Pod, member model.H
 	if pod == nil || !worker.StateOf(pod).Running {
 		return s
 	}
-	ctx, cancel := context.WithTimeout(ctx, logWithin)
+	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
 	options := &corev1.PodLogOptions{Container: copyContainer, TailLines: new(int64(2)), LimitBytes: new(int64(8 << 10))}
 	log, _ := c.api.Core.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)

@@ -92,7 +92,7 @@ func (c *Client) readSwap(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 		if has := claim.Spec.VolumeName; string(claim.UID) != move.UID && has != "" && has != other && has != wanted {
 			return fmt.Errorf("PVC %s/%s was not deleted, because another client has recreated the PVC with volume %s", t.Namespace, move.Name, has)
 		}
-		return c.vacateHeld(ctx, t, m, claim)
+		return c.deleteHeldClaim(ctx, t, m, claim)
 	}
 	if s.Now, err = c.api.FindClaim(ctx, t.Namespace, move.Name); err == nil && to == NewVolumes {
 		s.Stand, err = c.api.FindClaim(ctx, t.Namespace, s.StandIn)
@@ -151,9 +151,9 @@ func (c *Client) beginSwaps(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 	return records, nil
 }
 
-// vacateHeld deletes the PVC of a held member. The held pod would block the deletion forever, so the PVC's protection finalizer is removed,
+// deleteHeldClaim deletes the PVC of a held member. The held pod would block the deletion forever, so the PVC's protection finalizer is removed,
 // provided that no pod can be using the volume.
-func (c *Client) vacateHeld(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, claim *corev1.PersistentVolumeClaim) error {
+func (c *Client) deleteHeldClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, claim *corev1.PersistentVolumeClaim) error {
 	if claim.DeletionTimestamp != nil && !slices.Contains(claim.Finalizers, volumes.ClaimProtection) {
 		return nil
 	}

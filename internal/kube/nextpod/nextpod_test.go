@@ -72,7 +72,7 @@ func TestQuota(t *testing.T) {
 		}
 		text := "exceeded quota: q, requested: " + strings.Join(lists[0], ",") + ", used: " + strings.Join(lists[1], ",") + ", limited: " + strings.Join(lists[2], ",")
 		q, ok := exceededQuota(apierrors.NewForbidden(corev1.Resource("pods"), "main-0", errors.New(text)))
-		if got := q.fitsWithout([]corev1.ResourceList{freed}); !ok || got != want {
+		if got := q.canFitWithout([]corev1.ResourceList{freed}); !ok || got != want {
 			t.Fatalf("%s, without %v: parsed %t, fits %t, want %t", text, freed, ok, got, want)
 		}
 	}

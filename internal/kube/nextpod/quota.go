@@ -42,8 +42,8 @@ func amounts(text string) corev1.ResourceList {
 	return all
 }
 
-// fitsWithout reports whether the request fits once objects with these usages are gone.
-func (q quota) fitsWithout(freed []corev1.ResourceList) bool {
+// canFitWithout reports whether the request fits once objects with these usages are gone.
+func (q quota) canFitWithout(freed []corev1.ResourceList) bool {
 	for name, requested := range q.requested {
 		total := q.used[name].DeepCopy()
 		for _, usage := range freed {

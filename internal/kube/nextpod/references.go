@@ -100,16 +100,16 @@ func (all references) addVolume(v *corev1.Volume) {
 	}
 }
 
-// needs lists the references that were not found, and the references that could not be looked up.
-type needs struct{ missing, unchecked []string }
+// unresolvedReferences lists the references that were not found, and the references that could not be looked up.
+type unresolvedReferences struct{ missing, unchecked []string }
 
-func (t *Trial) lookUp(ctx context.Context) (*needs, error) {
-	n, all := &needs{}, referencesOf(&t.Set.Set)
+func (t *Trial) lookUp(ctx context.Context) (*unresolvedReferences, error) {
+	n, all := &unresolvedReferences{}, referencesOf(&t.Set.Set)
 	syncsSecrets := slices.ContainsFunc(t.Set.Set.Spec.Template.Spec.Volumes, func(v corev1.Volume) bool {
 		return v.CSI != nil && strings.HasPrefix(v.CSI.Driver, "secrets-store")
 	})
 	for _, r := range slices.SortedFunc(maps.Keys(all), func(a, b reference) int { return cmp.Compare(a.String(), b.String()) }) {
-		switch lacking, err := t.lacking(ctx, r, all[r]); {
+		switch lacking, err := t.findMissing(ctx, r, all[r]); {
 		case apierrors.IsForbidden(err):
 			n.unchecked = append(n.unchecked, r.String()+" (no read permission)")
 		case apierrors.IsNotFound(err) && r.kind == kindSecret && syncsSecrets:
@@ -125,9 +125,9 @@ func (t *Trial) lookUp(ctx context.Context) (*needs, error) {
 	return n, nil
 }
 
-// lacking returns the required keys that an existing object lacks, and also reports a terminating PVC. If no keys are required, only the
+// findMissing returns the required keys that an existing object lacks, and also reports a terminating PVC. If no keys are required, only the
 // metadata is requested, so that no private key is transferred needlessly.
-func (t *Trial) lacking(ctx context.Context, r reference, keys []string) (lacking []string, err error) {
+func (t *Trial) findMissing(ctx context.Context, r reference, keys []string) (lacking []string, err error) {
 	accept := "application/json"
 	if len(keys) == 0 {
 		accept += ";as=PartialObjectMetadata;g=meta.k8s.io;v=v1"

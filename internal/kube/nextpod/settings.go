@@ -63,8 +63,8 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, flags podspec.Flag
 		if forgotten || (had[name] == flags[name] && had.Has(name) == flags.Has(name)) {
 			continue
 		}
-		next.Changes = append(next.Changes, fmt.Sprintf("--%s %s -> %s", name, shown(had, name), shown(flags, name)))
-		if name == "name" && certain(had, name) && certain(flags, name) {
+		next.Changes = append(next.Changes, fmt.Sprintf("--%s %s -> %s", name, displayValue(had, name), displayValue(flags, name)))
+		if name == "name" && hasKnownValue(had, name) && hasKnownValue(flags, name) {
 			next.Name = model.Difference{From: had[name], To: flags[name]}
 		}
 	}
@@ -110,13 +110,13 @@ func portsOf(f podspec.Flags, name string) (ports []string) {
 	return ports
 }
 
-func certain(f podspec.Flags, name string) bool { return f[name] != "" && f.Known(name) }
+func hasKnownValue(f podspec.Flags, name string) bool { return f[name] != "" && f.Known(name) }
 
 // confidential matches settings such as Bitnami's ETCD_ROOT_PASSWORD. Their values are hidden, because plans end up in the logs of CI
 // pipelines.
 var confidential = regexp.MustCompile(`pass|pwd|secret|token|credential|user|key$`)
 
-func shown(f podspec.Flags, name string) string {
+func displayValue(f podspec.Flags, name string) string {
 	switch value := f.Get(name); {
 	case !f.Has(name):
 		return "(unset)"

@@ -36,18 +36,18 @@ type Trial struct {
 	// PodsComeAndGo says that the task has just deleted pods, which a quota may still count.
 	PodsComeAndGo bool
 
-	files *statefulset.ConfigMaps
-	needs *needs
+	files      *statefulset.ConfigMaps
+	unresolved *unresolvedReferences
 }
 
 // Pod tries the replacement pod with the given name.
 func (t *Trial) Pod(ctx context.Context, name string) (*model.NextPod, error) {
 	next, err := t.Settings(ctx, name)
-	if err == nil && t.needs == nil {
-		t.needs, err = t.lookUp(ctx)
+	if err == nil && t.unresolved == nil {
+		t.unresolved, err = t.lookUp(ctx)
 	}
 	if err == nil {
-		next.Missing, next.Unchecked = t.needs.missing, append(next.Unchecked, t.needs.unchecked...)
+		next.Missing, next.Unchecked = t.unresolved.missing, append(next.Unchecked, t.unresolved.unchecked...)
 		err = t.admitPod(ctx, next, name)
 	}
 	if err != nil {
@@ -65,11 +65,11 @@ func (t *Trial) admitPod(ctx context.Context, next *model.NextPod, name string) 
 	if err := memberpods.MakePod(pod, &t.Set.Set, name, t.Set.Set.Status.UpdateRevision); err != nil {
 		return err
 	}
-	err = t.create(ctx, "pods", pod)
-	if q, ok := exceededQuota(err); ok && (t.PodsComeAndGo || q.fitsWithout(t.freedByStop(name))) {
+	err = t.dryRunCreate(ctx, "pods", pod)
+	if q, ok := exceededQuota(err); ok && (t.PodsComeAndGo || q.canFitWithout(t.freedByStop(name))) {
 		return nil
 	}
-	return t.judge(next, "pods", err)
+	return t.recordDryRun(next, "pods", err)
 }
 
 // freedByStop returns the quota usage of the member's pod and the task's pods, which all terminate before the replacement pod is created.
@@ -93,18 +93,18 @@ func (t *Trial) Claim(ctx context.Context, next *model.NextPod, name string, ori
 		claim.Spec = standIn.Spec
 	}
 	claim.Name, claim.OwnerReferences = name, nil // Owner references may require a permission on the owner.
-	err := t.create(ctx, "persistentvolumeclaims", claim)
-	if q, ok := exceededQuota(err); ok && q.fitsWithout([]corev1.ResourceList{claimUsage(origin.Old), claimUsage(standIn)}) {
+	err := t.dryRunCreate(ctx, "persistentvolumeclaims", claim)
+	if q, ok := exceededQuota(err); ok && q.canFitWithout([]corev1.ResourceList{claimUsage(origin.Old), claimUsage(standIn)}) {
 		return nil
 	}
-	if err := t.judge(next, "persistentvolumeclaims", err); err != nil {
+	if err := t.recordDryRun(next, "persistentvolumeclaims", err); err != nil {
 		return fmt.Errorf("checking the replacement PVC %s/%s: %w", t.Set.Set.Namespace, claim.Name, err)
 	}
 	return nil
 }
 
-// create creates an object as a dry run. Warnings are dropped, because they concern the user's manifest and not the task.
-func (t *Trial) create(ctx context.Context, resource string, object any) error {
+// dryRunCreate creates an object as a dry run. Warnings are dropped, because they concern the user's manifest and not the task.
+func (t *Trial) dryRunCreate(ctx context.Context, resource string, object any) error {
 	body, err := json.Marshal(object)
 	if err != nil {
 		return err
@@ -113,9 +113,9 @@ func (t *Trial) create(ctx context.Context, resource string, object any) error {
 		SetHeader("Content-Type", "application/json").Body(body).WarningHandlerWithContext(rest.NoWarnings{}).Do(ctx).Error()
 }
 
-// judge adds the result of a dry run to next. It returns only errors that say nothing about the object. A failed authorization and a denial
+// recordDryRun adds the result of a dry run to next. It returns only errors that say nothing about the object. A failed authorization and a denial
 // by admission differ only in the API server's wording.
-func (t *Trial) judge(next *model.NextPod, resource string, err error) error {
+func (t *Trial) recordDryRun(next *model.NextPod, resource string, err error) error {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return err

@@ -53,7 +53,7 @@ func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (mo
 	}
 	if apierrors.IsForbidden(err) {
 		facts.NodesUnread, err = true, nil
-		if len(safety.RaisedRequests(r.next(pod).Pod, pod)) > 0 {
+		if len(safety.RaisedRequests(r.replacementPod(pod).Pod, pod)) > 0 {
 			facts.RequestsUnchecked = "the permission to read nodes or volumes is missing"
 		}
 	}
@@ -105,7 +105,7 @@ type choice struct {
 
 // choose finds the nodes for the replacement of a pod with these volumes.
 func (r *Reader) choose(ctx context.Context, pod *corev1.Pod, own *corev1.Node, volumes []string) (choice, error) {
-	next := r.next(pod)
+	next := r.replacementPod(pod)
 	for _, name := range volumes {
 		switch v, err := r.Core.PersistentVolumes().Get(ctx, name, metav1.GetOptions{}); {
 		case err == nil:
@@ -114,7 +114,7 @@ func (r *Reader) choose(ctx context.Context, pod *corev1.Pod, own *corev1.Node, 
 			return choice{}, err
 		}
 	}
-	fit, why, err := r.fitting(ctx, next, own)
+	fit, why, err := r.fittingNodes(ctx, next, own)
 	if err != nil || len(fit) == 0 {
 		return choice{requestCheck: requestCheck{failure: why}}, err
 	}
@@ -122,8 +122,8 @@ func (r *Reader) choose(ctx context.Context, pod *corev1.Pod, own *corev1.Node, 
 	return choice{fit, requests}, err
 }
 
-// fitting returns nodes that fit a replacement pod, or why none does. If the old pod's own node fits, others may be left out.
-func (r *Reader) fitting(ctx context.Context, next safety.NextPod, own *corev1.Node) ([]string, string, error) {
+// fittingNodes returns nodes that fit a replacement pod, or why none does. If the old pod's own node fits, others may be left out.
+func (r *Reader) fittingNodes(ctx context.Context, next safety.NextPod, own *corev1.Node) ([]string, string, error) {
 	var ownUnfit string
 	if own != nil {
 		fit, why := next.Nodes([]corev1.Node{*own})
@@ -164,7 +164,7 @@ func (r *Reader) neighbours(pod *corev1.Pod, fit []string) int {
 		return 0
 	}
 	members := make([]int, len(fit))
-	for _, other := range r.next(pod).Others {
+	for _, other := range r.replacementPod(pod).Others {
 		if i := slices.Index(fit, other.Spec.NodeName); i >= 0 && metav1.IsControlledBy(&other, r.Set) {
 			members[i]++
 		}
@@ -172,8 +172,8 @@ func (r *Reader) neighbours(pod *corev1.Pod, fit []string) int {
 	return slices.Min(members)
 }
 
-// next returns the pod that the StatefulSet would create to replace the given pod.
-func (r *Reader) next(pod *corev1.Pod) safety.NextPod {
+// replacementPod returns the pod that the StatefulSet would create to replace the given pod.
+func (r *Reader) replacementPod(pod *corev1.Pod) safety.NextPod {
 	template := r.Set.Spec.Template.DeepCopy()
 	next := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
 	next.Namespace = r.Set.Namespace

@@ -29,7 +29,7 @@ func TestNeighbours(t *testing.T) {
 				r.Pods = append(r.Pods, corev1.Pod{ObjectMeta: meta, Spec: corev1.PodSpec{NodeName: meta.Name}})
 			}
 		}
-		fit, _, err := r.fitting(t.Context(), r.next(&r.Pods[0]), &r.nodes[0])
+		fit, _, err := r.fittingNodes(t.Context(), r.replacementPod(&r.Pods[0]), &r.nodes[0])
 		if got := r.neighbours(&r.Pods[0], fit); got != c.want || err != nil {
 			t.Errorf("%s: got %d neighbours (%v), want %d", name, got, err, c.want)
 		}

@@ -32,7 +32,7 @@ func (c *Client) AwaitJob(ctx context.Context, namespace, name string, now time.
 	if err != nil {
 		return worker.Outcome{}, fmt.Errorf("listing the pods of Job %s/%s: %w", namespace, name, err)
 	}
-	outcome, stuck, err := c.judgeJob(ctx, job, pods.Items, now)
+	outcome, stuck, err := c.evaluateJob(ctx, job, pods.Items, now)
 	if stuck {
 		outcome.Ended = true
 		if err := c.Delete(ctx, namespace, name); err != nil {
@@ -42,8 +42,8 @@ func (c *Client) AwaitJob(ctx context.Context, namespace, name string, now time.
 	return outcome, err
 }
 
-// judgeJob returns the outcome of a Job with at most one pod. stuck says that the pod will not start.
-func (c *Client) judgeJob(ctx context.Context, job *batchv1.Job, pods []corev1.Pod, now time.Time) (o worker.Outcome, stuck bool, err error) {
+// evaluateJob returns the outcome of a Job with at most one pod. stuck says that the pod will not start.
+func (c *Client) evaluateJob(ctx context.Context, job *batchv1.Job, pods []corev1.Pod, now time.Time) (o worker.Outcome, stuck bool, err error) {
 	if len(pods) > 0 {
 		if why := worker.CannotStart(&pods[0], now); why != "" {
 			return worker.Outcome{Message: why}, true, nil

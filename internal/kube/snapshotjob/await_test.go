@@ -36,7 +36,7 @@ func TestJobIsNotAwaitedForEver(t *testing.T) {
 		"no node at all":     {job, []corev1.Pod{unscheduled}, 4 * time.Minute, true, "no node"},
 		"its pod is gone":    {failed, nil, time.Second, true, "past its deadline"},
 	} {
-		o, stuck, err := New(c).judgeJob(t.Context(), test.job, test.pods, time.Now().Add(test.age))
+		o, stuck, err := New(c).evaluateJob(t.Context(), test.job, test.pods, time.Now().Add(test.age))
 		if err != nil || (o.Ended || stuck) != test.ends || o.Succeeded || !strings.Contains(o.Message, test.words) {
 			t.Errorf("%s: %+v, stuck %t: %v", name, o, stuck, err)
 		}

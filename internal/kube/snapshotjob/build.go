@@ -26,10 +26,10 @@ const (
 	snapshotDir, credentialDir = "/snapshots", "/credentials"
 	credentialVolume           = "credentials"
 	container                  = "snapshot"
-	// snapshotWithin is how long a snapshot may take. snapshotLate is how late a scheduled snapshot may start. Both are in seconds.
-	snapshotWithin, snapshotLate = 3600, 600
-	// keepJob is how long a finished Job and its log are kept, in seconds.
-	keepJob = 3600
+	// activeDeadlineSeconds is how long a snapshot may take. startingDeadlineSeconds is how late a scheduled snapshot may start. Both are in seconds.
+	activeDeadlineSeconds, startingDeadlineSeconds = 3600, 600
+	// jobTTLSeconds is how long a finished Job and its log are kept, in seconds.
+	jobTTLSeconds = 3600
 	// nonRoot is the group of the agent's image.
 	nonRoot = 65532
 )
@@ -69,7 +69,7 @@ func (s *Snapshots) Job() *batchv1.Job {
 	meta := s.meta()
 	meta.GenerateName = kubeclient.Shorten(s.Cluster.Name, "-"+cmp.Or(string(s.Reading), "snapshot")+"-")
 	spec := s.jobSpec()
-	spec.TTLSecondsAfterFinished, spec.BackoffLimit = new(int32(keepJob)), new(int32(0))
+	spec.TTLSecondsAfterFinished, spec.BackoffLimit = new(int32(jobTTLSeconds)), new(int32(0))
 	return &batchv1.Job{TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"}, ObjectMeta: meta, Spec: spec}
 }
 
@@ -85,7 +85,7 @@ func (s *Snapshots) CronJob(schedule string) *batchv1.CronJob {
 	return &batchv1.CronJob{
 		TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"}, ObjectMeta: meta,
 		Spec: batchv1.CronJobSpec{
-			Schedule: schedule, ConcurrencyPolicy: batchv1.ForbidConcurrent, StartingDeadlineSeconds: new(int64(snapshotLate)),
+			Schedule: schedule, ConcurrencyPolicy: batchv1.ForbidConcurrent, StartingDeadlineSeconds: new(int64(startingDeadlineSeconds)),
 			SuccessfulJobsHistoryLimit: new(int32(1)), FailedJobsHistoryLimit: new(int32(1)),
 			JobTemplate: batchv1.JobTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: meta.Labels, Annotations: meta.Annotations}, Spec: s.jobSpec()},
 		},
@@ -105,10 +105,10 @@ func CronJobName(cluster model.Key) string {
 func (s *Snapshots) jobSpec() batchv1.JobSpec {
 	pod := s.pod
 	if pod == nil {
-		pod = s.newPod(s.withoutMembers())
+		pod = s.newPod(s.defaultBuilder())
 	}
 	return batchv1.JobSpec{
-		BackoffLimit: new(int32(2)), ActiveDeadlineSeconds: new(int64(snapshotWithin)),
+		BackoffLimit: new(int32(2)), ActiveDeadlineSeconds: new(int64(activeDeadlineSeconds)),
 		Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: pod.Labels, Annotations: pod.Annotations}, Spec: pod.Spec},
 	}
 }
@@ -122,7 +122,7 @@ func (s *Snapshots) newPod(w worker.Builder) *corev1.Pod {
 		"snapshot", "--cluster=" + s.Cluster.Name, "--to=" + path.Join(snapshotDir, s.Dir), fmt.Sprintf("--keep=%d", s.Keep),
 		"--endpoints=" + strings.Join(s.Endpoints, ","),
 	}
-	volume, env := worker.ClaimSource(s.Claim), s.login()
+	volume, env := worker.ClaimSource(s.Claim), s.loginEnv()
 	if s.Bucket.Kind != "" {
 		// The snapshot is saved to a file, so that the database pages can be checked before the upload.
 		volume, env, flags = corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}, append(env, s.bucketEnv()...), append(flags, s.bucketArgs()...)
@@ -148,8 +148,8 @@ func (s *Snapshots) podOnAnyNode(w worker.Builder, args ...string) *corev1.Pod {
 	return pod
 }
 
-// withoutMembers returns a Builder for a cluster whose pod template is unknown. The pods run as the user of the agent's image.
-func (s *Snapshots) withoutMembers() worker.Builder {
+// defaultBuilder returns a Builder for a cluster whose pod template is unknown. The pods run as the user of the agent's image.
+func (s *Snapshots) defaultBuilder() worker.Builder {
 	members := &corev1.PodTemplateSpec{}
 	members.Spec.SecurityContext = &corev1.PodSecurityContext{
 		RunAsNonRoot: new(true), FSGroup: new(int64(nonRoot)), FSGroupChangePolicy: new(corev1.FSGroupChangeOnRootMismatch),
@@ -171,7 +171,7 @@ func (c *Client) FitSnapshots(ctx context.Context, s *Snapshots) error {
 		return err
 	}
 	if !known {
-		w = s.withoutMembers()
+		w = s.defaultBuilder()
 	}
 	for _, build := range []func(worker.Builder) *corev1.Pod{s.newPodWithGroup, s.newPod} {
 		s.pod = build(w)
@@ -229,9 +229,9 @@ func (s *Snapshots) credentials() (*corev1.Volume, []string) {
 	return &corev1.Volume{Name: credentialVolume, VolumeSource: corev1.VolumeSource{Projected: projected}}, flags
 }
 
-// login returns the environment variables with etcd's user and password, which the kubelet reads from their Secret. It returns nil if the
+// loginEnv returns the environment variables with etcd's user and password, which the kubelet reads from their Secret. It returns nil if the
 // workload names no login.
-func (s *Snapshots) login() []corev1.EnvVar {
+func (s *Snapshots) loginEnv() []corev1.EnvVar {
 	var env []corev1.EnvVar
 	for _, v := range []struct{ name, key string }{{etcd.EnvUser, s.Access.UserKey}, {etcd.EnvPassword, s.Access.LoginKey}} {
 		if v.key != "" {

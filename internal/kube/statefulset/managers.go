@@ -27,8 +27,8 @@ func (m *Manifest) managers() []metav1.ManagedFieldsEntry {
 	return slices.DeleteFunc(m.Object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Subresource == "status" })
 }
 
-// sameManager reports whether two entries belong to the same manager. The API server keeps one entry for each manager.
-func sameManager(a, b metav1.ManagedFieldsEntry) bool {
+// isSameManager reports whether two entries belong to the same manager. The API server keeps one entry for each manager.
+func isSameManager(a, b metav1.ManagedFieldsEntry) bool {
 	return a.Manager == b.Manager && a.Operation == b.Operation && a.APIVersion == b.APIVersion && a.Subresource == b.Subresource
 }
 
@@ -46,20 +46,20 @@ func ownedBy(e metav1.ManagedFieldsEntry) *fieldpath.Set {
 	return fields
 }
 
-// owning returns a copy of an entry with the given fields.
-func owning(e metav1.ManagedFieldsEntry, fields *fieldpath.Set) (metav1.ManagedFieldsEntry, error) {
+// withFields returns a copy of an entry with the given fields.
+func withFields(e metav1.ManagedFieldsEntry, fields *fieldpath.Set) (metav1.ManagedFieldsEntry, error) {
 	raw, err := fields.ToJSON()
 	e.FieldsV1 = metav1.NewFieldsV1(string(raw))
 	return e, err
 }
 
-// returned computes the field managers of a recreated StatefulSet, so that each manager owns the same fields as in the stored manifest. It
+// restoredManagers computes the field managers of a recreated StatefulSet, so that each manager owns the same fields as in the stored manifest. It
 // returns nil if no ownership needs to change.
 //
 // Our controller keeps the update strategy while the task overrides it, so that applying the old value causes a conflict. The volume claim
 // templates go back to their manager even if they were changed. They are one atomic list, so even applying the new values would conflict,
 // because the applied list lacks the defaults.
-func returned(kept, set *Manifest) ([]metav1.ManagedFieldsEntry, error) {
+func restoredManagers(kept, set *Manifest) ([]metav1.ManagedFieldsEntry, error) {
 	now, before := set.Object.GetManagedFields(), kept.managers()
 	ours := slices.IndexFunc(now, isOurs)
 	if ours < 0 || len(before) == 0 {
@@ -78,7 +78,7 @@ func returned(kept, set *Manifest) ([]metav1.ManagedFieldsEntry, error) {
 		return nil, nil
 	}
 	var err error
-	if now[ours], err = owning(now[ours], own.Difference(others)); err != nil {
+	if now[ours], err = withFields(now[ours], own.Difference(others)); err != nil {
 		return nil, err
 	}
 	for _, e := range before {
@@ -87,23 +87,23 @@ func returned(kept, set *Manifest) ([]metav1.ManagedFieldsEntry, error) {
 			continue
 		}
 		// A manager that has written to the recreated StatefulSet also keeps those fields.
-		i := slices.IndexFunc(now, func(n metav1.ManagedFieldsEntry) bool { return sameManager(n, e) })
+		i := slices.IndexFunc(now, func(n metav1.ManagedFieldsEntry) bool { return isSameManager(n, e) })
 		if i < 0 {
 			i, now = len(now), append(now, e)
 		} else {
 			back = back.Union(ownedBy(now[i]))
 		}
-		if now[i], err = owning(now[i], back); err != nil {
+		if now[i], err = withFields(now[i], back); err != nil {
 			return nil, err
 		}
 	}
 	return now, nil
 }
 
-// giveBack returns the fields of a recreated StatefulSet to their previous managers. Otherwise their next server-side apply would conflict,
+// restoreFieldManagers returns the fields of a recreated StatefulSet to their previous managers. Otherwise their next server-side apply would conflict,
 // and fields that they remove from their manifests would never be deleted. A StatefulSet that another client has created is not changed.
-func (c *Client) giveBack(ctx context.Context, kept *Manifest, namespace, name string) error {
-	return c.changeManagers(ctx, namespace, name, func(set *Manifest) ([]metav1.ManagedFieldsEntry, error) { return returned(kept, set) })
+func (c *Client) restoreFieldManagers(ctx context.Context, kept *Manifest, namespace, name string) error {
+	return c.changeManagers(ctx, namespace, name, func(set *Manifest) ([]metav1.ManagedFieldsEntry, error) { return restoredManagers(kept, set) })
 }
 
 // changeManagers sets the field managers of a StatefulSet to the result of change. It does nothing if the result is nil.
@@ -143,7 +143,7 @@ func (c *Client) DisownReplicas(ctx context.Context, namespace, name string) err
 		if ours < 0 {
 			return nil, nil
 		}
-		managers[ours], err = owning(managers[ours], ownedBy(managers[ours]).RecursiveDifference(taken))
+		managers[ours], err = withFields(managers[ours], ownedBy(managers[ours]).RecursiveDifference(taken))
 		return managers, err
 	})
 	if kubeclient.IsRefusal(err) {

@@ -72,20 +72,20 @@ func (m *Manifest) withDeclarations(ctx context.Context) *Manifest {
 	return m
 }
 
-// ofServer lists the metadata fields that the API server sets. A new object must not have these fields.
-var ofServer = []string{"uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "managedFields", "selfLink"}
+// serverSetFields lists the metadata fields that the API server sets. A new object must not have these fields.
+var serverSetFields = []string{"uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "managedFields", "selfLink"}
 
-// ofDeletion lists the finalizers that a deletion adds.
-var ofDeletion = []string{metav1.FinalizerOrphanDependents, metav1.FinalizerDeleteDependents}
+// deletionFinalizers lists the finalizers that a deletion adds.
+var deletionFinalizers = []string{metav1.FinalizerOrphanDependents, metav1.FinalizerDeleteDependents}
 
 // clean returns a copy of the object without the fields that a new object must not have.
 func (m *Manifest) clean() *unstructured.Unstructured {
 	object := m.Object.DeepCopy()
-	for _, field := range ofServer {
+	for _, field := range serverSetFields {
 		unstructured.RemoveNestedField(object.Object, "metadata", field)
 	}
 	unstructured.RemoveNestedField(object.Object, "status")
-	finalizers := slices.DeleteFunc(object.GetFinalizers(), func(f string) bool { return slices.Contains(ofDeletion, f) })
+	finalizers := slices.DeleteFunc(object.GetFinalizers(), func(f string) bool { return slices.Contains(deletionFinalizers, f) })
 	if len(finalizers) == 0 {
 		finalizers = nil
 	}
@@ -99,7 +99,7 @@ func (m *Manifest) clean() *unstructured.Unstructured {
 	return object
 }
 
-// encode returns the stored form of the manifest. This form includes the field managers, which giveBack needs.
+// encode returns the stored form of the manifest. This form includes the field managers, which restoreFieldManagers needs.
 func (m *Manifest) encode() (string, error) {
 	object := m.clean()
 	annotations := object.GetAnnotations()
@@ -174,9 +174,9 @@ func (c *Client) ReadManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 	return c.withDataTemplate(ctx, m.withDeclarations(ctx))
 }
 
-// needManifest reads the manifest that is stored for a task, and fails if there is none or it was changed.
-func (c *Client) needManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
-	m, err := c.needStrategy(ctx, t)
+// requireManifest reads the manifest that is stored for a task, and fails if there is none or it was changed.
+func (c *Client) requireManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
+	m, err := c.requireUnverifiedManifest(ctx, t)
 	if err == nil && m.ChangedFor(t) {
 		return nil, fmt.Errorf("the manifest in key %s of ConfigMap %s/%s was changed after being stored, so the task does not use the manifest",
 			manifestKey(t), t.Namespace, v1alpha1.BootstrapRecordName(t.Spec.ClusterRef))
@@ -184,8 +184,8 @@ func (c *Client) needManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 	return m, err
 }
 
-// needStrategy is like needManifest, but does not check the hash. The caller must not use the templates.
-func (c *Client) needStrategy(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
+// requireUnverifiedManifest is like requireManifest, but does not check the hash. The caller must not use the templates.
+func (c *Client) requireUnverifiedManifest(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
 	m, err := c.ReadManifest(ctx, t)
 	if err != nil {
 		return nil, err
@@ -218,7 +218,7 @@ func (c *Client) KeepManifest(ctx context.Context, cluster *model.Cluster, t *v1
 	case t.UID == "":
 		return nil, fmt.Errorf("storing the manifest of StatefulSet %s/%s: the task has no UID", namespace, name)
 	}
-	deletion := safety.Change{Effect: safety.DeletesSet, DeletesClaims: m.ownsClaims()}
+	deletion := safety.Change{Effect: safety.DeletesSet, DeletesClaims: m.isOwnerOfClaims()}
 	if t.Spec.Config.RollVolumes != nil {
 		deletion.Instead = "use --keep-template"
 	}
@@ -246,8 +246,8 @@ func (c *Client) KeepManifest(ctx context.Context, cluster *model.Cluster, t *v1
 	}, nil
 }
 
-// ownsClaims reports whether deleting the StatefulSet also deletes the PVCs.
-func (m *Manifest) ownsClaims() bool {
+// isOwnerOfClaims reports whether deleting the StatefulSet also deletes the PVCs.
+func (m *Manifest) isOwnerOfClaims() bool {
 	p := m.Set.Spec.PersistentVolumeClaimRetentionPolicy
 	return p != nil && p.WhenDeleted == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 }
@@ -332,7 +332,7 @@ func (c *Client) ForgetManifest(ctx context.Context, cluster *model.Cluster, t *
 	if m, err := decode(text); err == nil {
 		// CreateSet and RestoreStrategy do this too, but may have been interrupted. A permanent refusal must not keep the task
 		// from finishing.
-		err := cmp.Or(ReleaseVolumes(ctx, c.api.Core, &m.Set), c.giveBack(ctx, m, namespace, cluster.Key.Name))
+		err := cmp.Or(ReleaseVolumes(ctx, c.api.Core, &m.Set), c.restoreFieldManagers(ctx, m, namespace, cluster.Key.Name))
 		permanent := apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || kubeclient.IsDenied(err)
 		if err != nil && !permanent {
 			return err

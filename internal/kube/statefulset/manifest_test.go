@@ -157,10 +157,10 @@ func TestEditedManifest(t *testing.T) {
 }
 
 func TestOwnsClaims(t *testing.T) {
-	if aManifest(t, kubetest.EtcdSet).ownsClaims() {
+	if aManifest(t, kubetest.EtcdSet).isOwnerOfClaims() {
 		t.Error("its claims are retained")
 	}
-	if !aManifest(t, strings.Replace(kubetest.EtcdSet, "whenDeleted: Retain", "whenDeleted: Delete", 1)).ownsClaims() {
+	if !aManifest(t, strings.Replace(kubetest.EtcdSet, "whenDeleted: Retain", "whenDeleted: Delete", 1)).isOwnerOfClaims() {
 		t.Error("its claims are deleted with it")
 	}
 }

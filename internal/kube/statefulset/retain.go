@@ -46,7 +46,7 @@ func changePolicies(ctx context.Context, core corev1client.CoreV1Interface, set 
 		return fmt.Errorf("listing the PVCs of StatefulSet %s/%s: %w", set.Namespace, set.Name, err)
 	}
 	for _, claim := range claims.Items {
-		if !claimOf(set, claim.Name) || claim.Status.Phase != corev1.ClaimBound || claim.DeletionTimestamp != nil {
+		if !isClaimOfSet(set, claim.Name) || claim.Status.Phase != corev1.ClaimBound || claim.DeletionTimestamp != nil {
 			continue
 		}
 		v, err := core.PersistentVolumes().Get(ctx, claim.Spec.VolumeName, metav1.GetOptions{})
@@ -74,7 +74,7 @@ func changePolicies(ctx context.Context, core corev1client.CoreV1Interface, set 
 	return nil
 }
 
-func claimOf(set *appsv1.StatefulSet, claim string) bool {
+func isClaimOfSet(set *appsv1.StatefulSet, claim string) bool {
 	return slices.ContainsFunc(set.Spec.VolumeClaimTemplates, func(t corev1.PersistentVolumeClaim) bool {
 		ordinal, found := strings.CutPrefix(claim, t.Name+"-"+set.Name+"-")
 		_, err := strconv.ParseUint(ordinal, 10, 32)

@@ -21,8 +21,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// keepsTemplates reports whether the task leaves the claim templates to the workload's owner.
-func keepsTemplates(t *v1alpha1.EtcdMemberTask) bool {
+// isKeepingTemplates reports whether the task leaves the claim templates to the workload's owner.
+func isKeepingTemplates(t *v1alpha1.EtcdMemberTask) bool {
 	w := t.Status.Workload
 	return w != nil && w.KeepTemplate != nil && *w.KeepTemplate
 }
@@ -34,7 +34,7 @@ func wantedSize(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) *resource.Qu
 	if r == nil {
 		return nil
 	}
-	if e := cluster.Etcd.Value; keepsTemplates(t) && e.StorageCapacity > 0 {
+	if e := cluster.Etcd.Value; isKeepingTemplates(t) && e.StorageCapacity > 0 {
 		return resource.NewQuantity(e.StorageCapacity, resource.BinarySI)
 	}
 	if r.Size != nil {
@@ -83,7 +83,7 @@ func (m *Manifest) Wanted(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*
 			continue
 		}
 		change := map[string]string{}
-		if r := t.Spec.Config.RollVolumes; r != nil && !keepsTemplates(t) {
+		if r := t.Spec.Config.RollVolumes; r != nil && !isKeepingTemplates(t) {
 			change["storageClassName"] = cmp.Or(r.StorageClassName, cluster.ClaimIntent.StorageClass)
 			change["volumeAttributesClassName"] = cmp.Or(r.VolumeAttributesClassName, cluster.ClaimIntent.AttributesClass)
 		}
@@ -133,7 +133,7 @@ func (c *Client) SetOrManifest(ctx context.Context, cluster *model.Cluster, t *v
 	if err != nil || m != nil {
 		return m, err
 	}
-	return c.needManifest(ctx, t)
+	return c.requireManifest(ctx, t)
 }
 
 // DryRunSet uses a dry run to check that the StatefulSet and the PVCs can be created as the task requests. The task does not have to exist
@@ -186,7 +186,7 @@ func (c *Client) OrphanSet(ctx context.Context, name, uid string, t *v1alpha1.Et
 	if err != nil || set == nil || set.SetUID != uid || set.Object.GetDeletionTimestamp() != nil {
 		return err
 	}
-	switch kept, err := c.needManifest(ctx, t); {
+	switch kept, err := c.requireManifest(ctx, t); {
 	case err != nil:
 		return err
 	case StaleManifest(kept, set):
@@ -208,7 +208,7 @@ func (c *Client) OrphanSet(ctx context.Context, name, uid string, t *v1alpha1.Et
 // CreateSet recreates the StatefulSet from the stored manifest, with the changes that the task requests. An existing StatefulSet is kept,
 // and the next pass checks whether that StatefulSet is correct.
 func (c *Client) CreateSet(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
-	m, err := c.needManifest(ctx, t)
+	m, err := c.requireManifest(ctx, t)
 	if err != nil {
 		return err
 	}
@@ -226,13 +226,13 @@ func (c *Client) CreateSet(ctx context.Context, cluster *model.Cluster, t *v1alp
 	if _, err := c.api.Dynamic.Resource(Resource).Namespace(namespace).Create(ctx, wanted, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("creating StatefulSet %s/%s again: %w", namespace, name, err)
 	}
-	return errors.Join(c.giveBack(ctx, m, namespace, name), ReleaseVolumes(ctx, c.api.Core, &m.Set))
+	return errors.Join(c.restoreFieldManagers(ctx, m, namespace, name), ReleaseVolumes(ctx, c.api.Core, &m.Set))
 }
 
 // RestoreStrategy restores a StatefulSet's update strategy from the stored manifest. strategy is the type of strategy that the task has
 // recorded.
 func (c *Client) RestoreStrategy(ctx context.Context, namespace, name, uid, strategy string, t *v1alpha1.EtcdMemberTask) error {
-	m, err := c.needStrategy(ctx, t)
+	m, err := c.requireUnverifiedManifest(ctx, t)
 	if err != nil {
 		return fmt.Errorf("restoring the update strategy of StatefulSet %s/%s to %s: %w", namespace, name, strategy, err)
 	}
@@ -244,5 +244,5 @@ func (c *Client) RestoreStrategy(ctx context.Context, namespace, name, uid, stra
 	if _, err := c.api.Dynamic.Resource(Resource).Namespace(namespace).Patch(ctx, name, types.JSONPatchType, patch, kubeclient.PatchOptions()); err != nil {
 		return fmt.Errorf("restoring the update strategy of StatefulSet %s/%s (UID %s) to %s: %w", namespace, name, uid, strategy, err)
 	}
-	return c.giveBack(ctx, m, namespace, name)
+	return c.restoreFieldManagers(ctx, m, namespace, name)
 }

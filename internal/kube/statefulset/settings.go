@@ -52,8 +52,8 @@ func (m *ConfigMaps) Data(name string) map[string]string {
 	return m.cached[name].Data
 }
 
-// changedSince reports whether a field manager that owns data has written to the ConfigMap after the given time.
-func (m *ConfigMaps) changedSince(name string, since time.Time) bool {
+// hasChangedSince reports whether a field manager that owns data has written to the ConfigMap after the given time.
+func (m *ConfigMaps) hasChangedSince(name string, since time.Time) bool {
 	return m.Data(name) != nil && slices.ContainsFunc(m.cached[name].ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
 		fields, _ := json.Marshal(e.FieldsV1) // The value was parsed from JSON.
 		return e.Time != nil && e.Time.After(since) && bytes.Contains(fields, []byte(`"f:data"`))
@@ -113,7 +113,7 @@ func (m *ConfigMaps) Running(set *appsv1.StatefulSet, pod *corev1.Pod, changed f
 	running := podspec.Pod{Set: asRunning, Name: pod.Name, Container: DataContainer(set, &pod.Spec)}
 	started := runningSince(pod, running.Container.Name)
 	running.ConfigMap = func(name string) map[string]string {
-		if !started.IsZero() && m.changedSince(name, started) {
+		if !started.IsZero() && m.hasChangedSince(name, started) {
 			changed(name)
 			return nil // etcd has read an earlier version.
 		}

@@ -28,7 +28,7 @@ func (c *Client) HoldStrategy(ctx context.Context, cluster *model.Cluster, t *v1
 		return nil
 	}
 	if w := t.Status.Workload; w != nil && string(w.OldSetUID) == setUID {
-		keep, err := c.keepTemplate(ctx, m, t)
+		keep, err := c.manifestToStore(ctx, m, t)
 		if err != nil {
 			return err
 		}
@@ -40,7 +40,7 @@ func (c *Client) HoldStrategy(ctx context.Context, cluster *model.Cluster, t *v1
 			return fmt.Errorf("storing the update strategy of StatefulSet %s/%s: %w", namespace, name, err)
 		}
 	}
-	if _, err := c.needStrategy(ctx, t); err != nil {
+	if _, err := c.requireUnverifiedManifest(ctx, t); err != nil {
 		return fmt.Errorf("the update strategy of StatefulSet %s/%s was not set to OnDelete, because the task would be unable to restore the current strategy: %w", namespace, name, err)
 	}
 	kept, _, err := unstructured.NestedMap(m.Object.Object, "spec", "updateStrategy")

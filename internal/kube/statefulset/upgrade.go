@@ -63,11 +63,11 @@ func upgraded(container map[string]any, u *v1alpha1.Upgrade) (map[string]any, er
 	})
 	changed := maps.Clone(container)
 	changed["image"] = u.Image
-	put(changed, "command", toAny(command))
-	put(changed, "args", toAny(args))
-	put(changed, "env", env)
+	setList(changed, "command", toAny(command))
+	setList(changed, "args", toAny(args))
+	setList(changed, "env", env)
 	setsOthers := slices.ContainsFunc(u.SetFlags, func(flag string) bool { return !strings.HasPrefix(flag, "config-file=") })
-	if setsOthers && slices.Contains(startedAs(etcd.Container{}, changed).Flags(), "config-file") {
+	if setsOthers && slices.Contains(withCommandLine(etcd.Container{}, changed).Flags(), "config-file") {
 		return nil, errors.New("etcd ignores other flags when --config-file is set, so the settings belong in that file")
 	}
 	return changed, nil
@@ -84,7 +84,7 @@ func (m *Manifest) Upgraded(u *v1alpha1.Upgrade) (*Manifest, error) {
 		return nil, err
 	}
 	object := m.Object.DeepCopy()
-	if !sameUpgraded(was, container) { // No pod has this template, so the settings of every pod must be compared.
+	if !hasSameUpgradedFields(was, container) { // No pod has this template, so the settings of every pod must be compared.
 		unstructured.RemoveNestedField(object.Object, "status", "updateRevision")
 	}
 	if err := unstructured.SetNestedMap(object.Object, templateWith(m, container, at), "spec", "template"); err != nil {
@@ -101,16 +101,16 @@ func toAny(words []string) []any {
 	return all
 }
 
-// put sets a list field, or removes the field if the list is empty.
-func put(container map[string]any, field string, list []any) {
+// setList sets a list field, or removes the field if the list is empty.
+func setList(container map[string]any, field string, list []any) {
 	delete(container, field)
 	if len(list) > 0 {
 		container[field] = list
 	}
 }
 
-// sameUpgraded reports whether two containers have equal values in upgradedFields.
-func sameUpgraded(a, b map[string]any) bool {
+// hasSameUpgradedFields reports whether two containers have equal values in upgradedFields.
+func hasSameUpgradedFields(a, b map[string]any) bool {
 	return !slices.ContainsFunc(upgradedFields, func(f string) bool { return !reflect.DeepEqual(a[f], b[f]) })
 }
 
@@ -134,13 +134,13 @@ func ReadTemplate(set, kept *Manifest, u *v1alpha1.Upgrade) *model.Template {
 		requested = is
 	}
 	switch {
-	case err == nil && sameUpgraded(is, requested):
+	case err == nil && hasSameUpgradedFields(is, requested):
 		t.State = model.TemplateNew
-	case !sameUpgraded(is, was):
+	case !hasSameUpgradedFields(is, was):
 		t.State = model.TemplateOther
 	}
 	podChanged := kept != nil && !reflect.DeepEqual(templateWith(kept, was, at), templateWith(set, was, at))
-	t.Foreign = podChanged || !sameRest(is, was)
+	t.Foreign = podChanged || !hasSameOtherFields(is, was)
 	if present, _ := was["image"].(string); ptr.Deref(u.SameRepository, false) && repositoryOf(present) != repositoryOf(u.Image) {
 		t.Repository = repositoryOf(present)
 	}
@@ -157,8 +157,8 @@ func repositoryOf(image string) string {
 	return name
 }
 
-// sameRest reports whether two containers have equal values outside upgradedFields.
-func sameRest(a, b map[string]any) bool {
+// hasSameOtherFields reports whether two containers have equal values outside upgradedFields.
+func hasSameOtherFields(a, b map[string]any) bool {
 	a, b = maps.Clone(a), maps.Clone(b)
 	for _, f := range upgradedFields {
 		delete(a, f)
@@ -178,8 +178,8 @@ func templateWith(m *Manifest, container map[string]any, at int) map[string]any 
 	return template
 }
 
-// startedAs returns c with the command line and the environment variables of a container's manifest.
-func startedAs(c etcd.Container, manifest map[string]any) etcd.Container {
+// withCommandLine returns c with the command line and the environment variables of a container's manifest.
+func withCommandLine(c etcd.Container, manifest map[string]any) etcd.Container {
 	c.Command, _, _ = unstructured.NestedStringSlice(manifest, "command")
 	c.Args, _, _ = unstructured.NestedStringSlice(manifest, "args")
 	c.Env = nil
@@ -200,7 +200,7 @@ func startedAs(c etcd.Container, manifest map[string]any) etcd.Container {
 func readFlags(t *model.Template, set *Manifest, requested map[string]any) {
 	now := etcd.ContainerIn(&set.Set.Spec.Template.Spec)
 	t.SnapshotCount = etcd.ContainerOf(now).FlagAnywhere("snapshot-count")
-	next := startedAs(etcd.ContainerOf(now), requested)
+	next := withCommandLine(etcd.ContainerOf(now), requested)
 	t.Flags = next.Flags()
 	for _, name := range []string{"v2-deprecation", "discovery-fallback"} {
 		if value := next.FlagAnywhere(name); value != "" {
@@ -220,7 +220,7 @@ func readFlags(t *model.Template, set *Manifest, requested map[string]any) {
 func (c *Client) ChangeImage(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
 	return c.changeContainer(ctx, cluster, t, setUID, func(is, was map[string]any) (map[string]any, error) {
 		next, err := upgraded(was, t.Spec.Config.Upgrade)
-		if err == nil && !sameUpgraded(is, was) && !sameUpgraded(is, next) {
+		if err == nil && !hasSameUpgradedFields(is, was) && !hasSameUpgradedFields(is, next) {
 			err = errors.New("the image or flags were changed since the task saved them")
 		}
 		return next, err
@@ -248,7 +248,7 @@ func (c *Client) changeContainer(ctx context.Context, cluster *model.Cluster, t 
 	fail := func(err error) error {
 		return fmt.Errorf("changing image and flags of etcd in StatefulSet %s/%s (UID %s): %w", namespace, name, setUID, err)
 	}
-	kept, err := c.needManifest(ctx, t)
+	kept, err := c.requireManifest(ctx, t)
 	if err != nil {
 		return fail(err)
 	}
@@ -271,7 +271,7 @@ func (c *Client) changeContainer(ctx context.Context, cluster *model.Cluster, t 
 	if err != nil {
 		return fail(err)
 	}
-	if sameUpgraded(is, next) {
+	if hasSameUpgradedFields(is, next) {
 		return nil
 	}
 	// Test the strategy in the same patch, so that a rolling update cannot roll out the image outside the task's control.
@@ -308,9 +308,9 @@ func (c *Client) dryRunImage(ctx context.Context, m *Manifest, t *v1alpha1.EtcdM
 	return nil
 }
 
-// keepTemplate returns the manifest that HoldStrategy stores. During an upgrade, the manifest keeps the pod template from before the
+// manifestToStore returns the manifest that HoldStrategy stores. During an upgrade, the manifest keeps the pod template from before the
 // upgrade.
-func (c *Client) keepTemplate(ctx context.Context, set *Manifest, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
+func (c *Client) manifestToStore(ctx context.Context, set *Manifest, t *v1alpha1.EtcdMemberTask) (*Manifest, error) {
 	if t.Spec.Config.Upgrade == nil {
 		return set, nil
 	}

@@ -42,7 +42,7 @@ func (c *Client) LabelArchive(ctx context.Context, namespace, name string, r v1a
 		if err != nil {
 			return fmt.Errorf("reading volume %s: %w", name, err)
 		}
-		if !retainedIn(volume, namespace) {
+		if !isRetainedIn(volume, namespace) {
 			return nil
 		}
 		patch, err := json.Marshal(map[string]any{"metadata": map[string]any{

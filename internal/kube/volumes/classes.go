@@ -87,15 +87,15 @@ func (c *Client) Unmountable(ctx context.Context, cluster *model.Cluster, classN
 		if name == "" {
 			continue
 		}
-		if node, err := c.api.Core.Nodes().Get(ctx, name, metav1.GetOptions{}); err == nil && !allows(class.AllowedTopologies, node.Labels) {
+		if node, err := c.api.Core.Nodes().Get(ctx, name, metav1.GetOptions{}); err == nil && !isInTopologies(class.AllowedTopologies, node.Labels) {
 			excluded[m.Name] = name
 		}
 	}
 	return excluded
 }
 
-// allows reports whether a node has all labels of one of the terms.
-func allows(terms []corev1.TopologySelectorTerm, labels map[string]string) bool {
+// isInTopologies reports whether a node has all labels of one of the terms.
+func isInTopologies(terms []corev1.TopologySelectorTerm, labels map[string]string) bool {
 	return slices.ContainsFunc(terms, func(term corev1.TopologySelectorTerm) bool {
 		return !slices.ContainsFunc(term.MatchLabelExpressions, func(r corev1.TopologySelectorLabelRequirement) bool {
 			return !slices.Contains(r.Values, labels[r.Key])

@@ -44,7 +44,7 @@ func (c *Client) SettleVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 // settleVolume returns the volume if it is retained and unused.
 func (c *Client) settleVolume(ctx context.Context, t *v1alpha1.EtcdMemberTask, name, policy string, namespaceDeleted bool) (*corev1.PersistentVolume, error) {
 	pv, err := c.api.FindVolume(ctx, name)
-	if pv == nil || !retainedIn(pv, t.Namespace) {
+	if pv == nil || !isRetainedIn(pv, t.Namespace) {
 		return nil, err
 	}
 	ref := pv.Spec.ClaimRef
@@ -67,7 +67,7 @@ func (c *Client) settleVolume(ctx context.Context, t *v1alpha1.EtcdMemberTask, n
 	return pv, err
 }
 
-func retainedIn(pv *corev1.PersistentVolume, namespace string) bool {
+func isRetainedIn(pv *corev1.PersistentVolume, namespace string) bool {
 	ref := pv.Spec.ClaimRef
 	return ref != nil && ref.Namespace == namespace && pv.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimRetain
 }
@@ -82,8 +82,8 @@ func (c *Client) touchedVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask)
 	touched := map[string]touchedVolume{}
 	all, err := c.listVolumes(ctx)
 	for i := range all {
-		if pv := &all[i]; retainedIn(pv, t.Namespace) {
-			if member := cmp.Or(memberOfStandIn(t, pv.Spec.ClaimRef.Name), memberOfOrphan(t, pv)); member != "" {
+		if pv := &all[i]; isRetainedIn(pv, t.Namespace) {
+			if member := cmp.Or(memberOfTemporaryClaim(t, pv.Spec.ClaimRef.Name), memberOfOrphan(t, pv)); member != "" {
 				touched[pv.Name] = touchedVolume{member: member}
 			}
 		}
@@ -100,8 +100,8 @@ func (c *Client) touchedVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask)
 	return touched, err
 }
 
-// memberOfStandIn returns the member for which a task has created the named temporary PVC. It returns an empty string for any other PVC.
-func memberOfStandIn(t *v1alpha1.EtcdMemberTask, name string) string {
+// memberOfTemporaryClaim returns the member for which a task has created the named temporary PVC. It returns an empty string for any other PVC.
+func memberOfTemporaryClaim(t *v1alpha1.EtcdMemberTask, name string) string {
 	words := strings.Split(name, "-")
 	if len(words) < 4 {
 		return ""

@@ -56,7 +56,7 @@ func TestSettleVolumes(t *testing.T) {
 			if pv.Spec.ClaimRef.UID == "" {
 				got = append(got, pv.Name+" is bindable")
 			}
-			if !retainedIn(&pv, "ns") {
+			if !isRetainedIn(&pv, "ns") {
 				got = append(got, fmt.Sprint(pv.Name, " has ", pv.Spec.PersistentVolumeReclaimPolicy))
 			}
 		}

@@ -106,7 +106,7 @@ func (c *Client) ReadNewVolumes(ctx context.Context, w *model.Workload, cluster 
 	}
 	request := ptr.Deref(t.Spec.Config.RollVolumes, v1alpha1.RollVolumes{})
 	if name := request.VolumeAttributesClassName; name != "" {
-		w.NoAttributesClasses = c.dropsAttributesClass(ctx, set, name)
+		w.NoAttributesClasses = c.isAttributesClassDropped(ctx, set, name)
 	}
 	claims, err := c.ClaimsIn(ctx, set.Namespace)
 	if apierrors.IsForbidden(err) {
@@ -119,7 +119,7 @@ func (c *Client) ReadNewVolumes(ctx context.Context, w *model.Workload, cluster 
 			name := model.ClaimName(template.Name, cluster.Members[i].Pod)
 			o := ClaimOrigin(set, claims, cluster.Members[i].Pod, name, cluster.ClaimIntent)
 			o.Asked.StorageClass = request.StorageClassName
-			if why, err := c.undone(ctx, set, o); err != nil {
+			if why, err := c.templateClaimProblem(ctx, set, o); err != nil {
 				return err
 			} else if why != "" {
 				w.Undone = labels.Merge(w.Undone, labels.Set{name: why})
@@ -129,13 +129,13 @@ func (c *Client) ReadNewVolumes(ctx context.Context, w *model.Workload, cluster 
 	return nil
 }
 
-// undone explains what would go wrong if the StatefulSet created a PVC. It returns an empty string if no problem is known.
-func (c *Client) undone(ctx context.Context, set *appsv1.StatefulSet, o safety.ClaimOrigin) (string, error) {
+// templateClaimProblem explains what would go wrong if the StatefulSet created a PVC. It returns an empty string if no problem is known.
+func (c *Client) templateClaimProblem(ctx context.Context, set *appsv1.StatefulSet, o safety.ClaimOrigin) (string, error) {
 	old, err := c.api.VisibleVolume(ctx, ptr.Deref(o.Old, corev1.PersistentVolumeClaim{}).Spec.VolumeName)
 	if why := o.Undone(old); err != nil || why != "" {
 		return why, err
 	}
-	if anywhere := old != nil && old.Spec.NodeAffinity == nil; anywhere || !mustSpread(&set.Spec.Template.Spec) {
+	if anywhere := old != nil && old.Spec.NodeAffinity == nil; anywhere || !hasRequiredSpread(&set.Spec.Template.Spec) {
 		return "", nil
 	}
 	class, err := c.immediateClass(ctx, safety.KindOf(o.Derive()).StorageClass)
@@ -165,9 +165,9 @@ func (c *Client) readSharedStorage(ctx context.Context, w *model.Workload, clust
 	return nil
 }
 
-// dropsAttributesClass reports whether the API server is known to drop volumeAttributesClassName from PVCs. If the dry run fails, for
+// isAttributesClassDropped reports whether the API server is known to drop volumeAttributesClassName from PVCs. If the dry run fails, for
 // example for lack of permission, API discovery is used instead.
-func (c *Client) dropsAttributesClass(ctx context.Context, set *appsv1.StatefulSet, name string) bool {
+func (c *Client) isAttributesClassDropped(ctx context.Context, set *appsv1.StatefulSet, name string) bool {
 	if templates := statefulset.ClaimTemplates(set); len(templates) > 0 {
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: kubeclient.Shorten(set.Name, "-dry-run")}, Spec: templates[0].Spec}
 		claim.Spec.VolumeAttributesClassName = &name
@@ -186,8 +186,8 @@ func (c *Client) dropsAttributesClass(ctx context.Context, set *appsv1.StatefulS
 	return true
 }
 
-// mustSpread reports whether a pod has a required anti-affinity or topology spread constraint.
-func mustSpread(pod *corev1.PodSpec) bool {
+// hasRequiredSpread reports whether a pod has a required anti-affinity or topology spread constraint.
+func hasRequiredSpread(pod *corev1.PodSpec) bool {
 	apart := ptr.Deref(ptr.Deref(pod.Affinity, corev1.Affinity{}).PodAntiAffinity, corev1.PodAntiAffinity{})
 	return len(apart.RequiredDuringSchedulingIgnoredDuringExecution) > 0 ||
 		slices.ContainsFunc(pod.TopologySpreadConstraints, func(c corev1.TopologySpreadConstraint) bool { return c.WhenUnsatisfiable == corev1.DoNotSchedule })

@@ -34,7 +34,7 @@ func TestDropsAttributesClass(t *testing.T) {
 			}
 		})
 		set := kubetest.ParseSet(t, kubetest.EtcdSet)
-		if set.Namespace = "ns"; New(clients).dropsAttributesClass(t.Context(), set, "gold") != c.want {
+		if set.Namespace = "ns"; New(clients).isAttributesClassDropped(t.Context(), set, "gold") != c.want {
 			t.Errorf("%s: want %t", name, c.want)
 		}
 	}

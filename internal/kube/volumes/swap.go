@@ -82,7 +82,7 @@ func (c *Client) Vacate(ctx context.Context, claim *corev1.PersistentVolumeClaim
 // Reserve reserves a released volume for the named PVC, which does not exist yet. Unless stand is empty, the volume must have belonged to
 // the temporary PVC stand or to the named PVC.
 func (c *Client) Reserve(ctx context.Context, pv *corev1.PersistentVolume, namespace, name, stand string) error {
-	if reservedFor(pv, namespace, name) {
+	if isReservedFor(pv, namespace, name) {
 		return nil
 	}
 	ref := pv.Spec.ClaimRef
@@ -93,7 +93,7 @@ func (c *Client) Reserve(ctx context.Context, pv *corev1.PersistentVolume, names
 	return c.setClaimRef(ctx, pv, name, "")
 }
 
-func reservedFor(pv *corev1.PersistentVolume, namespace, name string) bool {
+func isReservedFor(pv *corev1.PersistentVolume, namespace, name string) bool {
 	ref := pv.Spec.ClaimRef
 	return ref != nil && ref.Namespace == namespace && ref.Name == name && ref.UID == ""
 }
@@ -114,7 +114,7 @@ func (c *Client) setClaimRef(ctx context.Context, pv *corev1.PersistentVolume, n
 // would get stale data.
 func (c *Client) Unreserve(ctx context.Context, t *v1alpha1.EtcdMemberTask, claim, volume string) (*corev1.PersistentVolume, error) {
 	pv, err := c.api.FindVolume(ctx, volume)
-	if err != nil || pv == nil || !reservedFor(pv, t.Namespace, claim) {
+	if err != nil || pv == nil || !isReservedFor(pv, t.Namespace, claim) {
 		return pv, err
 	}
 	// No PVC has the task's UID, so Kubernetes considers the volume's PVC deleted.

@@ -24,7 +24,7 @@ func (c *Client) Create(ctx context.Context, w Builder, pod *corev1.Pod) error {
 // Admit creates a worker in the first form that its namespace admits, and leaves that form in pod. The forms differ in their placement and in
 // their resources. If no form is admitted, Admit returns the last refusal.
 func (c *Client) Admit(ctx context.Context, w Builder, pod *corev1.Pod, options metav1.CreateOptions) (*corev1.Pod, error) {
-	if err := c.spareDevices(ctx, pod); err != nil {
+	if err := c.avoidReadOnlyDevices(ctx, pod); err != nil {
 		return nil, err
 	}
 	placements := c.placementChoices(ctx, pod)

@@ -32,9 +32,9 @@ const (
 	annotationSafeToEvict = "cluster-autoscaler.kubernetes.io/safe-to-evict"
 )
 
-// keepNode has the annotations that stop autoscalers from removing a worker's node. The node may look empty while the member is stopped,
+// keepNodeAnnotations has the annotations that stop autoscalers from removing a worker's node. The node may look empty while the member is stopped,
 // but may have the member's disk.
-var keepNode = map[string]string{"karpenter.sh/do-not-disrupt": "true", annotationSafeToEvict: "false"}
+var keepNodeAnnotations = map[string]string{"karpenter.sh/do-not-disrupt": "true", annotationSafeToEvict: "false"}
 
 // inheritedDomains are the domains, with their subdomains, of the labels and annotations that workers take from the members: the settings of service
 // meshes, Gardener's network policies, and OpenShift's choice of a security context constraint.
@@ -70,7 +70,7 @@ func (w Builder) pod(meta metav1.ObjectMeta, container string) *corev1.Pod {
 		NodeSelector: from.NodeSelector, Tolerations: from.Tolerations, SchedulerName: from.SchedulerName, PriorityClassName: from.PriorityClassName,
 		Containers: []corev1.Container{{
 			Name: container, Image: w.Etcd.Image, ImagePullPolicy: w.Etcd.ImagePullPolicy,
-			SecurityContext: w.Etcd.SecurityContext.DeepCopy(), Resources: besideMember(w.Etcd.Resources),
+			SecurityContext: w.Etcd.SecurityContext.DeepCopy(), Resources: workerResources(w.Etcd.Resources),
 		}},
 	}}
 	if from.Affinity != nil && from.Affinity.NodeAffinity != nil {
@@ -79,7 +79,7 @@ func (w Builder) pod(meta metav1.ObjectMeta, container string) *corev1.Pod {
 	pod.Labels, pod.Annotations = inherit(meta.Labels, w.Members.Labels), inherit(meta.Annotations, w.Members.Annotations)
 	pod.Annotations[AnnotationOwnContainer] = container
 	pod.Labels[labelName] = workerName
-	maps.Copy(pod.Annotations, keepNode)
+	maps.Copy(pod.Annotations, keepNodeAnnotations)
 	return pod
 }
 

@@ -52,9 +52,9 @@ func (c *Client) ReadExclusive(ctx context.Context, claim *corev1.PersistentVolu
 	return Exclusive(claim, pv), err
 }
 
-// spareDevices clears readOnly in the PVC sources of drivers that do not allow a second mount, because LINSTOR would mark the device itself
+// avoidReadOnlyDevices clears readOnly in the PVC sources of drivers that do not allow a second mount, because LINSTOR would mark the device itself
 // read-only. The mounts in the worker's container stay read-only.
-func (c *Client) spareDevices(ctx context.Context, pod *corev1.Pod) error {
+func (c *Client) avoidReadOnlyDevices(ctx context.Context, pod *corev1.Pod) error {
 	for _, v := range pod.Spec.Volumes {
 		source := v.PersistentVolumeClaim
 		if source == nil || !source.ReadOnly {

@@ -24,8 +24,8 @@ var (
 	}
 )
 
-// besideMember returns minimal requests together with the member's limits.
-func besideMember(of corev1.ResourceRequirements) corev1.ResourceRequirements {
+// workerResources returns minimal requests together with the member's limits.
+func workerResources(of corev1.ResourceRequirements) corev1.ResourceRequirements {
 	asked := corev1.ResourceList{}
 	maps.Copy(asked, of.Limits) // A missing request defaults to the limit.
 	maps.Copy(asked, of.Requests)
@@ -44,8 +44,8 @@ func (w *Builder) RaiseTo(actual *corev1.ResourceRequirements) {
 // for the worker. Setting preemptionPolicy would not work, because admission refuses a value that differs from the PriorityClass.
 func PreemptNone(pod *corev1.Pod) { pod.Spec.PriorityClassName = "" }
 
-// withinRanges raises requests, and limits if necessary, to the minimums and ratios of the namespace's LimitRanges.
-func withinRanges(r corev1.ResourceRequirements, ranges []corev1.LimitRange) corev1.ResourceRequirements {
+// raiseToLimitRanges raises requests, and limits if necessary, to the minimums and ratios of the namespace's LimitRanges.
+func raiseToLimitRanges(r corev1.ResourceRequirements, ranges []corev1.LimitRange) corev1.ResourceRequirements {
 	r = *r.DeepCopy()
 	raise := func(list corev1.ResourceList, name corev1.ResourceName, to resource.Quantity) {
 		if has, ok := list[name]; ok && has.Cmp(to) < 0 {
@@ -98,7 +98,7 @@ func (c *Client) resourceChoices(ctx context.Context, w Builder, pod *corev1.Pod
 	if equality.Semantic.DeepEqual(built, w.Etcd.Resources) {
 		modest = built // This worker runs etcd, and needs etcd's resources.
 	}
-	return []corev1.ResourceRequirements{built, withinRanges(built, ranges), withinRanges(modest, ranges), w.Etcd.Resources}
+	return []corev1.ResourceRequirements{built, raiseToLimitRanges(built, ranges), raiseToLimitRanges(modest, ranges), w.Etcd.Resources}
 }
 
 // withResources returns a copy of a worker with other resources for its own container, for idle containers, and for the container that installs the agent.

@@ -23,7 +23,7 @@ func TestWithinRanges(t *testing.T) {
 	} {
 		c.item.Type = corev1.LimitTypeContainer
 		ranges := []corev1.LimitRange{{Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{c.item}}}}
-		got := withinRanges(corev1.ResourceRequirements{Requests: list("10m", "16Mi"), Limits: c.limits}, ranges)
+		got := raiseToLimitRanges(corev1.ResourceRequirements{Requests: list("10m", "16Mi"), Limits: c.limits}, ranges)
 		if d := cmp.Diff(corev1.ResourceRequirements{Requests: c.wantRequests, Limits: c.wantLimits}, got); d != "" {
 			t.Errorf("%s (-want +got):\n%s", name, d)
 		}

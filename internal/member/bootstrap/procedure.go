@@ -112,14 +112,14 @@ func (p *Procedure) GivePermits(ctx context.Context, members map[string]*unstruc
 		}
 		uids[name] = members[name].GetUID()
 	}
-	if !p.dryRun() { // a dry run creates no EtcdMembers, so there are no UIDs
+	if !p.isDryRun() { // a dry run creates no EtcdMembers, so there are no UIDs
 		if p.Record, err = p.Writer.RecordUIDs(ctx, p.Cluster, p.Record, uids); err != nil {
 			return nil, err
 		}
 	}
 	for _, name := range p.Members {
 		permit := p.Writer.Permit
-		if p.Simulate || (p.dryRun() && there[name] == nil) {
+		if p.Simulate || (p.isDryRun() && there[name] == nil) {
 			permit = p.previewPermit
 		}
 		after, given, err := permit(ctx, p.Cluster, p.Record, members[name])
@@ -135,7 +135,7 @@ func (p *Procedure) GivePermits(ctx context.Context, members map[string]*unstruc
 
 // complete records that every initial member has its permit.
 func (p *Procedure) complete(ctx context.Context) error {
-	if p.dryRun() {
+	if p.isDryRun() {
 		p.Record = p.Record.DeepCopy()
 		markComplete(p.Record)
 		return nil
@@ -152,7 +152,7 @@ func (p *Procedure) complete(ctx context.Context) error {
 // continue once the EtcdMembers are deleted, and would start a second cluster. The result is true if the record was changed.
 func (p *Procedure) RecordExisting(ctx context.Context, refusal error, now time.Time) (recorded bool, err error) {
 	switch {
-	case !IsExisting(refusal) || p.dryRun():
+	case !IsExisting(refusal) || p.isDryRun():
 		return false, nil
 	case p.Record != nil:
 		err = p.Writer.Settle(ctx, p.Record, "")
@@ -168,7 +168,7 @@ func (p *Procedure) RecordExisting(ctx context.Context, refusal error, now time.
 	return err == nil, err
 }
 
-func (p *Procedure) dryRun() bool { return p.Simulate || len(p.Writer.DryRun) > 0 }
+func (p *Procedure) isDryRun() bool { return p.Simulate || len(p.Writer.DryRun) > 0 }
 
 // previewPermit is Writer.Permit for a dry run in which the EtcdMember does not exist, or that sends nothing.
 func (p *Procedure) previewPermit(ctx context.Context, c Cluster, record, member *unstructured.Unstructured) (after *unstructured.Unstructured, given bool, err error) {

@@ -9,8 +9,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// neighbouring is the maximum age of the previous response whose size and time are still used to describe a defragmentation.
-const neighbouring = 10 * time.Minute
+// maxPreviousResponseAge is the maximum age of the previous response whose size and time are still used to describe a defragmentation.
+const maxPreviousResponseAge = 10 * time.Minute
 
 // findDefragmentation compares etcd's counters with the recorded values. etcd counts only successful defragmentations.
 func (u *update) findDefragmentation() {
@@ -20,7 +20,7 @@ func (u *update) findDefragmentation() {
 	var took time.Duration
 	if e != nil {
 		count, took = e.Defragmentations, e.DefragmentationTime
-		if sameStart(u.seen.EtcdStartedAt, e.Started) {
+		if isSameStart(u.seen.EtcdStartedAt, e.Started) {
 			count, took = count-u.seen.Defragmentations, took-time.Duration(u.seen.DefragmentationMilliseconds)*time.Millisecond
 		}
 	}
@@ -31,7 +31,7 @@ func (u *update) findDefragmentation() {
 	switch {
 	case count > 0 && !u.Answers():
 		return // The next response will have the new size.
-	case count > 0 && (u.seen.EtcdStartedAt == nil || u.At.Sub(u.Last.At) > neighbouring):
+	case count > 0 && (u.seen.EtcdStartedAt == nil || u.At.Sub(u.Last.At) > maxPreviousResponseAge):
 		next.Status, next.InitialDBSize = v1alpha1.OutcomeSucceeded, nil
 		next.Message = fmt.Sprintf("the defragmentation was not observed, and happened between %s and %s", clock(e.Started), clock(u.At))
 	case count > 0:

@@ -32,12 +32,12 @@ func LogSince(before *v1alpha1.EtcdMemberStatus, s *Sample) (since time.Time, ne
 		since = seen.LogReadUntil.Time
 	}
 	last := lifecycle.History(before.Transitions).Last()
-	promoted := last == lifecycle.Learner && votes(s.Stage)
+	promoted := last == lifecycle.Learner && isVotingStage(s.Stage)
 	if !s.Answers() {
 		return since, true
 	}
-	restarted := s.Etcd != nil && !sameStart(seen.EtcdStartedAt, s.Etcd.Started)
-	return since, s.ID != seen.ID || !runs(last) || promoted || restarted
+	restarted := s.Etcd != nil && !isSameStart(seen.EtcdStartedAt, s.Etcd.Started)
+	return since, s.ID != seen.ID || !isRunningStage(last) || promoted || restarted
 }
 
 var promotion = regexp.MustCompile(`^Member .* has been promoted`)
@@ -120,7 +120,7 @@ func (u *update) dropRetry(next lifecycle.Stage) {
 }
 
 func (u *update) validating(at time.Time, match []string) {
-	if u.restores() && u.isStartedByRestore(at) {
+	if u.isRestoring() && u.isStartedByRestore(at) {
 		u.restoration = nil // The task's restoration takes the place of the sidecar's attempt.
 	}
 	// A learner continues copying after a restart. Any earlier stage starts over, and may have a different result.
@@ -128,7 +128,7 @@ func (u *update) validating(at time.Time, match []string) {
 		u.fail("the restoration was interrupted, for example by a restart of the backup sidecar", at)
 	}
 	if !u.isCorrupt() {
-		u.judgeData(metav1.ConditionUnknown, reasonNotObserved, "the log of the backup sidecar has no result of its last validation", at)
+		u.setDataCondition(metav1.ConditionUnknown, reasonNotObserved, "the log of the backup sidecar has no result of its last validation", at)
 	}
 	switch {
 	case u.isStartedByRestore(at):
@@ -142,7 +142,7 @@ func (u *update) validating(at time.Time, match []string) {
 }
 
 func (u *update) valid(at time.Time, _ []string) {
-	u.judgeData(metav1.ConditionFalse, v1alpha1.ReasonDBValidationSucceeded, "the backup sidecar found the data valid at "+clock(at), at)
+	u.setDataCondition(metav1.ConditionFalse, v1alpha1.ReasonDBValidationSucceeded, "the backup sidecar found the data valid at "+clock(at), at)
 }
 
 func (u *update) corrupt(at time.Time, match []string) {
@@ -161,7 +161,7 @@ func (u *update) foundCorrupt(how string, at time.Time) {
 	if !u.isCorrupt() {
 		u.event(true, v1alpha1.ConditionDataCorrupt, "The data was found corrupt at "+clock(at)+": "+how)
 	}
-	u.judgeData(metav1.ConditionTrue, v1alpha1.ReasonDBCorruptionDetected, how, at)
+	u.setDataCondition(metav1.ConditionTrue, v1alpha1.ReasonDBCorruptionDetected, how, at)
 }
 
 // cause returns the reason and the message that explain why the data is replaced.
@@ -193,7 +193,7 @@ func (u *update) discard(at time.Time) {
 
 // replaced records that the data that was validated is gone.
 func (u *update) replaced(at time.Time) {
-	u.judgeData(metav1.ConditionFalse, reasonDataReplaced, "the backup sidecar replaced the data at "+clock(at), at)
+	u.setDataCondition(metav1.ConditionFalse, reasonDataReplaced, "the backup sidecar replaced the data at "+clock(at), at)
 }
 
 // hadData reports whether the member is known to have had data before this start.
@@ -217,7 +217,7 @@ func (u *update) scaledUp(at time.Time, _ []string) {
 
 func (u *update) removed(at time.Time, _ []string) {
 	u.discard(at)
-	if !u.restores() {
+	if !u.isRestoring() {
 		reason, _ := u.cause(at)
 		u.restore(v1alpha1.RestorationFromLeader, reason, "the backup sidecar removes the member and adds the member again as a learner", at)
 	}
@@ -247,13 +247,13 @@ func (u *update) restoring(at time.Time, match []string) {
 }
 
 func (u *update) applying(_ time.Time, match []string) {
-	if revision, err := strconv.ParseInt(match[1], 10, 64); err == nil && u.restores() {
+	if revision, err := strconv.ParseInt(match[1], 10, 64); err == nil && u.isRestoring() {
 		u.restoration.Revision = revision
 	}
 }
 
 func (u *update) restored(at time.Time, _ []string) {
-	if !u.restores() || u.restoration.Type != v1alpha1.RestorationFromSnapshot {
+	if !u.isRestoring() || u.restoration.Type != v1alpha1.RestorationFromSnapshot {
 		u.restoring(at, []string{"", ""})
 	}
 	u.replaced(at)
@@ -291,7 +291,7 @@ func (u *update) failed(at time.Time, match []string) {
 		return
 	}
 	// A restoration can fail before it logs its start, for example if the store can't be listed.
-	if !u.restores() && strings.Contains(match[1], "error while restoring") {
+	if !u.isRestoring() && strings.Contains(match[1], "error while restoring") {
 		u.restoring(at, []string{"", ""})
 	}
 	u.fail("the backup sidecar logs: "+advice.Foreign(match[1]), at)
@@ -299,7 +299,7 @@ func (u *update) failed(at time.Time, match []string) {
 
 // fail ends a restoration that is in progress. The attempts in one sample get one Event.
 func (u *update) fail(message string, at time.Time) {
-	if !u.restores() {
+	if !u.isRestoring() {
 		return
 	}
 	r := u.restoration

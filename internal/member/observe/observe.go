@@ -111,9 +111,9 @@ type update struct {
 	data            metav1.Condition
 	// logged is the member's stage according to the sidecar's log.
 	logged lifecycle.Stage
-	// news is the message for the transition to the stage in the member's response.
-	news   string
-	events []Event
+	// transitionMessage is the message for the transition to the stage in the member's response.
+	transitionMessage string
+	events            []Event
 }
 
 // Update adds to next what can be inferred from the published status and a sample. next already has the values from the member's response.
@@ -134,7 +134,7 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 			u.data = *c
 		}
 	}
-	if stage := (lifecycle.Stage{State: before.State, SubState: before.SubState}); before.Observation != nil && !runs(stage) {
+	if stage := (lifecycle.Stage{State: before.State, SubState: before.SubState}); before.Observation != nil && !isRunningStage(stage) {
 		u.logged = stage
 	}
 	wasLogged := u.logged != lifecycle.Unknown
@@ -145,10 +145,10 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 	} else if s.LogErr != "" {
 		u.logged = lifecycle.Unknown
 	}
-	u.doubtData()
+	u.resetUnverifiedData()
 	if s.Answers() {
 		u.findRestoration()
-		u.answered()
+		u.recordResponse()
 	} else if wasLogged || len(u.history) != length || !u.lastTime().Equal(end) {
 		next.State, next.SubState = u.logged.State, u.logged.SubState
 	}
@@ -172,9 +172,9 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 	return u.events
 }
 
-// doubtData sets DataCorrupt to Unknown if there is no validation result or the result is outdated.
-func (u *update) doubtData() {
-	unknown := func(message string) { u.judgeData(metav1.ConditionUnknown, reasonNotObserved, message, u.At) }
+// resetUnverifiedData sets DataCorrupt to Unknown if there is no validation result or the result is outdated.
+func (u *update) resetUnverifiedData() {
+	unknown := func(message string) { u.setDataCondition(metav1.ConditionUnknown, reasonNotObserved, message, u.At) }
 	switch {
 	case !u.HasSidecar:
 		unknown("only an agent or etcd-druid's backup sidecar validates a member's data")
@@ -187,23 +187,23 @@ func (u *update) doubtData() {
 	}
 }
 
-// answered records the stage in the member's response.
-func (u *update) answered() {
+// recordResponse records the stage in the member's response.
+func (u *update) recordResponse() {
 	last, since := u.history.Last(), u.lastTime()
 	// Nothing in the history explains the start of this process.
-	restarted := u.Etcd != nil && u.seen.EtcdStartedAt != nil && !sameStart(u.seen.EtcdStartedAt, u.Etcd.Started) && since.Before(u.Etcd.Started)
+	restarted := u.Etcd != nil && u.seen.EtcdStartedAt != nil && !isSameStart(u.seen.EtcdStartedAt, u.Etcd.Started) && since.Before(u.Etcd.Started)
 	switch {
 	case u.Stage == lifecycle.Learner || last == lifecycle.Unknown:
 		u.advance()
 	case u.seen.AnsweredAt == nil && last != u.Stage && u.At.Sub(since) > unwatched:
 		// The log describes a start that happened long before the role was first observed.
 		u.history = u.history.Append(u.Stage, v1alpha1.ReasonMemberObserved, "", u.At)
-	case votes(last) && (restarted || u.news != ""):
+	case isVotingStage(last) && (restarted || u.transitionMessage != ""):
 		at := u.At
 		if restarted {
 			at = u.Etcd.Started
 		}
-		u.reconstruct(u.history.Append(u.Stage, v1alpha1.ReasonMemberRestarted, u.news, at))
+		u.reconstruct(u.history.Append(u.Stage, v1alpha1.ReasonMemberRestarted, u.transitionMessage, at))
 	default:
 		u.advance()
 	}
@@ -223,7 +223,7 @@ func (u *update) advance() {
 		return
 	}
 	last := &u.history[len(u.history)-1]
-	last.Reconstructed, last.Message = nil, lifecycle.Clip(u.news)
+	last.Reconstructed, last.Message = nil, lifecycle.Clip(u.transitionMessage)
 	r := u.restoration
 	startedEmpty := r != nil && from == lifecycle.New && r.Reason == v1alpha1.RestorationReasonNoBackup
 	if startedEmpty || (r != nil && from == lifecycle.Restoration) {
@@ -260,7 +260,7 @@ func (u *update) remember() {
 		}
 	}
 	if e := u.Etcd; e != nil && u.Answers() {
-		if !sameStart(u.seen.EtcdStartedAt, e.Started) {
+		if !isSameStart(u.seen.EtcdStartedAt, e.Started) {
 			u.seen.EtcdStartedAt = stamp(e.Started)
 		}
 		u.seen.Defragmentations, u.seen.DefragmentationMilliseconds = e.Defragmentations, e.DefragmentationTime.Milliseconds()
@@ -271,8 +271,8 @@ func (u *update) remember() {
 	u.seen.Unread = lifecycle.Clip(strings.Join(u.Unread, "; "))
 }
 
-// judgeData sets condition DataCorrupt.
-func (u *update) judgeData(status metav1.ConditionStatus, reason, message string, at time.Time) {
+// setDataCondition sets condition DataCorrupt.
+func (u *update) setDataCondition(status metav1.ConditionStatus, reason, message string, at time.Time) {
 	if u.data.Status != status {
 		u.data.LastTransitionTime = *stamp(at)
 	}
@@ -285,16 +285,16 @@ func (u *update) event(warning bool, reason, message string) {
 	u.events = append(u.events, Event{Warning: warning, Reason: reason, Message: lifecycle.Clip(message)})
 }
 
-func votes(s lifecycle.Stage) bool {
+func isVotingStage(s lifecycle.Stage) bool {
 	return slices.Contains([]lifecycle.Stage{lifecycle.Follower, lifecycle.Leader}, s)
 }
 
-// runs reports whether etcd runs in a stage.
-func runs(s lifecycle.Stage) bool { return votes(s) || s == lifecycle.Learner }
+// isRunningStage reports whether etcd runs in a stage.
+func isRunningStage(s lifecycle.Stage) bool { return isVotingStage(s) || s == lifecycle.Learner }
 
-// sameStart reports whether two start times belong to the same process. A tolerance is needed, because start times are computed from the
+// isSameStart reports whether two start times belong to the same process. A tolerance is needed, because start times are computed from the
 // node's boot time, which shifts with the clock.
-func sameStart(seen *metav1.Time, started time.Time) bool {
+func isSameStart(seen *metav1.Time, started time.Time) bool {
 	return seen != nil && started.Sub(seen.Time).Abs() <= 2*time.Second
 }
 

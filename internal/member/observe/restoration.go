@@ -22,36 +22,36 @@ func (u *update) findRestoration() {
 	switch {
 	case u.recordRestoreTask():
 	case u.recordEarlierReplacement():
-	case counted != "" && u.seen.SidecarReadAt == nil && !changed && !u.wentBack():
+	case counted != "" && u.seen.SidecarReadAt == nil && !changed && !u.hasRevisionDecreased():
 		u.countedEarlier(counted)
 	case counted == v1alpha1.RestorationFromSnapshot:
-		if votes(u.history.Last()) || u.history.Last().State == v1alpha1.StateInitializing {
+		if isVotingStage(u.history.Last()) || u.history.Last().State == v1alpha1.StateInitializing {
 			u.enter(lifecycle.Restoration, v1alpha1.ReasonDBValidationFailed, "the backup sidecar has counted a restoration", began)
 		}
 		u.restore(counted, v1alpha1.RestorationReasonCauseUnknown, "", began)
 		u.succeedUpTo(countedFromBackup, u.Revision, u.At)
-	case counted == "" && u.knownSince(u.seen.AnsweredAt):
-	case counted != "", changed && u.joined(), u.isFirstSeenAfterReplacement():
+	case counted == "" && u.hasRestorationSince(u.seen.AnsweredAt):
+	case counted != "", changed && u.hasJoinedRunningCluster(), u.isFirstSeenAfterReplacement():
 		reason := v1alpha1.RestorationReasonCauseUnknown
 		if task, _ := u.replacementWithID(); task != nil {
 			reason = v1alpha1.ReasonReplacedByTask
 		}
 		u.restore(v1alpha1.RestorationFromLeader, reason, "the member has joined again as a learner", began)
-		if votes(u.history.Last()) && u.Stage != lifecycle.Learner {
+		if isVotingStage(u.history.Last()) && u.Stage != lifecycle.Learner {
 			u.reconstruct(u.history.Advance(lifecycle.Learner, began))
 		}
-		u.news = "the member's new ID is " + string(u.ID)
-	case changed && !u.splitOff(), !changed && u.wentBack():
-		u.news = "the member serves other data than before"
+		u.transitionMessage = "the member's new ID is " + string(u.ID)
+	case changed && !u.isSplitOff(), !changed && u.hasRevisionDecreased():
+		u.transitionMessage = "the member serves other data than before"
 		if changed {
-			u.news += fmt.Sprintf(", in cluster %s instead of %s", u.ClusterID, u.seen.ClusterID)
+			u.transitionMessage += fmt.Sprintf(", in cluster %s instead of %s", u.ClusterID, u.seen.ClusterID)
 		} else if u.Revision >= u.Last.Revision {
-			u.news = fmt.Sprintf("the cluster has gone back to this member's older data, at revision %d", u.Revision)
+			u.transitionMessage = fmt.Sprintf("the cluster has gone back to this member's older data, at revision %d", u.Revision)
 		}
 		what, lost := u.loss(u.Revision)
-		u.news += what
+		u.transitionMessage += what
 		u.restore("", v1alpha1.RestorationReasonCauseUnknown, "", began)
-		u.succeed(u.news, lost, u.At)
+		u.succeed(u.transitionMessage, lost, u.At)
 	}
 }
 
@@ -67,11 +67,11 @@ func (u *update) counted() v1alpha1.RestorationType {
 		return ""
 	}
 	before, since := int64(0), stamp(s.Started.Add(-2*time.Second))
-	if sameStart(u.seen.SidecarStartedAt, s.Started) {
+	if isSameStart(u.seen.SidecarStartedAt, s.Started) {
 		before, since = u.seen.Restorations, u.seen.SidecarReadAt
 	}
 	switch {
-	case s.FromBackup+s.FromLeader <= before, u.knownSince(since):
+	case s.FromBackup+s.FromLeader <= before, u.hasRestorationSince(since):
 		return ""
 	case s.FromLeader > 0 && (s.FromBackup == 0 || u.Replicas > 1):
 		return v1alpha1.RestorationFromLeader
@@ -101,16 +101,16 @@ func (u *update) countedEarlier(kind v1alpha1.RestorationType) {
 	}
 }
 
-// knownSince reports whether the last restoration is still copying from the leader, or succeeded after t.
-func (u *update) knownSince(t *metav1.Time) bool {
+// hasRestorationSince reports whether the last restoration is still copying from the leader, or succeeded after t.
+func (u *update) hasRestorationSince(t *metav1.Time) bool {
 	r := u.restoration
-	goesOn := u.restores() && r.Type == v1alpha1.RestorationFromLeader
+	goesOn := u.isRestoring() && r.Type == v1alpha1.RestorationFromLeader
 	succeededSince := r != nil && r.Status == v1alpha1.OutcomeSucceeded && t != nil && t.Before(r.EndTime)
 	return goesOn || succeededSince
 }
 
-// joined reports whether a member with new IDs got the data from a cluster that kept running in the meantime.
-func (u *update) joined() bool {
+// hasJoinedRunningCluster reports whether a member with new IDs got the data from a cluster that kept running in the meantime.
+func (u *update) hasJoinedRunningCluster() bool {
 	if u.Stage == lifecycle.Learner || u.ClusterID == u.seen.ClusterID {
 		return true
 	}
@@ -122,12 +122,12 @@ func (u *update) joined() bool {
 	})
 }
 
-// splitOff reports whether the member's former cluster is still running without the member. That is a split cluster and not a restoration.
-func (u *update) splitOff() bool {
+// isSplitOff reports whether the member's former cluster is still running without the member. That is a split cluster and not a restoration.
+func (u *update) isSplitOff() bool {
 	return slices.ContainsFunc(u.Others, func(o Other) bool { return o.ClusterID == u.seen.ClusterID })
 }
 
-func (u *update) restores() bool {
+func (u *update) isRestoring() bool {
 	return u.restoration != nil && u.restoration.Status == v1alpha1.OutcomeInProgress
 }
 
@@ -169,7 +169,7 @@ func (u *update) announceRestoration(mayHaveLostWrites bool) {
 // rejoined ends a restoration that is in progress, because the member votes.
 func (u *update) rejoined(at time.Time) {
 	switch {
-	case !u.restores():
+	case !u.isRestoring():
 	case u.restoration.Type == v1alpha1.RestorationFromLeader:
 		u.succeed(copiedFromLeader, lossNone, at)
 	default:

@@ -77,8 +77,8 @@ func (u *update) rememberPeak() {
 	u.seen.HighestRevision, u.seen.HighestRevisionAt = top.revision, stamp(top.at)
 }
 
-// wentBack reports whether the cluster's revision is lower than a previously observed revision.
-func (u *update) wentBack() bool { return u.Current && u.Revision < u.reached().revision }
+// hasRevisionDecreased reports whether the cluster's revision is lower than a previously observed revision.
+func (u *update) hasRevisionDecreased() bool { return u.Current && u.Revision < u.reached().revision }
 
 // loss is what a restoration means for acknowledged writes.
 type loss int

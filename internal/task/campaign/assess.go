@@ -72,7 +72,7 @@ func Assess(cluster document.FleetCluster, typ task.Type, o Observation) documen
 	switch {
 	case end.Reason == v1alpha1.TaskReasonOtherTask:
 		as(document.ActionPostpone, end.Reason, end.Message)
-	case !hibernated && !serves(r):
+	case !hibernated && !hasHealthyMembers(r):
 		as(document.ActionPostpone, ReasonUnhealthy, string(r.Verdict)+". "+r.Message)
 	case end.Rule == safety.RuleNoHopelessWait: // Somebody may repair the cluster before its turn.
 		as(document.ActionPostpone, end.Reason, end.Message)
@@ -105,8 +105,8 @@ func clusterID(r *health.Report) string {
 	return ""
 }
 
-// serves reports whether all desired members are healthy voters. Other findings are ignored, because the task may be the fix for them.
-func serves(r *health.Report) bool {
+// hasHealthyMembers reports whether all desired members are healthy voters. Other findings are ignored, because the task may be the fix for them.
+func hasHealthyMembers(r *health.Report) bool {
 	return r.Verdict != health.Unhealthy && r.Verdict != health.Unknown &&
 		!slices.ContainsFunc(r.Members, func(m health.MemberReport) bool { return r.IsDesired(m.Pod) && m.Health != health.MemberHealthy })
 }
@@ -177,9 +177,9 @@ func wholeSeconds(d time.Duration) int64 {
 // defragmentation in the maintenance window.
 const sidecarMargin = 15 * time.Minute
 
-// atTurn is like Assess, but adds the checks that matter only just before a task is created. others lists the tasks in the cluster's
+// assessAtTurn is like Assess, but adds the checks that matter only just before a task is created. others lists the tasks in the cluster's
 // namespace.
-func atTurn(planned document.PlannedCluster, typ task.Type, o Observation, others []v1alpha1.EtcdMemberTask, now time.Time) document.PlannedCluster {
+func assessAtTurn(planned document.PlannedCluster, typ task.Type, o Observation, others []v1alpha1.EtcdMemberTask, now time.Time) document.PlannedCluster {
 	entry := Assess(planned.FleetCluster, typ, o)
 	if entry.Action != document.ActionChange {
 		return entry

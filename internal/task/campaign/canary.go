@@ -12,22 +12,22 @@ import (
 // A canary passes only with a verified success (safety rule 17). Needing no change is not enough, because a cluster that has lost its data
 // may need no change either.
 
-// proves reports whether the task has succeeded, has changed members, and has verified the result by querying them.
-func (t Task) proves() bool {
+// isVerifiedSuccess reports whether the task has succeeded, has changed members, and has verified the result by querying them.
+func (t Task) isVerifiedSuccess() bool {
 	st := &t.Status
 	changed := func(m v1alpha1.TaskMemberStatus) bool { return m.Phase != v1alpha1.TaskMemberSkipped }
 	allSkipped := len(st.Members) > 0 && !slices.ContainsFunc(st.Members, changed)
 	return st.Phase == v1alpha1.TaskSucceeded && !allSkipped && !meta.IsStatusConditionFalse(st.Conditions, v1alpha1.ConditionVerified)
 }
 
-func settled(row document.ClusterResult) bool {
+func isSettled(row document.ClusterResult) bool {
 	return row.State == document.StateDone || row.State == document.StateUnchanged
 }
 
-// openCanary returns a canary that the other clusters are still waiting for.
-func openCanary(rows []document.ClusterResult) (document.FleetCluster, bool) {
+// pendingCanary returns a canary that the other clusters are still waiting for.
+func pendingCanary(rows []document.ClusterResult) (document.FleetCluster, bool) {
 	for _, row := range rows {
-		if row.Canary && !settled(row) {
+		if row.Canary && !isSettled(row) {
 			return row.FleetCluster, true
 		}
 	}
@@ -38,12 +38,12 @@ func openCanary(rows []document.ClusterResult) (document.FleetCluster, bool) {
 func (p *progress) replaceCanaries(rows []document.ClusterResult, latest map[document.FleetCluster]Task) {
 	missing, anyDone := 0, false
 	for _, row := range rows {
-		if row.Canary && settled(row) {
+		if row.Canary && isSettled(row) {
 			missing++
 		}
 		if row.State == document.StateDone {
 			anyDone = true
-			if latest[row.FleetCluster].proves() {
+			if latest[row.FleetCluster].isVerifiedSuccess() {
 				missing--
 			}
 		}

@@ -12,7 +12,7 @@ import (
 // not respond, SetDesired still changes the tasks in the other contexts, and returns an error.
 func (c *Campaign) SetDesired(ctx context.Context, desired v1alpha1.TaskDesired) (changed []Task, err error) {
 	var errs []error
-	switch answered, err := c.readAnswering(ctx); {
+	switch answered, err := c.readResponding(ctx); {
 	case !answered:
 		return nil, err
 	case err != nil:

@@ -16,8 +16,8 @@ import (
 // The lock of a campaign is an annotation on the oldest task, which the running command renews. A Lease would require a permission that
 // operators do not have.
 const (
-	renewEvery = 10 * time.Second
-	lockFor    = 30 * time.Second
+	renewEvery   = 10 * time.Second
+	lockDuration = 30 * time.Second
 )
 
 func lockValue(now time.Time, identity string) string {
@@ -32,7 +32,7 @@ func (c *Campaign) holder() (identity string, age time.Duration) {
 	oldest := c.tasks[0]
 	text, identity, _ := strings.Cut(oldest.Annotations[v1alpha1.AnnotationCampaignRunner], " ")
 	renewed, err := time.Parse(time.RFC3339, text)
-	if age = c.sites[oldest.Context].Now().Sub(renewed); err != nil || age.Abs() > lockFor {
+	if age = c.sites[oldest.Context].Now().Sub(renewed); err != nil || age.Abs() > lockDuration {
 		return "", 0
 	}
 	return identity, age
@@ -54,7 +54,7 @@ func (r *run) lock(ctx context.Context) (held bool, err error) {
 	case holder == r.Identity, holder == "":
 	case r.contested == "":
 		r.contested = value
-		r.Warn(fmt.Errorf("%s ran the campaign a moment ago. Waiting up to %s to see whether that command is still running", holder, (lockFor - age).Round(time.Second)))
+		r.Warn(fmt.Errorf("%s ran the campaign a moment ago. Waiting up to %s to see whether that command is still running", holder, (lockDuration - age).Round(time.Second)))
 		return false, nil
 	case r.contested == value:
 		return false, nil

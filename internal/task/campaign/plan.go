@@ -123,7 +123,7 @@ func Validate(p *document.CampaignPlan) error {
 		return fmt.Errorf("the concurrency (%d) and the maximum number of failures (%d) must both be at least 1", p.Limits.Concurrency, p.Limits.MaxFailures)
 	case p.PlannedAt.IsZero():
 		return errors.New("plannedAt is missing")
-	case renewsAll(&p.Task):
+	case isRenewingAll(&p.Task):
 		return errors.New("task.config.rollVolumes.renew needs task.filter, or each run would replace all volumes again")
 	}
 	seen := map[document.FleetCluster]bool{}
@@ -154,13 +154,13 @@ func Contexts(p *document.CampaignPlan) []string {
 
 // MakeRepeatable limits a request to renew all volumes to the volumes that already exist, so that a second run does not renew them again.
 func MakeRepeatable(t *document.CampaignTask, now time.Time) {
-	if renewsAll(t) {
+	if isRenewingAll(t) {
 		t.Filter.CreatedBefore = new(now.UTC().Truncate(time.Second))
 	}
 }
 
-// renewsAll reports whether the task renews volumes without a filter that excludes the volumes created by an earlier run.
-func renewsAll(t *document.CampaignTask) bool {
+// isRenewingAll reports whether the task renews volumes without a filter that excludes the volumes created by an earlier run.
+func isRenewingAll(t *document.CampaignTask) bool {
 	r := t.Config.RollVolumes
 	renews := r != nil && r.Renew != nil && *r.Renew
 	return renews && t.Filter.CreatedBefore == nil && !t.Filter.OtherProvisioner

@@ -95,7 +95,7 @@ func TestAssess(t *testing.T) {
 		FleetCluster: cluster, ClusterID: "a", Action: document.ActionChange, Members: []string{"main-0"}, Method: v1alpha1.RollByCopy, DowntimeSeconds: 17,
 		Storage: document.Storage{Before: 80 << 30, After: 25 << 30, Kept: 80 << 30},
 	}
-	if d := cmp.Diff(want, atTurn(want, task.RollVolumes, single(), nil, now)); d != "" {
+	if d := cmp.Diff(want, assessAtTurn(want, task.RollVolumes, single(), nil, now)); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
 	}
 	for result, change := range map[string]func(*Observation){
@@ -115,7 +115,7 @@ func TestAssess(t *testing.T) {
 	} {
 		o := single()
 		change(&o)
-		if got := atTurn(want, task.RollVolumes, o, nil, now); string(got.Action)+"/"+got.Reason != result {
+		if got := assessAtTurn(want, task.RollVolumes, o, nil, now); string(got.Action)+"/"+got.Reason != result {
 			t.Errorf("%s/%s, want %s", got.Action, got.Reason, result)
 		}
 	}
@@ -124,7 +124,7 @@ func TestAssess(t *testing.T) {
 	if got := Assess(cluster, task.RollVolumes, postponed); got.Action != document.ActionPostpone || got.DowntimeSeconds != 21 {
 		t.Errorf("a single member that is postponed is stopped later: %+v", got)
 	}
-	if got := atTurn(want, task.RollVolumes, single(), make([]v1alpha1.EtcdMemberTask, 1), now); got.Reason != v1alpha1.TaskReasonOtherTask {
+	if got := assessAtTurn(want, task.RollVolumes, single(), make([]v1alpha1.EtcdMemberTask, 1), now); got.Reason != v1alpha1.TaskReasonOtherTask {
 		t.Errorf("beside somebody else's task in the namespace: %+v", got)
 	}
 }

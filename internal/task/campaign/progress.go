@@ -32,13 +32,13 @@ func (t Task) cluster() document.FleetCluster {
 	return document.FleetCluster{Context: t.Context, Namespace: key.Namespace, Kind: key.Kind, Name: key.Name}
 }
 
-// withdrawn reports whether the task was deleted before it started.
-func (t Task) withdrawn() bool { return t.DeletionTimestamp != nil && t.Status.StartedAt == nil }
+// isWithdrawn reports whether the task was deleted before it started.
+func (t Task) isWithdrawn() bool { return t.DeletionTimestamp != nil && t.Status.StartedAt == nil }
 
-// moves reports whether the task is unfinished and will end without a person's help.
-func (t Task) moves() bool {
+// isProgressing reports whether the task is unfinished and will end without a person's help.
+func (t Task) isProgressing() bool {
 	paused := t.Status.Phase == v1alpha1.TaskPaused && t.Spec.Desired == v1alpha1.DesiredPaused
-	return !t.Status.Phase.Finished() && !t.withdrawn() && !paused && task.Stalled(t.EtcdMemberTask) == ""
+	return !t.Status.Phase.Finished() && !t.isWithdrawn() && !paused && task.Stalled(t.EtcdMemberTask) == ""
 }
 
 // turn is the result of assessing a cluster when its turn came. The result matters only if no task was created.
@@ -74,7 +74,7 @@ func (p *progress) setTasks(tasks []Task) {
 func (p *progress) latest() map[document.FleetCluster]Task {
 	latest := map[document.FleetCluster]Task{}
 	for _, t := range p.tasks {
-		if before, has := latest[t.cluster()]; !t.withdrawn() && (!has || before.Status.Phase.Finished()) {
+		if before, has := latest[t.cluster()]; !t.isWithdrawn() && (!has || before.Status.Phase.Finished()) {
 			latest[t.cluster()] = t
 		}
 	}
@@ -98,7 +98,7 @@ func (p *progress) rows() []document.ClusterResult {
 		row := document.ClusterResult{FleetCluster: c.FleetCluster, Canary: c.Canary, State: document.StateWaiting}
 		found, hadTurn := p.turns[c.FleetCluster]
 		switch t, has := latest[c.FleetCluster]; {
-		case has && p.counts(t, c):
+		case has && p.isAuthoritative(t, c):
 			row = withTask(row, t)
 		case c.Action == document.ActionRefuse:
 			row.State, row.Reason, row.Message = document.StateRefused, c.Reason, c.Message
@@ -124,9 +124,9 @@ func (p *progress) rows() []document.ClusterResult {
 	return rows
 }
 
-// counts reports whether a task determines the state of its cluster. If the plan was made after the task ended, the plan decides whether
+// isAuthoritative reports whether a task determines the state of its cluster. If the plan was made after the task ended, the plan decides whether
 // work is left.
-func (p *progress) counts(t Task, c document.PlannedCluster) bool {
+func (p *progress) isAuthoritative(t Task, c document.PlannedCluster) bool {
 	newerPlan := t.Status.FinishedAt != nil && t.Status.FinishedAt.Time.Before(p.plan.PlannedAt)
 	succeeded := t.Status.Phase == v1alpha1.TaskSucceeded
 	return !p.retried[string(t.UID)] && (!newerPlan || succeeded == (c.Action == document.ActionNone))
@@ -157,8 +157,8 @@ func timestamp(t *metav1.Time) *time.Time {
 	return document.Timestamp(t.Time)
 }
 
-// stopped explains why no task may start now. It returns an empty string if tasks may start.
-func (p *progress) stopped(rows []document.ClusterResult, now time.Time) string {
+// stopReason explains why no task may start now. It returns an empty string if tasks may start.
+func (p *progress) stopReason(rows []document.ClusterResult, now time.Time) string {
 	failures, retry := 0, ". Correct the cause, and run the campaign again with --retry-failed"
 	if slices.ContainsFunc(rows, func(row document.ClusterResult) bool {
 		return row.State == document.StateFailed && row.Reason == ReasonStalled
@@ -200,11 +200,11 @@ func (p *progress) next(rows []document.ClusterResult, now time.Time) int {
 			busy[namespace{t.Context, t.Namespace}], unfinished = true, unfinished+1
 		}
 	}
-	if unfinished >= p.plan.Limits.Concurrency || p.stopped(rows, now) != "" {
+	if unfinished >= p.plan.Limits.Concurrency || p.stopReason(rows, now) != "" {
 		return -1
 	}
-	_, onlyCanaries := openCanary(rows)
-	idle, again := !slices.ContainsFunc(p.tasks, Task.moves), -1
+	_, onlyCanaries := pendingCanary(rows)
+	idle, again := !slices.ContainsFunc(p.tasks, Task.isProgressing), -1
 	for i, row := range rows {
 		last := p.turns[row.FleetCluster]
 		awaitsTurn := row.State == document.StatePostponed && row.Task == ""
@@ -224,7 +224,7 @@ func (p *progress) result(runner string, now time.Time) document.CampaignResult 
 	rows := p.rows()
 	r := document.CampaignResult{
 		APIVersion: document.APIVersion, Kind: document.CampaignResultKind, Metadata: p.plan.Metadata, Runner: runner,
-		Counts: map[document.CampaignState]int{}, Clusters: rows, Message: p.stopped(rows, now),
+		Counts: map[document.CampaignState]int{}, Clusters: rows, Message: p.stopReason(rows, now),
 	}
 	for _, state := range document.ClusterStates {
 		r.Counts[state] = 0
@@ -233,13 +233,13 @@ func (p *progress) result(runner string, now time.Time) document.CampaignResult 
 		r.Counts[row.State]++
 	}
 	left := r.Counts[document.StateWaiting] + r.Counts[document.StateRunning] + r.Counts[document.StatePostponed] + r.Counts[document.StateUnknown]
-	if canary, open := openCanary(rows); open && r.Message == "" && r.Counts[document.StateWaiting] > 0 {
+	if canary, open := pendingCanary(rows); open && r.Message == "" && r.Counts[document.StateWaiting] > 0 {
 		r.Message = fmt.Sprintf("the other clusters wait for the canary %s", canary)
 	}
 	switch desired := p.desired(); {
 	case len(rows) > 0 && r.Counts[document.StateRefused] == len(rows):
 		r.State, r.Message = document.StateRefused, ""
-	case p.noneFound(rows) != nil:
+	case p.checkAnyFound(rows) != nil:
 		r.State, r.Message = document.StateUnfinished, "the campaign's clusters were not found"
 	case left == 0 && r.Counts[document.StateFailed] == 0:
 		r.State, r.Message = document.StateDone, ""
@@ -258,8 +258,8 @@ func (p *progress) result(runner string, now time.Time) document.CampaignResult 
 	return r
 }
 
-// noneFound returns an error if all clusters that should get a task are gone, because the most likely cause is a wrong context.
-func (p *progress) noneFound(rows []document.ClusterResult) (err error) {
+// checkAnyFound returns an error if all clusters that should get a task are gone, because the most likely cause is a wrong context.
+func (p *progress) checkAnyFound(rows []document.ClusterResult) (err error) {
 	for i, row := range rows {
 		switch action := p.plan.Clusters[i].Action; {
 		case action == document.ActionNone, action == document.ActionRefuse:

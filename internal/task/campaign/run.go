@@ -24,13 +24,13 @@ import (
 const (
 	// pollEvery is the shortest interval for polling the tasks. Large campaigns are polled less often.
 	pollEvery = 2 * time.Second
-	// silentFor is how long a run waits for an unresponsive context. unseenFor is how long a run waits for a controller to pick up a task.
-	silentFor, unseenFor = 2 * time.Minute, 2 * time.Minute
+	// contextTimeout is how long a run waits for an unresponsive context. pickUpTimeout is how long a run waits for a controller to pick up a task.
+	contextTimeout, pickUpTimeout = 2 * time.Minute, 2 * time.Minute
 	// startWithin is the time from the creation of a task until its spec.notAfter.
 	startWithin = 10 * time.Minute
-	// keepTasks is the time to live of finished tasks. The tasks store the campaign's failures, pause and abort, so they must outlive the
+	// taskTTL is the time to live of finished tasks. The tasks store the campaign's failures, pause and abort, so they must outlive the
 	// campaign.
-	keepTasks = 30 * 24 * time.Hour
+	taskTTL = 30 * 24 * time.Hour
 	// ParallelReads is how many clusters of one context are planned at once.
 	ParallelReads = 8
 )
@@ -104,9 +104,9 @@ func (c *Campaign) list(ctx context.Context) (_ []Task, unread map[string]error,
 	return slices.Concat(lists...), unread, errors.Join(errs...)
 }
 
-// readAnswering reads the tasks in the contexts that respond, and reports whether any context responded. The error describes the other
+// readResponding reads the tasks in the contexts that respond, and reports whether any context responded. The error describes the other
 // contexts.
-func (c *Campaign) readAnswering(ctx context.Context) (answered bool, _ error) {
+func (c *Campaign) readResponding(ctx context.Context) (answered bool, _ error) {
 	tasks, unread, err := c.list(ctx)
 	c.setTasks(tasks)
 	c.unread = unread
@@ -131,7 +131,7 @@ func (c *Campaign) onlyNamespace(context string) (only string) {
 // Status returns the progress of the campaign. If recheck is true, each cluster without a task is planned again, as a run would do. The
 // result is valid even with an error, unless Kind is empty.
 func (c *Campaign) Status(ctx context.Context, recheck bool) (document.CampaignResult, error) {
-	answered, unread := c.readAnswering(ctx)
+	answered, unread := c.readResponding(ctx)
 	if !answered {
 		return document.CampaignResult{}, unread
 	}
@@ -153,7 +153,7 @@ func (c *Campaign) Status(ctx context.Context, recheck bool) (document.CampaignR
 		c.turns[entry.FleetCluster] = turn{PlannedCluster: entry}
 	}
 	runner, _ := c.holder()
-	return c.result(runner, c.now()), cmp.Or(unread, c.noneFound(c.rows()))
+	return c.result(runner, c.now()), cmp.Or(unread, c.checkAnyFound(c.rows()))
 }
 
 func (c *Campaign) observe(ctx context.Context, planned document.PlannedCluster) Observation {
@@ -203,7 +203,7 @@ func (c *Campaign) Run(ctx context.Context, o RunOptions) (document.CampaignResu
 		return document.CampaignResult{}, err
 	}
 	r.unlock(ctx)
-	return c.result("", c.now()), cmp.Or(err, c.noneFound(c.rows()))
+	return c.result("", c.now()), cmp.Or(err, c.checkAnyFound(c.rows()))
 }
 
 // refresh reads the tasks in all contexts. It fails if any context fails, because the limits cannot be enforced with an incomplete list.
@@ -235,8 +235,8 @@ func (r *run) loop(ctx context.Context) error {
 			if err == nil {
 				break
 			}
-			if ctx.Err() != nil || r.now().Sub(r.readAt) > silentFor {
-				return cmp.Or(ctx.Err(), fmt.Errorf("the campaign's tasks could not be read for %s, so no further task starts: %w", silentFor, err))
+			if ctx.Err() != nil || r.now().Sub(r.readAt) > contextTimeout {
+				return cmp.Or(ctx.Err(), fmt.Errorf("the campaign's tasks could not be read for %s, so no further task starts: %w", contextTimeout, err))
 			}
 			r.Warn(fmt.Errorf("%w; retrying, and no task starts meanwhile", err))
 			if err := r.sleep(ctx, pollEvery); err != nil {
@@ -256,12 +256,12 @@ func (r *run) step(ctx context.Context) (wait, ended bool, err error) {
 	if i := r.next(rows, now); i >= 0 {
 		return false, false, r.takeTurn(ctx, r.plan.Clusters[i])
 	}
-	if err := r.holdBack(ctx, r.stopped(rows, now) != ""); err != nil {
+	if err := r.preventLateStarts(ctx, r.stopReason(rows, now) != ""); err != nil {
 		return false, true, err
 	}
 	always := r.progress
 	always.window = Window{}
-	return true, !slices.ContainsFunc(r.tasks, Task.moves) && (!r.WaitForWindow || always.next(rows, now) < 0), nil
+	return true, !slices.ContainsFunc(r.tasks, Task.isProgressing) && (!r.WaitForWindow || always.next(rows, now) < 0), nil
 }
 
 // takeTurn plans a cluster again, and creates the task if the cluster is ready.
@@ -269,7 +269,7 @@ func (r *run) takeTurn(ctx context.Context, planned document.PlannedCluster) err
 	site, o := r.sites[planned.Context], r.observe(ctx, planned)
 	others, err := site.Tasks(ctx, planned.Namespace, "")
 	o.Err = cmp.Or(o.Err, err)
-	found := turn{atTurn(planned, Type(r.plan), o, others, site.Now()), r.now(), r.turns[planned.FleetCluster].count + 1}
+	found := turn{assessAtTurn(planned, Type(r.plan), o, others, site.Now()), r.now(), r.turns[planned.FleetCluster].count + 1}
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
@@ -310,27 +310,27 @@ func (r *run) newTask(planned document.PlannedCluster, t *v1alpha1.EtcdMemberTas
 	task.SetName(t, occasion)
 	t.Labels[v1alpha1.LabelCampaign] = r.plan.Metadata.Name
 	t.Annotations = map[string]string{v1alpha1.AnnotationCampaignRunner: lockValue(now, r.Identity)}
-	t.Spec.TTLAfterFinished = &metav1.Duration{Duration: keepTasks}
+	t.Spec.TTLAfterFinished = &metav1.Duration{Duration: taskTTL}
 	planner.SetNotAfter(t, now.Add(startWithin))
 	return t
 }
 
-// holdBack withdraws tasks that would otherwise start late, either after the campaign has stopped or when a controller is eventually
+// preventLateStarts withdraws tasks that would otherwise start late, either after the campaign has stopped or when a controller is eventually
 // installed. It also applies the campaign's pause or abort to a task that was created concurrently.
-func (r *run) holdBack(ctx context.Context, stopped bool) error {
+func (r *run) preventLateStarts(ctx context.Context, stopped bool) error {
 	desired := r.desired()
 	for _, t := range r.tasks {
 		site := r.sites[t.Context]
-		unseen := !task.PickedUp(t.EtcdMemberTask) && site.Now().Sub(t.CreationTimestamp.Time) > unseenFor
+		unseen := !task.PickedUp(t.EtcdMemberTask) && site.Now().Sub(t.CreationTimestamp.Time) > pickUpTimeout
 		var err error
 		switch {
 		case t.Status.Phase.Finished() || t.DeletionTimestamp != nil:
 		case unseen:
 			return errors.Join(fmt.Errorf("no controller has picked up the task of %s for %s, so the task is withdrawn. "+
-				"Check that etcdmember-controller is installed and running in that Kubernetes cluster", t.cluster(), unseenFor), site.Withdraw(ctx, t.EtcdMemberTask))
+				"Check that etcdmember-controller is installed and running in that Kubernetes cluster", t.cluster(), pickUpTimeout), site.Withdraw(ctx, t.EtcdMemberTask))
 		case desired != v1alpha1.DesiredRun && t.Spec.Desired == v1alpha1.DesiredRun:
 			err = site.SetDesired(ctx, t.EtcdMemberTask, desired)
-		case stopped && desired == v1alpha1.DesiredRun && t.Status.StartedAt == nil && t.moves():
+		case stopped && desired == v1alpha1.DesiredRun && t.Status.StartedAt == nil && t.isProgressing():
 			err = site.Withdraw(ctx, t.EtcdMemberTask)
 		}
 		if err != nil {

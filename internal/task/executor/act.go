@@ -44,7 +44,7 @@ func (p *pass) act(ctx context.Context, step roll.Step) (time.Duration, error) {
 			}
 		}
 		if err := do.execute(ctx, step); err != nil {
-			return p.failed(ctx, step, err)
+			return p.recordStepFailure(ctx, step, err)
 		}
 		return atOnce, p.saveStep(ctx, step)
 	}
@@ -78,7 +78,7 @@ func (p *pass) saveStep(ctx context.Context, step roll.Step) error {
 // confirm reports whether a recorded step that disrupts a member is still correct, because the cluster may have changed while the step was
 // recorded. It also checks the lock again. Another executor may have taken over the lock, and may be working on another member.
 func (p *pass) confirm(ctx context.Context, do action, step roll.Step, repeated bool) (bool, error) {
-	if still, err := p.stillRight(ctx, do, step, repeated); err != nil || !still {
+	if still, err := p.recheckStep(ctx, do, step, repeated); err != nil || !still {
 		return false, err
 	}
 	other, err := p.store.Lock(ctx, p.t)
@@ -88,9 +88,9 @@ func (p *pass) confirm(ctx context.Context, do action, step roll.Step, repeated 
 	return err == nil && other == nil, err
 }
 
-// stillRight observes the cluster again, and reports whether the engine decides on the same step. If not, the step's record is removed. A
+// recheckStep observes the cluster again, and reports whether the engine decides on the same step. If not, the step's record is removed. A
 // record from an earlier pass is kept, because that step may have been executed and may still take effect.
-func (p *pass) stillRight(ctx context.Context, do action, step roll.Step, repeated bool) (bool, error) {
+func (p *pass) recheckStep(ctx context.Context, do action, step roll.Step, repeated bool) (bool, error) {
 	before := p.t.DeepCopy() // Rebuild the task's state from before the step.
 	if !repeated && do.retract != nil {
 		do.retract(before, step)
@@ -125,7 +125,7 @@ func (p *pass) execute(ctx context.Context, do action, step roll.Step, repeated 
 		p.t.Status.Steps[n-1].DoneAt = new(v1alpha1.NewMicroTime(p.now()))
 	}
 	if err != nil {
-		pause, err := p.failed(ctx, step, err)
+		pause, err := p.recordStepFailure(ctx, step, err)
 		if step.Name.Has(roll.Expensive) {
 			// Members read their whole databases for this step. Back off, so that the healthy members have time for their clients.
 			pause = max(pause, 4*p.now().Sub(began))
@@ -141,22 +141,22 @@ func (p *pass) execute(ctx context.Context, do action, step roll.Step, repeated 
 		return pollInterval, nil // The first attempt has sent the Event, and the effect is still pending.
 	}
 	p.event(p.t, false, string(step.Name), step.Message)
-	if p.repeating() != "" {
+	if p.repetitionMessage() != "" {
 		return idleInterval, nil
 	}
 	return afterStep, nil
 }
 
-// failed records that a step failed. The next pass decides whether to retry the step.
-func (p *pass) failed(ctx context.Context, step roll.Step, err error) (time.Duration, error) {
+// recordStepFailure records that a step failed. The next pass decides whether to retry the step.
+func (p *pass) recordStepFailure(ctx context.Context, step roll.Step, err error) (time.Duration, error) {
 	reason := v1alpha1.TaskReasonStepFailed
 	var refused interface{ EvictionRefused() bool }
 	if errors.As(err, &refused) {
 		// The pod continues to serve (safety rule 5).
 		reason = v1alpha1.TaskReasonEvictionRefused
 	}
-	if proves(step) {
-		p.doubt(fmt.Sprintf("%s: %v", step.Message, err))
+	if isVerification(step) {
+		p.updateUnverified(fmt.Sprintf("%s: %v", step.Message, err))
 	}
 	if e := p.save(ctx, v1alpha1.TaskWaiting, step.String(), reason, fmt.Sprintf("%s: %v", step.Message, err)); e != nil {
 		return 0, errors.Join(err, e)

@@ -105,7 +105,7 @@ func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTas
 	if err != nil {
 		return nil, nil, err
 	}
-	if m := beingCopied(t); m != nil {
+	if m := memberBeingMoved(t); m != nil {
 		moves := mover.New(h.api, h.agentImage)
 		if w.Copy, err = moves.ReadCopy(ctx, t, moveOf(m, podOf(c, m.Name))); err != nil {
 			return nil, nil, err
@@ -117,19 +117,19 @@ func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTas
 			return c, w, cmp.Or(err, h.query(ctx, c)) // While the member is down, the next step depends on the member list.
 		}
 	}
-	if heldDown(w.Copy) {
+	if isHeldDown(w.Copy) {
 		return c, w, nil // Waiting for a stopped member to respond would only extend the downtime.
 	}
 	err = h.query(ctx, c)
-	if slices.ContainsFunc(t.Status.Members, func(m memberStatus) bool { return soaksOrLeads(c, m) }) {
+	if slices.ContainsFunc(t.Status.Members, func(m memberStatus) bool { return isSoakingOrLeading(c, m) }) {
 		h.live.AskActivePeers(ctx, c)
 	}
 	return c, w, err
 }
 
-// soaksOrLeads reports whether a member in progress is soaking or is the leader. In both cases, the next step depends on the connections
+// isSoakingOrLeading reports whether a member in progress is soaking or is the leader. In both cases, the next step depends on the connections
 // between the members.
-func soaksOrLeads(c *model.Cluster, m memberStatus) bool {
+func isSoakingOrLeading(c *model.Cluster, m memberStatus) bool {
 	now := c.Member(m.Name)
 	leads := now != nil && now.Live.Value.Serves && now.Live.Value.Leader == now.ID.Value
 	return m.Phase == v1alpha1.TaskMemberInProgress && (m.VotingSince != nil || leads)

@@ -51,7 +51,7 @@ func (h *etcdActuator) removeMember(ctx context.Context, c *model.Cluster, leade
 // addLearner adds a member as a learner. It does nothing if the leader's member list fails a precondition, for example because an earlier
 // call has added the learner. The next pass observes that state.
 func (h *etcdActuator) addLearner(ctx context.Context, c *model.Cluster, leader, member string, peerURLs []string) error {
-	return untilAccepted(c, leader, member, func(voter string) error {
+	return addThroughAnyVoter(c, leader, member, func(voter string) error {
 		return h.onMember(ctx, c, voter, func(client *etcd.Client) error {
 			if obstacle, _ := membership.CheckAdd(c.Member(leader).Live.Value.List, member, peerURLs); obstacle != membership.NoObstacle {
 				return nil
@@ -64,10 +64,10 @@ func (h *etcdActuator) addLearner(ctx context.Context, c *model.Cluster, leader,
 	})
 }
 
-// untilAccepted sends the request to add a learner to the leader. If etcd refuses the reconfiguration, the other serving members are tried
+// addThroughAnyVoter sends the request to add a learner to the leader. If etcd refuses the reconfiguration, the other serving members are tried
 // in turn. Each member checks its own record of connections, in which a working peer can remain marked as inactive. A learner does not
 // affect quorum, so any member's approval is enough.
-func untilAccepted(c *model.Cluster, leader, learner string, add func(voter string) error) error {
+func addThroughAnyVoter(c *model.Cluster, leader, learner string, add func(voter string) error) error {
 	err := add(leader)
 	for i := range c.Members {
 		if m := &c.Members[i]; etcd.IsReconfigurationRefused(err) && m.Name != leader && m.Name != learner && m.Live.Value.Serves {

@@ -28,7 +28,7 @@ func TestUntilAccepted(t *testing.T) {
 		{map[string]error{"leader": timeout}, "leader", timeout}, // it may have added the learner
 	} {
 		var asked []string
-		err := untilAccepted(c, "leader", "learner", func(voter string) error {
+		err := addThroughAnyVoter(c, "leader", "learner", func(voter string) error {
 			asked = append(asked, voter)
 			return tc.answers[voter]
 		})

@@ -17,9 +17,9 @@ const (
 	versionPause   = 500 * time.Millisecond
 )
 
-// mostEntries limits the entries that growLog adds. The value exceeds the default of --snapshot-count before etcd 3.6, which older
+// maxAddedEntries limits the entries that growLog adds. The value exceeds the default of --snapshot-count before etcd 3.6, which older
 // configuration files still contain.
-const mostEntries = 110_000
+const maxAddedEntries = 110_000
 
 // growLog adds Raft log entries in batches of n, until each member has written a Raft snapshot.
 func (h *etcdActuator) growLog(ctx context.Context, c *model.Cluster, n int) error {
@@ -34,14 +34,14 @@ func (h *etcdActuator) growLog(ctx context.Context, c *model.Cluster, n int) err
 			members[m.Name] = client.Client
 		}
 	}
-	return etcd.ForceRaftSnapshots(ctx, members, n, max(2*n, mostEntries))
+	return etcd.ForceRaftSnapshots(ctx, members, n, max(2*n, maxAddedEntries))
 }
 
 func (h *etcdActuator) proveVersion(ctx context.Context, c *model.Cluster, version string) error {
 	ctx, cancel := context.WithTimeout(ctx, versionTimeout)
 	defer cancel()
 	for {
-		err := h.onVoters(ctx, c, "reading the version of", func(client *etcd.Client) error { return agreesOn(ctx, client, version) })
+		err := h.onVoters(ctx, c, "reading the version of", func(client *etcd.Client) error { return checkClusterVersion(ctx, client, version) })
 		if err == nil {
 			return nil
 		}
@@ -53,10 +53,10 @@ func (h *etcdActuator) proveVersion(ctx context.Context, c *model.Cluster, versi
 	}
 }
 
-// agreesOn returns an error unless a member's cluster version has the same minor version as version. A member raises its storage version to
+// checkClusterVersion returns an error unless a member's cluster version has the same minor version as version. A member raises its storage version to
 // the cluster version, so checking the storage version proves both. Before etcd 3.6 there is no storage version, and the cluster version is
 // read directly.
-func agreesOn(ctx context.Context, client *etcd.Client, version string) error {
+func checkClusterVersion(ctx context.Context, client *etcd.Client, version string) error {
 	s, err := client.Status(ctx)
 	if err != nil {
 		return err

@@ -25,8 +25,8 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonNotSupported, "this version of the controller does not support tasks of this type")
 	case t.Spec.Desired == v1alpha1.DesiredAborted:
 		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted before the task started")
-	case gaveWay(t) != "":
-		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonGaveWay, "%s", gaveWay(t))
+	case gaveWayMessage(t) != "":
+		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonGaveWay, "%s", gaveWayMessage(t))
 	case !notAfter.IsZero() && p.now().After(notAfter):
 		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonExpired, "the task has not started by %s, which is the deadline in spec.notAfter", notAfter.UTC().Format(time.RFC3339))
 	}
@@ -64,7 +64,7 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 	case err != nil:
 		return 0, false, err
 	case other != nil:
-		again, err := p.meetHolder(ctx, other.Name)
+		again, err := p.handleLockHolder(ctx, other.Name)
 		return again, true, err
 	}
 	return 0, false, p.setFinalizers(ctx)

@@ -26,7 +26,7 @@ func (p *pass) suspendDruid(ctx context.Context, step roll.Step) error {
 }
 
 func (p *pass) releaseDruid(ctx context.Context, step roll.Step) error {
-	if err := p.takeBackCapacity(ctx); err != nil {
+	if err := p.revertCapacity(ctx); err != nil {
 		return err
 	}
 	if err := p.druid.Release(ctx, p.c, p.t.Status.Workload.Suspended, p.t); err != nil {
@@ -36,12 +36,12 @@ func (p *pass) releaseDruid(ctx context.Context, step roll.Step) error {
 	return p.saveStep(ctx, step)
 }
 
-// takeBackCapacity undoes the step SetCapacity if the StatefulSet was not recreated with the new size.
-func (p *pass) takeBackCapacity(ctx context.Context) error {
+// revertCapacity undoes the step SetCapacity if the StatefulSet was not recreated with the new size.
+func (p *pass) revertCapacity(ctx context.Context) error {
 	if !slices.ContainsFunc(p.t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.SetCapacity) }) {
 		return nil
 	}
-	return p.orLeave("storageCapacity", "set spec.storageCapacity of the Etcd to the size in the StatefulSet's volume claim template, because etcd-druid "+
+	return p.errorOrLeftover("storageCapacity", "set spec.storageCapacity of the Etcd to the size in the StatefulSet's volume claim template, because etcd-druid "+
 		"cannot change that template",
 		p.druid.TakeBackCapacity(ctx, p.c, p.t))
 }
@@ -51,7 +51,7 @@ func (p *pass) createPod(ctx context.Context, step roll.Step) error {
 }
 
 func (p *pass) forgetManifest(ctx context.Context) error {
-	return p.orLeave("manifest", "the stored manifest of the StatefulSet may be left in a ConfigMap, and is no longer needed. "+
+	return p.errorOrLeftover("manifest", "the stored manifest of the StatefulSet may be left in a ConfigMap, and is no longer needed. "+
 		"The task's status.workload.manifest names the ConfigMap and the key",
 		p.sets.ForgetManifest(ctx, p.c, p.t))
 }

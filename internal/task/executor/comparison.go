@@ -26,7 +26,7 @@ func isFinalComparison(step roll.Step) bool {
 func (e *rollEngine) compare(ctx context.Context, step roll.Step) error {
 	switch {
 	case isFinalComparison(step):
-		return e.compareAtEnd(ctx, e.listed(), step)
+		return e.compareAtEnd(ctx, e.listedCluster(), step)
 	case step.Member == "":
 		return e.compareBeforeStop(ctx, step)
 	default:
@@ -54,7 +54,7 @@ func (p *pass) compareAtEnd(ctx context.Context, c *model.Cluster, step roll.Ste
 // compareBeforeStop is for tasks in which each member keeps its own data. Such a task is not held up by a comparison that keeps failing.
 func (e *rollEngine) compareBeforeStop(ctx context.Context, step roll.Step) error {
 	hashes, err := e.hashServing(ctx, "")
-	if err != nil && !errors.Is(err, compare.ErrPastLimit) && !e.keepsFailing() {
+	if err != nil && !errors.Is(err, compare.ErrPastLimit) && !e.isFailingPersistently() {
 		return err
 	}
 	evidence := e.evidence()
@@ -67,16 +67,16 @@ func (e *rollEngine) compareBeforeStop(ctx context.Context, step roll.Step) erro
 	step.Message = truncate("continue without a comparison: "+err.Error(), 512)
 	e.t.Status.Steps[len(e.t.Status.Steps)-1].Message = step.Message
 	// Only this record keeps the old volumes of a copy from being pruned.
-	return e.saveComparison(ctx, step, func() bool { return e.view.Task.Type != roll.RollVolumes || skippedComparison(&e.t.Status) })
+	return e.saveComparison(ctx, step, func() bool { return e.view.Task.Type != roll.RollVolumes || hasSkippedComparison(&e.t.Status) })
 }
 
 // compareBeforeDiscard records the comparison on the step's member. Without hashes, the member is in no majority, so its old volume is not pruned.
 func (e *rollEngine) compareBeforeDiscard(ctx context.Context, step roll.Step) error {
 	hashes, err := e.hashServing(ctx, "")
-	if err != nil && e.serves(step.Member) && e.view.Task.Type == roll.Replace {
+	if err != nil && e.isServingVoter(step.Member) && e.view.Task.Type == roll.Replace {
 		hashes, err = e.hashServing(ctx, step.Member) // A member that has diverged may have no revision in common with the others.
 	}
-	repairCannotWait := !e.serves(step.Member) && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace
+	repairCannotWait := !e.isServingVoter(step.Member) && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace
 	if err != nil && !errors.Is(err, compare.ErrPastLimit) && !repairCannotWait {
 		return err
 	}
@@ -102,19 +102,19 @@ func (e *rollEngine) compareBeforeDiscard(ctx context.Context, step roll.Step) e
 	})
 }
 
-// keepsFailing reports whether the current step is being retried after a failure, and is older than roll.ObstacleGrace.
-func (p *pass) keepsFailing() bool {
+// isFailingPersistently reports whether the current step is being retried after a failure, and is older than roll.ObstacleGrace.
+func (p *pass) isFailingPersistently() bool {
 	return p.retries && p.now().Sub(p.lastStepAt()) > roll.ObstacleGrace
 }
 
-func (e *rollEngine) serves(member string) bool {
+func (e *rollEngine) isServingVoter(member string) bool {
 	return slices.ContainsFunc(e.view.Members, func(m roll.Member) bool { return m.Name == member && m.Listed == roll.Voter && m.Serves })
 }
 
 // hashServing hashes the voters that serve.
 func (e *rollEngine) hashServing(ctx context.Context, except string) (dataHashes, error) {
 	c := *e.c
-	c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return m.Name == except || !e.serves(m.Name) })
+	c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return m.Name == except || !e.isServingVoter(m.Name) })
 	return e.comparer.hash(ctx, &c)
 }
 
@@ -171,8 +171,8 @@ func (p *pass) saveComparison(ctx context.Context, step roll.Step, isKept func()
 	return fmt.Errorf("the API server has not kept the result of the comparison. Install this version's CustomResourceDefinitions (%s)", advice.Plugin("crd install"))
 }
 
-// onlyCompared reports whether a task is refused because of a comparison, before the task has changed anything in the cluster.
-func (e *rollEngine) onlyCompared(d roll.Decision) bool {
+// hasOnlyCompared reports whether a task is refused because of a comparison, before the task has changed anything in the cluster.
+func (e *rollEngine) hasOnlyCompared(d roll.Decision) bool {
 	changes := func(s v1alpha1.TaskStep) bool {
 		return !slices.Contains([]roll.Name{roll.CompareHashes, roll.CheckHashes, roll.CreateBudget, roll.DeleteBudget}, roll.Name(s.Name))
 	}

@@ -65,8 +65,8 @@ type Executor struct {
 	observers *observers
 	// queue is Options.Queue.
 	queue Queue
-	// only, if not nil, is the engine for all tasks. Otherwise the engine depends on the task's type.
-	only *engineType
+	// fixedEngine, if not nil, is the engine for all tasks. Otherwise the engine depends on the task's type.
+	fixedEngine *engineType
 	// refresh is Options.Refresh.
 	refresh func(context.Context, model.Key)
 }
@@ -127,8 +127,8 @@ func (e *Executor) Reconcile(ctx context.Context, namespace, name string) (time.
 	}
 	p := &pass{Executor: e, t: t, stored: t.DeepCopy()}
 	p.kind, p.supported = engineFor(t.Spec.Config)
-	if e.only != nil {
-		p.kind, p.supported = *e.only, true
+	if e.fixedEngine != nil {
+		p.kind, p.supported = *e.fixedEngine, true
 	}
 	p.engine = p.kind.create(p)
 	again, err := p.reconcile(declarations.NewContext(ctx, t))
@@ -155,7 +155,7 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 	p.retries = p.t.Status.Reason == v1alpha1.TaskReasonStepFailed || p.t.Status.Reason == v1alpha1.TaskReasonEvictionRefused
 	t, e := p.t, p.Executor
 	if t.Status.Phase.Finished() {
-		return p.afterwards(ctx)
+		return p.cleanUpFinished(ctx)
 	}
 	if t.DeletionTimestamp != nil {
 		if t.Status.StartedAt == nil {
@@ -171,24 +171,24 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 		return idleInterval, nil
 	} else if err != nil {
 		return 0, err
-	} else if other != nil && forced(t) {
+	} else if other != nil && isForced(t) {
 		t.Status.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
-		leave(t, leftLock, "cleanup was skipped, because the cluster's lock belongs to task "+other.Name+". Check the cluster when that task has ended", nil)
+		recordLeftover(t, leftLock, "cleanup was skipped, because the cluster's lock belongs to task "+other.Name+". Check the cluster when that task has ended", nil)
 		return p.endGivenUp(ctx)
 	} else if other != nil {
 		// The lock was changed by hand. Two tasks must never work on one cluster.
 		return idleInterval, p.save(ctx, v1alpha1.TaskWaiting, t.Status.Step, v1alpha1.TaskReasonLockLost, fmt.Sprintf("the cluster's lock belongs to task %s. "+
 			"Abort one of the two tasks with --force", other.Name))
 	}
-	if err := p.obeyForce(ctx); err != nil {
+	if err := p.recordForcedAbort(ctx); err != nil {
 		return 0, err
 	}
 	d, err := p.engine.decide(ctx, t)
 	switch {
 	case errors.Is(err, errNoCluster) && t.Spec.Desired == v1alpha1.DesiredAborted:
 		return p.end(ctx, v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted; "+err.Error())
-	case err != nil && ctx.Err() == nil && gaveUp(t) && p.idle() > dutyWithin:
-		return p.unobserved(ctx, err)
+	case err != nil && ctx.Err() == nil && hasGivenUp(t) && p.idleTime() > cleanupTimeout:
+		return p.endUnobserved(ctx, err)
 	case errors.As(err, &observeError{}):
 		// Do nothing without a complete observation (safety rule 7).
 		return idleInterval, errors.Join(err, p.save(ctx, waitingPhase(t), t.Status.Step, v1alpha1.TaskReasonNotObserved, err.Error()))
@@ -208,21 +208,21 @@ func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, er
 	t := p.t
 	switch {
 	case d.Kind == roll.Wait && d.Reason != v1alpha1.TaskReasonPaused:
-		p.doubt(p.engine.unverifiable())
-	case !proves(d.Step) || !p.isLast(d.Step):
-		p.doubt("")
+		p.updateUnverified(p.engine.unverifiable())
+	case !isVerification(d.Step) || !p.isLast(d.Step):
+		p.updateUnverified("")
 	}
 	p.markDone(d)
 	switch d.Kind {
 	case roll.Refuse, roll.Done:
 		if d.Kind == roll.Refuse && t.Status.StartedAt == nil {
-			return p.end(ctx, v1alpha1.TaskRejected, d.Reason, sentence(d))
+			return p.end(ctx, v1alpha1.TaskRejected, d.Reason, messageWithRule(d))
 		}
 		phase, err := p.engine.conclude(ctx, d)
 		if err != nil {
 			return 0, err
 		}
-		return p.end(ctx, phase, d.Reason, sentence(d))
+		return p.end(ctx, phase, d.Reason, messageWithRule(d))
 	case roll.Wait:
 		phase, again := waitingPhase(t), pollInterval
 		if d.Reason == v1alpha1.TaskReasonPaused {
@@ -230,17 +230,17 @@ func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, er
 		} else if t.Status.StartedAt == nil && d.Reason != v1alpha1.TaskReasonTryingImages {
 			again = untilNotAfter(t, idleInterval, p.now())
 		}
-		return again, p.save(ctx, phase, t.Status.Step, d.Reason, sentence(d))
+		return again, p.save(ctx, phase, t.Status.Step, d.Reason, messageWithRule(d))
 	default: // roll.Act
-		if gaveUp(t) {
-			return p.tryDuty(ctx, d.Step)
+		if hasGivenUp(t) {
+			return p.tryCleanupStep(ctx, d.Step)
 		}
 		return p.act(ctx, d.Step)
 	}
 }
 
-// sentence returns a decision's message, followed by the number of the safety rule.
-func sentence(d roll.Decision) string {
+// messageWithRule returns a decision's message, followed by the number of the safety rule.
+func messageWithRule(d roll.Decision) string {
 	if d.Rule == safety.RuleNone {
 		return d.Message
 	}

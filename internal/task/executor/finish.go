@@ -17,7 +17,7 @@ import (
 // end writes the final status of a task.
 func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, message string) (time.Duration, error) {
 	t := p.t
-	if err := p.orLeave("sweep", fmt.Sprintf(roll.LeftUntilDeleted, "PodDisruptionBudget or pods"), p.sweep(ctx)); err != nil {
+	if err := p.errorOrLeftover("sweep", fmt.Sprintf(roll.LeftUntilDeleted, "PodDisruptionBudget or pods"), p.sweep(ctx)); err != nil {
 		return 0, err
 	}
 	if err := p.accountForVolumes(ctx, phase, reason); err != nil {
@@ -26,13 +26,13 @@ func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, messag
 	if p.refresh != nil && t.Status.StartedAt != nil {
 		p.refresh(ctx, task.Key(t))
 	}
-	message += stillDown(t, p.c)
+	message += stillDownMessage(t, p.c)
 	t.Status.FinishedAt = &metav1.Time{Time: p.now()}
 	if err := p.save(ctx, phase, "", reason, message); err != nil {
 		return 0, err
 	}
 	p.event(t, phase != v1alpha1.TaskSucceeded, string(phase), message)
-	return p.afterwards(ctx)
+	return p.cleanUpFinished(ctx)
 }
 
 // sweep deletes the task's remaining PDB and helper pods, however the task ends. The garbage collector would delete them only when the task
@@ -48,15 +48,15 @@ func (p *pass) sweep(ctx context.Context) error {
 	if recorded(roll.MeasureVolume) || recorded(roll.CheckFiles) {
 		err = errors.Join(err, p.measurer.EndMeasurement(ctx, p.t, ""))
 	}
-	if triesImages(p.t) {
+	if canTryImages(p.t) {
 		err = errors.Join(err, p.images.EndImageTrials(ctx, p.t))
 	}
 	return err
 }
 
-// afterwards releases what a finished task holds, and deletes the task after the time to live. The lock is released last, because the next
+// cleanUpFinished releases what a finished task holds, and deletes the task after the time to live. The lock is released last, because the next
 // task may set finalizers on the same members.
-func (p *pass) afterwards(ctx context.Context) (time.Duration, error) {
+func (p *pass) cleanUpFinished(ctx context.Context) (time.Duration, error) {
 	t := p.t
 	p.observers.stop(t.Namespace + "/" + t.Name)
 	if err := p.releaseHeld(ctx); err != nil {

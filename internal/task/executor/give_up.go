@@ -26,45 +26,45 @@ import (
 // remains undone is reported in status.left.
 
 const (
-	// verifyWithin is the base timeout for querying running members to verify the result. The actual timeout grows with the database,
+	// verifyTimeout is the base timeout for querying running members to verify the result. The actual timeout grows with the database,
 	// because a pod without a readiness probe is ready while etcd is still starting.
-	verifyWithin = 2 * time.Minute
-	// dutyWithin is how long each cleanup step is tried. dutyFailsFor is the shorter limit for a step that returns errors.
-	dutyWithin, dutyFailsFor = 30 * time.Second, 10 * time.Second
+	verifyTimeout = 2 * time.Minute
+	// cleanupTimeout is how long each cleanup step is tried. cleanupFailureTimeout is the shorter limit for a step that returns errors.
+	cleanupTimeout, cleanupFailureTimeout = 30 * time.Second, 10 * time.Second
 	// maxLeft is how many leftovers the schema allows.
 	maxLeft = 64
 	// leftLock names the leftover of a task that must skip its cleanup, because another task holds the cluster's lock.
 	leftLock = "lock"
 )
 
-func forced(t *v1alpha1.EtcdMemberTask) bool { return ptr.Deref(t.Spec.Force, false) }
+func isForced(t *v1alpha1.EtcdMemberTask) bool { return ptr.Deref(t.Spec.Force, false) }
 
-func gaveUp(t *v1alpha1.EtcdMemberTask) bool { return t.Status.GaveUpAt != nil }
+func hasGivenUp(t *v1alpha1.EtcdMemberTask) bool { return t.Status.GaveUpAt != nil }
 
-// obeyForce records that a task has been forced to end.
-func (p *pass) obeyForce(ctx context.Context) error {
-	if !forced(p.t) || gaveUp(p.t) || p.t.Status.StartedAt == nil {
+// recordForcedAbort records that a task has been forced to end.
+func (p *pass) recordForcedAbort(ctx context.Context) error {
+	if !isForced(p.t) || hasGivenUp(p.t) || p.t.Status.StartedAt == nil {
 		return nil
 	}
 	p.t.Status.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
 	return p.save(ctx, v1alpha1.TaskRunning, p.t.Status.Step, v1alpha1.TaskReasonForced, "cleaning up before the task ends")
 }
 
-// proves reports whether a step only verifies the result of the task.
-func proves(step roll.Step) bool {
+// isVerification reports whether a step only verifies the result of the task.
+func isVerification(step roll.Step) bool {
 	return isFinalComparison(step) || step.Name == roll.ProbeWrites || step.Name == roll.ProveVersion
 }
 
-// doubt records in the Verified condition why the result currently cannot be verified, and gives up when that has lasted too long. An empty
+// updateUnverified records in the Verified condition why the result currently cannot be verified, and gives up when that has lasted too long. An empty
 // reason clears a condition whose status is Unknown.
-func (p *pass) doubt(why string) {
+func (p *pass) updateUnverified(why string) {
 	st := &p.t.Status
 	was := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionVerified)
 	switch {
-	case gaveUp(p.t), why == "" && (was == nil || was.Status != metav1.ConditionUnknown):
+	case hasGivenUp(p.t), why == "" && (was == nil || was.Status != metav1.ConditionUnknown):
 	case why == "":
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionVerified)
-	case was != nil && p.now().Sub(was.LastTransitionTime.Time) > estimate.StartTimeout(verifyWithin, estimate.LargestDatabase(p.c, p.t)):
+	case was != nil && p.now().Sub(was.LastTransitionTime.Time) > estimate.StartTimeout(verifyTimeout, estimate.LargestDatabase(p.c, p.t)):
 		st.GaveUpAt = new(v1alpha1.NewMicroTime(p.now()))
 		p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonNotVerified, why)
 	default:
@@ -79,15 +79,15 @@ func (p *pass) setVerified(status metav1.ConditionStatus, reason, message string
 	})
 }
 
-// nextDuty decides for a task that has given up. It returns the first cleanup step that has not been abandoned, or ends the task if no such
+// nextCleanupStep decides for a task that has given up. It returns the first cleanup step that has not been abandoned, or ends the task if no such
 // step remains.
-func (p *pass) nextDuty(duties []roll.Duty) roll.Decision {
+func (p *pass) nextCleanupStep(duties []roll.Duty) roll.Decision {
 	t, causes := p.t, map[string]error{}
 	for _, d := range duties {
 		switch tried := leftover(t, d.Name); {
 		case d.Step.Name != "" && tried == nil:
 			return roll.Decision{Kind: roll.Act, Step: d.Step, Reason: string(d.Step.Name), Message: d.Step.Message}
-		case d.Await && p.idle() < dutyWithin:
+		case d.Await && p.idleTime() < cleanupTimeout:
 			return roll.Decision{Kind: roll.Wait, Reason: v1alpha1.TaskReasonTemplateNotSeen, Message: "the StatefulSet controller has not observed the latest change yet"}
 		case tried != nil && tried.Error != "":
 			causes[d.Name] = errors.New(tried.Error)
@@ -100,7 +100,7 @@ func (p *pass) nextDuty(duties []roll.Duty) roll.Decision {
 			d.Left += ". " + p.howToRelease(podOf(p.c, d.Held))
 		}
 		if d.Left != "" {
-			leave(t, d.Name, d.Left, causes[d.Name])
+			recordLeftover(t, d.Name, d.Left, causes[d.Name])
 		}
 	}
 	return p.lastDecision()
@@ -108,10 +108,10 @@ func (p *pass) nextDuty(duties []roll.Duty) roll.Decision {
 
 // lastDecision ends a task that has given up.
 func (p *pass) lastDecision() roll.Decision {
-	if message := gaveWay(p.t); message != "" {
+	if message := gaveWayMessage(p.t); message != "" {
 		return roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonGaveWay, Message: message}
 	}
-	if c := meta.FindStatusCondition(p.t.Status.Conditions, v1alpha1.ConditionVerified); c != nil && c.Status == metav1.ConditionFalse && !forced(p.t) {
+	if c := meta.FindStatusCondition(p.t.Status.Conditions, v1alpha1.ConditionVerified); c != nil && c.Status == metav1.ConditionFalse && !isForced(p.t) {
 		return roll.Decision{Kind: roll.Refuse, Rule: safety.RuleVerifyFromOutside, Reason: v1alpha1.TaskReasonNotVerified, Message: "the result could not be verified: " + c.Message}
 	}
 	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonForced, "the task has ended without querying the members to verify the result")
@@ -128,8 +128,8 @@ func (p *pass) howToRelease(pod string) string {
 	return text
 }
 
-// tryDuty takes a cleanup step. After the step's timeout, the step is recorded as a leftover and is not tried again.
-func (p *pass) tryDuty(ctx context.Context, step roll.Step) (time.Duration, error) {
+// tryCleanupStep takes a cleanup step. After the step's timeout, the step is recorded as a leftover and is not tried again.
+func (p *pass) tryCleanupStep(ctx context.Context, step roll.Step) (time.Duration, error) {
 	t, since := p.t, p.t.Status.GaveUpAt.Time
 	i := slices.IndexFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool {
 		return s.Name == string(step.Name) && s.Member == step.Member && !s.RecordedAt.Time.Before(since)
@@ -139,47 +139,47 @@ func (p *pass) tryDuty(ctx context.Context, step roll.Step) (time.Duration, erro
 	}
 	repeated, tried := i >= 0 || p.isLast(step), p.now().Sub(since)
 	again, err := p.act(ctx, step)
-	keepsFailing := err != nil && tried > dutyFailsFor
-	overdue := repeated && (tried > dutyWithin || keepsFailing)
-	if !overdue || ctx.Err() != nil || p.changed() { // Unsaved changes mean that the step was neither recorded nor tried.
+	keepsFailing := err != nil && tried > cleanupFailureTimeout
+	overdue := repeated && (tried > cleanupTimeout || keepsFailing)
+	if !overdue || ctx.Err() != nil || p.hasUnsavedChanges() { // Unsaved changes mean that the step was neither recorded nor tried.
 		return again, err
 	}
-	leave(t, step.String(), "this was not done: "+step.Message, err)
+	recordLeftover(t, step.String(), "this was not done: "+step.Message, err)
 	return atOnce, p.saveStep(ctx, step)
 }
 
-// unobserved ends a task that has given up and whose cluster cannot be read. No member is released, because the task cannot know which
+// endUnobserved ends a task that has given up and whose cluster cannot be read. No member is released, because the task cannot know which
 // volume is valid.
-func (p *pass) unobserved(ctx context.Context, cause error) (time.Duration, error) {
+func (p *pass) endUnobserved(ctx context.Context, cause error) (time.Duration, error) {
 	t := p.t
 	t.Status.Left = nil
-	leave(t, "cluster", "cleanup was skipped, because the cluster could not be read. The task's changes are recorded in status.workload, status.members "+
+	recordLeftover(t, "cluster", "cleanup was skipped, because the cluster could not be read. The task's changes are recorded in status.workload, status.members "+
 		"and status.restore. Check the StatefulSet's replicas, updateStrategy and scheduling gates. Also check the pods for finalizer "+v1alpha1.FinalizerHold, cause)
 	if w := t.Status.Workload; w != nil && len(w.Suspended) > 0 {
 		err := errors.New("resuming etcd-druid would start the members that the task has stopped")
 		if r := t.Status.Restore; r == nil || r.Replicas == nil {
 			err = p.druid.Release(ctx, &model.Cluster{Key: task.Key(t)}, w.Suspended, t)
 		}
-		_ = p.orLeave(string(roll.ReleaseDruid), roll.LeftSuspended, err)
+		_ = p.errorOrLeftover(string(roll.ReleaseDruid), roll.LeftSuspended, err)
 	}
 	return p.endGivenUp(ctx)
 }
 
 func (p *pass) endGivenUp(ctx context.Context) (time.Duration, error) {
 	d := p.lastDecision()
-	return p.end(ctx, finalPhase(d), d.Reason, sentence(d))
+	return p.end(ctx, finalPhase(d), d.Reason, messageWithRule(d))
 }
 
-// orLeave returns err, unless the task has given up. In that case, the error is recorded as a leftover, so that the task can still end.
-func (p *pass) orLeave(name, left string, err error) error {
-	if err == nil || !gaveUp(p.t) {
+// errorOrLeftover returns err, unless the task has given up. In that case, the error is recorded as a leftover, so that the task can still end.
+func (p *pass) errorOrLeftover(name, left string, err error) error {
+	if err == nil || !hasGivenUp(p.t) {
 		return err
 	}
-	leave(p.t, name, left, err)
+	recordLeftover(p.t, name, left, err)
 	return nil
 }
 
-func leave(t *v1alpha1.EtcdMemberTask, name, message string, err error) {
+func recordLeftover(t *v1alpha1.EtcdMemberTask, name, message string, err error) {
 	l := v1alpha1.TaskLeftover{Name: name, Message: truncate(message, 2048)}
 	if err != nil {
 		l.Error = truncate(err.Error(), 1024)
@@ -196,7 +196,7 @@ func leftover(t *v1alpha1.EtcdMemberTask, name string) *v1alpha1.TaskLeftover {
 	return nil
 }
 
-// idle returns the time since the task gave up or last made progress, whichever is more recent.
-func (p *pass) idle() time.Duration {
-	return min(p.now().Sub(p.t.Status.GaveUpAt.Time), p.now().Sub(progress(p.t)))
+// idleTime returns the time since the task gave up or last made progress, whichever is more recent.
+func (p *pass) idleTime() time.Duration {
+	return min(p.now().Sub(p.t.Status.GaveUpAt.Time), p.now().Sub(lastProgressAt(p.t)))
 }

@@ -17,8 +17,8 @@ import (
 // Rule 26: a task that waits gives way to a repair. The repair records in the waiting task's status that this task has given up. The waiting task
 // then cleans up as after a forced abort, and releases the lock. The repair starts only when it has the lock, so the two never run at once.
 
-// meetHolder decides for a new task whose cluster is locked by another task. The new task is rejected, unless the other task gives way.
-func (p *pass) meetHolder(ctx context.Context, name string) (time.Duration, error) {
+// handleLockHolder decides for a new task whose cluster is locked by another task. The new task is rejected, unless the other task gives way.
+func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration, error) {
 	t := p.t
 	refusal := fmt.Sprintf("task %s is not finished on %s %s, and a cluster runs only one task at a time", name, t.Spec.ClusterRef.Kind, t.Spec.ClusterRef.Name)
 	r := repair.Of(t)
@@ -29,7 +29,7 @@ func (p *pass) meetHolder(ctx context.Context, name string) (time.Duration, erro
 	if err != nil || holder == nil || holder.Status.Phase.Finished() {
 		return pollInterval, err
 	}
-	if !gaveUp(holder) {
+	if !hasGivenUp(holder) {
 		c, w, err := p.reader.observe(ctx, t)
 		if err != nil {
 			return 0, err
@@ -40,7 +40,7 @@ func (p *pass) meetHolder(ctx context.Context, name string) (time.Duration, erro
 		if t.Spec.Config.Replace != nil {
 			// Do not end a task for a repair that would be refused.
 			if _, end := roll.Plan(roll.NewView(c, w, t, p.now())); end.Kind == roll.Refuse {
-				return p.end(ctx, v1alpha1.TaskRejected, end.Reason, sentence(end))
+				return p.end(ctx, v1alpha1.TaskRejected, end.Reason, messageWithRule(end))
 			}
 		}
 		if err := p.makeGiveWay(ctx, holder); err != nil {
@@ -65,8 +65,8 @@ func (p *pass) makeGiveWay(ctx context.Context, holder *v1alpha1.EtcdMemberTask)
 	return nil
 }
 
-// gaveWay returns the last message of a task that has given way to a repair. It returns an empty string for any other task.
-func gaveWay(t *v1alpha1.EtcdMemberTask) string {
+// gaveWayMessage returns the last message of a task that has given way to a repair. It returns an empty string for any other task.
+func gaveWayMessage(t *v1alpha1.EtcdMemberTask) string {
 	c := meta.FindStatusCondition(t.Status.Conditions, v1alpha1.ConditionVerified)
 	if c == nil || c.Reason != v1alpha1.TaskReasonGaveWay {
 		return ""

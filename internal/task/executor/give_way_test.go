@@ -82,8 +82,8 @@ func TestWaitingTaskGivesWay(t *testing.T) {
 			}
 			got := store.second.Status
 			if c.rejection != "" {
-				if got.Phase != v1alpha1.TaskRejected || got.Reason != c.rejection || gaveUp(s.task) {
-					t.Errorf("the second task is %s (%s: %s), and the first has given up: %t", got.Phase, got.Reason, got.Message, gaveUp(s.task))
+				if got.Phase != v1alpha1.TaskRejected || got.Reason != c.rejection || hasGivenUp(s.task) {
+					t.Errorf("the second task is %s (%s: %s), and the first has given up: %t", got.Phase, got.Reason, got.Message, hasGivenUp(s.task))
 				}
 				return
 			}

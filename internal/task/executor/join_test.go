@@ -116,7 +116,7 @@ func TestJoinFaults(t *testing.T) {
 			}
 		}, succeeds, 1},
 		"the held learner is removed": {func(s *sim) {
-			if m := beingCopied(s.task); m != nil && m.Copy == nil && s.join.added > 0 && !s.releases() {
+			if m := memberBeingMoved(s.task); m != nil && m.Copy == nil && s.join.added > 0 && !s.releases() {
 				delete(s.members, "main-1")
 			}
 		}, succeeds, 2},
@@ -163,7 +163,7 @@ func (s *sim) removeHold() {
 // releases reports whether the pass that runs may release the member, without looking at the member list again.
 func (s *sim) releases() bool {
 	c := s.claims["data-main-1"]
-	return c != nil && c.volume == beingCopied(s.task).Claims[0].NewVolume
+	return c != nil && c.volume == memberBeingMoved(s.task).Claims[0].NewVolume
 }
 
 // TestJoinTriedFirst: what can't work fails before the member is stopped (rule 13).
@@ -237,7 +237,7 @@ func TestJoinLearnerRemoved(t *testing.T) {
 	for advice, addsVoter := range map[string]bool{"main-1: run 'kubectl etcdmember replace": false, "delete its new claims": true} {
 		s := newJoinSim(t, corrupt)
 		s.onObserve = func(int) {
-			if m := beingCopied(s.task); m != nil && m.Copy != nil && m.Copy.ReleasedAt != nil && s.members["main-1"].learner {
+			if m := memberBeingMoved(s.task); m != nil && m.Copy != nil && m.Copy.ReleasedAt != nil && s.members["main-1"].learner {
 				if delete(s.members, "main-1"); addsVoter {
 					s.join.unstarted = s.id()
 					s.members["main-1"] = simMember{id: s.join.unstarted}

@@ -42,12 +42,12 @@ func RunLocal(ctx context.Context, namespace, name string, o Local) error {
 	}
 	e := &Executor{
 		store: o.Store, now: o.Now, actuators: actuators{databases: calls, membership: calls, comparer: calls},
-		event:     func(*v1alpha1.EtcdMemberTask, bool, string, string) {},
-		observers: &observers{now: o.Now, open: func(c *model.Cluster) sampler { return newSampler(c, lasting) }},
-		only:      &engineType{serves: true, create: func(p *pass) engine { return &localEngine{rollEngine{pass: p}, o.Observe} }},
+		event:       func(*v1alpha1.EtcdMemberTask, bool, string, string) {},
+		observers:   &observers{now: o.Now, open: func(c *model.Cluster) sampler { return newSampler(c, lasting) }},
+		fixedEngine: &engineType{serves: true, create: func(p *pass) engine { return &localEngine{rollEngine{pass: p}, o.Observe} }},
 	}
 	if o.Removal != nil {
-		e.only = &engineType{create: func(p *pass) engine { return &removalEngine{pass: p, source: o.Removal, calls: calls} }}
+		e.fixedEngine = &engineType{create: func(p *pass) engine { return &removalEngine{pass: p, source: o.Removal, calls: calls} }}
 	}
 	defer e.observers.stop(namespace + "/" + name)
 	for ctx.Err() == nil {
@@ -77,7 +77,7 @@ type localEngine struct {
 }
 
 func (e *localEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (roll.Decision, error) {
-	if gaveUp(t) {
+	if hasGivenUp(t) {
 		return e.lastDecision(), nil
 	}
 	c, view, err := e.observe(ctx, t)
@@ -105,7 +105,7 @@ type removalEngine struct {
 }
 
 func (e *removalEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (roll.Decision, error) {
-	if gaveUp(t) {
+	if hasGivenUp(t) {
 		return e.lastDecision(), nil
 	}
 	facts, err := e.source.Facts(ctx, t)

@@ -20,11 +20,11 @@ func TestQueuedTaskDoesNotExpire(t *testing.T) {
 	k.CreationTimestamp.Time, k.Spec.NotAfter = created, &metav1.Time{Time: created.Add(10 * time.Minute)}
 	p := &pass{Executor: &Executor{now: time.Now}, t: k}
 	k.Status.Phase, k.Status.Reason = v1alpha1.TaskPending, v1alpha1.TaskReasonQueued
-	if p.conditions(); !task.NotAfter(k).IsZero() || task.Stalled(k) != "" {
+	if p.setConditions(); !task.NotAfter(k).IsZero() || task.Stalled(k) != "" {
 		t.Errorf("in the queue it must start by %s: %v", task.NotAfter(k), k.Status.Conditions)
 	}
 	k.Status.Reason = v1alpha1.TaskReasonMemberUnhealthy
-	if p.conditions(); time.Until(task.NotAfter(k)).Round(time.Minute) != 10*time.Minute || task.Stalled(k) != "" {
+	if p.setConditions(); time.Until(task.NotAfter(k)).Round(time.Minute) != 10*time.Minute || task.Stalled(k) != "" {
 		t.Errorf("after the queue it must start by %s: %v", task.NotAfter(k), k.Status.Conditions)
 	}
 }

@@ -33,8 +33,8 @@ type sample struct {
 	leader string
 	// quorum is the number of voters that the cluster needs, or 0 if the member list is unknown.
 	quorum int
-	// blind means that the sample proves nothing, because the members could not be queried or are intentionally down.
-	blind bool
+	// inconclusive means that the sample proves nothing, because the members could not be queried or are intentionally down.
+	inconclusive bool
 }
 
 // sampler samples a cluster. Each sample takes sampleTimeout at most.
@@ -122,9 +122,9 @@ type observer struct {
 	mu sync.Mutex
 	// seen is the evidence so far, including evidence from before a restart of the controller.
 	seen v1alpha1.TaskEvidence
-	// looked is when the last sample ended. served is when a read last succeeded.
-	looked, served time.Time
-	leader         string
+	// lastSampleEnd is when the last sample ended. served is when a read last succeeded.
+	lastSampleEnd, served time.Time
+	leader                string
 }
 
 // resume continues from the evidence of the task's previous observer. The time between the two observers counts as unobserved, not as a gap
@@ -135,7 +135,7 @@ func (o *observer) resume(e *v1alpha1.TaskEvidence) {
 	}
 	o.seen = *e.DeepCopy()
 	if e.LastSampleAt != nil {
-		o.looked = e.LastSampleAt.Time
+		o.lastSampleEnd = e.LastSampleAt.Time
 	}
 }
 
@@ -165,22 +165,22 @@ func (o *observer) add(begun, ended time.Time, s sample) {
 	defer o.mu.Unlock()
 	e := &o.seen
 	e.LastSampleAt = new(v1alpha1.NewMicroTime(ended))
-	if s.blind {
-		o.looked, o.served = cmp.Or(o.looked, begun), time.Time{}
-		longer(&e.LongestUnobserved, ended.Sub(o.looked))
+	if s.inconclusive {
+		o.lastSampleEnd, o.served = cmp.Or(o.lastSampleEnd, begun), time.Time{}
+		raiseDuration(&e.LongestUnobserved, ended.Sub(o.lastSampleEnd))
 		return
 	}
 	increase(&e.Samples)
-	if !o.looked.IsZero() {
+	if !o.lastSampleEnd.IsZero() {
 		// The duration of a sample counts as observed, but the time between samples does not.
-		if gap := begun.Sub(o.looked) - sampleTimeout; gap > 0 {
-			longer(&e.LongestUnobserved, gap+sampleTimeout)
+		if gap := begun.Sub(o.lastSampleEnd) - sampleTimeout; gap > 0 {
+			raiseDuration(&e.LongestUnobserved, gap+sampleTimeout)
 		}
 	}
-	o.looked = ended
+	o.lastSampleEnd = ended
 	if !o.served.IsZero() {
 		// Count a gap that is still ongoing, because the task may end or the controller may restart before the gap is over.
-		longer(&e.LongestGap, ended.Sub(o.served))
+		raiseDuration(&e.LongestGap, ended.Sub(o.served))
 	}
 	if s.reads == 0 {
 		increase(&e.Failures)
@@ -236,7 +236,7 @@ func increase(n **int64) {
 	**n++
 }
 
-func longer(d **metav1.Duration, than time.Duration) {
+func raiseDuration(d **metav1.Duration, than time.Duration) {
 	if *d == nil || (*d).Duration < than {
 		*d = &metav1.Duration{Duration: than.Round(time.Millisecond)}
 	}

@@ -92,7 +92,7 @@ func TestChanged(t *testing.T) {
 		{"a difference", seen(time.Second, "", "main-0 has another"), true},
 	} {
 		p := &pass{stored: seen(0, "", ""), t: c.now}
-		if got := p.changed(); got != c.news {
+		if got := p.hasUnsavedChanges(); got != c.news {
 			t.Errorf("%s: news %t", c.name, got)
 		}
 	}
@@ -116,7 +116,7 @@ func TestEvidenceOfFailedSamples(t *testing.T) {
 	for want, between := range map[string]sample{
 		"1 failed, gap 2s, 0 voters, unobserved 0s": {voters: 3, quorum: 2},           // a short loss of quorum
 		"0 failed, gap 1s, 1 voters, unobserved 0s": {reads: 1, voters: 1, quorum: 2}, // two are defragmented, and still vote
-		"0 failed, gap 1s, 3 voters, unobserved 2s": {quorum: 2, blind: true},
+		"0 failed, gap 1s, 3 voters, unobserved 2s": {quorum: 2, inconclusive: true},
 	} {
 		o := &observer{}
 		for i, s := range []sample{healthy, healthy, between, healthy} {

@@ -47,9 +47,9 @@ type liveSampler struct {
 	// observed records, by member name, when the executor last saw each member serve. The executor opens new connections, and so reaches a
 	// replacement pod sooner than the sampler.
 	observed sync.Map
-	// asked is when the member list was last read. quorum is computed from that list.
-	asked  time.Time
-	quorum int
+	// listedAt is when the member list was last read. quorum is computed from that list.
+	listedAt time.Time
+	quorum   int
 }
 
 type sampledMember struct {
@@ -77,7 +77,7 @@ func (s *liveSampler) update(c *model.Cluster) {
 func (s *liveSampler) sample(ctx context.Context) sample {
 	ctx, cancel := context.WithTimeout(ctx, sampleTimeout)
 	defer cancel()
-	asks := time.Since(s.asked) > membershipEvery
+	asks := time.Since(s.listedAt) > membershipEvery
 	var mu sync.Mutex
 	var got sample
 	var unasked atomic.Bool
@@ -104,7 +104,7 @@ func (s *liveSampler) sample(ctx context.Context) sample {
 		})
 	}
 	wg.Wait()
-	got.quorum, got.blind = s.quorum, got.reads == 0 && (unasked.Load() || s.hibernated.Load())
+	got.quorum, got.inconclusive = s.quorum, got.reads == 0 && (unasked.Load() || s.hibernated.Load())
 	for _, m := range s.members {
 		observed, ok := s.observed.Load(m.Name)
 		if time.Since(m.served) < servedWithin || (ok && time.Since(observed.(time.Time)) < servedWithin) {
@@ -146,7 +146,7 @@ func (s *liveSampler) readQuorum(ctx context.Context, from *sampledMember) {
 			voters++
 		}
 	}
-	s.quorum, s.asked = model.Quorum(voters), time.Now()
+	s.quorum, s.listedAt = model.Quorum(voters), time.Now()
 }
 
 // connect creates a client for the member if necessary, and reports whether there is a client. Creating a client requires the Secrets, but

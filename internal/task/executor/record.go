@@ -49,30 +49,30 @@ func (p *pass) markDone(d roll.Decision) {
 		return
 	}
 	givenUp := leftover(t, roll.Step{Name: roll.Name(last.Name), Member: last.Member}.String()) != nil
-	interrupted := gaveUp(t) && (t.Status.Reason == v1alpha1.TaskReasonForced || t.Status.Reason == v1alpha1.TaskReasonGaveWay)
+	interrupted := hasGivenUp(t) && (t.Status.Reason == v1alpha1.TaskReasonForced || t.Status.Reason == v1alpha1.TaskReasonGaveWay)
 	if givenUp || interrupted {
 		return
 	}
 	if roll.Name(last.Name).Acknowledged() {
 		return // Such a step is marked as done when the call returns.
 	}
-	if last.DoneAt == nil && !(d.Kind == roll.Act && same(*last, d.Step)) {
+	if last.DoneAt == nil && !(d.Kind == roll.Act && isSameStep(*last, d.Step)) {
 		last.DoneAt = new(v1alpha1.NewMicroTime(p.now()))
 	}
 }
 
-// same reports whether s is the record of step.
-func same(s v1alpha1.TaskStep, step roll.Step) bool {
-	return s.Name == string(step.Name) && s.Member == step.Member && s.Object == object(step)
+// isSameStep reports whether s is the record of step.
+func isSameStep(s v1alpha1.TaskStep, step roll.Step) bool {
+	return s.Name == string(step.Name) && s.Member == step.Member && s.Object == stepObject(step)
 }
 
-// object returns the value for the Object field in the record of a step.
-func object(s roll.Step) string { return cmp.Or(s.To, s.UID, s.Argument) }
+// stepObject returns the value for the Object field in the record of a step.
+func stepObject(s roll.Step) string { return cmp.Or(s.To, s.UID, s.Argument) }
 
 // isLast reports whether the step is the last one in the record.
 func (p *pass) isLast(step roll.Step) bool {
 	n := len(p.t.Status.Steps)
-	return n > 0 && same(p.t.Status.Steps[n-1], step)
+	return n > 0 && isSameStep(p.t.Status.Steps[n-1], step)
 }
 
 // recordStep records a step that is about to be taken. repeated is true if an earlier pass has recorded the step, and the effect has not
@@ -86,7 +86,7 @@ func (p *pass) recordStep(step roll.Step, now time.Time) (repeated bool) {
 		number = t.Status.Steps[n-1].Number + 1
 	}
 	t.Status.Steps = append(t.Status.Steps, v1alpha1.TaskStep{
-		Number: number, Name: string(step.Name), Member: step.Member, Object: object(step),
+		Number: number, Name: string(step.Name), Member: step.Member, Object: stepObject(step),
 		RecordedAt: v1alpha1.NewMicroTime(now), Message: truncate(step.Message, 512),
 	})
 	t.Status.Steps = forgetOldest(t.Status.Steps)

@@ -15,11 +15,11 @@ const (
 	effectWithin = 2 * time.Minute
 )
 
-// repeating returns a message if the task's last step repeats without progress, alone or in a cycle. Otherwise it returns an empty string.
+// repetitionMessage returns a message if the task's last step repeats without progress, alone or in a cycle. Otherwise it returns an empty string.
 // Without this check, each new record would count as progress.
-func (p *pass) repeating() string {
+func (p *pass) repetitionMessage() string {
 	t := p.t
-	if len(t.Status.Steps) == 0 || t.Status.Phase.Finished() || awaitsPerson(t) {
+	if len(t.Status.Steps) == 0 || t.Status.Phase.Finished() || needsUserAction(t) {
 		return ""
 	}
 	var step roll.Step

@@ -28,7 +28,7 @@ func TestRepeating(t *testing.T) {
 			task.Status.Reason = name
 			task.Status.Steps = append(task.Status.Steps, v1alpha1.TaskStep{Name: name, Member: member, RecordedAt: v1alpha1.NewMicroTime(now.Add(-c.age))})
 		}
-		(&pass{t: task, retries: name == "it fails", Executor: &Executor{now: func() time.Time { return now }}}).conditions()
+		(&pass{t: task, retries: name == "it fails", Executor: &Executor{now: func() time.Time { return now }}}).setConditions()
 		stalled := task.Status.Conditions[len(task.Status.Conditions)-1]
 		if !strings.HasPrefix(stalled.Message, c.want) || (stalled.Reason == v1alpha1.TaskReasonStepRepeats) != (c.want != "") {
 			t.Errorf("%s: got %+v, want %q", name, stalled, c.want)

@@ -55,11 +55,11 @@ type restoreEngine struct {
 
 func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (roll.Decision, error) {
 	e.hurry = true
-	if gaveUp(t) {
+	if hasGivenUp(t) {
 		return e.giveUp(ctx, t)
 	}
-	if d := e.decideUnasked(ctx, t); d != nil {
-		return e.stated(*d), nil
+	if d := e.decideWithoutQuery(ctx, t); d != nil {
+		return e.withStatement(*d), nil
 	}
 	query := e.restorer.query
 	if !ptr.Deref(t.Spec.Finish, false) { // The members are queried again before anything is stopped.
@@ -84,12 +84,12 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		refusal.Message = truncate(refusal.Message, 4096)
 		e.restoreStatus().Refusal = refusal
 	}
-	return e.stated(decide.Next(&e.view)), nil
+	return e.withStatement(decide.Next(&e.view)), nil
 }
 
-// stated adds the source, the size and the expected data loss to the status, so that they are saved with the decision. It returns d
+// withStatement adds the source, the size and the expected data loss to the status, so that they are saved with the decision. It returns d
 // unchanged.
-func (e *restoreEngine) stated(d roll.Decision) roll.Decision {
+func (e *restoreEngine) withStatement(d roll.Decision) roll.Decision {
 	if s := statement.Build(&e.view); s != nil {
 		e.restoreStatus().Statement = s
 	}
@@ -108,14 +108,14 @@ func (e *restoreEngine) giveUp(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	if err != nil {
 		return roll.Decision{}, observeError{err}
 	}
-	return e.nextDuty(decide.Duties(&e.view)), nil
+	return e.nextCleanupStep(decide.Duties(&e.view)), nil
 }
 
 func (e *restoreEngine) unverifiable() string { return decide.ExplainUnverifiable(&e.view) }
 
-// decideUnasked returns the next step if that step does not depend on the members' responses, and otherwise nil. Errors are ignored,
+// decideWithoutQuery returns the next step if that step does not depend on the members' responses, and otherwise nil. Errors are ignored,
 // because the full observation reports them.
-func (e *restoreEngine) decideUnasked(ctx context.Context, t *v1alpha1.EtcdMemberTask) *roll.Decision {
+func (e *restoreEngine) decideWithoutQuery(ctx context.Context, t *v1alpha1.EtcdMemberTask) *roll.Decision {
 	stopped := t.Status.Restore != nil && t.Status.Restore.Replicas != nil && t.Status.Step != string(restore.StopMembers)
 	if t.Status.StartedAt == nil || stopped {
 		return nil
@@ -198,7 +198,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Objects: *objects, Now: now, Cluster: model.Key{Namespace: c.Key.Namespace, Name: c.Key.Name}, Desired: t.Spec.Desired, Begun: st.StartedAt != nil,
 		Confirmed: t.Spec.Finish != nil && *t.Spec.Finish, Request: *t.Spec.Config.Restore,
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
-		Live: map[string]restore.Live{}, LastProgress: progress(t), KeepsVolumes: len(st.Archives) > 0,
+		Live: map[string]restore.Live{}, LastProgress: lastProgressAt(t), KeepsVolumes: len(st.Archives) > 0,
 		LargestDB: estimate.LargestDatabase(c, t),
 	}
 	v.Hibernated = v.Druid && c.Wanted.Or(-1) == 0
@@ -245,7 +245,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	}
 	for i := range c.Members {
 		m := &c.Members[i]
-		live := answersOf(m, objects)
+		live := liveStateOf(m, objects)
 		if m.NoPod {
 			live.Stuck = c.Set.Value.Trouble.Message
 		}
@@ -268,14 +268,14 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	}
 	if v.VolumesRecorded && st.Restore != nil && len(st.Steps) > 0 {
 		v.BackedUp, v.LastStep = c.Backups.Value.Full.Revision > st.Restore.PublishedRevision, st.Steps[len(st.Steps)-1].RecordedAt.Time
-		v.StatusLags = v.Druid && statusLags(c)
+		v.StatusLags = v.Druid && isStatusLagging(c)
 	}
 	return v
 }
 
-// statusLags reports whether the status of an Etcd resource or the EtcdMembers does not show the responding members yet. The result is
+// isStatusLagging reports whether the status of an Etcd resource or the EtcdMembers does not show the responding members yet. The result is
 // false if a Lease is missing, because etcd-druid recreates a Lease only when reconciling the spec.
-func statusLags(c *model.Cluster) bool {
+func isStatusLagging(c *model.Cluster) bool {
 	if slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.NoLease }) {
 		return false
 	}

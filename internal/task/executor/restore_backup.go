@@ -81,15 +81,15 @@ func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 	case found.Sound:
 		b.State, b.Revision, b.Keys = v1alpha1.RestoreDataSound, found.Revision, found.Keys
 		b.DBSize = resource.NewQuantity(found.Size, resource.BinarySI)
-		b.TakenAt, b.Message = complete(found.Revision, reader.Announced)
+		b.TakenAt, b.Message = backupCompleteness(found.Revision, reader.Announced)
 	}
 	b.Message = truncate(b.Message, 1024)
 	return b
 }
 
-// complete returns the time up to which a backup contains all writes, or a message about snapshots that are missing from the store. last is
+// backupCompleteness returns the time up to which a backup contains all writes, or a message about snapshots that are missing from the store. last is
 // the latest snapshot that was announced before the backup was read.
-func complete(revision int64, last model.Snapshot) (until *metav1.Time, missing string) {
+func backupCompleteness(revision int64, last model.Snapshot) (until *metav1.Time, missing string) {
 	switch {
 	case revision < last.Revision:
 		return nil, fmt.Sprintf("the sidecar has announced snapshots up to revision %d, but the newest snapshots are missing in the store", last.Revision)

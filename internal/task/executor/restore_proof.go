@@ -19,8 +19,8 @@ import (
 
 // This file has the checks that a restore makes before stopping the members (safety rule 13), and after starting them (safety rule 12).
 
-// answersOf returns a member's response. If the member does not respond, the result has the likely reason from the pod's status.
-func answersOf(m *model.Member, objects *restore.Objects) restore.Live {
+// liveStateOf returns a member's response. If the member does not respond, the result has the likely reason from the pod's status.
+func liveStateOf(m *model.Member, objects *restore.Objects) restore.Live {
 	live, pod := m.Live.Value, m.PodState.Value
 	l := restore.Live{
 		Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked, Why: cmp.Or(live.Err, live.ServeErr),

@@ -131,7 +131,7 @@ func TestSilence(t *testing.T) {
 		"a ready pod has no name":          {unresolved, model.Pod{Ready: "True"}, true},
 		"a pod that is not ready has none": {unresolved, running, false},
 	} {
-		if got := answersOf(&model.Member{Live: known(c.live), PodState: known(c.pod)}, &restore.Objects{}).NotAsked; got != c.notAsked {
+		if got := liveStateOf(&model.Member{Live: known(c.live), PodState: known(c.pod)}, &restore.Objects{}).NotAsked; got != c.notAsked {
 			t.Errorf("%s: not asked is %t", name, got)
 		}
 	}

@@ -8,21 +8,21 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// stillDown returns a suffix for the final message of a task that leaves the current member down, and otherwise an empty string. c is the
+// stillDownMessage returns a suffix for the final message of a task that leaves the current member down, and otherwise an empty string. c is the
 // last observation, and may be nil.
-func stillDown(t *v1alpha1.EtcdMemberTask, c *model.Cluster) string {
-	current := beingCopied(t)
+func stillDownMessage(t *v1alpha1.EtcdMemberTask, c *model.Cluster) string {
+	current := memberBeingMoved(t)
 	if current == nil || c == nil || c.Wanted.Or(0) == 0 {
 		return ""
 	}
-	if m := c.Member(current.Name); m != nil && mayServe(m) {
+	if m := c.Member(current.Name); m != nil && isLikelyServing(m) {
 		return ""
 	}
 	return fmt.Sprintf(". %s does not serve yet. See '%s'", current.Name, advice.Plugin("doctor").For(c.Key).With("--live"))
 }
 
-// mayServe reports whether a member serves. If the member has not responded, the pod's readiness decides.
-func mayServe(m *model.Member) bool {
+// isLikelyServing reports whether a member serves. If the member has not responded, the pod's readiness decides.
+func isLikelyServing(m *model.Member) bool {
 	if answer, asked := m.Live.Get(); asked && answer.Err == "" {
 		return answer.Serves
 	}

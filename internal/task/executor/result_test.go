@@ -30,7 +30,7 @@ func TestResultNamesMemberThatIsDown(t *testing.T) {
 			Members: []model.Member{{Name: "main-0", Live: model.Known(c.answer, model.SourceLive, time.Time{})}},
 		}
 		cluster.Members[0].PodState.Value.Ready = c.ready
-		if got := stillDown(task, cluster); got != c.want {
+		if got := stillDownMessage(task, cluster); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
@@ -41,7 +41,7 @@ func TestRefreshBeforeEnd(t *testing.T) {
 	s := copySims["three members"](t)
 	e, refreshed := s.executor(), 0
 	e.refresh = func(_ context.Context, key model.Key) {
-		if refreshed++; key.Name != "main" || s.task.Status.Phase.Finished() || beingCopied(s.task) != nil {
+		if refreshed++; key.Name != "main" || s.task.Status.Phase.Finished() || memberBeingMoved(s.task) != nil {
 			t.Errorf("%v is refreshed while the task is %s at %s", key, s.task.Status.Phase, s.task.Status.Step)
 		}
 	}

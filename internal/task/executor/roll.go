@@ -30,9 +30,9 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 	}
 	e.clusterID = v1alpha1.EtcdID(e.view.Membership.ClusterID)
 	e.trackCopy(t)
-	e.hurry = heldDown(w.Copy)
-	if gaveUp(t) {
-		return e.nextDuty(roll.Duties(e.view, c.Key.Name)), nil
+	e.hurry = isHeldDown(w.Copy)
+	if hasGivenUp(t) {
+		return e.nextCleanupStep(roll.Duties(e.view, c.Key.Name)), nil
 	}
 	d, err := e.decideWithImages(ctx, e.decideAfterTrying(ctx))
 	if err != nil {
@@ -51,7 +51,7 @@ func (e *rollEngine) unverifiable() string { return roll.Unverifiable(e.view) }
 
 func (e *rollEngine) action(name roll.Name) (action, bool) {
 	do, ok := e.actions()[name]
-	return e.endingImageTrials(e.givingUp(e.guarded(do))), ok
+	return e.endingImageTrials(e.withGiveUp(e.withGuardCheck(do))), ok
 }
 
 // conclude removes what the task has stored. Retained volumes and archives are kept.
@@ -66,7 +66,7 @@ func (e *rollEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.Ta
 	}
 	if e.view.Workload.Druid {
 		// Step ReleaseDruid does this too, but is not taken if another client has suspended or released the Etcd.
-		if err := e.takeBackCapacity(ctx); err != nil {
+		if err := e.revertCapacity(ctx); err != nil {
 			return "", err
 		}
 	}
@@ -77,7 +77,7 @@ func (e *rollEngine) conclude(ctx context.Context, d roll.Decision) (v1alpha1.Ta
 		e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated,
 			"each copy was compared with its old volume. No member was queried for its ID, revision or hash")
 	}
-	if e.onlyCompared(d) {
+	if e.hasOnlyCompared(d) {
 		return v1alpha1.TaskRejected, nil
 	}
 	return finalPhase(d), nil

@@ -81,7 +81,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 			return e.claims.GrowClaim(ctx, ns, s.Claim, s.UID, e.sizeOf(s), t.Spec.Config.RollVolumes.VolumeAttributesClassName)
 		}},
 		roll.DisarmCorrupt: {execute: func(ctx ctx, _ step) error {
-			return e.databases.disarmCorrupt(ctx, e.listed(), string(t.Status.Members[0].OldID))
+			return e.databases.disarmCorrupt(ctx, e.listedCluster(), string(t.Status.Members[0].OldID))
 		}},
 		roll.CompareHashes: {execute: e.compare},
 
@@ -108,7 +108,7 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.DenyEvictions:  {record: e.recordGuardedPods, execute: e.confirmEvictionsDenied},
 		roll.RemoveMember:   {execute: func(ctx ctx, s step) error { return e.membership.removeMember(ctx, c, e.view.Membership.Leader, s.UID) }},
 		roll.AddLearner: {execute: func(ctx ctx, s step) error {
-			return e.membership.addLearner(ctx, c, e.view.Membership.Leader, s.Member, beingCopied(t).Join.PeerURLs)
+			return e.membership.addLearner(ctx, c, e.view.Membership.Leader, s.Member, memberBeingMoved(t).Join.PeerURLs)
 		}},
 		roll.PromoteLearner: {execute: func(ctx ctx, s step) error {
 			return e.membership.promote(ctx, c, e.view.Membership.Leader, s.Member, s.UID)

@@ -27,9 +27,9 @@ type copier interface {
 	DiscardCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) (gone bool, err error)
 }
 
-// beingCopied returns the status of the member whose volumes the task is copying, or is preparing for a join. It returns nil if there is no
+// memberBeingMoved returns the status of the member whose volumes the task is copying, or is preparing for a join. It returns nil if there is no
 // such member.
-func beingCopied(t *v1alpha1.EtcdMemberTask) *memberStatus {
+func memberBeingMoved(t *v1alpha1.EtcdMemberTask) *memberStatus {
 	i := slices.IndexFunc(t.Status.Members, func(m memberStatus) bool { return m.Phase == v1alpha1.TaskMemberInProgress })
 	if w := t.Status.Workload; i < 0 || w == nil || (w.Method != v1alpha1.VolumesCopied && t.Status.Members[i].Join == nil) {
 		return nil
@@ -53,7 +53,7 @@ func moveOf(m *memberStatus, pod string) mover.Move {
 // the database.
 func (e *rollEngine) move(step roll.Step) mover.Move {
 	r, intent := e.t.Spec.Config.RollVolumes, e.c.ClaimIntent
-	move := moveOf(beingCopied(e.t), podOf(e.c, step.Member))
+	move := moveOf(memberBeingMoved(e.t), podOf(e.c, step.Member))
 	move.PodUID = step.UID
 	if move.Join != nil {
 		move.Join.Intent = intent
@@ -95,8 +95,8 @@ func (e *rollEngine) startOnCopy(ctx context.Context, step roll.Step) error {
 // deleted a PVC. A join takes this step only before changing any PVC, and the member may have no PVC at all.
 func (e *rollEngine) releaseMember(ctx context.Context, step roll.Step) error {
 	on := mover.OldVolumes
-	for i, c := range e.copied().Claims {
-		if beingCopied(e.t).Join != nil || (c.Claim.Bound && (c.Claim.Deleting || c.Claim.Volume != beingCopied(e.t).Claims[i].OldVolume)) {
+	for i, c := range e.observedCopy().Claims {
+		if memberBeingMoved(e.t).Join != nil || (c.Claim.Bound && (c.Claim.Deleting || c.Claim.Volume != memberBeingMoved(e.t).Claims[i].OldVolume)) {
 			on = mover.AnyVolumes
 		}
 	}
@@ -111,21 +111,21 @@ func (e *rollEngine) discardCopy(ctx context.Context, step roll.Step) error {
 }
 
 func (e *rollEngine) resetReclaimPolicy(ctx context.Context, step roll.Step) error {
-	claims := e.copied().Claims
+	claims := e.observedCopy().Claims
 	i := slices.IndexFunc(claims, func(c model.CopiedClaim) bool { return c.Claim.Name == step.Claim })
 	return e.claims.RestoreReclaimPolicy(ctx, e.t.Namespace, step.Claim, claims[i].Claim.Volume, step.Argument)
 }
 
-// copied returns the observed state of the copy in progress. The PVCs are in the same order as in the member's status.
-func (e *rollEngine) copied() *model.Copy {
+// observedCopy returns the observed state of the copy in progress. The PVCs are in the same order as in the member's status.
+func (e *rollEngine) observedCopy() *model.Copy {
 	i := slices.IndexFunc(e.view.Members, func(m roll.Member) bool { return m.Record.Phase == v1alpha1.TaskMemberInProgress })
 	return &e.view.Members[i].Copy
 }
 
 // recordNewVolumes records the volumes of the copy, and the reclaim policies that RetainCopy overwrites.
 func (e *rollEngine) recordNewVolumes(roll.Step, time.Time) {
-	for i, c := range e.copied().Claims {
-		to := &beingCopied(e.t).Claims[i]
+	for i, c := range e.observedCopy().Claims {
+		to := &memberBeingMoved(e.t).Claims[i]
 		to.OldReclaimPolicy = cmp.Or(to.OldReclaimPolicy, c.Claim.ReclaimPolicy)
 		if to.NewVolume != c.StandIn.Volume {
 			to.NewVolume, to.NewReclaimPolicy = c.StandIn.Volume, c.StandIn.ReclaimPolicy
@@ -135,7 +135,7 @@ func (e *rollEngine) recordNewVolumes(roll.Step, time.Time) {
 
 // recordOldVolumes lists the old volumes as archives. They are dropped from the list if the member gets them back.
 func (e *rollEngine) recordOldVolumes(step roll.Step, now time.Time) {
-	m, record := e.c.Member(step.Member), beingCopied(e.t)
+	m, record := e.c.Member(step.Member), memberBeingMoved(e.t)
 	e.recordReplacedClaims()
 	for _, c := range record.Claims {
 		if c.OldVolume == "" {
@@ -152,13 +152,13 @@ func (e *rollEngine) recordOldVolumes(step roll.Step, now time.Time) {
 }
 
 func (e *rollEngine) recordRelease(_ roll.Step, now time.Time) {
-	if c := copyOf(beingCopied(e.t)); c.ReleasedAt == nil {
+	if c := copyOf(memberBeingMoved(e.t)); c.ReleasedAt == nil {
 		c.ReleasedAt = new(v1alpha1.NewMicroTime(now))
 	}
 }
 
 func (e *rollEngine) recordFailure(step roll.Step, _ time.Time) {
-	copyOf(beingCopied(e.t)).Failure = truncate(cmp.Or(step.Argument, "the copying pod has failed"), 1024)
+	copyOf(memberBeingMoved(e.t)).Failure = truncate(cmp.Or(step.Argument, "the copying pod has failed"), 1024)
 }
 
 func copyOf(m *memberStatus) *v1alpha1.TaskCopy {
@@ -170,11 +170,11 @@ func copyOf(m *memberStatus) *v1alpha1.TaskCopy {
 
 // trackCopy records the progress of the copy's first pass, and the member's last observed revision before the stop.
 func (e *rollEngine) trackCopy(t *v1alpha1.EtcdMemberTask) {
-	m := beingCopied(t)
+	m := memberBeingMoved(t)
 	if m == nil || m.Join != nil || (m.Copy != nil && m.Copy.ReleasedAt != nil) {
 		return
 	}
-	state, to := e.copied(), copyOf(m)
+	state, to := e.observedCopy(), copyOf(m)
 	p := state.Copier.Progress.Value
 	if p.Pass > 1 {
 		p.Done = p.Total
@@ -190,14 +190,14 @@ func (e *rollEngine) trackCopy(t *v1alpha1.EtcdMemberTask) {
 	}
 }
 
-// heldDown reports whether a member is down because the task holds its pod. The next step then does not depend on the members' responses.
-func heldDown(c *model.Copy) bool { return c != nil && c.Pod.Held && (c.Pod.Deleting || c.Pod.Ended) }
+// isHeldDown reports whether a member is down because the task holds its pod. The next step then does not depend on the members' responses.
+func isHeldDown(c *model.Copy) bool { return c != nil && c.Pod.Held && (c.Pod.Deleting || c.Pod.Ended) }
 
 // releaseHeld releases the held pod of a task that has ended because the cluster or the namespace was deleted. Otherwise the finalizer
 // would keep the pod forever.
 func (p *pass) releaseHeld(ctx context.Context) error {
-	m := beingCopied(p.t)
-	if m == nil || !slices.Contains(p.t.Finalizers, v1alpha1.FinalizerTask) || leftHeld(p.t) {
+	m := memberBeingMoved(p.t)
+	if m == nil || !slices.Contains(p.t.Finalizers, v1alpha1.FinalizerTask) || isLeftHeld(p.t) {
 		return nil
 	}
 	move := moveOf(m, podNamed(p.t.Spec.ClusterRef.Name, m.Name))

@@ -14,7 +14,7 @@ type defragmentationError struct{ error }
 func (e *rollEngine) defragmentMember(ctx context.Context, step roll.Step) error {
 	err := e.databases.defragment(ctx, e.c, step.Member, step.UID)
 	if errors.As(err, &defragmentationError{}) {
-		leave(e.t, step.String(), "delete member/snap/db.tmp.* in the data directory of "+step.Member+" now, if such a file exists. "+
+		recordLeftover(e.t, step.String(), "delete member/snap/db.tmp.* in the data directory of "+step.Member+" now, if such a file exists. "+
 			"That file is etcd's unfinished copy of the database, and can keep the disk full until the member fails", err)
 	}
 	return err

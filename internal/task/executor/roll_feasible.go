@@ -79,9 +79,9 @@ func needsOf(steps []roll.Step) (needs preflight.Needs, root bool) {
 	return needs, root
 }
 
-// givingUp wraps an action, so that the step GiveUp is recorded if the action keeps being refused. The record is saved together with the
+// withGiveUp wraps an action, so that the step GiveUp is recorded if the action keeps being refused. The record is saved together with the
 // failure.
-func (e *rollEngine) givingUp(do action) action {
+func (e *rollEngine) withGiveUp(do action) action {
 	execute := do.execute
 	if execute == nil {
 		return do

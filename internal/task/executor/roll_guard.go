@@ -67,10 +67,10 @@ func (e *rollEngine) updateGuard(ctx context.Context, next roll.Step) error {
 	return nil
 }
 
-// guarded wraps an action, so that the policy is confirmed before a held member is stopped. Tasks that hold no member skip this check,
+// withGuardCheck wraps an action, so that the policy is confirmed before a held member is stopped. Tasks that hold no member skip this check,
 // because they also run where no policies are installed.
-func (e *rollEngine) guarded(do action) action {
-	if do.execute == nil || beingCopied(e.t) == nil || !e.view.Workload.RollingUpdate {
+func (e *rollEngine) withGuardCheck(do action) action {
+	if do.execute == nil || memberBeingMoved(e.t) == nil || !e.view.Workload.RollingUpdate {
 		return do
 	}
 	execute := do.execute

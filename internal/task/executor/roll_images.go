@@ -48,7 +48,7 @@ func (e *rollEngine) decideWithImages(ctx context.Context, d roll.Decision) (rol
 // a new trial. The pods are also deleted if the action is refused, because they may count against a quota.
 func (e *rollEngine) endingImageTrials(do action) action {
 	execute := do.execute
-	if execute == nil || !triesImages(e.t) {
+	if execute == nil || !canTryImages(e.t) {
 		return do
 	}
 	do.execute = func(ctx context.Context, step roll.Step) error {
@@ -63,7 +63,7 @@ func (e *rollEngine) endingImageTrials(do action) action {
 	return do
 }
 
-// triesImages reports whether a task can have pods that try images.
-func triesImages(t *v1alpha1.EtcdMemberTask) bool {
+// canTryImages reports whether a task can have pods that try images.
+func canTryImages(t *v1alpha1.EtcdMemberTask) bool {
 	return slices.Contains([]roll.Type{roll.RollPods, roll.RollVolumes, roll.Replace, roll.Upgrade}, roll.TypeOf(t.Spec.Config))
 }

@@ -44,12 +44,12 @@ func (e *rollEngine) locateData(ctx context.Context, step roll.Step) error {
 // recordLayout records the member's directories, and the owner of the files that were found on the volumes of the member step.Argument.
 func (e *rollEngine) recordLayout(step roll.Step, _ time.Time) {
 	l, _ := e.view.Layout(step.Member, step.Argument) // This step is chosen only if the directories are known.
-	to := beingCopied(e.t).Join
+	to := memberBeingMoved(e.t).Join
 	to.DataDir, to.WALDir, to.User, to.Group = l.Data, l.WAL, int64(l.UID), int64(l.GID)
 }
 
 func (e *rollEngine) prepareVolumes(ctx context.Context, step roll.Step) error {
-	j := beingCopied(e.t).Join
+	j := memberBeingMoved(e.t).Join
 	layout := model.DataLayout{Data: j.DataDir, WAL: j.WALDir, UID: int(j.User), GID: int(j.Group)}
 	job := model.JoinJob{Layout: layout, ClusterID: string(e.t.Status.ClusterID), MemberID: step.UID}
 	return e.joiner.PrepareVolumes(ctx, e.t, e.move(roll.Step{Member: step.Member}), job)
@@ -57,7 +57,7 @@ func (e *rollEngine) prepareVolumes(ctx context.Context, step roll.Step) error {
 
 // recordGuardedPods lists the other members' pods. The admission policy reads them from the task's status.
 func (e *rollEngine) recordGuardedPods(step roll.Step, _ time.Time) {
-	j := beingCopied(e.t).Join
+	j := memberBeingMoved(e.t).Join
 	j.GuardedPods = nil
 	for _, m := range e.view.Members {
 		if m.Wanted && m.Name != step.Member {
@@ -78,7 +78,7 @@ func (e *rollEngine) confirmEvictionsDenied(ctx context.Context, step roll.Step)
 // recordReplacedClaims records the PVCs that a join is about to delete. The StatefulSet may have created them after the task began with
 // this member.
 func (e *rollEngine) recordReplacedClaims() {
-	record := beingCopied(e.t)
+	record := memberBeingMoved(e.t)
 	i := slices.IndexFunc(e.view.Members, func(m roll.Member) bool { return m.Name == record.Name })
 	for _, claim := range e.view.Members[i].Claims {
 		for k := range record.Claims {
@@ -89,15 +89,15 @@ func (e *rollEngine) recordReplacedClaims() {
 	}
 }
 
-// leftHeld reports whether a task may have left a member held, because there is no volume on which the member can safely start.
-func leftHeld(t *v1alpha1.EtcdMemberTask) bool {
+// isLeftHeld reports whether a task may have left a member held, because there is no volume on which the member can safely start.
+func isLeftHeld(t *v1alpha1.EtcdMemberTask) bool {
 	return t.Status.Reason != v1alpha1.TaskReasonNamespaceDeleted &&
 		(len(t.Status.Left) > 0 || slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.LeaveHeld) }))
 }
 
-// listed returns the cluster without the members that are neither part of the task nor in etcd's member list. Each of these members needs a
+// listedCluster returns the cluster without the members that are neither part of the task nor in etcd's member list. Each of these members needs a
 // separate task.
-func (e *rollEngine) listed() *model.Cluster {
+func (e *rollEngine) listedCluster() *model.Cluster {
 	if !e.view.Membership.Known || e.view.Storage.Join != roll.JoinByTask {
 		return e.c
 	}

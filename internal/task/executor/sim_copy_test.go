@@ -184,7 +184,7 @@ func (s *sim) BindVolumes(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover
 
 func (s *sim) ReleaseMember(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move, on mover.Volumes) error {
 	return s.call(func() error {
-		if record := beingCopied(s.task); on == mover.NewVolumes && (record.Copy == nil || record.Copy.ReleasedAt == nil) {
+		if record := memberBeingMoved(s.task); on == mover.NewVolumes && (record.Copy == nil || record.Copy.ReleasedAt == nil) {
 			s.violate("%s is released onto the copy, and that is not recorded", m.Pod)
 		}
 		c := &s.copy

@@ -171,7 +171,7 @@ func (s *sim) addLearner(_ context.Context, _ *model.Cluster, leader, member str
 			return
 		}
 		s.mustBeStopped("added")
-		if guarded := beingCopied(s.task).Join.GuardedPods; !slices.Equal(guarded, []string{"main-0", "main-2"}) {
+		if guarded := memberBeingMoved(s.task).Join.GuardedPods; !slices.Equal(guarded, []string{"main-0", "main-2"}) {
 			s.violate("a learner is added while a drain can evict a voter: %q are guarded", guarded)
 		}
 		if !slices.Equal(peerURLs, []string{"https://main-1.main-peer:2380"}) {

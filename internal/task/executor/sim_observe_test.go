@@ -15,10 +15,10 @@ func (s *sim) observe(_ context.Context, t *v1alpha1.EtcdMemberTask) (c *model.C
 	}
 	err = s.count(func() error {
 		c, w = s.look()
-		if m := beingCopied(t); m != nil {
+		if m := memberBeingMoved(t); m != nil {
 			w.Copy = s.copyState(moveOf(m, m.Name))
 		}
-		for i := 0; s.join == nil && heldDown(w.Copy) && i < len(c.Members); i++ {
+		for i := 0; s.join == nil && isHeldDown(w.Copy) && i < len(c.Members); i++ {
 			c.Members[i].Live = model.Fact[model.Live]{}
 		}
 		s.observeJoin(c, w)

@@ -12,7 +12,7 @@ import (
 func (s *sim) executor() *Executor {
 	s.dead = false
 	return &Executor{
-		store: simStore{s}, actuators: actuatorsOf(s), restorer: s.restore, only: s.watchSteps(),
+		store: simStore{s}, actuators: actuatorsOf(s), restorer: s.restore, fixedEngine: s.watchSteps(),
 		now: func() time.Time { return s.clock }, event: func(*v1alpha1.EtcdMemberTask, bool, string, string) {},
 	}
 }

@@ -24,15 +24,15 @@ func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason,
 	st := &p.t.Status
 	st.Phase, st.Step, st.Reason, st.Message = phase, truncate(step, 256), reason, truncate(message, 2048)
 	st.ObservedGeneration = p.t.Generation
-	p.conditions()
+	p.setConditions()
 	if p.kind.serves {
 		p.observers.follow(p.t, p.c)
 	}
-	if !p.changed() {
+	if !p.hasUnsavedChanges() {
 		return nil
 	}
 	saved, err := p.store.SaveStatus(ctx, p.t)
-	if apierrors.IsConflict(err) && p.onlyAnnotated(ctx) {
+	if apierrors.IsConflict(err) && p.refreshIfOnlyAnnotated(ctx) {
 		saved, err = p.store.SaveStatus(ctx, p.t)
 	}
 	if err != nil {
@@ -43,9 +43,9 @@ func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason,
 	return nil
 }
 
-// onlyAnnotated reports whether a campaign's annotation is the only relevant change since the task was read. If so, the pass adopts the new
+// refreshIfOnlyAnnotated reports whether a campaign's annotation is the only relevant change since the task was read. If so, the pass adopts the new
 // resourceVersion. A campaign annotates a task every few seconds, so the result of a long step could otherwise never be saved.
-func (p *pass) onlyAnnotated(ctx context.Context) bool {
+func (p *pass) refreshIfOnlyAnnotated(ctx context.Context) bool {
 	now, err := p.store.Task(ctx, p.t.Namespace, p.t.Name)
 	if err != nil || now == nil || now.UID != p.t.UID || now.ResourceVersion == p.t.ResourceVersion {
 		return false
@@ -59,9 +59,9 @@ func (p *pass) onlyAnnotated(ctx context.Context) bool {
 	return same
 }
 
-// changed reports whether the status differs from the stored status. New samples from the observer count as a change only once per
+// hasUnsavedChanges reports whether the status differs from the stored status. New samples from the observer count as a change only once per
 // evidenceEvery. The result of a comparison counts immediately, because the task's outcome depends on that result.
-func (p *pass) changed() bool {
+func (p *pass) hasUnsavedChanges() bool {
 	a, b := p.stored.Status.DeepCopy(), p.t.Status.DeepCopy()
 	if old, now := a.Evidence, b.Evidence; old != nil && now != nil {
 		sameCoverage := equality.Semantic.DeepEqual(old.ComparedBefore, now.ComparedBefore) && equality.Semantic.DeepEqual(old.ComparedAtEnd, now.ComparedAtEnd)
@@ -74,8 +74,8 @@ func (p *pass) changed() bool {
 	return !equality.Semantic.DeepEqual(a, b)
 }
 
-// conditions sets the conditions Ready, Reconciling, Queued and Stalled.
-func (p *pass) conditions() {
+// setConditions sets the conditions Ready, Reconciling, Queued and Stalled.
+func (p *pass) setConditions() {
 	t := p.t
 	set := func(kind string, status bool, reason, message string) {
 		value := metav1.ConditionFalse
@@ -99,23 +99,23 @@ func (p *pass) conditions() {
 	if t.Spec.ProgressDeadline != nil {
 		deadline = t.Spec.ProgressDeadline.Duration
 	}
-	if idle := p.now().Sub(progress(t)); !phase.Finished() && !awaitsPerson(t) && !task.Queued(t) && idle > deadline {
+	if idle := p.now().Sub(lastProgressAt(t)); !phase.Finished() && !needsUserAction(t) && !task.Queued(t) && idle > deadline {
 		set(v1alpha1.ConditionStalled, true, t.Status.Reason, truncate(fmt.Sprintf("no progress for longer than %s: %s", deadline, t.Status.Message), 1024))
 		return
 	}
-	if why := p.repeating(); why != "" {
+	if why := p.repetitionMessage(); why != "" {
 		set(v1alpha1.ConditionStalled, true, v1alpha1.TaskReasonStepRepeats, why)
 		return
 	}
 	set(v1alpha1.ConditionStalled, false, v1alpha1.TaskReasonProgressing, "")
 }
 
-func awaitsPerson(t *v1alpha1.EtcdMemberTask) bool {
+func needsUserAction(t *v1alpha1.EtcdMemberTask) bool {
 	return t.Status.Phase == v1alpha1.TaskPaused || t.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed
 }
 
-// progress is when the task last made progress.
-func progress(t *v1alpha1.EtcdMemberTask) time.Time {
+// lastProgressAt is when the task last made progress.
+func lastProgressAt(t *v1alpha1.EtcdMemberTask) time.Time {
 	last := t.CreationTimestamp.Time
 	later := func(at time.Time) {
 		if at.After(last) {

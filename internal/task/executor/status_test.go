@@ -29,7 +29,7 @@ func TestStalled(t *testing.T) {
 			task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(created)},
 				Status: v1alpha1.EtcdMemberTaskStatus{Phase: tc.phase, Reason: tc.reason}}
 			p := &pass{Executor: &Executor{now: func() time.Time { return created.Add(tc.after) }}, t: task}
-			p.conditions()
+			p.setConditions()
 			if got := meta.IsStatusConditionTrue(task.Status.Conditions, v1alpha1.ConditionStalled); got != tc.want {
 				t.Errorf("stalled: %t, want %t", got, tc.want)
 			}

@@ -40,8 +40,8 @@ func (p *pass) accountForVolumes(ctx context.Context, phase v1alpha1.TaskPhase, 
 	t, config := p.t, p.t.Spec.Config
 	changes := t.Status.StartedAt != nil && (config.RollVolumes != nil || config.Replace != nil || config.Restore != nil)
 	if changes && phase != v1alpha1.TaskSucceeded && leftover(t, leftLock) == nil {
-		unused, err := p.archivist.SettleVolumes(ctx, t, reason == v1alpha1.TaskReasonNamespaceDeleted, leftHeld(t))
-		if err := p.orWarn(err, "volumes of the task may be left retained or reserved; see "+advice.Kubectl("get pv").Quoted()); err != nil {
+		unused, err := p.archivist.SettleVolumes(ctx, t, reason == v1alpha1.TaskReasonNamespaceDeleted, isLeftHeld(t))
+		if err := p.errorOrWarning(err, "volumes of the task may be left retained or reserved; see "+advice.Kubectl("get pv").Quoted()); err != nil {
 			return err
 		}
 		for _, a := range unused {
@@ -53,7 +53,7 @@ func (p *pass) accountForVolumes(ctx context.Context, phase v1alpha1.TaskPhase, 
 			continue
 		}
 		err := p.archivist.LabelArchive(ctx, t.Namespace, a.Location, p.archiveRecord(a))
-		if err := p.orWarn(err, "volume "+a.Location+" is kept, but could not be labelled with its cluster and member"); err != nil {
+		if err := p.errorOrWarning(err, "volume "+a.Location+" is kept, but could not be labelled with its cluster and member"); err != nil {
 			return err
 		}
 	}
@@ -64,10 +64,10 @@ func (p *pass) accountForVolumes(ctx context.Context, phase v1alpha1.TaskPhase, 
 	return p.markFilled(ctx)
 }
 
-// orWarn returns err if a retry may help, and otherwise sends a warning Event and returns nil. A missing permission or an older admission
+// errorOrWarning returns err if a retry may help, and otherwise sends a warning Event and returns nil. A missing permission or an older admission
 // policy must not prevent a task from ending. That is safe, because a volume without a record is never pruned.
-func (p *pass) orWarn(err error, what string) error {
-	if err != nil && (kubeclient.IsRefusal(err) || forced(p.t) || gaveUp(p.t)) {
+func (p *pass) errorOrWarning(err error, what string) error {
+	if err != nil && (kubeclient.IsRefusal(err) || isForced(p.t) || hasGivenUp(p.t)) {
 		p.event(p.t, true, reasonNotLabelled, fmt.Sprintf("%s: %v", what, err))
 		return nil
 	}
@@ -78,10 +78,10 @@ func (p *pass) orWarn(err error, what string) error {
 func (p *pass) markFilled(ctx context.Context) error {
 	for _, m := range p.t.Status.Members {
 		for _, claim := range m.Claims {
-			if !p.verified(m) || claim.NewUID == "" || claim.NewVolume == claim.OldVolume {
+			if !p.isVerified(m) || claim.NewUID == "" || claim.NewVolume == claim.OldVolume {
 				continue
 			}
-			if err := p.orWarn(p.archivist.MarkFilled(ctx, p.t, claim, p.dataSince(m)), "PVC "+claim.Name+" could not be marked as containing data, so doctor "+
+			if err := p.errorOrWarning(p.archivist.MarkFilled(ctx, p.t, claim, p.dataSince(m)), "PVC "+claim.Name+" could not be marked as containing data, so doctor "+
 				"may report the PVC as empty"); err != nil {
 				return err
 			}
@@ -93,7 +93,7 @@ func (p *pass) markFilled(ctx context.Context) error {
 // dataSince returns the creation time of the data that a member has received from the other members. It returns the zero time if the time
 // is unknown.
 func (p *pass) dataSince(m memberStatus) time.Time {
-	if p.c == nil || p.copies(m) {
+	if p.c == nil || p.isCopied(m) {
 		return time.Time{}
 	}
 	var times []time.Time
@@ -112,20 +112,20 @@ func (p *pass) dataSince(m memberStatus) time.Time {
 	return slices.MinFunc(times, time.Time.Compare)
 }
 
-// verified reports whether a member's data was verified on the new volumes, and no comparison has found a difference.
-func (p *pass) verified(m memberStatus) bool {
+// isVerified reports whether a member's data was verified on the new volumes, and no comparison has found a difference.
+func (p *pass) isVerified(m memberStatus) bool {
 	evidence := p.t.Status.Evidence
 	return m.Phase == v1alpha1.TaskMemberDone && (evidence == nil || evidence.Difference == "")
 }
 
-// skippedComparison reports whether the task has stopped members without comparing their data first. A stopped member may catch up by the leader's
+// hasSkippedComparison reports whether the task has stopped members without comparing their data first. A stopped member may catch up by the leader's
 // snapshot, so its old volume may then be the only one with the right data (rule 22).
-func skippedComparison(st *v1alpha1.EtcdMemberTaskStatus) bool {
+func hasSkippedComparison(st *v1alpha1.EtcdMemberTaskStatus) bool {
 	return st.Evidence != nil && st.Evidence.ComparedBefore != nil && st.Evidence.ComparedBefore.Skipped != ""
 }
 
-// copies reports whether a member gets a copy of its own volumes, and not the data of the others.
-func (p *pass) copies(m memberStatus) bool {
+// isCopied reports whether a member gets a copy of its own volumes, and not the data of the others.
+func (p *pass) isCopied(m memberStatus) bool {
 	w := p.t.Status.Workload
 	return m.Join == nil && w != nil && w.Method == v1alpha1.VolumesCopied
 }
@@ -166,7 +166,7 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case m.Phase != v1alpha1.TaskMemberDone && policy != "Delete":
 		r.NoSuccessor = v1alpha1.ArchiveInterrupted
-	case !replaced || !p.verified(m):
+	case !replaced || !p.isVerified(m):
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case wasEmpty:
 		r.NoSuccessor = v1alpha1.ArchiveEmpty
@@ -176,7 +176,7 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case st.Restore != nil:
 		r.Successor, r.RestoredClusterID, r.RestoredRevision = next, st.Restore.Made.ClusterID, st.Restore.Made.Revision
-	case p.copies(m) && !skippedComparison(st), safety.Continued(m, st):
+	case p.isCopied(m) && !hasSkippedComparison(st), safety.Continued(m, st):
 		r.Successor = next
 	default:
 		// The member's data was not found equal to the others. The volume may contain a different history, which may even be the only

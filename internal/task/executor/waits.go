@@ -43,11 +43,11 @@ type waitCause struct {
 func (w *Waits) Stretch(key types.NamespacedName, t *v1alpha1.EtcdMemberTask, again time.Duration, now time.Time) time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if t == nil || again < pollInterval || !mayIdle(t) {
+	if t == nil || again < pollInterval || !canBackOff(t) {
 		delete(w.tasks, key)
 		return again
 	}
-	cause := waitCause{t.Status.Reason, t.Generation, progress(t).Unix()}
+	cause := waitCause{t.Status.Reason, t.Generation, lastProgressAt(t).Unix()}
 	state := w.tasks[key]
 	if state == nil || state.cause != cause {
 		if w.tasks == nil {
@@ -58,7 +58,7 @@ func (w *Waits) Stretch(key types.NamespacedName, t *v1alpha1.EtcdMemberTask, ag
 	}
 	waited := now.Sub(state.since)
 	switch typ, _ := task.TypeOf(t.Spec.Config); {
-	case awaitsPerson(t):
+	case needsUserAction(t):
 		waited *= 8 // Back off faster, because editing the task triggers a pass anyway.
 	case t.Status.StartedAt != nil && typ.Has(task.Repairs):
 		waited -= usualRepair
@@ -82,11 +82,11 @@ func (w *Waits) Wake(key types.NamespacedName) bool {
 	return true
 }
 
-// mayIdle reports whether a waiting task may back off. A soaking task must not, because the soak must see every failure of the member. A
+// canBackOff reports whether a waiting task may back off. A soaking task must not, because the soak must see every failure of the member. A
 // task that is aborted by force must not either, because its waits have short timeouts.
-func mayIdle(t *v1alpha1.EtcdMemberTask) bool {
+func canBackOff(t *v1alpha1.EtcdMemberTask) bool {
 	waits := t.Status.Phase == v1alpha1.TaskPending || t.Status.Phase == v1alpha1.TaskWaiting || t.Status.Phase == v1alpha1.TaskPaused
-	watchedClosely := t.Status.Reason == v1alpha1.TaskReasonSoaking || forced(t) || gaveUp(t)
+	watchedClosely := t.Status.Reason == v1alpha1.TaskReasonSoaking || isForced(t) || hasGivenUp(t)
 	return waits && task.Attended(t) && !task.Queued(t) && !watchedClosely
 }
 

@@ -13,9 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// silentAsPeer reports whether a member is unresponsive at its peer URLs, through which the member would vote. The result is meaningful
+// isSilentAsPeer reports whether a member is unresponsive at its peer URLs, through which the member would vote. The result is meaningful
 // only if this machine is in the members' network. So the function fails unless all serving members respond at their peer URLs.
-func silentAsPeer(ctx context.Context, c *model.Cluster, list []model.Listed, id string) (silent bool, err error) {
+func isSilentAsPeer(ctx context.Context, c *model.Cluster, list []model.Listed, id string) (silent bool, err error) {
 	serves := map[string]bool{}
 	for i := range c.Members {
 		serves[c.Members[i].ID.Value] = c.Members[i].Live.Value.Serves
@@ -24,7 +24,7 @@ func silentAsPeer(ctx context.Context, c *model.Cluster, list []model.Listed, id
 		if entry.ID != id && !serves[entry.ID] {
 			continue
 		}
-		switch answers, err := anyAnswers(ctx, entry.PeerURLs); {
+		switch answers, err := isAnyResponding(ctx, entry.PeerURLs); {
 		case err != nil:
 			return false, err
 		case entry.ID == id:
@@ -36,34 +36,34 @@ func silentAsPeer(ctx context.Context, c *model.Cluster, list []model.Listed, id
 	return silent, ctx.Err()
 }
 
-func anyAnswers(ctx context.Context, urls []string) (bool, error) {
+func isAnyResponding(ctx context.Context, urls []string) (bool, error) {
 	for _, raw := range urls {
 		u, err := url.Parse(raw)
 		if err != nil {
 			return false, err
 		}
-		switch err := knock(ctx, u.Host); {
+		switch err := probePeer(ctx, u.Host); {
 		case err == nil:
 			return true, nil
-		case !meansSilence(err):
+		case !isSilenceError(err):
 			return false, fmt.Errorf("trying peer URL %s: %w", raw, err)
 		}
 	}
 	return false, nil
 }
 
-// meansSilence reports whether an error indicates a dead member, as opposed to a local failure such as a DNS error.
-func meansSilence(err error) bool {
+// isSilenceError reports whether an error indicates a dead member, as opposed to a local failure such as a DNS error.
+func isSilenceError(err error) bool {
 	if _, unresolved := errors.AsType[*net.DNSError](err); unresolved {
 		return false
 	}
 	return os.IsTimeout(err) || errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, syscall.EHOSTUNREACH)
 }
 
-// knock returns an error unless a process at the address reacts to a request. A TLS server reacts by closing the connection, so no peer
+// probePeer returns an error unless a process at the address reacts to a request. A TLS server reacts by closing the connection, so no peer
 // certificate is needed. Connecting is not enough, because the kernel also accepts connections for a frozen process.
-func knock(ctx context.Context, address string) error {
-	ctx, cancel := context.WithTimeout(ctx, silence)
+func probePeer(ctx context.Context, address string) error {
+	ctx, cancel := context.WithTimeout(ctx, silencePeriod)
 	defer cancel()
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 	if err != nil {

@@ -25,7 +25,7 @@ func TestSilentAsPeer(t *testing.T) {
 		"no peer is reachable": {dead.URL, dead.URL, false, true},
 	} {
 		list := []model.Listed{{ID: "a0", PeerURLs: []string{tc.member}}, {ID: "a1", PeerURLs: []string{tc.leader}}}
-		if silent, err := silentAsPeer(t.Context(), c, list, "a0"); silent != tc.silent || (err != nil) != tc.unknown {
+		if silent, err := isSilentAsPeer(t.Context(), c, list, "a0"); silent != tc.silent || (err != nil) != tc.unknown {
 			t.Errorf("%s: got silent %t and error %v, want silent %t and an error: %t", name, silent, err, tc.silent, tc.unknown)
 		}
 	}

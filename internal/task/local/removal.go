@@ -15,8 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// silence is how long the leader must have received nothing from a member. That is 30 heartbeats by default, and 6 with k3s.
-const silence = 3 * time.Second
+// silencePeriod is how long the leader must have received nothing from a member. That is 30 heartbeats by default, and 6 with k3s.
+const silencePeriod = 3 * time.Second
 
 // Removal has the settings and the state of a task that removes a member.
 type Removal struct {
@@ -63,7 +63,7 @@ func (r remover) Facts(ctx context.Context, t *v1alpha1.EtcdMemberTask) (removal
 		received, err := r.receivedBy(ctx, c, leader, id)
 		if err != nil { // k3s and RKE2 set --listen-client-http-urls, so the metrics are readable only on the leader's machine.
 			f.ByPeerURL = true
-			if f.Silent, f.Unheard = silentAsPeer(ctx, c, leader.Live.Value.List, id); f.Unheard != nil {
+			if f.Silent, f.Unheard = isSilentAsPeer(ctx, c, leader.Live.Value.List, id); f.Unheard != nil {
 				f.Unheard = fmt.Errorf("%w. In addition, %w", err, f.Unheard)
 			}
 			return f, nil
@@ -76,7 +76,7 @@ func (r remover) Facts(ctx context.Context, t *v1alpha1.EtcdMemberTask) (removal
 		select {
 		case <-ctx.Done():
 			return removal.Facts{}, ctx.Err()
-		case <-time.After(silence):
+		case <-time.After(silencePeriod):
 		}
 	}
 }

@@ -76,7 +76,7 @@ func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.Tas
 	if p.End.Kind == string(roll.Refuse) || p.Nothing() {
 		return
 	}
-	if o := r.obstacle(ctx, c, p.End); o.Reason != "" {
+	if o := r.failedPrecondition(ctx, c, p.End); o.Reason != "" {
 		p.Steps, p.Notes = p.Steps[:0], nil
 		p.End = document.PlanEnd{Kind: string(roll.Refuse), Rule: 13, Reason: o.Reason, Message: o.Message}
 		return
@@ -98,8 +98,8 @@ func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.Tas
 	}
 }
 
-// obstacle returns a failed precondition that waiting would not fix. It returns the zero value if there is none.
-func (r *Runner) obstacle(ctx context.Context, c *model.Cluster, end document.PlanEnd) roll.Obstacle {
+// failedPrecondition returns a failed precondition that waiting would not fix. It returns the zero value if there is none.
+func (r *Runner) failedPrecondition(ctx context.Context, c *model.Cluster, end document.PlanEnd) roll.Obstacle {
 	if end.Reason == v1alpha1.TaskReasonQuotaNotKnown {
 		return roll.Obstacle{Reason: end.Reason, Message: end.Message + ". Use --quota to specify the value of etcd's --quota-backend-bytes, which is 2Gi by default"}
 	}
@@ -140,7 +140,7 @@ func (r *Runner) Run(ctx context.Context, t *v1alpha1.EtcdMemberTask, progress f
 	defer stop(nil)
 	t = t.DeepCopy()
 	t.Name, t.UID, t.CreationTimestamp = t.GenerateName+nameSuffix, uuid.NewUUID(), metav1.NewTime(r.Now())
-	store := &memory{task: t, progress: progress, clusterLock: r.newLock(t, stop)}
+	store := &memoryStore{task: t, progress: progress, clusterLock: r.newLock(t, stop)}
 	o := executor.Local{Store: store, Now: r.Now, Connect: r.Connect, Observe: r.observe}
 	if r.Removal != nil {
 		o.Removal = remover{r, r.Removal}

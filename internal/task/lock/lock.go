@@ -71,7 +71,7 @@ func (l *Locker) Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Task, e
 		lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, Labels: map[string]string{
 			v1alpha1.LabelPartOf: t.Spec.ClusterRef.Name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelComponent: v1alpha1.ComponentTaskLock,
 		}}}
-		l.own(lease, t)
+		l.setHolder(lease, t)
 		err = l.Objects.SaveLease(ctx, lease)
 		if apierrors.IsAlreadyExists(err) {
 			return nil, ErrBusy // Another executor was faster. The next pass finds the holder.
@@ -83,16 +83,16 @@ func (l *Locker) Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Task, e
 	}
 	name, uid, _ := strings.Cut(lease.Annotations[v1alpha1.AnnotationTask], "/")
 	ours := uid == string(t.UID)
-	if holder := ptr.Deref(lease.Spec.HolderIdentity, ""); holder != "" && holder != l.Identity && !l.expired(key, lease) {
+	if holder := ptr.Deref(lease.Spec.HolderIdentity, ""); holder != "" && holder != l.Identity && !l.isExpired(key, lease) {
 		if !ours && name != "" {
-			if other, err := l.unfinished(ctx, t.Namespace, name, uid); err != nil || other != nil {
+			if other, err := l.unfinishedTask(ctx, t.Namespace, name, uid); err != nil || other != nil {
 				return other, err
 			}
 		}
 		return nil, ErrBusy
 	}
 	if !ours && name != "" {
-		if other, err := l.unfinished(ctx, t.Namespace, name, uid); err != nil || other != nil {
+		if other, err := l.unfinishedTask(ctx, t.Namespace, name, uid); err != nil || other != nil {
 			return other, err
 		}
 	}
@@ -103,7 +103,7 @@ func (l *Locker) Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Task, e
 			return nil, nil
 		}
 	}
-	l.own(lease, t)
+	l.setHolder(lease, t)
 	err = l.Objects.SaveLease(ctx, lease)
 	if apierrors.IsConflict(err) {
 		return nil, ErrBusy
@@ -118,7 +118,7 @@ func lockError(key types.NamespacedName, err error) error {
 	return fmt.Errorf("taking Lease %s/%s, the lock that lets one task at a time work on the cluster: %w", key.Namespace, key.Name, err)
 }
 
-func (l *Locker) own(lease *coordinationv1.Lease, t *v1alpha1.EtcdMemberTask) {
+func (l *Locker) setHolder(lease *coordinationv1.Lease, t *v1alpha1.EtcdMemberTask) {
 	if lease.Annotations == nil {
 		lease.Annotations = map[string]string{}
 	}
@@ -132,8 +132,8 @@ func (l *Locker) own(lease *coordinationv1.Lease, t *v1alpha1.EtcdMemberTask) {
 	}
 }
 
-// expired reports whether the lock has not changed for Duration, by our clock.
-func (l *Locker) expired(key types.NamespacedName, lease *coordinationv1.Lease) bool {
+// isExpired reports whether the lock has not changed for Duration, by our clock.
+func (l *Locker) isExpired(key types.NamespacedName, lease *coordinationv1.Lease) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.foreign == nil {
@@ -147,9 +147,9 @@ func (l *Locker) expired(key types.NamespacedName, lease *coordinationv1.Lease) 
 	return time.Since(seen.at) > Duration
 }
 
-// unfinished returns the task with the given name and UID, or nil if that task is gone or finished. It returns ErrBusy while a finished
+// unfinishedTask returns the task with the given name and UID, or nil if that task is gone or finished. It returns ErrBusy while a finished
 // task is still removing finalizers, because the finalizers on the EtcdMembers would be mistaken for the next task's.
-func (l *Locker) unfinished(ctx context.Context, namespace, name, uid string) (*Task, error) {
+func (l *Locker) unfinishedTask(ctx context.Context, namespace, name, uid string) (*Task, error) {
 	t, err := l.Objects.Task(ctx, namespace, name)
 	if err != nil {
 		return nil, err

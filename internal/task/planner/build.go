@@ -125,8 +125,8 @@ func refuseHibernated(c *model.Cluster) error {
 	return failure.Refusef("%s in namespace %s is hibernated (spec.replicas is 0) and has no members", c.Key.Argument(), c.Key.Namespace)
 }
 
-// existing returns the members that have an EtcdMember, even if the cluster is scaled to zero.
-func existing(c *model.Cluster) []v1alpha1.TaskMember {
+// existingMembers returns the members that have an EtcdMember, even if the cluster is scaled to zero.
+func existingMembers(c *model.Cluster) []v1alpha1.TaskMember {
 	var members []v1alpha1.TaskMember
 	for _, m := range c.Members {
 		if m.UID != "" {
@@ -139,7 +139,7 @@ func existing(c *model.Cluster) []v1alpha1.TaskMember {
 // RestoredMembers returns the members for the spec of a restore. These are all members of the cluster, even if the cluster is scaled to
 // zero. Some members may be Pending.
 func RestoredMembers(c *model.Cluster) ([]v1alpha1.TaskMember, error) {
-	members := existing(withPending(c))
+	members := existingMembers(withPending(c))
 	if c.Wanted.Or(-1) == 0 {
 		return stoppedMembers(c, members)
 	}

@@ -9,10 +9,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// controllerObstacle returns a failed precondition if the EtcdMembers show that the controller cannot access a quorum of the members. A
+// checkControllerAccess returns a failed precondition if the EtcdMembers show that the controller cannot access a quorum of the members. A
 // plan would otherwise miss this problem, because the plan queries the members with the user's permissions and network. Members with an
 // agent are not counted, because the controller does not publish their status.
-func controllerObstacle(c *model.Cluster, now time.Time) (o roll.Obstacle) {
+func checkControllerAccess(c *model.Cluster, now time.Time) (o roll.Obstacle) {
 	blocked := 0
 	for i := range c.Members {
 		m := &c.Members[i]

@@ -52,7 +52,7 @@ func (p Planner) Replan(ctx context.Context, c *model.Cluster, saved document.Ta
 	}
 	t := saved.Task.DeepCopy()
 	t.Status = v1alpha1.EtcdMemberTaskStatus{}
-	identify(c)
+	useIDsAsUIDs(c)
 	uids := map[string]string{}
 	for _, m := range c.Members {
 		uids[m.Name] = m.UID

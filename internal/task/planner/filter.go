@@ -37,7 +37,7 @@ func (p Planner) filter(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdM
 		due := f.MinimumSize == nil || !m.DBSize.Known() || m.DBSize.Value >= f.MinimumSize.Value()
 		if f.CreatedBefore != nil || f.OtherProvisioner {
 			var err error
-			if due, err = outdated(m, f, classes); err != nil {
+			if due, err = hasOutdatedVolume(m, f, classes); err != nil {
 				return nil, fmt.Errorf("can't tell whether the volumes of %s in namespace %s are out of date: %w", m.Name, c.Key.Namespace, err)
 			}
 		}
@@ -48,9 +48,9 @@ func (p Planner) filter(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdM
 	return selected, nil
 }
 
-// outdated reports whether the filter selects any volume of a member. The age of the PVC is used, because a statically provisioned volume
+// hasOutdatedVolume reports whether the filter selects any volume of a member. The age of the PVC is used, because a statically provisioned volume
 // can be older than the PVC.
-func outdated(m *model.Member, f document.MemberFilter, classes model.Fact[map[string]model.StorageClass]) (bool, error) {
+func hasOutdatedVolume(m *model.Member, f document.MemberFilter, classes model.Fact[map[string]model.StorageClass]) (bool, error) {
 	if !m.Claim.Known() {
 		return false, errors.New("the member's PVC is missing or cannot be read")
 	}

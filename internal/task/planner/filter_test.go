@@ -32,7 +32,7 @@ func TestOutdated(t *testing.T) {
 		// The second claim of a member counts as the first does.
 		m := &model.Member{Claim: model.Known(fresh, model.SourceClaim, now), OtherClaims: []model.Claim{fresh}}
 		c.change(&m.OtherClaims[0])
-		if is, err := outdated(m, c.filter, classes); fmt.Sprint(is, " ", err) != c.want {
+		if is, err := hasOutdatedVolume(m, c.filter, classes); fmt.Sprint(is, " ", err) != c.want {
 			t.Errorf("%+v: %t %v, want %s", m.OtherClaims[0], is, err, c.want)
 		}
 	}

@@ -87,7 +87,7 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	controllerAsks := v.Task.Type != roll.Archive && !p.Local
 	var lacks roll.Obstacle
 	if controllerAsks && (end.Kind == roll.Wait || (end.Kind == roll.Done && len(steps) > 0)) {
-		lacks = controllerObstacle(c, now)
+		lacks = checkControllerAccess(c, now)
 	}
 	if lacks.Reason != "" && p.Predict {
 		steps, end = nil, roll.Decision{Kind: roll.Refuse, Rule: safety.RuleTryFirst, Reason: lacks.Reason, Message: lacks.Message}

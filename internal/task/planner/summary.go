@@ -63,8 +63,8 @@ func (s *summary) has(steps ...roll.Name) bool {
 	return slices.ContainsFunc(s.plan.Steps, func(step document.PlannedStep) bool { return slices.Contains(steps, roll.Name(step.Name)) })
 }
 
-// now lists the distinct current values among the members that the plan changes.
-func (s *summary) now(value func(*model.Member) string) string {
+// currentValues lists the distinct current values among the members that the plan changes.
+func (s *summary) currentValues(value func(*model.Member) string) string {
 	var values []string
 	for _, name := range s.members() {
 		if m := s.cluster.Member(name); m != nil {
@@ -89,7 +89,7 @@ func (s *summary) change() string {
 	case config.RollVolumes != nil:
 		return s.volumeChange(config.RollVolumes)
 	case config.Upgrade != nil:
-		return fromTo("etcd", s.now(func(m *model.Member) string { return m.Version.Or("unknown") }), cmp.Or(s.view.Task.Image.Version, "unknown")) +
+		return fromTo("etcd", s.currentValues(func(m *model.Member) string { return m.Version.Or("unknown") }), cmp.Or(s.view.Task.Image.Version, "unknown")) +
 			", with image " + config.Upgrade.Image
 	case config.RollPods != nil:
 		return "the pods get the StatefulSet's newest template"
@@ -117,10 +117,10 @@ func (s *summary) volumeChange(r *v1alpha1.RollVolumes) string {
 	} else if s.view.Storage.Size > 0 {
 		wanted = size(s.view.Storage.Size)
 	}
-	text := fromTo("class", s.now(func(m *model.Member) string { return m.Claim.Value.StorageClass }), cmp.Or(r.StorageClassName, s.cluster.ClaimIntent.StorageClass)) +
-		", " + fromTo("size", s.now(func(m *model.Member) string { return size(m.Claim.Value.Requested) }), wanted)
+	text := fromTo("class", s.currentValues(func(m *model.Member) string { return m.Claim.Value.StorageClass }), cmp.Or(r.StorageClassName, s.cluster.ClaimIntent.StorageClass)) +
+		", " + fromTo("size", s.currentValues(func(m *model.Member) string { return size(m.Claim.Value.Requested) }), wanted)
 	if r.VolumeAttributesClassName != "" {
-		text += ", " + fromTo("attributes class", s.now(func(m *model.Member) string { return m.Claim.Value.AttributesClass }), r.VolumeAttributesClassName)
+		text += ", " + fromTo("attributes class", s.currentValues(func(m *model.Member) string { return m.Claim.Value.AttributesClass }), r.VolumeAttributesClassName)
 	}
 	return text
 }

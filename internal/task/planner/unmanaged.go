@@ -16,7 +16,7 @@ func buildUnmanaged(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, erro
 	if !r.Selector.Empty() {
 		return nil, fmt.Errorf("%s has no EtcdMembers that -l could select. Specify the members by name", c.Key.Argument())
 	}
-	identify(c)
+	useIDsAsUIDs(c)
 	var members []v1alpha1.TaskMember
 	var names []string
 	for _, m := range c.Members {
@@ -33,9 +33,9 @@ func buildUnmanaged(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, erro
 	return r.newTask(c, members)
 }
 
-// identify uses etcd's member IDs as the UIDs of members that cannot have EtcdMembers, so that a saved plan cannot be applied to another
+// useIDsAsUIDs uses etcd's member IDs as the UIDs of members that cannot have EtcdMembers, so that a saved plan cannot be applied to another
 // cluster.
-func identify(c *model.Cluster) {
+func useIDsAsUIDs(c *model.Cluster) {
 	if c.Unmanaged == "" {
 		return
 	}

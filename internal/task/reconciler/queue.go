@@ -29,28 +29,28 @@ type queue struct {
 	now  func() time.Time
 
 	mu sync.Mutex
-	// ours has the tasks to which this process has given a slot. The cache may not show that yet.
-	ours map[types.NamespacedName]bool
+	// reservedSlots has the tasks to which this process has given a slot. The cache may not show that yet.
+	reservedSlots map[types.NamespacedName]bool
 	// started has the tasks that use a slot according to the cache. line has the position of each queued task. seen is when both were
 	// computed.
-	started map[types.NamespacedName]bool
-	line    map[types.NamespacedName]int
-	seen    time.Time
+	started   map[types.NamespacedName]bool
+	positions map[types.NamespacedName]int
+	seen      time.Time
 }
 
 func newQueue(limit int, cache client.Reader) executor.Queue {
 	if limit == 0 {
 		return nil
 	}
-	return &queue{limit: limit, now: time.Now, ours: map[types.NamespacedName]bool{}, list: func(ctx context.Context) ([]v1alpha1.EtcdMemberTask, error) {
+	return &queue{limit: limit, now: time.Now, reservedSlots: map[types.NamespacedName]bool{}, list: func(ctx context.Context) ([]v1alpha1.EtcdMemberTask, error) {
 		tasks := &v1alpha1.EtcdMemberTaskList{}
 		err := cache.List(ctx, tasks, client.UnsafeDisableDeepCopy)
 		return tasks.Items, err
 	}}
 }
 
-// disrupts reports whether a task currently uses a slot.
-func disrupts(t *v1alpha1.EtcdMemberTask) bool {
+// isDisrupting reports whether a task currently uses a slot.
+func isDisrupting(t *v1alpha1.EtcdMemberTask) bool {
 	typ, _ := task.TypeOf(t.Spec.Config)
 	onlyReads := t.Spec.Config.Restore != nil && ptr.Deref(t.Spec.Config.Restore.VerifyOnly, false)
 	return typ.Has(task.Maintains|task.Repairs) && !onlyReads && t.Status.StartedAt != nil && !t.Status.Phase.Finished()
@@ -64,11 +64,11 @@ func (q *queue) refresh(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("listing EtcdMemberTasks, to count the clusters under disruption: %w", err)
 	}
-	q.started, q.line, q.seen = map[types.NamespacedName]bool{}, map[types.NamespacedName]int{}, q.now()
+	q.started, q.positions, q.seen = map[types.NamespacedName]bool{}, map[types.NamespacedName]int{}, q.now()
 	var queued []v1alpha1.EtcdMemberTask
 	for i := range tasks {
 		switch t := &tasks[i]; {
-		case disrupts(t):
+		case isDisrupting(t):
 			q.started[client.ObjectKeyFromObject(t)] = true
 		case task.Queued(t) && task.Attended(t) && t.DeletionTimestamp == nil:
 			queued = append(queued, *t)
@@ -77,24 +77,24 @@ func (q *queue) refresh(ctx context.Context) error {
 	slices.SortFunc(queued, func(a, b v1alpha1.EtcdMemberTask) int { return strings.Compare(a.Namespace, b.Namespace) }) // The cache is unordered.
 	task.Sort(queued)
 	for i := range queued {
-		q.line[client.ObjectKeyFromObject(&queued[i])] = i
+		q.positions[client.ObjectKeyFromObject(&queued[i])] = i
 	}
 	return nil
 }
 
-// hasRoom reports whether a slot is left for a task, after counting the tasks that are ahead in the queue.
-func (q *queue) hasRoom(key types.NamespacedName) bool {
-	before, inLine := q.line[key]
+// hasFreeSlot reports whether a slot is left for a task, after counting the tasks that are ahead in the queue.
+func (q *queue) hasFreeSlot(key types.NamespacedName) bool {
+	before, inLine := q.positions[key]
 	if !inLine {
-		before = len(q.line)
+		before = len(q.positions)
 	}
 	taken := len(q.started)
-	for other := range q.ours {
-		if at, queued := q.line[other]; !q.started[other] && (!queued || at > before) {
+	for other := range q.reservedSlots {
+		if at, queued := q.positions[other]; !q.started[other] && (!queued || at > before) {
 			taken++
 		}
 	}
-	return q.ours[key] || taken+before < q.limit
+	return q.reservedSlots[key] || taken+before < q.limit
 }
 
 // Keeps reports whether a task is queued and must keep waiting. It sends no request.
@@ -102,8 +102,8 @@ func (q *queue) Keeps(ctx context.Context, key types.NamespacedName) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	err := q.refresh(ctx)
-	_, queued := q.line[key]
-	return err == nil && queued && !q.hasRoom(key)
+	_, queued := q.positions[key]
+	return err == nil && queued && !q.hasFreeSlot(key)
 }
 
 // Admits reports whether a task may start in this pass. If so, a slot is reserved until Settle is called.
@@ -114,10 +114,10 @@ func (q *queue) Admits(ctx context.Context, t *v1alpha1.EtcdMemberTask) (bool, e
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	key := client.ObjectKeyFromObject(t)
-	if err := q.refresh(ctx); err != nil || !q.hasRoom(key) {
+	if err := q.refresh(ctx); err != nil || !q.hasFreeSlot(key) {
 		return false, err
 	}
-	q.ours[key] = true
+	q.reservedSlots[key] = true
 	return true, nil
 }
 
@@ -126,10 +126,10 @@ func (q *queue) Admits(ctx context.Context, t *v1alpha1.EtcdMemberTask) (bool, e
 func (q *queue) Settle(key types.NamespacedName, t *v1alpha1.EtcdMemberTask) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if t != nil && disrupts(t) {
-		q.ours[key] = true
+	if t != nil && isDisrupting(t) {
+		q.reservedSlots[key] = true
 	} else {
-		delete(q.ours, key)
+		delete(q.reservedSlots, key)
 	}
 }
 

@@ -25,7 +25,7 @@ func TestQueueLimit(t *testing.T) {
 		}
 		var cache []v1alpha1.EtcdMemberTask
 		q := &queue{
-			limit: 1 + random.IntN(4), ours: map[types.NamespacedName]bool{}, now: func() time.Time { return now },
+			limit: 1 + random.IntN(4), reservedSlots: map[types.NamespacedName]bool{}, now: func() time.Time { return now },
 			list: func(context.Context) ([]v1alpha1.EtcdMemberTask, error) { return cache, nil },
 		}
 		running, ended := 0, 0

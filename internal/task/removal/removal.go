@@ -63,8 +63,8 @@ func NewTask(c *model.Cluster, nameOrID string) (*v1alpha1.EtcdMemberTask, error
 	}
 	// An earlier run may have removed the member. But a mistyped argument must not count as already removed while the intended member is
 	// still listed.
-	removedID := notID == nil && len(nameOrID) >= shortestID && !slices.ContainsFunc(memberList(c), func(e model.Listed) bool { return resembles(e.ID, hex) })
-	removedName := nameOrID != "" && len(all) > 0 && allAnswer(c)
+	removedID := notID == nil && len(nameOrID) >= shortestID && !slices.ContainsFunc(memberList(c), func(e model.Listed) bool { return isSimilarID(e.ID, hex) })
+	removedName := nameOrID != "" && len(all) > 0 && areAllResponding(c)
 	switch {
 	case len(found) == 0 && removedID:
 		found = append(found, v1alpha1.TaskMember{Name: hex, UID: v1alpha1.UID(hex)})
@@ -89,9 +89,9 @@ const (
 	noID = "0000000000000000"
 )
 
-// resembles reports whether two IDs share a run of digits, which is very unlikely for random IDs. An ID with one typo always keeps such a
+// isSimilarID reports whether two IDs share a run of digits, which is very unlikely for random IDs. An ID with one typo always keeps such a
 // run.
-func resembles(a, b string) bool {
+func isSimilarID(a, b string) bool {
 	const run = shortestID / 2
 	for i := 0; i+run <= len(a); i++ {
 		if strings.Contains(b, a[i:i+run]) {
@@ -101,8 +101,8 @@ func resembles(a, b string) bool {
 	return false
 }
 
-// allAnswer reports whether every listed member responds.
-func allAnswer(c *model.Cluster) bool {
+// areAllResponding reports whether every listed member responds.
+func areAllResponding(c *model.Cluster) bool {
 	for _, e := range memberList(c) {
 		if !slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.ID.Value == e.ID && m.ID.Source == model.SourceLive }) {
 			return false
@@ -139,7 +139,7 @@ func Decide(t *v1alpha1.EtcdMemberTask, f Facts) roll.Decision {
 	case !listed:
 		return done("%s is removed, and %d of %d voters are healthy. The snapshot was saved to %s", name, f.healthyWithout(id), list.Voters, f.Snapshot)
 	}
-	if d := f.objection(name, id); d.Kind != "" {
+	if d := f.checkPreconditions(name, id); d.Kind != "" {
 		return d
 	}
 	if !f.Saved {
@@ -150,8 +150,8 @@ func Decide(t *v1alpha1.EtcdMemberTask, f Facts) roll.Decision {
 
 const bringBack = "Bring the other members back first, as 'doctor' describes"
 
-// objection checks the preconditions for removing a listed member. It returns a refusal, or the zero value if all preconditions are met.
-func (f Facts) objection(name, id string) roll.Decision {
+// checkPreconditions checks the preconditions for removing a listed member. It returns a refusal, or the zero value if all preconditions are met.
+func (f Facts) checkPreconditions(name, id string) roll.Decision {
 	v, healthy := &f.View, f.healthyWithout(id)
 	var m roll.Member
 	if i := slices.IndexFunc(v.Members, func(m roll.Member) bool { return m.ID == id }); i >= 0 {

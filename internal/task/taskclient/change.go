@@ -29,7 +29,7 @@ func (e *EndedError) Error() string {
 func (c Client) SetDesired(ctx context.Context, t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) (*v1alpha1.EtcdMemberTask, error) {
 	return c.patchSpec(ctx, t, specPatch{
 		fields: fmt.Sprintf(`"desired":%q`, desired), field: "desired", value: string(desired),
-		needed: func(t *v1alpha1.EtcdMemberTask) (bool, error) { return desiredNeeded(t, desired) },
+		needed: func(t *v1alpha1.EtcdMemberTask) (bool, error) { return needsDesired(t, desired) },
 		set:    func(t *v1alpha1.EtcdMemberTask) { t.Spec.Desired = desired },
 	})
 }
@@ -39,20 +39,20 @@ func (c Client) Force(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha
 	t, err := c.patchSpec(ctx, t, specPatch{
 		fields: `"desired":"Aborted","force":true`, field: "force", value: "true",
 		needed: func(t *v1alpha1.EtcdMemberTask) (bool, error) {
-			_, err := desiredNeeded(t, v1alpha1.DesiredAborted)
-			return !t.Status.Phase.Finished() && !forced(t), err
+			_, err := needsDesired(t, v1alpha1.DesiredAborted)
+			return !t.Status.Phase.Finished() && !isForced(t), err
 		},
 		set: func(t *v1alpha1.EtcdMemberTask) { t.Spec.Desired, t.Spec.Force = v1alpha1.DesiredAborted, new(true) },
 	})
-	if err == nil && !t.Status.Phase.Finished() && !forced(t) {
+	if err == nil && !t.Status.Phase.Finished() && !isForced(t) {
 		return nil, fmt.Errorf("task/%s in namespace %s is being aborted, but the installed version does not support --force. Run '%s', and then repeat this command", t.Name, t.Namespace, advice.Plugin("install"))
 	}
 	return t, err
 }
 
-func forced(t *v1alpha1.EtcdMemberTask) bool { return ptr.Deref(t.Spec.Force, false) }
+func isForced(t *v1alpha1.EtcdMemberTask) bool { return ptr.Deref(t.Spec.Force, false) }
 
-func desiredNeeded(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) (bool, error) {
+func needsDesired(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) (bool, error) {
 	switch {
 	case t.Status.Phase == v1alpha1.TaskAborted && desired == v1alpha1.DesiredAborted:
 		return false, nil
@@ -68,11 +68,11 @@ func desiredNeeded(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) (bo
 func (c Client) Finish(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
 	return c.patchSpec(ctx, t, specPatch{
 		fields: `"finish":true`, field: "finish", value: "true",
-		needed: finishNeeded, set: func(t *v1alpha1.EtcdMemberTask) { t.Spec.Finish = new(true) },
+		needed: needsFinish, set: func(t *v1alpha1.EtcdMemberTask) { t.Spec.Finish = new(true) },
 	})
 }
 
-func finishNeeded(t *v1alpha1.EtcdMemberTask) (bool, error) {
+func needsFinish(t *v1alpha1.EtcdMemberTask) (bool, error) {
 	typ, _ := task.TypeOf(t.Spec.Config)
 	switch {
 	case !typ.Has(task.NeedsFinish):
@@ -141,7 +141,7 @@ func WhatNext(t *v1alpha1.EtcdMemberTask, desired v1alpha1.TaskDesired) string {
 	switch member, set := pastPointOfNoReturn(t); {
 	case t.Status.StartedAt == nil && desired == v1alpha1.DesiredAborted:
 		return name + " has not started, and ends as soon as a controller reads the request"
-	case forced(t):
+	case isForced(t):
 		return name + " cleans up as far as possible without waiting for the members, and then ends"
 	case t.Status.Restore != nil && len(t.Status.Members) > 0 && len(t.Status.Members[0].Claims) > 0:
 		return name + " has begun to replace the volumes, and therefore completes the restore" + orForce

@@ -34,7 +34,7 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	if ahead, behind := c.Diverged(); ahead != nil && name == "" {
 		return nil, fmt.Errorf("%s and %s serve different data, so it is unclear whose data to save. Specify one member with --member. See '%s'", ahead.Name, behind.Name, see)
 	}
-	all = slices.DeleteFunc(all, func(m *model.Member) bool { return name == "" && corrupt(c, m) })
+	all = slices.DeleteFunc(all, func(m *model.Member) bool { return name == "" && hasCorruptAlarm(c, m) })
 	if len(all) == 0 {
 		return nil, fmt.Errorf("alarm CORRUPT is raised for all members that respond, or the alarm names no member. "+
 			"To save a member's data anyway, specify that member with --member. See '%s'",
@@ -57,9 +57,9 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	}), nil
 }
 
-// corrupt reports whether any member has raised a CORRUPT alarm for m, or without a member ID. An alarm has no ID if etcd could not
+// hasCorruptAlarm reports whether any member has raised a CORRUPT alarm for m, or without a member ID. An alarm has no ID if etcd could not
 // determine which member is corrupt.
-func corrupt(c *model.Cluster, m *model.Member) bool {
+func hasCorruptAlarm(c *model.Cluster, m *model.Member) bool {
 	return slices.ContainsFunc(c.Members, func(other model.Member) bool {
 		return slices.ContainsFunc(other.Live.Value.Alarms, func(a model.Alarm) bool {
 			return a.Type == etcd.AlarmCorrupt && (a.MemberID == m.ID.Value || a.MemberID == "")

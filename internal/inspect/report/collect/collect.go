@@ -17,8 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
 
-// readWithin is the timeout for reading additional objects, and separately for reading logs.
-const readWithin = time.Minute
+// readTimeout is the timeout for reading additional objects, and separately for reading logs.
+const readTimeout = time.Minute
 
 // Input holds the clusters that were read, and the means to read more about them.
 type Input struct {
@@ -41,9 +41,9 @@ type collector struct {
 	redact *report.Redactor
 	files  []report.File
 	gaps   []string
-	// beyond lists what could not be read outside the clusters' namespaces. These entries are not gaps, so that a user with access to one
+	// missingElsewhere lists what could not be read outside the clusters' namespaces. These entries are not gaps, so that a user with access to one
 	// namespace can get a complete report.
-	beyond []string
+	missingElsewhere []string
 }
 
 // Files returns the redacted files of a report, and a list of what is missing. If ctx ends, everything not yet read is reported as a gap.

@@ -26,7 +26,7 @@ const (
 // addLogs adds the log tail of every container in the pods of members and controllers. For a restarted container, the previous log is added
 // too.
 func (o *collector) addLogs(ctx context.Context, clusters []model.Cluster) {
-	ctx, cancel := context.WithTimeoutCause(ctx, readWithin, fmt.Errorf("all logs together took more than %s", readWithin))
+	ctx, cancel := context.WithTimeoutCause(ctx, readTimeout, fmt.Errorf("all logs together took more than %s", readTimeout))
 	defer cancel()
 	var mu sync.Mutex
 	var g errgroup.Group
@@ -100,10 +100,10 @@ func (o *collector) logs() []source.LogOf {
 				container, _ := c.(map[string]any)
 				name, _ := container["name"].(string)
 				of := source.LogOf{Namespace: id.namespace, Pod: id.name, Container: name}
-				if has(container, "state", "running") || has(container, "state", "terminated") {
+				if hasState(container, "state", "running") || hasState(container, "state", "terminated") {
 					all = append(all, of)
 				}
-				if of.Previous = true; has(container, "lastState", "terminated") {
+				if of.Previous = true; hasState(container, "lastState", "terminated") {
 					all = append(all, of)
 				}
 			}
@@ -112,7 +112,7 @@ func (o *collector) logs() []source.LogOf {
 	return all
 }
 
-func has(container map[string]any, field, state string) bool {
+func hasState(container map[string]any, field, state string) bool {
 	states, _ := container[field].(map[string]any)
 	return states[state] != nil
 }

@@ -73,8 +73,8 @@ func (r *Objects) of(clusters []model.Cluster) []objectID {
 				ours = append(ours, id)
 			}
 		default:
-			ofNode := (id.namespace == "kube-node-lease" && names[""][id.name]) || mentions(object["involvedObject"], names[""])
-			if known[id.name] || ofNode || mentions(object, known) {
+			ofNode := (id.namespace == "kube-node-lease" && names[""][id.name]) || containsName(object["involvedObject"], names[""])
+			if known[id.name] || ofNode || containsName(object, known) {
 				ours = append(ours, id)
 			}
 		}
@@ -120,16 +120,16 @@ func isController(pod map[string]any) bool {
 	return name == "etcdmember-controller" || name == "etcd-druid"
 }
 
-// mentions reports whether an object has one of the names in a field, such as an event about a pod.
-func mentions(v any, names map[string]bool) bool {
+// containsName reports whether an object has one of the names in a field, such as an event about a pod.
+func containsName(v any, names map[string]bool) bool {
 	switch v := v.(type) {
 	case string:
 		return names[v]
 	case []any:
-		return slices.ContainsFunc(v, func(item any) bool { return mentions(item, names) })
+		return slices.ContainsFunc(v, func(item any) bool { return containsName(item, names) })
 	case map[string]any:
 		for _, item := range v {
-			if mentions(item, names) {
+			if containsName(item, names) {
 				return true
 			}
 		}
@@ -139,7 +139,7 @@ func mentions(v any, names map[string]bool) bool {
 
 // readMore reads additional objects that help to diagnose the clusters, and returns the Kubernetes version.
 func (o *collector) readMore(ctx context.Context, clusters []model.Cluster) (kubernetes string) {
-	ctx, cancel := context.WithTimeout(ctx, readWithin)
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	namespaces := map[string]bool{}
 	for i := range clusters {
@@ -151,7 +151,7 @@ func (o *collector) readMore(ctx context.Context, clusters []model.Cluster) (kub
 		}
 	}
 	if err := o.Server.KeepPods(ctx, operatorPods); apierrors.IsForbidden(err) {
-		o.beyond = append(o.beyond, "the pods and logs of the controller and of etcd-druid, which you may not list")
+		o.missingElsewhere = append(o.missingElsewhere, "the pods and logs of the controller and of etcd-druid, which you may not list")
 	} else if err != nil {
 		o.gaps = append(o.gaps, fmt.Sprintf("the controller: %v", err))
 	}

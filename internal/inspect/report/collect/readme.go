@@ -56,7 +56,7 @@ func (o *collector) readme(facts report.Facts, kubernetes string) []byte {
 	var out bytes.Buffer
 	_ = readme.Execute(&out, map[string]any{ // writing to a buffer cannot fail
 		"At": facts.At.UTC().Format(time.RFC3339), "Command": strings.Join(words, " "), "Plugin": facts.Version,
-		"Kubernetes": cmp.Or(kubernetes, "unknown"), "Files": files, "Gaps": append(o.beyond, o.gaps...),
+		"Kubernetes": cmp.Or(kubernetes, "unknown"), "Files": files, "Gaps": append(o.missingElsewhere, o.gaps...),
 	})
 	return out.Bytes()
 }

@@ -39,11 +39,11 @@ func (spec *ClusterSpec) HasMembers() bool {
 	return spec != nil && (spec.Replicas > 0 || spec.Key.Kind == model.KindEtcd)
 }
 
-// errNotUnderstood means that a workload has an invalid spec. Retrying does not help until the spec changes.
-var errNotUnderstood = errors.New("the spec is invalid")
+// errInvalidSpec means that a workload has an invalid spec. Retrying does not help until the spec changes.
+var errInvalidSpec = errors.New("the spec is invalid")
 
 // ReadSpec reads the Etcd or the StatefulSet of a cluster. The result is nil if the object does not exist, or if an Etcd owns the
-// StatefulSet. A partial result can accompany errNotUnderstood. If the kind Etcd is not installed, the error satisfies IsNoKind.
+// StatefulSet. A partial result can accompany errInvalidSpec. If the kind Etcd is not installed, the error satisfies IsNoKind.
 func ReadSpec(ctx context.Context, c client.Reader, key model.Key) (*ClusterSpec, error) {
 	name := types.NamespacedName{Namespace: key.Namespace, Name: key.Name}
 	var spec *ClusterSpec
@@ -56,7 +56,7 @@ func ReadSpec(ctx context.Context, c client.Reader, key model.Key) (*ClusterSpec
 		cluster, err := adopt.FromEtcd(etcd)
 		spec = &ClusterSpec{Cluster: cluster, Object: etcd, Kept: !cluster.ExternallyManaged()}
 		if err != nil {
-			return spec, fmt.Errorf("%s in namespace %s: %w: %w", key.Resource(), key.Namespace, errNotUnderstood, err)
+			return spec, fmt.Errorf("%s in namespace %s: %w: %w", key.Resource(), key.Namespace, errInvalidSpec, err)
 		}
 	case model.KindStatefulSet:
 		set := &appsv1.StatefulSet{}
@@ -68,10 +68,10 @@ func ReadSpec(ctx context.Context, c client.Reader, key model.Key) (*ClusterSpec
 		}
 		spec = &ClusterSpec{Cluster: adopt.FromStatefulSet(set), Object: set, Kept: set.Labels[v1alpha1.LabelCluster] == v1alpha1.LabelClusterTrue}
 	default:
-		return nil, fmt.Errorf("%w: there are no clusters of kind %q", errNotUnderstood, key.Kind)
+		return nil, fmt.Errorf("%w: there are no clusters of kind %q", errInvalidSpec, key.Kind)
 	}
 	if spec.Replicas < 0 || spec.Replicas > model.MaxReplicas {
-		return spec, fmt.Errorf("%s in namespace %s: %w: %d replicas are requested, but at most %d are supported", key.Resource(), key.Namespace, errNotUnderstood, spec.Replicas, model.MaxReplicas)
+		return spec, fmt.Errorf("%s in namespace %s: %w: %d replicas are requested, but at most %d are supported", key.Resource(), key.Namespace, errInvalidSpec, spec.Replicas, model.MaxReplicas)
 	}
 	return spec, nil
 }
@@ -92,8 +92,8 @@ func sortMembers(ms []v1alpha1.EtcdMember) {
 	slices.SortStableFunc(ms, func(a, b v1alpha1.EtcdMember) int { return model.CompareNatural(a.Name, b.Name) })
 }
 
-// votes reports whether the published status shows that the member is a voter.
-func votes(m *v1alpha1.EtcdMember) bool {
+// isVoter reports whether the published status shows that the member is a voter.
+func isVoter(m *v1alpha1.EtcdMember) bool {
 	return m.Status.State == v1alpha1.StateStarted &&
 		(m.Status.SubState == v1alpha1.SubStateFollower || m.Status.SubState == v1alpha1.SubStateLeader)
 }
@@ -113,8 +113,8 @@ func UnfinishedTasks(ctx context.Context, c client.Reader, key model.Key, opts .
 	return out, nil
 }
 
-// namedBy returns the name of a task that includes the member, or an empty string if there is none.
-func namedBy(tasks []v1alpha1.EtcdMemberTask, member string) string {
+// taskWithMember returns the name of a task that includes the member, or an empty string if there is none.
+func taskWithMember(tasks []v1alpha1.EtcdMemberTask, member string) string {
 	for _, t := range tasks {
 		for _, m := range t.Spec.Members {
 			if m.Name == member {
@@ -125,4 +125,4 @@ func namedBy(tasks []v1alpha1.EtcdMemberTask, member string) string {
 	return ""
 }
 
-func isNotUnderstood(err error) bool { return errors.Is(err, errNotUnderstood) }
+func isInvalidSpec(err error) bool { return errors.Is(err, errInvalidSpec) }

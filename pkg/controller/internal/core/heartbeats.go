@@ -26,8 +26,8 @@ const (
 	ProbeEvery = 5 * time.Second
 	// probeTimeout is the timeout for each of these requests.
 	probeTimeout = 3 * time.Second
-	// beatsWithin is how soon after publishing an agent renews its heartbeat.
-	beatsWithin = 5 * time.Second
+	// heartbeatGracePeriod is how soon after publishing an agent renews its heartbeat.
+	heartbeatGracePeriod = 5 * time.Second
 )
 
 // Heartbeats tracks when the publisher of each member last renewed its heartbeat. Ages are measured with this process's monotonic clock.
@@ -137,7 +137,7 @@ func (h *Heartbeats) Start(ctx context.Context) error {
 	}
 	see := func(o any) {
 		if lease, ok := o.(*coordinationv1.Lease); ok {
-			h.see(lease)
+			h.recordLease(lease)
 		}
 	}
 	registration, err := informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
@@ -162,20 +162,20 @@ func (h *Heartbeats) Start(ctx context.Context) error {
 	defer ticker.Stop()
 	for {
 		begun := h.now()
-		h.probed(begun, h.ready(ctx) == nil)
+		h.recordProbe(begun, h.ready(ctx) == nil)
 		select {
 		case <-ctx.Done():
 			return nil
 		case <-ticker.C:
 		}
 		if h.now().Sub(begun) > ProbeEvery+probeTimeout {
-			h.probed(h.now(), false) // The process was paused, and has missed what happened meanwhile.
+			h.recordProbe(h.now(), false) // The process was paused, and has missed what happened meanwhile.
 		}
 	}
 }
 
-// probed records whether the API server responded.
-func (h *Heartbeats) probed(at time.Time, answers bool) {
+// recordProbe records whether the API server responded.
+func (h *Heartbeats) recordProbe(at time.Time, answers bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	switch {
@@ -186,8 +186,8 @@ func (h *Heartbeats) probed(at time.Time, answers bool) {
 	}
 }
 
-// see records the state of a Lease.
-func (h *Heartbeats) see(lease *coordinationv1.Lease) {
+// recordLease records the state of a Lease.
+func (h *Heartbeats) recordLease(lease *coordinationv1.Lease) {
 	name := types.NamespacedName{Namespace: lease.Namespace, Name: lease.Name}
 	now := h.now()
 	h.mu.Lock()
@@ -209,8 +209,8 @@ func (h *Heartbeats) forget(name types.NamespacedName) {
 	delete(h.leases, name)
 }
 
-// sampled records that the observer has sampled a member and its published status is up to date.
-func (h *Heartbeats) sampled(member types.NamespacedName, at time.Time) {
+// recordSample records that the observer has sampled a member and its published status is up to date.
+func (h *Heartbeats) recordSample(member types.NamespacedName, at time.Time) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	p := h.members[member]
@@ -225,8 +225,8 @@ func (h *Heartbeats) forgetMember(member types.NamespacedName) {
 	delete(h.members, member)
 }
 
-// everRenewed reports whether a member's heartbeat Lease was ever renewed, which shows that the member has or had an agent.
-func (h *Heartbeats) everRenewed(member types.NamespacedName) bool {
+// hasEverRenewed reports whether a member's heartbeat Lease was ever renewed, which shows that the member has or had an agent.
+func (h *Heartbeats) hasEverRenewed(member types.NamespacedName) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.leases[leaseOf(member)].renewed != nil
@@ -236,10 +236,10 @@ func (h *Heartbeats) everRenewed(member types.NamespacedName) bool {
 type LivenessFunc func(*v1alpha1.EtcdMember) (Liveness, time.Duration)
 
 // LivenessBy returns the function that evaluates these heartbeats.
-func LivenessBy(h *Heartbeats) LivenessFunc { return h.of }
+func LivenessBy(h *Heartbeats) LivenessFunc { return h.livenessOf }
 
-// of returns the liveness of a member's publisher, and the delay until the next check.
-func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (Liveness, time.Duration) {
+// livenessOf returns the liveness of a member's publisher, and the delay until the next check.
+func (h *Heartbeats) livenessOf(m *v1alpha1.EtcdMember) (Liveness, time.Duration) {
 	name := types.NamespacedName{Namespace: m.Namespace, Name: m.Name}
 	now := h.now()
 	h.mu.Lock()
@@ -273,7 +273,7 @@ func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (Liveness, time.Duration) {
 			base = t
 		}
 	}
-	switch left, soon := lostAfter-now.Sub(base), beatsWithin-now.Sub(p.noticed); {
+	switch left, soon := lostAfter-now.Sub(base), heartbeatGracePeriod-now.Sub(p.noticed); {
 	case left < 0 && soon > 0:
 		return Undecided, soon // The agent has just published, so a heartbeat should follow.
 	case left < 0:
@@ -285,9 +285,9 @@ func (h *Heartbeats) of(m *v1alpha1.EtcdMember) (Liveness, time.Duration) {
 	}
 }
 
-// confirm reads the Lease from the API server, and reports whether the renewal time matches the watched state. Call confirm before
+// isLeaseUnchanged reads the Lease from the API server, and reports whether the renewal time matches the watched state. Call confirm before
 // reporting a publisher as lost.
-func (h *Heartbeats) confirm(ctx context.Context, member types.NamespacedName) (bool, error) {
+func (h *Heartbeats) isLeaseUnchanged(ctx context.Context, member types.NamespacedName) (bool, error) {
 	name := leaseOf(member)
 	lease := &coordinationv1.Lease{}
 	err := h.live.Get(ctx, name, lease)

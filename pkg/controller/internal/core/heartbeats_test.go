@@ -25,11 +25,11 @@ func TestHeartbeats(t *testing.T) {
 	renew := func(at time.Time) {
 		renewed := metav1.NewMicroTime(at)
 		lease.Spec.RenewTime = &renewed
-		h.see(lease.DeepCopy())
+		h.recordLease(lease.DeepCopy())
 	}
 	want := func(what string, want Liveness) {
 		t.Helper()
-		if got, again := h.of(m); got != want || got != Lost && again < 0 {
+		if got, again := h.livenessOf(m); got != want || got != Lost && again < 0 {
 			t.Errorf("%s: %d, again in %s, want %d", what, got, again, want)
 		}
 	}
@@ -39,10 +39,10 @@ func TestHeartbeats(t *testing.T) {
 	want("not watched at all", Undecided)
 	pass(time.Hour)
 	want("and not after an hour", Undecided)
-	h.probed(now, true)
+	h.recordProbe(now, true)
 	want("just begun", Undecided)
 	pass(59 * time.Second)
-	h.see(lease.DeepCopy()) // a relist brings the same again
+	h.recordLease(lease.DeepCopy()) // a relist brings the same again
 	want("59 s without a change", Undecided)
 	pass(2 * time.Second)
 	want("61 s without a change", Lost)
@@ -56,10 +56,10 @@ func TestHeartbeats(t *testing.T) {
 	// While the API server is away no heartbeat can be renewed.
 	renew(now)
 	pass(30 * time.Second)
-	h.probed(now, false)
+	h.recordProbe(now, false)
 	want("while it is away", Undecided)
 	pass(10 * time.Minute)
-	h.probed(now, true)
+	h.recordProbe(now, true)
 	pass(30 * time.Second)
 	want("30 s after it is back", Undecided)
 	pass(31 * time.Second)
@@ -68,17 +68,17 @@ func TestHeartbeats(t *testing.T) {
 	// An observer has no Lease: its samples count.
 	m.Status.PublishedBy.Type = v1alpha1.PublisherObserver
 	want("never sampled", Lost)
-	h.sampled(namespacedName(m), now)
+	h.recordSample(namespacedName(m), now)
 	want("sampled", Alive)
 	pass(61 * time.Second)
 	want("sampled a minute ago", Lost)
 
-	if !h.everRenewed(namespacedName(m)) {
+	if !h.hasEverRenewed(namespacedName(m)) {
 		t.Error("it was renewed")
 	}
 	other := m.DeepCopy()
 	other.Name = "main-1"
-	if h.everRenewed(namespacedName(other)) {
+	if h.hasEverRenewed(namespacedName(other)) {
 		t.Error("it was never renewed")
 	}
 }
@@ -88,12 +88,12 @@ func TestHeartbeatsBegin(t *testing.T) {
 	now := time.Now()
 	h := &Heartbeats{now: func() time.Time { return now }}
 	h.init()
-	h.probed(now, true)
+	h.recordProbe(now, true)
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "etcdmember-main-0"}}
-	h.see(lease.DeepCopy())
+	h.recordLease(lease.DeepCopy())
 	observed := lease.DeepCopy()
 	observed.Name = "etcdmember-main-1"
-	h.see(observed)
+	h.recordLease(observed)
 	m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
 	publish := func(by v1alpha1.PublisherType) {
 		at := v1alpha1.NewMicroTime(now)
@@ -101,7 +101,7 @@ func TestHeartbeatsBegin(t *testing.T) {
 	}
 	want := func(what string, want Liveness) {
 		t.Helper()
-		if got, again := h.of(m); got != want || got != Lost && again < 0 {
+		if got, again := h.livenessOf(m); got != want || got != Lost && again < 0 {
 			t.Errorf("%s: %d, again in %s, want %d", what, got, again, want)
 		}
 	}
@@ -113,13 +113,13 @@ func TestHeartbeatsBegin(t *testing.T) {
 	now = now.Add(time.Second)
 	renewed := metav1.NewMicroTime(now)
 	lease.Spec.RenewTime = &renewed
-	h.see(lease.DeepCopy())
+	h.recordLease(lease.DeepCopy())
 	want("and beats", Alive)
 	now = now.Add(time.Hour)
 	want("it is gone", Lost)
 	publish(v1alpha1.PublisherAgent)
 	want("it is back", Undecided)
-	now = now.Add(beatsWithin)
+	now = now.Add(heartbeatGracePeriod)
 	want("it has published once, and not renewed anything", Lost)
 
 	// A new leader has watched the Leases, but does not know the former leader's samples.
@@ -129,7 +129,7 @@ func TestHeartbeatsBegin(t *testing.T) {
 	want("not sampled yet", Undecided)
 	now = now.Add(time.Minute)
 	want("nor a minute later", Undecided)
-	h.sampled(namespacedName(m), now)
+	h.recordSample(namespacedName(m), now)
 	want("sampled", Alive)
 	now = now.Add(3 * time.Minute)
 	want("it is sampled every three minutes", Alive)

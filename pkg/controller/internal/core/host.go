@@ -22,8 +22,8 @@ import (
 
 // The runnables in this file run in the manager of another operator. They never return an error, because an error would stop that operator.
 
-// kindsEvery is the polling interval while waiting for the CustomResourceDefinitions to be installed.
-const kindsEvery = 5 * time.Second
+// crdPollInterval is the polling interval while waiting for the CustomResourceDefinitions to be installed.
+const crdPollInterval = 5 * time.Second
 
 // lateSetup registers the reconcilers once their kinds can be listed. The existence of the kinds is not enough, because the roles are
 // installed later, and a forbidden watch would stop the manager.
@@ -38,7 +38,7 @@ func (*lateSetup) NeedLeaderElection() bool { return false }
 
 func (s *lateSetup) Start(ctx context.Context) error {
 	logger, told := s.mgr.GetLogger().WithName("etcdmember"), ""
-	err := wait.PollUntilContextCancel(ctx, kindsEvery, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextCancel(ctx, crdPollInterval, true, func(ctx context.Context) (bool, error) {
 		err := s.list(ctx)
 		if err == nil {
 			return true, s.register()

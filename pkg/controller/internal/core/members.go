@@ -27,10 +27,10 @@ import (
 )
 
 const (
-	// podsAgain is the polling interval for pods and for etcd's membership, which are not watched.
-	podsAgain = 5 * time.Second
-	// claimsAgain is the polling interval for the PVCs of a deleted StatefulSet, which can remain for years.
-	claimsAgain = 5 * time.Minute
+	// podPollInterval is the polling interval for pods and for etcd's membership, which are not watched.
+	podPollInterval = 5 * time.Second
+	// claimPollInterval is the polling interval for the PVCs of a deleted StatefulSet, which can remain for years.
+	claimPollInterval = 5 * time.Minute
 )
 
 // Reasons of Events and of the conditions Reconciling and Stalled that MembersReconciler writes.
@@ -83,11 +83,11 @@ func (r *MembersReconciler) SetupWithManager(mgr manager.Manager) error {
 	b := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmembers").
 		Watches(&appsv1.StatefulSet{}, ToSet, builder.WithPredicates(SpecChanged)).
 		Watches(&v1alpha1.EtcdMember{}, ToCluster,
-			builder.WithPredicates(predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return memberMatters(e.ObjectOld, e.ObjectNew) }})).
+			builder.WithPredicates(predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return needsReconcile(e.ObjectOld, e.ObjectNew) }})).
 		Watches(&coordinationv1.Lease{}, r.toClusterOfLease(), builder.WithPredicates(leaseGone)).
 		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 4})
 	if !r.noTasks {
-		b = b.Watches(&v1alpha1.EtcdMemberTask{}, ToCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: taskPhaseChanged}))
+		b = b.Watches(&v1alpha1.EtcdMemberTask{}, ToCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: hasPhaseChanged}))
 	}
 	c, err := b.Build(r)
 	if err != nil {
@@ -96,12 +96,12 @@ func (r *MembersReconciler) SetupWithManager(mgr manager.Manager) error {
 	return WatchEtcds(mgr, c)
 }
 
-// memberMatters reports whether an update of an EtcdMember needs a reconciliation. Routine status publications do not.
-func memberMatters(before, after client.Object) bool {
+// needsReconcile reports whether an update of an EtcdMember needs a reconciliation. Routine status publications do not.
+func needsReconcile(before, after client.Object) bool {
 	a, b := before.(*v1alpha1.EtcdMember), after.(*v1alpha1.EtcdMember)
 	edited := a.Generation != b.Generation || !maps.Equal(a.Labels, b.Labels) || !maps.Equal(a.Annotations, b.Annotations)
 	deletionChanged := !slices.Equal(a.Finalizers, b.Finalizers) || a.DeletionTimestamp.IsZero() != b.DeletionTimestamp.IsZero()
-	membershipChanged := votes(a) != votes(b) || a.Status.ClusterID != b.Status.ClusterID
+	membershipChanged := isVoter(a) != isVoter(b) || a.Status.ClusterID != b.Status.ClusterID
 	return edited || deletionChanged || !equality.Semantic.DeepEqual(a.OwnerReferences, b.OwnerReferences) || membershipChanged
 }
 
@@ -122,7 +122,7 @@ func (r *MembersReconciler) reconcile(ctx context.Context, key model.Key) (recon
 	switch {
 	case IsNoKind(err):
 		return reconcile.Result{}, nil // When the kind Etcd is installed, all Etcds are reconciled.
-	case isNotUnderstood(err):
+	case isInvalidSpec(err):
 		if spec != nil {
 			r.events.Eventf(spec.Object, nil, corev1.EventTypeWarning, reasonNotUnderstood, "Reconcile", "%s", Clip(err.Error(), MaxNote))
 		}
@@ -135,7 +135,7 @@ func (r *MembersReconciler) reconcile(ctx context.Context, key model.Key) (recon
 		return reconcile.Result{}, err
 	}
 	if spec == nil {
-		return r.gone(ctx, key, members)
+		return r.deleteOrphanedMembers(ctx, key, members)
 	}
 	if !spec.Kept || !spec.Object.GetDeletionTimestamp().IsZero() {
 		return reconcile.Result{}, nil // During a deletion, wait until the workload is gone.

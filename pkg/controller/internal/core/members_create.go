@@ -28,7 +28,7 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 	case err != nil:
 		return fmt.Errorf("reading EtcdMember %s: %w", name, err)
 	case KeyOf(before.Namespace, before.Spec.ClusterRef) != spec.Key || before.Spec.PodName != m.Pod:
-		r.notOurs(spec, before, fmt.Sprintf("EtcdMember %s belongs to pod %s of %s %s and is left alone, so %s has no EtcdMember for pod %s. "+
+		r.reportUnmanaged(spec, before, fmt.Sprintf("EtcdMember %s belongs to pod %s of %s %s and is left alone, so %s has no EtcdMember for pod %s. "+
 			"Delete the EtcdMember if it is stale. An EtcdMember owns no other objects",
 			m.Name, before.Spec.PodName, before.Spec.ClusterRef.Kind, before.Spec.ClusterRef.Name, spec.Key.Resource(), m.Pod))
 		return nil
@@ -48,15 +48,15 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 		leaseLabels = lease.Labels
 	}
 	want := spec.NewMember(m, labels)
-	if learner := joinsAsLearner(m, before, others); learner {
+	if learner := needsLearnerAnnotation(m, before, others); learner {
 		want.SetAnnotations(map[string]string{v1alpha1.AnnotationCreateAsLearner: "true"})
-	} else if before != nil && before.Annotations[v1alpha1.AnnotationCreateAsLearner] != "" && votes(before) {
+	} else if before != nil && before.Annotations[v1alpha1.AnnotationCreateAsLearner] != "" && isVoter(before) {
 		// The member has become a voter, so remove the annotation regardless of which client set it.
 		if err := r.removeAnnotation(ctx, before); err != nil {
 			return err
 		}
 	}
-	if before == nil || !matches(before, want) || !Manages(before, v1alpha1.FieldManagerController, "") {
+	if before == nil || !hasMetadata(before, want) || !Manages(before, v1alpha1.FieldManagerController, "") {
 		if err := r.apply(ctx, spec, want, before == nil, uidOf(before)); err != nil {
 			return err
 		}
@@ -68,7 +68,7 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 		}
 	}
 	wantLease := spec.NewHeartbeatLease(m, leaseLabels)
-	if lease == nil || !matches(lease, wantLease) {
+	if lease == nil || !hasMetadata(lease, wantLease) {
 		uid := types.UID("")
 		if lease != nil {
 			uid = lease.UID
@@ -93,7 +93,7 @@ func (r *MembersReconciler) heartbeatLease(ctx context.Context, spec *ClusterSpe
 	case err != nil:
 		return nil, false, fmt.Errorf("reading Lease %s: %w", leaseName, err)
 	case !spec.HasHeartbeat(lease):
-		r.notOurs(spec, lease, fmt.Sprintf("Lease %s is not a heartbeat of %s and is left alone, so member %s has no heartbeat; "+
+		r.reportUnmanaged(spec, lease, fmt.Sprintf("Lease %s is not a heartbeat of %s and is left alone, so member %s has no heartbeat; "+
 			"delete the Lease if it is unused", leaseName.Name, spec.Key.Resource(), m.Name))
 		return nil, true, nil
 	}
@@ -107,11 +107,11 @@ func uidOf(m *v1alpha1.EtcdMember) types.UID {
 	return m.UID
 }
 
-// joinsAsLearner reports whether a member needs AnnotationCreateAsLearner. The annotation is needed if the cluster already existed when the
+// needsLearnerAnnotation reports whether a member needs AnnotationCreateAsLearner. The annotation is needed if the cluster already existed when the
 // EtcdMember was created, and the member has not become a voter since.
-func joinsAsLearner(m adopt.Member, before *v1alpha1.EtcdMember, others []v1alpha1.EtcdMember) bool {
+func needsLearnerAnnotation(m adopt.Member, before *v1alpha1.EtcdMember, others []v1alpha1.EtcdMember) bool {
 	if before != nil {
-		return before.Annotations[v1alpha1.AnnotationCreateAsLearner] != "" && !votes(before)
+		return before.Annotations[v1alpha1.AnnotationCreateAsLearner] != "" && !isVoter(before)
 	}
 	return slices.ContainsFunc(others, func(o v1alpha1.EtcdMember) bool { return o.Name != m.Name && o.Status.ClusterID != "" })
 }
@@ -134,7 +134,7 @@ func (r *MembersReconciler) apply(ctx context.Context, spec *ClusterSpec, want *
 	err := r.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(want), client.FieldOwner(v1alpha1.FieldManagerController))
 	switch {
 	case apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
-		r.notOurs(spec, nil, fmt.Sprintf("%s is left as it is, because other managers own some of its fields: %v", name, err))
+		r.reportUnmanaged(spec, nil, fmt.Sprintf("%s is left as it is, because other managers own some of its fields: %v", name, err))
 		return nil
 	case apierrors.IsInvalid(err):
 		r.events.Eventf(spec.Object, nil, corev1.EventTypeWarning, reasonCantCreate, "Apply", "%s",
@@ -149,8 +149,8 @@ func (r *MembersReconciler) apply(ctx context.Context, spec *ClusterSpec, want *
 	return nil
 }
 
-// notOurs records an Event about an object that the controller does not manage and therefore does not change.
-func (r *MembersReconciler) notOurs(spec *ClusterSpec, o client.Object, text string) {
+// reportUnmanaged records an Event about an object that the controller does not manage and therefore does not change.
+func (r *MembersReconciler) reportUnmanaged(spec *ClusterSpec, o client.Object, text string) {
 	if o == nil {
 		r.events.Eventf(spec.Object, nil, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", Clip(text, MaxNote))
 		return
@@ -158,8 +158,8 @@ func (r *MembersReconciler) notOurs(spec *ClusterSpec, o client.Object, text str
 	r.events.Eventf(spec.Object, o, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", Clip(text, MaxNote))
 }
 
-// matches reports whether an object already has the desired metadata. The spec is immutable, and is not compared.
-func matches(has metav1.Object, want *unstructured.Unstructured) bool {
+// hasMetadata reports whether an object already has the desired metadata. The spec is immutable, and is not compared.
+func hasMetadata(has metav1.Object, want *unstructured.Unstructured) bool {
 	for k, v := range want.GetLabels() {
 		if has.GetLabels()[k] != v {
 			return false

@@ -39,23 +39,23 @@ func (r *MembersReconciler) prune(ctx context.Context, spec *ClusterSpec, surplu
 	switch {
 	case spec.Key.Kind == model.KindStatefulSet && spec.Replicas > 0:
 		return r.scaleIn(ctx, spec, surplus, tasks)
-	case spec.Key.Kind == model.KindStatefulSet && awaitsBootstrap(surplus):
+	case spec.Key.Kind == model.KindStatefulSet && isAwaitingBootstrap(surplus):
 		return reconcile.Result{}, nil // The permits are tied to these EtcdMembers. The bootstrap resumes after a scale-out.
 	case spec.Key.Kind == model.KindStatefulSet:
 		// The cluster is hibernated. The bootstrap record must outlive the EtcdMembers, to prevent the bootstrap of a second cluster.
-		if err := r.keepRecord(ctx, spec.Key, surplus); err != nil {
+		if err := r.ensureBootstrapRecord(ctx, spec.Key, surplus); err != nil {
 			return reconcile.Result{}, err
 		}
 	}
 	// etcd-druid changes the membership of its clusters itself.
 	result := reconcile.Result{}
 	for _, m := range surplus {
-		there, err := r.podThere(ctx, m.Namespace, m.Spec.PodName)
+		there, err := r.hasPod(ctx, m.Namespace, m.Spec.PodName)
 		if err != nil {
 			return result, err
 		}
 		if there {
-			result.RequeueAfter = podsAgain
+			result.RequeueAfter = podPollInterval
 			continue
 		}
 		why := "its replica is gone"
@@ -69,15 +69,15 @@ func (r *MembersReconciler) prune(ctx context.Context, spec *ClusterSpec, surplu
 	return result, nil
 }
 
-// awaitsBootstrap reports whether members have bootstrap permits, and none has reported a cluster yet.
-func awaitsBootstrap(members []v1alpha1.EtcdMember) bool {
+// isAwaitingBootstrap reports whether members have bootstrap permits, and none has reported a cluster yet.
+func isAwaitingBootstrap(members []v1alpha1.EtcdMember) bool {
 	return slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Spec.Bootstrap != nil }) &&
 		!slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.ClusterID != "" })
 }
 
-// gone deletes the EtcdMembers of a permanently deleted workload. A missing StatefulSet does not count as deleted while pods or PVCs
+// deleteOrphanedMembers deletes the EtcdMembers of a permanently deleted workload. A missing StatefulSet does not count as deleted while pods or PVCs
 // remain, because a recreated StatefulSet could adopt them.
-func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v1alpha1.EtcdMember) (reconcile.Result, error) {
+func (r *MembersReconciler) deleteOrphanedMembers(ctx context.Context, key model.Key, members []v1alpha1.EtcdMember) (reconcile.Result, error) {
 	if len(members) == 0 {
 		return reconcile.Result{}, nil
 	}
@@ -86,7 +86,7 @@ func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v
 	}
 	if key.Kind == model.KindStatefulSet {
 		// Check separately, because ReadSpec ignores a StatefulSet that an Etcd owns.
-		if is, err := there(ctx, r.live, appsv1.SchemeGroupVersion.WithKind("StatefulSet"), key.Namespace, key.Name); is || err != nil {
+		if is, err := hasObject(ctx, r.live, appsv1.SchemeGroupVersion.WithKind("StatefulSet"), key.Namespace, key.Name); is || err != nil {
 			return reconcile.Result{}, err
 		}
 	}
@@ -94,17 +94,17 @@ func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	kept := endWithWorkload(members)
+	kept := membersDeletedWithWorkload(members)
 	if key.Kind == model.KindStatefulSet {
 		for _, m := range kept {
-			if there, err := r.podThere(ctx, m.Namespace, m.Spec.PodName); there || err != nil {
-				return reconcile.Result{RequeueAfter: claimsAgain}, err
+			if there, err := r.hasPod(ctx, m.Namespace, m.Spec.PodName); there || err != nil {
+				return reconcile.Result{RequeueAfter: claimPollInterval}, err
 			}
 		}
-		if there, err := r.claimsThere(ctx, kept); there || err != nil {
-			return reconcile.Result{RequeueAfter: claimsAgain}, err
+		if there, err := r.hasClaims(ctx, kept); there || err != nil {
+			return reconcile.Result{RequeueAfter: claimPollInterval}, err
 		}
-		if err := r.keepRecord(ctx, key, kept); err != nil {
+		if err := r.ensureBootstrapRecord(ctx, key, kept); err != nil {
 			return reconcile.Result{}, err
 		}
 	}
@@ -116,10 +116,10 @@ func (r *MembersReconciler) gone(ctx context.Context, key model.Key, members []v
 	return reconcile.Result{}, nil
 }
 
-// endWithWorkload returns the EtcdMembers to delete together with their workload. These are the EtcdMembers that the controller manages,
+// membersDeletedWithWorkload returns the EtcdMembers to delete together with their workload. These are the EtcdMembers that the controller manages,
 // and the EtcdMembers that the plugin created for a cluster that has run since. Other EtcdMembers may be waiting for their workload to be
 // created.
-func endWithWorkload(members []v1alpha1.EtcdMember) []v1alpha1.EtcdMember {
+func membersDeletedWithWorkload(members []v1alpha1.EtcdMember) []v1alpha1.EtcdMember {
 	ran := slices.ContainsFunc(members, func(m v1alpha1.EtcdMember) bool { return m.Status.ClusterID != "" })
 	return slices.DeleteFunc(slices.Clone(members), func(m v1alpha1.EtcdMember) bool {
 		adopted := m.Spec.ClusterRef.Kind == v1alpha1.ClusterKindStatefulSet && m.Labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy
@@ -127,17 +127,17 @@ func endWithWorkload(members []v1alpha1.EtcdMember) []v1alpha1.EtcdMember {
 	})
 }
 
-// podThere reports whether a pod exists. Pods are not cached.
-func (r *MembersReconciler) podThere(ctx context.Context, namespace, name string) (bool, error) {
-	return there(ctx, r.live, corev1.SchemeGroupVersion.WithKind("Pod"), namespace, name)
+// hasPod reports whether a pod exists. Pods are not cached.
+func (r *MembersReconciler) hasPod(ctx context.Context, namespace, name string) (bool, error) {
+	return hasObject(ctx, r.live, corev1.SchemeGroupVersion.WithKind("Pod"), namespace, name)
 }
 
-// claimsThere reports whether a PVC exists that may hold the data of any of the members.
-func (r *MembersReconciler) claimsThere(ctx context.Context, members []v1alpha1.EtcdMember) (bool, error) {
+// hasClaims reports whether a PVC exists that may hold the data of any of the members.
+func (r *MembersReconciler) hasClaims(ctx context.Context, members []v1alpha1.EtcdMember) (bool, error) {
 	claim := corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
 	for _, m := range members {
 		if m.Status.Volume != nil && m.Status.Volume.Claim != "" {
-			if is, err := there(ctx, r.live, claim, m.Namespace, m.Status.Volume.Claim); is || err != nil {
+			if is, err := hasObject(ctx, r.live, claim, m.Namespace, m.Status.Volume.Claim); is || err != nil {
 				return is, err
 			}
 		}
@@ -173,7 +173,7 @@ func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *
 		return nil
 	case !m.DeletionTimestamp.IsZero():
 		return nil
-	case slices.Contains(m.Finalizers, v1alpha1.FinalizerTask) || namedBy(tasks, m.Name) != "":
+	case slices.Contains(m.Finalizers, v1alpha1.FinalizerTask) || taskWithMember(tasks, m.Name) != "":
 		return nil // The end of the task triggers another reconciliation.
 	}
 	err := r.client.Delete(ctx, m.DeepCopy(), client.Preconditions{UID: &m.UID, ResourceVersion: &m.ResourceVersion})
@@ -200,9 +200,9 @@ func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *
 	return nil
 }
 
-// keepRecord ensures that a StatefulSet's cluster has a bootstrap record before the last EtcdMember is deleted. A cluster that was adopted
+// ensureBootstrapRecord ensures that a StatefulSet's cluster has a bootstrap record before the last EtcdMember is deleted. A cluster that was adopted
 // while running has no record yet.
-func (r *MembersReconciler) keepRecord(ctx context.Context, key model.Key, members []v1alpha1.EtcdMember) error {
+func (r *MembersReconciler) ensureBootstrapRecord(ctx context.Context, key model.Key, members []v1alpha1.EtcdMember) error {
 	var id v1alpha1.EtcdID
 	for _, m := range members {
 		if m.Status.ClusterID != "" {

@@ -80,7 +80,7 @@ func TestAdoptedMembersEnd(t *testing.T) {
 	}{{v1alpha1.ManagedBy, "c1", 1}, {v1alpha1.ManagedBy, "", 0}, {"another", "c1", 0}} {
 		var m v1alpha1.EtcdMember
 		m.Labels, m.Spec.ClusterRef.Kind, m.Status.ClusterID = map[string]string{v1alpha1.LabelManagedBy: c.managedBy}, v1alpha1.ClusterKindStatefulSet, c.clusterID
-		if got := len(endWithWorkload([]v1alpha1.EtcdMember{m})); got != c.want {
+		if got := len(membersDeletedWithWorkload([]v1alpha1.EtcdMember{m})); got != c.want {
 			t.Errorf("%+v: %d are deleted", c, got)
 		}
 	}
@@ -101,7 +101,7 @@ func TestKeepRecord(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			if err := (&MembersReconciler{dynamic: w.Client}).keepRecord(t.Context(), c.Key, []v1alpha1.EtcdMember{member}); err != nil {
+			if err := (&MembersReconciler{dynamic: w.Client}).ensureBootstrapRecord(t.Context(), c.Key, []v1alpha1.EtcdMember{member}); err != nil {
 				t.Error(err)
 			}
 			after, err := w.Get(t.Context(), c)

@@ -48,7 +48,7 @@ func HasAgentIn(s *appsv1.StatefulSet) bool {
 }
 
 func IgnoreNotUnderstood(err error) error {
-	if err == nil || IsNoKind(err) || isNotUnderstood(err) {
+	if err == nil || IsNoKind(err) || isInvalidSpec(err) {
 		return nil
 	}
 	return err

@@ -41,9 +41,9 @@ import (
 const (
 	// refreshEvery is how often an unchanged status is published again.
 	refreshEvery = model.ObserverRefresh
-	// believeAfter is how many consecutive samples must show a possibly temporary problem before the problem is published. One slow
+	// failureThreshold is how many consecutive samples must show a possibly temporary problem before the problem is published. One slow
 	// response is not an outage.
-	believeAfter = 2
+	failureThreshold = 2
 )
 
 // ObserverReconciler publishes the status of members that have no agent, as far as the status can be observed from outside. The sources are
@@ -80,9 +80,9 @@ type memberSample struct {
 	first   time.Time
 	started bool
 	// problem is a problem that may be temporary. alike is the number of consecutive samples that have shown this problem.
-	problem string
-	alike   int
-	read    sourcesRead
+	problem            string
+	consecutiveSamples int
+	read               sourcesRead
 	// at is when the cluster was last sampled.
 	at time.Time
 }
@@ -105,7 +105,7 @@ func (r *ObserverReconciler) SetupWithManager(mgr manager.Manager) error {
 		Watches(&v1alpha1.EtcdMember{}, ToCluster, builder.WithPredicates(predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool {
 				return e.ObjectOld.GetUID() != e.ObjectNew.GetUID() || PublishedBy(e.ObjectOld) != PublishedBy(e.ObjectNew) ||
-					agentLost(e.ObjectOld) != agentLost(e.ObjectNew)
+					isAgentLost(e.ObjectOld) != isAgentLost(e.ObjectNew)
 			},
 		})).
 		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 8}).
@@ -136,13 +136,13 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 	var idle reconcile.Result
 	for i := range members {
 		m := &members[i]
-		if agentLost(m) {
+		if isAgentLost(m) {
 			idle.RequeueAfter = r.Interval // The agent might be removed from the template later.
 		}
 		switch {
 		case !HasAgent(r.Heartbeats, m), AgentRemoved(ctx, r.cache, key, m):
 			mine = append(mine, m)
-			r.change(client.ObjectKeyFromObject(m), func(s *memberSample) { s.cluster = key })
+			r.updateSample(client.ObjectKeyFromObject(m), func(s *memberSample) { s.cluster = key })
 		case Manages(m, v1alpha1.FieldManagerObserver, "status"):
 			// Release the observer's fields. Fields that the agent also writes remain. The other fields are removed, because nothing would
 			// update them.
@@ -159,7 +159,7 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 	if IgnoreNotUnderstood(err) != nil {
 		return reconcile.Result{}, err
 	}
-	if err != nil || (!urgent && !r.due(key)) {
+	if err != nil || (!urgent && !r.isSampleDue(key)) {
 		return reconcile.Result{RequeueAfter: r.Interval}, nil
 	}
 	if !spec.HasMembers() {
@@ -169,23 +169,23 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 			if PublishedBy(m) != v1alpha1.PublisherObserver {
 				continue
 			}
-			if err := r.publish(ctx, r.begin(m, &model.Member{Name: m.Name, Live: model.Known(none, model.SourceLive, time.Now())})); err != nil {
+			if err := r.publish(ctx, r.startReading(m, &model.Member{Name: m.Name, Live: model.Known(none, model.SourceLive, time.Now())})); err != nil {
 				return reconcile.Result{}, err
 			}
 		}
 		return reconcile.Result{RequeueAfter: r.Interval}, nil
 	}
-	c, err := r.ask(ctx, spec, members, mine)
+	c, err := r.queryMembers(ctx, spec, members, mine)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
 	var all []*reading
 	for _, m := range mine {
 		if f := c.Member(m.Name); f != nil {
-			if startedWithoutAgent(spec, f) {
-				r.change(client.ObjectKeyFromObject(m), func(s *memberSample) { s.started = true })
+			if hasStartedWithoutAgent(spec, f) {
+				r.updateSample(client.ObjectKeyFromObject(m), func(s *memberSample) { s.started = true })
 			}
-			all = append(all, r.begin(m, f))
+			all = append(all, r.startReading(m, f))
 		}
 	}
 	if err := r.inspect(ctx, spec, c, members, all); err != nil {
@@ -220,16 +220,16 @@ func (r *ObserverReconciler) publishTogether(ctx context.Context, all []*reading
 	return nil
 }
 
-// startedWithoutAgent reports whether etcd-druid's sidecar or the kubelet has seen the member running.
-func startedWithoutAgent(spec *ClusterSpec, f *model.Member) bool {
+// hasStartedWithoutAgent reports whether etcd-druid's sidecar or the kubelet has seen the member running.
+func hasStartedWithoutAgent(spec *ClusterSpec, f *model.Member) bool {
 	if set, ok := spec.Object.(*appsv1.StatefulSet); ok {
 		return set.Status.ReadyReplicas >= ptr.Deref(set.Spec.Replicas, 1) && !HasAgentIn(set)
 	}
 	return f.ID.Known() && f.ID.Source == model.SourceMemberLease
 }
 
-// due reports whether the next sample of a cluster is due. Events cause no additional samples.
-func (r *ObserverReconciler) due(key model.Key) bool {
+// isSampleDue reports whether the next sample of a cluster is due. Events cause no additional samples.
+func (r *ObserverReconciler) isSampleDue(key model.Key) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	name := types.NamespacedName{Namespace: key.Namespace, Name: key.Argument()}
@@ -256,8 +256,8 @@ func (r *ObserverReconciler) forget(key model.Key, members []v1alpha1.EtcdMember
 	}
 }
 
-// ask queries the members that have no agent.
-func (r *ObserverReconciler) ask(ctx context.Context, spec *ClusterSpec, members []v1alpha1.EtcdMember, mine []*v1alpha1.EtcdMember) (*model.Cluster, error) {
+// queryMembers queries the members that have no agent.
+func (r *ObserverReconciler) queryMembers(ctx context.Context, spec *ClusterSpec, members []v1alpha1.EtcdMember, mine []*v1alpha1.EtcdMember) (*model.Cluster, error) {
 	var leases []*coordinationv1.Lease
 	for i := range members {
 		lease := &coordinationv1.Lease{}
@@ -276,29 +276,29 @@ func (r *ObserverReconciler) ask(ctx context.Context, spec *ClusterSpec, members
 	return c, r.Asker.Ask(ctx, []*model.Cluster{c})
 }
 
-// begin creates a sample from a member's response, and decides whether to publish the sample.
-func (r *ObserverReconciler) begin(m *v1alpha1.EtcdMember, f *model.Member) *reading {
+// startReading creates a sample from a member's response, and decides whether to publish the sample.
+func (r *ObserverReconciler) startReading(m *v1alpha1.EtcdMember, f *model.Member) *reading {
 	name, now := client.ObjectKeyFromObject(m), time.Now()
 	sample := &reading{object: m, facts: f, sample: observe.Sample{Answer: answerOf(f, now), HasSidecar: m.Spec.ClusterRef.Kind == v1alpha1.ClusterKindEtcd}}
-	sample.ready, sample.believed = r.believed(name, f, now)
+	sample.ready, sample.isPublishable = r.debounceReady(name, f, now)
 	if f.Live.Value.Err == "" || PublishedBy(m) == v1alpha1.PublisherObserver { // The observer's status also covers an unresponsive member.
-		r.Heartbeats.sampled(name, now)
+		r.Heartbeats.recordSample(name, now)
 	}
 	if PublishedBy(m) == v1alpha1.PublisherAgent && f.Live.Value.Err != "" && !f.Live.Value.Denied {
-		sample.believed = false // Keep the removed agent's status, which may be the only record of the unresponsive member's data.
+		sample.isPublishable = false // Keep the removed agent's status, which may be the only record of the unresponsive member's data.
 	}
-	r.change(name, func(s *memberSample) {
+	r.updateSample(name, func(s *memberSample) {
 		if s.read.member != m.UID {
 			s.read = sourcesRead{member: m.UID}
 		}
-		s.read.missed = s.read.missed || !sample.believed
+		s.read.missed = s.read.missed || !sample.isPublishable
 		sample.read = s.read
 	})
 	return sample
 }
 
-// change updates the remembered state of a member.
-func (r *ObserverReconciler) change(name types.NamespacedName, change func(*memberSample)) {
+// updateSample updates the remembered state of a member.
+func (r *ObserverReconciler) updateSample(name types.NamespacedName, change func(*memberSample)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.samples[name]
@@ -309,7 +309,7 @@ func (r *ObserverReconciler) change(name types.NamespacedName, change func(*memb
 // publish publishes the status of one member, if it has changed enough.
 func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error {
 	m, now := sample.object, sample.sample.At
-	if !sample.believed {
+	if !sample.isPublishable {
 		return nil
 	}
 	if err := r.dropAgentStatus(ctx, sample); err != nil {
@@ -319,9 +319,9 @@ func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error
 		sample.finish()
 		sample.finished = true
 	}
-	want := observed(m, sample.facts, sample.ready, r.Interval, now)
+	want := observedStatus(m, sample.facts, sample.ready, r.Interval, now)
 	events := observe.Update(want, &m.Status, sample.sample)
-	if sample.urgent || sample.withOthers || worthWriting(want, &m.Status, now) {
+	if sample.urgent || sample.withOthers || needsWrite(want, &m.Status, now) {
 		status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(want)
 		if err != nil {
 			return fmt.Errorf("encoding the status of EtcdMember %s/%s: %w", m.Namespace, m.Name, err)
@@ -345,14 +345,14 @@ func (r *ObserverReconciler) publish(ctx context.Context, sample *reading) error
 			r.events.Eventf(m, nil, kind, e.Reason, "Observe", "%s", e.Message)
 		}
 	}
-	r.change(client.ObjectKeyFromObject(m), func(s *memberSample) { s.read = sample.read })
+	r.updateSample(client.ObjectKeyFromObject(m), func(s *memberSample) { s.read = sample.read })
 	return nil
 }
 
-// believed returns the Ready condition, and whether to publish the condition. A serving member is published immediately. A problem that may
+// debounceReady returns the Ready condition, and whether to publish the condition. A serving member is published immediately. A problem that may
 // be temporary is published after two samples. For a member that is not known to have started, nothing is published until an agent would
 // have had time to start.
-func (r *ObserverReconciler) believed(name types.NamespacedName, f *model.Member, now time.Time) (metav1.Condition, bool) {
+func (r *ObserverReconciler) debounceReady(name types.NamespacedName, f *model.Member, now time.Time) (metav1.Condition, bool) {
 	ready, passing := readyOf(f)
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -363,17 +363,17 @@ func (r *ObserverReconciler) believed(name types.NamespacedName, f *model.Member
 	s.started = s.started || f.Live.Value.Err == "" || f.Live.Value.Denied
 	if problem := ready.Reason; passing {
 		if problem != s.problem {
-			s.problem, s.alike = problem, 0
+			s.problem, s.consecutiveSamples = problem, 0
 		}
-		s.alike++
+		s.consecutiveSamples++
 	} else {
-		s.problem, s.alike = "", 0
+		s.problem, s.consecutiveSamples = "", 0
 	}
 	r.samples[name] = s
 	if !s.started && now.Sub(s.first) < r.Heartbeats.LostAfter {
 		return ready, false
 	}
-	return ready, !passing || s.alike >= believeAfter
+	return ready, !passing || s.consecutiveSamples >= failureThreshold
 }
 
 // raftOf returns the raft position to publish. If a member's data ends before the published index, the agent concludes that the volume was
@@ -423,8 +423,8 @@ func readyOf(f *model.Member) (c metav1.Condition, passing bool) {
 	}
 }
 
-// observed returns the status to publish. An unresponsive member keeps the previously observed values, and gets a new Ready condition.
-func observed(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condition, interval time.Duration, now time.Time) *v1alpha1.EtcdMemberStatus {
+// observedStatus returns the status to publish. An unresponsive member keeps the previously observed values, and gets a new Ready condition.
+func observedStatus(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condition, interval time.Duration, now time.Time) *v1alpha1.EtcdMemberStatus {
 	s := &v1alpha1.EtcdMemberStatus{}
 	before := &v1alpha1.EtcdMemberStatus{}
 	if PublishedBy(m) == v1alpha1.PublisherObserver {
@@ -478,8 +478,8 @@ func bytes(f model.Fact[int64]) *resource.Quantity {
 	return resource.NewQuantity(n, resource.BinarySI)
 }
 
-// worthWriting reports whether the published status is old, or differs from the new status. Values that change constantly are ignored.
-func worthWriting(want, has *v1alpha1.EtcdMemberStatus, now time.Time) bool {
+// needsWrite reports whether the published status is old, or differs from the new status. Values that change constantly are ignored.
+func needsWrite(want, has *v1alpha1.EtcdMemberStatus, now time.Time) bool {
 	if has.PublishedAt == nil || now.Sub(has.PublishedAt.Time) >= refreshEvery || has.PublishedAt.Sub(now) >= refreshEvery {
 		return true
 	}
@@ -489,11 +489,11 @@ func worthWriting(want, has *v1alpha1.EtcdMemberStatus, now time.Time) bool {
 		return true
 	}
 	otherReadiness := ready == nil || ready.Status != want.Conditions[0].Status || ready.Reason != want.Conditions[0].Reason
-	return otherReadiness || !slices.Equal(want.Alarms, has.Alarms) || !same(concluded(want), concluded(has))
+	return otherReadiness || !slices.Equal(want.Alarms, has.Alarms) || !same(inferredStatus(want), inferredStatus(has))
 }
 
-// concluded returns the part of a status that internal/member/observe writes, without the values that change constantly.
-func concluded(s *v1alpha1.EtcdMemberStatus) v1alpha1.EtcdMemberStatus {
+// inferredStatus returns the part of a status that internal/member/observe writes, without the values that change constantly.
+func inferredStatus(s *v1alpha1.EtcdMemberStatus) v1alpha1.EtcdMemberStatus {
 	part := v1alpha1.EtcdMemberStatus{
 		Transitions: s.Transitions, LastRestoration: s.LastRestoration, LastDefragmentation: s.LastDefragmentation, Snapshots: s.Snapshots, Volume: s.Volume,
 	}

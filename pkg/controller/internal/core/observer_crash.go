@@ -16,7 +16,7 @@ const crashLines = 200
 // readCrash reads the ends of the logs of a member that does not respond. It reads those containers that mount the data volume.
 func (r *ObserverReconciler) readCrash(ctx context.Context, spec *ClusterSpec, m *reading) {
 	s, read, every := &m.sample, &m.read, logEvery
-	if read.justSilent(s.At) {
+	if read.hasRespondedRecently(s.At) {
 		every = metricsEvery
 	}
 	claim := dataClaim(spec, m.object.Spec.PodName)
@@ -24,7 +24,7 @@ func (r *ObserverReconciler) readCrash(ctx context.Context, spec *ClusterSpec, m
 	if !isDown || claim == "" || r.pods == nil || s.At.Sub(read.crashAt) < every {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, readWithin)
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	read.crashAt = s.At
 	pods := r.pods.Pods(m.object.Namespace)

@@ -11,8 +11,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// refreshWithin is how long the end of a task may wait for a new sample.
-const refreshWithin = 10 * time.Second
+// refreshTimeout is how long the end of a task may wait for a new sample.
+const refreshTimeout = 10 * time.Second
 
 // RefreshBy returns a function with which a task requests a new sample of a cluster. The function does nothing if r is nil.
 func RefreshBy(r *ObserverReconciler) func(context.Context, model.Key) { return r.refresh }
@@ -22,7 +22,7 @@ func (r *ObserverReconciler) refresh(ctx context.Context, key model.Key) {
 	if r == nil {
 		return
 	}
-	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, refreshWithin, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, refreshTimeout, true, func(ctx context.Context) (bool, error) {
 		if _, busy := r.sampling.LoadOrStore(key, true); busy {
 			return false, nil
 		}

@@ -64,7 +64,7 @@ func TestRefresh(t *testing.T) {
 	}
 	r.Heartbeats.init()
 	key := model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}
-	r.due(key)
+	r.isSampleDue(key)
 	if _, err := r.Reconcile(t.Context(), key); err != nil || status.writes != 0 {
 		t.Fatalf("before a sample is due: %d writes, %v", status.writes, err)
 	}

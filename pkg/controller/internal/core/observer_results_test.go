@@ -35,7 +35,7 @@ func TestRevisionsArePublishedTogether(t *testing.T) {
 		r.Heartbeats.init()
 		sampled := func(m *v1alpha1.EtcdMember, role string, revision int64) *reading {
 			at := time.Now()
-			return r.begin(m, &model.Member{
+			return r.startReading(m, &model.Member{
 				Live: model.Known(model.Live{Serves: true, Leader: "a"}, model.SourceLive, at), Revision: model.Known(revision, model.SourceLive, at),
 				State: model.Known("Started", model.SourceLive, at), SubState: model.Known(role, model.SourceLive, at),
 			})
@@ -43,7 +43,7 @@ func TestRevisionsArePublishedTogether(t *testing.T) {
 		members := []*v1alpha1.EtcdMember{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}}, {ObjectMeta: metav1.ObjectMeta{Name: "main-1"}}}
 		for _, m := range members {
 			first := sampled(m, "Follower", 6)
-			status := observed(m, first.facts, first.ready, r.Interval, first.sample.At)
+			status := observedStatus(m, first.facts, first.ready, r.Interval, first.sample.At)
 			observe.Update(status, &m.Status, first.sample)
 			m.Status = *status
 		}

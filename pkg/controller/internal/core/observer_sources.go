@@ -33,8 +33,8 @@ const (
 	followFor = 10 * time.Minute
 	logEvery  = 3 * time.Minute
 	maxLog    = 512 << 10
-	// readWithin is the timeout of a request to the API server.
-	readWithin = 5 * time.Second
+	// readTimeout is the timeout of a request to the API server.
+	readTimeout = 5 * time.Second
 
 	// The backup sidecar of etcd-druid.
 	sidecarContainer   = "backup-restore"
@@ -68,8 +68,8 @@ type sourcesRead struct {
 	agentDropped bool
 }
 
-// justSilent reports whether an unresponsive member was still responding recently.
-func (read *sourcesRead) justSilent(now time.Time) bool {
+// hasRespondedRecently reports whether an unresponsive member was still responding recently.
+func (read *sourcesRead) hasRespondedRecently(now time.Time) bool {
 	return now.Sub(read.answer.At) < followFor
 }
 
@@ -84,10 +84,10 @@ type reading struct {
 	object *v1alpha1.EtcdMember
 	facts  *model.Member
 	ready  metav1.Condition
-	// believed is true if the sample is reliable enough to publish.
-	believed bool
-	sample   observe.Sample
-	read     sourcesRead
+	// isPublishable is true if the sample is reliable enough to publish.
+	isPublishable bool
+	sample        observe.Sample
+	read          sourcesRead
 }
 
 // inspect reads the additional sources for the samples that will be published, and adds information about the rest of the cluster.
@@ -114,7 +114,7 @@ func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *
 				s.Others = append(s.Others, other)
 			}
 		}
-		if m.believed {
+		if m.isPublishable {
 			wg.Go(func() {
 				r.readMetrics(ctx, spec, c, m)
 				r.readLog(ctx, m)
@@ -161,7 +161,7 @@ func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec,
 	happened := raftChanged || shrunk || read.missed || defragments
 	due := s.Answers() && (happened || s.At.Sub(read.metricsAt) >= metricsEvery)
 	// During a defragmentation, a member may serve only metrics.
-	stalls := !s.Answers() && m.facts.Live.Value.Reached && !m.facts.Live.Value.Refused && read.justSilent(s.At)
+	stalls := !s.Answers() && m.facts.Live.Value.Reached && !m.facts.Live.Value.Refused && read.hasRespondedRecently(s.At)
 	from, can := r.Asker.(inspector)
 	if !can || (!due && !stalls) {
 		return
@@ -215,11 +215,11 @@ func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
 	s, read, status := &m.sample, &m.read, &m.object.Status
 	since, needed := observe.LogSince(status, s)
 	starting := status.State == v1alpha1.StateNew || status.State == v1alpha1.StateInitializing
-	rests := !s.Answers() && !starting && !read.justSilent(s.At) && s.At.Sub(read.logAt) < logEvery
+	rests := !s.Answers() && !starting && !read.hasRespondedRecently(s.At) && s.At.Sub(read.logAt) < logEvery
 	if !s.HasSidecar || !needed || rests || r.pods == nil {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, readWithin)
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	get := func(previous bool) (string, error) {
 		result := r.pods.Pods(m.object.Namespace).GetLogs(m.object.Spec.PodName, &corev1.PodLogOptions{
@@ -261,7 +261,7 @@ func (r *ObserverReconciler) readVolume(ctx context.Context, spec *ClusterSpec, 
 	if name == "" || r.live == nil || current {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, readWithin)
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	claim := &corev1.PersistentVolumeClaim{}
 	err := r.live.Get(ctx, client.ObjectKey{Namespace: m.object.Namespace, Name: name}, claim)

@@ -15,18 +15,18 @@ import (
 
 // When the agent is removed from a StatefulSet, the observer takes over publishing the members' status.
 
-func agentLost(m client.Object) bool {
+func isAgentLost(m client.Object) bool {
 	return ReadyReason(m) == "Unknown/"+v1alpha1.ReadyReasonPublisherLost
 }
 
 // HasAgent reports whether a member has or had an agent.
 func HasAgent(h *Heartbeats, m *v1alpha1.EtcdMember) bool {
-	return PublishedBy(m) == v1alpha1.PublisherAgent || h.everRenewed(client.ObjectKeyFromObject(m))
+	return PublishedBy(m) == v1alpha1.PublisherAgent || h.hasEverRenewed(client.ObjectKeyFromObject(m))
 }
 
 // AgentRemoved reports whether a member's agent has stopped publishing and is no longer in the pod template.
 func AgentRemoved(ctx context.Context, cache client.Reader, key model.Key, m *v1alpha1.EtcdMember) bool {
-	if key.Kind != model.KindStatefulSet || (!agentLost(m) && PublishedBy(m) != v1alpha1.PublisherObserver) {
+	if key.Kind != model.KindStatefulSet || (!isAgentLost(m) && PublishedBy(m) != v1alpha1.PublisherObserver) {
 		return false
 	}
 	set := &appsv1.StatefulSet{}
@@ -56,7 +56,7 @@ func (r *ObserverReconciler) dropAgentStatus(ctx context.Context, sample *readin
 	}
 	if err := ApplyStatus(ctx, r.client, m, v1alpha1.FieldManagerAgent, kept, true); err == nil {
 		sample.read.agentDropped = true
-		r.change(client.ObjectKeyFromObject(m), func(s *memberSample) { s.read.agentDropped = true })
+		r.updateSample(client.ObjectKeyFromObject(m), func(s *memberSample) { s.read.agentDropped = true })
 	} else if !apierrors.IsConflict(err) {
 		return client.IgnoreNotFound(err)
 	}

@@ -65,7 +65,7 @@ func TestObserverBelieves(t *testing.T) {
 	name := types.NamespacedName{Namespace: "n", Name: "main-0"}
 	see := func(l model.Live) bool {
 		now = now.Add(time.Second)
-		_, believe := r.believed(name, &model.Member{Live: model.Known(l, model.SourceLive, now)}, now)
+		_, believe := r.debounceReady(name, &model.Member{Live: model.Known(l, model.SourceLive, now)}, now)
 		return believe
 	}
 	silent, serves := model.Live{Err: "no answer"}, model.Live{Serves: true, Leader: "a"}
@@ -117,7 +117,7 @@ func TestStartedWithoutAgent(t *testing.T) {
 		"a Lease with a holder":   {druid, leased, true},
 		"a new Etcd":              {druid, &model.Member{}, false},
 	} {
-		if got := startedWithoutAgent(c.spec, c.member); got != c.want {
+		if got := hasStartedWithoutAgent(c.spec, c.member); got != c.want {
 			t.Errorf("%s: %t", name, got)
 		}
 	}
@@ -133,17 +133,17 @@ func TestObservedKeeps(t *testing.T) {
 	}
 	silent := &model.Member{Live: model.Known(model.Live{Err: "no answer"}, model.SourceLive, now), State: model.Known("Started", model.SourceObserver, now)}
 	ready, _ := readyOf(silent)
-	if s := observed(m, silent, ready, time.Second, now); s.ID != "a" || s.ClusterID != "c" || s.State != v1alpha1.StateStarted || s.Version != "3.7.3" || s.Revision != 7 {
+	if s := observedStatus(m, silent, ready, time.Second, now); s.ID != "a" || s.ClusterID != "c" || s.State != v1alpha1.StateStarted || s.Version != "3.7.3" || s.Revision != 7 {
 		t.Errorf("what was known is gone: %+v", s)
 	}
 	// The observer does not take over what others have published.
 	m.Status.PublishedBy.Type = v1alpha1.PublisherAgent
-	if s := observed(m, silent, ready, time.Second, now); s.ID != "" || s.State != "" {
+	if s := observedStatus(m, silent, ready, time.Second, now); s.ID != "" || s.State != "" {
 		t.Errorf("it publishes what it has not seen: %+v", s)
 	}
 	// etcd-druid's Lease has the member's ID, but no reliable state.
 	silent.ID, silent.LeaseRole = model.Known("b", model.SourceMemberLease, now), model.Known("Leader", model.SourceMemberLease, now)
-	if s := observed(m, silent, ready, time.Second, now); s.ID != "b" || s.State != "" || s.SubState != "" {
+	if s := observedStatus(m, silent, ready, time.Second, now); s.ID != "b" || s.State != "" || s.SubState != "" {
 		t.Errorf("by a Lease alone: %+v", s)
 	}
 }
@@ -170,7 +170,7 @@ func TestObservedIsBelieved(t *testing.T) {
 		ready, _ := readyOf(f)
 		m := &v1alpha1.EtcdMember{TypeMeta: metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdMember"}, ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: fmt.Sprintf("main-%d", i)}}
 		m.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKind(key.Kind), Name: key.Name}
-		m.Status = *observed(m, f, ready, DefaultSamplingInterval, published)
+		m.Status = *observedStatus(m, f, ready, DefaultSamplingInterval, published)
 		// as adopt creates it, never renewed by an agent
 		beat := &coordinationv1.Lease{TypeMeta: metav1.TypeMeta{APIVersion: "coordination.k8s.io/v1", Kind: "Lease"}, ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: v1alpha1.HeartbeatLeaseName(m.Name)}}
 		objects = append(objects, m, beat)
@@ -272,7 +272,7 @@ func TestObserverRaftIndex(t *testing.T) {
 			RaftIndex: model.Known(c.committed, model.SourceLive, now), RaftAppliedIndex: model.Known(c.applied, model.SourceLive, now),
 		}
 		m.Status.PublishedAt = nil // A new index alone is not worth a write.
-		if err := r.publish(t.Context(), r.begin(m, f)); err != nil {
+		if err := r.publish(t.Context(), r.startReading(m, f)); err != nil {
 			t.Fatal(err)
 		}
 		if got := m.Status.Raft; got == nil || *got != c.want {

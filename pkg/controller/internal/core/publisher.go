@@ -84,14 +84,14 @@ func (r *PublisherReconciler) Reconcile(ctx context.Context, request reconcile.R
 	if PublishedBy(m) != v1alpha1.PublisherAgent {
 		return reconcile.Result{}, nil
 	}
-	is, again := r.Heartbeats.of(m)
+	is, again := r.Heartbeats.livenessOf(m)
 	if is != Lost {
 		return reconcile.Result{RequeueAfter: again + time.Second}, nil
 	}
 	if isLost {
 		return reconcile.Result{}, nil // The agent's next publication triggers another reconciliation.
 	}
-	same, err := r.Heartbeats.confirm(ctx, request.NamespacedName)
+	same, err := r.Heartbeats.isLeaseUnchanged(ctx, request.NamespacedName)
 	if err != nil || !same {
 		return reconcile.Result{RequeueAfter: ProbeEvery}, err
 	}

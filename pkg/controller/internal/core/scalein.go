@@ -46,33 +46,33 @@ func (r *MembersReconciler) scaleIn(ctx context.Context, spec *ClusterSpec, surp
 // reportStall sets a condition that explains why a scaled-in member is still in etcd's membership.
 func (r *MembersReconciler) reportStall(ctx context.Context, spec *ClusterSpec, target *v1alpha1.EtcdMember, why *stall) (reconcile.Result, error) {
 	condition := metav1.Condition{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue, Reason: why.reason, Message: why.message}
-	if why.passes {
+	if why.isTransient {
 		condition.Type = v1alpha1.ConditionReconciling
 	}
 	changed, err := ApplyConditions(ctx, r.client, target, v1alpha1.FieldManagerMembers, []metav1.Condition{condition})
-	if changed && err == nil && !why.passes {
+	if changed && err == nil && !why.isTransient {
 		r.events.Eventf(target, spec.Object, corev1.EventTypeWarning, why.reason, "RemoveMember", "%s", Clip(why.message, MaxNote))
 	}
-	return reconcile.Result{RequeueAfter: podsAgain}, client.IgnoreNotFound(err)
+	return reconcile.Result{RequeueAfter: podPollInterval}, client.IgnoreNotFound(err)
 }
 
 // removeFromMembership removes one member, or returns the reason for waiting. The result is nil once the member is no longer in the member
 // list.
 func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *ClusterSpec, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask) (*stall, error) {
 	if len(tasks) > 0 {
-		return &stall{reason: reasonTaskUnfinished, passes: true, message: fmt.Sprintf("scaled in, but still in etcd's membership until EtcdMemberTask %s has finished", tasks[0].Name)}, nil
+		return &stall{reason: reasonTaskUnfinished, isTransient: true, message: fmt.Sprintf("scaled in, but still in etcd's membership until EtcdMemberTask %s has finished", tasks[0].Name)}, nil
 	}
-	switch there, err := r.podThere(ctx, target.Namespace, target.Spec.PodName); {
+	switch there, err := r.hasPod(ctx, target.Namespace, target.Spec.PodName); {
 	case err != nil:
 		return nil, err
 	case there:
-		return &stall{reason: reasonPodRemains, passes: true, message: "scaled in, but still in etcd's membership until its pod is gone"}, nil
+		return &stall{reason: reasonPodRemains, isTransient: true, message: "scaled in, but still in etcd's membership until its pod is gone"}, nil
 	}
-	cluster, err := r.askDesired(ctx, spec, surplus)
+	cluster, err := r.queryDesiredMembers(ctx, spec, surplus)
 	if err != nil {
 		return nil, err
 	}
-	id, why := removal(cluster, spec, target, surplus)
+	id, why := removableID(cluster, spec, target, surplus)
 	if why != nil || id == "" {
 		return why, nil
 	}
@@ -81,7 +81,7 @@ func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *Clus
 	if err != nil {
 		return nil, err
 	}
-	pod, err := r.podThere(ctx, target.Namespace, target.Spec.PodName)
+	pod, err := r.hasPod(ctx, target.Namespace, target.Spec.PodName)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *Clus
 		return nil, err
 	}
 	if !spec.Same(now) || pod || len(unfinished) > 0 {
-		return &stall{reason: reasonScalingIn, passes: true, message: "scaled in, but the StatefulSet, a pod or a task has changed, so the controller " +
+		return &stall{reason: reasonScalingIn, isTransient: true, message: "scaled in, but the StatefulSet, a pod or a task has changed, so the controller " +
 			"repeats the checks before removing the member"}, nil
 	}
 	if err := r.remove(ctx, cluster, id); err != nil {
@@ -98,11 +98,11 @@ func (r *MembersReconciler) removeFromMembership(ctx context.Context, spec *Clus
 	}
 	log.FromContext(ctx).Info("Removed a member that was scaled in from etcd's membership", "namespace", target.Namespace, "member", target.Name, "id", id)
 	r.events.Eventf(spec.Object, target, corev1.EventTypeNormal, reasonMemberRemoved, "RemoveMember", "Removed member %s (%s), which was scaled in, from etcd's membership", target.Name, id)
-	return &stall{reason: reasonScalingIn, passes: true, message: "scaled in, and removed from etcd's membership"}, nil
+	return &stall{reason: reasonScalingIn, isTransient: true, message: "scaled in, and removed from etcd's membership"}, nil
 }
 
-// askDesired queries the desired members. The returned cluster also contains the surplus members, marked as having no pod.
-func (r *MembersReconciler) askDesired(ctx context.Context, spec *ClusterSpec, surplus []v1alpha1.EtcdMember) (*model.Cluster, error) {
+// queryDesiredMembers queries the desired members. The returned cluster also contains the surplus members, marked as having no pod.
+func (r *MembersReconciler) queryDesiredMembers(ctx context.Context, spec *ClusterSpec, surplus []v1alpha1.EtcdMember) (*model.Cluster, error) {
 	members, err := MembersOf(ctx, r.cache, spec.Key)
 	if err != nil {
 		return nil, err

@@ -14,20 +14,20 @@ import (
 // stall explains why a scaled-in member is still in etcd's membership.
 type stall struct {
 	reason, message string
-	// passes is true if the removal is in progress, and nothing is wrong.
-	passes bool
+	// isTransient is true if the removal is in progress, and nothing is wrong.
+	isTransient bool
 }
 
 // ownPort matches the local address in a connection error. The port differs each time, and would cause a status update every few seconds.
 var ownPort = regexp.MustCompile(`\b(tcp|udp) \S+->`)
 
-func stuck(reason, format string, a ...any) *stall {
+func newStall(reason, format string, a ...any) *stall {
 	return &stall{reason: reason, message: "scaled in, but still in etcd's membership: " + ownPort.ReplaceAllString(fmt.Sprintf(format, a...), "$1 ")}
 }
 
-// removal returns the ID of a scaled-in member that can be removed from etcd's membership now, or the reason why the member cannot be
+// removableID returns the ID of a scaled-in member that can be removed from etcd's membership now, or the reason why the member cannot be
 // removed. Both results are empty if the member is not in the member list. surplus lists all scaled-in members, including target.
-func removal(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember) (string, *stall) {
+func removableID(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember, surplus []v1alpha1.EtcdMember) (string, *stall) {
 	desired, list, why := agreedList(c, spec, target)
 	if why != nil {
 		return "", why
@@ -46,10 +46,10 @@ func removal(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember, s
 
 func noQuorum(spec *ClusterSpec, target *v1alpha1.EtcdMember, voters int) *stall {
 	if voters == 2 {
-		return stuck(reasonNoQuorum, "with 2 voters, both must run to remove one. Scale out again, run '%s', and then scale in immediately",
+		return newStall(reasonNoQuorum, "with 2 voters, both must run to remove one. Scale out again, run '%s', and then scale in immediately",
 			advice.Etcdctl("member remove", string(target.Status.ID)))
 	}
-	return stuck(reasonNoQuorum, "the desired members (%d) are not a quorum of %d voters. Scale out again, then scale in by fewer members", spec.Replicas, voters)
+	return newStall(reasonNoQuorum, "the desired members (%d) are not a quorum of %d voters. Scale out again, then scale in by fewer members", spec.Replicas, voters)
 }
 
 // agreedList returns the names of the desired members by ID, and the member list on which they agree. Each desired member must be a healthy
@@ -60,9 +60,9 @@ func agreedList(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember
 	for _, name := range spec.Members() {
 		m := c.Member(name.Name)
 		if m == nil {
-			return nil, nil, stuck(reasonCantAsk, "member %s has no EtcdMember", name.Name)
+			return nil, nil, newStall(reasonCantAsk, "member %s has no EtcdMember", name.Name)
 		}
-		if why := unhealthy(m, spec, target); why != nil {
+		if why := checkHealthyVoter(m, spec, target); why != nil {
 			return nil, nil, why
 		}
 		if first == nil {
@@ -70,22 +70,22 @@ func agreedList(c *model.Cluster, spec *ClusterSpec, target *v1alpha1.EtcdMember
 		}
 		switch {
 		case !membership.Equal(first.Live.Value.List, m.Live.Value.List):
-			return nil, nil, stuck(reasonMembershipDiffers, "%s and %s report different member lists", first.Name, m.Name)
+			return nil, nil, newStall(reasonMembershipDiffers, "%s and %s report different member lists", first.Name, m.Name)
 		case first.ClusterID.Value != m.ClusterID.Value:
-			return nil, nil, stuck(reasonMembershipDiffers, "%s and %s are in different clusters", first.Name, m.Name)
+			return nil, nil, newStall(reasonMembershipDiffers, "%s and %s are in different clusters", first.Name, m.Name)
 		case desired[m.ID.Value] != "":
-			return nil, nil, stuck(reasonMembershipDiffers, "%s and %s have the same ID", desired[m.ID.Value], m.Name)
+			return nil, nil, newStall(reasonMembershipDiffers, "%s and %s have the same ID", desired[m.ID.Value], m.Name)
 		}
 		desired[m.ID.Value] = m.Name
 	}
 	if first == nil {
-		return nil, nil, stuck(reasonCantAsk, "the StatefulSet requests no members, so no member can be queried")
+		return nil, nil, newStall(reasonCantAsk, "the StatefulSet requests no members, so no member can be queried")
 	}
 	return desired, first.Live.Value.List, nil
 }
 
-// unhealthy returns a stall if a desired member is not a healthy voter or reports an alarm, and nil otherwise.
-func unhealthy(m *model.Member, spec *ClusterSpec, target *v1alpha1.EtcdMember) *stall {
+// checkHealthyVoter returns a stall if a desired member is not a healthy voter or reports an alarm, and nil otherwise.
+func checkHealthyVoter(m *model.Member, spec *ClusterSpec, target *v1alpha1.EtcdMember) *stall {
 	l := m.Live.Value
 	entry := slices.IndexFunc(l.List, func(e model.Listed) bool { return e.ID == m.ID.Value })
 	health := membership.Member{
@@ -94,25 +94,25 @@ func unhealthy(m *model.Member, spec *ClusterSpec, target *v1alpha1.EtcdMember) 
 	}.Health()
 	switch voters := membership.Voters(l.List); {
 	case health == membership.NotAsked:
-		return stuck(reasonCantAsk, "member %s cannot be queried: %s", m.Name, l.Err)
+		return newStall(reasonCantAsk, "member %s cannot be queried: %s", m.Name, l.Err)
 	case health == membership.NotAnswering:
-		return stuck(reasonNotHealthy, "member %s does not respond: %s", m.Name, l.Err)
+		return newStall(reasonNotHealthy, "member %s does not respond: %s", m.Name, l.Err)
 	case health == membership.Learner:
-		return stuck(reasonNotHealthy, "member %s is a learner", m.Name)
+		return newStall(reasonNotHealthy, "member %s is a learner", m.Name)
 	case health == membership.NotServing && !membership.QuorumWithout(spec.Replicas, voters):
 		return noQuorum(spec, target, voters) // The lack of quorum is why the member does not serve.
 	case health == membership.NotServing:
-		return stuck(reasonNotHealthy, "member %s does not serve: %s", m.Name, l.ServeErr)
+		return newStall(reasonNotHealthy, "member %s does not serve: %s", m.Name, l.ServeErr)
 	case len(l.Alarms) > 0:
-		return stuck(reasonNotHealthy, "member %s reports alarm %s", m.Name, l.Alarms[0].Type)
+		return newStall(reasonNotHealthy, "member %s reports alarm %s", m.Name, l.Alarms[0].Type)
 	case health == membership.Healthy:
 		return nil
 	case l.List == nil:
-		return stuck(reasonMembershipDiffers, "member %s does not report the member list: %s", m.Name, l.ListErr)
+		return newStall(reasonMembershipDiffers, "member %s does not report the member list: %s", m.Name, l.ListErr)
 	case entry < 0:
-		return stuck(reasonMembershipDiffers, "the member list lacks a desired member")
+		return newStall(reasonMembershipDiffers, "the member list lacks a desired member")
 	default:
-		return stuck(reasonMembershipChanges, "member %s is a learner in the member list", m.Name)
+		return newStall(reasonMembershipChanges, "member %s is a learner in the member list", m.Name)
 	}
 }
 
@@ -136,10 +136,10 @@ func entryOf(list []model.Listed, desired map[string]string, target *v1alpha1.Et
 		match := model.MatchEntry(*e, gone)
 		switch {
 		case !match.Found():
-			return nil, stuck(reasonMembershipChanges, "the member list has %s (%s), which the StatefulSet has never requested", nameOr(*e), e.ID)
+			return nil, newStall(reasonMembershipChanges, "the member list has %s (%s), which the StatefulSet has never requested", displayName(*e), e.ID)
 		case gone[match.Member].Name != target.Name:
 		case found != nil:
-			return nil, stuck(reasonMembershipDiffers, "the member list has two entries for this member, %s and %s. Remove the wrong entry with etcdctl member remove", found.ID, e.ID)
+			return nil, newStall(reasonMembershipDiffers, "the member list has two entries for this member, %s and %s. Remove the wrong entry with etcdctl member remove", found.ID, e.ID)
 		default:
 			found = e
 		}
@@ -147,7 +147,7 @@ func entryOf(list []model.Listed, desired map[string]string, target *v1alpha1.Et
 	return found, nil
 }
 
-func nameOr(e model.Listed) string {
+func displayName(e model.Listed) string {
 	if e.Name == "" {
 		return "a member that was never started"
 	}

@@ -84,7 +84,7 @@ func TestScaleInPassesFinalizer(t *testing.T) {
 	there, writes := withMembers{oneSet{set: set}, members}, &countsStatus{}
 	r := &MembersReconciler{Asker: answers{c}, cache: there, live: there, client: writes, events: events.NewFakeRecorder(9)}
 	result, err := r.scaleIn(t.Context(), spec, members[:2], nil)
-	if err != nil || writes.writer.n != 1 || result.RequeueAfter != podsAgain {
+	if err != nil || writes.writer.n != 1 || result.RequeueAfter != podPollInterval {
 		t.Errorf("main-3, which can't be removed now, is not told so: %d writes, %+v, %v", writes.writer.n, result, err)
 	}
 }
@@ -154,7 +154,7 @@ func TestRemoval(t *testing.T) {
 			if test.change != nil {
 				test.change(c)
 			}
-			id, why := removal(c, spec, &surplus[len(surplus)-1], surplus)
+			id, why := removableID(c, spec, &surplus[len(surplus)-1], surplus)
 			if id != test.id {
 				t.Errorf("%q may be removed, want %q", id, test.id)
 			}
@@ -174,7 +174,7 @@ func TestRemoval(t *testing.T) {
 func TestRemovalAfterQuorumWasLost(t *testing.T) {
 	c, spec, surplus := scaledIn(1, 3)
 	c.Members[0].Live.Value.Serves, c.Members[0].Live.Value.Leader, c.Members[0].Live.Value.ServeErr = false, "", "it knows no leader"
-	if _, why := removal(c, spec, &surplus[1], surplus); why == nil || why.reason != reasonNoQuorum || !strings.Contains(why.message, "Scale out again") {
+	if _, why := removableID(c, spec, &surplus[1], surplus); why == nil || why.reason != reasonNoQuorum || !strings.Contains(why.message, "Scale out again") {
 		t.Errorf("it says %+v", why)
 	}
 }

@@ -68,13 +68,13 @@ var leaseGone = predicate.Funcs{
 	},
 }
 
-func taskPhaseChanged(e event.UpdateEvent) bool {
+func hasPhaseChanged(e event.UpdateEvent) bool {
 	a, b := e.ObjectOld.(*v1alpha1.EtcdMemberTask), e.ObjectNew.(*v1alpha1.EtcdMemberTask)
 	return a.Status.Phase != b.Status.Phase
 }
 
-// etcdsEvery is the polling interval while waiting for etcd-druid's CustomResourceDefinition to be installed.
-const etcdsEvery = 30 * time.Second
+// etcdCRDPollInterval is the polling interval while waiting for etcd-druid's CustomResourceDefinition to be installed.
+const etcdCRDPollInterval = 30 * time.Second
 
 // WatchEtcds makes a controller watch Etcds as soon as the API server knows them. etcd-druid may be installed later, or never.
 func WatchEtcds(mgr manager.Manager, c controller.TypedController[model.Key]) error {
@@ -102,7 +102,7 @@ func WatchEtcdsBy[R comparable](mgr manager.Manager, c controller.TypedControlle
 			select {
 			case <-ctx.Done():
 				return nil
-			case <-time.After(etcdsEvery):
+			case <-time.After(etcdCRDPollInterval):
 			}
 		}
 	}))
@@ -118,8 +118,8 @@ func metadata(kind schema.GroupVersionKind) *metav1.PartialObjectMetadata {
 	return o
 }
 
-// there reports whether an object exists.
-func there(ctx context.Context, c client.Reader, kind schema.GroupVersionKind, namespace, name string) (bool, error) {
+// hasObject reports whether an object exists.
+func hasObject(ctx context.Context, c client.Reader, kind schema.GroupVersionKind, namespace, name string) (bool, error) {
 	err := c.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, metadata(kind))
 	if apierrors.IsNotFound(err) {
 		return false, nil
