@@ -28,7 +28,7 @@ linters:
         - fmt.Fprintln
     exhaustive:
       default-signifies-exhaustive: true
-      ignore-types: [/pkg/roll\.Name$] # the steps of all tasks: code that handles some of them ignores the others
+      ignore-types: [/pkg/roll\.Name$, /internal/roll/step\.Name$] # the steps of all tasks: code that handles some of them ignores the others
     nolintlint:
       require-explanation: true
       require-specific: true

@@ -54,8 +54,8 @@ func TestRepairEnds(t *testing.T) {
 
 // TestEveryWaitHasAClass reads the packages that decide, so that a new wait cannot be added without a class.
 func TestEveryWaitHasAClass(t *testing.T) {
-	waits, found := regexp.MustCompile(`\b(?:wait|unsteady)\((?:\w+, )?v1alpha1\.TaskReason(\w+)`), 0
-	for _, pattern := range []string{"../../pkg/roll/*.go", "../restore/*.go"} {
+	waits, found := regexp.MustCompile(`\b(?:Wait|AwaitMember)\((?:[\w.]+, )?v1alpha1\.TaskReason(\w+)`), 0
+	for _, pattern := range []string{"../roll/*/*.go", "../roll/procedure/*/*.go", "../restore/*.go", "../restore/*/*.go"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)

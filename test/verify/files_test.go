@@ -12,18 +12,17 @@ import (
 // maxLines is how long a source file may be. Split a longer one by subject; under 400 lines is the aim.
 const maxLines = 600
 
-// TestRulesAreListed: one file has all lists of safety rules, and a reviewer finds every rule beside it.
+// TestRulesAreListed checks that one table has all preconditions of rolls.
 func TestRulesAreListed(t *testing.T) {
-	const dir = root + "/pkg/roll/"
+	const dir = root + "/internal/roll/"
+	var tables []string
 	for _, path := range files(t, ".go") {
-		name, in := strings.CutPrefix(path, dir)
-		switch text := read(t, path); {
-		case !in || name == "rules.go":
-		case strings.Contains(text, "[]rule{"):
-			t.Errorf("%s has a list of rules: move it to rules.go", path)
-		case strings.Contains(text, "return when(") && !strings.HasPrefix(name, "rules_"):
-			t.Errorf("%s has a rule: move it to the file rules_*.go of its subject", path)
+		if name, in := strings.CutPrefix(path, dir); in && strings.Contains(read(t, path), "[]row{") {
+			tables = append(tables, name)
 		}
+	}
+	if len(tables) != 1 || tables[0] != "precondition/table.go" {
+		t.Errorf("the preconditions are listed in %q, want only precondition/table.go", tables)
 	}
 }
 

@@ -22,10 +22,10 @@ var mayImport = map[string][]string{
 	"config/monitoring":                      {}, // tests only
 	"pkg/model":                              {},
 	"internal/member/membership":             {"pkg/model"},
-	"pkg/health":                             {"internal/safety", "pkg/apis", "pkg/model", "internal/inspect/logs", "internal/inspect/manual", "internal/podspec/distribution", "internal/plural"},
+	"pkg/health":                             {"pkg/health/internal", "pkg/apis", "pkg/model"},
 	"internal/inspect/manual":                {"internal/podspec/distribution", "pkg/model"},
 	"internal/podspec/distribution":          {"pkg/model"},
-	"pkg/roll":                               {"internal/estimate", "internal/safety", "pkg/apis", "pkg/model", "pkg/task", "internal/member/membership"},
+	"pkg/roll":                               {"internal/roll", "internal/safety", "pkg/apis", "pkg/model"},
 	"pkg/roll/internal/oracle":               {}, // it checks roll's decisions independently
 	"pkg/task":                               {"pkg/apis", "pkg/model"},
 	"internal/member/bootstrap":              {"internal/kube/kubeapi", "pkg/apis", "pkg/model", "internal/plural"},
@@ -60,7 +60,7 @@ var mayImport = map[string][]string{
 	"internal/kube/kubeapi":                  {"pkg/apis"},
 	"internal/kube/declarations":             {"pkg/apis"},
 	"internal/task/campaign":                 {"internal/estimate", "internal/sleep", "internal/safety", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "internal/task/document", "internal/failure", "internal/task/planner", "internal/plural"},
-	"internal/task/document":                 {"pkg/apis", "pkg/model", "pkg/roll", "pkg/task"},
+	"internal/task/document":                 {"internal/safety", "pkg/apis", "pkg/model", "pkg/roll", "pkg/task"},
 	"internal/task/planner":                  {"internal/estimate", "internal/safety", "internal/task/removal", "internal/task/repair", "pkg/apis", "pkg/model", "pkg/health", "pkg/roll", "pkg/task", "internal/task/document", "internal/failure", "internal/kube/kubeapi", "internal/plural"},
 	"internal/task/taskclient":               {"pkg/apis", "pkg/roll", "pkg/task", "internal/kube/kubeapi"},
 	"internal/member/adopt":                  {"pkg/apis", "pkg/model", "internal/member/bootstrap", "internal/failure", "internal/kube/kubeapi", "internal/plural", "pkg/etcd"},
@@ -77,12 +77,12 @@ var mayImport = map[string][]string{
 	"internal/data/disk":                     {},
 	"internal/data/transfer":                 {"internal/data/disk"},
 	"internal/restore":                       {"internal/estimate", "internal/safety", "pkg/apis", "pkg/model", "pkg/roll", "internal/plural"},
-	"internal/task/removal":                  {"pkg/apis", "pkg/model", "pkg/roll", "pkg/task", "internal/member/membership", "internal/plural"},
-	"internal/task/local":                    {"pkg/apis", "pkg/model", "pkg/roll", "pkg/etcd", "internal/task", "internal/failure", "internal/plural", "internal/podspec/distribution"},
+	"internal/task/removal":                  {"internal/safety", "pkg/apis", "pkg/model", "pkg/roll", "pkg/task", "internal/member/membership", "internal/plural"},
+	"internal/task/local":                    {"internal/safety", "pkg/apis", "pkg/model", "pkg/roll", "pkg/etcd", "internal/task", "internal/failure", "internal/plural", "internal/podspec/distribution"},
 	"internal/task/repair":                   {"internal/safety", "pkg/apis", "pkg/model", "pkg/task"},
 	"internal/task/lock":                     {"pkg/apis"},
 	"internal/task/reconciler":               {"pkg/apis", "pkg/task", "internal/task/executor", "internal/task/lock"},
-	"internal/task/executor":                 {"internal/sleep", "internal/member/compare", "internal/plural", "internal/estimate", "internal/task/removal", "internal/task/repair", "internal/task/lock", "internal/kube", "internal/safety", "pkg/apis", "pkg/model", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "internal/restore", "internal/inspect/live", "internal/member/membership"},
+	"internal/task/executor":                 {"internal/roll/precondition", "internal/roll/procedure", "internal/sleep", "internal/member/compare", "internal/plural", "internal/estimate", "internal/task/removal", "internal/task/repair", "internal/task/lock", "internal/kube", "internal/safety", "pkg/apis", "pkg/model", "pkg/roll", "pkg/task", "pkg/etcd", "pkg/source", "internal/restore", "internal/inspect/live", "internal/member/membership"},
 	"internal/data/rebuild":                  {"internal/data/backend", "internal/data/snapfile", "internal/data/raftlog", "internal/data/rescue", "internal/failure", "pkg/apis", "internal/data/disk", "pkg/model", "pkg/etcd", "pkg/datadir", "internal/restore", "internal/data/snapshots", "internal/data/transfer"},
 	"internal/data/snapfile":                 {"internal/data/disk", "pkg/datadir"},
 	"internal/data/boltfile":                 {},
@@ -139,7 +139,7 @@ var mayNotDepend = map[string][]string{
 	"internal/task/executor": {"sigs.k8s.io/controller-runtime"},
 	// Other operators import this package because it is small.
 	"pkg/controller/members": {
-		module + "internal/task", module + "pkg/task", module + "pkg/roll", module + "internal/restore", module + "internal/data", module + "pkg/datadir",
+		module + "internal/task", module + "pkg/task", module + "pkg/roll", module + "internal/roll", module + "internal/restore", module + "internal/data", module + "pkg/datadir",
 		module + "pkg/source", module + "pkg/health", module + "internal/inspect/dump", module + "internal/inspect/etcdfiles", module + "internal/inspect/report",
 		"go.etcd.io/bbolt", "go.etcd.io/etcd/server", "github.com/spf13/cobra", "github.com/minio", "github.com/aws",
 	},
@@ -166,17 +166,17 @@ func TestImports(t *testing.T) {
 		if strings.HasPrefix(name, "test/") {
 			continue
 		}
-		allowed, known := mayImport[name]
+		rules, known := findImportRules(name)
 		if !known && len(p.Imports) > 0 {
-			t.Errorf("%s is new: add a line to mayImport in this test", name)
+			t.Errorf("%s is new: add the package to mayImport or to deciders", name)
 		}
 		for _, imported := range p.Imports {
-			if rest, ours := strings.CutPrefix(imported, module); ours && rest != "internal/advice" && !matches(rest, allowed) {
+			if rest, ours := strings.CutPrefix(imported, module); ours && rest != "internal/advice" && !rules.allows(rest) {
 				t.Errorf("%s must not import %s", name, rest)
 			}
 		}
 		for _, dep := range p.Deps {
-			if matches(dep, mayNotDepend[name]) {
+			if matches(dep, rules.forbidden) {
 				t.Errorf("%s must not depend on %s", name, dep)
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/executor"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
@@ -78,7 +79,7 @@ func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.Tas
 	}
 	if o := r.failedPrecondition(ctx, c, p.End); o.Reason != "" {
 		p.Steps, p.Notes = p.Steps[:0], nil
-		p.End = document.PlanEnd{Kind: string(roll.Refuse), Rule: 13, Reason: o.Reason, Message: o.Message}
+		p.End = document.PlanEnd{Kind: string(roll.Refuse), Rule: safety.RuleTryFirst, Reason: o.Reason, Message: o.Message}
 		return
 	}
 	p.Notes = append(p.Notes, "this command carries out the steps itself. After an interruption, run the command again")

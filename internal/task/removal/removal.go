@@ -15,6 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/membership"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -129,11 +130,11 @@ func Decide(t *v1alpha1.EtcdMemberTask, f Facts) roll.Decision {
 	listed := slices.ContainsFunc(memberList(f.Cluster), func(e model.Listed) bool { return e.ID == id })
 	switch {
 	case list.Split != "":
-		return refuse(8, v1alpha1.TaskReasonSplitCluster, "members belong to different clusters: %s. Stop the members that are not part of the real cluster", list.Split)
+		return refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonSplitCluster, "members belong to different clusters: %s. Stop the members that are not part of the real cluster", list.Split)
 	case !list.Known && sent:
-		return roll.Decision{Kind: roll.Wait, Rule: 12, Reason: v1alpha1.TaskReasonMembershipNotKnown, Message: "the member list is unknown: " + list.Why}
+		return roll.Decision{Kind: roll.Wait, Rule: safety.RuleVerifyFromOutside, Reason: v1alpha1.TaskReasonMembershipNotKnown, Message: "the member list is unknown: " + list.Why}
 	case !list.Known:
-		return refuse(1, v1alpha1.TaskReasonMembershipNotKnown, "no quorum confirms the member list: %s. %s", list.Why, bringBack)
+		return refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonMembershipNotKnown, "no quorum confirms the member list: %s. %s", list.Why, bringBack)
 	case !listed && !sent:
 		return done("%s is not in the member list", name)
 	case !listed:
@@ -162,26 +163,26 @@ func (f Facts) checkPreconditions(name, id string) roll.Decision {
 	err := membership.Removal{Runs: m.Answers || rejectsUs, QuorumWithout: membership.QuorumWithout(healthy, v.Membership.Voters)}.Check()
 	switch key := f.Cluster.Key; {
 	case m.Wanted && f.Cluster.Unmanaged == "":
-		return refuse(18, v1alpha1.TaskReasonNotSupported, "%s still requests a pod for %s, and that pod could never join again after the removal. Use '%s' instead",
+		return refuse(safety.RuleRespectOwner, v1alpha1.TaskReasonNotSupported, "%s still requests a pod for %s, and that pod could never join again after the removal. Use '%s' instead",
 			key.Argument(), m.Name, advice.Plugin("replace", key.Argument(), m.Name).In(key.Namespace))
 	case errors.Is(err, membership.ErrRuns):
-		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s responds, and this command removes only dead members. "+
+		return refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonMemberRuns, "%s responds, and this command removes only dead members. "+
 			"To remove this member, first stop the member while all other members are healthy", name)
 	case err != nil:
-		return refuse(1, v1alpha1.TaskReasonQuorumAtRisk, "without %s, %d of %d voters respond to a linearizable read, and quorum is %d. %s",
+		return refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonQuorumAtRisk, "without %s, %d of %d voters respond to a linearizable read, and quorum is %d. %s",
 			name, healthy, v.Membership.Voters, v.Membership.Quorum(), bringBack)
 	case v.Operation != "":
-		return refuse(2, v1alpha1.TaskReasonOtherOperation, "%s. Try again afterwards", v.Operation)
+		return refuse(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonOtherOperation, "%s. Try again afterwards", v.Operation)
 	case f.Unheard != nil:
-		return refuse(7, v1alpha1.TaskReasonNotObserved, "cannot determine whether the leader receives messages from %s: %v. "+
+		return refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved, "cannot determine whether the leader receives messages from %s: %v. "+
 			"If the problem persists, check on the member's node that the member is stopped. Then save a snapshot, and run '%s'", name, f.Unheard, advice.Etcdctl("member remove", id))
 	case !f.Silent && f.ByPeerURL:
-		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s is still running, because its peer URL responds. Check the member on its node", name)
+		return refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonMemberRuns, "%s is still running, because its peer URL responds. Check the member on its node", name)
 	case !f.Silent:
-		return refuse(1, v1alpha1.TaskReasonMemberRuns, "%s does not respond to this command, but is still running, because the leader receives its "+
+		return refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonMemberRuns, "%s does not respond to this command, but is still running, because the leader receives its "+
 			"messages. Check the member on its node", name)
 	case f.NotSaved != nil:
-		return refuse(4, v1alpha1.TaskReasonStepFailed, "%v. No member was removed", f.NotSaved)
+		return refuse(safety.RuleRetainData, v1alpha1.TaskReasonStepFailed, "%v. No member was removed", f.NotSaved)
 	}
 	return roll.Decision{}
 }

@@ -1,0 +1,62 @@
+package verify
+
+import (
+	"slices"
+	"strings"
+)
+
+// decider is a group of packages that make one kind of decision.
+type decider struct {
+	dir string
+	// layers lists the packages below dir. A package may import only the packages that precede it.
+	layers string
+	// shared are the other packages of this module that every layer may import.
+	shared []string
+}
+
+var deciders = []decider{
+	{
+		dir: "internal/roll",
+		layers: `effect step etcdversion view member decision volumes state repair precondition workload restart cleanup
+			procedure/archive procedure/defragmentation procedure/expansion procedure/leader procedure/pods procedure/rejoin procedure/replacement
+			procedure/upgrade procedure/volumecopy procedure engine plan builder`,
+		shared: []string{"internal/estimate", "internal/member/membership", "internal/plural", "internal/safety", "pkg/apis", "pkg/model", "pkg/task"},
+	},
+	{
+		dir:    "internal/restore",
+		layers: "history datasource newcluster loss restart statement precondition decide",
+		shared: []string{"internal/estimate", "internal/plural", "internal/restore", "internal/safety", "pkg/apis", "pkg/model", "pkg/roll"},
+	},
+	{
+		dir:    "pkg/health/internal",
+		layers: "phrase state facts diagnosis remedy finding members membership checks quorum revise verdict drain",
+		shared: []string{
+			"internal/inspect/logs", "internal/inspect/manual", "internal/plural", "internal/podspec/distribution", "internal/roll", "internal/safety",
+			"pkg/apis", "pkg/model",
+		},
+	},
+}
+
+// importRules says what one package may import directly, and what the package must not link.
+type importRules struct {
+	allows    func(imported string) bool
+	forbidden []string
+}
+
+// findImportRules returns the rules of a package, and reports whether the package is listed anywhere.
+func findImportRules(name string) (rules importRules, isListed bool) {
+	for _, d := range deciders {
+		layers := strings.Fields(d.layers)
+		if i := slices.Index(layers, strings.TrimPrefix(name, d.dir+"/")); i >= 0 {
+			allows := func(imported string) bool {
+				if layer, isSibling := strings.CutPrefix(imported, d.dir+"/"); isSibling {
+					return slices.Contains(layers[:i], layer)
+				}
+				return matches(imported, d.shared)
+			}
+			return importRules{allows, []string{"k8s.io/client-go", "go.etcd.io/etcd/client"}}, true
+		}
+	}
+	allowed, isListed := mayImport[name]
+	return importRules{func(imported string) bool { return matches(imported, allowed) }, mayNotDepend[name]}, isListed
+}
