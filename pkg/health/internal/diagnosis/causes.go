@@ -6,7 +6,8 @@ type Cause struct {
 	Name string
 	// pattern is matched against logs, events and the container's state. The first group that is not empty becomes Diagnosis.Detail.
 	pattern string
-	// Meaning says what has happened, in a few words that follow the member's name.
+	// Meaning says what has happened, in a few words that follow the names of one or more members. DescribeCause replaces a leading
+	// "etcd" if another container fails.
 	Meaning string
 	Traits  Traits
 }
@@ -40,23 +41,23 @@ func KnownCauses() []Cause {
 		// The container can't start, or is killed.
 		{
 			OutOfMemory, `^OOMKilled|runtime: out of memory|cannot allocate memory|container init was OOM-killed`,
-			"it runs out of memory (OOMKilled)", ByKubelet,
+			"etcd runs out of memory (OOMKilled)", ByKubelet,
 		},
 		{
 			BitnamiImageGone, `(?:docker\.io/|[" ])bitnami/((?:etcd|os-shell|bitnami-shell):[\w.-]+).*(?:not found|manifest unknown|can't be pulled)`,
-			"Bitnami has withdrawn its image", ByKubelet,
+			"Bitnami has withdrawn the image", ByKubelet,
 		},
 		{
 			ImageNotPulled, `Failed to pull image|can't be pulled`,
-			"its image can't be pulled", ByKubelet,
+			"the image cannot be pulled", ByKubelet,
 		},
 		{
 			ObjectMissing, `((?:secret|configmap) "[^"]+") not found|couldn't find (key \S+ in (?:Secret|ConfigMap) \S+)|(references non-existent \w+ key: \S+)`,
-			"a Secret or ConfigMap that it needs is missing", ByKubelet,
+			"a required Secret or ConfigMap is missing", ByKubelet,
 		},
 		{
 			WrongArchitecture, `exec format error`,
-			"its image is not for the node's processor", ByKubelet,
+			"the image is for another CPU architecture", ByKubelet,
 		},
 		{
 			ArchitectureUnsupported, `on unsupported platform without ETCD_UNSUPPORTED_ARCH|running etcd on unsupported architecture "\w+" without|` +
@@ -65,17 +66,17 @@ func KnownCauses() []Cause {
 		},
 		{
 			CommandMissing, `executable file not found|exec: "[^"]+": stat |^exec \S+: no such file|sh: (?:(?:line )?\d+: )?(?:exec: )?(?:line \d+: )?\S+: (?:command )?not found`,
-			"its image lacks a program that it runs", ByKubelet,
+			"the image lacks a required program", ByKubelet,
 		},
 		{
 			RunsAsRoot, `has runAsNonRoot and image`,
-			"its image runs as root, which the pod forbids", ByKubelet,
+			"the image runs as root, which the pod forbids", ByKubelet,
 		},
 
 		// A setting is wrong.
 		{
 			UnknownFlag, `flag provided but not defined: -+([\w-]+)|unknown flag: --([\w-]+)`,
-			"it has an option that this version does not know", 0,
+			"etcd does not recognize a flag", 0,
 		},
 		{
 			SetTwice, `conflicting environment variable`,
@@ -84,11 +85,11 @@ func KnownCauses() []Cause {
 		{
 			InitialCluster, `couldn't find local name|--initial-cluster has .* but missing from|--initial-advertise-peer-urls has .* but missing from|` +
 				`failed to resolve \S+ to match --initial-cluster.*(?:resolved urls| != )|initial cluster .* has duplicate url|error setting up initial cluster`,
-			"its name or peer URL does not match --initial-cluster", 0,
+			"the name or peer URL does not match --initial-cluster", 0,
 		},
 		{
 			VariableMissing, `(\w+): (?:unbound variable|parameter not set)`,
-			"its start script lacks a variable", 0,
+			"the start script lacks a variable", 0,
 		},
 		{
 			NoPassword, `environment variable is empty or not set.*ALLOW_NONE_AUTHENTICATION`,
@@ -98,45 +99,45 @@ func KnownCauses() []Cause {
 		// The volume fails. etcd-druid's sidecar gets the same errors from a local backup store.
 		{
 			StoreUnwritable, `(?i:(?:snapstore|storage provider).*(?:permission denied|operation not permitted|read-only file system))`,
-			"it cannot write to the store of its backups", Survivable,
+			"the backup store is not writable", Survivable,
 		},
-		{VolumeFull, `(?i:no space left on device|disk quota exceeded)`, "its volume is full", 0},
-		{VolumeReadOnly, `(?i:read-only file system)`, "it can't write: the file system is read-only", 0},
+		{VolumeFull, `(?i:no space left on device|disk quota exceeded)`, "the volume is full", 0},
+		{VolumeReadOnly, `(?i:read-only file system)`, "the file system is read-only", 0},
 		{
 			VolumeFails, `(?i:input/output error|stale (?:NFS )?file handle|structure needs cleaning|transport endpoint is not connected)`,
-			"its storage fails", 0,
+			"the storage has I/O errors", 0,
 		},
 		{
 			KeyUnreadable, `open (\S+\.(?:key|crt|pem)): permission denied`,
-			"it may not read a certificate or key", 0,
+			"permission denied on a certificate or key", 0,
 		},
 		{
 			DirectoryMode, `cannot access data directory: directory "([^"]+)".*(?:exist with permission|without desired file permission)`,
-			"this version of etcd refuses the mode of its data directory", 0,
+			"this version of etcd rejects the data directory's permissions", 0,
 		},
 		{
 			PermissionDenied, `(?:mkdir|open|stat|chmod|chown|touch|directory|create|access|cp|rm)\b[^/]*(/[^\s:'"’]*)['"’]?: (?i:permission denied|operation not permitted)|` +
 				`: (/[^\s:]+): Permission denied|(?:mkdir|cannot access data directory).*(?i:permission denied)`,
-			"permission denied on its volume", 0,
+			"permission denied on the volume", 0,
 		},
 		{
 			DataLocked, `file already locked|cannot lock data directory|no locks available`,
-			"it can't lock its data", 0,
+			"etcd cannot lock the data directory", 0,
 		},
-		{TooManyFiles, `too many open files`, "it has run out of file descriptors", Survivable},
+		{TooManyFiles, `too many open files`, "etcd has run out of file descriptors", Survivable},
 
 		// The data is incompatible or damaged.
 		{
 			NewerData, `cluster cannot be downgraded|invalid downgrade|(?:storage|schema) version.*(?:not supported|higher)|version "[\d.]+" is not supported`,
-			"its data is from a newer version of etcd", 0,
+			"the data is from a newer version of etcd", 0,
 		},
 		{
 			VersionSkipped, `incompatible with current running cluster|cluster version.* is not compatible|version is not compatible|incompatible version`,
-			"its version of etcd does not fit the cluster's", 0,
+			"the etcd version is incompatible with the cluster", 0,
 		},
 		{
 			V2Data, `detected disallowed (?:custom content|v2 WAL)`,
-			"it has data of the v2 API, which etcd 3.6 refuses", 0,
+			"v2 data prevents etcd 3.6 from starting", 0,
 		},
 		{
 			LearnersOnUpgrade, `(?:discovery failed|start etcd|bootstrap failed).*too many learner member`,
@@ -153,51 +154,51 @@ func KnownCauses() []Cause {
 				`[Pp]age expected to be|unexpected fault address|SIGBUS|fatal error: fault|cannot unmarshal event|failed to unmarshal (?:mvccpb|lease)|proto: .*(?:illegal|wrong wireType)|` +
 				`cannot use none as id|state\.commit \d+ is out of range|database file .* missing|failed to find \S*snap\.db|(?:failed to find|cannot find) revision|store.keyindex: put with unexpected|` +
 				`panic: .*(?:invalid page|cannot free page|above high water mark|misplaced bucket header|circular dependency occurred|inode overflow|zero-length (?:inode|old|new) key)`,
-			"its data is damaged", Unusable,
+			"member data is damaged", Unusable,
 		},
 
 		// The member cannot join the cluster.
 		{
 			MemberRemoved, `has been permanently removed from the cluster|data-dir used by this member must be removed|ignored streaming request; ID mismatch`,
-			"it was removed from the cluster", Unusable,
+			"removed from the cluster", Unusable,
 		},
 		{
 			DataLost, `has already been bootstrapped|tocommit\(\d+\) is out of range`,
-			"its data is gone, and the others know it as a member with data", Unusable,
+			"member data is lost, but the cluster still expects that data", Unusable,
 		},
 		{
 			NotAdded, `member count is unequal|unmatched member while checking PeerURLs|error validating peerURLs`,
-			"it has no data, and the member list differs from its --initial-cluster", Unusable,
+			"member data is missing, and the member list differs from --initial-cluster", Unusable,
 		},
 		{
 			MemberIDLost, `bad member ID arg|member_id: No such file|Error: etcdserver: member not found`,
-			"its start script does not find it in the member list", Unusable,
+			"the start script cannot find the member ID", Unusable,
 		},
 		{
 			OtherCluster, `cluster ID mismatch`,
-			"it and a peer belong to different clusters", Survivable,
+			"a peer belongs to a different cluster", Survivable,
 		},
 		{
 			JoinRefused, `Peer URLs already exists|too many learner members|not enough started members|Error: etcdserver: unhealthy cluster|adding member.*etcdserver: unhealthy cluster`,
-			"the cluster refuses to add it", 0,
+			"the cluster refuses the request to join", 0,
 		},
 		{
 			WrongPassword, `authentication failed, invalid user ID or password`,
-			"the password that it is given is not etcd's", 0,
+			"the configured etcd password is wrong", 0,
 		},
 		{
 			NoUser, `(?:probe failed|^Error).*user name is empty`,
-			"etcd asks for a password, and its probe or script gives none", 0,
+			"a probe or script lacks the etcd password", 0,
 		},
 		{
 			NoSnapshot, `There was no snapshot to restore`,
-			"Bitnami's script is told to restore a snapshot, and finds none", 0,
+			"Bitnami's script finds no snapshot to restore", 0,
 		},
 
 		// A certificate or an address is wrong.
 		{
 			ProbeWithoutCertificate, `probe failed: Get "https://.*tls: (?:certificate required|bad certificate)`,
-			"etcd requires a client certificate, which a probe can't send", 0,
+			"a probe cannot send the required client certificate", 0,
 		},
 		{
 			CertificateEarly, `not yet valid: current time \S+ is before`,
@@ -213,7 +214,7 @@ func KnownCauses() []Cause {
 		},
 		{
 			CertificateUsage, `incompatible key usage`,
-			"a certificate is not for both servers and clients", Survivable,
+			"a certificate does not allow both server and client use", Survivable,
 		},
 		{
 			CertificateAuthority, `signed by unknown authority|tls: unknown certificate authority`,
@@ -225,14 +226,14 @@ func KnownCauses() []Cause {
 		},
 		{
 			FileMissing, `(?:open|stat) (\S+\.(?:key|crt|pem|ya?ml|conf)): no such file|(cert and key are not presented|KeyFile and CertFile must both be present)`,
-			"a file that its settings name is missing", 0,
+			"a configured file is missing", 0,
 		},
 		{
 			AddressInUse, `listen tcp (\S+): bind: address already in use`,
-			"another process has its port", 0,
+			"the port is already in use", 0,
 		},
-		{AddressGone, `listen tcp (\S+): bind: cannot assign requested address`, "it is told to listen on an address that it does not have", 0},
-		{AddressChanged, NotListedPattern, "the member list does not have its name and address", 0},
+		{AddressGone, `listen tcp (\S+): bind: cannot assign requested address`, "the listen address is not a local address", 0},
+		{AddressChanged, NotListedPattern, "the name and address are not in the member list", 0},
 		{
 			BadSetting, `error verifying flags|failed to verify flags|invalid (?:boolean )?value .* for |expected IP in URL for binding|too many colons in address|` +
 				`unexpected error setting up|error (?:unmarshaling JSON|converting YAML)|unknown auto-compaction-mode|error parsing CompactionRetention|is not a valid flag`,
@@ -242,16 +243,16 @@ func KnownCauses() []Cause {
 		// etcd-druid's sidecar fails.
 		{
 			BucketMissing, `NoSuchBucket|(?i:bucket (?:does not|doesn't) exist|specified container does not exist)|ContainerNotFound`,
-			"the bucket of its backups does not exist", Survivable,
+			"the backup bucket does not exist", Survivable,
 		},
 		{
 			StoreDenies, `InvalidAccessKeyId|SignatureDoesNotMatch|AccessDenied|ExpiredToken|NoCredentialProviders|AuthenticationFailed|AuthorizationFailure|invalid_grant|` +
 				`googleapi: Error 40[13]|(?i:snap(?:store|shot).*(?:credentials|authentication failed|403 Forbidden|status ?code: 40[13]))`,
-			"the store of its backups denies access", Survivable,
+			"the backup store denies access", Survivable,
 		},
 		{
 			StoreUnreachable, `(?i:(?:snapstore|list snapshots|snapshots? (?:in|from) the store|latest set of snapshot).*(?:no such host|i/o timeout|connection refused|send request failed))`,
-			"it can't reach the store of its backups", Survivable,
+			"the backup store is unreachable", Survivable,
 		},
 		{
 			WrongVolume, `(?i:wrong (?:ETCD )?volume (?:is )?mounted|volume.*wrongly mounted)`,
@@ -259,11 +260,11 @@ func KnownCauses() []Cause {
 		},
 		{
 			BehindBackup, `(?i:revision \(\d+\) is less than latest snapshot revision|FailBelowRevision|failed to initialize since fail below revision)`,
-			"its data is older than its backups", 0,
+			"member data is older than the backups", 0,
 		},
 		{
 			RestoreFails, `(?i:failed to restore (?:snapshot|from the base snapshot|corrupt data)|error while restoring|mismatched event revision)`,
-			"it can't restore its backup", 0,
+			"the backup cannot be restored", 0,
 		},
 
 		// The member runs, but does not serve well.
@@ -282,32 +283,32 @@ func KnownCauses() []Cause {
 		},
 		{
 			NothingToJoin, `cannot fetch cluster info from peer urls|could not retrieve cluster information|Cluster not healthy, not adding self`,
-			"it has no data, and finds no cluster to join", Unusable,
+			"member data is missing, and no cluster was found to join", Unusable,
 		},
 		{
 			PeersUnreachable, `(?:prober detected unhealthy status|health check for peer|failed to reach the peer|failed to dial|failed to get cluster response).*` +
 				`(?:refused|i/o timeout|no route to host|unreachable|deadline exceeded|reset by peer|EOF)`,
-			"it can't reach its peers", Symptom,
+			"etcd cannot reach the peers", Symptom,
 		},
 		{
 			SlowDisk, SlowSyncPattern + `|failed to send out heartbeat on time|server is likely overloaded|` +
 				`apply request took too long \(took=[\d.]+s\)|size:\d+" took too long \([\d.]+s\)`,
-			"its disk or processor is too slow", Symptom | Survivable,
+			"the disk or CPU is too slow", Symptom | Survivable,
 		},
 		{
 			ClocksDiffer, `prober found high clock drift|clock difference against peer \S+ is too high`,
 			"the clocks of members differ", Symptom | Survivable,
 		},
 		{ClientWithoutCertificate, `client didn't provide a certificate`, "a client sends no certificate", Symptom | Survivable},
-		{ProbeKills, probeKillPattern, "the kubelet kills it because a probe fails", Symptom | ByKubelet},
+		{ProbeKills, probeKillPattern, "the kubelet kills the container because a probe fails", Symptom | ByKubelet},
 		{
 			SlowToOpen, `another etcd process is using|db file is flocked by another process`,
-			"another process holds its database, or the storage is slow to open it", Symptom | LoggedAsInfo,
+			"the database is locked by another process or slow to open", Symptom | LoggedAsInfo,
 		},
-		{StoppedFromOutside, `Pod sandbox changed|received signal; shutting down|received terminated signal`, "it is stopped from outside", Symptom | LoggedAsInfo | ByKubelet},
+		{StoppedFromOutside, `Pod sandbox changed|received signal; shutting down|received terminated signal`, "etcd is being stopped from outside", Symptom | LoggedAsInfo | ByKubelet},
 		{
 			NoQuorum, `is starting a new election|failed to publish local member|publish error|etcdserver: no leader|RAFT NO LEADER`,
-			"it finds no leader", Symptom | LoggedAsInfo,
+			"etcd finds no leader", Symptom | LoggedAsInfo,
 		},
 	}
 }

@@ -24,8 +24,8 @@ type Clue struct {
 // These are the sources of clues, as a finding names them. A finding describes the container's state anyway, so that source is not quoted.
 const (
 	fromState = ""
-	FromLog   = "its log"
-	fromEnd   = "its termination message"
+	FromLog   = "the log"
+	fromEnd   = "the termination message"
 	fromEvent = "an event"
 )
 

@@ -12,7 +12,7 @@ import (
 func (d Diagnosis) DescribeEvidence(message string) string {
 	text := ""
 	if d.KilledBy != "" && d.Name != ProbeKills {
-		text = "; the kubelet kills it because its " + d.KilledBy + " probe fails"
+		text = "; the kubelet kills the container because the " + d.KilledBy + " probe fails"
 	}
 	from := d.Quote.From
 	if from == FromLog && d.Container.Name != d.Member.PodState.Value.Etcd.Name && !strings.Contains(message, d.Container.Name) {
@@ -30,7 +30,7 @@ func (d Diagnosis) DescribeEvidence(message string) string {
 		text += fmt.Sprintf("; %s says: %s", from, d.Quote.Text)
 	}
 	if d.unread != "" && d.Weight() < WeightFatal {
-		text += "; its log could not be read: " + d.unread
+		text += "; the log could not be read: " + d.unread
 	}
 	return text
 }
@@ -39,12 +39,12 @@ func (d Diagnosis) DescribeEvidence(message string) string {
 func (d Diagnosis) DescribeCause() string {
 	text := d.Meaning
 	if d.Name == ProbeKills {
-		text = strings.Replace(text, "a probe", "its "+d.Detail+" probe", 1)
+		text = strings.Replace(text, "a probe", "the "+d.Detail+" probe", 1)
 	}
-	switch rest, aboutIt := strings.CutPrefix(text, "it "); {
+	switch rest, isAboutEtcd := strings.CutPrefix(text, "etcd "); {
 	case d.Container.Name == d.Member.PodState.Value.Etcd.Name:
 		return text
-	case aboutIt:
+	case isAboutEtcd:
 		return "container " + d.Container.Name + " " + rest
 	default:
 		return text + " (container " + d.Container.Name + ")"

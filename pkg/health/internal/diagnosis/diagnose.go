@@ -76,7 +76,7 @@ func (dg *Diagnoser) Diagnose(m model.Member) Diagnosis {
 		d = dg.DiagnoseContainer(m, p.Etcd)
 	}
 	if d.Name == MemberRemoved && dg.isStillListed(m) {
-		d.Name, d.Meaning = DataLost, "it starts with an old ID, and the member list has it with another"
+		d.Name, d.Meaning = DataLost, "etcd starts with an old member ID, which differs from the ID in the member list"
 	}
 	d = dg.correctByObjects(d)
 	if dg.diagnoses == nil {

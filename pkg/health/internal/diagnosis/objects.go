@@ -18,18 +18,18 @@ func (dg *Diagnoser) correctByObjects(d Diagnosis) Diagnosis {
 	case !dg.HasWorkload() || facts.IsProbablyReady(d.Member):
 	case findPathOffVolume(d) != "":
 		d.Detail = findPathOffVolume(d)
-		d.Cause = Cause{Name: PathNotOnVolume, Meaning: "it cannot write to " + d.Detail + ", which is not on its data volume"}
+		d.Cause = Cause{Name: PathNotOnVolume, Meaning: "etcd cannot write to " + d.Detail + ", which is not on the data volume"}
 	case dg.isRecreatedEmpty(d):
 		d.Container = d.Member.PodState.Value.Etcd
-		d.Cause = Cause{Name: RecreatedEmpty, Meaning: "it has no data, and its sidecar waits for the cluster of its backups, which no longer exists", Traits: Unusable}
+		d.Cause = Cause{Name: RecreatedEmpty, Meaning: "member data is missing, and the sidecar waits to rejoin the backed-up cluster, which no longer exists", Traits: Unusable}
 	case dg.wasNeverAdded(d):
-		d.Cause = Cause{Name: ScaledOut, Meaning: "it was never added as a member (the StatefulSet was only scaled up)", Traits: InObjects}
+		d.Cause = Cause{Name: ScaledOut, Meaning: "never added to the cluster (the StatefulSet was only scaled up)", Traits: InObjects}
 	case dg.hasLostVolume(d):
 		if d.Name != JoinRefused {
 			d.Quote = Clue{}
 		}
 		d.Container = d.Member.PodState.Value.Etcd
-		d.Cause = Cause{Name: VolumeLost, Meaning: "it has lost its volume (its claim is new)", Traits: Unusable | InObjects}
+		d.Cause = Cause{Name: VolumeLost, Meaning: "the volume was lost (the PVC is new)", Traits: Unusable | InObjects}
 	}
 	return d
 }

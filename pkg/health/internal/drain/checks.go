@@ -33,10 +33,11 @@ func (c *clusterDrain) evaluateMember(m *state.Member) Member {
 
 // evaluateWaitingMember evaluates a member that is down, and whose volume can only be used on the node.
 func (c *clusterDrain) evaluateWaitingMember(m *state.Member) Member {
-	r := Reason{CodeVolume, Yes, "it is down, and its volume " + m.Claim.Value.Volume + " can only be used on this node: it can't start before the node is back", ""}
+	r := Reason{CodeVolume, Yes, "the member is down, and volume " + m.Claim.Value.Volume + " can only be used on this node. " +
+		"The member cannot start until the node is back", ""}
 	switch c.Quorum.State {
 	case state.QuorumIsLost:
-		r.Answer, r.Advice = No, "first bring it back: the cluster has no quorum. See "+advice.Plugin("doctor").For(c.Key).Via(c.Route).String()
+		r.Answer, r.Advice = No, "first bring the member back, because the cluster has no quorum. See "+advice.Plugin("doctor").For(c.Key).Via(c.Route).String()
 	case state.QuorumIsUnknown:
 		r.Answer = Unknown
 	case state.QuorumHeld:
@@ -50,7 +51,7 @@ func (c *clusterDrain) checkStaticPod(*state.Member) *Reason {
 	if c.Unmanaged != model.StaticPods {
 		return nil
 	}
-	return &Reason{CodeStaticPod, Yes, "a drain does not evict this static pod: it stops when the node does", ""}
+	return &Reason{CodeStaticPod, Yes, "a drain does not evict this static pod. The member stops when the node stops", ""}
 }
 
 // checkData refuses the drain if the member's data would be lost with the pod.
@@ -60,11 +61,11 @@ func (c *clusterDrain) checkData(m *state.Member) *Reason {
 	case c.Unmanaged == model.StaticPods:
 		return nil // The data is on the node's own disk.
 	case m.PodState.Value.EmptyDir:
-		return &Reason{CodeDataLost, No, "its data is on an emptyDir, and lost with the pod", move}
+		return &Reason{CodeDataLost, No, "the member's data is on an emptyDir, and would be lost with the pod", move}
 	case m.Unclaimed && !m.Claim.Known():
-		return &Reason{CodeDataLost, No, "no claim holds its data, so on another node it starts without", move}
+		return &Reason{CodeDataLost, No, "the member's data is not on a PVC, so the member would start without data on another node", move}
 	case m.NoClaim, !m.Claim.Value.Deleting.IsZero():
-		return &Reason{CodeDataLost, No, "its claim is deleted, and its data is lost when the pod ends", "drain the node when the member has been replaced"}
+		return &Reason{CodeDataLost, No, "the member's PVC is deleted, so the data will be lost when the pod ends", "do not drain the node until the member has been replaced"}
 	}
 	return nil
 }
@@ -73,19 +74,20 @@ func (c *clusterDrain) checkData(m *state.Member) *Reason {
 func (c *clusterDrain) checkQuorum(*state.Member) *Reason {
 	q := c.Quorum
 	if q.Voters <= 1 && len(c.Members) <= 1 {
-		return &Reason{CodeOnlyMember, No, "it is the only member: the cluster is down until its pod runs again", "drain the node when the cluster may be down"}
+		return &Reason{CodeOnlyMember, No, "this is the only member, so the cluster would be down until the pod runs again", "drain the node only when downtime is acceptable"}
 	}
 	healthy, unknown, others := c.countRemaining(c.onNode)
 	text := fmt.Sprintf("%d of %d voters stay healthy, quorum %d", healthy, q.Voters, q.Needed)
 	switch {
 	case healthy >= q.Needed && c.Unmanaged == "" && !c.Wanted.Known():
-		return &Reason{CodeQuorum, Unknown, text + " of those found, but the desired number of members is unknown: there may be more", "allow reading the StatefulSet or Etcd, or add it to the files"}
+		return &Reason{CodeQuorum, Unknown, text + ". The desired number of members is unknown, so there may be more members than were found", "grant permission to read the StatefulSet or Etcd " +
+			"resource, or add that object to the files"}
 	case healthy >= q.Needed:
 		return &Reason{CodeQuorum, Yes, text, ""}
 	case len(c.onNode) > 1 && c.canEvictOneByOne():
-		return &Reason{CodeQuorum, Yes, joinNames(c.onNode) + " are evicted one after the other, each when the one before it is ready elsewhere", ""}
+		return &Reason{CodeQuorum, Yes, joinNames(c.onNode) + " are evicted one at a time, each after the previous member is ready on another node", ""}
 	case healthy+unknown >= q.Needed:
-		next := "find out whether the others serve: add --live"
+		next := "add --live to find out whether the other members serve requests"
 		if c.isOffline {
 			next = ""
 		}
@@ -100,7 +102,7 @@ func (c *clusterDrain) checkQuorum(*state.Member) *Reason {
 }
 
 func (c *clusterDrain) adviseDoctor() string {
-	return c.renderAdvice("first bring the others back", advice.Plugin("doctor").For(c.Key))
+	return c.renderAdvice("first bring the other members back", advice.Plugin("doctor").For(c.Key))
 }
 
 func (c *clusterDrain) renderAdvice(text string, command advice.Command) string {
@@ -171,12 +173,12 @@ func (c *clusterDrain) checkChanges(*state.Member) *Reason {
 			if t.Reason == v1alpha1.TaskReasonQueued {
 				does = " is queued, and may change the members at any time"
 			}
-			return wait("EtcdMemberTask "+t.Name+does, c.renderAdvice("wait until it has ended", advice.Plugin("rollout status", "task/"+t.Name).In(c.Key.Namespace)))
+			return wait("EtcdMemberTask "+t.Name+does, c.renderAdvice("wait until the task has ended", advice.Plugin("rollout status", "task/"+t.Name).In(c.Key.Namespace)))
 		}
 	}
 	if e, known := c.Etcd.Get(); known {
 		if _, scales := e.Scaling(); scales {
-			return wait("etcd-druid is adding or removing members", "wait until it has ended")
+			return wait("etcd-druid is adding or removing members", "wait until the scaling has ended")
 		}
 	}
 	set := c.Set.Value
@@ -186,9 +188,9 @@ func (c *clusterDrain) checkChanges(*state.Member) *Reason {
 		outdated := set.UpdateRevision != "" && pod.RevisionHash != "" && pod.RevisionHash != set.UpdateRevision
 		if set.UpdateStrategy == "RollingUpdate" && outdated && ours && ordinal >= set.Partition {
 			if c.IsRolloutFailing {
-				return wait("a rolling update fails, and is replacing the pods", c.RolloutAdvice)
+				return wait("a failing rolling update is replacing the pods", c.RolloutAdvice)
 			}
-			return wait("a rolling update is replacing the pods", c.renderAdvice("wait until it has ended", advice.Kubectl("rollout status statefulset", c.Key.Name).In(c.Key.Namespace)))
+			return wait("a rolling update is replacing the pods", c.renderAdvice("wait until the rolling update has ended", advice.Kubectl("rollout status statefulset", c.Key.Name).In(c.Key.Namespace)))
 		}
 	}
 	return nil
@@ -203,11 +205,11 @@ func (c *clusterDrain) checkBudget(m *state.Member) *Reason {
 	budgets, known := m.Budgets.Get()
 	switch {
 	case !known:
-		return &Reason{CodeBudget, Unknown, "PodDisruptionBudgets were not read, and one can forbid the eviction", c.renderAdvice("allow reading them, or add them to the files", advice.Kubectl("get pdb -A -o yaml"))}
+		return &Reason{CodeBudget, Unknown, "PodDisruptionBudgets were not read, and a PDB can forbid the eviction", c.renderAdvice("grant permission to read PDBs, or add them to the files", advice.Kubectl("get pdb -A -o yaml"))}
 	case len(budgets) == 0:
-		return &Reason{CodeBudget, Yes, "no PodDisruptionBudget protects the others: drain no second node until this member is back", ""}
+		return &Reason{CodeBudget, Yes, "no PodDisruptionBudget protects the other members. Do not drain another node until this member is back", ""}
 	case len(budgets) > 1:
-		return &Reason{CodeBudget, No, fmt.Sprintf("PodDisruptionBudgets %s and %s select its pod, so the API server refuses every eviction", budgets[0].Name, budgets[1].Name), "delete all but one"}
+		return &Reason{CodeBudget, No, fmt.Sprintf("PodDisruptionBudgets %s and %s both select the pod, so the API server refuses every eviction", budgets[0].Name, budgets[1].Name), "keep only one of the PodDisruptionBudgets that select the pod"}
 	case budgets[0].Allowed > 0, budgets[0].Unready && pod.Ready != "True":
 		return nil
 	}
@@ -221,11 +223,12 @@ func (c *clusterDrain) checkVolume(m *state.Member) *Reason {
 	}
 	for _, claim := range append([]model.Claim{m.Claim.Value}, m.OtherClaims...) {
 		if claim.Node != "" {
-			return &Reason{CodeVolume, Yes, "its volume " + claim.Volume + " can only be used on this node: the member is down until the node is back, and must be replaced if it never is", ""}
+			return &Reason{CodeVolume, Yes, "volume " + claim.Volume + " can only be used on this node. The member will be down until the node is back, and " +
+				"must be replaced if the node never returns", ""}
 		}
 	}
 	if !wasVolumeRead(m) {
-		return &Reason{CodeVolume, Yes, "its volume was not read: if it can only be used on this node, the member is down until the node is back", ""}
+		return &Reason{CodeVolume, Yes, "the member's volume was not read. If the volume can only be used on this node, the member will be down until the node is back", ""}
 	}
 	return nil
 }

@@ -63,7 +63,7 @@ func (adv *Advisor) joinEndpoints() string {
 
 // CompareMembers returns the advice to show the members side by side.
 func (adv *Advisor) CompareMembers() advice.Steps {
-	return advice.Lead("compare", adv.RunOnMembers("status", "--live -o wide"))
+	return advice.Lead("compare the members", adv.RunOnMembers("status", "--live -o wide"))
 }
 
 // SaveSnapshot returns the command that saves a member's data. The command needs no quorum.

@@ -8,13 +8,13 @@ func (adv *Advisor) CheckController() advice.Steps {
 	if h := adv.ControllerHost; h.Namespace != "" {
 		pods = advice.Kubectl("get pods").In(h.Namespace).Flag("--field-selector", "spec.serviceAccountName="+h.ServiceAccount)
 	}
-	return advice.Do("check "+adv.ControllerName(), pods).Then(AskLive("or ask etcd with --live"))
+	return advice.Do("check "+adv.ControllerName(), pods).Then(AskLive("or query etcd with --live"))
 }
 
 // UpgradeController returns the advice to upgrade the controller, or the operator in which the controller runs.
 func (adv *Advisor) UpgradeController() advice.Steps {
 	if adv.ControllerHost.Namespace != "" {
-		return advice.Do("upgrade that operator, after the CustomResourceDefinitions and roles", advice.Plugin("install --without=controller"))
+		return advice.Do("upgrade the operator that runs the controller, but first upgrade the CustomResourceDefinitions and roles", advice.Plugin("install --without=controller"))
 	}
-	return advice.Do("upgrade it", advice.Plugin("install")).Do(", or helm upgrade")
+	return advice.Do("upgrade the controller", advice.Plugin("install")).Do(", or helm upgrade")
 }

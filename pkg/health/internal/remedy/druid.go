@@ -26,7 +26,8 @@ func (adv *Advisor) AlignSizes(e model.Etcd) advice.Steps {
 	}
 	key, value, _ := strings.Cut(ReconcileAnnotation, "=")
 	patch := fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}},"spec":{"storageCapacity":%q}}`, key, value, phrase.Quantity(has))
-	return advice.Do("if the smaller size is meant, run roll-volumes with it. Otherwise set "+phrase.Quantity(has)+" in what writes the Etcd (in Gardener: the provider's settings), or it is put back; then",
+	return advice.Do("if you want the smaller size, run roll-volumes with that size. Otherwise set "+phrase.Quantity(has)+" in the tool that manages the Etcd resource (in "+
+		"Gardener, the provider's settings), so that the tool does not revert the size. Then run",
 		adv.Kubectl("patch etcd", adv.Cluster.Key.Name).With("--type=merge -p", patch))
 }
 
@@ -35,7 +36,7 @@ func (adv *Advisor) AlignSizes(e model.Etcd) advice.Steps {
 func (adv *Advisor) Reconcile() advice.Steps {
 	e, known := adv.Cluster.Etcd.Get()
 	if !known || e.Generation != e.ObservedGeneration || adv.Cluster.NoSet || adv.IsAnyEtcdUnready() {
-		return advice.Do("; reconcile when all members are healthy and no change of the Etcd is pending")
+		return advice.Do(". Do not reconcile until all members are healthy and no change to the Etcd resource is pending")
 	}
 	return advice.Do("", adv.AnnotateEtcd(ReconcileAnnotation))
 }
@@ -50,7 +51,7 @@ func (adv *Advisor) CheckSidecar(m model.Member) advice.Steps {
 	if m.Address != "" {
 		return advice.Do("check etcd and its backup sidecar at " + m.Address)
 	}
-	return advice.Do("check its backup sidecar", adv.ReadLogs(m.Pod, "backup-restore"))
+	return advice.Do("check the member's backup sidecar", adv.ReadLogs(m.Pod, "backup-restore"))
 }
 
 // suspendDruid returns the command after which etcd-druid leaves the cluster's objects alone. It returns zero if no command is needed.
@@ -68,8 +69,8 @@ func (adv *Advisor) resumeDruid(same string) advice.Steps {
 	case adv.Cluster.Key.Kind != model.KindEtcd:
 		return nil
 	case adv.Cluster.Etcd.Value.Suspended:
-		return advice.Do("when all members are healthy, set " + same + " in the Etcd")
+		return advice.Do("when all members are healthy, set " + same + " in the Etcd resource")
 	}
 	undo := strings.ReplaceAll(SuspendAnnotation+" "+unprotectAnnotation, "=", "-")
-	return advice.Do("when all members are healthy, set "+same+" in the Etcd, and let druid go on", adv.AnnotateEtcd(undo+" "+ReconcileAnnotation))
+	return advice.Do("when all members are healthy, set "+same+" in the Etcd resource, and resume etcd-druid", adv.AnnotateEtcd(undo+" "+ReconcileAnnotation))
 }

@@ -23,17 +23,17 @@ func (adv *Advisor) deleteAlike(d diagnosis.Diagnosis) advice.Command {
 func (adv *Advisor) changeOutsideSet(d diagnosis.Diagnosis, change string) advice.Steps {
 	switch owner, p := adv.Cluster.Set.Value.Owner, d.Member.PodState.Value; {
 	case adv.IsOnHosts():
-		return advice.Do(change + ", on " + phrase.NameNode(d.Member) + ", in " + adv.locateHostSettings())
+		return advice.Do(change + ". Make the change on " + phrase.NameNode(d.Member) + ", in " + adv.locateHostSettings())
 	case p.EmptyDir && facts.HasBeenReady(p) && !adv.isAnyOtherReady(d) && !adv.diagnoser.IsDataGone(d.Member):
-		return advice.Do(change + ", but first copy its emptyDir on node " + p.Node + ": a new pod loses the data")
+		return advice.Do(change + ". Before you make the change, copy the pod's emptyDir on node " + p.Node + ", because replacing the pod deletes the data")
 	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
-		return advice.Do(change + ", where pod " + d.Member.Pod + " is defined; restart no other pod")
+		return advice.Do(change + ". Make the change where pod " + d.Member.Pod + " is defined. Do not restart any other pod")
 	case adv.Cluster.Key.Kind == model.KindEtcd:
-		return advice.Do(change+", in the Etcd, and have druid apply it", adv.AnnotateEtcd(ReconcileAnnotation))
+		return advice.Do(change+". Make the change in the Etcd resource, and have etcd-druid apply the change", adv.AnnotateEtcd(ReconcileAnnotation))
 	case owner != "":
-		return advice.Do(change + ", in " + owner + ", which manages the StatefulSet; restart no other pod")
+		return advice.Do(change + ". Make the change in " + owner + ", which manages the StatefulSet. Do not restart any other pod")
 	case adv.HasEphemeralData() && adv.isAnyOtherReady(d):
-		return advice.Do(change + ", but only after you have saved a snapshot: a new template replaces the pods, and their data is on an emptyDir")
+		return advice.Do(change + ". Do not make the change before you have saved a snapshot. A new template replaces the pods, and their data is on an emptyDir")
 	default:
 		return nil
 	}
@@ -51,11 +51,12 @@ func (adv *Advisor) editPods(d diagnosis.Diagnosis, change string) advice.Steps 
 	set, name := adv.Cluster.Set.Value, adv.Cluster.Key.Name
 	switch revision := d.Member.PodState.Value.RevisionHash; {
 	case revision != "" && set.UpdateRevision != "" && revision != set.UpdateRevision:
-		return advice.Do(change+"; if the template has that now, delete only the failing pods", adv.deleteAlike(d))
+		return advice.Do(change+". If the template already has this change, delete only the failing pods", adv.deleteAlike(d))
 	case set.CurrentRevision != set.UpdateRevision && adv.isAnyOtherReady(d) && !adv.HasOldTemplateSameImage(d.Member):
-		return advice.Do(change+". Delete no other pod").Do("to go back", adv.UndoSet(), adv.deleteAlike(d))
+		return advice.Do(change+". Do not delete any other pod").Do("To roll back", adv.UndoSet(), adv.deleteAlike(d))
 	case adv.isAnyOtherReady(d) && !adv.setOnDelete().IsZero():
-		return advice.Do(change+", under updateStrategy OnDelete, so that healthy members do not restart; then", adv.deleteAlike(d))
+		return advice.Do(change+". Before you make the change, set updateStrategy to OnDelete, so that healthy members do not restart. "+
+			"Afterwards, delete only the failing pods", adv.deleteAlike(d))
 	default:
 		return advice.Do(change, adv.Kubectl("edit statefulset", name), adv.deleteAlike(d))
 	}
@@ -65,7 +66,7 @@ func (adv *Advisor) editPods(d diagnosis.Diagnosis, change string) advice.Steps 
 func (adv *Advisor) patchPods(d diagnosis.Diagnosis, patch string) advice.Steps {
 	note, strategy := "", ""
 	if !adv.setOnDelete().IsZero() && adv.isAnyOtherReady(d) {
-		note, strategy = " (sets OnDelete, to spare the others)", `"updateStrategy":{"type":"OnDelete","rollingUpdate":null},`
+		note, strategy = " (the patch also sets OnDelete, so that healthy members do not restart)", `"updateStrategy":{"type":"OnDelete","rollingUpdate":null},`
 	}
 	return advice.Do(note, adv.patchSet(fmt.Sprintf(`{"spec":{%s"template":{"spec":{%s}}}}`, strategy, patch)), adv.deleteAlike(d))
 }

@@ -15,7 +15,7 @@ import (
 func (adv *Advisor) fixImagePull(d diagnosis.Diagnosis) advice.Steps {
 	const change = "correct the image or its pull secret, or let the node reach the registry"
 	if adv.changeOutsideSet(d, "") != nil {
-		return advice.Do(change+"; the registry's answer is in", adv.Kubectl("describe pod", d.Member.Pod))
+		return advice.Do(change+". To see the registry's response", adv.Kubectl("describe pod", d.Member.Pod))
 	}
 	return adv.editPods(d, change)
 }
@@ -37,9 +37,9 @@ func (adv *Advisor) raiseMemory(d diagnosis.Diagnosis) advice.Steps {
 		return adv.raiseMemoryOfOne(d.Member)
 	case adv.Cluster.Key.Kind == model.KindEtcd:
 		patch := fmt.Sprintf(`{"spec":{"backup":{"resources":{"limits":{"memory":%q}}}}}`, more)
-		return advice.Do("give it more memory, in spec.backup.resources", adv.Kubectl("patch etcd", adv.Cluster.Key.Name).With("--type merge -p", patch), adv.AnnotateEtcd(ReconcileAnnotation))
+		return advice.Do("give the container more memory in spec.backup.resources", adv.Kubectl("patch etcd", adv.Cluster.Key.Name).With("--type merge -p", patch), adv.AnnotateEtcd(ReconcileAnnotation))
 	case c.MemoryLimit == 0:
-		return advice.Do("it has no memory limit, so " + phrase.NameNode(d.Member) + " is short of memory: give that more, or move other pods away")
+		return advice.Do("the container has no memory limit, so " + phrase.NameNode(d.Member) + " is short of memory. Add memory to the node, or move other pods away")
 	}
 	change := "raise the memory limit of container " + c.Name
 	return adv.changeOutsideSet(d, change).Or(advice.Lead(change, adv.patchContainer(d, fmt.Sprintf(`"resources":{"limits":{"memory":%q}}`, more))))
@@ -55,21 +55,21 @@ func (adv *Advisor) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
 	}
 	for _, e := range d.Member.Events {
 		if strings.HasPrefix(strings.ToLower(e.Message), d.Detail+" probe") && phrase.Regexp(brokenProbePattern).MatchString(e.Message) {
-			return adv.editPods(d, "correct the "+d.Detail+" probe, which more time does not help")
+			return adv.editPods(d, "correct the "+d.Detail+" probe, which would fail even with more time")
 		}
 	}
 	c := d.Container
-	change, fields := "give it time to start, by a startup probe", `"startupProbe":`+c.StartupProbe
+	change, fields := "add a startup probe to give the container time to start", `"startupProbe":`+c.StartupProbe
 	killedAfterStart := !c.Last.Started.IsZero() && c.Last.Time.Sub(c.Last.Started) > 2*c.StartLimit+diagnosis.IncidentWindow/5
 	switch {
 	case d.Detail == "startup":
-		change, fields = "give it more time to start", `"startupProbe":{"failureThreshold":360}`
+		change, fields = "give the container more time to start", `"startupProbe":{"failureThreshold":360}`
 	case c.StartupProbe == "" || killedAfterStart:
-		change, fields = "find out what stalls it (disk, CPU), and make the liveness probe more patient", `"livenessProbe":{"failureThreshold":30,"timeoutSeconds":15}`
+		change, fields = "find out what stalls the container (disk, CPU), and relax the liveness probe", `"livenessProbe":{"failureThreshold":30,"timeoutSeconds":15}`
 	}
 	return adv.changeOutsideSet(d, change).Or(advice.Lead(change, adv.patchContainer(d, fields)))
 }
 
 func (adv *Advisor) investigateStops(d diagnosis.Diagnosis) advice.Steps {
-	return advice.Do("etcd and its data are sound: read the kubelet's log on " + phrase.NameNode(d.Member) + ", which says whether a probe has failed. If other pods restart too, give kubelet and containerd the same cgroup driver (SystemdCgroup = true)")
+	return advice.Do("etcd and the data are intact. Read the kubelet's log on " + phrase.NameNode(d.Member) + ", which says whether a probe has failed. If other pods restart too, give kubelet and containerd the same cgroup driver (SystemdCgroup = true)")
 }

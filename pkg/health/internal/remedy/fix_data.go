@@ -38,27 +38,28 @@ func (adv *Advisor) provideNewData(d diagnosis.Diagnosis) advice.Steps {
 	case adv.Size() == 1 && adv.IsOnHosts():
 		return adv.restoreHost(m)
 	case adv.Size() == 1 && d.Name != diagnosis.DataDamaged:
-		return adv.editPods(d, "keep its volume; for a single member, --initial-cluster must name only itself, and --initial-cluster-state be new")
+		return adv.editPods(d, "keep the volume. For a single member, name only that member in --initial-cluster, and set --initial-cluster-state to new")
 	case len(left) > 0 && len(left) >= model.Quorum(voters):
-		return advice.Do("keep all volumes, and first bring back " + phrase.JoinNames(left) + "; only when they serve, replace this member")
+		return advice.Do("keep all volumes, and first bring back " + phrase.JoinNames(left) + ". Do not replace this member until the other members serve requests")
 	case adv.IsOnHosts():
 		return adv.RegainQuorum()
 	case adv.HasEphemeralData() && adv.RebuildCluster() != nil:
 		return adv.RebuildCluster()
 	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
-		return advice.Do("no quorum can come back: keep a copy of each member's data, and start a new cluster from the newest sound one, or from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
+		return advice.Do("the remaining data is not enough to restore quorum. Keep a copy of each member's data. " +
+			"Start a new cluster from the newest intact copy, or from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	case adv.Size() == 1:
 		return advice.Lead("no other member has the data, so ", adv.RestoreSingleMember(m, "restore"))
 	case adv.diagnoser.AreAllVolumesNew():
 		return adv.RestoreBackup("restore")
 	default:
-		return advice.Lead("the remaining data is not enough for a quorum. Do not delete any PVC, and restore the newest data that is left", adv.Restore("restore", ""))
+		return advice.Lead("the remaining data is not enough for a quorum. Do not delete any PVC. Restore the newest data that is left", adv.Restore("restore", ""))
 	}
 }
 
 // rejoinMember returns the advice that gives a member the data of the serving members.
 func (adv *Advisor) rejoinMember(d diagnosis.Diagnosis) advice.Steps {
-	const futile = "restarts do not help: "
+	const futile = "restarts do not help, so "
 	m, p := d.Member, d.Member.PodState.Value
 	switch {
 	case adv.KeepOnlyCopy(m) != nil:
@@ -75,11 +76,11 @@ func (adv *Advisor) rejoinMember(d diagnosis.Diagnosis) advice.Steps {
 		}
 		d.Container = p.Etcd
 		first := strings.Join(append(adv.listReplacePrerequisites(m), hook), ", ")
-		return advice.Lead(futile+first+", and add it again with new data", adv.appendReplacements(adv.patchContainer(d, `"lifecycle":null`), broken))
+		return advice.Lead(futile+first+", and replace the member", adv.appendReplacements(adv.patchContainer(d, `"lifecycle":null`), broken))
 	case refused, facts.HasRemovalHook(m), len(broken) == 0, adv.Cluster.Key.Kind == model.KindEtcd:
 		broken = []model.Member{m}
 	}
-	return advice.Lead(futile+"add it again with new data", adv.Replace(broken...))
+	return advice.Lead(futile+"replace the member", adv.Replace(broken...))
 }
 
 // fixSplit is the fix for members of different clusters. The serving members can be the new, empty cluster.
@@ -90,7 +91,7 @@ func (adv *Advisor) fixSplit(d diagnosis.Diagnosis) advice.Steps {
 	case !m.PodState.Value.Etcd.Ready && adv.CanServeWithout(m):
 		return adv.rejoinMember(d)
 	default:
-		return adv.ReplaceLoneMember().Or(advice.Do("delete nothing until you know which cluster has the real data, then replace the members of the other").Then(adv.CompareMembers()))
+		return adv.ReplaceLoneMember().Or(advice.Do("do not delete anything until you know which cluster has the real data. Then replace the members of the other cluster").Then(adv.CompareMembers()))
 	}
 }
 
@@ -98,7 +99,7 @@ func (adv *Advisor) clearMemberList(d diagnosis.Diagnosis) advice.Steps {
 	if !adv.CanServeWithout(d.Member) {
 		return advice.Do(cmp.Or(adv.describeWaitForOthers(d), "first bring the other members back; keep all volumes"))
 	}
-	return advice.Lead("bring back the members that are down, and remove entries that are left over ('etcdctl member remove'); this names them", adv.RunOnMembers("doctor", "--live"))
+	return advice.Lead("bring back the members that are down, and remove stale entries from the member list ('etcdctl member remove'). To list both", adv.RunOnMembers("doctor", "--live"))
 }
 
 // fixNothingToJoin is the fix for a member without data that finds no cluster to join.
@@ -109,11 +110,12 @@ func (adv *Advisor) fixNothingToJoin(d diagnosis.Diagnosis) advice.Steps {
 		if d.Container.Bitnami {
 			setting = "chart value initialClusterState=new (ETCD_INITIAL_CLUSTER_STATE)"
 		}
-		return adv.editPods(d, "no member has data; unless the old volumes can be brought back, begin an empty cluster with "+setting)
+		return adv.editPods(d, "no member has data. Bring back the old volumes if you can. Otherwise start an empty cluster with "+setting)
 	case adv.IsQuorumProvenWithout(d.Member) && len(adv.diagnoser.SelectAlike(d)) > 1:
 		return adv.rejoinMember(d) // Bitnami's script waits for a majority of the replicas, and not of the members.
 	case adv.CanServeWithout(d.Member):
-		return advice.Do("the others serve, so let it reach them: check DNS, network policies, and the peer URLs in its --initial-cluster; keep their volumes")
+		return advice.Do("the other members serve requests, so keep their volumes. Find out why this member cannot reach them: check DNS, network policies, " +
+			"and the peer URLs in --initial-cluster")
 	default:
 		return adv.provideNewData(d)
 	}

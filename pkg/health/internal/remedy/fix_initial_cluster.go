@@ -19,7 +19,7 @@ import (
 // scaleBack is the fix for pods that were never added as members. It keeps every pod that may have data, and then says how to add members
 // one at a time.
 func (adv *Advisor) scaleBack(d diagnosis.Diagnosis) advice.Steps {
-	const warning = "do not just extend --initial-cluster: with state new, such pods can form a second, empty cluster"
+	const warning = "do not just extend --initial-cluster. With --initial-cluster-state=new, the new pods can form a second, empty cluster"
 	keep := 1
 	for _, m := range adv.SelectOthers(d.Member, func(o model.Member) bool {
 		return !adv.diagnoser.IsScaledOut(o) && mayHaveData(o, d.Member.Claim.Value.Created)
@@ -33,17 +33,18 @@ func (adv *Advisor) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 	case keep >= adv.Size() || adv.Cluster.NoSet:
 		return adv.fixInitialClusterEntry(d)
 	case owner != "":
-		return advice.Do(fmt.Sprintf("%s. Go back to %d replicas in %s, and add members as its manual says", warning, keep, owner))
+		return advice.Do(fmt.Sprintf("%s. Go back to %d replicas in %s, and follow that operator's documentation to add members", warning, keep, owner))
 	case adv.HasEphemeralData():
 		return advice.Do(warning+". Scale back", adv.Scale(keep))
 	}
 	next := model.PodName(adv.Cluster.Key.Name, adv.Cluster.FirstOrdinal+keep)
 	return advice.Lead(warning, advice.Steps{
-		manual.Do("Scale back, also where the manifest comes from. That is all, unless you want more members:", adv.Scale(keep)),
-		manual.Do("Through a member that serves, add the next one as a learner:", advice.Etcdctl("member add", next).With("--learner --peer-urls PEER_URL")),
-		manual.Do("Set --initial-cluster to the list that this has printed and the state to existing, under OnDelete so that no member restarts, and start the new one:",
+		manual.Do("Scale back, and make the same change in your chart or manifests. Stop after this step unless you want more members:", adv.Scale(keep)),
+		manual.Do("Through a serving member, add the next member as a learner:", advice.Etcdctl("member add", next).With("--learner --peer-urls PEER_URL")),
+		manual.Do("Use updateStrategy OnDelete, so that no member restarts. Set --initial-cluster to the list that step 2 printed, and "+
+			"--initial-cluster-state to existing. Then start the new member:",
 			adv.setOnDelete(), adv.Kubectl("edit statefulset", adv.Cluster.Key.Name), adv.Scale(keep+1)),
-		manual.Do("Let it vote, and repeat from step 2 for each further member:", advice.Etcdctl("member promote ID")),
+		manual.Do("Promote the learner, and repeat from step 2 for each further member:", advice.Etcdctl("member promote ID")),
 	})
 }
 
@@ -56,9 +57,9 @@ func mayHaveData(m model.Member, scaled time.Time) bool {
 
 // fixInitialClusterEntry is the fix for a member without data whose name or peer URL does not match --initial-cluster.
 func (adv *Advisor) fixInitialClusterEntry(d diagnosis.Diagnosis) advice.Steps {
-	change := "make --name and --initial-advertise-peer-urls equal to its entry in --initial-cluster, with a host that resolves"
+	change := "make --name and --initial-advertise-peer-urls match the member's entry in --initial-cluster, with a host that resolves"
 	if adv.IsOnHosts() || len(adv.diagnoser.SelectAlike(d)) < adv.Size() {
-		change += "; if a cluster exists, add it there ('etcdctl member add') and set the state to existing"
+		change += ". If a cluster already exists, add the member to that cluster ('etcdctl member add') and set --initial-cluster-state to existing"
 	}
 	return adv.editPods(d, change)
 }
@@ -70,5 +71,5 @@ func (adv *Advisor) PreventSecondCluster(d diagnosis.Diagnosis, cure advice.Step
 	if !canForm || !adv.HasEmptyClaim(d.Member) || d.Has(diagnosis.Unusable|diagnosis.InObjects) {
 		return cure
 	}
-	return advice.Do("first set --initial-cluster-state=existing, or the new pods form a second cluster").Then(cure)
+	return advice.Do("first set --initial-cluster-state=existing, so that the new pods do not form a second cluster").Then(cure)
 }

@@ -23,9 +23,9 @@ func fixCertificates(change string) fix {
 		if allServe && r.From != "" && d.Name != diagnosis.CertificateExpired {
 			return adv.fixClient(d)
 		}
-		cure := advice.Do(change + adv.DescribeRenewal(d) + "; keep all data")
+		cure := advice.Do(change + adv.DescribeRenewal(d) + ". Keep all data")
 		if r.ByRemote {
-			return advice.Lead("the other side refuses this member's certificate: ", cure)
+			return advice.Lead("the other side refuses this member's certificate, so ", cure)
 		}
 		return cure
 	}
@@ -36,9 +36,11 @@ func (adv *Advisor) fixClient(d diagnosis.Diagnosis) advice.Steps {
 	r := d.Quote.Rejected
 	find := "find the client" + advice.Prefixed(" at ", strings.ReplaceAll(r.From, " ", ", "))
 	if r.ByRemote {
-		return advice.Do(find + ", which refuses the member's certificate: its log says whether for the CA, the name or the dates. Change no member before you know")
+		return advice.Do(find + ", which refuses the member's certificate. The client's log says whether the CA, the name or the dates are wrong. " +
+			"Do not change any member until you know the reason")
 	}
-	return advice.Do("change no member: " + find + ", and give it a client certificate of etcd's CA; a scraper can use --listen-metrics-urls")
+	return advice.Do("do not change any member. Instead, " + find + ", and give that client a certificate from etcd's CA. " +
+		"A metrics scraper can use --listen-metrics-urls")
 }
 
 // DescribeRenewal continues a sentence with where certificates are replaced. A serving member usually logs the fault of a peer's
@@ -53,10 +55,10 @@ func (adv *Advisor) DescribeRenewal(d diagnosis.Diagnosis) string {
 	case !adv.IsOnHosts():
 		where := ", in " + cmp.Or(advice.Prefixed("Secret ", adv.Cluster.Access.ServerSecret), "the Secrets that the pods mount")
 		if adv.Cluster.Access.ServerSecret != "" && adv.Size() > 1 {
-			where += " and that for peers"
+			where += " and in the Secret for peers"
 		}
 		if d.Name == diagnosis.CertificateExpired && !adv.HasEphemeralData() && !adv.HasMember(facts.HasRemovalHook) {
-			where += "; a new CA also needs a restart, of one pod at a time"
+			where += ". If the CA changes, also restart the pods, one at a time"
 		}
 		return where
 	case adv.DescribeHostRenewal() != "":
@@ -66,7 +68,7 @@ func (adv *Advisor) DescribeRenewal(d diagnosis.Diagnosis) string {
 	case !p.Etcd.Ready:
 		return ", on " + phrase.NameNode(d.Member) + reissue
 	case len(down) > 0:
-		return ", on node " + strings.Join(down, ", ") + "; restart no member that is ready"
+		return ", on node " + strings.Join(down, ", ") + ". Do not restart any member that is ready"
 	default:
 		return ", on one node at a time" + reissue
 	}
@@ -81,7 +83,7 @@ func fixConnectivity(otherwise string) fix {
 		if leave := adv.describeWaitForOthers(d); leave != "" {
 			return advice.Do(leave)
 		}
-		return adv.saveNewest().Do(otherwise + "; keep all volumes")
+		return adv.saveNewest().Do(otherwise + ". Keep all volumes")
 	}
 }
 
@@ -90,7 +92,8 @@ func fixConnectivity(otherwise string) fix {
 func (adv *Advisor) publishNames(d diagnosis.Diagnosis) advice.Steps {
 	const dns = "check the cluster's DNS and domain, and "
 	if adv.Cluster.Access.PublishesUnready && d.Detail == "" {
-		return fixConnectivity(dns+"that the peer URLs name Service "+adv.Cluster.Access.Service+", which publishes unready pods already, and that its selector fits")(adv, d)
+		return fixConnectivity(dns+"that the peer URLs name Service "+adv.Cluster.Access.Service+", which publishes unready pods already. "+
+			"Also check that the Service's selector matches the pods")(adv, d)
 	}
 	if service := adv.Cluster.Access.Service; service != "" && adv.Cluster.Key.Kind == model.KindStatefulSet && adv.describeWaitForOthers(d) == "" {
 		change, fields := dns+"let the headless Service publish pods that are not ready", ""
@@ -111,7 +114,7 @@ func (adv *Advisor) describeWaitForOthers(d diagnosis.Diagnosis) string {
 	if len(down) == 0 || adv.Size()-len(down) >= model.Quorum(adv.Size()) || adv.IsQuorumProvenWithout(d.Member) {
 		return ""
 	}
-	const leave = "leave this member and its data as they are: it waits for a quorum"
+	const leave = "do not change this member or its data. The member is only waiting for a quorum"
 	down = slices.DeleteFunc(down, func(o model.Member) bool { return adv.HasEmptyClaim(o) || adv.diagnoser.HasNoData(o) })
 	if len(down) == 0 || adv.diagnoser.IsQuorumDataLost() {
 		return leave
@@ -121,12 +124,14 @@ func (adv *Advisor) describeWaitForOthers(d diagnosis.Diagnosis) string {
 
 // freePort is the fix for a port that is in use. It does not offer another port, because peers and clients know the current port.
 func (adv *Advisor) freePort(d diagnosis.Diagnosis) advice.Steps {
-	return advice.Do("on " + phrase.NameNode(d.Member) + ", stop what listens on " + d.Detail + ", often an older etcd (ss -ltnp shows it); keep the data and the ports")
+	return advice.Do("on " + phrase.NameNode(d.Member) + ", stop the process that listens on " + d.Detail + ", which is often an older etcd (see ss -ltnp). " +
+		"Do not change the data or the ports")
 }
 
 func (adv *Advisor) fixListenAddress(d diagnosis.Diagnosis) advice.Steps {
 	if adv.IsOnHosts() {
-		return advice.Do("give " + phrase.NameNode(d.Member) + " the address of " + d.Detail + " back; or put its new one into etcd's manifest, its certificates and its peer URL ('etcdctl member update'). Keep the data")
+		return advice.Do("give " + phrase.NameNode(d.Member) + " the address in " + d.Detail + " again. Alternatively, put the new address into etcd's " +
+			"manifest, certificates and peer URL ('etcdctl member update'). Keep the data")
 	}
 	return adv.editPods(d, "listen on 0.0.0.0 or the pod's own IP, and not on "+d.Detail)
 }
@@ -138,16 +143,18 @@ func (adv *Advisor) fixListedAddress(d diagnosis.Diagnosis) advice.Steps {
 	list, name, url := strings.Fields(said[1]), said[2], said[3]
 	i := slices.IndexFunc(list, func(entry string) bool { return strings.HasPrefix(entry, name+"=") })
 	if i < 0 {
-		return advice.Do("keep its data, and compare its name and address with that list: give it the old ones back, or, if it was removed, join it anew")
+		return advice.Do("keep the member's data, and compare the server's name and address with the member list. If they have changed, change them back. " +
+			"If the member was removed, join the server to the cluster again")
 	}
-	back := advice.Do("its address has changed from " + strings.TrimPrefix(list[i], name+"=") + " to " + url + ": keep its data, and give it the old one back")
+	back := advice.Do("the server's address has changed from " + strings.TrimPrefix(list[i], name+"=") + " to " + url + ". Keep the data, and change the address back")
 	if len(list) > 1 {
-		return back.Do("or, while the other servers have a quorum, remove its node and join it anew. Do not reset the cluster")
+		return back.Do("Alternatively, while the other servers have quorum, remove this server's node and join the server again. Do not reset the cluster")
 	}
 	program := "k3s"
 	if adv.Distribution() == distribution.RKE2 {
 		program = "rke2"
 	}
-	return back.Do("or, as it is the only member, stop the service, and start it again after this command, which we have not tried",
+	return back.Do("Alternatively, because this is the only member, stop the service, run the following command, and start the service again. "+
+		"We have not tested this command",
 		advice.Program(program+" server --cluster-reset")).That(advice.StartsCluster)
 }

@@ -15,7 +15,7 @@ import (
 func (adv *Advisor) fixFullVolume(d diagnosis.Diagnosis) advice.Steps {
 	next := adv.GrowVolume(d.Member)
 	for _, c := range d.Member.OtherClaims {
-		next = next.Do("that is for the database's claim; if " + c.Name + " is the full one, raise its request instead")
+		next = next.Do("this advice is for the database's PVC. If PVC " + c.Name + " is full instead, raise the storage request of that PVC")
 	}
 	return next
 }
@@ -32,10 +32,10 @@ func (adv *Advisor) remountVolume(d diagnosis.Diagnosis) advice.Steps {
 		return advice.Do(check)
 	}
 	if adv.CanServeWithout(d.Member) && adv.Size() > 2 && !d.Container.LeavesOnStop && adv.KeepOnlyCopy(d.Member) == nil {
-		return advice.Lead(check, numberSteps(advice.Do("mount it again, which a restart of the container does not do", adv.deletePods(d.Member)).
-			Then(advice.Lead("only if that does not help, give it a new volume", adv.Replace(d.Member)))))
+		return advice.Lead(check, numberSteps(advice.Do("delete the pod to mount the volume again. A restart of the container is not enough", adv.deletePods(d.Member)).
+			Then(advice.Lead("only if that does not help, give the member a new volume", adv.Replace(d.Member)))))
 	}
-	return advice.Do(check+", and keep the claim; then mount it again", adv.deleteAlike(d))
+	return advice.Do(check+". Do not delete the PVC. After the repair, delete the failing pods to mount their volumes again", adv.deleteAlike(d))
 }
 
 // fixVolumeOwner is the fix for a volume to which the container's user may not write.
@@ -46,7 +46,7 @@ func (adv *Advisor) fixVolumeOwner(d diagnosis.Diagnosis) advice.Steps {
 		user = fmt.Sprint("user ", c.User)
 	}
 	if c.Name != p.Etcd.Name && strings.Contains(d.Quote.Text, "chown") {
-		return advice.Do("the storage forbids chown, as NFS with root_squash does: set the volume's owner on the storage server, and leave out container " + c.Name)
+		return advice.Do("the storage forbids chown, as NFS with root_squash does. Set the volume's owner on the storage server, and remove container " + c.Name)
 	}
 	chown := "make " + user + " the owner of the volume (chown -R"
 	if c.Bitnami {
@@ -54,9 +54,9 @@ func (adv *Advisor) fixVolumeOwner(d diagnosis.Diagnosis) advice.Steps {
 	}
 	switch chown += ")"; {
 	case adv.IsOnHosts():
-		return advice.Do("on " + phrase.NameNode(d.Member) + ", let " + user + " write to " + path.Dir(d.Detail+"/") + ": check its owner (chown -R) and its SELinux label")
+		return advice.Do("on " + phrase.NameNode(d.Member) + ", let " + user + " write to " + path.Dir(d.Detail+"/") + ". Check the directory's owner (chown -R) and SELinux label")
 	case p.FSGroup != 0:
-		return advice.Do(chown + ": this storage ignores fsGroup, as NFS and hostPath do. The pods then start by themselves")
+		return advice.Do(chown + ", because this storage ignores fsGroup, as NFS and hostPath do. The pods then start automatically")
 	case c.User == 0 || adv.changeOutsideSet(d, "") != nil:
 		return advice.Do(chown + ", or set securityContext.fsGroup")
 	default:

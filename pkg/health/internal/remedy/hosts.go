@@ -74,7 +74,7 @@ func (adv *Advisor) DescribeHosts() manual.Cluster {
 	return c
 }
 
-const inOrder = "Keep to this order, and stop if a command fails"
+const inOrder = "Follow these steps in order, and stop if a command fails"
 
 // rejoinHost returns the procedure that gives a member the data of the serving members.
 func (adv *Advisor) rejoinHost(m model.Member) advice.Steps {
@@ -87,7 +87,7 @@ func (adv *Advisor) rejoinHost(m model.Member) advice.Steps {
 			h = c.Members[i]
 		}
 	}
-	return advice.Lead("give it the data of the others, and restart none of them. "+inOrder, c.Rejoin(h))
+	return advice.Lead("let this member rejoin with the data of the other members. Do not restart any other member. "+inOrder, c.Rejoin(h))
 }
 
 // RemoveHost continues a sentence with how to remove a member whose machine does not come back. It returns nil without a quorum, which the
@@ -100,7 +100,7 @@ func (adv *Advisor) RemoveHost(m model.Member) advice.Steps {
 	if len(serving) < model.Quorum(adv.CountVoters()) {
 		return nil
 	}
-	return advice.Lead(". Only if the machine is gone for good, remove its member before you add another", adv.DescribeHosts().Remove(adv.DescribeHost(m)))
+	return advice.Lead(". Only if the machine is permanently lost, remove its member before you add another member", adv.DescribeHosts().Remove(adv.DescribeHost(m)))
 }
 
 // restoreHost returns the procedure for the only known member, whose data is unusable.
@@ -108,13 +108,15 @@ func (adv *Advisor) restoreHost(m model.Member) advice.Steps {
 	const others = "find out whether other members serve ('etcdctl endpoint health', on their machines)"
 	c := adv.DescribeHosts()
 	steps := c.Restore(adv.DescribeHost(m))
-	first := "no other member has the data, so delete nothing, and restore a snapshot. "
+	first := "no other member has the data. Do not delete anything. Restore a snapshot. "
 	switch {
 	case len(m.PodState.Value.PeerNames()) > 1 || adv.diagnoser.Diagnose(m).Name != diagnosis.DataDamaged:
-		return advice.Lead("keep its data, and "+others+". If none does, see 'explain QuorumLost'. Only if they do, ", adv.rejoinHost(m))
+		return advice.Lead("keep the member's data, and "+others+". If no other member serves, see 'explain QuorumLost'. Only if the other members serve, ", adv.rejoinHost(m))
 	case (adv.Offline || m.PodState.Source == model.SourceLog) && !m.PodState.Value.Alone:
-		first = "delete nothing. The first member's flags never name those that joined later, so restore a snapshot only if you know that there are none. "
-		steps = slices.Insert(steps, 0, c.AskOthers(". Unless there are none, or all are gone for good, STOP after this step: the next ones would make a second cluster"))
+		first = "do not delete anything. The first member's flags never name members that joined later, so restore a snapshot only if you know that there " +
+			"are no other members. "
+		steps = slices.Insert(steps, 0, c.AskOthers(". If any other member exists and is not permanently lost, STOP after this step, because the next steps "+
+			"would create a second cluster"))
 	}
 	return advice.Lead(first+inOrder, steps)
 }
@@ -126,7 +128,7 @@ func (adv *Advisor) askOthers() advice.Steps {
 	if !adv.IsFromEtcdFiles() || !adv.HasMember(unseen) {
 		return nil
 	}
-	return advice.Lead("keep its data, and restore nothing: the cluster has other members, which may serve", advice.Steps{adv.DescribeHosts().AskOthers(", which gives the next steps")})
+	return advice.Lead("keep the member's data. Do not restore anything, because the cluster has other members, which may still serve requests", advice.Steps{adv.DescribeHosts().AskOthers(", which gives the next steps")})
 }
 
 // RegainQuorum returns the advice for members on hosts that have lost quorum.
@@ -137,23 +139,23 @@ func (adv *Advisor) RegainQuorum() advice.Steps {
 	case len(members) == 1 && len(sound) == 0:
 		return adv.restoreHost(members[0])
 	case len(sound) == 0:
-		return advice.Lead("no member has sound data, so delete nothing, and restore a snapshot. "+inOrder, repairs.Restore(adv.DescribeHost(members[0])))
+		return advice.Lead("no member has intact data. Do not delete anything. Restore a snapshot. "+inOrder, repairs.Restore(adv.DescribeHost(members[0])))
 	case len(members) == 1 && !adv.mayLackPeers(members[0]):
-		return advice.Do("keep its data, and resolve what keeps it from serving, as the findings below say")
+		return advice.Do("keep the member's data, and follow the findings below to make the member serve again")
 	}
-	next := "bring the other members back with their own data, which loses nothing. Only if too many are gone for good, go on with "
+	next := "bring the other members back with their own data, which loses nothing. Only if too many members are permanently lost, force a new cluster from "
 	if len(sound) < model.Quorum(len(members)) {
-		next = "no quorum can come back, so go on with "
+		next = "too few members have data to restore quorum, so force a new cluster from "
 	}
 	left := slices.DeleteFunc(slices.Clone(sound), func(m model.Member) bool { return !adv.CanRespond(m) && len(sound) > 1 })
-	from, name := manual.Member{}, "the member that is left (of several, that with the highest raft term and index in its log)"
+	from, name := manual.Member{}, "the remaining member (if several remain, choose the member whose log shows the highest raft term and index)"
 	ranked := len(left) == 1 || !slices.ContainsFunc(left, func(m model.Member) bool { return !m.RaftIndex.Known() })
 	if len(left) > 0 && ranked {
 		newest := slices.MaxFunc(left, func(a, b model.Member) int { return cmp.Compare(a.RaftIndex.Value, b.RaftIndex.Value) })
 		from, name = adv.DescribeHost(newest), newest.Name
 	}
-	next += name + " alone, and lose the writes that have not reached it. etcd also drops the last ones that it has not recorded as committed: " +
-		"rescue finds those in a copy of its data from before. " + inOrder
+	next += name + ". Writes that have not reached that member are lost. etcd also drops the last writes that the member has not recorded as committed. " +
+		"The rescue command finds those writes in a copy of the data that you make beforehand. " + inOrder
 	if adv.Distribution() == nil {
 		next += ". With k3s or RKE2, use 'server --cluster-reset' in place of etcd's flag"
 	}
@@ -173,15 +175,16 @@ func (adv *Advisor) ReuniteHosts() advice.Steps {
 	c := adv.DescribeHosts()
 	c.Chosen = true
 	steps := append(c.SaveEach(), c.Restore(manual.Member{})...)
-	return advice.Lead("delete nothing until you know which cluster has the data: save all, keep one, and join the others to it. "+inOrder, steps)
+	return advice.Lead("do not delete anything until you know which cluster has the real data. "+
+		"Save the data of every cluster, choose one cluster, and join the other members to that cluster. "+inOrder, steps)
 }
 
 // ReadHostLog says how to read etcd's log on the member's machine.
 func (adv *Advisor) ReadHostLog(m model.Member) string {
 	if command := adv.DescribeHosts().ReadLog(adv.DescribeHost(m)); command != "" {
-		return "read etcd's log on its node, or pipe it to 'doctor -f -' (" + command + ")"
+		return "read etcd's log on the member's node, or pipe the log to 'doctor -f -' (" + command + ")"
 	}
-	return "read etcd's log on its node, with 'crictl logs' or 'journalctl -u etcd', or pipe it to 'doctor -f -'"
+	return "read etcd's log on the member's node with 'crictl logs' or 'journalctl -u etcd', or pipe the log to 'doctor -f -'"
 }
 
 // locateHostSettings says where etcd's flags, probes and resources are set on a machine.
@@ -196,7 +199,7 @@ func (adv *Advisor) locateHostSettings() string {
 	case distribution.Talos:
 		return "the machine configuration (cluster.etcd)"
 	case distribution.OpenShift:
-		return "etcd/cluster, as far as OpenShift's operator offers that: it undoes edits of the manifest"
+		return "etcd/cluster, if OpenShift's operator offers the setting (the operator reverts edits of the manifest)"
 	case distribution.Kubeadm:
 		return "/etc/kubernetes/manifests/etcd.yaml"
 	}
@@ -208,11 +211,11 @@ func (adv *Advisor) locateHostSettings() string {
 func (adv *Advisor) DescribeHostRenewal() string {
 	switch d := adv.Distribution(); d {
 	case distribution.K3s, distribution.RKE2:
-		return "stop the server, run '" + strings.ToLower(d.Name) + " certificate rotate --service etcd', and start it"
+		return "stop the server, run '" + strings.ToLower(d.Name) + " certificate rotate --service etcd', and start the server again"
 	case distribution.K0s:
-		return "k0s issues them when it restarts"
+		return "k0s issues the certificates on a restart"
 	case distribution.Talos:
-		return "Talos issues them when it reboots"
+		return "Talos issues the certificates on a reboot"
 	case distribution.OpenShift:
 		return "OpenShift issues them when you delete the node's Secrets etcd-peer-* and etcd-serving-* in openshift-etcd"
 	}
@@ -224,11 +227,11 @@ func (adv *Advisor) PromoteLearner(m model.Member) advice.Steps {
 	d := adv.Distribution()
 	managed := (d != nil && d != distribution.Kubeadm) || adv.Cluster.Set.Value.Owner != "" || len(adv.Cluster.MemberTasks) > 0
 	if managed || adv.CanRejoinAutomatically(m) || m.Published.Source == model.SourceAgent || adv.Cluster.Unmanaged == model.NotInPods {
-		return advice.Do("wait until it has caught up and is promoted; restart no other member until then")
+		return advice.Do("wait until the learner has caught up and is promoted. Do not restart any other member until then")
 	}
-	const text = "restart no other member. Unless a join is still running, nothing will promote it"
+	const text = "do not restart any other member. Unless a join is still running, the learner will not be promoted automatically"
 	if adv.IsOnHosts() {
 		return advice.Lead(text, adv.DescribeHosts().Promote(adv.DescribeHost(m)))
 	}
-	return advice.Do(text+": do that through a voter, which refuses until it has caught up", advice.Etcdctl("member promote", m.ID.Or("ID")))
+	return advice.Do(text+". Promote the learner through a voter, which refuses until the learner has caught up", advice.Etcdctl("member promote", m.ID.Or("ID")))
 }

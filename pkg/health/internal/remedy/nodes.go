@@ -15,19 +15,19 @@ func (adv *Advisor) ExplainNodeTrouble(n model.Node) (state string, next advice.
 	state = "node " + n.Name + " has had " + c.Type + adv.DescribeDuration(c.Since)
 	switch c.Type {
 	case "Ready":
-		return "node " + n.Name + " has been NotReady" + adv.DescribeDuration(c.Since) + phrase.InBrackets("", phrase.OneLine(c.Message)), advice.Do("repair node "+n.Name+", and restart no other member", describe)
+		return "node " + n.Name + " has been NotReady" + adv.DescribeDuration(c.Since) + phrase.InBrackets("", phrase.OneLine(c.Message)), advice.Do("repair node "+n.Name+". Do not restart any other member. To inspect the node", describe)
 	case "DiskPressure":
-		return state, advice.Do("free space on the disk of node "+n.Name+" (images, logs), or grow it; keep etcd's data", describe)
+		return state, advice.Do("free space on the disk of node "+n.Name+" (images, logs), or expand the disk. Do not delete etcd's data. To inspect the node", describe)
 	case "MemoryPressure":
 		return state, advice.Do("free memory on node "+n.Name+", and give etcd a memory request and a priority class", describe)
 	}
-	return state + phrase.InBrackets("", phrase.OneLine(c.Message)), advice.Do("repair node "+n.Name+", and restart no other member", describe)
+	return state + phrase.InBrackets("", phrase.OneLine(c.Message)), advice.Do("repair node "+n.Name+". Do not restart any other member. To inspect the node", describe)
 }
 
 // SetClock returns the advice for a node whose clock may be wrong.
 func SetClock(n model.Node) string {
 	if n.ClockAhead == 0 {
-		return "compare its node's clock with those of other nodes"
+		return "compare the clock of the member's node with the clocks of other nodes"
 	}
 	return "synchronise the clock of node " + n.Name + " (NTP); etcd needs no restart"
 }

@@ -32,7 +32,7 @@ func (adv *Advisor) KeepOnlyCopy(m model.Member) advice.Steps {
 
 // KeepDataOf returns the steps that keep the data of a member while younger members may serve an empty cluster.
 func (adv *Advisor) KeepDataOf(m model.Member, younger []string) advice.Steps {
-	keep := advice.Do("do not delete anything, and stop the clients: " + plural.Enumerate(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data")
+	keep := advice.Do("do not delete anything. Stop the clients, because " + plural.Enumerate(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data")
 	var save advice.Steps
 	if m.PodState.Value.Etcd.Ready || facts.HasResponded(m) {
 		save = advice.Do("save the data of "+m.Name+" now, before the other members overwrite it", adv.SaveSnapshot(m))
@@ -57,8 +57,8 @@ func (adv *Advisor) keepLaterWrites(m model.Member) advice.Steps {
 	if !cutOff || len(serving) == 0 || slices.ContainsFunc(serving, func(o model.Member) bool { return o.Revision.Value >= m.Revision.Value }) {
 		return nil
 	}
-	return advice.Do("it has a later revision than the members that serve, so neither connect nor replace it: stop the clients, save its data, "+
-		"and restore the side that you need", adv.SaveSnapshot(m))
+	return advice.Do("do not reconnect or replace this member, which has a later revision than the serving members. "+
+		"Stop the clients, save this member's data, and then restore the side whose data you need. To save the data", adv.SaveSnapshot(m))
 }
 
 // saveNewest returns the step to take before members are reconnected, if a member has lost its data but still votes. That member could
@@ -69,7 +69,7 @@ func (adv *Advisor) saveNewest() advice.Steps {
 	if len(empty) == 0 || len(kept) < 2 || adv.IsQuorumProven() {
 		return nil
 	}
-	risk := phrase.JoinNames(empty) + " has lost its data, and could elect a member that lacks the last writes: "
+	risk := phrase.JoinNames(empty) + " lost all data, and could elect a member that lacks the last writes. To prevent that, "
 	if slices.ContainsFunc(kept, func(m model.Member) bool { return m.Revision.Source != model.SourceLive }) {
 		return advice.Do(risk + "connect the members with data to each other first")
 	}

@@ -37,9 +37,10 @@ func extractRefusal(message string) string {
 
 // refusals pairs a part of the API server's message with advice. It has the common reasons other than a quota.
 var refusals = [][2]string{
-	{"security context constraint", "remove the fixed runAsUser and fsGroup from the template, so that OpenShift assigns them, or grant its service account an SCC that allows them"},
+	{"security context constraint", "remove the fixed runAsUser and fsGroup from the template, so that OpenShift assigns them, or grant the pod's " +
+		"service account an SCC that allows them"},
 	{"violates PodSecurity", "give the template the securityContext that the message asks for, or relax the namespace's label pod-security.kubernetes.io/enforce"},
-	{"failed calling webhook", "bring that webhook's pods back, or exempt this namespace from it"},
+	{"failed calling webhook", "bring that webhook's pods back, or exempt this namespace from the webhook"},
 	{"admission webhook", "change the template as that webhook asks, or exempt these pods from its policy"},
 	{"service account", "create that service account, or name one that exists in the template"},
 	{"no PriorityClass", "create that PriorityClass, or remove it from the template"},
@@ -57,12 +58,12 @@ func (adv *Advisor) ExplainMissingPod() (why string, next advice.Steps) {
 	if t.Reason == "" || adv.Now.Sub(t.Last) > createRetried {
 		return "", advice.Do("find out why", adv.Kubectl("describe statefulset", adv.Cluster.Key.Name))
 	}
-	next = advice.Do("resolve that; the StatefulSet then creates it")
+	next = advice.Do("resolve that error. The StatefulSet then creates the pod")
 	if i := slices.IndexFunc(refusals, func(r [2]string) bool { return strings.Contains(t.Message, r[0]) }); i >= 0 {
 		next = advice.Do(refusals[i][1])
 	}
 	if quota := FindExceededQuota(t.Message); quota != "" {
 		next = advice.Do("raise the quota or delete what is not needed", adv.Kubectl("describe resourcequota", quota))
 	}
-	return fmt.Sprintf(": its StatefulSet can't create it%s: %s", adv.DescribeDuration(t.First), extractRefusal(t.Message)), next
+	return fmt.Sprintf(": the StatefulSet has been unable to create the pod%s: %s", adv.DescribeDuration(t.First), extractRefusal(t.Message)), next
 }

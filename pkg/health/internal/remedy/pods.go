@@ -12,7 +12,7 @@ import (
 // GuardRestart returns the given advice to restart pods, or a prohibition if a restart would lose data.
 func (adv *Advisor) GuardRestart(next advice.Steps) advice.Steps {
 	if adv.HasEphemeralData() {
-		return advice.Do("restart and delete no pod: the data is on an emptyDir, and lost with it")
+		return advice.Do("do not delete or restart any pod. The data is on an emptyDir, and would be lost with the pod")
 	}
 	return next
 }
@@ -21,7 +21,7 @@ func (adv *Advisor) GuardRestart(next advice.Steps) advice.Steps {
 func (adv *Advisor) ChangeTemplate(change string, commands ...advice.Command) advice.Steps {
 	switch {
 	case adv.HasEphemeralData():
-		return advice.Do("change no pod while the data is on an emptyDir. Once it is on a claim, "+change, commands...)
+		return advice.Do("do not change any pod while the data is on an emptyDir. After you have moved the data to a PVC, "+change, commands...)
 	case adv.IsAnyMemberDown():
 		change = "when all members are back, " + change
 	}
@@ -35,17 +35,17 @@ func (adv *Advisor) ChangeTemplate(change string, commands ...advice.Command) ad
 func (adv *Advisor) DeletePod(m model.Member) advice.Steps {
 	switch {
 	case adv.Cluster.Unmanaged == model.StaticPods:
-		return advice.Do("its kubelet restarts it: read the kubelet's log on node " + m.PodState.Value.Node)
+		return advice.Do("the kubelet is responsible for restarting this static pod. Read the kubelet's log on node " + m.PodState.Value.Node)
 	case adv.IsDeployment() && facts.HasPodEnded(m.PodState.Value):
-		return advice.Do("its Deployment has replaced it, so it is only left over", adv.ChangePod("delete pod", m.Pod))
+		return advice.Do("the Deployment has already replaced this pod, so you can delete the old pod", adv.ChangePod("delete pod", m.Pod))
 	case adv.Cluster.Unmanaged != "" && !adv.IsDeployment():
-		return advice.Do("delete no pod: only what created it can bring it back")
+		return advice.Do("do not delete any pod. Only the tool that created the pod can recreate it")
 	case adv.Cluster.NoSet:
-		return advice.Do("delete no pod: without the StatefulSet it is not recreated")
+		return advice.Do("do not delete any pod. Without the StatefulSet, a deleted pod is not recreated")
 	case facts.IsEphemeral(m.PodState.Value):
-		return advice.Do("delete no pod: its data is on an emptyDir, and lost with it")
+		return advice.Do("do not delete any pod. The data is on an emptyDir, and would be lost with the pod")
 	default:
-		return advice.Do("delete the pod while the others hold quorum and none is a learner; it is then recreated", adv.ChangePod("delete pod", m.Pod))
+		return advice.Do("delete the pod, but only while the other members have quorum and none of them is a learner. The pod is then recreated", adv.ChangePod("delete pod", m.Pod))
 	}
 }
 
@@ -55,11 +55,12 @@ func (adv *Advisor) RaiseMemoryOfAll(m model.Member, c model.Container) advice.S
 	change := "raise the memory limit of container " + c.Name
 	switch {
 	case c.MemoryLimit == 0:
-		return advice.Do("it has no limit, so node " + m.PodState.Value.Node + " has run out of memory: give it a memory request, or a larger node")
+		return advice.Do("the container has no memory limit, so node " + m.PodState.Value.Node + " has run out of memory. Give the container a memory " +
+			"request, or use a larger node")
 	case adv.Cluster.Key.Kind == model.KindEtcd && c.Name != m.PodState.Value.Etcd.Name:
-		return adv.ChangeTemplate(change + " in the Etcd, spec.backup.resources")
+		return adv.ChangeTemplate(change + " in spec.backup.resources of the Etcd resource")
 	case adv.Cluster.Key.Kind == model.KindEtcd:
-		return adv.ChangeTemplate(change + " in the Etcd, spec.etcd.resources")
+		return adv.ChangeTemplate(change + " in spec.etcd.resources of the Etcd resource")
 	case adv.Cluster.Set.Value.Owner != "":
 		return adv.ChangeTemplate(change + " in " + adv.Cluster.Set.Value.Owner)
 	case !adv.Cluster.Set.Known() && !adv.IsDeployment(), adv.HasEphemeralData():
@@ -69,7 +70,7 @@ func (adv *Advisor) RaiseMemoryOfAll(m model.Member, c model.Container) advice.S
 	if adv.IsDeployment() {
 		kind = "deployment"
 	}
-	return adv.ChangeTemplate("raise the memory limit, also where the manifest comes from",
+	return adv.ChangeTemplate("raise the memory limit, and make the same change in your chart or manifests",
 		adv.Kubectl("set resources "+kind, adv.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+phrase.Quantity(2*c.MemoryLimit)))
 }
 

@@ -27,7 +27,8 @@ func (adv *Advisor) DescribeSpaceAlarm(m model.Member) (message string, next adv
 	case known:
 		message += fmt.Sprintf("; %d%% of the quota is in use", phrase.Percent(used, m.DBSizeQuota.Value))
 	}
-	return message, advice.Lead("free space and disarm the alarm", adv.Defragment("--compact --disarm", advice.Lead("if that is not enough, current keys fill the database: ", adv.ChangeTemplate(adv.RaiseQuota())).Do(", then repeat it").Then(adv.ShowUsage(m))))
+	return message, advice.Lead("free space and disarm the alarm", adv.Defragment("--compact --disarm", advice.Lead("if that is not enough, current keys fill the "+
+		"database. In that case, ", adv.ChangeTemplate(adv.RaiseQuota())).Do(", then free space and disarm the alarm again").Then(adv.ShowUsage(m))))
 }
 
 // ShowUsage returns the advice to find out which keys fill the database. It returns nil unless the data in use is known to be near the
@@ -37,7 +38,7 @@ func (adv *Advisor) ShowUsage(m model.Member) advice.Steps {
 	if !known || m.DBSizeQuota.Value <= 0 || float64(used) < facts.QuotaWarning*float64(m.DBSizeQuota.Value) {
 		return nil
 	}
-	return advice.Lead("see which keys fill it", adv.RunOnMembers("status", "--usage"))
+	return advice.Lead("see which keys fill the database", adv.RunOnMembers("status", "--usage"))
 }
 
 // defragByHand returns the manual procedure for members on hosts. It includes members that are unready because of the alarm, or that could
@@ -68,7 +69,7 @@ func (adv *Advisor) estimateDefragSpace() string {
 func (adv *Advisor) RaiseQuota() string {
 	switch owner := adv.Cluster.Set.Value.Owner; {
 	case adv.Cluster.Key.Kind == model.KindEtcd:
-		return "raise spec.etcd.quota in the Etcd"
+		return "raise spec.etcd.quota in the Etcd resource"
 	case owner != "":
 		return "raise the quota of the database in " + owner + ", which manages the StatefulSet"
 	default:
@@ -90,7 +91,7 @@ func (adv *Advisor) endAlarm(d diagnosis.Diagnosis) advice.Steps {
 		if adv.IsOnHosts() {
 			raise += " in " + adv.locateHostSettings()
 		}
-		return advice.Lead("a defragmentation has freed nothing, so do not just repeat it. Unless a compaction frees space, delete keys, or "+raise+
+		return advice.Lead("do not just repeat the defragmentation, which has freed no space. If a compaction frees no space either, delete keys or "+raise+
 			". Then compact, defragment and disarm the alarm", adv.Defragment("--compact --disarm", nil))
 	}
 	text := "compact, defragment and disarm the alarm"
@@ -114,7 +115,7 @@ func (adv *Advisor) SuspendProbes() advice.Steps {
 		return nil
 	}
 	d := adv.diagnoser.Diagnose(killed[0])
-	change, fields := "take out the probes that fail on the alarm", `"livenessProbe":null,"startupProbe":null`
+	change, fields := "remove the probes that fail on the alarm", `"livenessProbe":null,"startupProbe":null`
 	if adv.Cluster.Set.Value.PodManagement == "OrderedReady" { // Otherwise only the first pod comes back.
 		fields += `,"readinessProbe":null`
 	}
@@ -123,7 +124,7 @@ func (adv *Advisor) SuspendProbes() advice.Steps {
 	}
 	steps := adv.changeOutsideSet(d, change).Or(advice.Lead(change, adv.patchContainer(d, fields))).
 		Then(advice.Lead("when all members run, ", adv.endAlarm(d))).Do("put the probes back; for liveness, " + AlarmProofProbe)
-	return advice.Lead("first keep the members running, or no space can be freed", numberSteps(steps))
+	return advice.Lead("space can be freed only while the members run, so first stop the probes from killing them", numberSteps(steps))
 }
 
 // AlarmProofProbe says how to configure a probe that does not fail during an alarm.

@@ -25,26 +25,26 @@ func (adv *Advisor) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 		steps = append(steps, manual.Do("Save the data:", save))
 	}
 	const flags = "--initial-cluster-state=existing, and all members in --initial-cluster"
-	entry := "Through a member that serves, remove it from the member list (etcdctl member remove " + m.ID.Or("ID") + ")"
+	entry := "Through a serving member, remove the broken member from the member list (etcdctl member remove " + m.ID.Or("ID") + ")"
 	if !m.PodState.Value.Etcd.Bitnami { // Bitnami's script adds the member.
-		entry += ", and add it with the same peer URL (etcdctl member add)"
+		entry += ", and add the member again with the same peer URL (etcdctl member add)"
 	}
 	if facts.IsEphemeral(m.PodState.Value) {
-		return append(steps, manual.Do(entry+"."), manual.Do("Start only this one, without data, with "+flags+". A changed template must replace no other pod."))
+		return append(steps, manual.Do(entry+"."), manual.Do("Start only this member, without data, with "+flags+". Do not let a changed template replace any other pod."))
 	}
 	if !adv.HasWorkload() || adv.Cluster.NoSet {
-		return append(steps, manual.Do("Stop it so that nothing restarts it, and move its data aside."), manual.Do(entry+"."), manual.Do("Start it with "+flags+"."))
+		return append(steps, manual.Do("Stop the broken member, make sure that nothing restarts it, and move its data aside."), manual.Do(entry+"."), manual.Do("Start the member with "+flags+"."))
 	}
 	if adv.Cluster.Key.Kind != model.KindEtcd { // etcd-druid's sidecar takes these steps automatically.
 		if patch := adv.setOnDelete(); !patch.IsZero() {
-			steps = append(steps, manual.Do("Keep a changed template from restarting the others"+advice.Prefixed(", and pause what manages it, ", adv.Cluster.Set.Value.Owner)+":", patch))
+			steps = append(steps, manual.Do("Prevent a changed template from restarting the other members"+advice.Prefixed(", and pause the operator of ", adv.Cluster.Set.Value.Owner)+":", patch))
 		}
-		steps = append(steps, manual.Do("Give etcd "+flags+". Leave its directories as they are:", adv.Kubectl("edit statefulset", adv.Cluster.Key.Name)), manual.Do(entry+"."))
+		steps = append(steps, manual.Do("Give etcd "+flags+". Do not change etcd's directories:", adv.Kubectl("edit statefulset", adv.Cluster.Key.Name)), manual.Do(entry+"."))
 	}
 	var commands []advice.Command
-	last := "Have it start without data:"
+	last := "Start the broken member without data:"
 	if m.Unclaimed {
-		last = "Move aside what it has on a claim or on its node, and have it start without data:"
+		last = "Move aside the broken member's files on any PVC or on the node. Then start the member without data:"
 	}
 	for _, c := range append([]model.Claim{m.Claim.Value}, m.OtherClaims...) {
 		if c.Volume != "" && c.Phase != "Lost" {
@@ -56,7 +56,7 @@ func (adv *Advisor) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 	}
 	commands = append(commands, adv.deletePods(m))
 	if adv.DescribeLostNode(m) != "" && !m.NoNode {
-		steps = append(steps, manual.Do("Only if its machine is certainly off:", TaintOutOfService(m.PodState.Value.Node)))
+		steps = append(steps, manual.Do("Only if you are certain that the member's machine is off, mark the node as out of service:", TaintOutOfService(m.PodState.Value.Node)))
 	}
 	return append(steps, manual.Do(last, commands...))
 }
@@ -65,15 +65,15 @@ func (adv *Advisor) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 func (adv *Advisor) ReplaceLostMember(m model.Member) advice.Steps {
 	switch {
 	case adv.Size() == 1:
-		return advice.Do("No other member has it: restore a backup")
+		return advice.Do("No other member has the data, so restore a backup")
 	case adv.RebuildCluster() != nil:
 		return adv.RebuildCluster()
 	case adv.KeepOnlyCopy(m) != nil && !adv.diagnoser.IsDataGone(m):
 		return adv.KeepOnlyCopy(m)
 	case adv.IsOnHosts():
-		return advice.Lead("While the others hold quorum, ", adv.rejoinHost(m))
+		return advice.Lead("While the other members have quorum, ", adv.rejoinHost(m))
 	}
-	return advice.Lead("Replace it while the others hold quorum", adv.Replace(m))
+	return advice.Lead("Replace the member while the other members have quorum", adv.Replace(m))
 }
 
 // ReplaceDiffering returns the steps that give a running member the data of the others, after an introduction.
@@ -87,24 +87,24 @@ func (adv *Advisor) ReplaceDiffering(introduction string, m model.Member) advice
 // FreeFromNode returns the advice that moves a member away from a lost node. A pod on such a node never ends without help.
 func (adv *Advisor) FreeFromNode(m model.Member) advice.Steps {
 	node := m.PodState.Value.Node
-	const restart = "restart no other member. "
+	const restart = "do not restart any other member. "
 	repair, lost := "Repair node "+node, "If the machine is lost, so is that data. "
 	if m.NoNode {
-		repair, lost = "Only node "+node+" has what it needs", "Unless it comes back, that data is lost. "
+		repair, lost = "Only node "+node+" can run this member", "Unless the node comes back, that data is lost. "
 	}
 	switch c := m.Claim.Value; {
 	case adv.Cluster.Unmanaged == model.StaticPods:
-		return advice.Lead(restart+repair+": only its kubelet can start this member", adv.RemoveHost(m))
+		return advice.Lead(restart+repair+", because a static pod is started by that node's kubelet", adv.RemoveHost(m))
 	case facts.IsEphemeral(m.PodState.Value):
-		return advice.Lead(restart+repair+": the member's data is on an emptyDir there. "+lost, adv.ReplaceLostMember(m))
+		return advice.Lead(restart+repair+", because the member's data is on an emptyDir there. "+lost, adv.ReplaceLostMember(m))
 	case c.Node != "":
-		return advice.Lead(restart+repair+": the member's volume can only be used there. "+lost, adv.ReplaceLostMember(m))
+		return advice.Lead(restart+repair+", because the member's volume can only be used there. "+lost, adv.ReplaceLostMember(m))
 	case m.NoNode:
-		return advice.Do(restart+"Kubernetes deletes the pod within minutes. If it does not, and the machine is certainly off", adv.ChangePod("delete pod", m.Pod, "--force"))
+		return advice.Do(restart+"Kubernetes deletes the pod within minutes. If the pod remains, and you are certain that the machine is off, force the deletion", adv.ChangePod("delete pod", m.Pod, "--force"))
 	case m.Node.Value.OutOfService:
 		return advice.Do(restart + "The node has taint out-of-service, so Kubernetes deletes the pod within minutes")
 	default:
-		return advice.Do(restart+"If the machine is certainly off, free the member", TaintOutOfService(node))
+		return advice.Do(restart+"Only if you are certain that the machine is off, mark the node as out of service, so that the member can move", TaintOutOfService(node))
 	}
 }
 
@@ -116,14 +116,14 @@ func (adv *Advisor) DeleteEndedPod(m model.Member) advice.Steps {
 		return adv.RebuildCluster()
 	case ownPod && m.Claim.Known() && m.Claim.Value.Deleting.IsZero() && m.PodState.Value.OwnerUID != "":
 		ended := adv.SelectMembers(func(o model.Member) bool { return facts.HasPodEnded(o.PodState.Value) && o.Claim.Known() })
-		return advice.Do("an ended pod never starts again. Keep the claims, and delete only such pods, so that their operator creates new ones", adv.deletePods(ended...))
+		return advice.Do("a terminated pod never starts again. Do not delete any PVC. Delete only the terminated pods, so that their operator creates new pods", adv.deletePods(ended...))
 	case adv.Cluster.NoSet, adv.Cluster.Unmanaged != "":
 		return adv.DeletePod(m)
 	case facts.IsEphemeral(m.PodState.Value):
-		return advice.Lead("its data was on an emptyDir, and is lost. ", adv.ReplaceLostMember(m))
+		return advice.Lead("the member's data was on an emptyDir, and is lost. ", adv.ReplaceLostMember(m))
 	case m.NoClaim, !m.Claim.Value.Deleting.IsZero():
 		return adv.DeletePod(m)
 	default:
-		return advice.Do("delete this ended pod and no running one; it is then recreated with its data", adv.ChangePod("delete pod", m.Pod))
+		return advice.Do("do not delete any running pod. Delete only this terminated pod, which is then recreated with the same data", adv.ChangePod("delete pod", m.Pod))
 	}
 }

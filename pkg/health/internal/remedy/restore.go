@@ -13,9 +13,9 @@ import (
 func (adv *Advisor) RestoreSingleMember(m model.Member, verb string) advice.Steps {
 	switch r := m.Restoration; {
 	case adv.Cluster.Key.Kind != model.KindEtcd:
-		return advice.Lead("keep its claim, and restore a snapshot", adv.Restore(verb, "--from file="+adv.Cluster.Key.Name+".db"))
+		return advice.Lead("keep the PVC, and restore a snapshot", adv.Restore(verb, "--from file="+adv.Cluster.Key.Name+".db"))
 	case r != nil && r.Status == string(v1alpha1.OutcomeFailed):
-		return advice.Lead("keep the volume and the bucket. Restoring the backup has failed"+phrase.InBrackets("", phrase.OneLine(r.Message))+", so find out how much of it is sound", adv.startTask(nil, "backup verify", ""))
+		return advice.Lead("keep the volume and the bucket. Restoring the backup has failed"+phrase.InBrackets("", phrase.OneLine(r.Message))+", so find out how much of the backup is intact", adv.startTask(nil, "backup verify", ""))
 	}
 	return advice.Lead("restore the backup", adv.Restore(verb, "--from backup"))
 }
@@ -32,16 +32,17 @@ func (adv *Advisor) RebuildCluster() advice.Steps {
 	}
 	switch {
 	case len(left) == 0 && adv.diagnoser.AreAllPodsKnown():
-		return advice.Do("No member has its data: restore a backup to a new cluster")
+		return advice.Do("All members have lost their data. Restore a backup to a new cluster")
 	case !adv.Cluster.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted), adv.IsQuorumProven():
 		return nil
 	case len(left) == 0:
-		return advice.Do("No member has its data: restore a backup to a new cluster")
+		return advice.Do("All members have lost their data. Restore a backup to a new cluster")
 	}
 	if !adv.HasEphemeralData() {
-		return advice.Lead("No quorum can come back without it, so restore the newest data that is left", adv.Restore("restore", ""))
+		return advice.Lead("Too few members have data for a quorum, so restore the newest data that is left", adv.Restore("restore", ""))
 	}
-	return advice.Do("Delete and restart no pod. No quorum can come back, since only "+phrase.JoinNames(left)+" has data: save it, to start a new cluster from that file (etcdutl snapshot restore)", adv.SaveSnapshot(left[0]))
+	return advice.Do("Do not delete or restart any pod. Quorum cannot return, because data remains only on "+phrase.JoinNames(left)+". Save that data, and then start a new cluster "+
+		"from the file (etcdutl snapshot restore). To save the data", adv.SaveSnapshot(left[0]))
 }
 
 // PreferRebuild returns the advice of RebuildCluster if too much ephemeral data is lost, and otherwise the given advice.
@@ -62,7 +63,7 @@ func (adv *Advisor) RestoreBackup(verb string) advice.Steps {
 	if from == "" {
 		from = "file=" + adv.Cluster.Key.Name + ".db"
 	}
-	return advice.Lead(lost+"Restore a snapshot", adv.Restore(verb, "--from "+from)).Do("if there is none, look for the old volumes", ListReleasedVolumes())
+	return advice.Lead(lost+"Restore a snapshot", adv.Restore(verb, "--from "+from)).Do("if there is no snapshot, look for the old volumes", ListReleasedVolumes())
 }
 
 // LocateSnapshots returns the argument of --from for a schedule's snapshots. It returns an empty string if other software saves the

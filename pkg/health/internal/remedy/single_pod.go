@@ -19,18 +19,18 @@ func (adv *Advisor) raiseMemoryOfOne(m model.Member) advice.Steps {
 	change := adv.Kubectl("set resources statefulset", adv.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+more)
 	switch {
 	case adv.IsOnHosts():
-		return advice.Do("raise the memory limit on " + phrase.NameNode(m) + ", in " + adv.locateHostSettings() + "; restart no other member")
+		return advice.Do("raise the memory limit on " + phrase.NameNode(m) + ", in " + adv.locateHostSettings() + ". Do not restart any other member")
 	case adv.HasEphemeralData():
-		return advice.Do("do not change the template: that replaces the pods, and their data is on an emptyDir. Raise the limit of container "+c.Name+" in the running pod (Kubernetes 1.33 or later)", adv.ChangePod("edit pod", m.Pod, "--subresource", "resize"))
+		return advice.Do("do not change the template. A new template replaces the pods, and their data is on an emptyDir. Raise the memory limit of container "+c.Name+" in the running pod (Kubernetes 1.33 or later)", adv.ChangePod("edit pod", m.Pod, "--subresource", "resize"))
 	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
-		return advice.Do("raise the memory limit of container " + c.Name + " where pod " + m.Pod + " is defined, and restart no other pod")
+		return advice.Do("raise the memory limit of container " + c.Name + " where pod " + m.Pod + " is defined. Do not restart any other pod")
 	case adv.isSingleDruidMember():
-		return advice.Do("raise the memory limit in the Etcd, spec.etcd.resources, and have druid apply it", adv.AnnotateEtcd(ReconcileAnnotation))
+		return advice.Do("raise the memory limit in spec.etcd.resources of the Etcd resource, and have etcd-druid apply the change", adv.AnnotateEtcd(ReconcileAnnotation))
 	case adv.Cluster.Set.Value.Owner != "" && adv.Cluster.Key.Kind != model.KindEtcd:
 		return adv.changeThroughOwner(m, "raise the memory limit of container "+c.Name)
 	}
-	return advice.Do("raise its memory limit, and restart only this pod", adv.suspendDruid(), adv.setOnDelete(), change, adv.deletePods(m)).
-		Then(adv.resumeDruid("the same limit as spec.etcd.resources"))
+	return advice.Do("raise etcd's memory limit, and restart only this pod", adv.suspendDruid(), adv.setOnDelete(), change, adv.deletePods(m)).
+		Then(adv.resumeDruid("spec.etcd.resources to the same limit"))
 }
 
 // raiseQuotaOfOne returns the advice for a member that exits because the database has reached the quota. No space can be freed until the
@@ -40,18 +40,20 @@ func (adv *Advisor) raiseQuotaOfOne(m model.Member) advice.Steps {
 	free := advice.Lead(then, adv.Defragment("--compact --disarm", nil))
 	switch several := adv.Cluster.Wanted.Or(0) > 1; {
 	case adv.HasEphemeralData() && adv.CanServeWithout(m):
-		return advice.Do("change no pod, since the data is on an emptyDir. On the members that run: etcdctl compact REVISION, etcdctl defrag, etcdctl alarm disarm")
+		return advice.Do("do not change any pod, because the data is on an emptyDir. Run these commands on the running members: etcdctl compact REVISION, " +
+			"etcdctl defrag, etcdctl alarm disarm")
 	case adv.HasEphemeralData():
-		return advice.Do("do not restart it with a higher quota: its data is on an emptyDir, and lost with the pod. Start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)", adv.SaveAnySnapshot())
+		return advice.Do("do not restart the pod with a higher quota. The data is on an emptyDir, and would be lost with the pod. "+
+			"Start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)", adv.SaveAnySnapshot())
 	case adv.isSingleDruidMember():
-		return advice.Do("first raise spec.etcd.quota in the Etcd, so that etcd can start, and have druid apply it", adv.AnnotateEtcd(ReconcileAnnotation)).Then(free)
+		return advice.Do("first raise spec.etcd.quota in the Etcd resource, so that etcd can start, and have etcd-druid apply the change", adv.AnnotateEtcd(ReconcileAnnotation)).Then(free)
 	case adv.Cluster.Key.Kind == model.KindEtcd:
 		return advice.Do("first raise quota-backend-bytes for this member alone, so that etcd can start", adv.suspendDruid(), adv.Kubectl("edit configmap", adv.Cluster.Key.Name+"-config"), adv.deletePods(m)).
-			Then(advice.Lead(then, adv.Defragment("--compact --disarm", adv.resumeDruid("the same quota as spec.etcd.quota"))))
+			Then(advice.Lead(then, adv.Defragment("--compact --disarm", adv.resumeDruid("spec.etcd.quota to the same quota"))))
 	case several && adv.Cluster.Set.Value.Owner != "":
 		return adv.changeThroughOwner(m, "raise the quota of the database").Then(free)
 	case several && adv.Cluster.Key.Kind == model.KindStatefulSet && !adv.Cluster.NoSet:
-		return advice.Do("first raise --quota-backend-bytes of etcd, so that it can start, and restart only this pod",
+		return advice.Do("first raise --quota-backend-bytes, so that etcd can start, and restart only this pod",
 			adv.setOnDelete(), adv.Kubectl("edit statefulset", adv.Cluster.Key.Name), adv.deletePods(m)).Then(free)
 	}
 	return advice.Do("first " + adv.RaiseQuota() + ", so that etcd can start").Then(free)
@@ -71,7 +73,8 @@ func (adv *Advisor) changeThroughOwner(m model.Member, change string) advice.Ste
 	case adv.Cluster.Wanted.Or(0) == 1:
 		return advice.Do(change)
 	case first.IsZero():
-		return advice.Do("first "+change+"; then", adv.deletePods(m))
+		return advice.Do("first "+change+". Then delete only this pod", adv.deletePods(m))
 	}
-	return advice.Do("first keep healthy members from being restarted", first).Do("then "+change+" and must not change that back; then", adv.deletePods(m))
+	return advice.Do("first keep healthy members from being restarted", first).Do("then "+change+". Make sure that the operator does not revert the "+
+		"update strategy. Then delete only this pod", adv.deletePods(m))
 }

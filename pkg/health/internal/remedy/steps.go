@@ -36,7 +36,7 @@ func (adv *Advisor) KeepPossible(steps advice.Steps) (left advice.Steps) {
 		case s.Effect&advice.UsesAPIServer == 0 || !byEndpoints:
 			left = append(left, s)
 		case s.Effect&advice.ReadsLog != 0 && !adv.Offline:
-			left = left.Do("read etcd's log on its node, with 'crictl logs' or 'journalctl -u etcd'")
+			left = left.Do("read etcd's log on the member's node with 'crictl logs' or 'journalctl -u etcd'")
 		}
 	}
 	return left

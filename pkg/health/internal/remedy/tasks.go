@@ -48,7 +48,9 @@ func (adv *Advisor) describeScaleToZero() string {
 	return "set replicas to 0 in " + cmp.Or(adv.Cluster.Set.Value.Owner, adv.Cluster.Key.Argument())
 }
 
-func letTaskEnd(t model.MemberTask) string { return "let task " + t.Name + " end, or abort it" }
+func letTaskEnd(t model.MemberTask) string {
+	return "wait for task " + t.Name + " to end or abort that task"
+}
 
 // listReplacePrerequisites returns what must be done before a member can be replaced.
 func (adv *Advisor) listReplacePrerequisites(m model.Member) []string {
@@ -61,7 +63,7 @@ func listEvictionPrerequisites(failed failedPreconditions) (first []string) {
 		first = append(first, "bring the StatefulSet back")
 	}
 	if failed.has(v1alpha1.TaskReasonTwoDisruptionBudgets, v1alpha1.TaskReasonDisruptionBudgetTooTight) {
-		first = append(first, "leave one PodDisruptionBudget, which allows an eviction")
+		first = append(first, "make sure that only one PodDisruptionBudget selects the pods and that this PDB allows an eviction")
 	}
 	return first
 }
@@ -69,7 +71,7 @@ func listEvictionPrerequisites(failed failedPreconditions) (first []string) {
 // Roll continues a sentence with a task that restarts each member.
 func (adv *Advisor) Roll(verb, flags string) advice.Steps {
 	if !adv.HasWorkload() {
-		return advice.Do(", with what runs the members")
+		return advice.Do(", using the tool that manages the members")
 	}
 	failed := adv.checkRestart()
 	first := append(adv.listTaskPrerequisites(), listEvictionPrerequisites(failed)...)
@@ -80,10 +82,10 @@ func (adv *Advisor) Roll(verb, flags string) advice.Steps {
 		first = append(first, "add a third member")
 	}
 	if failed.has(v1alpha1.TaskReasonNoClaims) {
-		return advice.Do("; no task does that while etcd's database or WAL is on no claim, where a new pod may not find it: save a snapshot first")
+		return advice.Do(". A task cannot do that, because etcd's database or WAL is not on a PVC, and a replacement pod may not find the data. Save a snapshot first")
 	}
 	if failed.has(v1alpha1.TaskReasonPreStopHook) {
-		first = append(first, "take out the preStop hook that removes members, as 'plan "+verb+"' describes")
+		first = append(first, "remove the preStop hook that removes members, as 'plan "+verb+"' describes")
 	}
 	return adv.startTask(first, verb, flags)
 }
@@ -91,7 +93,7 @@ func (adv *Advisor) Roll(verb, flags string) advice.Steps {
 // Restore continues a sentence with a restore, or with the plan of a restore.
 func (adv *Advisor) Restore(verb, flags string) advice.Steps {
 	if !adv.HasWorkload() || adv.HasMember(facts.HasDataOffClaim) {
-		return advice.Do(": keep a copy of each member's data, and start a new cluster from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
+		return advice.Do(". Keep a copy of each member's data, and start a new cluster from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	}
 	first := adv.listRepairPrerequisites()
 	if adv.Cluster.NoSet {
@@ -109,18 +111,18 @@ func (adv *Advisor) Restore(verb, flags string) advice.Steps {
 func (adv *Advisor) explainReplaceRefusal(m model.Member) string {
 	switch last, failed := adv.Cluster.LastReplace, adv.checkReplacement(m); {
 	case !adv.HasWorkload() || failed.has(v1alpha1.TaskReasonNoStatefulSet):
-		return "it has no StatefulSet"
+		return "the member has no StatefulSet"
 	// The table has no rows for the next three cases, which a task discovers while it prepares the new volumes.
 	case m.Unclaimed || facts.IsEphemeral(m.PodState.Value):
-		return "its database or its WAL is on no claim"
+		return "the member's database or WAL is not on a PVC"
 	case m.PodState.Value.LogOffClaim && !adv.CanRejoinAutomatically(m):
-		return "its WAL (--wal-dir) is on no claim"
+		return "the member's WAL (--wal-dir) is not on a PVC"
 	case last != nil && last.Reason == v1alpha1.TaskReasonJoinNotPrepared && advice.FailedAt(last, m.Name):
-		return "task " + last.Name + " could not prepare its volumes, and another one won't until that is resolved ('rollout status task/" + last.Name + "' says why)"
+		return "task " + last.Name + " could not prepare the member's volumes, and another task would fail until the cause is resolved ('rollout status task/" + last.Name + "' says why)"
 	case failed.has(v1alpha1.TaskReasonKnownBadVersion):
-		return "this version of etcd has a defect with learners, so upgrade etcd afterwards"
+		return "this version of etcd has a defect with learners. Upgrade etcd afterwards"
 	case failed.has(v1alpha1.TaskReasonVersionsMixed):
-		return "the others run different minor versions"
+		return "the other members run different minor versions"
 	}
 	return ""
 }
@@ -130,10 +132,10 @@ func (adv *Advisor) Replace(members ...model.Member) advice.Steps {
 	m := members[0]
 	why, failed := adv.explainReplaceRefusal(m), adv.checkReplacement(m)
 	if why == "" && failed.has(v1alpha1.TaskReasonPreStopHook) {
-		why = "its preStop hook removes members"
+		why = "the pod's preStop hook removes members"
 	}
 	if why != "" {
-		return advice.Lead(". No task can: "+why+". Delete no other pod", adv.rejoinPodByHand(m).That(advice.DiscardsData))
+		return advice.Lead(". The replace command cannot be used, because "+why+". Do not delete any other pod. Follow these steps instead", adv.rejoinPodByHand(m).That(advice.DiscardsData))
 	}
 	first, flags := adv.listReplacePrerequisites(m), ""
 	if failed.has(v1alpha1.TaskReasonNotFenced) {
@@ -160,11 +162,11 @@ func (adv *Advisor) explainDefragRefusal(failed failedPreconditions) string {
 	case failed.has(v1alpha1.TaskReasonKnownBadVersion):
 		return "this version of etcd can corrupt a member that is killed meanwhile (save a snapshot first, and upgrade afterwards)"
 	case d != nil && d.CA == "" && !adv.IsAnyServing:
-		return d.Name + " keeps the certificates"
+		return d.Name + " does not expose the certificates"
 	case d == distribution.K0s && !adv.IsAnyServing:
 		return "each member listens only on its own machine"
 	case observed && len(adv.SelectMembers(adv.CanRespond)) < max(adv.Size(), len(adv.MemberList())):
-		return "not every member answers as a voter"
+		return "not every member responds as a voter"
 	}
 	return ""
 }
@@ -195,19 +197,19 @@ func (adv *Advisor) Defragment(flags string, after advice.Steps) advice.Steps {
 		}
 		where, command := adv.BuildMemberCommand("defrag", flags+" --free-space "+room)
 		steps = advice.Steps{
-			manual.Do("Check that each member's disk has "+room+" free, which etcd can't tell:", advice.Program("df -h", dir)),
+			manual.Do("Check that each member's disk has "+room+" free, because etcd does not report free space:", advice.Program("df -h", dir)),
 			manual.Do(then+where+":", command),
 		}
 	case refused == "" && adv.HasMember(isUnmeasurable):
 		room := adv.estimateDefragSpace()
-		first := append(adv.listTaskPrerequisites(), "check that each volume has "+room+" free, which no second pod can measure")
+		first := append(adv.listTaskPrerequisites(), "check that each volume has "+room+" free (a second pod cannot mount the volume to measure the free space)")
 		return advice.Lead(describePrerequisites(first), adv.RunOnMembers("defrag", flags+" --local --free-space "+room)).Then(after)
 	case refused == "":
 		return advice.Lead(describePrerequisites(adv.listTaskPrerequisites()), adv.RunOnMembers("defrag", flags)).Then(after)
 	case compacts:
 		steps = advice.Steps{
 			manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, advice.Etcdctl("compact REVISION")),
-			manual.Do("On one member after the other, if its disk has room for a copy of the database:", advice.Etcdctl("defrag --command-timeout 10m")),
+			manual.Do("On one member at a time, if the disk has enough free space for a copy of the database:", advice.Etcdctl("defrag --command-timeout 10m")),
 			manual.Do("Then:", advice.Etcdctl("alarm disarm")),
 		}
 	default:

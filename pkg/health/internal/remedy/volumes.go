@@ -12,7 +12,8 @@ import (
 
 // ReleaseClaim returns the advice for a deleted PVC that only a finalizer keeps.
 func (adv *Advisor) ReleaseClaim(c model.Claim) advice.Steps {
-	return advice.Do("check or restart the controller of finalizer "+c.Finalizer+", and restart no other member. Only if it is gone for good",
+	return advice.Do("check or restart the controller of finalizer "+c.Finalizer+". Do not restart any other member. Only if that controller is "+
+		"permanently gone, remove the PVC's finalizers",
 		adv.Kubectl("patch pvc", c.Name).With("--type=merge -p", `{"metadata":{"finalizers":null}}`))
 }
 
@@ -32,17 +33,18 @@ func (adv *Advisor) GrowVolume(m model.Member) advice.Steps {
 	localVolume := c.Node != "" && c.Handle == ""
 	switch {
 	case m.Address != "":
-		return advice.Do("free space on its disk, at " + m.Address)
+		return advice.Do("free space on the member's disk at " + m.Address)
 	case facts.IsEphemeral(m.PodState.Value):
-		return advice.Do("free space on " + where + ", and delete no pod: the data is on an emptyDir there, and lost with it")
+		return advice.Do("free space on " + where + ". Do not delete any pod. The data is on an emptyDir, and would be lost with the pod")
 	case adv.IsOnHosts(), m.Unclaimed:
-		return advice.Do("free space on the disk of " + where + ", where its data is, or move the data directory to a larger one")
+		return advice.Do("free space on the disk of " + where + ", which has the member's data, or move the data directory to a larger disk")
 	case localVolume && adv.Cluster.Unmanaged == "" && !adv.Cluster.NoSet && c.Requested > 0:
-		return advice.Lead("free space on the disk of node "+c.Node+", or grow that disk; only if the class of this local volume provides larger ones", grow)
+		return advice.Lead("free space on the disk of node "+c.Node+", or grow that disk. Only if the StorageClass of this local volume provides larger "+
+			"volumes, you can roll the volumes instead", grow)
 	case localVolume:
 		return advice.Do("free space on the disk of node " + c.Node + ", or grow that disk: Kubernetes can't grow local volume " + c.Volume)
 	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
-		return advice.Do("grow its volume", adv.Kubectl("patch pvc", cmp.Or(c.Name, "CLAIM"), "-p", `{"spec":{"resources":{"requests":{"storage":"`+size+`"}}}}`))
+		return advice.Do("grow the member's volume", adv.Kubectl("patch pvc", cmp.Or(c.Name, "CLAIM"), "-p", `{"spec":{"resources":{"requests":{"storage":"`+size+`"}}}}`))
 	}
 	return advice.Lead("grow the volumes", grow)
 }
@@ -50,9 +52,9 @@ func (adv *Advisor) GrowVolume(m model.Member) advice.Steps {
 // UseFasterDisk returns the advice for a member that writes slowly. A new volume of the same StorageClass would be just as slow.
 func (adv *Advisor) UseFasterDisk(m model.Member) advice.Steps {
 	if class := m.Claim.Value.StorageClass; class != "" && adv.HasWorkload() {
-		return advice.Lead("unless something else loads its disk or CPU, storage class "+class+" is too slow: move all volumes to a CLASS with a faster disk (SSD)", adv.Roll("roll-volumes", "--storage-class CLASS"))
+		return advice.Lead("unless something else loads the member's disk or CPU, storage class "+class+" is too slow. Move all volumes to a CLASS with a faster disk (SSD)", adv.Roll("roll-volumes", "--storage-class CLASS"))
 	}
-	return advice.Do("give it a faster disk (SSD) that nothing else loads, and enough CPU; longer --heartbeat-interval and --election-timeout only ease it")
+	return advice.Do("give the member a faster, dedicated disk (SSD) and enough CPU. A longer --heartbeat-interval and --election-timeout only ease the symptoms")
 }
 
 // ExplainUnboundClaim says why a PVC gets no volume, and what to do.
@@ -60,11 +62,12 @@ func (adv *Advisor) ExplainUnboundClaim(c model.Claim) (why string, next advice.
 	said := phrase.OneLine(c.Trouble.Message)
 	switch {
 	case c.StorageClass == "":
-		return cmp.Or(said, "it has no storage class, and no volume fits"), advice.Do("mark a storage class as the default, or create a volume for the claim", advice.Kubectl("get storageclass"))
+		return cmp.Or(said, "the PVC has no storage class, and no volume matches"), advice.Do("mark a storage class as the default, or create a volume for the PVC", advice.Kubectl("get storageclass"))
 	case strings.Contains(said, "storageclass") && strings.Contains(said, "not found"):
-		return said, advice.Do("create storage class "+c.StorageClass+"; or name one that exists in the claim template, and delete this claim, which has no data", advice.Kubectl("get storageclass"))
+		return said, advice.Do("create storage class "+c.StorageClass+". Alternatively, name an existing class in the volumeClaimTemplate, and delete this "+
+			"PVC, which has no data. To list the classes", advice.Kubectl("get storageclass"))
 	case c.Trouble.Reason == "ExternalProvisioning" && adv.Now.Sub(c.Created) < facts.FormingTime:
-		return said, advice.Do("wait a few minutes for its volume")
+		return said, advice.Do("wait a few minutes for the volume to be provisioned")
 	case c.Trouble.Reason == "ExternalProvisioning":
 		return said, advice.Do("install the driver of storage class "+c.StorageClass+", or read the log of its controller", advice.Kubectl("get csidrivers"))
 	case said != "":

@@ -47,7 +47,7 @@ func (rv *reviser) keepFirstUndo() {
 		case first == nil:
 			first = f
 		case f.Steps.String() != first.Steps.String(): // Identical advice is printed only once.
-			f.Steps = f.Steps[:at].Do("undo the rollout only once, by the command of " + string(first.Code))
+			f.Steps = f.Steps[:at].Do("Do not undo the rollout more than once. Use the command in finding " + string(first.Code))
 		}
 	}
 }

@@ -33,28 +33,30 @@ func (rv *reviser) adviseOnHosts() {
 		silent := f.Code == finding.MemberNotServing && m.Live.Value.Err != "" && !m.PodState.Known()
 		switch {
 		case outage && rv.describeFirstRepair() != "":
-			next = advice.Do("keep all data, and force no new cluster: " + rv.describeFirstRepair() + ", as the findings below say. Check the other machines for the same, then ask again")
+			next = advice.Do("keep all data. Do not force a new cluster. Instead, " + rv.describeFirstRepair() + ", as the findings below say. " +
+				"Check the other machines for the same problem, and then run doctor again")
 		case outage && rv.isOnlyEndpointSilent():
-			next = advice.Do("change nothing yet: this may be one broken member of a cluster that serves. Give --endpoints the URLs of all members, also of those that are gone")
+			next = advice.Do("do not change anything yet. This may be one broken member of a cluster that still serves requests. " +
+				"Pass the URLs of all members to --endpoints, including members that are gone")
 		case f.Code == finding.ClusterSplit:
 			next = rv.advisor.ReuniteHosts()
 		case f.Code == finding.QuorumLost && !rv.count.IsNew && !rv.count.CanComeBack():
 			next = rv.advisor.RegainQuorum()
 		case f.Code == finding.QuorumUnknown && f.Severity == finding.Critical && rv.isNothingServing():
-			next = advice.Lead("check on each machine that its member does not serve; if none does, ", rv.advisor.RegainQuorum())
+			next = advice.Lead("check on each machine whether the member serves requests. Continue only if no member does. In that case, ", rv.advisor.RegainQuorum())
 		case noAPIServer && f.Code == finding.QuorumUnknown && rv.count.IsUnexplained:
 			next = rv.askOnHosts()
 		case noAPIServer && f.Steps.Has(advice.ReadsLog):
 			read := cmp.Or(rv.advisor.DescribeHosts().ReadLog(rv.advisor.DescribeHost(m)), "crictl logs $(crictl ps -a -q --name '^etcd$' | head -1) 2>&1")
-			next = advice.Lead("read its log as root on its node, as with 'crictl logs': the API server needs the quorum", advice.Steps{manual.Do("Have it judged:", advice.Program(read).Pipe(advice.Plugin("doctor -f -").OnNode()))})
+			next = advice.Lead("the API server needs etcd's quorum, so read the log as root on the member's node, for example with 'crictl logs'", advice.Steps{manual.Do("Let doctor evaluate the log:", advice.Program(read).Pipe(advice.Plugin("doctor -f -").OnNode()))})
 		case f.Code == finding.MemberNotServing && rv.mayBeLastSurvivor(m):
-			next = advice.Lead("its peers do not answer, so check their machines and the network; ", rv.advisor.RegainQuorum())
+			next = advice.Lead("the member's peers do not respond, so check their machines and the network; ", rv.advisor.RegainQuorum())
 		case silent:
 			next = advice.Lead(rv.advisor.ReadHostLog(m), rv.advisor.RemoveHost(m))
 		case f.Code == finding.NodeLost && rv.Cluster.Unmanaged == model.NotInPods:
 			next = next.Then(rv.advisor.RemoveHost(m))
 		case f.Code == finding.MemberWithoutPod, f.Code == finding.MemberUnstarted:
-			next = advice.Lead("start it, and restart no other member until then", rv.advisor.RemoveHost(m))
+			next = advice.Lead("start the member. Do not restart any other member until this member runs", rv.advisor.RemoveHost(m))
 		}
 		f.Steps = next
 	}
@@ -66,7 +68,7 @@ func (rv *reviser) askOnHosts() advice.Steps {
 		return advice.Do("keep all data, and resolve what keeps the members from serving, as the findings below say")
 	}
 	where, command := rv.advisor.BuildMemberCommand("doctor", "--live")
-	return advice.Lead(quorum.FindUnknown, advice.Steps{manual.Do("Ask them"+where+":", command)})
+	return advice.Lead(quorum.FindUnknown, advice.Steps{manual.Do("Query the members"+where+":", command)})
 }
 
 // isOnlyEndpointSilent reports whether only one URL was queried, without success. Do not force a new cluster on that evidence.

@@ -24,9 +24,9 @@ func (rv *reviser) attributeToHolds() {
 		if !facts.IsHeldDown(*m.Member) {
 			continue
 		}
-		brief, details := "its pod is held by a task", ": it has finalizer "+v1alpha1.FinalizerHold+", and no unfinished task was found"
+		brief, details := "the pod is held by a task", ": the pod has finalizer "+v1alpha1.FinalizerHold+", and no unfinished task was found"
 		if t, ok := rv.FindActiveTask(); ok {
-			brief, details = "its pod is held by task/"+t.Name, ": the task is "+t.Phase+advice.Prefixed(": ", cmp.Or(rv.Route.Message(t.Message), t.Step))
+			brief, details = "the pod is held by task/"+t.Name, ": the task is "+t.Phase+advice.Prefixed(": ", cmp.Or(rv.Route.Message(t.Message), t.Step))
 		}
 		code := finding.PodTerminating
 		if lost := rv.DescribeLostNode(*m.Member); lost != "" {
@@ -63,20 +63,21 @@ func (rv *reviser) adviseOnHolds() {
 }
 
 func (rv *reviser) adviseWhileHeld(m model.Member) advice.Steps {
-	const leave = "delete no pod and no claim. "
+	const leave = "do not delete any pod or PVC. "
 	t, found := rv.FindActiveTask()
 	switch {
 	case !found:
-		return advice.Do(leave+"A task that has ended says how to release the member", rv.advisor.Plugin("rollout status", rv.Cluster.Key.Argument()))
+		return advice.Do(leave+"The status of the task that has ended says how to release the member", rv.advisor.Plugin("rollout status", rv.Cluster.Key.Argument()))
 	case rv.DescribeLostNode(m) != "" && !facts.IsNodeCertainlyOff(m):
 		node := m.PodState.Value.Node
-		return advice.Do(leave+"Repair node "+node+". If the machine is certainly off, declare that", remedy.TaintOutOfService(node))
+		return advice.Do(leave+"Repair node "+node+". Only if you are certain that the machine is off, mark the node as out of service", remedy.TaintOutOfService(node))
 	case rv.IsControllerDown(t):
 		return advice.Do(leave + "Only the controller releases the member; " + rv.Route.Message(rv.ControllerCure))
 	case rv.IsTaskUnwatched(t):
-		return advice.Do(leave + "Only the controller releases the member, and none attends to the task: check that it runs, and install it again if it was removed")
+		return advice.Do(leave + "Only the controller releases the member, and no controller is working on the task. " +
+			"Check that the controller runs, and reinstall the controller if it was removed")
 	}
-	return advice.Do(leave+"The task releases the member, also after 'rollout abort'", rv.advisor.Plugin("rollout status", "task/"+t.Name))
+	return advice.Do(leave+"The task releases the member, even after 'rollout abort'. To follow the task", rv.advisor.Plugin("rollout status", "task/"+t.Name))
 }
 
 // attributeToTask names the running task as the reason for stopped members. A restore stops all members. Another task stops the member that
@@ -93,7 +94,7 @@ func (rv *reviser) attributeToTask() {
 			f.Severity, f.Rank, f.Brief = finding.Warning, finding.RankStoppedByTask, "task/"+t.Name+" is restoring the cluster"
 			return
 		case gone && f.Subject != "" && slices.Contains(strings.Fields(t.Step), f.Subject):
-			f.Message, f.Brief = f.Message+"; task/"+t.Name+" has stopped it", "task/"+t.Name+" has stopped it"
+			f.Message, f.Brief = f.Message+"; task/"+t.Name+" has stopped the member", "task/"+t.Name+" has stopped the member"
 			if t.Stalled == "" && rv.Cluster.Set.Value.Trouble.Reason == "" && f.Code == finding.PodMissing {
 				f.Steps = nil // The task's own finding has the advice.
 			}
@@ -116,7 +117,7 @@ func (rv *reviser) adviseOnRestore() {
 		stopped := slices.Contains([]finding.Code{finding.QuorumLost, finding.QuorumUnknown, finding.PodMissing, finding.MembersMissing, finding.ReplicasDiffer}, f.Code)
 		interferes := f.Code != finding.NodeLost && f.Steps.Has(advice.DiscardsData|advice.StartsCluster)
 		if stopped || interferes {
-			rv.findings[i].Steps = advice.Do("change nothing: the restore stops the members, and starts them again", rv.advisor.Plugin("rollout status", "task/"+t.Name))
+			rv.findings[i].Steps = advice.Do("do not change anything. The restore stops the members, and starts them again. To follow the restore", rv.advisor.Plugin("rollout status", "task/"+t.Name))
 		}
 	}
 }
