@@ -26,7 +26,7 @@ func (m *Member) HasNewVolumes() bool {
 func (m *Member) DescribeClaimHolder() string {
 	for _, c := range m.Claims {
 		if c.Holder != "" && !c.Placed() {
-			return c.Holder + " keeps claim " + c.Name + " from being replaced: remove it"
+			return c.Holder + " prevents PVC " + c.Name + " from being replaced, and must be removed"
 		}
 	}
 	return ""

@@ -52,11 +52,11 @@ func DeleteVolume(name, sharedWith string) *Objection {
 // DeleteArchive is that gate for an archive. A volume that is about to be made does not show in SharedStorage yet, and would lose its directory, too.
 func DeleteArchive(a model.Archive) *Objection {
 	if a.SharedWith == "" && a.Awaited {
-		return keep("its directory is named after claim %s, which is about to get a new volume, probably with this directory: "+
-			"try again when the claim is bound, or when the cluster is scaled to zero and has no such claim", a.Claim)
+		return keep("the archive's directory is named after PVC %s, which is about to get a new volume that probably uses the same directory. "+
+			"Try again when the PVC is bound, or when the cluster is scaled to zero and has no such PVC", a.Claim)
 	}
 	if strings.HasSuffix(a.SharedWith, "-verify") {
-		return keep("volume %s has the same storage: let '%s' end, or run it again", a.SharedWith, advice.Plugin("archive verify", a.Name).In(a.Cluster.Namespace))
+		return keep("volume %s has the same storage. Wait for '%s' to finish, or run that command again", a.SharedWith, advice.Plugin("archive verify", a.Name).In(a.Cluster.Namespace))
 	}
 	return DeleteVolume(a.Name, a.SharedWith)
 }
@@ -84,15 +84,15 @@ func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objec
 	case a.NoSuccessor == v1alpha1.ArchiveEmpty:
 		return nil
 	case a.NoSuccessor == v1alpha1.ArchiveLeftOut:
-		return keep("a restore has left out the data, and has not proven that there was none")
+		return keep("a restore left out this volume without proving that the volume was empty")
 	case a.NoSuccessor == v1alpha1.ArchiveInterrupted:
-		return keep("the task has ended before it finished changing the volumes")
+		return keep("the task ended before all volumes were changed")
 	case h.Gone:
 		return nil
 	case a.NoSuccessor != "":
 		return keep("no task has verified that another volume has the data")
 	case h.LostWrites.After(a.Time):
-		return keep("the cluster's data was replaced since")
+		return keep("the cluster's data was replaced after the archive was made")
 	case a.Successor == "" && (a.ClusterID == "" || a.Revision == 0):
 		return keep("the cluster ID or revision was not recorded")
 	case a.Successor == "":
@@ -100,7 +100,7 @@ func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objec
 	}
 	want, found := follow(a, kept, h.Volumes)
 	if !found {
-		return keep("no volume in use is known to continue the data")
+		return keep("no volume in use is known to have taken over the data")
 	}
 	return h.has(want)
 }
@@ -139,9 +139,9 @@ func (h Heir) has(want history) *Objection {
 	case want.clusterID != "" && h.ClusterID == "":
 		return keep("the cluster's ID is unknown; run prune with --live")
 	case want.clusterID != "" && h.ClusterID != want.clusterID:
-		return keep("the cluster has another ID, so it may not have the data")
+		return keep("the cluster has another ID, and might not have the data")
 	case want.revision > h.Revision:
-		return keep("the cluster has a lower revision, so it may not have the data")
+		return keep("the cluster has a lower revision, and might not have the data")
 	}
 	return nil
 }

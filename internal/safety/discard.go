@@ -48,17 +48,16 @@ type Discard struct {
 func (d Discard) Check() *Objection {
 	switch h, original := d.Hashes, d.outvotedOriginal(); {
 	case original != "" && !(d.AllowDataLoss && original == d.Member):
-		return object(22, v1alpha1.TaskReasonDataDiffers, "%s may have the only copy of the original data, because %s started empty and are not known to have its data. "+
-			"For the steps that keep its data, run %s. If the majority has the data that you need, run %s",
+		return object(22, v1alpha1.TaskReasonDataDiffers, "%s may have the only copy of the original data, because %s started empty and are not known to "+
+			"have that data. For the steps that keep the original data, run %s. If the majority has the data that you need, run %s",
 			original, strings.Join(h.Majority, " and "), advice.Plugin("doctor").For(d.Cluster).With("--live --hash").Quoted(),
 			advice.Plugin("replace", original).In(d.Cluster.Namespace).With("--allow-data-loss").Quoted())
 	case len(h.Differing) == 0:
 	case len(h.Majority) == 0:
-		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differ, and no majority shows which is right, so %s keeps its own: "+
-			"see '%s'", h.Revision, strings.Join(h.Differing, ", "), d.Member, advice.Plugin("explain HashesDiffer"))
+		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differs, and no majority shows which data is correct, so the data "+
+			"of %s is not discarded. See '%s'", h.Revision, strings.Join(h.Differing, ", "), d.Member, advice.Plugin("explain HashesDiffer"))
 	case slices.Contains(h.Majority, d.Member):
-		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differs from that of the majority (%s), and could spread to %s: "+
-			"first run '%s'",
+		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differs from the data of the majority (%s), and could spread to %s. First run '%s'",
 			h.Revision, strings.Join(h.Differing, ", "), strings.Join(h.Majority, ", "), d.Member, advice.Plugin("replace", h.Differing[0]).In(d.Cluster.Namespace))
 	}
 	return nil

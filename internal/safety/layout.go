@@ -34,7 +34,7 @@ type MemberLayout struct {
 func LayoutOf(pod string, all []MemberLayout) (model.DataLayout, error) {
 	i := slices.IndexFunc(all, func(m MemberLayout) bool { return m.Pod == pod })
 	if i < 0 {
-		return model.DataLayout{}, fmt.Errorf("%s is no member's pod", pod)
+		return model.DataLayout{}, fmt.Errorf("pod %s does not belong to a member", pod)
 	}
 	own, witnesses := all[i], witnessesOf(all)
 	contrary := slices.IndexFunc(witnesses, MemberLayout.contradicts)
@@ -43,7 +43,7 @@ func LayoutOf(pod string, all []MemberLayout) (model.DataLayout, error) {
 		return model.DataLayout{}, errors.New(declared.Why)
 	case declared.Certain && !declared.Annotated && contrary >= 0: // the template was changed since, or a webhook changes the pods
 		w := witnesses[contrary]
-		return model.DataLayout{}, fmt.Errorf("the settings of %s name %s, and its files are in %s", w.Pod, w.Declared.DataLayout, w.Found)
+		return model.DataLayout{}, fmt.Errorf("the settings of %s specify %s, but the member's files are in %s", w.Pod, w.Declared.DataLayout, w.Found)
 	case declared.Certain:
 		return declared.DataLayout, nil
 	case own.Found.Data != "" && !own.LogMissing:
@@ -51,7 +51,7 @@ func LayoutOf(pod string, all []MemberLayout) (model.DataLayout, error) {
 	case declared.Data != "" && contrary < 0:
 		return declared.DataLayout, nil
 	case len(witnesses) == 0:
-		return model.DataLayout{}, fmt.Errorf("%s, and no member's volume shows it", cmp.Or(declared.Why, "etcd's --data-dir is unknown"))
+		return model.DataLayout{}, fmt.Errorf("%s, and the directory was not found on any member's volume", cmp.Or(declared.Why, "etcd's --data-dir is unknown"))
 	}
 	return byAnalogy(pod, witnesses)
 }
@@ -87,7 +87,7 @@ func byAnalogy(pod string, witnesses []MemberLayout) (model.DataLayout, error) {
 			}
 		}
 	}
-	return model.DataLayout{}, fmt.Errorf("they do not follow from those of %s", strings.Join(seen, " and "))
+	return model.DataLayout{}, fmt.Errorf("the directories cannot be derived from the directories of %s", strings.Join(seen, " and "))
 }
 
 var number = regexp.MustCompile(`\d+`)

@@ -28,31 +28,30 @@ type Stop struct {
 
 // Check is rules 15 and 23: a member is stopped only if it can come back. Unknown data is the last objection, because a caller may be able to measure it.
 func (s Stop) Check() *Objection {
-	const persist = "save a snapshot, put etcd's directories on a claim in the pod template, and restore the snapshot"
+	const persist = "save a snapshot, put etcd's directories on a PVC in the pod template, and restore the snapshot"
 	switch h, next := s.Hooks, s.Next.check(s.Member); {
 	case s.NoClaim:
 		return object(4, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim, so its data would be lost with the pod", s.Member)
 	case s.Data.Ephemeral != "":
-		return object(15, v1alpha1.TaskReasonNoClaims, "%s could start without its data: %s; correct that, or %s", s.Member, s.Data.Ephemeral, persist)
+		return object(15, v1alpha1.TaskReasonNoClaims, "%s could start without its data: %s. Correct that, or %s", s.Member, s.Data.Ephemeral, persist)
 	case s.ClaimsDeleted:
-		return object(4, v1alpha1.TaskReasonClaimsDeleted, "the StatefulSet deletes claims when it is scaled in: "+
-			"set persistentVolumeClaimRetentionPolicy.whenScaled to Retain")
+		return object(4, v1alpha1.TaskReasonClaimsDeleted, "the StatefulSet deletes PVCs when scaled in. Set persistentVolumeClaimRetentionPolicy.whenScaled to Retain")
 	case h.Removing != "" && h.Set != "":
-		return object(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s may remove it from the cluster, by %s: %s. Otherwise %s",
+		return object(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s would run %s, which may remove the member from the cluster. %s. Otherwise, %s",
 			s.Member, h.Removing, declareHarmless(h), removeHook(h.Namespace))
 	case h.Removing != "":
-		return object(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s would remove it from the cluster, by %s: %s", s.Member, h.Removing, removeHook(h.Namespace))
+		return object(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s would run %s, which removes the member from the cluster. To continue, %s", s.Member, h.Removing, removeHook(h.Namespace))
 	case h.Unknown != "":
 		return object(7, v1alpha1.TaskReasonPreStopHook, "%s", UnknownHook(s.Member, h))
 	case s.PodURL != "":
-		return object(15, v1alpha1.TaskReasonPeerURLsUnknown, "the peer URL of %s (%s) has an IP address, which its next pod may not have: "+
-			"let the members advertise their DNS names, and set these with 'etcdctl member update ID --peer-urls URL'", s.Member, s.PodURL)
+		return object(15, v1alpha1.TaskReasonPeerURLsUnknown, "the peer URL of %s (%s) has an IP address, which the replacement pod might not get. "+
+			"Configure the members to advertise their DNS names, and set the new URLs with 'etcdctl member update ID --peer-urls URL'", s.Member, s.PodURL)
 	case s.NoNode != "":
-		return object(15, v1alpha1.TaskReasonUnschedulable, "%s could not start again: %s", s.Member, s.NoNode)
+		return object(15, v1alpha1.TaskReasonUnschedulable, "%s would not be able to start again: %s", s.Member, s.NoNode)
 	case next != nil:
 		return next
 	case s.Data.Unknown != "":
-		return object(15, v1alpha1.TaskReasonDataDirNotKnown, "it is unknown whether the data of %s outlives its pod: %s", s.Member, s.Data.Unknown)
+		return object(15, v1alpha1.TaskReasonDataDirNotKnown, "cannot determine whether the data of %s outlives its pod: %s", s.Member, s.Data.Unknown)
 	}
 	return nil
 }
@@ -72,18 +71,17 @@ func (s Stop) CheckAll() (all []*Objection) {
 }
 
 func removeHook(namespace string) string {
-	return "save a snapshot, and take the hook out of the pod template (Bitnami's chart: removeMemberOnContainerTermination=false); " +
-		"each pod runs it a last time when it is replaced, so delete them one at a time under updateStrategy OnDelete, " +
-		"and run " + advice.Plugin("replace MEMBER").In(namespace).Quoted() + " for one that does not come back"
+	return "save a snapshot, and remove the hook from the pod template (Bitnami's chart: removeMemberOnContainerTermination=false). " +
+		"Each existing pod still runs the hook when deleted, so use updateStrategy OnDelete and delete the pods one at a time. Run " + advice.Plugin("replace MEMBER").In(namespace).Quoted() + " for any member that does not come back"
 }
 
 // UnknownHook says why a member is not stopped whose pod has a hook with unknown effects.
 func UnknownHook(member string, h model.StopHooks) string {
-	return fmt.Sprintf("stopping the pod of %s would run %s, whose effect is unknown: %s", member, h.Unknown, declareHarmless(h))
+	return fmt.Sprintf("stopping the pod of %s would run %s, whose effect is unknown. %s", member, h.Unknown, declareHarmless(h))
 }
 
 func declareHarmless(h model.StopHooks) string {
-	return fmt.Sprintf("if it neither removes the member nor deletes data, declare that with '%s'",
+	return fmt.Sprintf("If the hook neither removes the member nor deletes data, declare that with '%s'",
 		advice.Kubectl("annotate statefulset").With(h.Set).In(h.Namespace).With(v1alpha1.AnnotationHarmlessPreStop+"=true"))
 }
 

@@ -30,30 +30,32 @@ func (s Start) check(member string) *Objection {
 	switch p := s.Pod; {
 	case p == nil:
 	case p.ForcesNewCluster && !s.Alone:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would start etcd with --force-new-cluster, and so split the cluster: "+
-			"take that setting out of the pod template or its ConfigMap", member)
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would start etcd with --force-new-cluster, which would split the "+
+			"cluster. Remove that setting from the pod template or the ConfigMap", member)
 	case p.Name.To != "" && s.Serves:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would start etcd with the name %s instead of %s: "+
-			"set the old name in the pod template again", member, p.Name.To, p.Name.From)
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would start etcd with the name %s instead of %s. "+
+			"Set the old name in the pod template again", member, p.Name.To, p.Name.From)
 	case p.PeerPorts.To != "" && s.FixedPeerURL && s.Serves:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would listen for peers on port %s instead of %s, where they call it: "+
-			"have --listen-peer-urls name both until you have updated the peer URLs in the member list", member, p.PeerPorts.To, p.PeerPorts.From)
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would listen for peers on port %s instead of %s, to which the peers "+
+			"connect. Keep both ports in --listen-peer-urls until you have updated the peer URLs in the member list", member, p.PeerPorts.To, p.PeerPorts.From)
 	case p.ClosedPeerPort != "" && !s.Alone && s.Serves:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would advertise the peer port %s, and not listen on it: "+
-			"correct --initial-advertise-peer-urls, or add that port to --listen-peer-urls", member, p.ClosedPeerPort)
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would advertise the peer port %s without listening on that port. "+
+			"Correct --initial-advertise-peer-urls, or add that port to --listen-peer-urls", member, p.ClosedPeerPort)
 	case p.LowerQuota > 0 && p.LowerQuota <= s.DBSize && (s.Quota == 0 || p.LowerQuota < s.Quota):
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would have a quota of %s for a database of %s, which stops all writes: "+
-			"raise --quota-backend-bytes in the pod template or its ConfigMap, or defragment first", member, Bytes(p.LowerQuota), Bytes(s.DBSize))
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would have a quota of %s for a database of %s, which stops all "+
+			"writes. Raise --quota-backend-bytes in the pod template or the ConfigMap, or defragment first", member, Bytes(p.LowerQuota), Bytes(s.DBSize))
 	case s.Version.To != "" && s.Downgrade:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would run etcd %s on the data of %s: set the image %s in the pod template, "+
-			"and in your manifest", member, s.Version.To, s.Version.From, p.Image.From)
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would run etcd %s on the data of %s. "+
+			"Set the image %s in the pod template and in your manifest", member, s.Version.To, s.Version.From, p.Image.From)
 	case s.Version.To != "":
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would run etcd %s instead of %s: set the old image in the pod template again, "+
-			"or first run '%s'", member, s.Version.To, s.Version.From, advice.Plugin("upgrade").For(s.Cluster).With("--image", p.Image.To))
+		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would run etcd %s instead of %s. "+
+			"Set the old image in the pod template again, or first run '%s'", member, s.Version.To, s.Version.From, advice.Plugin("upgrade").For(s.Cluster).With("--image", p.Image.To))
 	case p.Denied != "":
-		return object(23, v1alpha1.TaskReasonNextPodFails, "%s could not start again, so correct what denies this dry run: %s", member, p.Denied)
+		return object(23, v1alpha1.TaskReasonNextPodFails, "%s would not be able to start again, because a dry run of the replacement pod was denied. "+
+			"Fix the cause of this error: %s", member, p.Denied)
 	case len(p.Missing) > 0:
-		return object(23, v1alpha1.TaskReasonNextPodFails, "%s could not start again, because its next pod lacks %s: create that, or take it out of the pod template",
+		return object(23, v1alpha1.TaskReasonNextPodFails, "%s would not be able to start again, because the replacement pod lacks %s. "+
+			"Create what is missing, or remove the reference from the pod template",
 			member, strings.Join(p.Missing, ", "))
 	}
 	return nil
@@ -64,7 +66,7 @@ func UncheckedRequests(r model.Restart) []string {
 	if r.RequestsUnchecked == "" {
 		return nil
 	}
-	return []string{"whether its requests fit a node (" + r.RequestsUnchecked + ")"}
+	return []string{"whether the resource requests fit a node (" + r.RequestsUnchecked + ")"}
 }
 
 // Unchecked names what the trial of a next pod had to leave out, as the end of a sentence.
@@ -72,5 +74,5 @@ func Unchecked(p *model.NextPod) string {
 	if p == nil || len(p.Unchecked) == 0 {
 		return ""
 	}
-	return "; not checked for the next pod: " + strings.Join(p.Unchecked, ", ")
+	return "; not checked for the replacement pod: " + strings.Join(p.Unchecked, ", ")
 }

@@ -45,11 +45,11 @@ func (p NextPod) Nodes(all []corev1.Node) (fit []string, why string) {
 	case len(fit) > 0:
 		return fit, ""
 	case len(obstacles) == 0:
-		return nil, "no node can mount its volumes: add one where they are"
+		return nil, "no node can mount the member's volumes. Add a node that has access to the volumes"
 	case len(obstacles) > named:
 		obstacles = append(obstacles[:named], fmt.Sprintf("%d more do not fit", len(obstacles)-named))
 	}
-	return nil, "of the nodes that can mount its volumes, " + strings.Join(obstacles, "; ") + ". Make one of them fit, or add one that does"
+	return nil, "of the nodes that can mount the member's volumes, " + strings.Join(obstacles, "; ") + ". Fix one of these nodes, or add a suitable node"
 }
 
 // DependsOnOthers reports whether other pods can keep it from a node.

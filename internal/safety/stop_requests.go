@@ -53,7 +53,7 @@ func Shortage(requests corev1.ResourceList, node *corev1.Node, staying []corev1.
 			if name == corev1.ResourceMemory || name == corev1.ResourceEphemeralStorage {
 				left = Bytes(free.Value() >> 20 << 20) // Nodes report these in KiB.
 			}
-			return fmt.Sprintf("the replacement pod requests %s of %s, and node %s has at most %s for it", amount.String(), name, node.Name, left)
+			return fmt.Sprintf("the replacement pod requests %s of %s, and node %s has at most %s available", amount.String(), name, node.Name, left)
 		}
 	}
 	return ""

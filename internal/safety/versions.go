@@ -9,9 +9,10 @@ import (
 // knownBad are versions of etcd that persist a wrong membership when members are removed and learners promoted, as a roll of volumes
 // does.
 var knownBad = []struct{ from, before, why string }{
-	{"v3.5.0", "v3.5.20", "promotions of learners are not persisted before 3.5.20 (etcd#19557), and the cluster could not be upgraded afterwards: upgrade to 3.5.26 or newer first"},
-	{"v3.5.20", "v3.5.26", "members that were removed come back after an upgrade, before 3.5.26 (etcd#20995): upgrade to 3.5.26 or newer first"},
-	{"v3.6.0", "v3.6.4", "a member may fail to start while it replays the promotion of a learner, before 3.6.4 (etcd#20387): upgrade first"},
+	{"v3.5.0", "v3.5.20", "promotions of learners are not persisted before 3.5.20 (etcd#19557), which would prevent a later upgrade of the cluster. " +
+		"First upgrade to 3.5.26 or newer"},
+	{"v3.5.20", "v3.5.26", "members that are removed on a version before 3.5.26 come back after an upgrade (etcd#20995). First upgrade to 3.5.26 or newer"},
+	{"v3.6.0", "v3.6.4", "before 3.6.4, a member may fail to start while replaying the promotion of a learner (etcd#20387). Upgrade etcd first"},
 }
 
 // KnownBad says why volumes must not be rolled with a version of etcd (rule 10). Empty: no reason is known, or the version can't be
@@ -39,7 +40,7 @@ func HarmsOnlyUpgrades(version string) bool {
 func BadDefragmentation(version string) string {
 	v := "v" + version
 	if version != "" && semver.IsValid(v) && semver.Compare(v, "v3.5.0") >= 0 && semver.Compare(v, "v3.5.6") < 0 {
-		return "a member that is killed during defragmentation can apply requests twice, before 3.5.6 (etcd#14733): upgrade first"
+		return "before 3.5.6, a member that is killed during defragmentation can apply requests twice (etcd#14733). Upgrade etcd first"
 	}
 	return ""
 }

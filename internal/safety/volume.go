@@ -141,7 +141,7 @@ func (o ClaimOrigin) Undone(old *corev1.PersistentVolume) string {
 	case len(lost) > 0:
 		return "would lose " + strings.Join(lost, ", ")
 	case old != nil && old.Spec.StorageClassName == KindOf(want).StorageClass && namedAfter(old, o.Old):
-		return "would get the storage of its old volume " + old.Name + ", which is named after the claim"
+		return "would get the storage of its old volume " + old.Name + ", which is named after the PVC"
 	}
 	return ""
 }
@@ -203,16 +203,16 @@ func (v Volume) Check() *Objection {
 	otherClass := v.request(model.ClaimIntent{StorageClass: "NAME"})
 	switch class := v.Kind.StorageClass; {
 	case v.Shared != "":
-		return object(16, v1alpha1.TaskReasonSharedStorage, "volumes %s of %s are the same storage, so deleting one deletes both: "+
-			"use a StorageClass whose paths contain the volume's name%s", v.Shared, v.Member, otherClass)
+		return object(16, v1alpha1.TaskReasonSharedStorage, "volumes %s of %s are the same storage, so deleting one deletes both. "+
+			"Use a StorageClass whose paths contain the volume's name%s", v.Shared, v.Member, otherClass)
 	case v.ClassMissing:
 		return object(16, v1alpha1.TaskReasonStorageClassMissing, "StorageClass %s does not exist%s", class, otherClass)
 	case v.NoAttributesClasses:
-		return object(16, v1alpha1.TaskReasonNotSupported, "this Kubernetes has no VolumeAttributesClasses, which need version 1.34 or their feature gate: "+
-			"use a StorageClass with such parameters")
+		return object(16, v1alpha1.TaskReasonNotSupported, "this Kubernetes cluster has no VolumeAttributesClasses, which need version 1.34 or their "+
+			"feature gate. Use a StorageClass with the same parameters instead")
 	case v.Class.FixedPath != "" && class == v.OldClass:
-		return object(16, v1alpha1.TaskReasonSharedStorage, "parameter %s of StorageClass %s would give the new volume of %s the directory of the old one: "+
-			"use a class whose paths contain the volume's name%s", v.Class.FixedPath, class, v.Member, otherClass)
+		return object(16, v1alpha1.TaskReasonSharedStorage, "parameter %s of StorageClass %s would give the new volume of %s the directory of the old "+
+			"volume. Use a StorageClass whose paths contain the volume's name%s", v.Class.FixedPath, class, v.Member, otherClass)
 	case v.ExcludedNode != "":
 		return object(16, v1alpha1.TaskReasonNoVolume, "the allowed topologies of the StorageClass exclude node %s, where the data of %s is copied; "+
 			"choose a StorageClass that is available there, or move the members to other nodes with --method rejoin", v.ExcludedNode, v.Member)
@@ -231,7 +231,7 @@ func (v Volume) tooSmall() string {
 	case v.Used > size:
 		return fmt.Sprintf("%s uses %s, and the new volumes would have %s", v.Member, Bytes(v.Used), Bytes(size))
 	case v.Needed > size-size/10: // a tenth is what ext4 and XFS take of small volumes
-		return fmt.Sprintf("the database and the WAL of %s need %s on a new volume, and a file system on %s has less", v.Member, Bytes(v.Needed), Bytes(size))
+		return fmt.Sprintf("the database and the WAL of %s need %s on a new volume, but a volume of %s has less usable space", v.Member, Bytes(v.Needed), Bytes(size))
 	case size < 3*v.Quota:
 		return fmt.Sprintf("with backups a volume must have 3 times the database quota (gardener#11545): 3 times %s is more than %s", Bytes(v.Quota), Bytes(size))
 	}
@@ -243,11 +243,11 @@ func (v Volume) available() *Objection {
 	switch largest, known := v.Class.Available.Get(); {
 	case !v.Class.Static:
 	case !known:
-		return object(16, v1alpha1.TaskReasonNoVolume, "StorageClass %s has no provisioner, and its available volumes are unknown: "+
-			"allow the controller to list persistentvolumes", v.Class.Name)
+		return object(16, v1alpha1.TaskReasonNoVolume, "StorageClass %s has no provisioner, and the available volumes are unknown. "+
+			"Allow the controller to list persistentvolumes", v.Class.Name)
 	case largest < max(v.Kind.Size, 1):
-		return object(16, v1alpha1.TaskReasonNoVolume, "StorageClass %s has no provisioner, and no available PersistentVolume of at least %s: "+
-			"create one where the next member can run", v.Class.Name, Bytes(v.Kind.Size))
+		return object(16, v1alpha1.TaskReasonNoVolume, "StorageClass %s has no provisioner, and no available PersistentVolume of at least %s. "+
+			"Create a PersistentVolume where the next member can run", v.Class.Name, Bytes(v.Kind.Size))
 	}
 	return nil
 }
@@ -258,7 +258,7 @@ func (v Volume) request(change model.ClaimIntent) string {
 		return ""
 	}
 	intent := Origin{Asked: change, Intent: v.Intent}.Derive()
-	return fmt.Sprintf("; to request other volumes, run: %s",
+	return fmt.Sprintf(". To request other volumes, run: %s",
 		advice.Kubectl("annotate --overwrite", v.Workload.Resource()).In(v.Workload.Namespace).With("", v1alpha1.AnnotationClaims+"="+intent.String()))
 }
 

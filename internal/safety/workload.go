@@ -33,14 +33,15 @@ func (c Change) Check() *Objection {
 	reconciled := o.Name != "" && !o.Paused
 	switch {
 	case c.Effect&DeletesSet != 0 && reconciled:
-		return object(18, v1alpha1.TaskReasonOwnerNotPaused, "the StatefulSet would be deleted and created again, and %s could stop the members meanwhile: "+
-			"%s%s, and declare that with '%s'", o.Name, instead, o.Pause, o.Declare)
+		return object(18, v1alpha1.TaskReasonOwnerNotPaused, "the StatefulSet would be deleted and created again, and %s could stop the members meanwhile. "+
+			"To continue, %s%s, and declare that with '%s'", o.Name, instead, o.Pause, o.Declare)
 	case c.Effect&DeletesSet != 0 && c.DeletesClaims:
 		// A bug in the garbage collector (kubernetes#131284) could then delete the data of all members, and not only their pods.
-		return object(18, v1alpha1.TaskReasonClaimsDeleted, "it can't be created again safely, because its claims are deleted with it: "+
-			"%sset spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, at least until this task has finished", instead)
+		return object(18, v1alpha1.TaskReasonClaimsDeleted, "the StatefulSet cannot be recreated safely, because deleting the StatefulSet also deletes the "+
+			"PVCs. To continue, %sset spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, at least until this task has finished", instead)
 	case c.Effect&ChangesPods != 0 && reconciled && o.Operator:
-		return object(18, v1alpha1.TaskReasonOwnerNotPaused, "%s would set the old image again: change the version there; or %s, and declare that with '%s'",
+		return object(18, v1alpha1.TaskReasonOwnerNotPaused, "%s would set the old image again. Change the version through that operator. "+
+			"Alternatively, %s, and declare that with '%s'",
 			o.Name, o.Pause, o.Declare)
 	}
 	return nil
@@ -67,7 +68,7 @@ func pauseArgo(set metav1.Object) string {
 	if !applicationName.MatchString(application) {
 		application = "APPLICATION"
 	}
-	return "turn off its automated sync (argocd app set " + application + " --sync-policy none)"
+	return "turn off Argo CD's automated sync (argocd app set " + application + " --sync-policy none)"
 }
 
 // applicationName keeps an annotation's free text out of a command.
@@ -76,7 +77,7 @@ var applicationName = regexp.MustCompile(`^\w[\w./-]*$`)
 func pauseFlux(kind, group string) func(metav1.Object) string {
 	return func(set metav1.Object) string {
 		labels, prefix := set.GetLabels(), group+".toolkit.fluxcd.io/"
-		return fmt.Sprintf("suspend it (%s)",
+		return fmt.Sprintf("suspend Flux's reconciliation (%s)",
 			advice.Flux("suspend", kind, cmp.Or(labels[prefix+"name"], "NAME")).In(cmp.Or(labels[prefix+"namespace"], "NAMESPACE")))
 	}
 }

@@ -54,9 +54,9 @@ func dataState(volume, dir, wal string) string {
 	if state != volumereport.InUse || wal == "" {
 		return state
 	}
-	state = "the claim has the database but not etcd's WAL, which may be lost with the pod"
+	state = "the PVC has the database but not etcd's WAL, which may be lost with the pod"
 	if wal != dir {
-		state = "the claim has no WAL in " + wal + ", where the next pod would look: set the old wal-dir again"
+		state = "the PVC has no WAL in " + wal + ", where the replacement pod would look. Set the old wal-dir again"
 	}
 	_ = filepath.WalkDir(filepath.Join(volume, wal), func(path string, _ os.DirEntry, _ error) error { // a log that can't be read is not found
 		if filepath.Ext(path) != ".wal" {

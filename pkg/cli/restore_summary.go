@@ -36,8 +36,12 @@ func restoreSummary(t *v1alpha1.EtcdMemberTask, width int, route advice.Route) s
 	} else if s.Identity != v1alpha1.IdentitySame {
 		line("Warning", "cannot verify that the data belongs to this cluster")
 	}
-	// Only the message has the evidence for the statement, and the side effects of the restore.
-	line("Details", message)
+	for _, note := range s.Notes {
+		line("Note", route.Message(note))
+	}
+	if len(s.Notes) == 0 { // An older controller reports the evidence and the side effects only in the message.
+		line("Details", message)
+	}
 	return b.String()
 }
 

@@ -44,7 +44,7 @@ func (a *addressee) dialer(dial Dialer) Dialer {
 		defer a.mu.Unlock()
 		if a.pinned {
 			_ = conn.Close()
-			return nil, fmt.Errorf("the connection to member %s has ended, and a new one might lead to another", a.member)
+			return nil, fmt.Errorf("the connection to member %s has ended, and a new connection might lead to another member", a.member)
 		}
 		a.conn = conn
 		return conn, nil
@@ -94,7 +94,7 @@ func (c *Client) checkAddressee(ctx context.Context, op string) error {
 			return err
 		}
 		if tries == mostConnections {
-			return &CallError{Op: op, Endpoint: c.endpoint, Err: fmt.Errorf("%w, %s of cluster %s, so nothing was sent: use a URL that leads only to member %s",
+			return &CallError{Op: op, Endpoint: c.endpoint, Err: fmt.Errorf("%w, %s of cluster %s, so nothing was sent. Use a URL that leads only to member %s",
 				ErrOtherMember, s.MemberID, s.ClusterID, a.member)}
 		}
 		c.hangUp(ctx, conn)

@@ -211,4 +211,4 @@ func (c *Client) within(ctx context.Context, timeout time.Duration, op string, d
 }
 
 // errNoHeader is for an answer that etcd never returns, but another server on its port might.
-var errNoHeader = errors.New("the answer has no header: make sure that the server is etcd")
+var errNoHeader = errors.New("the response has no header. Make sure that the server is etcd")

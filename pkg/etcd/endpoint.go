@@ -16,7 +16,7 @@ const defaultPort = "2379"
 // a port 2379.
 func ParseEndpoint(typed string, secure bool) (string, error) {
 	wrong := func(err error) (string, error) {
-		return "", fmt.Errorf("invalid endpoint %q: %w; write it as https://HOST:%s", typed, err, defaultPort)
+		return "", fmt.Errorf("invalid endpoint %q: %w. Use the form https://HOST:%s", typed, err, defaultPort)
 	}
 	text := strings.TrimSpace(typed)
 	if !strings.Contains(text, "/") {
@@ -30,11 +30,11 @@ func ParseEndpoint(typed string, secure bool) (string, error) {
 	case err != nil:
 		return wrong(err)
 	case u.Scheme != "http" && u.Scheme != "https":
-		return wrong(errors.New("it begins with neither https:// nor http://"))
+		return wrong(errors.New("the URL begins with neither https:// nor http://"))
 	case u.Hostname() == "" || strings.ContainsAny(u.Hostname(), " ,;"):
-		return wrong(errors.New("it has no host name or IP address"))
+		return wrong(errors.New("the URL has no host name or IP address"))
 	case strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" || u.User != nil:
-		return wrong(errors.New("it has more than a host and a port"))
+		return wrong(errors.New("the URL has more than a host and a port"))
 	}
 	port := u.Port()
 	if port == "" {

@@ -157,8 +157,8 @@ func (c *Client) renewToken(ctx context.Context, old string) (string, error) {
 }
 
 var (
-	errLoginUnanswered = errors.New("a login needs a quorum, and none has confirmed it in time")
-	errLearnerLogin    = errors.New("a learner accepts no login, and no voter is known that does")
+	errLoginUnanswered = errors.New("a login needs a quorum, and no quorum confirmed the login in time")
+	errLearnerLogin    = errors.New("a learner does not accept logins, and no voter is known to accept them")
 )
 
 // logIn gets a token. It is empty if authentication was switched off meanwhile. lasting says that another attempt would fail, too.

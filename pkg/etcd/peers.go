@@ -38,7 +38,7 @@ func (c *Client) ReceivedFrom(ctx context.Context, peer ID) (bytes float64, err 
 	id := c.addressee.member
 	_, isNamed := page.find(serverIDMetric, labels{"server_id": id.String()})
 	if id != 0 && !isNamed {
-		return 0, c.wrapMetricsError(fmt.Errorf("they are not those of member %s", id))
+		return 0, c.wrapMetricsError(fmt.Errorf("the metrics do not belong to member %s", id))
 	}
 	if bytes, err = page.receivedFrom(peer); err != nil {
 		return 0, c.wrapMetricsError(err)
@@ -50,7 +50,7 @@ func (c *Client) ReceivedFrom(ctx context.Context, peer ID) (bytes float64, err 
 func (p metricsPage) receivedFrom(peer ID) (float64, error) {
 	bytes, isFound := p.find(receivedMetric, labels{"From": peer.String()})
 	if _, isEtcd := p.find(hasLeaderMetric, nil); !isFound && !isEtcd {
-		return 0, errors.New("they are not those of etcd")
+		return 0, errors.New("the metrics do not come from etcd")
 	}
 	return bytes, nil
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // ErrNoRaftSnapshot says that a member is not known to have written a snapshot of its raft log.
-var ErrNoRaftSnapshot = errors.New("no snapshot of the raft log is proven")
+var ErrNoRaftSnapshot = errors.New("cannot verify that a snapshot of the raft log was taken")
 
 // ForceRaftSnapshots adds batches of entries to the log until the metrics of each member show that it has written a snapshot to disk. How many
 // that takes depends on --snapshot-count, which a file or a script may set. It gives up when it has added most entries.
@@ -31,7 +31,7 @@ func ForceRaftSnapshots(ctx context.Context, members map[string]*Client, batch, 
 		case behind == "":
 			return nil
 		case added >= most:
-			return fmt.Errorf("%w for %s after %d entries: lower its --snapshot-count to 10000, and roll the pods", ErrNoRaftSnapshot, behind, added)
+			return fmt.Errorf("%w for %s after %d entries. Lower the member's --snapshot-count to 10000, and roll the pods", ErrNoRaftSnapshot, behind, added)
 		}
 		if err := members[behind].GrowLog(ctx, batch); err != nil {
 			return fmt.Errorf("adding %d entries to the log: %w", batch, err)

@@ -19,8 +19,8 @@ import (
 // errSnapshotIncomplete is for a snapshot whose checksum is wrong or missing.
 var errSnapshotIncomplete = errors.New("the snapshot is incomplete: its checksum does not match")
 
-var errDatabaseUnreadable = errors.New("the member can't read its database file: ask another member. If the file was deleted, " +
-	"keep etcd running, stop its clients, and copy the file from /proc/PID/fd on its node")
+var errDatabaseUnreadable = errors.New("the member cannot read its database file. Take the snapshot from another member. " +
+	"If the file was deleted, keep etcd running, stop the clients, and copy the file from /proc/PID/fd on the member's node")
 
 // Snapshot writes the member's database to w, followed by its SHA-256, as "etcdctl snapshot save" does, and returns the number of bytes. It verifies the
 // checksum. The member needs no quorum for it, except for a login. With authentication, only root may call it. The

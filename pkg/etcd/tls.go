@@ -37,7 +37,7 @@ var _ TLSSource = TLSFiles{}
 func (f TLSFiles) TLSConfig() (*tls.Config, error) {
 	pem := TLSPEM{ServerName: f.ServerName, AnyName: f.AnyName}
 	if (f.Cert == "") != (f.Key == "") {
-		return nil, errors.New("client certificate for etcd: the certificate and its key must be given both or neither")
+		return nil, errors.New("client certificate for etcd: specify both the certificate and the key, or neither")
 	}
 	for path, target := range map[string]*[]byte{f.CA: &pem.CA, f.Cert: &pem.Cert, f.Key: &pem.Key} {
 		if path == "" {
@@ -76,7 +76,7 @@ func (p TLSPEM) TLSConfig() (*tls.Config, error) {
 	if len(p.CA) > 0 {
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(p.CA) {
-			return nil, errors.New("the CA holds no certificate in PEM")
+			return nil, errors.New("the CA contains no certificate in PEM format")
 		}
 	}
 	if len(p.Cert) > 0 || len(p.Key) > 0 {

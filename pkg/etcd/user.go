@@ -55,7 +55,7 @@ func TrimPassword(content string) string { return strings.TrimRight(content, "\r
 func ReadUser(name, file string, getenv func(string) string) (User, error) {
 	user := User{Name: cmp.Or(name, TrimPassword(getenv(EnvUser))), Password: TrimPassword(getenv(EnvPassword)), From: "variable " + EnvPassword}
 	if strings.Contains(user.Name, ":") { // etcdctl's NAME:PASSWORD, which must not be repeated here
-		return User{}, fmt.Errorf("the name of etcd's user has a colon: give the name alone, and the password by --etcd-password-file or %s", EnvPassword)
+		return User{}, fmt.Errorf("the name of etcd's user has a colon. Specify only the name, and pass the password with --etcd-password-file or %s", EnvPassword)
 	}
 	if file == "" {
 		if user.Password == "" {

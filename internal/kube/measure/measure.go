@@ -79,7 +79,7 @@ func measuringPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, m 
 	case agent == "":
 		return nil, kubeclient.ErrNoAgentImage
 	case m == nil || m.PodState.Value.Node == "" || m.Claim.Value.Name == "":
-		return nil, errors.New("its node or its claim is unknown")
+		return nil, errors.New("the member's node or PVC is unknown")
 	}
 	meta := kubeclient.TaskOwned(t, "measure"+m.Pod[max(0, strings.LastIndex(m.Pod, "-")):])
 	meta.Labels[worker.LabelMeasures] = m.Pod
@@ -124,7 +124,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 		return nil, nil // then the cluster's claims are unknown too, and the task says so
 	}
 	if err != nil {
-		return nil, fmt.Errorf("listing claims in namespace %s: %w", cluster.Key.Namespace, err)
+		return nil, fmt.Errorf("listing PVCs in namespace %s: %w", cluster.Key.Namespace, err)
 	}
 	all := map[string]model.Measurement{}
 	for i := range cluster.Members {
@@ -138,7 +138,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 		})
 		switch {
 		case m.Unclaimed:
-			all[m.Name] = model.Measurement{Impossible: "its data is on no claim"}
+			all[m.Name] = model.Measurement{Impossible: "the member's data is not on a PVC"}
 		case exclusive != "":
 			all[m.Name] = model.Measurement{Impossible: exclusive}
 		case pod >= 0:
@@ -149,7 +149,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 					return nil, err
 				}
 				if measurement.Message = warnings[pods[pod].UID]; worker.RefusedMount.MatchString(measurement.Message) && !worker.Mounted(&pods[pod]) {
-					measurement.State, measurement.Message = model.MeasurementFailed, "its driver allows no second mount: "+measurement.Message
+					measurement.State, measurement.Message = model.MeasurementFailed, "the storage driver cannot mount the volume twice: "+measurement.Message
 				}
 			}
 			all[m.Name] = measurement

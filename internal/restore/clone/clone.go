@@ -32,7 +32,7 @@ func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 		return fmt.Errorf("--into: %w", err)
 	}
 	if c.Set == nil {
-		return failure.Refusef("StatefulSet %s belongs to %s, whose members etcd-druid starts: name a StatefulSet of your own", name, c)
+		return failure.Refusef("StatefulSet %s belongs to %s, whose members are started by etcd-druid. Specify a StatefulSet that you manage yourself", name, c)
 	}
 	members, err := a.Existing(ctx, c)
 	if err != nil {
@@ -57,14 +57,14 @@ func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 			return err
 		}
 		if restorepods.SameStore(c.Set, old) {
-			return failure.Refusef("the backup sidecars of StatefulSets %s and %s have the same store, in which the backups of %[2]s would supersede "+
-				"those of %[1]s: give %[2]s another --store-prefix", old.Name, name)
+			return failure.Refusef("the backup sidecars of StatefulSets %s and %s have the same store, so the backups of %[2]s would supersede the backups of "+
+				"%[1]s. Give %[2]s another --store-prefix", old.Name, name)
 		}
 		c.Replicas = cmp.Or(c.Replicas, int(ptr.Deref(old.Spec.Replicas, 0)))
 	}
 	if c.Replicas <= 0 || c.Replicas > model.MaxReplicas {
-		return fmt.Errorf("the number of members of %s in namespace %s is unknown: set etcd's --initial-cluster in its template, "+
-			"or spec.replicas if the agent runs its members, which then wait", c, a.Namespace)
+		return fmt.Errorf("the number of members of %s in namespace %s is unknown. Set etcd's --initial-cluster in the pod template. "+
+			"If the agent runs the members, you can set spec.replicas instead, because those members wait for the restore", c, a.Namespace)
 	}
 	return a.Apply(ctx, c)
 }
@@ -79,8 +79,7 @@ func checkServices(ctx context.Context, client dynamic.Interface, set, old *apps
 		selector, _, _ := unstructured.NestedStringMap(s.Object, "spec", "selector")
 		selects := labels.SelectorFromSet(selector)
 		if len(selector) > 0 && selects.Matches(labels.Set(set.Spec.Template.Labels)) && selects.Matches(labels.Set(old.Spec.Template.Labels)) {
-			return failure.Refusef("Service %s selects the pods of both StatefulSets %s and %s, so that clients of one would reach the other: "+
-				"give the pods of %s other labels",
+			return failure.Refusef("Service %s selects the pods of both StatefulSets %s and %s, so clients could reach the wrong cluster. Give the pods of %s other labels",
 				s.GetName(), old.Name, set.Name, set.Name)
 		}
 	}
@@ -97,6 +96,6 @@ func CheckEmpty(t *v1alpha1.EtcdMemberTask) error {
 		return nil
 	}
 	d := t.Status.Restore.Data[i]
-	return failure.Refusef("sts/%s in namespace %s may have data, and nothing was changed: that of %s is %s%s. Restore into a new StatefulSet",
+	return failure.Refusef("sts/%s in namespace %s may have data, so nothing was changed. The data of %s is %s%s. Restore into a new StatefulSet",
 		t.Spec.ClusterRef.Name, t.Namespace, d.Member, strings.ToLower(string(d.State)), strings.TrimSuffix(", "+d.Message, ", "))
 }

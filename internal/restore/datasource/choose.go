@@ -79,7 +79,7 @@ func Name(v *restore.View) string {
 	case IsBackup(v):
 		return "the backup"
 	case r.Source == v1alpha1.RestoreFromClaim:
-		return strings.TrimSuffix("the snapshot on claim "+r.ClaimName+"/"+r.Path, "/")
+		return strings.TrimSuffix("the snapshot on PVC "+r.ClaimName+"/"+r.Path, "/")
 	case r.Source == v1alpha1.RestoreFromArchive:
 		return "the data of volume " + r.ArchiveName
 	default:

@@ -1,6 +1,7 @@
 package datasource
 
 import (
+	"fmt"
 	"net/url"
 	"slices"
 	"strings"
@@ -16,24 +17,25 @@ func Identify(v *restore.View) (_ v1alpha1.RestoreIdentity, why string) {
 	if !IsExternal(v) || (IsBackup(v) && v.Request.BackupOf == "") {
 		return v1alpha1.IdentitySame, ""
 	}
-	const unknown = "it may be of ANOTHER cluster: "
+	const unknown = "the source has none of this cluster's member IDs. That is expected if %s. " +
+		"Otherwise, the source belongs to ANOTHER cluster, so check where the source came from"
 	read, ours := ExternalContents(v), collectMemberIDs(v)
 	theirs, newest := strings.Fields(read.IDs), NewestMemberList(v)
 	switch {
 	case v.IsFresh():
-		return v1alpha1.IdentityUnknown, "this cluster has no data and no member IDs to compare it with"
+		return v1alpha1.IdentityUnknown, "this cluster has no data and no member IDs to compare the source with"
 	case len(theirs) == 0 || len(ours) == 0:
-		return v1alpha1.IdentityUnknown, unknown + "there are no member IDs to compare"
+		return v1alpha1.IdentityUnknown, "the source may belong to ANOTHER cluster, because there are no member IDs to compare"
 	case slices.ContainsFunc(theirs, func(id string) bool { return slices.Contains(ours, id) }):
-		return v1alpha1.IdentitySame, "it has member IDs of this cluster, as has any cluster with the same peer URLs and token"
+		return v1alpha1.IdentitySame, "the source has member IDs of this cluster, although any cluster with the same peer URLs and token has the same IDs"
 	case newest == nil || len(newest.KnownIDs) == 0 || max(len(newest.KnownIDs), len(theirs)) >= restore.MaxKnownIDs:
-		return v1alpha1.IdentityUnknown, unknown + "it has none of this cluster's member IDs, which is right only if all members are new since"
+		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "all members were replaced after the source was saved")
 	case history.MayHaveRestoreBetween(read.Revision, history.MaxRevision(newest)):
-		return v1alpha1.IdentityUnknown, unknown + "it has none of this cluster's member IDs, which is right only if it is from before a restore"
+		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "the source is this cluster's data from before a restore, because a restore changes the cluster ID and the member IDs")
 	case mayHaveStartedEmpty(newest, read):
-		return v1alpha1.IdentityUnknown, unknown + "it has none of this cluster's member IDs, which is right only if the members have started empty since"
+		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "the members have started empty since the source was saved")
 	}
-	return v1alpha1.IdentityOther, "it has none of the member IDs that cluster " + string(newest.ClusterID) + " has ever had"
+	return v1alpha1.IdentityOther, "the source has none of the member IDs that cluster " + string(newest.ClusterID) + " has ever had"
 }
 
 // collectMemberIDs returns all member IDs that the members have published or have in their data.

@@ -22,16 +22,16 @@ func Duties(v *restore.View) []roll.Duty {
 	mayStart := true
 	switch {
 	case v.HasStoppedMembers() && !v.Set.Exists:
-		all = append(all, roll.Duty{Name: "StatefulSet", Left: "there is no StatefulSet: create it with replicas: 0, and restore again"})
+		all = append(all, roll.Duty{Name: "StatefulSet", Left: "there is no StatefulSet. Create the StatefulSet with replicas: 0, and restore again"})
 		mayStart = !v.VolumesRecorded
 	case v.VolumesRecorded:
 		all, mayStart = placeOrHoldMembers(v)
 	}
 	if v.HasStoppedMembers() && (v.Set.Gated || isStartInterrupted(v)) {
-		start := roll.DutyOf(restore.Act(restore.StartMembers, "", v.Set.UID, "start the members"), "the members are stopped: remove the scheduling gate %s from the "+
-			"StatefulSet's pod template, and scale it to %d", v1alpha1.RestoreGate, ReplicasToStart(v))
+		start := roll.DutyOf(restore.Act(restore.StartMembers, "", v.Set.UID, "start the members"), "the members are stopped. Remove the scheduling gate %s "+
+			"from the StatefulSet's pod template, and scale the StatefulSet to %d", v1alpha1.RestoreGate, ReplicasToStart(v))
 		if !mayStart {
-			start.Step, start.Left = roll.Step{}, start.Left+", but only when each claim has its new volume"
+			start.Step, start.Left = roll.Step{}, start.Left+", but only after every PVC is bound to its new volume"
 		}
 		all = append(all, start)
 	}
@@ -40,19 +40,19 @@ func Duties(v *restore.View) []roll.Duty {
 	}
 	for _, m := range slices.Backward(v.Members) {
 		if v.HasStoppedMembers() && !v.Set.Gated && m.Pod.Gated && !m.Pod.Held {
-			all = append(all, roll.DutyOf(deleteGatedPod(&m), "the pod of %s has a scheduling gate, and can't start: delete it", m.Name))
+			all = append(all, roll.DutyOf(deleteGatedPod(&m), "the pod of %s has a scheduling gate, and cannot start. Delete the pod", m.Name))
 		}
 	}
 	for _, m := range findBlockedMembers(v) {
 		all = append(all, roll.DutyOf(createPod(v, m.Name), "%s", describeBlockedPod(v, m.Name)))
 	}
 	if v.Left {
-		all = append(all, roll.DutyOf(cleanUp(), roll.LeftUntilDeleted, "pods and claims"))
+		all = append(all, roll.DutyOf(cleanUp(), roll.LeftUntilDeleted, "pods and PVCs"))
 	}
 	if v.Druid && v.Suspended {
 		release := roll.DutyOf(releaseDruid(), roll.LeftSuspended)
 		if !mayStart { // etcd-druid would start the members.
-			release.Step, release.Left = roll.Step{}, release.Left+", but only when each claim has its new volume"
+			release.Step, release.Left = roll.Step{}, release.Left+", but only after every PVC is bound to its new volume"
 		}
 		all = append(all, release)
 	}
@@ -66,7 +66,7 @@ func Duties(v *restore.View) []roll.Duty {
 // true if no member would start on any other volume (safety.RuleOneHistory).
 func placeOrHoldMembers(v *restore.View) (all []roll.Duty, mayStart bool) {
 	if !v.Set.Gated && !v.Started && !v.AreVolumesPlaced() {
-		all = append(all, roll.DutyOf(stopAgain(v.Set.UID), "members may run with their old data: scale the StatefulSet to zero"))
+		all = append(all, roll.DutyOf(stopAgain(v.Set.UID), "members might be running with their old data. Scale the StatefulSet to zero"))
 	}
 	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Maker.Exists }) {
 		all = append(all, roll.DutyOf(restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have made the new data"), ""))
@@ -99,7 +99,7 @@ func describeMissingVolumes(m *restore.Member) string {
 	var claims []string
 	for _, c := range m.Claims {
 		if !c.Placed() {
-			claims = append(claims, fmt.Sprintf("claim %s to volume %s", c.Name, c.NewVolume))
+			claims = append(claims, fmt.Sprintf("PVC %s to volume %s", c.Name, c.NewVolume))
 		}
 	}
 	if len(claims) == 0 {

@@ -20,5 +20,5 @@ func decideAborting(v *restore.View) *roll.Decision {
 	if d := createBlockedPod(v); d != nil && !v.VolumesRecorded {
 		return d
 	}
-	return cmp.Or(releaseCluster(v), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonAborted, Message: "aborted; the members have the data that they had"})
+	return cmp.Or(releaseCluster(v), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonAborted, Message: "the restore was aborted, and the members keep their old data"})
 }

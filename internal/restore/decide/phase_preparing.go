@@ -85,11 +85,9 @@ func confirmAndRestart(v *restore.View) *roll.Decision {
 	if d := precondition.BeforeRestart.Check(v); d != nil {
 		return d
 	}
-	quorum, s := restart.DescribeQuorum(v), statement.Build(v)
 	if v.Confirmed {
-		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members: %s", quorum)
+		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members: %s", restart.DescribeQuorum(v))
 	}
-	return restore.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonFinishNotConfirmed,
-		"the StatefulSet is scaled to zero, and %s; %s; %s. To start the members as they are, run: %s",
-		quorum, statement.DescribeSize(v, s), statement.DescribeLoss(s), advice.Plugin("rollout finish").For(v.Cluster))
+	return restore.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonFinishNotConfirmed, "%s. To start the members as they are, run: %s",
+		statement.DescribeRestore(v), advice.Plugin("rollout finish").For(v.Cluster))
 }

@@ -72,14 +72,14 @@ func buildData(v *restore.View) *roll.Decision {
 	case len(waiting) > 0:
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "copying the new data to the members' new volumes: %s", strings.Join(waiting, "; "))
 	}
-	return restore.Act(restore.RecordVolumes, "", "", "record the volumes with the new data; from now on the members don't return to their old data")
+	return restore.Act(restore.RecordVolumes, "", "", "record the volumes with the new data. After this step, the members do not return to their old data")
 }
 
 // startSender creates the sender's worker. Workers that were copying from a previous sender are deleted first.
 func startSender(v *restore.View, sender string) *roll.Decision {
 	switch {
 	case slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Maker.Exists }):
-		return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that copy the new data: the pod that sent it is gone")
+		return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that copy the new data, because the sending pod is gone")
 	case datasource.IsExternal(v):
 		return buildFromExternalSource(v)
 	default:

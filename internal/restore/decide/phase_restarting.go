@@ -25,7 +25,7 @@ func awaitRestart(v *restore.View) *roll.Decision {
 	if d := awaitMembers(v); d != nil {
 		return d
 	}
-	message := "the members serve again with the data that they had: nothing was restored, and " + statement.DescribeLoss(v.Statement)
+	message := "the members serve again with their existing data, so nothing was restored, and " + statement.DescribeLoss(v.Statement)
 	for _, m := range v.Members {
 		if !v.Live[m.Name].Serves {
 			message += ". " + m.Name + " does not serve: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()

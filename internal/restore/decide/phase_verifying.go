@@ -22,8 +22,8 @@ func decideVerifying(v *restore.View) *roll.Decision {
 		return decidePlacing(v)
 	}
 	if v.WantsNoMembers() {
-		message := "the members have the restored data, and " + statement.DescribeLoss(v.Statement) + "; " +
-			"the cluster is scaled to zero, so none was asked. When it runs again, check it with " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted() +
+		message := "the members have the restored data, and " + statement.DescribeLoss(v.Statement) + ". The cluster is scaled to zero, so the result was " +
+			"not verified. When the cluster runs again, check the data with " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted() +
 			". The old volumes are kept" + statement.AdviseInitialState(v)
 		return cmp.Or(releaseCluster(v), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message})
 	}
@@ -52,17 +52,17 @@ func decideVerifying(v *restore.View) *roll.Decision {
 // verifyClusterAndRevision fails the task if a member does not run with the new data. If the task has no record of the new data, only the raised
 // revision can be checked.
 func verifyClusterAndRevision(v *restore.View) *roll.Decision {
-	remedy := "it does not use the restored data. So that no client writes to the cluster, " + statement.AdviseManualStop(v) + ". Then check etcd's data directory and its mount"
+	remedy := "The member does not use the restored data. To prevent clients from writing to the cluster, " + statement.AdviseManualStop(v) + ". Then check etcd's data directory and volume mount"
 	made := cmp.Or(v.Made, &v1alpha1.RestoreMade{Revision: restore.Bump})
 	for _, m := range v.Members {
 		switch l := v.Live[m.Name]; {
 		case !l.Answers:
 		case made.ClusterID != "" && l.ClusterID != string(made.ClusterID):
 			return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotRestored,
-				"%s is a member of cluster %s, and not of %s: %s", m.Name, l.ClusterID, made.ClusterID, remedy)
+				"%s is a member of cluster %s instead of the restored cluster %s. %s", m.Name, l.ClusterID, made.ClusterID, remedy)
 		case l.Revision < made.Revision:
 			return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotRestored,
-				"%s has revision %d, and not %d or more: %s", m.Name, l.Revision, made.Revision, remedy)
+				"%s has revision %d, but the restored data has at least revision %d. %s", m.Name, l.Revision, made.Revision, remedy)
 		}
 	}
 	return nil
@@ -99,7 +99,7 @@ func reportSuccess(v *restore.View) *roll.Decision {
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "the cluster serves; waiting until etcd-druid's Leases and conditions show the new members")
 	}
 	if v.StatusLags {
-		backup += ". Its status does not show that yet: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
+		backup += ". The status of the Etcd resource does not show the new members yet. See " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
 	}
 	message := "the cluster is restored" + backup + "; " + statement.DescribeLoss(v.Statement) +
 		". Restart programs that watch keys or hold leases, such as API servers and controllers"
@@ -123,7 +123,7 @@ func ExplainUnverifiable(v *restore.View) string {
 		l := v.Live[m.Name]
 		outOfReach := (l.NotAsked && l.Ready) || (l.Serves && !l.Answers)
 		if l.Denied || outOfReach {
-			return m.Name + " runs, but the controller can't ask it: " + l.Why
+			return m.Name + " is running, but the controller cannot query the member: " + l.Why
 		}
 	}
 	if d := awaitServing(v); d != nil && v.Desired == v1alpha1.DesiredAborted {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -113,4 +114,22 @@ func TestLaterElection(t *testing.T) {
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), elected, sound("main-2", 7, 100))
 	w.Confirmed = true
 	w.ends(t, v1alpha1.TaskReasonSucceeded, "is unknown", true)
+}
+
+func TestNotesAgreeWithMessage(t *testing.T) {
+	intact := newWorld(sound("main-0", 7, 100), sound("main-1", 7, 100), sound("main-2", 7, 100))
+	intact.Set.Replicas = 0
+	for next, w := range map[string]*world{"all members are stopped": oneSurvivor(), "only started": intact} {
+		w.Confirmed = false
+		_, d := w.run(t)
+		notes := statement.Notes(&w.View)
+		if len(notes) < 2 || !strings.Contains(notes[0], next) {
+			t.Fatalf("got %q, want %q followed by the evidence", notes, next)
+		}
+		for _, note := range notes[1:] {
+			if note == "" || !strings.Contains(d.Message, note) || strings.HasSuffix(note, "3 voters") {
+				t.Errorf("note %q is empty, repeats a field, or is missing from %q", note, d.Message)
+			}
+		}
+	}
 }

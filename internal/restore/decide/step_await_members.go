@@ -39,7 +39,7 @@ func awaitServing(v *restore.View) *roll.Decision {
 			return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "%s does not start: %s", m.Name, l.Stuck)
 		case first == nil:
 			if v.Druid && !l.Answers && v.Now.Sub(v.LastStep) < sidecarStartDelay {
-				l.Why = "etcd-druid's sidecar first looks for a running cluster, for more than a minute"
+				l.Why = "etcd-druid's sidecar first looks for a running cluster, which takes more than a minute"
 			}
 			first = restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "%s", strings.TrimSuffix(m.Name+" does not serve yet: "+l.Why, ": "))
 		}

@@ -18,7 +18,7 @@ func releaseCluster(v *restore.View) *roll.Decision {
 
 // cleanUp returns the step that deletes the task's workers, Secrets and temporary PVCs.
 func cleanUp() *roll.Decision {
-	return restore.Act(restore.CleanUp, "", "", "delete what the task has created for itself")
+	return restore.Act(restore.CleanUp, "", "", "delete the task's temporary objects")
 }
 
 // releaseDruid returns the step that ends the suspension of etcd-druid.

@@ -25,7 +25,7 @@ func readBackup(v *restore.View) *roll.Decision {
 	case v.Backup != nil:
 		return precondition.AfterReadingBackup.Check(v)
 	case !r.Exists:
-		return restore.Act(restore.ReadBackup, "", "", "restore the latest backup to a temporary volume, to check it")
+		return restore.Act(restore.ReadBackup, "", "", "restore the latest backup to a temporary volume as a test")
 	case r.Done || v.Now.Sub(r.Created) > backupReadTimeout:
 		return restore.Act(restore.RecordBackup, "", "", "record the state of the backup")
 	default:

@@ -43,5 +43,6 @@ func isStartInterrupted(v *restore.View) bool {
 
 // deleteGatedPod returns the step that deletes a pod which can never start because of the scheduling gate.
 func deleteGatedPod(m *restore.Member) *roll.Decision {
-	return restore.Act(restore.ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s: the StatefulSet was scaled up while the members were stopped, and it can't start", m.Name)
+	return restore.Act(restore.ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s, which cannot start because the StatefulSet was scaled up while the "+
+		"members were stopped", m.Name)
 }

@@ -30,7 +30,7 @@ func trySenderVolume(v *restore.View) *roll.Decision {
 	}
 	switch {
 	case !w.Exists:
-		return restore.Act(restore.CheckRebuild, sender, "", "try a new volume for %s, and etcd's programs", sender)
+		return restore.Act(restore.CheckRebuild, sender, "", "try a new volume for %s, and check that the etcd binaries run", sender)
 	case !w.Done:
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonProvingStorage, "%s", strings.TrimSuffix("trying a new volume for "+sender+": "+w.Message, ": "))
 	}
@@ -47,7 +47,7 @@ func buildFromExternalSource(v *restore.View) *roll.Decision {
 	file := v.Request.Source == v1alpha1.RestoreFromFile
 	switch {
 	case sender.Maker.Ending:
-		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "the last pod that has read %s is ending", datasource.Name(v))
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "the previous pod that read %s is terminating", datasource.Name(v))
 	case !sender.Maker.Exists && file:
 		return restore.Act(restore.RebuildSource, sender.Name, "", "create a pod that receives the snapshot file")
 	case !sender.Maker.Exists:

@@ -14,7 +14,7 @@ func MarkSuperseded(data []v1alpha1.RestoreData, named string) {
 	for i := range data {
 		d := &data[i]
 		if d.Member != named && slices.ContainsFunc(data, func(by v1alpha1.RestoreData) bool { return hasSuperseded(&by, d) }) {
-			d.Superseded, d.Alarmed, d.Recovery, d.Message = new(true), nil, "", "it is left from before an earlier restore"
+			d.Superseded, d.Alarmed, d.Recovery, d.Message = new(true), nil, "", "the data is left over from before an earlier restore"
 		}
 	}
 }

@@ -38,8 +38,8 @@ func compareVoters(v *restore.View) (all []Omission, agree int) {
 			agree++
 		case revision > 0:
 			all = append(all, Omission{
-				What:   fmt.Sprintf("%s and %s have different keys or values at revision %d, so one is corrupt", source.Member, d.Member, revision),
-				Remedy: "restore the other with --from member=" + d.Member + " --allow-data-loss",
+				What:   fmt.Sprintf("%s and %s have different keys or values at revision %d, so one of the two members is corrupt", source.Member, d.Member, revision),
+				Remedy: "restore the other member's data with --from member=" + d.Member + " --allow-data-loss",
 			})
 		}
 	}

@@ -16,13 +16,13 @@ func findInPublishedRevision(v *restore.View) []Omission {
 	switch {
 	case history.IsSplit(v.Data): // The revision may belong to either side.
 	case v.NewestAtRebuild > 0 && v.Published > max(v.NewestAtRebuild, highest):
-		what := fmt.Sprintf("the cluster has reached revision %d since its data was read, and had %d", v.Published, v.NewestAtRebuild)
+		what := fmt.Sprintf("the cluster has reached revision %d, but had only revision %d when the data was read", v.Published, v.NewestAtRebuild)
 		return []Omission{{Writes: missing, What: what, Remedy: "run the command again"}}
 	case highest == 0 || v.Published <= highest:
 	case v.PublishedAt.IsZero():
-		return []Omission{{Writes: missing, What: fmt.Sprintf("revision %d was published", v.Published)}}
+		return []Omission{{Writes: missing, What: fmt.Sprintf("the cluster is known to have reached revision %d", v.Published)}}
 	default:
-		return []Omission{{Writes: missing, What: fmt.Sprintf("revision %d was published by %s", v.Published, restore.FormatTime(v.PublishedAt))}}
+		return []Omission{{Writes: missing, What: fmt.Sprintf("the cluster is known to have reached revision %d by %s", v.Published, restore.FormatTime(v.PublishedAt))}}
 	}
 	return nil
 }

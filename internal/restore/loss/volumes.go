@@ -17,7 +17,7 @@ func findOnVolumes(v *restore.View) (all []Omission) {
 		if datasource.MayHaveWrites(v, h) {
 			all = append(all, Omission{
 				What:   "all writes to the separate cluster of " + datasource.DescribeHistory(v, h) + " would be left out, and remain only on the old volumes",
-				Remedy: "restore them with --from member=" + h[0].Member,
+				Remedy: "restore that cluster's data with --from member=" + h[0].Member,
 			})
 		}
 	}
@@ -42,7 +42,7 @@ func findInMember(v *restore.View, d *v1alpha1.RestoreData) Omission {
 	switch {
 	case d.State == v1alpha1.RestoreDataUnknown:
 		return Omission{
-			What: fmt.Sprintf("the data of %s is unknown (%s), and may have later writes than %s", d.Member, d.Message, datasource.Name(v)), Remedy: "make it readable",
+			What: fmt.Sprintf("the data of %s is unknown (%s), and may have later writes than %s", d.Member, d.Message, datasource.Name(v)), Remedy: "make that member's data readable",
 		}
 	case isSource && restore.IsTrue(d.Inconsistent):
 		return Omission{What: "any key in the data of " + d.Member + " may be missing or old", Remedy: "restore a snapshot with --from"}
@@ -60,7 +60,7 @@ func findInMember(v *restore.View, d *v1alpha1.RestoreData) Omission {
 
 // describeNewerData returns the omission for a member that may have later writes than the source.
 func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
-	has, remedy := fmt.Sprintf("%s has data of revision %d", d.Member, d.Revision), "restore it with --from member="+d.Member
+	has, remedy := fmt.Sprintf("%s has data of revision %d", d.Member, d.Revision), "restore that member's data with --from member="+d.Member
 	switch {
 	case d.Recovery == v1alpha1.RecoveryWithSnapshot:
 		has, remedy = fmt.Sprintf("%s has a WAL up to entry %d without a database", d.Member, d.Index), ""
@@ -78,7 +78,7 @@ func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
 		than += fmt.Sprintf(", which has revision %d", revision)
 	}
 	return Omission{
-		Writes: countMissingWrites(v, d.Revision), What: has + ", and it may have later writes than " + than, Remedy: remedy,
+		Writes: countMissingWrites(v, d.Revision), What: has + ", and that member may have later writes than " + than, Remedy: remedy,
 		IsNewerMember: true, IsAvoidable: whole && !history.IsSurpassed(v.Data, d),
 	}
 }

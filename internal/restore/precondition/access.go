@@ -18,11 +18,11 @@ func checkAccess(v *restore.View) *roll.Decision {
 			continue
 		}
 		if v.Now.Sub(v.LastProgress) < restore.TransientErrorTimeout {
-			return restore.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved, "%s could not be asked whether it serves: %s", m.Name, l.Why)
+			return restore.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved, "cannot query %s to find out whether the member is serving: %s", m.Name, l.Why)
 		}
 		return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoAccess,
-			"the controller can't ask %s: %s. Give it access, and check that no NetworkPolicy blocks it. If the cluster "+
-				"has no quorum, there is a way that does not verify the result: %s, and restore then", m.Name, l.Why, statement.AdviseManualStop(v))
+			"the controller cannot query %s: %s. Give the controller access, and check that no NetworkPolicy blocks the connection. "+
+				"If the cluster has no quorum, you can also restore without verifying the result. To do so, %s, and then restore again", m.Name, l.Why, statement.AdviseManualStop(v))
 	}
 	return nil
 }

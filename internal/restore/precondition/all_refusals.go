@@ -26,7 +26,7 @@ func AddOtherRefusals(v *restore.View, first *roll.Decision) *roll.Decision {
 	all, seen := *first, []string{first.Message}
 	for _, d := range slices.Concat(listClusterRefusals(v), listDataRefusals(v)) {
 		if d != nil && d.Kind == roll.Refuse && !slices.Contains(seen, d.Message) {
-			all.Message, seen = all.Message+"; and the restore is also refused because "+d.Message, append(seen, d.Message)
+			all.Message, seen = all.Message+". The restore is also refused because "+d.Message, append(seen, d.Message)
 		}
 	}
 	return &all

@@ -12,7 +12,7 @@ import (
 func checkSidecarTemplateExists(v *restore.View) *roll.Decision {
 	if !v.Set.Exists {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet,
-			"the StatefulSet does not exist, and its backup sidecar is needed to read the backup: create it again from its manifest, with replicas: 0")
+			"the StatefulSet does not exist, but its backup sidecar is needed to read the backup. Create the StatefulSet again from your manifest, with replicas: 0")
 	}
 	return nil
 }
@@ -24,7 +24,7 @@ func checkStoreExists(v *restore.View) *roll.Decision {
 	}
 	if of := v.Request.BackupOf; of != "" {
 		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoStore,
-			"there is no StatefulSet %s with a backup sidecar of etcd-druid and a store: name another source with --from", of)
+			"there is no StatefulSet %s that has etcd-druid's backup sidecar and a backup store. Specify another source with --from", of)
 	}
 	return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoStore, "no container of the StatefulSet is a backup sidecar of etcd-druid with a store")
 }
@@ -42,10 +42,10 @@ func checkTargetOfOtherBackup(v *restore.View) *roll.Decision {
 	switch {
 	case v.Request.BackupOf != "" && !v.IsFresh():
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource,
-			"the target may have had data, which the backup of %s would replace: restore into a new StatefulSet", v.Request.BackupOf)
+			"the target may have had data, which the backup of %s would replace. Restore into a new StatefulSet", v.Request.BackupOf)
 	case v.Request.BackupOf != "" && len(newcluster.PeersForExternalSource(v)[0].PeerURLs) == 0:
 		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
-			"the peer URLs of the target are unknown: set etcd's --initial-advertise-peer-urls in its template")
+			"the peer URLs of the target are unknown. Set etcd's --initial-advertise-peer-urls in the target's pod template")
 	}
 	return nil
 }

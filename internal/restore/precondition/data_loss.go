@@ -32,7 +32,7 @@ func checkLossAccepted(v *restore.View) *roll.Decision {
 	if o.Remedy != "" {
 		o.Remedy += ", or "
 	}
-	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData, "%s: %saccept the loss with --allow-data-loss", o.What, o.Remedy)
+	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData, "%s. To continue, %saccept the loss with --allow-data-loss", o.What, o.Remedy)
 }
 
 // checkKnownLossAccepted requires --allow-data-loss only if writes are certainly lost.
@@ -47,7 +47,7 @@ func checkKnownLossAccepted(v *restore.View) *roll.Decision {
 func checkConfirmedRevision(v *restore.View) *roll.Decision {
 	if source := datasource.MemberData(v); history.MaxRevision(source) < v.ConfirmedRevision {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNewerData,
-			"revision %d was confirmed, and the data that can be read now, that of %s, has only %d%s: run the command again",
+			"revision %d was confirmed, but the data that is readable now belongs to %s and has only revision %d%s. Run the command again",
 			v.ConfirmedRevision, source.Member, source.Revision, statement.ListUnusableData(v))
 	}
 	return nil
@@ -58,7 +58,7 @@ func checkConfirmedRevision(v *restore.View) *roll.Decision {
 func checkConfirmedMember(v *restore.View) *roll.Decision {
 	if d := restore.DataOf(v.Data, v.ConfirmedMember); d != nil && !history.IsUsable(d) && d != datasource.MemberData(v) && !restore.IsTrue(v.Request.AllowDataLoss) {
 		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNewerData,
-			"the data of %s was confirmed, and can't be used now (%s): try again, or accept the loss with --from member=%s --allow-data-loss",
+			"the data of %s was confirmed, but can no longer be used (%s). Try again, or accept the loss with --from member=%s --allow-data-loss",
 			d.Member, d.Message, datasource.MemberData(v).Member)
 	}
 	return nil

@@ -24,7 +24,7 @@ func checkFenced(v *restore.View) *roll.Decision {
 				stop = restore.Wait
 			}
 			return stop(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNotFenced,
-				"node %s can't be reached, so that %s may still run there: switch the node off, then taint it with %s or give --fenced %s",
+				"node %s is unreachable, so %s might still be running there. Power off the node. Then taint the node with %s or pass --fenced %s",
 				node, m.Name, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", m.Name)
 		}
 	}
@@ -41,7 +41,7 @@ func checkFencedMembersSilent(v *restore.View) *roll.Decision {
 			if v.VolumesRecorded {
 				stop = restore.Wait
 			}
-			return stop(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNotFenced, "%s is said to be fenced, but its etcd answers: switch its node off", m.Name)
+			return stop(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNotFenced, "%s was declared fenced, but the member still responds. Power off the member's node", m.Name)
 		}
 	}
 	return nil
@@ -54,8 +54,8 @@ func checkNoWritesSinceSurvey(v *restore.View) *roll.Decision {
 	isSurveyFinal := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return restore.IsTrue(d.Stopped) })
 	if isServing || isSurveyFinal {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNewerData,
-			"the StatefulSet does not have the task's scheduling gate, so the members may have accepted writes since their data was read: "+
-				"%s, and restore again if the cluster has no quorum", statement.AdvisePausingOwner(v))
+			"the StatefulSet does not have the task's scheduling gate, so the members may have accepted writes since their data was read. First %s. "+
+				"Then restore again if the cluster has no quorum", statement.AdvisePausingOwner(v))
 	}
 	return nil
 }

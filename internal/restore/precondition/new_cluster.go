@@ -15,12 +15,11 @@ func checkSize(v *restore.View) *roll.Decision {
 	size := newcluster.Size(v)
 	if size > restore.MaxMembers {
 		return restore.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonNotSupported,
-			"the cluster would have %d members, and a restore makes at most %d: scale it to its size", size, restore.MaxMembers)
+			"the cluster would have %d members, but a restore supports at most %d. Scale the cluster to its intended size", size, restore.MaxMembers)
 	}
 	if v.Asked && newcluster.NeedsOtherMembers(v) {
 		return restore.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonWrongRevision,
-			"the cluster was scaled since the task asked to restore %s, and would come back with %d: "+
-				"run the command again", plural.Of(len(v.Members), "voter"), size)
+			"the cluster was scaled after the task asked you to confirm %s, and would come back with %d. Run the command again", plural.Of(len(v.Members), "voter"), size)
 	}
 	return nil
 }
@@ -30,7 +29,7 @@ func checkSize(v *restore.View) *roll.Decision {
 func checkDirectoriesKnown(v *restore.View) *roll.Decision {
 	for _, m := range v.Members {
 		if _, err := newcluster.LayoutOf(v, m.Name); err != nil {
-			return restore.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonDataDirNotKnown, "the directories of %s are unknown: %v: %s", m.Name, err, safety.DeclareLayout)
+			return restore.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonDataDirNotKnown, "the directories of %s are unknown (%v). To continue, %s", m.Name, err, safety.DeclareLayout)
 		}
 	}
 	return nil
@@ -41,7 +40,7 @@ func checkPeerURLs(v *restore.View) *roll.Decision {
 	source := datasource.MemberData(v)
 	if _, ok := newcluster.Peers(v, source); !ok {
 		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
-			"the peer URLs of the members do not follow from the membership in the data of %s", source.Member)
+			"the peer URLs of the members cannot be derived from the member list in the data of %s", source.Member)
 	}
 	return nil
 }
@@ -61,7 +60,7 @@ func checkNewDataAgrees(v *restore.View) *roll.Decision {
 	for _, m := range v.Members {
 		if made := m.Maker.Made; source != nil && made.ClusterID != "" && (made.ClusterID != string(source.ClusterID) || made.Revision != source.Revision) {
 			return restore.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonDataDiffers,
-				"the new data of %s is of cluster %s at revision %d, and the source's of %s at %d: run the command again",
+				"the new data of %s belongs to cluster %s at revision %d, but the data built from the source belongs to cluster %s at revision %d. Run the command again",
 				m.Name, made.ClusterID, made.Revision, source.ClusterID, source.Revision)
 		}
 	}

@@ -29,8 +29,8 @@ func checkQuorumLost(v *restore.View) *roll.Decision {
 		return nil
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
-			"the cluster has a quorum: %s serves. To replace its data with %s anyway, as after it has started empty, "+
-				"%s, and run the command again with --allow-data-loss", v.All()[i].Name, datasource.Name(v), statement.AdviseManualStop(v))
+			"the cluster has a quorum: %s serves. You can still replace the cluster's data with %s, for example if the cluster has started empty. "+
+				"To do so, %s, and run the command again with --allow-data-loss", v.All()[i].Name, datasource.Name(v), statement.AdviseManualStop(v))
 	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with '%s'%s",
 		v.All()[i].Name, advice.Plugin("replace MEMBER").In(v.Cluster.Namespace), adviseComparingData(v))
@@ -39,7 +39,7 @@ func checkQuorumLost(v *restore.View) *roll.Decision {
 // adviseComparingData tells the user how to rule out that a member which does not serve has the only copy of the data. Revisions do not show that,
 // because members that started empty can overtake the member.
 func adviseComparingData(v *restore.View) string {
-	const unless = ". If those that serve have lost their volumes and may have started empty, first "
+	const unless = ". If the serving members have lost their volumes and may have started empty, first "
 	for _, m := range v.All() {
 		switch d := restore.DataOf(v.Data, m.Name); {
 		case v.HasServed(m.Name):
@@ -50,7 +50,7 @@ func adviseComparingData(v *restore.View) string {
 		}
 	}
 	if v.Request.Member != "" {
-		return ". If the members' data differ, and that of " + v.Request.Member + " is right, " + statement.AdviseManualStop(v) + ", and run the command again"
+		return ". If the members have different data, and the data of " + v.Request.Member + " is correct, " + statement.AdviseManualStop(v) + ", and run the command again"
 	}
 	return ""
 }
@@ -62,13 +62,13 @@ func checkScaledToZero(v *restore.View) *roll.Decision {
 	quorum := restart.DescribeQuorum(v)
 	switch {
 	case v.Hibernated:
-		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumPossible, "%s: wake the cluster up instead", quorum)
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumPossible, "%s. Wake the cluster up instead of restoring", quorum)
 	case v.DesiredReplicas() > 0 && v.DesiredReplicas() < replicas:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumPossible,
-			"%s, but the cluster is scaled to %d: scale it back to %d instead", quorum, v.DesiredReplicas(), replicas)
+			"%s, but the cluster is scaled to %d. Scale the cluster back to %d instead of restoring", quorum, v.DesiredReplicas(), replicas)
 	case v.Set.Replicas > 0:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumPossible,
-			"%s: have their pods start instead (%s)", quorum, advice.Plugin("doctor").For(v.Cluster))
+			"%s. Instead of restoring, fix what prevents their pods from starting (%s)", quorum, advice.Plugin("doctor").For(v.Cluster))
 	}
 	return nil
 }

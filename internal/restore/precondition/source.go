@@ -18,10 +18,10 @@ func checkSourceExists(v *restore.View) *roll.Decision {
 	}
 	next := "restore a snapshot with --from file=PATH or --from pvc/NAME"
 	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataUnknown }) {
-		next = "first make the unknown data readable, since it may be sound; otherwise " + next
+		next = "first make the unknown data readable, because that data may be intact. If that is not possible, " + next
 	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource,
-		"no member has data that can be restored%s%s: %s", statement.ListUnusableData(v), statement.MentionBackup(v), next)
+		"no member has data that can be restored%s%s. To continue, %s", statement.ListUnusableData(v), statement.MentionBackup(v), next)
 }
 
 // checkSameCluster refuses to replace the cluster's data with the data of another cluster. It also refuses an archived volume that cannot be used.
@@ -31,7 +31,7 @@ func checkSameCluster(v *restore.View) *roll.Decision {
 	}
 	if identity, why := datasource.Identify(v); identity == v1alpha1.IdentityOther {
 		return restore.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonNoSource,
-			"%s is of another cluster: %s. Name this cluster's own with --from, or restore it to a new StatefulSet with --into",
+			"%s belongs to another cluster: %s. Specify this cluster's own data with --from, or restore into a new StatefulSet with --into",
 			datasource.Name(v), why)
 	}
 	return nil

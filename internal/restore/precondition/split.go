@@ -34,8 +34,8 @@ func refuseToChooseSide(v *restore.View) *roll.Decision {
 		command = command.With("--allow-data-loss")
 	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonSplitCluster,
-		"the cluster is split, and its members have different histories: %s. Replace no member until you know "+
-			"which has your data. This keeps the one with the highest revision, and leaves out the writes of the rest: %s", strings.Join(sides, "; "), command)
+		"the cluster is split, and the members have different histories: %s. Do not replace any member until you know which history has your data. "+
+			"To keep the history with the highest revision, and leave out the writes of all other histories, run: %s", strings.Join(sides, "; "), command)
 }
 
 // mayBeSplit reports whether the serving members may be only one side of a split. It uses only what the members report or have published, so it works
@@ -62,8 +62,8 @@ func checkNoRemovingHook(v *restore.View) *roll.Decision {
 	for _, m := range v.All() {
 		if d := restore.DataOf(v.Data, m.Name); source != nil && d != nil && m.Pod.Hooks.Removing != "" && history.HaveServedTogether(d, source) {
 			return restore.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonPreStopHook,
-				"stopping the pod of %s would remove it from its cluster, by %s. That cluster has a quorum: "+
-					"keep it, and replace the data of the other members (see finding ClusterSplit)", m.Name, m.Pod.Hooks.Removing)
+				"stopping the pod of %s would run %s, which removes the member from its cluster. That cluster has a quorum. "+
+					"Keep that cluster, and replace the data of the other members (see finding ClusterSplit)", m.Name, m.Pod.Hooks.Removing)
 		}
 	}
 	return nil

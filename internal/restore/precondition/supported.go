@@ -26,7 +26,7 @@ func CheckSupported(v *restore.View) *roll.Decision {
 func checkArchiveMode(v *restore.View) *roll.Decision {
 	if v.Request.Archive.Mode != v1alpha1.ArchiveRetainVolume {
 		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
-			"a restore keeps the old data on its volumes (archive mode %s)", v1alpha1.ArchiveRetainVolume)
+			"a restore supports only archive mode %s, which keeps the old volumes", v1alpha1.ArchiveRetainVolume)
 	}
 	return nil
 }
@@ -34,7 +34,8 @@ func checkArchiveMode(v *restore.View) *roll.Decision {
 // checkStatefulSetExists requires the StatefulSet, which provides the templates for the pods and the PVCs.
 func checkStatefulSetExists(v *restore.View) *roll.Decision {
 	if !v.Set.Exists {
-		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet: create it again from its manifest, with replicas: 0")
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet. Create the StatefulSet again from "+
+			"your manifest, with replicas: 0")
 	}
 	return nil
 }
@@ -42,7 +43,7 @@ func checkStatefulSetExists(v *restore.View) *roll.Decision {
 // checkMembersHaveClaims requires that every member keeps its data on a PVC.
 func checkMembersHaveClaims(v *restore.View) *roll.Decision {
 	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return len(m.Claims) == 0 }) {
-		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoClaims, "the members have no claims: nothing of their data is left when their pods are gone")
+		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoClaims, "the members have no PVCs, so their data would be lost with their pods")
 	}
 	return nil
 }
@@ -51,7 +52,7 @@ func checkMembersHaveClaims(v *restore.View) *roll.Decision {
 func checkOrdinalCount(v *restore.View) *roll.Decision {
 	if len(v.All()) > restore.MaxMembers {
 		return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNotSupported,
-			"%d ordinals have claims or pods, and a restore reads at most %d: delete those that are not needed",
+			"%d ordinals have PVCs or pods, but a restore reads at most %d. Delete only the PVCs and pods that you no longer need",
 			len(v.All()), restore.MaxMembers)
 	}
 	return nil

@@ -31,6 +31,6 @@ func ExplainStayingStopped(v *restore.View) string {
 	if len(names) < model.Quorum(len(v.Members)) {
 		return ""
 	}
-	return "the StatefulSet stays scaled to zero, because " + strings.Join(names, ", ") + " could form a cluster without the data: " +
-		"let nothing scale it up, and restore again"
+	return "the StatefulSet stays scaled to zero, because " + strings.Join(names, ", ") + " could form a cluster without the data. " +
+		"Do not scale the StatefulSet up, and do not let any tool do so. Run the restore again"
 }

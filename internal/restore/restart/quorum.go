@@ -53,7 +53,7 @@ func FindQuorum(v *restore.View) (names []string, replicas int) {
 // DescribeQuorum tells the user which members FindQuorum has found.
 func DescribeQuorum(v *restore.View) string {
 	names, _ := FindQuorum(v)
-	return strings.Join(names, ", ") + " have sound data, which is a quorum"
+	return "the data of " + strings.Join(names, ", ") + " is intact, which is enough for a quorum"
 }
 
 // IsLossless reports whether the members start instead of a restore, and lose no write. Raft guarantees that for a quorum, unless a higher known

@@ -102,7 +102,7 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 		return err
 	}
 	if len(r.templates()) == 0 {
-		return fmt.Errorf("reading the backup for %s: StatefulSet %s/%s has no backup sidecar with a store, or no claims", cluster.Key.Resource(), t.Namespace, cmp.Or(t.Spec.Config.Restore.BackupOf, cluster.Key.Name))
+		return fmt.Errorf("reading the backup for %s: StatefulSet %s/%s has no backup sidecar with a store, or no PVCs", cluster.Key.Resource(), t.Namespace, cmp.Or(t.Spec.Config.Restore.BackupOf, cluster.Key.Name))
 	}
 	pod, err := r.newPod("", roleSurvey, nil)
 	if err != nil {
@@ -116,7 +116,7 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 	}
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(t, scratch(cluster, t), "scratch", ""), Spec: *templates[0].Spec.DeepCopy()}
 	if _, err := c.api.Core.PersistentVolumeClaims(t.Namespace).Create(ctx, claim, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("creating claim %s/%s for the restored backup: %w", t.Namespace, claim.Name, err)
+		return fmt.Errorf("creating PVC %s/%s for the restored backup: %w", t.Namespace, claim.Name, err)
 	}
 	pod.Name, pod.Labels[v1alpha1.LabelRestoreRole] = kubeclient.RestoreName(t, cluster.Key.Name, roleBackup), roleBackup
 	pod.Annotations[annotationAnnounced] = fmt.Sprint(announced.Revision, announced.Time.Unix())

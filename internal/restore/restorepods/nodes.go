@@ -120,7 +120,7 @@ func (r *objects) lostDisk(member string) (node string, fenced bool) {
 // unreadable says why no other pod can mount a member's volumes now, so that the task does not wait for one.
 func (r *objects) unreadable(m *restore.Member) string {
 	if node, _ := r.lostDisk(m.Name); node != "" {
-		return fmt.Sprintf("its volume is on node %s, which can't be reached", node)
+		return fmt.Sprintf("the volume is on node %s, which is unreachable", node)
 	}
 	return ""
 }

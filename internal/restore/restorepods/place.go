@@ -66,7 +66,7 @@ func (c *Client) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v1
 				},
 			}
 			if s.Volume == "" {
-				return false, fmt.Errorf("placing the restored data of %s: the new volume for claim %s/%s is unknown", member, t.Namespace, name)
+				return false, fmt.Errorf("placing the restored data of %s: the new volume for PVC %s/%s is unknown", member, t.Namespace, name)
 			}
 			placed, err := c.volumes.AdvanceSwap(ctx, s)
 			if err != nil {
@@ -103,7 +103,7 @@ func (c *Client) unusableArchive(ctx context.Context, r *objects) (why string, o
 	case ref == nil || ref.Namespace != key.Namespace:
 		return fmt.Sprintf("volume %s was not used in namespace %s", volume, key.Namespace), false, nil
 	case !released(pv):
-		return fmt.Sprintf("volume %s is %s with reclaim policy %s: only a volume that no claim uses and that is retained can be restored", volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy), false, nil
+		return fmt.Sprintf("volume %s is %s with reclaim policy %s. Only a retained volume that no PVC uses can be restored", volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy), false, nil
 	case record.Cluster.Name != "" && record.Cluster.Name != key.Name:
 		return fmt.Sprintf("volume %s has data of another cluster, %s %s", volume, record.Cluster.Kind, record.Cluster.Name), true, nil
 	}
@@ -126,7 +126,7 @@ func (c *Client) borrow(ctx context.Context, r *objects, volume string) (claim s
 		return "", fmt.Errorf("reading the kept volume %s: %w", volume, err)
 	}
 	if !released(pv) {
-		return "", fmt.Errorf("volume %s is %s with reclaim policy %s: only a volume that no claim uses and that is retained can be restored", volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy)
+		return "", fmt.Errorf("volume %s is %s with reclaim policy %s. Only a retained volume that no PVC uses can be restored", volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy)
 	}
 	if err := c.volumes.Reserve(ctx, pv, r.t.Namespace, name, ""); err != nil {
 		return "", err
@@ -139,7 +139,7 @@ func (c *Client) borrow(ctx context.Context, r *objects, volume string) (claim s
 		},
 	}
 	if _, err := c.api.Core.PersistentVolumeClaims(r.t.Namespace).Create(ctx, made, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
-		return "", fmt.Errorf("creating claim %s/%s for the kept volume %s: %w", r.t.Namespace, name, volume, err)
+		return "", fmt.Errorf("creating PVC %s/%s for the kept volume %s: %w", r.t.Namespace, name, volume, err)
 	}
 	return name, nil
 }
@@ -174,7 +174,7 @@ func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v
 				return err
 			}
 			if err := c.api.Core.PersistentVolumeClaims(p.Namespace).Delete(ctx, p.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}); err != nil && !apierrors.IsNotFound(err) {
-				return fmt.Errorf("deleting claim %s/%s: %w", p.Namespace, p.Name, err)
+				return fmt.Errorf("deleting PVC %s/%s: %w", p.Namespace, p.Name, err)
 			}
 		}
 	}
@@ -247,7 +247,7 @@ func (c *Client) HoldUnplaced(ctx context.Context, cluster *model.Cluster, t *v1
 			return unstructured.SetNestedSlice(pod.Object, []any{map[string]any{"name": gate.Name}}, "spec", "schedulingGates")
 		})
 	case !slices.Contains(pod.Spec.SchedulingGates, gate):
-		err = errors.New("its pod was not stopped")
+		err = errors.New("the pod was not stopped")
 	default:
 		err = c.members.PatchFinalizer(ctx, pod, "finalizers")
 	}
@@ -272,7 +272,7 @@ func (c *Client) ReleasePlaced(ctx context.Context, cluster *model.Cluster, t *v
 	}
 	for _, claim := range r.member(member).Claims {
 		if !volumes.HasVolume(r.claim(claim.Name), claim.NewVolume) {
-			return fmt.Errorf("pod %s/%s is not released: claim %s is not bound to volume %s", t.Namespace, pod.Name, claim.Name, claim.NewVolume)
+			return fmt.Errorf("pod %s/%s is not released, because PVC %s is not bound to volume %s", t.Namespace, pod.Name, claim.Name, claim.NewVolume)
 		}
 	}
 	return c.members.PatchFinalizer(ctx, pod, "$deleteFromPrimitiveList/finalizers")

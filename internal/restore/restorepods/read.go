@@ -114,7 +114,7 @@ func (c *Client) readObjects(ctx context.Context, cluster *model.Cluster, t *v1a
 	}
 	claims, err := c.api.Core.PersistentVolumeClaims(t.Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
-		return nil, fmt.Errorf("listing the claims in namespace %s: %w", t.Namespace, err)
+		return nil, fmt.Errorf("listing the PVCs in namespace %s: %w", t.Namespace, err)
 	}
 	r.sortOut(pods.Items, claims.Items)
 	if len(r.workers) > 0 {
@@ -141,7 +141,7 @@ func (c *Client) readClaim(ctx context.Context, r *objects, name string) error {
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("reading claim %s/%s: %w", r.t.Namespace, name, err)
+		return fmt.Errorf("reading PVC %s/%s: %w", r.t.Namespace, name, err)
 	}
 	r.claims = append(r.claims, *claim)
 	return nil

@@ -94,10 +94,10 @@ func (c *Client) addVolumes(ctx context.Context, r *objects, o *restore.Objects)
 				return err
 			}
 			if why == "" && worker.RefusedMount.MatchString(m.Reader.Message) {
-				why = "its volume allows no second mount"
+				why = "the volume cannot be mounted twice"
 			}
 			if why != "" && m.Pod.Node != "" {
-				m.Unreadable = cmp.Or(m.Unreadable, why+", and its pod uses it: scale the StatefulSet to zero to have it read first")
+				m.Unreadable = cmp.Or(m.Unreadable, why+", and the member's pod is using the volume. To let the task read the data first, scale the StatefulSet to zero")
 			}
 			if claim.New, err = c.restoredVolume(ctx, r, m.Name, claim.Name); err != nil {
 				return err

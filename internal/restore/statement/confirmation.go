@@ -7,6 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
@@ -14,44 +15,59 @@ import (
 // DescribeRestore returns everything that the user must know before confirming a restore. The most important facts come first, because a long message
 // is truncated.
 func DescribeRestore(v *restore.View) string {
-	return describeWithEvidence(v) + warnOfUnverifiedResult(v) + warnOfBlockedOwner(v)
+	return strings.Join(listFacts(v, Build(v)), "; ")
 }
 
-// describeWithEvidence returns the statement, followed by the omissions and the unusable data.
-func describeWithEvidence(v *restore.View) string {
-	s := Build(v)
-	parts := []string{describeSource(v)}
-	if _, why := datasource.Identify(v); why != "" {
-		parts = append(parts, why)
+// Notes says what happens after the confirmation, and adds the facts of DescribeRestore that the statement's other fields lack. The task must be
+// waiting for confirmation.
+func Notes(v *restore.View) []string {
+	next := "after you confirm, all members are stopped, and their data is replaced with the source's data"
+	if restart.IsSufficient(v) {
+		next = "after you confirm, the members are only started with their existing data. Nothing is restored"
 	}
-	parts = append(parts, DescribeSize(v, s), DescribeLoss(s))
+	s := Build(v)
+	isInFields := func(fact string) bool { return fact == describeVoters(s) || fact == DescribeLoss(s) }
+	return append([]string{next}, slices.DeleteFunc(listFacts(v, s), isInFields)...)
+}
+
+// listFacts returns the statement, followed by the omissions, the unusable data and the side effects.
+func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
+	if restart.IsSufficient(v) {
+		return []string{"the StatefulSet is scaled to zero, and " + restart.DescribeQuorum(v), DescribeSize(v, s), DescribeLoss(s)}
+	}
+	_, identity := datasource.Identify(v)
+	facts := []string{describeSource(v), identity, DescribeSize(v, s), DescribeLoss(s)}
 	namesNewer := false
 	for _, o := range loss.Find(v) {
 		if !o.IsNewerMember || !namesNewer {
-			parts, namesNewer = append(parts, o.What), namesNewer || o.IsNewerMember
+			facts, namesNewer = append(facts, o.What), namesNewer || o.IsNewerMember
 		}
 	}
-	return strings.Join(parts, "; ") + ListUnusableData(v)
+	if unusable := ListUnusableData(v); unusable != "" {
+		facts = append(facts, "some data is missing, damaged or unreadable"+unusable)
+	}
+	facts = append(facts, warnOfUnverifiedResult(v), warnOfBlockedOwner(v))
+	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
 }
 
 // warnOfUnverifiedResult warns if no member could be queried, so that the controller's access to the members is not proven.
 func warnOfUnverifiedResult(v *restore.View) string {
 	if v.Hibernated {
-		return "; the cluster stays hibernated, so no member is asked for the result"
+		return "the cluster stays hibernated, so the task does not verify the result"
 	}
 	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataInUse && d.Revision > 0 }) {
 		return ""
 	}
-	return "; no member could be asked, so the task may end without verifying the result"
+	return "no member could be queried, so the task may end without verifying the result"
 }
 
 // warnOfBlockedOwner says how the restore affects the operator or GitOps tool that owns the StatefulSet.
 func warnOfBlockedOwner(v *restore.View) string {
 	if o := v.Set.Owner; o.Name != "" && !o.Paused {
-		return "; " + o.Name + " is denied starting the members meanwhile, and may report errors: to avoid them, " + o.Pause
+		return o.Name + " is prevented from starting the members during the restore, and may report errors. To avoid the errors, " + o.Pause
 	}
 	if !v.Druid {
 		return ""
 	}
-	return "; etcd-druid will be suspended, and its protection of the cluster's objects off, for about 3 minutes with little data. " + roll.ShootWaits
+	return "etcd-druid will be suspended, and will not protect the cluster's objects during the restore. With little data, the restore takes about 3 minutes. " + roll.ShootWaits
 }

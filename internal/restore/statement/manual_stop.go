@@ -13,15 +13,15 @@ import (
 func AdviseManualStop(v *restore.View) string {
 	switch {
 	case v.Druid:
-		return fmt.Sprintf("hibernate it (%s)", advice.Kubectl("patch etcd").For(v.Cluster).
+		return fmt.Sprintf("hibernate the cluster (%s)", advice.Kubectl("patch etcd").For(v.Cluster).
 			With("--type merge -p", `{"metadata":{"annotations":{"gardener.cloud/operation":"reconcile"}},"spec":{"replicas":0}}`))
 	case v.Set.Owner.Name != "":
-		return "mind that " + v.Set.Owner.Name + " reconciles it: " + AdvisePausingOwner(v) + ", scale the StatefulSet to zero"
+		return "prevent " + v.Set.Owner.Name + " from reconciling the StatefulSet: " + AdvisePausingOwner(v) + ", then scale the StatefulSet to zero"
 	}
 	return "scale the StatefulSet to zero"
 }
 
 // AdvisePausingOwner tells the user how to keep the StatefulSet's owner from starting the members (safety.RuleRespectOwner).
 func AdvisePausingOwner(v *restore.View) string {
-	return cmp.Or(v.Set.Owner.Pause, "suspend the tool that replaces it")
+	return cmp.Or(v.Set.Owner.Pause, "suspend the tool that replaces the StatefulSet")
 }

@@ -22,9 +22,9 @@ func describeSource(v *restore.View) string {
 	case datasource.IsExternal(v):
 		return "etcd can start with " + text + describeSnapshot(v)
 	case history.IsRecoverable(d):
-		return fmt.Sprintf("%s is damaged, and is recovered up to entry %d: revision %d at most%s", text, d.Index, history.MaxRevision(d), MentionBackup(v))
+		return fmt.Sprintf("%s is damaged, and is recovered up to entry %d, which gives revision %d at most%s", text, d.Index, history.MaxRevision(d), MentionBackup(v))
 	case d.Revision == 0:
-		return text + " is used by a running etcd, and its revision is known when that is stopped"
+		return text + " is used by a running etcd, so the revision is unknown until that etcd is stopped"
 	case v.Request.Member == "" && len(loss.FindInStoredData(v)) == 0:
 		text += fmt.Sprintf(" is the newest that is left: revision %d", d.Revision)
 	default:
@@ -45,7 +45,7 @@ func describeSnapshot(v *restore.View) (text string) {
 	}
 	text += describeSnapshotWAL(v) + DescribeAlarms(v.ReportedData())
 	if v.Store && v.Announced > 0 {
-		text += fmt.Sprintf("; it supersedes the backup, which has revision %d", v.Announced)
+		text += fmt.Sprintf(". The restored data supersedes the backup, which has revision %d", v.Announced)
 	}
 	return text
 }
@@ -54,12 +54,12 @@ func describeSnapshot(v *restore.View) (text string) {
 func describeSnapshotWAL(v *restore.View) (text string) {
 	made := datasource.ExternalSender(v).Maker.Made
 	if made.Bare {
-		text = "; it has no checksum, so only its pages were checked, and as a copy of member/snap/db it lacks the writes that were only in the WAL"
+		text = ". The snapshot has no checksum, so only the database pages were checked. A copy of member/snap/db lacks the writes that were only in the WAL"
 	}
 	if log := datasource.WALForSnapshot(v); log != nil && made.Log != "" {
-		text += "; the WAL of " + log.Member + " " + made.Log
+		text += ". The WAL of " + log.Member + " " + made.Log
 	} else if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.Recovery != "" }) {
-		text += "; no member's WAL is applied to it"
+		text += ". No member's WAL is applied to the source"
 	}
 	return text
 }
@@ -105,9 +105,9 @@ func DescribeAlarms(made *v1alpha1.RestoreMade) string {
 	if made == nil || len(made.Alarms) == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("; it has alarm %s, so the cluster refuses writes until you run 'etcdctl alarm disarm'", strings.Join(made.Alarms, ", "))
+	text := fmt.Sprintf(". The data has alarm %s, so the cluster refuses writes until you run 'etcdctl alarm disarm'", strings.Join(made.Alarms, ", "))
 	if slices.ContainsFunc(made.Alarms, func(a string) bool { return strings.HasPrefix(a, "CORRUPT") }) {
-		text += ", and its keys may be wrong if it is from the corrupt member"
+		text += ". Keys may be wrong if the data came from the corrupt member"
 	}
 	return text
 }

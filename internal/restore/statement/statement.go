@@ -45,16 +45,20 @@ func DescribeLoss(s *v1alpha1.RestoreStatement) string {
 
 // DescribeSize says how many voters come back, and warns of what a manifest with the former number would do.
 func DescribeSize(v *restore.View, s *v1alpha1.RestoreStatement) string {
-	text := "the cluster comes back with " + plural.Of(int(s.Voters), "voter")
+	text := describeVoters(s)
 	switch {
 	case s.FormerVoters == 0 && v.DesiredReplicas() == 0:
-		return text + ", by its claims and EtcdMembers, because no data lists its voters"
+		return text + ". That number is based on the PVCs and EtcdMembers, because no data lists the voters"
 	case newcluster.IsSmaller(v, s):
-		return fmt.Sprintf("%s, and had %d: scaling it up afterwards can start a second cluster behind the same Service, so if %[2]d is its size, "+
-			"scale it to zero and restore then",
+		return fmt.Sprintf("%s, but had %d. Scaling up afterwards can start a second cluster behind the same Service. "+
+			"If the cluster should have %[2]d voters, do not confirm. Scale the cluster to zero, and then restore again",
 			text, s.FormerVoters)
 	case s.FormerVoters > 0 && s.FormerVoters < s.Voters:
-		return fmt.Sprintf("%s, and had %d: scaling it back afterwards can cost the quorum", text, s.FormerVoters)
+		return fmt.Sprintf("%s, but had %d. Scaling back down afterwards can cause a loss of quorum", text, s.FormerVoters)
 	}
 	return text
+}
+
+func describeVoters(s *v1alpha1.RestoreStatement) string {
+	return "the cluster comes back with " + plural.Of(int(s.Voters), "voter")
 }

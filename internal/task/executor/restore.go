@@ -91,12 +91,27 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 // unchanged.
 func (e *restoreEngine) withStatement(d roll.Decision) roll.Decision {
 	if s := statement.Build(&e.view); s != nil {
+		if d.Reason == v1alpha1.TaskReasonFinishNotConfirmed {
+			s.Notes = truncateNotes(statement.Notes(&e.view))
+		}
 		e.restoreStatus().Statement = s
 	}
 	if d.Reason == v1alpha1.TaskReasonFinishNotConfirmed && !e.view.Asked {
 		e.restoreStatus().AskedAt = new(metav1.NewTime(e.now()))
 	}
 	return d
+}
+
+// truncateNotes shortens a statement's notes in place to the limits of the CRD, so that the API server accepts the status.
+func truncateNotes(notes []string) []string {
+	const maxItems, maxLength = 64, 2048
+	if len(notes) > maxItems {
+		notes = append(notes[:maxItems-1], "further notes are omitted")
+	}
+	for i := range notes {
+		notes[i] = truncate(notes[i], maxLength)
+	}
+	return notes
 }
 
 // giveUp decides on the next cleanup step without querying the members.
