@@ -37,8 +37,8 @@ func renderFinding(f finding.Finding, route advice.Route) Finding {
 }
 
 // quotation matches the words before a message of another program.
-const quotation = `; (?:(?:its log|the log of container \S+|its termination message|an event) (?:says|ends with|has no error)|` +
-	`the last warning in |its last restoration )`
+const quotation = `; (?:(?:the log|the log of container \S+|the termination message|an event) (?:says|ends with|has no error)|` +
+	`the last warning in |the last restoration )`
 
 // Parts splits the message into the cause, the state and any quotations. Parts that the message lacks are omitted.
 func (f Finding) Parts() []string {

@@ -21,10 +21,11 @@ func (ck *Checker) checkOwnAlarms(m state.Member) {
 		case "CORRUPT":
 			ck.markUnhealthy(m, string(finding.DataCorrupt), "raises alarm CORRUPT")
 			ck.effects.IsCorrupt = true
-			ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "raises alarm CORRUPT: members disagree about data; the alarm may name the wrong member", advice.Do("compare the hashes of all members before you replace any: add --hash"))
+			ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "raises alarm CORRUPT: the members have different data. The alarm may name the wrong member", advice.Do("add --hash to compare the hashes of all members "+
+				"before you replace any member"))
 		case "NOSPACE":
 			if ck.hasCrashedSinceAlarm(*m.Member) {
-				ck.found.Add(finding.AlarmRaised, finding.Notice, m.Name, "had alarm NOSPACE when it last answered", advice.Do("check again when it runs"))
+				ck.found.Add(finding.AlarmRaised, finding.Notice, m.Name, "had alarm NOSPACE at the time of the last response", advice.Do("check again when the member runs"))
 				continue
 			}
 			message, next := ck.advisor.DescribeSpaceAlarm(*m.Member)
@@ -61,21 +62,24 @@ func (ck *Checker) checkAlarmList() {
 			name, is := known[a.MemberID]
 			if a.Type == "CORRUPT" && !slices.Contains(ck.alarmsOf(name), a.Type) {
 				ck.effects.IsCorrupt = true
-				who := "member " + a.MemberID + ", which is no longer in the membership"
+				who := "member " + a.MemberID + ", which is no longer in the member list"
 				switch {
 				case a.MemberID == "0" || a.MemberID == "":
-					who = "no member (etcd-io/etcd#14849)"
+					who = "an unspecified member (etcd-io/etcd#14849)"
 				case is:
 					who = name
 				}
-				ck.found.Add(finding.DataCorrupt, finding.Critical, name, fmt.Sprintf("%s reports alarm CORRUPT for %s: members disagree about data; the alarm may name the wrong member", m.Name, who), advice.Do("compare the hashes of all members before you disarm the alarm or replace a member: add --hash"))
+				ck.found.Add(finding.DataCorrupt, finding.Critical, name, fmt.Sprintf("%s reports alarm CORRUPT for %s: the members have different data. "+
+					"The alarm may name the wrong member", m.Name, who), advice.Do("add --hash to compare the hashes of all members before you disarm the alarm or replace a member"))
 				continue
 			}
 			switch {
 			case a.MemberID == "0" || a.MemberID == "":
-				ck.found.Add(finding.AlarmRaised, finding.Warning, "", "alarm "+a.Type+" is raised and names no member (etcd-io/etcd#14849)", advice.Do("compare the hashes of all members before you replace any: add --hash"))
+				ck.found.Add(finding.AlarmRaised, finding.Warning, "", "alarm "+a.Type+" is raised and names no member (etcd-io/etcd#14849)", advice.Do("add --hash to compare the hashes of all members "+
+					"before you replace any member"))
 			case !is:
-				ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", fmt.Sprintf("alarm %s is raised for member %s, which is no longer in the membership", a.Type, a.MemberID), advice.Do("if no other alarm is raised, run 'etcdctl alarm disarm': it disarms all alarms of all members"))
+				ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", fmt.Sprintf("alarm %s is raised for member %s, which is no longer in the member list", a.Type, a.MemberID), advice.Do("if no other alarm is raised, run 'etcdctl alarm "+
+					"disarm'. That command disarms all alarms of all members"))
 			case !slices.Contains(ck.alarmsOf(name), a.Type):
 				ck.found.Add(finding.AlarmRaised, finding.Warning, name, fmt.Sprintf("raises alarm %s, as %s reports", a.Type, m.Name), nil)
 			}

@@ -83,9 +83,9 @@ func (ck *Checker) checkSnapshotSchedule() {
 	if !known || ck.FreshnessUnknown {
 		return
 	}
-	last := "it has never saved one"
+	last := "the CronJob has never saved a snapshot"
 	if !s.Last.IsZero() {
-		last = "the last one was " + phrase.Age(ck.Now, s.Last) + " ago"
+		last = "the last snapshot was saved " + phrase.Age(ck.Now, s.Last) + " ago"
 	}
 	if s.Suspended {
 		ck.found.Add(finding.BackupStale, finding.Warning, "", fmt.Sprintf("CronJob %s is suspended and saves no snapshots: %s", s.CronJob, last),
@@ -95,9 +95,9 @@ func (ck *Checker) checkSnapshotSchedule() {
 	if s.Due.IsZero() || ck.Now.Sub(s.Due) <= max(backupStart, time.Duration(float64(s.Interval)*backupLate)) {
 		return
 	}
-	see := advice.Do("read the log of its pods", ck.advisor.Kubectl("logs -l", v1alpha1.LabelComponent+"="+v1alpha1.ComponentSnapshot, "--prefix"))
+	see := advice.Do("read the logs of the CronJob's pods", ck.advisor.Kubectl("logs -l", v1alpha1.LabelComponent+"="+v1alpha1.ComponentSnapshot, "--prefix"))
 	if remedy.LocateSnapshots(s) == "" {
-		see = advice.Do("find its last pod, and read its log", ck.advisor.Kubectl("get jobs,pods").Pipe(advice.Program("grep", s.CronJob)))
+		see = advice.Do("find the CronJob's last pod, and read that pod's log", ck.advisor.Kubectl("get jobs,pods").Pipe(advice.Program("grep", s.CronJob)))
 	}
 	if s.Last.IsZero() {
 		ck.found.Add(finding.BackupMissing, finding.Warning, "", fmt.Sprintf("there is no snapshot: CronJob %s has saved none in %s", s.CronJob, phrase.Age(ck.Now, s.Created)), see)

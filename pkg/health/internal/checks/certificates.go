@@ -69,13 +69,13 @@ func (ck *Checker) findOwnExpiring(m state.Member) []expiry {
 	slices.SortStableFunc(due, func(a, b model.Certificate) int { return a.NotAfter.Compare(b.NotAfter) })
 	var parts []string
 	for _, c := range due {
-		parts = append(parts, fmt.Sprintf("its %s certificate %s", c.Use, ck.describeValidity(c)))
+		parts = append(parts, fmt.Sprintf("the %s certificate %s", c.Use, ck.describeValidity(c)))
 	}
-	next := "renew it; etcd reads the new files without a restart"
+	next := "renew the certificate. etcd reads the new files without a restart"
 	if how := ck.advisor.DescribeHostRenewal(); how != "" {
-		next = "renew it: " + how
+		next = "renew the certificate: " + how
 	} else if ck.Cluster.Unmanaged == model.StaticPods || ck.Cluster.Unmanaged == model.ByEndpoints {
-		next += "; kubeadm renews with 'kubeadm certs renew all' on the member's node"
+		next += ". With kubeadm, run 'kubeadm certs renew all' on the member's node"
 	}
 	return []expiry{{finding.Finding{Severity: worst, Subject: m.Name, Message: strings.Join(parts, ", "), Steps: advice.Do(next), Brief: parts[0]}, due[0].NotAfter}}
 }
@@ -93,9 +93,9 @@ func (ck *Checker) findSharedExpiring() []expiry {
 	}
 	var found []expiry
 	if c, ok := first[model.ClientCertificate]; ok && ck.rateExpiry(c) != finding.Notice {
-		next := "renew it, or give another one by --cert and --key"
+		next := "renew the certificate, or pass another one with --cert and --key"
 		if secret := ck.Cluster.Access.ClientSecret; secret != "" {
-			next = "renew it in Secret " + secret + ", or give another one by --cert and --key"
+			next = "renew the certificate in Secret " + secret + ", or pass another one with --cert and --key"
 		}
 		found = append(found, expiry{finding.Finding{Severity: ck.rateExpiry(c), Message: "your client certificate " + ck.describeValidity(c), Steps: advice.Do(next)}, c.NotAfter})
 	}

@@ -34,7 +34,7 @@ func (ck *Checker) checkWriteLatency(m state.Member) {
 		what  string
 		took  model.Latency
 		limit time.Duration
-	}{{"fsync of its WAL", m.Live.Value.Fsync, fsyncLimit}, {"commit of its database", m.Live.Value.Commit, commitLimit}} {
+	}{{"WAL fsync", m.Live.Value.Fsync, fsyncLimit}, {"database commit", m.Live.Value.Commit, commitLimit}} {
 		if w.took.Count >= enoughWrites && w.took.P99 > w.limit {
 			parts = append(parts, fmt.Sprintf("%s %s (limit %s)", w.what, w.took.P99.Round(time.Millisecond), w.limit))
 			worst = max(worst, w.took.P99)
@@ -44,7 +44,7 @@ func (ck *Checker) checkWriteLatency(m state.Member) {
 		}
 	}
 	if len(parts) > 0 {
-		ck.found.Add(finding.WritesSlow, severity, m.Name, "writes slowly, p99 since it started: "+strings.Join(parts, ", "), ck.advisor.UseFasterDisk(*m.Member))
+		ck.found.Add(finding.WritesSlow, severity, m.Name, "writes are slow. The p99 since etcd started is: "+strings.Join(parts, ", "), ck.advisor.UseFasterDisk(*m.Member))
 		ck.found.SetBrief("writes take up to " + worst.Round(time.Millisecond).String())
 		ck.found.Last().Latency = worst
 	}
@@ -55,24 +55,24 @@ func (ck *Checker) checkDatabase(m state.Member) {
 	if c := m.DataCorrupt.Value; c.Status == "True" && c.Reason != v1alpha1.DataCorruptReasonHashesDiffer { // See checkRecordedComparisons.
 		ck.markUnhealthy(m, string(finding.DataCorrupt), cmp.Or(c.Message, "data is corrupt"))
 		ck.effects.IsCorrupt = true
-		next := advice.Do("replace its volume while the others hold quorum").That(advice.DiscardsData)
+		next := advice.Do("replace the member's volume while the other members have quorum").That(advice.DiscardsData)
 		corrupt := ck.SelectMembers(func(o model.Member) bool { return o.DataCorrupt.Value.Status == "True" })
 		switch n := ck.Cluster.Wanted.Or(0); {
 		case n == 1:
 			next = advice.Lead("no other member has the data, so ", ck.advisor.RestoreSingleMember(*m.Member, "plan restore"))
 		case n > 1 && n-len(corrupt) < model.Quorum(n) && ck.HasWorkload():
-			next = advice.Lead("too few members have sound data for a quorum, so delete nothing, and see what can be restored", ck.advisor.Restore("plan restore", ""))
+			next = advice.Lead("too few members have intact data for a quorum. Do not delete anything. See what can be restored", ck.advisor.Restore("plan restore", ""))
 		}
 		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "data is corrupt: "+cmp.Or(c.Message, "no details were published"), next)
 	}
 	size, sizeKnown := m.DBSize.Get()
 	quota, quotaKnown := m.DBSizeQuota.Get()
 	if sizeKnown && quotaKnown && quota > 0 && float64(size) >= facts.QuotaWarning*float64(quota) {
-		message := fmt.Sprintf("database fills %d%% of its quota; at 100%% etcd refuses writes", phrase.Percent(size, quota))
+		message := fmt.Sprintf("the database fills %d%% of the quota. At 100%%, etcd refuses writes", phrase.Percent(size, quota))
 		if used, ok := m.DBSizeInUse.Get(); ok {
-			message += fmt.Sprintf("; %d%% of the database is in use", phrase.Percent(used, size))
+			message += fmt.Sprintf(". Of the database, %d%% is in use", phrase.Percent(used, size))
 			if v := m.Volume.Value; v.AvailableKnown && v.Available < used {
-				message += "; the volume has too little free space to defragment"
+				message += ". The volume has too little free space to defragment"
 			}
 		}
 		ck.found.Add(finding.DatabaseNearQuota, finding.Warning, m.Name, message, advice.Lead("compact and defragment, or ", ck.advisor.ChangeTemplate(ck.advisor.RaiseQuota())).Then(ck.advisor.ShowUsage(*m.Member)))

@@ -23,7 +23,7 @@ func (ck *Checker) checkDisruptionBudgets() {
 	}
 	b, n := blocked.Budgets.Value, blocked.Node.Value
 	message := "no pod can be evicted: PodDisruptionBudget " + b[0].Name + " allows no disruption even while all members are ready"
-	next := advice.Do("let it allow one", ck.advisor.Kubectl("patch pdb", b[0].Name).With("--type=merge -p", `{"spec":{"minAvailable":null,"maxUnavailable":1}}`))
+	next := advice.Do("change the PDB to allow one disruption", ck.advisor.Kubectl("patch pdb", b[0].Name).With("--type=merge -p", `{"spec":{"minAvailable":null,"maxUnavailable":1}}`))
 	switch {
 	case len(b) > 1:
 		var all []string
@@ -33,17 +33,18 @@ func (ck *Checker) checkDisruptionBudgets() {
 				extra = budget.Name
 			}
 		}
-		message = "no pod can be evicted: PodDisruptionBudgets " + strings.Join(all, " and ") + " select the same pods, and Kubernetes refuses that whatever they allow"
-		next = advice.Do("keep one budget; exclude these pods from the selector of the other, or delete it", ck.advisor.Kubectl("delete pdb", extra))
+		message = "no pod can be evicted: PodDisruptionBudgets " + strings.Join(all, " and ") + " select the same pods, and Kubernetes never evicts a pod " +
+			"that has more than one PDB"
+		next = advice.Do("keep one PDB. Exclude these pods from the selector of the other PDB, or delete the other PDB", ck.advisor.Kubectl("delete pdb", extra))
 	case ck.HasEphemeralData():
-		next = advice.Do("keep the budget, which protects the data, until that is on a claim, and save a snapshot", ck.advisor.SaveAnySnapshot())
+		next = advice.Do("the PDB protects the data, so keep the PDB until the data is on a PVC. Save a snapshot", ck.advisor.SaveAnySnapshot())
 	case ck.Size() < 3:
-		next = advice.Do("the cluster has no member to spare: when it may be down, delete the pod on the cordoned node by hand; or add members")
+		next = advice.Do("the cluster has no member to spare. Add members, or delete the pod on the cordoned node manually when downtime is acceptable")
 	case ck.Cluster.Key.Kind == model.KindEtcd || ck.Cluster.Set.Value.Owner != "":
-		next = advice.Do("let it allow one, in the settings of the operator that manages it")
+		next = advice.Do("allow one disruption in the settings of the operator that manages the PDB")
 	}
 	if n.Leaving {
-		ck.found.Add(finding.EvictionBlocked, finding.Warning, "", message+"; the drain of node "+n.Name+", cordoned"+ck.DescribeDuration(n.LeavingSince)+", can't finish", next)
+		ck.found.Add(finding.EvictionBlocked, finding.Warning, "", message+". The drain of node "+n.Name+", cordoned"+ck.DescribeDuration(n.LeavingSince)+", cannot finish", next)
 	} else {
 		ck.found.Add(finding.EvictionBlocked, finding.Notice, "", message, next)
 	}

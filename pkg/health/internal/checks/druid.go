@@ -24,16 +24,16 @@ func (ck *Checker) checkDruid() {
 		return
 	}
 	if !e.Deleting.IsZero() {
-		ck.found.Add(finding.OperationInProgress, finding.Notice, "", "the Etcd is being deleted", nil)
+		ck.found.Add(finding.OperationInProgress, finding.Notice, "", "the Etcd resource is being deleted", nil)
 	}
 	ck.reportScaling(e)
 	silent := ck.isDruidSilent(e)
 	if silent {
-		message := "druid has not updated the status of the Etcd" + ck.DescribeDuration(e.StatusUpdated) + ": it does nothing that is requested, and repairs no member"
+		message := "druid has not updated the status of the Etcd resource" + ck.DescribeDuration(e.StatusUpdated) + ": druid is not applying changes or repairing members"
 		if e.Generation > e.ObservedGeneration {
-			message += fmt.Sprintf("; generation %d of the Etcd waits for it", e.Generation)
+			message += fmt.Sprintf(". Generation %d of the Etcd resource is pending", e.Generation)
 		}
-		ck.found.Add(finding.DruidSilent, finding.Warning, "", message, advice.Do("check whether etcd-druid runs, and read its log", advice.Kubectl("get pods -A").Pipe(advice.Program("grep", "etcd-druid"))))
+		ck.found.Add(finding.DruidSilent, finding.Warning, "", message, advice.Do("check whether etcd-druid runs, and read druid's log", advice.Kubectl("get pods -A").Pipe(advice.Program("grep", "etcd-druid"))))
 		ck.found.SetBrief("druid has been silent" + ck.DescribeDuration(e.StatusUpdated))
 	} else {
 		ck.checkReconciliation(e)
@@ -57,7 +57,7 @@ func (ck *Checker) checkDruid() {
 func (ck *Checker) adviseOnTaskAnnotation(e model.Etcd) string {
 	for _, t := range ck.Cluster.MemberTasks {
 		if e.SuspendedBy == t.UID {
-			return "change nothing: EtcdMemberTask " + t.Name + " has set the annotation, and removes it at its end"
+			return "do not change anything. EtcdMemberTask " + t.Name + " has set the annotation, and removes it when the task ends"
 		}
 	}
 	return ""
@@ -74,12 +74,12 @@ func (ck *Checker) isDruidSilent(e model.Etcd) bool {
 // checkReconciliation reports changes of the Etcd that druid has not applied.
 func (ck *Checker) checkReconciliation(e model.Etcd) {
 	behind := e.Generation > e.ObservedGeneration
-	reconcile := advice.Do("reconcile when all members are healthy, since it may restart members")
+	reconcile := advice.Do("reconcile when all members are healthy, because druid may restart members")
 	if !ck.IsAnyEtcdUnready() && !ck.Cluster.NoSet {
-		reconcile = advice.Do("reconcile, one change at a time, since it may restart members", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
+		reconcile = advice.Do("reconcile one change at a time, because druid may restart members", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
 	}
 	if e.SkipsSnapshot {
-		reconcile = advice.Lead("take a full snapshot first, since druid takes none (annotation druid.gardener.cloud/skip-spec-update-snapshot); then ", reconcile)
+		reconcile = advice.Lead("take a full snapshot first, because druid does not take one (annotation druid.gardener.cloud/skip-spec-update-snapshot). Then ", reconcile)
 	}
 	switch {
 	case e.LastOperation.State == "Error":
@@ -94,10 +94,10 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 			}
 			switch wanted, has := phrase.Quantity(e.StorageCapacity), phrase.Quantity(ck.Cluster.Set.Value.ClaimSize); {
 			case ck.IsSizeRefused():
-				said = "the Etcd has storageCapacity " + wanted + ", and the claim template of its StatefulSet, which can't be changed, has " + has
+				said = "the Etcd resource has storageCapacity " + wanted + ", but the StatefulSet's volumeClaimTemplate, which cannot be changed, has " + has
 				next = ck.advisor.AlignSizes(e)
 			case last.ClaimTemplatesRefused():
-				next = advice.Do("the claim template of a StatefulSet can't be changed: undo that change of the Etcd, or roll the volumes")
+				next = advice.Do("the volumeClaimTemplate of a StatefulSet cannot be changed. Undo that change in the Etcd resource, or roll the volumes")
 			}
 			message += fmt.Sprintf(": %s: %s", last.Code, phrase.OneLine(said))
 		}
@@ -110,13 +110,13 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 		}
 		ck.found.Add(finding.ReconcileSuspended, finding.Notice, "", message, advice.Do(ck.adviseOnTaskAnnotation(e)))
 	case behind && e.ObservedGeneration == 0 && e.LastOperation.State == "":
-		ck.found.Add(finding.SpecNotReconciled, finding.Warning, "", "druid has not reconciled the Etcd yet: it has no status", advice.Lead("check that etcd-druid runs, then ", reconcile))
+		ck.found.Add(finding.SpecNotReconciled, finding.Warning, "", "druid has not reconciled the Etcd resource yet: the resource has no status", advice.Lead("check that etcd-druid runs, then ", reconcile))
 	case behind:
 		// The Etcd does not say when its spec was changed. If druid reconciles only on request, waiting for days can
 		// be intended.
-		message := fmt.Sprintf("druid has not reconciled generation %d of the Etcd: it is at %d", e.Generation, e.ObservedGeneration)
+		message := fmt.Sprintf("druid has not reconciled generation %d of the Etcd resource: generation %d is applied", e.Generation, e.ObservedGeneration)
 		if !e.LastOperation.Time.IsZero() {
-			message += fmt.Sprintf(", and its last operation was %s ago", phrase.Age(ck.Now, e.LastOperation.Time))
+			message += fmt.Sprintf(", and druid's last operation was %s ago", phrase.Age(ck.Now, e.LastOperation.Time))
 		}
 		ck.found.Add(finding.SpecNotReconciled, finding.Notice, "", message, reconcile)
 	}
@@ -206,7 +206,7 @@ func (ck *Checker) reportScaling(e model.Etcd) {
 	if !c.Since.IsZero() && !ck.FreshnessUnknown {
 		message += " (for " + phrase.Age(ck.Now, c.Since) + ")"
 	}
-	ck.found.Add(finding.OperationInProgress, finding.Notice, "", message, advice.Do("restart no member until druid has finished"))
+	ck.found.Add(finding.OperationInProgress, finding.Notice, "", message, advice.Do("do not restart any member until druid has finished"))
 }
 
 // checkLeases reports members that respond, but that etcd-druid counts as lost because of their Leases.
@@ -219,13 +219,13 @@ func (ck *Checker) checkLeases() {
 		logs := ck.advisor.CheckSidecar(*m.Member)
 		switch {
 		case m.NoLease:
-			next := advice.Do("druid recreates it when it reconciles")
+			next := advice.Do("druid recreates the Lease at the next reconciliation")
 			if ck.Cluster.NoSet {
-				next = advice.Lead("it must exist before druid recreates the StatefulSet: ", logs)
+				next = advice.Lead("the Lease must exist before druid recreates the StatefulSet, so ", logs)
 			}
 			ck.found.Add(finding.LeaseMissing, finding.Notice, m.Name, "there is no Lease "+m.Name+", so druid does not count this member", next)
 		case known && (lease.IsZero() || ck.Now.Sub(lease) > facts.LeaseStaleAfter):
-			ck.found.Add(finding.LeaseExpired, finding.Notice, m.Name, "its Lease is not renewed: druid counts the member as lost, and backups may have stopped", logs)
+			ck.found.Add(finding.LeaseExpired, finding.Notice, m.Name, "the Lease is not renewed: druid counts the member as lost, and backups may have stopped", logs)
 		}
 	}
 }

@@ -18,36 +18,37 @@ import (
 func (ck *Checker) reportUnclaimedData(members []string) {
 	list := strings.Join(members, ", ")
 	if !ck.HasEphemeralData() {
-		ck.found.Add(finding.DataWithoutClaim, finding.Notice, "", "no claim holds the data of "+list+": unless it is on the node's own disk, it is lost with the pod",
-			advice.Do("keep each pod on its node, and save snapshots until the data is on a claim", ck.advisor.SaveAnySnapshot()))
+		ck.found.Add(finding.DataWithoutClaim, finding.Notice, "", "no PVC holds the data of "+list+". The data is lost with the pod, unless it is on the node's own disk",
+			advice.Do("keep each pod on its node, and save snapshots until the data is on a PVC", ck.advisor.SaveAnySnapshot()))
 		return
 	}
-	const keep = "delete and restart no pod, and drain no node"
+	const keep = "do not delete or restart any pod or drain any node"
 	if lost, how := ck.findTotalLoss(); !lost.IsZero() {
-		ck.found.Add(finding.DataWithoutClaim, finding.Critical, "", "the data of "+list+" was on an emptyDir, and was lost when "+how+ck.DescribeAgo(lost), advice.Do("stop what writes to the cluster, and restore a backup; then move the data to a claim"))
-		ck.found.SetBrief("lost its data" + ck.DescribeAgo(lost) + " (it was on an emptyDir)")
+		ck.found.Add(finding.DataWithoutClaim, finding.Critical, "", "the data of "+list+" was on an emptyDir, and was lost when "+how+ck.DescribeAgo(lost), advice.Do("stop the clients that write to the cluster, and "+
+			"restore a backup. Then move the data to a PVC"))
+		ck.found.SetBrief("the data was lost" + ck.DescribeAgo(lost) + " (stored on an emptyDir)")
 		return
 	}
-	message := "the data of " + list + " is on an emptyDir: it is lost with the pod"
+	message := "the data of " + list + " is on an emptyDir, and will be lost if the pod is deleted"
 	if ck.HasDataOnNoVolume() {
-		message = "the data of " + list + " is on no volume, but in the container's own file system: any restart of the container loses it"
+		message = "the data of " + list + " is on no volume, but in the container's own file system. Any restart of the container loses the data"
 	}
 	if ck.State.Len() > 1 {
-		message += ", and the member then can't rejoin by itself"
+		message += ". The member then cannot rejoin automatically"
 	}
 	if ck.Cluster.Unmanaged != "" && !ck.State.HasMember(func(m state.Member) bool { return m.IsReady() || !facts.WasNeverReady(m.PodState.Value) }) {
-		ck.found.Add(finding.DataWithoutClaim, finding.Notice, "", message+"; it has never been ready, so it has nothing to lose yet", advice.Do("give it a claim before clients use it"))
+		ck.found.Add(finding.DataWithoutClaim, finding.Notice, "", message+". No member has ever been ready, so there is nothing to lose yet", advice.Do("put the data on a PVC before clients use the cluster"))
 		return
 	}
 	if !ck.State.HasMember(func(m state.Member) bool { return !m.IsReady() }) {
-		save := advice.Do("first save a snapshot, and "+keep+" until the data is on a claim", ck.advisor.SaveAnySnapshot())
+		save := advice.Do(keep+" until the data is on a PVC. First save a snapshot", ck.advisor.SaveAnySnapshot())
 		switch threat := ck.describeEvictionThreat(); {
 		case threat != "":
 			ck.found.Add(finding.DataWithoutClaim, finding.Critical, "", threat+": "+message, save)
 			ck.found.SetBrief(threat + ": the data is on an emptyDir")
 		case ck.HasDataOnNoVolume():
 			ck.found.Add(finding.DataWithoutClaim, finding.Warning, "", message, save)
-			ck.found.SetBrief("the data is on no volume: any restart loses it")
+			ck.found.SetBrief("the data is on no volume: any restart loses the data")
 		default:
 			ck.found.Add(finding.DataWithoutClaim, finding.Notice, "", message, save)
 		}
@@ -58,10 +59,10 @@ func (ck *Checker) reportUnclaimedData(members []string) {
 	case 0:
 		message = "the data of " + list + " was on an emptyDir, and is lost"
 	case 1:
-		message = "only " + phrase.JoinNames(left) + " still has the data, on an emptyDir: it is lost with the pod"
+		message = "only " + phrase.JoinNames(left) + " still has the data, on an emptyDir. The data will be lost if the pod is deleted"
 	case ck.State.Len():
 	default:
-		message = "only " + phrase.JoinNames(left) + " still have the data, on an emptyDir: it is lost with the pod"
+		message = "only " + phrase.JoinNames(left) + " still have the data, on an emptyDir. Each copy will be lost if its pod is deleted"
 	}
 	next := ck.advisor.RebuildCluster()
 	if save := ck.advisor.SaveAnySnapshot(); next == nil {
@@ -70,7 +71,7 @@ func (ck *Checker) reportUnclaimedData(members []string) {
 		}
 	}
 	ck.found.Add(finding.DataWithoutClaim, finding.Critical, "", message, next)
-	ck.found.SetBrief("data is on an emptyDir, and lost with the pod")
+	ck.found.SetBrief("data is on an emptyDir, and would be lost with the pod")
 }
 
 // describeEvictionThreat says what is about to delete a pod. It returns an empty string if no threat is known.
@@ -93,7 +94,7 @@ func (ck *Checker) findTotalLoss() (when time.Time, how string) {
 	p := ck.State.At(0).PodState.Value
 	restartedLately := p.Etcd.Last.Time.Sub(p.Created) > facts.SettlingTime && ck.Now.Sub(p.Etcd.Last.Time) < facts.NewClaimReportedFor
 	if ck.State.Len() == 1 && p.NoVolume && facts.HasBeenReady(p) && restartedLately {
-		return p.Etcd.Last.Time, "its container restarted"
+		return p.Etcd.Last.Time, "the container restarted"
 	}
 	var first, last time.Time
 	for _, m := range ck.State.Members() {

@@ -42,7 +42,7 @@ func (ck *Checker) checkHashes() {
 		if len(compactions) > 1 {
 			severity = finding.Warning // A member with other data may reject a compaction.
 		}
-		ck.found.Add(finding.HashesNotCompared, severity, "", "hashes can't be compared: members were hashed at different revisions, or compacted at different ones", advice.Do("run it again in a minute"))
+		ck.found.Add(finding.HashesNotCompared, severity, "", "hashes cannot be compared: the members were hashed or compacted at different revisions", advice.Do("run the command again in a minute"))
 	}
 	points := slices.SortedFunc(maps.Keys(groups), func(a, b hashPoint) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.compacted, b.compacted))
@@ -61,7 +61,8 @@ func (ck *Checker) reportMissingHash(m model.Member) {
 	case l.HashErr == "":
 	case l.Damaged:
 		ck.effects.IsCorrupt = true
-		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, l.HashErr, ck.advisor.ReplaceDiffering("save a snapshot of each other member, and then replace this member while the others hold quorum", m))
+		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, l.HashErr, ck.advisor.ReplaceDiffering("save a snapshot of every other member. "+
+			"Then replace this member while the other members have quorum", m))
 	case l.Serves, l.Denied:
 		ck.found.Add(finding.HashesNotCompared, finding.Warning, m.Name, "the keys were not compared: "+l.HashErr, nil)
 	default:
@@ -84,8 +85,8 @@ func (ck *Checker) reportDifference(p hashPoint, by map[uint32][]string) {
 	if p.compacted > 0 {
 		compacted = fmt.Sprint("compacted at ", p.compacted)
 	}
-	const keep = "copy the data of every member, and replace none until you know which data is right"
-	subject, next := "members hold different data", advice.Do(keep+"; no majority agrees")
+	const keep = "copy the data of every member. Do not replace any member until you know which data is right"
+	subject, next := "the members have different data", advice.Do(keep+". No majority has the same data")
 	if 2*len(majority) > len(all) {
 		differing := ck.SelectMembers(func(m model.Member) bool { return slices.Contains(all, m.Name) && !slices.Contains(majority, m.Name) })
 		var names []string
@@ -93,11 +94,12 @@ func (ck *Checker) reportDifference(p hashPoint, by map[uint32][]string) {
 			names = append(names, m.Name)
 		}
 		subject = "the data of " + plural.Enumerate(names) + " differs from the majority's"
-		next = ck.advisor.ReplaceDiffering(keep+"; most likely it is the majority's. Then replace the members that differ, one at a time, while the others hold quorum", differing[0])
+		next = ck.advisor.ReplaceDiffering(keep+". The majority's data is most likely right. Then replace the members that differ, one at a time, while the "+
+			"other members have quorum", differing[0])
 		// A difference proves that the empty members did not get the older data, however long ago they started.
 		empty := ck.Cluster.EmptyMajority()
 		if i := slices.IndexFunc(differing, func(m model.Member) bool { return slices.Contains(empty.Older, m.Name) }); i >= 0 {
-			subject = "the data of " + plural.Enumerate(names) + " differs from that of a majority that started empty"
+			subject = "the data of " + plural.Enumerate(names) + " differs from the data of a majority that started empty"
 			next = ck.advisor.KeepDataOf(differing[i], empty.Empty)
 		} else {
 			for _, name := range names {
@@ -137,8 +139,8 @@ func (ck *Checker) checkRecordedComparisons() {
 func (ck *Checker) reportDifferingMember(m model.Member, c *model.Comparison) {
 	ck.effects.IsCorrupt = true
 	ck.markDiffering(m.Name)
-	const keep = "copy the data of every member; most likely the majority's data is right. Then replace this member while the others hold quorum"
-	ck.found.Add(finding.HashesDiffer, finding.Critical, m.Name, "has other data than the majority: "+ck.describeComparison(c), ck.advisor.ReplaceDiffering(keep, m))
+	const keep = "copy the data of every member. The majority's data is most likely right. Then replace this member while the other members have quorum"
+	ck.found.Add(finding.HashesDiffer, finding.Critical, m.Name, "has different data than the majority: "+ck.describeComparison(c), ck.advisor.ReplaceDiffering(keep, m))
 }
 
 // reportDispute reports members that have different data, where no majority shows which data is right.
@@ -147,7 +149,7 @@ func (ck *Checker) reportDispute(names []string, c *model.Comparison) {
 	next := advice.Do("copy the data of every member, and do not replace any member until you know which data is right").Then(ck.advisor.CompareMembers())
 	empty := ck.Cluster.EmptyMajority()
 	if i := slices.IndexFunc(names, func(name string) bool { return slices.Contains(empty.Older, name) }); i >= 0 {
-		subject = "the data of " + names[i] + " differs from that of a majority that started empty"
+		subject = "the data of " + names[i] + " differs from the data of a majority that started empty"
 		next = ck.advisor.KeepDataOf(*ck.Cluster.Member(names[i]), empty.Empty)
 	}
 	ck.effects.IsCorrupt = true
@@ -162,7 +164,7 @@ func (ck *Checker) describeComparison(c *model.Comparison) string {
 func (ck *Checker) markDiffering(name string) {
 	for _, m := range ck.State.Members() {
 		if m.Name == name && m.Health == state.Healthy {
-			ck.markUnhealthy(m, string(finding.HashesDiffer), "has other data than the majority")
+			ck.markUnhealthy(m, string(finding.HashesDiffer), "has different data than the majority")
 		}
 	}
 }

@@ -36,7 +36,7 @@ func (ck *Checker) checkEtcdFiles() {
 	if !strings.Contains(next, "etcdctl") {
 		next = strings.Replace(next, "'", "'etcdctl ", 1)
 	}
-	ck.found.Add(finding.NotProven, finding.Notice, "", "the files can't tell "+strings.Join(unknown, ", "), advice.Do(advice.Prefixed("add these, each with -f: ", next)))
+	ck.found.Add(finding.NotProven, finding.Notice, "", "the files do not show "+strings.Join(unknown, ", "), advice.Do(advice.Prefixed("add these, each with -f: ", next)))
 }
 
 func hasFailedQuery(m model.Member) bool {

@@ -46,7 +46,8 @@ func (ck *Checker) checkNewClaims() {
 		old, oldServes = append(old, m.Name), oldServes || m.IsReady()
 	}
 	for _, task := range phrase.SortedKeys(restored) {
-		ck.found.Add(finding.ClaimYoung, finding.Notice, "", "EtcdMemberTask "+task+" has restored the data of "+strings.Join(restored[task], ", "), advice.Do("compare it with what clients expect; the volumes from before are kept", ck.advisor.Plugin("archive list", ck.Cluster.Key.Argument())))
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", "EtcdMemberTask "+task+" has restored the data of "+strings.Join(restored[task], ", "), advice.Do("compare the data with what clients expect. "+
+			"The previous volumes are kept as archives", ck.advisor.Plugin("archive list", ck.Cluster.Key.Argument())))
 	}
 	if ck.Size() > 1 && ck.diagnoser.AreAllVolumesNew() && ck.diagnoser.IsQuorumDataLost() {
 		return // No member has started, and QuorumLost reports the lost volumes.
@@ -59,41 +60,45 @@ func (ck *Checker) checkNewClaims() {
 		return
 	}
 	last := slices.MaxFunc(created, time.Time.Compare)
-	message := fmt.Sprintf("the claim of %s was created %s ago, and the cluster %s ago", strings.Join(young, ", "), phrase.Age(ck.Now, last), phrase.Age(ck.Now, began))
+	message := fmt.Sprintf("the PVC of %s was created %s ago, but the cluster was created %s ago", strings.Join(young, ", "), phrase.Age(ck.Now, last), phrase.Age(ck.Now, began))
 	b, backups := ck.Cluster.Backups.Get()
 	wanted := ck.Cluster.Wanted.Or(0)
 	switch copied := ck.WereReplacedOneByOne(created); {
 	case !copied && len(old) > 0 && !oldServes && len(young) >= model.Quorum(wanted):
 		// Members that start together without data can form a new cluster.
 		kept := strings.Join(old, ", ")
-		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+": it started without data, and "+kept+", which has older data, does not serve", advice.Do("keep claim and volume of "+kept+": they may hold the only copy. Compare the data that is served with what clients expect"))
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". The new volumes started without data, and "+kept+", which has older data, does not serve", advice.Do("keep the PVC and the volume of "+kept+", which may hold the only copy. "+
+			"Compare the data that is served with what clients expect"))
 		ck.found.SetBrief("only " + kept + " has data from before " + phrase.Age(ck.Now, last) + " ago")
 		ck.found.Last().Rank = finding.RankUnexplained
 	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted):
 		kept := strings.Join(old, ", ")
-		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+": a quorum started without data at the same time, and only "+kept+" can have kept it", advice.Do("compare the data with what clients expect: writes that "+kept+" had not received are lost"))
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". A quorum started without data at the same time, and only "+kept+" can have kept the data", advice.Do("compare the data with what clients expect. Writes that "+kept+" had not received are lost"))
 		ck.found.SetBrief("a quorum started without data " + phrase.Age(ck.Now, last) + " ago")
 	case copied || len(old) > 0 || len(young) < wanted:
 		ck.reportCopiedData(young, message)
 	case backups && !b.Full.Time.IsZero():
-		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+": it started without data. If it has restored the last backup, later writes are lost", advice.Do("compare its data with what clients expect, and look for the old volume", remedy.ListReleasedVolumes()))
-		ck.found.SetBrief("started without its data " + phrase.Age(ck.Now, last) + " ago")
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". etcd started without data. If the last backup was restored, later writes are lost", advice.Do("compare the data with what clients expect, and "+
+			"look for the old volume", remedy.ListReleasedVolumes()))
+		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago")
 	case !ck.Cluster.Schedule.Value.Last.IsZero() && remedy.LocateSnapshots(ck.Cluster.Schedule.Value) == "":
-		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+": it started without data. CronJob "+ck.Cluster.Schedule.Value.CronJob+" may have an older snapshot",
-			advice.Do("stop what writes to it, suspend that CronJob so that its snapshots stay, and look for the old volume", remedy.ListReleasedVolumes()))
-		ck.found.SetBrief("started without its data " + phrase.Age(ck.Now, last) + " ago")
+		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+". etcd started without data. CronJob "+ck.Cluster.Schedule.Value.CronJob+" may have an older snapshot",
+			advice.Do("stop the clients that write to the cluster. Suspend that CronJob so that the older snapshots are kept. Look for the old volume", remedy.ListReleasedVolumes()))
+		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago")
 	case !ck.Cluster.Schedule.Value.Last.IsZero():
 		s := ck.Cluster.Schedule.Value
-		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+": it started without data. The last snapshot is "+phrase.Age(ck.Now, s.Last)+" old",
-			advice.Lead("stop what writes to it, and delete nothing. If its old volume is not among the Released ones, restore the snapshot", ck.advisor.Restore("plan restore", "--from "+remedy.LocateSnapshots(s))))
-		ck.found.SetBrief("started without its data " + phrase.Age(ck.Now, last) + " ago")
+		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+". etcd started without data. The last snapshot is "+phrase.Age(ck.Now, s.Last)+" old",
+			advice.Lead("stop the clients that write to the cluster. Do not delete anything. If the old volume is not among the Released PersistentVolumes, "+
+				"restore the snapshot", ck.advisor.Restore("plan restore", "--from "+remedy.LocateSnapshots(s))))
+		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago")
 	default:
 		backup := "there is no backup"
 		if ck.Cluster.Key.Kind != model.KindEtcd {
 			backup = "no backup is known"
 		}
-		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+": it started without data, and "+backup+": what it held before is gone", advice.Do("stop what writes to it, delete nothing, and look for the old volume", remedy.ListReleasedVolumes()))
-		ck.found.SetBrief("started without its data " + phrase.Age(ck.Now, last) + " ago (" + backup + ")")
+		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+". etcd started without data, and "+backup+". The cluster no longer has the earlier data", advice.Do("stop the clients that write to the cluster. "+
+			"Do not delete anything. Look for the old volume", remedy.ListReleasedVolumes()))
+		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago (" + backup + ")")
 	}
 }
 
@@ -138,7 +143,7 @@ func (ck *Checker) reportLostVolumes() {
 		}
 	}
 	if len(lost) > 0 && len(lost) < ck.Size() && len(ck.Cluster.MemberTasks) == 0 {
-		ck.reportCopiedData(lost, "the claim of "+strings.Join(lost, ", ")+" has replaced the one that it first served from")
+		ck.reportCopiedData(lost, "the PVC of "+strings.Join(lost, ", ")+" has replaced an earlier PVC")
 	}
 }
 
@@ -151,11 +156,11 @@ func (ck *Checker) reportCopiedData(young []string, message string) {
 		read := m.Basis == model.SourceLive || publishedOnClaim
 		return slices.Contains(young, m.Name) && (!read || m.Health != state.Healthy)
 	})
-	switch message += ": it started without data"; {
+	switch message += ". On the new PVC, etcd started without data"; {
 	case ck.State.IsCorrupt(), ck.earlier.HasFinding(func(f finding.Finding) bool { return f.Code == finding.ClusterSplit }): // The member may serve other data.
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message, nil)
 	case unverified:
-		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+", and whether it has caught up with the others is not verified", remedy.AskLive("check with --live that it has caught up"))
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+". Whether etcd has caught up with the other members is not verified", remedy.AskLive("check with --live that the member has caught up"))
 	default:
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+", and has caught up with the others", nil)
 	}

@@ -18,7 +18,7 @@ func (ck *Checker) checkProbes() {
 	}
 	change := ck.advisor.ChangeTemplate(remedy.AlarmProofProbe)
 	if d := ck.Distribution(); d != nil && d != distribution.Kubeadm {
-		change = advice.Do("keep the database well below its quota: " + d.Name + " generates this probe, and undoes an edit")
+		change = advice.Do("keep the database well below the quota. " + d.Name + " generates this probe, and reverts any edit")
 	}
 	first := ck.advisor.SuspendProbes()
 	later := func() advice.Steps {
@@ -26,9 +26,9 @@ func (ck *Checker) checkProbes() {
 			return first
 		}
 		if ck.HasEphemeralData() {
-			return advice.Lead("end the alarm", ck.advisor.Defragment("--compact --disarm", change))
+			return advice.Lead("clear the alarm", ck.advisor.Defragment("--compact --disarm", change))
 		}
-		return advice.Lead("first end the alarm", ck.advisor.Defragment("--compact --disarm", advice.Lead("after that, ", change)))
+		return advice.Lead("first clear the alarm", ck.advisor.Defragment("--compact --disarm", advice.Lead("after that, ", change)))
 	}
 	switch full := ck.HasNoSpaceAlarm(); {
 	case liveness != "" && full:
@@ -42,10 +42,12 @@ func (ck *Checker) checkProbes() {
 		if ck.earlier.HasFinding(func(f finding.Finding) bool { return f.Code == finding.DatabaseNearQuota }) {
 			severity = finding.Warning
 		}
-		ck.found.Add(finding.ProbeFailsOnAlarm, severity, "", "the liveness probe requests /health, which fails on every member while an alarm is raised: one full database puts all members in a restart loop", change)
-		ck.found.SetBrief("one full database would have all members restarted")
+		ck.found.Add(finding.ProbeFailsOnAlarm, severity, "", "the liveness probe requests /health, which fails on every member while an alarm is raised. "+
+			"One full database would put all members in a restart loop", change)
+		ck.found.SetBrief("one full database would restart all members")
 	case liveness == model.MayFailOnAlarm && !ck.IsAnyMemberDown() && !ck.State.IsSplit(): // The notice would distract from an outage.
-		ck.found.Add(finding.ProbeFailsOnAlarm, finding.Notice, "", "the liveness probe runs 'etcdctl endpoint health', which fails on every member while an alarm is raised or quorum is lost: all members are then restarted again and again", change)
+		ck.found.Add(finding.ProbeFailsOnAlarm, finding.Notice, "", "the liveness probe runs 'etcdctl endpoint health', which fails on every member while "+
+			"an alarm is raised or quorum is lost. All members would then be in a restart loop", change)
 	}
 }
 

@@ -23,7 +23,7 @@ func (ck *Checker) checkQuorumRisks() {
 	ck.checkPlacement()
 	ck.checkUnsafeVersion()
 	if n := ck.Cluster.Wanted.Or(0); n == 2 && ck.State.Len() == 2 && ck.CountSourceMembers() == 0 {
-		ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", "two members have none to spare: the cluster stops when either one does", advice.Do("add a third member, and restart neither until then"))
+		ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", "a cluster of two members cannot tolerate a failure: quorum is lost when either member stops", advice.Do("add a third member. Do not restart either member until then"))
 	}
 	ready := ck.State.CountReady()
 	for _, m := range ck.State.Members() {
@@ -32,8 +32,8 @@ func (ck *Checker) checkQuorumRisks() {
 			continue
 		}
 		if state, next := ck.advisor.ExplainNodeTrouble(n); state != "" {
-			ck.found.Add(finding.QuorumAtRisk, finding.Warning, m.Name, "its "+state+": the member can be stopped at any moment", next)
-			ck.found.SetBrief("its " + state)
+			ck.found.Add(finding.QuorumAtRisk, finding.Warning, m.Name, state+": the member may be stopped at any moment", next)
+			ck.found.SetBrief(state)
 		}
 		if n.ClockAhead != 0 && !ck.earlier.HasFinding(func(f finding.Finding) bool {
 			return f.Subject == m.Name && (f.IsAboutClock || f.Code == finding.HeartbeatInFuture)
@@ -42,11 +42,12 @@ func (ck *Checker) checkQuorumRisks() {
 		}
 		evictable := ck.Cluster.Unmanaged != model.StaticPods && ck.Cluster.Unmanaged != model.NotInPods
 		if n.Leaving && evictable && ready <= ck.State.Quorum().Needed && !ck.HasEphemeralData() {
-			message := "its node " + n.Name + " has been cordoned" + ck.DescribeDuration(n.LeavingSince) + ": a drain stops the cluster, which has no member to spare"
+			message := "node " + n.Name + " has been cordoned" + ck.DescribeDuration(n.LeavingSince) + ": a drain would stop the cluster, which has no member to spare"
 			if ck.State.Quorum().Voters > 1 {
-				ck.found.Add(finding.QuorumAtRisk, finding.Warning, m.Name, message, advice.Do("stop the drain until all members serve, and force no eviction", advice.Kubectl("uncordon", n.Name)))
+				ck.found.Add(finding.QuorumAtRisk, finding.Warning, m.Name, message, advice.Do("do not force any eviction. Stop the drain until all members serve", advice.Kubectl("uncordon", n.Name)))
 			} else {
-				ck.found.Add(finding.QuorumAtRisk, finding.Notice, m.Name, message, advice.Do("drain the node when the cluster may be down; this says what else that depends on", advice.Plugin("doctor --drain", n.Name)))
+				ck.found.Add(finding.QuorumAtRisk, finding.Notice, m.Name, message, advice.Do("drain the node only when downtime is acceptable. "+
+					"Check what else the drain requires", advice.Plugin("doctor --drain", n.Name)))
 			}
 		}
 	}
@@ -87,19 +88,20 @@ func (ck *Checker) checkPlacement() {
 	fatal := func(members []string) bool { return voters > 2 && voters-len(members) < model.Quorum(voters) }
 	spread := func(over string) advice.Steps {
 		if ck.Cluster.Key.Kind == model.KindEtcd {
-			return ck.advisor.ChangeTemplate("spread the members over " + over + " by spec.schedulingConstraints of the Etcd")
+			return ck.advisor.ChangeTemplate("spread the members over " + over + " with spec.schedulingConstraints of the Etcd resource")
 		}
-		return ck.advisor.ChangeTemplate("spread the members over " + over + " by a podAntiAffinity, and move one at a time; a volume that can't move needs 'replace'")
+		return ck.advisor.ChangeTemplate("spread the members over " + over + " with a podAntiAffinity, and move one member at a time (use 'replace' if a " +
+			"volume cannot move)")
 	}
 	for _, node := range phrase.SortedKeys(nodes) {
 		if fatal(nodes[node]) {
-			ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", fmt.Sprintf("%d of %d members run on node %s, so the loss of that one node loses the quorum: %s", len(nodes[node]), voters, node, strings.Join(nodes[node], ", ")), spread("nodes"))
+			ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", fmt.Sprintf("%d of %d members run on node %s, so a failure of that one node would break quorum: %s", len(nodes[node]), voters, node, strings.Join(nodes[node], ", ")), spread("nodes"))
 			return
 		}
 	}
 	for _, zone := range phrase.SortedKeys(zones) {
 		if zone != "" && ck.Cluster.Zones > 2 && fatal(zones[zone]) {
-			ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", fmt.Sprintf("%d of %d members run in zone %s, so the loss of that one zone loses the quorum: %s", len(zones[zone]), voters, zone, strings.Join(zones[zone], ", ")), spread("zones"))
+			ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", fmt.Sprintf("%d of %d members run in zone %s, so a failure of that one zone would break quorum: %s", len(zones[zone]), voters, zone, strings.Join(zones[zone], ", ")), spread("zones"))
 		}
 	}
 }

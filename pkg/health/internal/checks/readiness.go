@@ -30,23 +30,23 @@ func (ck *Checker) checkPodReadiness() {
 	}
 	for _, m := range ck.State.Members() {
 		if p := m.PodState.Value; p.Gate != "" && p.Ready == "False" && p.ContainersReady == "True" && ck.Now.Sub(p.Etcd.Since) > facts.StartGrace {
-			ck.found.Add(finding.ContainerNotReady, finding.Warning, m.Name, "readiness gate "+p.Gate+" has kept its pod unready"+ck.DescribeDuration(p.ReadySince)+", so it gets no clients although etcd is ready",
-				advice.Do("do not restart etcd; find out why the controller of that gate does not set its condition"))
+			ck.found.Add(finding.ContainerNotReady, finding.Warning, m.Name, "readiness gate "+p.Gate+" has kept the pod unready"+ck.DescribeDuration(p.ReadySince)+", so the pod gets no client traffic although etcd is ready",
+				advice.Do("do not restart etcd. Find out why the gate's controller does not set the gate's condition"))
 		}
 	}
 	for _, name := range phrase.SortedKeys(names) {
 		m := example[name]
-		works, state, option := "is ready", "it "+ck.DescribeContainer(m.PodState.Value.Other), "-p"
+		works, state, option := "is ready", "the container "+ck.DescribeContainer(m.PodState.Value.Other), "-p"
 		if name != m.PodState.Value.Etcd.Name {
 			state += ck.diagnoser.DiagnoseContainer(*m.Member, m.PodState.Value.Other).DescribeEvidence(name + state)
 		} else {
-			works, state, option = "serves", "its readiness probe fails", ""
+			works, state, option = "serves", "the readiness probe fails", ""
 			if t := m.PodState.Value.Trouble; t.Reason == "Unhealthy" {
 				state += " (" + phrase.OneLine(t.Message) + ")"
 			}
 		}
 		message := fmt.Sprintf("container %s has not been ready%s in %s: %s", name, ck.DescribeDuration(m.PodState.Value.ReadySince), strings.Join(names[name], ", "), state)
-		next := advice.Do("do not restart etcd, and read that container's log", ck.advisor.ReadLogs(m.Pod, name, option))
+		next := advice.Do("do not restart etcd. Read that container's log", ck.advisor.ReadLogs(m.Pod, name, option))
 		if ready == 0 {
 			ck.found.Add(finding.ContainerNotReady, finding.Critical, "", "clients are cut off although etcd "+works+", since no pod is ready"+unless+": "+message, next)
 		} else {

@@ -27,7 +27,7 @@ func (ck *Checker) checkRestarts() {
 			if c.Last.Time.IsZero() {
 				message = "container " + c.Name + " runs now, but has restarted " + plural.Of(c.Restarts, "time")
 			}
-			brief, next := "container "+c.Name+" keeps restarting", advice.Do("read its last log", ck.advisor.ReadLogs(m.Pod, c.Name, "-p"))
+			brief, next := "container "+c.Name+" keeps restarting", advice.Do("read the log of the container's last run", ck.advisor.ReadLogs(m.Pod, c.Name, "-p"))
 			// The diagnosis reads the last run only if that run has just ended, so diagnose as of that time.
 			then := *ck.Facts
 			then.Now = cmp.Or(c.Last.Time, ck.Now)
@@ -39,9 +39,9 @@ func (ck *Checker) checkRestarts() {
 			goesOn := frequent && c.Last.Time.Sub(pod.Created) > facts.SettlingTime && since < min(max(time.Hour, 2*usual), facts.RestartReportedFor)
 			switch {
 			case memory:
-				brief, next = "container "+c.Name+" is killed for memory (OOMKilled)", ck.advisor.RaiseMemoryOfAll(*m.Member, c)
+				brief, next = "container "+c.Name+" ran out of memory (OOMKilled)", ck.advisor.RaiseMemoryOfAll(*m.Member, c)
 			case d.Name != "" && goesOn:
-				message, brief = d.DescribeCause()+": "+message, d.DescribeCause()+" (it keeps restarting)"
+				message, brief = d.DescribeCause()+": "+message, d.DescribeCause()+" (the container keeps restarting)"
 				if d.Has(diagnosis.Survivable) || d.Name == diagnosis.ProbeKills || d.Name == diagnosis.StoppedFromOutside { // The member has recovered from any other cause.
 					next = ck.advisor.Fix(d)
 				}

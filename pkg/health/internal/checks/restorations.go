@@ -37,13 +37,14 @@ func (ck *Checker) checkRestorations() {
 		switch when := phrase.Age(ck.Now, r.Start) + " ago"; {
 		case m.Claim.Value.RestoredBy != "" && m.Claim.Value.Created.After(r.Start): // A task has replaced that data since.
 		case r.WritesMayBeLost && r.Reason != v1alpha1.ReasonRestoredByTask:
-			ck.reportLostWrites(*m.Member, ck.Now.Sub(r.Start) < lossWarned, "its data was replaced "+when+": "+cmp.Or(r.Message, "writes may be lost"), when)
+			ck.reportLostWrites(*m.Member, ck.Now.Sub(r.Start) < lossWarned, "the member's data was replaced "+when+": "+cmp.Or(r.Message, "writes may be lost"), when)
 			if f := ck.found.Last(); f.Severity == finding.Warning && r.Type == "" && advice.WritesLost(r) {
-				f.Severity, f.Brief = finding.Critical, "has lost data: it was replaced "+when
+				f.Severity, f.Brief = finding.Critical, "has lost data: the data was replaced "+when
 			}
 		case r.Reason == v1alpha1.RestorationReasonDataCorrupt:
-			ck.found.Add(finding.DataRestored, finding.Notice, m.Name, "its data was corrupt "+when+", and it has copied the leader's since: no write is lost",
-				advice.Do("check its volume and its node, if that happens again; what was found", ck.advisor.Plugin("timeline", m.Name)))
+			ck.found.Add(finding.DataRestored, finding.Notice, m.Name, "the member's data was corrupt "+when+". The member has since copied the leader's data, "+
+				"so no write is lost",
+				advice.Do("if that happens again, check the member's volume and node. See what was found", ck.advisor.Plugin("timeline", m.Name)))
 		}
 	}
 }
@@ -63,7 +64,7 @@ func (ck *Checker) checkSidecarRestoration(m model.Member) {
 	if began.IsZero() || started.IsZero() || ck.Now.Sub(started) > restorationNoticed {
 		return
 	}
-	const restored, lost = "was restored from its backup by the sidecar, as its ID shows, ", ": writes after the last snapshot may be lost"
+	const restored, lost = "was restored from a backup by the sidecar, as the member ID shows, ", ". Writes after the last snapshot may be lost"
 	when := "between " + phrase.Age(ck.Now, earliest) + " ago and etcd's last start " + phrase.Age(ck.Now, started) + " ago"
 	if started.Sub(earliest) < time.Minute {
 		when = phrase.Age(ck.Now, started) + " ago"
@@ -74,14 +75,14 @@ func (ck *Checker) checkSidecarRestoration(m model.Member) {
 }
 
 func (ck *Checker) reportLostWrites(m model.Member, recent bool, message, when string) {
-	next := advice.Do("restart its clients, which may cache what is lost and miss changes, and compare the data with what they expect")
+	next := advice.Do("restart etcd's clients, which may have cached lost data and may miss changes. Compare the data with what the clients expect")
 	if ck.Cluster.Key.Kind == model.KindEtcd {
-		next = next.Do("why it happened", ck.advisor.ReadLogs(m.Pod, "backup-restore"))
+		next = next.Do("Find out why the data was replaced", ck.advisor.ReadLogs(m.Pod, "backup-restore"))
 	} else {
-		next = next.Then(advice.Lead("if a snapshot has more, restore that", ck.advisor.Restore("plan restore", "--from "+cmp.Or(remedy.LocateSnapshots(ck.Cluster.Schedule.Value), "file="+ck.Cluster.Key.Name+".db"))))
+		next = next.Then(advice.Lead("If a snapshot has more data, restore that snapshot", ck.advisor.Restore("plan restore", "--from "+cmp.Or(remedy.LocateSnapshots(ck.Cluster.Schedule.Value), "file="+ck.Cluster.Key.Name+".db"))))
 	}
 	if !recent {
-		ck.found.Add(finding.DataRestored, finding.Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless that was done"))
+		ck.found.Add(finding.DataRestored, finding.Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless you have already done so"))
 		return
 	}
 	for _, other := range ck.State.Members() {
@@ -90,5 +91,5 @@ func (ck *Checker) reportLostWrites(m model.Member, recent bool, message, when s
 		}
 	}
 	ck.found.Add(finding.DataRestored, finding.Warning, m.Name, message, next)
-	ck.found.SetBrief("may have lost writes: its data was replaced " + when)
+	ck.found.SetBrief("may have lost writes: the data was replaced " + when)
 }

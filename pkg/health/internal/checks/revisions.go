@@ -22,9 +22,9 @@ func (ck *Checker) checkRevisions() {
 		ahead, behind = ck.findPublishedDivergence()
 	}
 	if ahead != nil {
-		message := fmt.Sprintf("%s has revision %d, and %s only %d, which no lag explains: they serve different data", ahead.Name, ahead.Revision.Value, behind.Name, behind.Revision.Value)
+		message := fmt.Sprintf("%s has revision %d, but %s has only %d: the members serve different data, because lag cannot explain the difference", ahead.Name, ahead.Revision.Value, behind.Name, behind.Revision.Value)
 		ck.effects.IsCorrupt = true
-		ck.found.Add(finding.RevisionsDiffer, finding.Critical, "", message, advice.Do("replace no member, since the majority may be wrong; save the data of "+ahead.Name+" first",
+		ck.found.Add(finding.RevisionsDiffer, finding.Critical, "", message, advice.Do("do not replace any member, because the majority may be wrong. Save the data of "+ahead.Name+" first",
 			ck.advisor.SaveSnapshot(*ahead)).Do("then see", advice.Plugin("explain RevisionsDiffer")))
 		return
 	}
@@ -54,9 +54,9 @@ func (ck *Checker) checkRevisions() {
 				parts = append(parts, fmt.Sprintf("%s: %d", strings.Join(names, ", "), revision))
 			}
 			slices.Sort(parts)
-			severity, next := finding.Notice, "compare their data: add --hash"
+			severity, next := finding.Notice, "add --hash to compare the members' data"
 			if !busy[p] {
-				severity, next = finding.Warning, "their data differs, so save a snapshot of each member, and replace none until you know which data is right"
+				severity, next = finding.Warning, "the members have different data. Save a snapshot of each member. Do not replace any member until you know which data is right"
 			}
 			ck.found.Add(finding.RevisionsDiffer, severity, "", fmt.Sprintf("members have different revisions at raft index %d: %s", p.applied, strings.Join(parts, "; ")), advice.Do(next))
 		}

@@ -30,19 +30,19 @@ func (ck *Checker) checkRollout(s model.StatefulSet) {
 	case hangs != "" && (s.PodManagement == "OrderedReady" || s.UpdateStrategy == "OnDelete"):
 		// See processReplica in pkg/controller/statefulset/stateful_set_control.go of Kubernetes, and "forced
 		// rollback" in its documentation.
-		ck.found.Add(finding.RolloutPending, finding.Warning, "", "pods of an older template: "+strings.Join(old, ", ")+"; etcd is not running in "+hangs+", and Kubernetes does not replace such a pod by itself",
-			ck.advisor.GuardRestart(advice.Do("if the template is correct now, delete that pod, which runs no etcd", ck.advisor.ChangePod("delete pod", hangs))))
+		ck.found.Add(finding.RolloutPending, finding.Warning, "", "pods of an older template: "+strings.Join(old, ", ")+". etcd is not running in "+hangs+", and Kubernetes does not replace such a pod automatically",
+			ck.advisor.GuardRestart(advice.Do("if the template is correct now, delete the pod in which etcd is not running", ck.advisor.ChangePod("delete pod", hangs))))
 	case len(old) > 0 && failing >= 0:
 		bad := ck.State.At(failing)
-		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; the new template fails in "+bad.Name+describeImage(bad.PodState.Value.Etcd), advice.Do("replace no other pod").Then(ck.undoRollout(s, *bad.Member)))
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+". The new template fails in "+bad.Name+describeImage(bad.PodState.Value.Etcd), advice.Do("do not replace any other pod").Then(ck.undoRollout(s, *bad.Member)))
 	case len(old) > 0 && atPartition && len(ck.Cluster.MemberTasks) == 0:
 		ck.reportPartition(s, old)
 	case len(old) > 0 && s.UpdateStrategy == "OnDelete" && ck.Cluster.Key.Kind == model.KindStatefulSet && len(ck.Cluster.MemberTasks) == 0:
-		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+"; update strategy OnDelete does not replace them"+ck.describeMixedImages(), ck.advisor.GuardRestart(advice.Lead("replace them one at a time", ck.advisor.Roll("roll-pods", ""))))
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+". Update strategy OnDelete does not replace these pods"+ck.describeMixedImages(), ck.advisor.GuardRestart(advice.Lead("replace the pods one at a time", ck.advisor.Roll("roll-pods", ""))))
 	case len(old) > 0:
-		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", "), advice.Do("restart nothing else until all have revision "+s.UpdateRevision))
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", "), advice.Do("do not restart anything else until all pods have revision "+s.UpdateRevision))
 	case s.Generation > s.ObservedGeneration && s.ObservedGeneration > 0:
-		ck.found.Add(finding.RolloutPending, finding.Notice, "", "the StatefulSet was changed, and its controller has not processed that yet", nil)
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "the StatefulSet was changed, and the StatefulSet controller has not processed the change yet", nil)
 	}
 }
 
@@ -50,9 +50,9 @@ func (ck *Checker) checkRollout(s model.StatefulSet) {
 func (ck *Checker) reportPartition(s model.StatefulSet, old []string) {
 	mixed := ck.describeMixedImages()
 	message := fmt.Sprintf("the rollout has stopped at partition %d, and Kubernetes never updates %s%s", s.Partition, strings.Join(old, ", "), mixed)
-	cure := ck.advisor.ChangeTemplate("lower the partition by one, each time when all members are healthy", ck.advisor.SetPartition(min(s.Partition, s.Replicas)-1))
+	cure := ck.advisor.ChangeTemplate("lower the partition by one at a time, and only while all members are healthy", ck.advisor.SetPartition(min(s.Partition, s.Replicas)-1))
 	if s.Owner != "" {
-		cure = advice.Do("find out why " + s.Owner + ", which manages the StatefulSet, does not go on")
+		cure = advice.Do("find out why " + s.Owner + ", which manages the StatefulSet, does not continue the rollout")
 	}
 	if mixed == "" || ck.Now.Sub(ck.updatedSince()) < 24*time.Hour {
 		ck.found.Add(finding.RolloutPending, finding.Notice, "", message, cure)
@@ -75,7 +75,7 @@ func (ck *Checker) describeMixedImages() string {
 	if len(minors) < 2 {
 		return ""
 	}
-	return "; two minor versions of etcd, " + strings.Join(phrase.SortedKeys(minors), " and ") + ", have run together" + ck.DescribeDuration(ck.updatedSince())
+	return ". Two minor versions of etcd, " + strings.Join(phrase.SortedKeys(minors), " and ") + ", have run together" + ck.DescribeDuration(ck.updatedSince())
 }
 
 // updatedSince returns when the first pod got the current template. It returns zero if no pod has that template.
@@ -114,7 +114,7 @@ func (ck *Checker) locateRollout(s model.StatefulSet) (next, failing int) {
 // reportFailingRollout reports an update whose new pods fail while others still have to be replaced. The StatefulSet controller replaces the pod
 // with the highest ordinal first, and waits until it is ready. Without a readiness probe a container counts as ready whenever it runs.
 func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Member) {
-	message := fmt.Sprintf("the new template fails in %s%s: it %s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeContainer(bad.PodState.Value.Etcd))
+	message := fmt.Sprintf("the new template fails in %s%s: the container %s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeContainer(bad.PodState.Value.Etcd))
 	if bad.PodState.Value.Etcd.State == "Running" {
 		message = fmt.Sprintf("the new template fails in %s%s, which has not been ready%s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeDuration(bad.PodState.Value.ReadySince))
 	}
@@ -127,11 +127,12 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Me
 	}
 	switch needed := model.Quorum(ck.Cluster.Wanted.Or(0)); {
 	case bad.PodState.Value.Etcd.Probed, !facts.HasRun(bad.PodState.Value.Etcd):
-		ck.found.Add(finding.RolloutFails, finding.Warning, "", message+fmt.Sprintf("; the rollout waits until it is ready, then replaces %s", after.Name), cure)
+		ck.found.Add(finding.RolloutFails, finding.Warning, "", message+fmt.Sprintf(". The rollout waits until that pod is ready, and then replaces %s", after.Name), cure)
 	case left >= needed:
-		ck.found.Add(finding.RolloutFails, finding.Warning, "", message+fmt.Sprintf("; the rollout goes on to %s, since the container has no readiness probe", after.Name), cure)
+		ck.found.Add(finding.RolloutFails, finding.Warning, "", message+fmt.Sprintf(". The rollout continues with %s, because the container has no readiness probe", after.Name), cure)
 	default:
-		ck.found.Add(finding.RolloutFails, finding.Critical, "", fmt.Sprintf("the rollout is about to replace %s, and quorum is then lost: %s; without a readiness probe the rollout does not wait for it", after.Name, message), cure)
+		ck.found.Add(finding.RolloutFails, finding.Critical, "", fmt.Sprintf("the rollout is about to replace %s, which will break quorum: %s. "+
+			"Without a readiness probe, the rollout does not wait for the failing pod", after.Name, message), cure)
 	}
 	ck.found.SetBrief("the rollout fails in " + bad.Name + ", and " + after.Name + " is next")
 }
@@ -158,13 +159,13 @@ func describeImage(c model.Container) string {
 func (ck *Checker) stopRollout(s model.StatefulSet, next string, bad model.Member) advice.Steps {
 	undo, failing := ck.undoRollout(s, bad), bad.Pod
 	if ck.Cluster.Key.Kind == model.KindEtcd || s.Owner != "" {
-		return undo.Do(", and restart no other member")
+		return undo.Do("Do not restart any other member")
 	}
 	ordinal, _ := model.Ordinal(ck.Cluster.Key.Name, next)
 	if ck.HasOldTemplateSameImage(bad) {
-		return advice.Do("do not delete any other pod. Stop the rollout by a partition, and lower it later", ck.advisor.SetPartition(ordinal+1)).Then(undo)
+		return advice.Do("do not delete any other pod. Stop the rollout with a partition, and lower the partition later", ck.advisor.SetPartition(ordinal+1)).Then(undo)
 	}
-	return advice.Do("delete no other pod. Stop the rollout by a partition (lower it later), undo it, and recreate pod "+failing,
+	return advice.Do("do not delete any other pod. Stop the rollout with a partition (lower the partition later), undo the rollout, and recreate pod "+failing,
 		slices.Insert(ck.listUndoCommands(failing), 0, ck.advisor.SetPartition(ordinal+1))...)
 }
 
@@ -174,11 +175,11 @@ func (ck *Checker) undoRollout(s model.StatefulSet, bad model.Member) advice.Ste
 	case ck.HasOldTemplateSameImage(bad):
 		return advice.Do("make the image available, because the previous template has the same image")
 	case ck.Cluster.Key.Kind == model.KindEtcd:
-		return advice.Do("undo the change in the Etcd")
+		return advice.Do("undo the change in the Etcd resource")
 	case s.Owner != "":
 		return advice.Do(fmt.Sprintf("undo the change in %s, which manages the StatefulSet", s.Owner))
 	}
-	return advice.Do("undo it", ck.listUndoCommands(bad.Pod)...)
+	return advice.Do("undo the rollout", ck.listUndoCommands(bad.Pod)...)
 }
 
 // listUndoCommands returns the commands that go back to the previous template. They also delete the failing pod, which Kubernetes does not

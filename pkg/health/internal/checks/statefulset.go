@@ -19,12 +19,12 @@ import (
 func (ck *Checker) checkStatefulSet() {
 	n, wantedKnown := ck.Cluster.Wanted.Get()
 	if ck.Cluster.NoSet && wantedKnown && n > 0 && len(ck.Cluster.Members) > 0 {
-		next := advice.Do("find out who deleted it, and restart no pod")
+		next := advice.Do("do not restart any pod. Find out who deleted the StatefulSet")
 		if e, druid := ck.Cluster.Etcd.Get(); druid && e.StatusMembers < n {
 			// etcd-druid would create the StatefulSet with too few replicas, and the StatefulSet controller would delete the other pods.
 			next = next.Do("suspend druid until status.members is complete", ck.advisor.AnnotateEtcd(remedy.SuspendAnnotation))
 		} else if druid {
-			next = next.Do("druid recreates it when it reconciles", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
+			next = next.Do("druid recreates the StatefulSet at the next reconciliation", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
 		}
 		ck.found.Add(finding.StatefulSetMissing, finding.Warning, "", "there is no StatefulSet "+ck.Cluster.Key.Name+": a pod that ends is not recreated", next)
 	}
@@ -37,18 +37,18 @@ func (ck *Checker) checkStatefulSet() {
 		if s.Replicas < n {
 			severity = finding.Warning // The pods with the highest ordinals are being removed.
 		}
-		next := advice.Do("wait for druid to reconcile; if it does not, check its last operation", ck.advisor.Kubectl("get etcd", ck.Cluster.Key.Name, "-o", "yaml"))
+		next := advice.Do("wait for druid to reconcile. If nothing happens, check druid's last operation", ck.advisor.Kubectl("get etcd", ck.Cluster.Key.Name, "-o", "yaml"))
 		if e := ck.Cluster.Etcd.Value; e.Suspended {
-			next = advice.Do("druid changes nothing while it is suspended")
+			next = advice.Do("druid does not change anything while reconciliation is suspended")
 			if i := slices.IndexFunc(ck.Cluster.MemberTasks, func(t model.MemberTask) bool { return t.UID == e.SuspendedBy }); i >= 0 {
-				next = advice.Do("task/" + ck.Cluster.MemberTasks[i].Name + " has suspended druid: let it end, or abort it")
+				next = advice.Do("task/" + ck.Cluster.MemberTasks[i].Name + " has suspended druid. Let the task finish, or abort the task")
 			}
 		}
 		ck.found.Add(finding.ReplicasDiffer, severity, "", fmt.Sprintf("the StatefulSet has %s, and the Etcd specifies %d", plural.Of(s.Replicas, "replica"), n), next)
 	}
 	if !s.Deleting.IsZero() && ck.Now.Sub(s.Deleting) > facts.TerminationOverdue {
 		ck.found.Add(finding.StatefulSetMissing, finding.Warning, "", "StatefulSet "+ck.Cluster.Key.Name+" has been Terminating"+ck.DescribeDuration(s.Deleting)+": a pod that ends is not recreated",
-			advice.Do("restart no pod, and find out who deleted it and which finalizer keeps it", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name, "-o", "yaml")))
+			advice.Do("do not restart any pod. Find out who deleted the StatefulSet, and which finalizer blocks the deletion", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name, "-o", "yaml")))
 	}
 	ck.checkRollout(s)
 	ck.checkOrderedCreation(s)
@@ -107,15 +107,16 @@ func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
 	if !waitsForProbe || !quorumLacksPods {
 		return
 	}
-	cure := advice.Do("let it create all pods at once; pods and claims stay", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name).With("-o yaml").
+	cure := advice.Do("let the StatefulSet create all pods at once. The existing pods and PVCs are kept", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name).With("-o yaml").
 		Pipe(advice.Program("sed", "s/: OrderedReady/: Parallel/")).Pipe(advice.Kubectl("replace --force --cascade=orphan -f -")))
 	if s.Owner != "" {
-		cure = advice.Do(s.Owner + " manages the StatefulSet, and must not change this back").Then(cure)
+		cure = advice.Do(s.Owner + " manages the StatefulSet, and must not revert the following change").Then(cure)
 	}
 	if ck.diagnoser.IsQuorumDataLost() {
 		cure = advice.Lead("do not create the missing pods, because they have no data and can form an empty cluster. Restore the cluster instead", ck.advisor.Restore("plan restore", ""))
 	}
-	ck.found.Add(finding.StatefulSetWaits, finding.Critical, "", fmt.Sprintf("the StatefulSet waits until %s is ready before it creates %s (podManagementPolicy OrderedReady), and %s needs them for a quorum: this does not end by itself",
+	ck.found.Add(finding.StatefulSetWaits, finding.Critical, "", fmt.Sprintf("the StatefulSet waits until %s is ready before it creates %s "+
+		"(podManagementPolicy OrderedReady), but %s needs the missing pods for a quorum. This deadlock does not resolve automatically",
 		waitsFor, strings.Join(missing, " and "), waitsFor), ck.advisor.PreferRebuild(cure))
 	ck.found.SetBrief("the StatefulSet waits for " + waitsFor + " (before it creates " + strings.Join(missing, " and ") + ")")
 }

@@ -21,38 +21,40 @@ func (ck *Checker) checkTasks() {
 		}
 		rollout := func(verb string) advice.Command { return ck.advisor.Plugin("rollout "+verb, "task/"+t.Name) }
 		t.Message, t.Stalled = ck.Route.Message(t.Message), ck.Route.Message(t.Stalled)
-		left := "check that " + ck.ControllerName() + " runs, and read its log: it then continues the task; restart no member until then"
+		left := "check that " + ck.ControllerName() + " runs, and read the controller's log. The task continues once the controller runs. " +
+			"Do not restart any member until then"
 		switch {
 		case ck.IsControllerDown(t):
-			severity, brief := finding.Warning, ck.ControllerDown+", so task/"+t.Name+" can't go on"
+			severity, brief := finding.Warning, ck.ControllerDown+", so task/"+t.Name+" cannot continue"
 			if !facts.HasBegun(t) {
 				severity = finding.Notice
 			}
-			ck.found.Add(finding.TaskNotPickedUp, severity, "", brief+": it is "+cmp.Or(t.Phase, "new")+describeTaskProgress(t), advice.Do(ck.Route.Message(ck.ControllerCure)))
+			ck.found.Add(finding.TaskNotPickedUp, severity, "", brief+". The task is "+cmp.Or(t.Phase, "new")+describeTaskProgress(t), advice.Do(ck.Route.Message(ck.ControllerCure)))
 			ck.found.SetBrief(brief)
 		case ck.IsTaskUnwatched(t):
-			ck.found.Add(finding.TaskNotPickedUp, finding.Warning, "", fmt.Sprintf("no controller has updated %s for %s: it is %s%s", name, phrase.Age(ck.Now, t.Watched), t.Phase, describeTaskProgress(t)), advice.Do(left))
+			ck.found.Add(finding.TaskNotPickedUp, finding.Warning, "", fmt.Sprintf("no controller has updated %s for %s. The task is %s%s", name, phrase.Age(ck.Now, t.Watched), t.Phase, describeTaskProgress(t)), advice.Do(left))
 			ck.found.SetBrief(fmt.Sprintf("no controller has updated EtcdMemberTask %s for %s", t.Name, phrase.Age(ck.Now, t.Watched)))
 		case t.Phase != "" && !t.Unseen.IsZero() && !ck.FreshnessUnknown && ck.Now.Sub(t.Unseen) > facts.PickedUpWithin:
 			severity := finding.Warning
 			if t.Watched.IsZero() {
 				severity = finding.Notice // There is no sign that the task has begun.
 			}
-			ck.found.Add(finding.TaskNotPickedUp, severity, "", fmt.Sprintf("no controller has acted on the last change of %s for %s: it is %s%s", name, phrase.Age(ck.Now, t.Unseen), t.Phase, describeTaskProgress(t)), advice.Do(left))
+			ck.found.Add(finding.TaskNotPickedUp, severity, "", fmt.Sprintf("no controller has acted on the last change of %s for %s. The task is %s%s", name, phrase.Age(ck.Now, t.Unseen), t.Phase, describeTaskProgress(t)), advice.Do(left))
 			ck.found.SetBrief(fmt.Sprintf("no controller has acted on the last change of EtcdMemberTask %s for %s", t.Name, phrase.Age(ck.Now, t.Unseen)))
 		case t.Stalled != "":
-			ck.found.Add(finding.TaskStalled, finding.Warning, "", name+" is stalled: "+t.Stalled, advice.Do("resolve what it waits for, and it continues; or end it", rollout("abort")))
+			ck.found.Add(finding.TaskStalled, finding.Warning, "", name+" is stalled: "+t.Stalled, advice.Do("fix what the task is waiting for, and the task "+
+				"continues. To abort the task instead", rollout("abort")))
 			ck.found.SetBrief("EtcdMemberTask " + t.Name + " is stalled")
 		case t.Phase == "" && !ck.FreshnessUnknown && ck.Now.Sub(t.Created) > facts.PickedUpWithin:
-			ck.found.Add(finding.TaskNotPickedUp, finding.Notice, "", fmt.Sprintf("no controller has picked up %s for %s", name, phrase.Age(ck.Now, t.Created)), advice.Do("check that "+ck.ControllerName()+" runs; without it, delete the task", ck.advisor.Kubectl("delete etcdmembertasks.druid.gardener.cloud", t.Name)))
+			ck.found.Add(finding.TaskNotPickedUp, finding.Notice, "", fmt.Sprintf("no controller has picked up %s for %s", name, phrase.Age(ck.Now, t.Created)), advice.Do("check that "+ck.ControllerName()+" runs. If there is no controller, delete the task", ck.advisor.Kubectl("delete etcdmembertasks.druid.gardener.cloud", t.Name)))
 		default:
-			next := advice.Do("follow it; 'rollout pause' and 'rollout abort' stop it", rollout("status"))
+			next := advice.Do("you can stop the task with 'rollout pause' or 'rollout abort'. To follow the task", rollout("status"))
 			switch v1alpha1.TaskDesired(t.Desired) {
 			case v1alpha1.DesiredRun:
 			case v1alpha1.DesiredPaused:
-				next = advice.Do("end it with 'rollout abort', or let it go on", rollout("resume"))
+				next = advice.Do("end the task with 'rollout abort', or resume the task", rollout("resume"))
 			case v1alpha1.DesiredAborted:
-				next = advice.Do("show it", rollout("status"))
+				next = advice.Do("show the task's status", rollout("status"))
 			}
 			ck.found.Add(finding.TaskInProgress, finding.Notice, "", name+" is "+cmp.Or(t.Phase, "new")+describeTaskProgress(t), next)
 		}

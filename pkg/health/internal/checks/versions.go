@@ -33,12 +33,13 @@ func (ck *Checker) checkMixedSettings() {
 		}
 		next := "finish the upgrade, or go back to the old version while one member still runs it"
 		if ck.Cluster.Key.Kind == model.KindEtcd {
-			next = "wait some minutes: a newer druid upgrades etcd by itself, one member at a time"
+			next = "wait a few minutes. A newer druid upgrades etcd automatically, one member at a time"
 		}
 		ck.found.Add(finding.VersionsMixed, finding.Notice, "", "members run different versions of etcd: "+strings.Join(parts, "; "), advice.Do(next))
 	}
 	if len(tls) > 1 {
-		ck.found.Add(finding.PeerTLSMixed, finding.Warning, "", fmt.Sprintf("peer TLS is on for %s and off for %s", strings.Join(tls[true], ", "), strings.Join(tls[false], ", ")), ck.advisor.GuardRestart(advice.Do("wait while druid reconciles or pods are replaced; if it persists, restart the members with the wrong setting, one at a time, while the others hold quorum and none is a learner")))
+		ck.found.Add(finding.PeerTLSMixed, finding.Warning, "", fmt.Sprintf("peer TLS is on for %s and off for %s", strings.Join(tls[true], ", "), strings.Join(tls[false], ", ")), ck.advisor.GuardRestart(advice.Do("wait while druid reconciles or pods are replaced. "+
+			"If the difference persists, restart the members with the wrong setting, one at a time, while the other members have quorum and none is a learner")))
 	}
 }
 
@@ -51,18 +52,20 @@ func (ck *Checker) checkPeerTLS() {
 		// If etcd runs as specified, the Lease that shows the configuration is merely outdated.
 		asSpecified := wantedKnown && wanted == runs
 		if configured, ok := m.PeerTLSConfigured.Get(); ok && known && configured != runs && !asSpecified {
-			next := "druid assumes that the configuration is in effect: restart etcd to apply it"
+			next := "druid assumes that the configuration is in effect. Restart etcd to apply the configuration"
 			if ck.isChangeInProgress() {
 				next = "wait: druid is reconciling"
 			}
-			ck.found.Add(finding.PeerTLSNotAsConfigured, finding.Notice, m.Name, fmt.Sprintf("peer TLS is %s in its configuration, but the running etcd advertises it %s", word[configured], word[runs]), advice.Do(next))
+			ck.found.Add(finding.PeerTLSNotAsConfigured, finding.Notice, m.Name, fmt.Sprintf("peer TLS is %s in the member's configuration, but %s in the URLs "+
+				"that etcd advertises", word[configured], word[runs]), advice.Do(next))
 		}
 		if wantedKnown && known && wanted != runs {
-			severity, next := finding.Warning, ck.advisor.GuardRestart(advice.Do("restart it while the others hold quorum and none is a learner: etcd advertises a new setting only after a second restart"))
+			severity, next := finding.Warning, ck.advisor.GuardRestart(advice.Do("restart the member while the other members have quorum and none is a "+
+				"learner. etcd advertises a new setting only after a second restart"))
 			if ck.isChangeInProgress() {
 				severity, next = finding.Notice, advice.Do("wait: druid is reconciling")
 			}
-			ck.found.Add(finding.PeerTLSNotAsWanted, severity, m.Name, fmt.Sprintf("peer TLS should be %s, but the running etcd advertises it %s", word[wanted], word[runs]), next)
+			ck.found.Add(finding.PeerTLSNotAsWanted, severity, m.Name, fmt.Sprintf("peer TLS should be %s, but is %s in the URLs that etcd advertises", word[wanted], word[runs]), next)
 		}
 	}
 }
@@ -81,12 +84,12 @@ func (ck *Checker) checkOwnVersions() {
 			controller = true
 		}
 	}
-	older := fmt.Sprintf("is of a release before schema version %d", v1alpha1.SchemaVersion)
+	older := fmt.Sprintf("is from a release before schema version %d", v1alpha1.SchemaVersion)
 	if len(agents) > 0 {
 		ck.found.Add(finding.AgentOutdated, finding.Notice, "", "the agent of "+strings.Join(agents, ", ")+" "+older,
 			advice.Lead("set the new image of the agent in the pod template, under updateStrategy OnDelete, and replace the pods", ck.advisor.Roll("roll-pods", "")))
 	}
 	if controller {
-		ck.found.Add(finding.ControllerOutdated, finding.Notice, "", ck.ControllerName()+" "+older+": it lacks newer tasks and safety checks", ck.advisor.UpgradeController())
+		ck.found.Add(finding.ControllerOutdated, finding.Notice, "", ck.ControllerName()+" "+older+", and lacks newer tasks and safety checks", ck.advisor.UpgradeController())
 	}
 }

@@ -41,11 +41,11 @@ func (ck *Checker) checkClaimSpecs() {
 		// The template of a StatefulSet cannot be changed, so PVCs that were expanded are normally larger.
 		hasOtherSize := c.Requested < size || (isDruid && c.Requested > size)
 		if size > 0 && c.Requested > 0 && hasOtherSize {
-			what := fmt.Sprintf("claims request %s, and %s %s", phrase.Quantity(c.Requested), source, phrase.Quantity(size))
+			what := fmt.Sprintf("PVCs request %s, but %s %s", phrase.Quantity(c.Requested), source, phrase.Quantity(size))
 			differ[what], sizeDiffers = append(differ[what], m.Name), true
 		}
 		if class != "" && c.StorageClass != "" && c.StorageClass != class {
-			what := fmt.Sprintf("claims have storage class %s, and %s %s", c.StorageClass, source, class)
+			what := fmt.Sprintf("PVCs have storage class %s, but %s %s", c.StorageClass, source, class)
 			differ[what], classDiffers = append(differ[what], m.Name), true
 		}
 	}
@@ -99,7 +99,7 @@ func (ck *Checker) checkQuotaFits() {
 	}
 	const gibi = 1 << 30
 	enough := (3*largestQuota + gibi - 1) / gibi * gibi // Three times the quota leaves space for the WAL and for a defragmentation.
-	message := fmt.Sprintf("a volume of %s is full before the database reaches its quota of %s, and has no space for a defragmentation: %s",
+	message := fmt.Sprintf("a volume of %s would fill up before the database reaches the quota of %s, leaving no space for a defragmentation: %s",
 		phrase.Quantity(smallest), phrase.Quantity(largestQuota), strings.Join(members, ", "))
 	ck.found.Add(finding.VolumeNotAsWanted, finding.Notice, "", message, ck.rollVolumes("lower the quota, or grow the volumes", "--size "+phrase.Quantity(enough)))
 }
@@ -115,8 +115,8 @@ func (ck *Checker) checkUnusedClaims() {
 		}
 	}
 	if len(scaledAway) > 0 && !ck.IsScaling(model.ScalingIn) { // etcd-druid deletes these PVCs at the end.
-		ck.found.Add(finding.ClaimWithoutMember, finding.Notice, "", "claims that no member uses: "+strings.Join(scaledAway, ", "),
-			advice.Do("a new member with that ordinal would start on old data; delete a claim once its data is no longer needed"))
+		ck.found.Add(finding.ClaimWithoutMember, finding.Notice, "", "PVCs that no member uses: "+strings.Join(scaledAway, ", "),
+			advice.Do("a new member with the same ordinal would start on old data. Delete such a PVC once the data is no longer needed"))
 	}
 	if len(earlier) > 0 && !ck.HasTaskBegun() { // A task has temporary PVCs.
 		ck.found.Add(finding.ClaimWithoutMember, finding.Notice, "", "the members use other PVCs than an earlier StatefulSet did, so the earlier data may be only on "+plural.Enumerate(earlier),

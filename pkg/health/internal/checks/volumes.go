@@ -17,15 +17,16 @@ import (
 // checkMountedVolume reports a volume that the member finds read-only or wrong.
 func (ck *Checker) checkMountedVolume(m state.Member) {
 	if c := m.VolumeReadOnly.Value; c.Status == "True" {
-		ck.markUnhealthy(m, string(finding.DataVolumeReadOnly), cmp.Or(c.Message, "its data volume is read-only"))
+		ck.markUnhealthy(m, string(finding.DataVolumeReadOnly), cmp.Or(c.Message, "the data volume is read-only"))
 		// The observer has read the same log as the finding that names this cause.
 		if m.VolumeReadOnly.Source != model.SourceObserver || ck.diagnoser.Diagnose(*m.Member).Name != diagnosis.VolumeReadOnly {
-			ck.found.Add(finding.DataVolumeReadOnly, finding.Warning, m.Name, "the file system of its data volume is read-only", advice.Do("read the node's kernel log; replace the volume while the others hold quorum").That(advice.DiscardsData))
+			ck.found.Add(finding.DataVolumeReadOnly, finding.Warning, m.Name, "the file system of the data volume is read-only", advice.Do("read the node's kernel log. "+
+				"Replace the volume while the other members have quorum").That(advice.DiscardsData))
 		}
 	}
 	if id, ok := m.VolumeMismatch.Get(); ok {
 		ck.markUnhealthy(m, string(finding.VolumeMismatch), "the wrong volume is mounted")
-		ck.found.Add(finding.VolumeMismatch, finding.Warning, m.Name, fmt.Sprintf("the wrong volume is mounted, %s, so etcd does not start", id), advice.Do("attach its own volume; there is no automatic repair"))
+		ck.found.Add(finding.VolumeMismatch, finding.Warning, m.Name, fmt.Sprintf("the wrong volume is mounted, %s, so etcd does not start", id), advice.Do("attach the member's own volume. There is no automatic repair"))
 	}
 }
 
@@ -34,11 +35,11 @@ func (ck *Checker) checkFreeSpace() {
 	for _, m := range ck.State.Members() {
 		v, ok := m.Volume.Get()
 		if ok && v.AvailableKnown && v.Capacity > 0 && float64(v.Available) < facts.VolumeWarning*float64(v.Capacity) {
-			next := ck.advisor.GrowVolume(*m.Member).Do("or find out what fills it, such as member/snap/db.tmp.* after a failed defragmentation")
+			next := ck.advisor.GrowVolume(*m.Member).Do("or find out what fills the volume, such as member/snap/db.tmp.* after a failed defragmentation")
 			if v.Leftover != "" {
-				next = advice.Do("unless a defragmentation runs now, delete the copy that a failed one has left", advice.Program("rm", v.Leftover))
+				next = advice.Do("unless a defragmentation is running, delete the copy that a failed defragmentation has left", advice.Program("rm", v.Leftover))
 			}
-			ck.found.Add(finding.DataVolumeFull, finding.Warning, m.Name, fmt.Sprintf("%d%% of its data volume is free", phrase.Percent(v.Available, v.Capacity)), next)
+			ck.found.Add(finding.DataVolumeFull, finding.Warning, m.Name, fmt.Sprintf("only %d%% of the data volume is free", phrase.Percent(v.Available, v.Capacity)), next)
 		}
 	}
 }
@@ -65,9 +66,10 @@ func (ck *Checker) checkMemberClaims(m state.Member) {
 	c, known := m.Claim.Get()
 	switch running := m.PodState.Value.Phase == "Running"; {
 	case !known && m.NoClaim && running:
-		ck.found.Add(finding.ClaimMissing, finding.Warning, m.Name, "its pod uses a claim that no longer exists: its data is lost when the pod ends", advice.Do("take a full backup, restart nothing, and check whether its volume still exists"))
+		ck.found.Add(finding.ClaimMissing, finding.Warning, m.Name, "the pod uses a PVC that no longer exists: the member's data will be lost when the pod ends", advice.Do("do not restart anything. Take a full backup, and "+
+			"check whether the member's volume still exists"))
 	case !known && m.NoClaim && m.PodState.Known():
-		ck.found.Add(finding.ClaimMissing, finding.Warning, m.Name, "its pod waits for a claim that does not exist", ck.advisor.DeletePod(*m.Member))
+		ck.found.Add(finding.ClaimMissing, finding.Warning, m.Name, "the pod waits for a PVC that does not exist", ck.advisor.DeletePod(*m.Member))
 	}
 	if !known {
 		return
@@ -79,32 +81,34 @@ func (ck *Checker) checkMemberClaims(m state.Member) {
 	claimReplaced := v.Claim == c.Name && v.ClaimUID != "" && c.UID != "" && v.ClaimUID != c.UID
 	// While a pod is Pending, the published status still describes the volume of the previous pod.
 	if published && m.PodState.Value.Phase != "Pending" && claimReplaced {
-		ck.found.Add(finding.ClaimReplaced, finding.Warning, m.Name, fmt.Sprintf("its pod uses claim %s with UID %s, but the claim of that name now has UID %s", c.Name, v.ClaimUID, c.UID), advice.Do("recreate its pod to use the new claim, while the others hold quorum"))
+		ck.found.Add(finding.ClaimReplaced, finding.Warning, m.Name, fmt.Sprintf("the pod uses PVC %s with UID %s, but the PVC of that name now has UID %s", c.Name, v.ClaimUID, c.UID), advice.Do("recreate the pod to use the new PVC, while the "+
+			"other members have quorum"))
 	}
 }
 
 // checkClaim reports the state of one PVC. The PVC of a WAL counts like the PVC of the database, because a member needs both.
 func (ck *Checker) checkClaim(m state.Member, c model.Claim) {
-	keep := advice.Do("the member is about to lose its data: restart no other")
+	keep := advice.Do("the member is about to lose its data. Do not restart any other member")
 	if c.Volume != "" {
-		keep = keep.Do(", and keep its volume", remedy.RetainVolume(c.Volume))
+		keep = keep.Do("Keep the volume", remedy.RetainVolume(c.Volume))
 	}
 	switch unused := m.NoPod || m.IsUnscheduled(); {
 	case !c.Deleting.IsZero() && c.Finalizer != "" && unused:
-		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("its claim %s has been Terminating%s: only finalizer %s keeps it", c.Name, ck.DescribeDuration(c.Deleting), c.Finalizer), ck.advisor.ReleaseClaim(c))
+		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s has been Terminating%s: only finalizer %s blocks the deletion", c.Name, ck.DescribeDuration(c.Deleting), c.Finalizer), ck.advisor.ReleaseClaim(c))
 	case !c.Deleting.IsZero():
-		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("its claim %s is being deleted: its data is lost when its pod ends", c.Name), keep)
+		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s is being deleted: the member's data will be lost when the pod ends", c.Name), keep)
 	case c.ResizeFailed != "" && len(ck.Cluster.MemberTasks) == 0:
-		ck.found.Add(finding.VolumeNotAsWanted, finding.Notice, m.Name, "its claim "+c.Name+" can't be changed as requested: "+phrase.OneLine(c.ResizeFailed), advice.Do("keep the claim, and resolve what the storage driver reports", ck.advisor.Kubectl("describe pvc", c.Name)))
+		ck.found.Add(finding.VolumeNotAsWanted, finding.Notice, m.Name, "PVC "+c.Name+" cannot be changed as requested: "+phrase.OneLine(c.ResizeFailed), advice.Do("keep the PVC, and fix the error that the storage driver reports", ck.advisor.Kubectl("describe pvc", c.Name)))
 	case c.NeedsPod && ck.Now.Sub(c.NeedsPodSince) > facts.SettlingTime && len(ck.Cluster.MemberTasks) == 0:
-		ck.found.Add(finding.VolumeNotAsWanted, finding.Notice, m.Name, fmt.Sprintf("its claim %s has waited%s to grow from %s to %s (FileSystemResizePending): that needs a new pod", c.Name, ck.DescribeDuration(c.NeedsPodSince), phrase.Quantity(c.Capacity), phrase.Quantity(c.Requested)), ck.advisor.DeletePod(*m.Member))
+		ck.found.Add(finding.VolumeNotAsWanted, finding.Notice, m.Name, fmt.Sprintf("PVC %s has waited%s to grow from %s to %s (FileSystemResizePending). "+
+			"The resize needs a new pod", c.Name, ck.DescribeDuration(c.NeedsPodSince), phrase.Quantity(c.Capacity), phrase.Quantity(c.Requested)), ck.advisor.DeletePod(*m.Member))
 	case c.Phase == "Lost":
-		ck.found.Add(finding.ClaimPending, finding.Warning, m.Name, fmt.Sprintf("its claim %s is Lost: volume %s no longer exists", c.Name, c.Volume), advice.Lead("if its disk still exists, create the volume again. ", ck.advisor.ReplaceLostMember(*m.Member)))
+		ck.found.Add(finding.ClaimPending, finding.Warning, m.Name, fmt.Sprintf("PVC %s is Lost: volume %s no longer exists", c.Name, c.Volume), advice.Lead("if the disk still exists, create the PersistentVolume again. ", ck.advisor.ReplaceLostMember(*m.Member)))
 	case c.Phase == "Pending":
 		_, next := ck.advisor.ExplainUnboundClaim(c)
 		if m.IsExplained && c.Trouble.Reason == "" {
 			next = nil // The PVC may only be waiting for the pod.
 		}
-		ck.found.Add(finding.ClaimPending, finding.Warning, m.Name, fmt.Sprintf("its claim %s has been Pending for %s (storage class %s)", c.Name, phrase.Age(ck.Now, c.Created), cmp.Or(c.StorageClass, "none")), next)
+		ck.found.Add(finding.ClaimPending, finding.Warning, m.Name, fmt.Sprintf("PVC %s has been Pending for %s (storage class %s)", c.Name, phrase.Age(ck.Now, c.Created), cmp.Or(c.StorageClass, "none")), next)
 	}
 }

@@ -10,11 +10,11 @@ func (fs *Facts) DescribeLostNode(m model.Member) string {
 	pod := m.PodState.Value
 	switch n, known := m.Node.Get(); {
 	case m.NoNode:
-		return "its node " + pod.Node + " no longer exists"
+		return "node " + pod.Node + " no longer exists"
 	case known && n.Ready == "Unknown" && !n.Since.IsZero():
-		return "its node " + pod.Node + " has not reported" + fs.DescribeDuration(n.Since)
+		return "node " + pod.Node + " has not reported" + fs.DescribeDuration(n.Since)
 	case known && n.Ready == "Unknown", !known && IsMarkedNodeLost(pod):
-		return "its node " + pod.Node + " no longer reports"
+		return "node " + pod.Node + " no longer reports"
 	default:
 		return ""
 	}
@@ -41,9 +41,9 @@ const ClocksDiffer = "clocks differ"
 func DescribeClock(n model.Node) string {
 	switch {
 	case n.ClockAhead > 0:
-		return ": that of node " + n.Name + " is " + phrase.Duration(n.ClockAhead) + " ahead of the others"
+		return ": the clock of node " + n.Name + " is " + phrase.Duration(n.ClockAhead) + " ahead of the others"
 	case n.ClockAhead < 0:
-		return ": that of node " + n.Name + " is " + phrase.Duration(-n.ClockAhead) + " behind the others"
+		return ": the clock of node " + n.Name + " is " + phrase.Duration(-n.ClockAhead) + " behind the others"
 	}
 	return ""
 }

@@ -17,12 +17,12 @@ func (fs *Facts) DescribeContainer(c model.Container) string {
 	switch last := c.Last; {
 	case last.Time.IsZero():
 		if strings.Contains(c.Reason, "Image") && c.Image != "" {
-			text = "can't start, since its image " + c.Image + " can't be used" + phrase.InBrackets(c.Reason, c.Message)
+			text = "cannot start, because image " + c.Image + " cannot be used" + phrase.InBrackets(c.Reason, c.Message)
 		}
 	case last.Reason == OOMKilled:
-		text = "was killed for memory" + fs.DescribeAgo(last.Time) + " (OOMKilled)"
+		text = "ran out of memory" + fs.DescribeAgo(last.Time) + " (OOMKilled)"
 		if c.MemoryLimit > 0 {
-			text = strings.TrimSuffix(text, ")") + ", its limit is " + phrase.Quantity(c.MemoryLimit) + ")"
+			text = strings.TrimSuffix(text, ")") + ", the limit is " + phrase.Quantity(c.MemoryLimit) + ")"
 		}
 	default:
 		text = fmt.Sprintf("ended%s with exit code %d%s", fs.DescribeAgo(last.Time), last.ExitCode, phrase.InBrackets(last.Reason, ""))

@@ -17,12 +17,12 @@ import (
 // evaluateDenied evaluates a member whose authentication has denied the status request.
 func (ev *Evaluator) evaluateDenied(m *state.Member) state.Vote {
 	l := m.Live.Value
-	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "denies its status, so its role, size and alarms are unknown: "+l.Err, advice.Do(ev.Route.Message(l.Cure)))
+	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "etcd denied the status request, so the member's role, size and alarms are unknown: "+l.Err, advice.Do(ev.Route.Message(l.Cure)))
 	switch etcd := m.PodState.Value.Etcd; {
 	case l.Learner:
 		return ev.reportLearner(m)
 	case !l.Serves:
-		v := ev.reportDown(finding.MemberNotServing, m, "NotServing", "answers, but a linearizable read fails: "+l.ServeErr, nil)
+		v := ev.reportDown(finding.MemberNotServing, m, "NotServing", "responds, but a linearizable read fails: "+l.ServeErr, nil)
 		ev.found.SetBrief(servesNoReads)
 		return v
 	case etcd.Name != "" && !etcd.Ready:
@@ -37,7 +37,7 @@ func (ev *Evaluator) evaluateDenied(m *state.Member) state.Vote {
 func (ev *Evaluator) evaluateWithoutCredentials(m *state.Member) state.Vote {
 	l := m.Live.Value
 	v := ev.evaluatePublished(m)
-	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "could not be asked: "+l.Err, advice.Do(ev.Route.Message(l.Cure)))
+	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "could not be queried: "+l.Err, advice.Do(ev.Route.Message(l.Cure)))
 	return v
 }
 
@@ -59,12 +59,12 @@ func (ev *Evaluator) evaluateUnobserved(m *state.Member) state.Vote {
 	m.Basis, m.Role = model.SourcePod, ev.readLeaseRole(*m.Member)
 	message, next := ev.Route.Message(m.Ready.Value.Message), advice.Steps(nil)
 	if denial := secretDenied.FindStringSubmatch(message); denial != nil {
-		message, next = "the controller may not get Secret "+denial[1]+", which it needs to ask etcd", ev.grantSecrets(denial[1], denial[2])
+		message, next = "the controller lacks permission to get Secret "+denial[1]+", which is needed to query etcd", ev.grantSecrets(denial[1], denial[2])
 	}
 	if m.PodState.Value.Etcd.Ready && !facts.IsObserverDenied(*m.Member) && !advice.NoPodsRequested(*m.Member) && ev.DescribeLostNode(*m.Member) == "" {
-		next = advice.Do("let " + ev.ControllerName() + " reach the client port of the pods: check the network policies")
+		next = advice.Do("let " + ev.ControllerName() + " reach the client port of the pods. Check the network policies")
 	}
-	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "is judged by its pod: "+message, next)
+	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "only the pod was checked: "+message, next)
 	return ev.evaluatePod(m)
 }
 
@@ -79,5 +79,5 @@ func (ev *Evaluator) grantSecrets(denied, account string) advice.Steps {
 	for _, name := range slices.Compact(secrets) {
 		args = append(args, "--resource-name="+name)
 	}
-	return advice.Do("grant it that right", ev.advisor.Kubectl("create role", args...), ev.advisor.Kubectl("create rolebinding", role, "--role="+role, "--serviceaccount="+account))
+	return advice.Do("grant the controller that permission", ev.advisor.Kubectl("create role", args...), ev.advisor.Kubectl("create rolebinding", role, "--role="+role, "--serviceaccount="+account))
 }

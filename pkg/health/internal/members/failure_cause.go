@@ -42,23 +42,23 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 		return // The finding already says more precisely what the member is waiting for.
 	}
 	if d.Name == "" && ev.diagnoser.IsRemovalImplied(*m.Member) {
-		running, is := ev.diagnoser.SelectRunning(), "it is"
+		running, is := ev.diagnoser.SelectRunning(), "the member is"
 		if len(running) > 1 {
-			is = "it is probably" // Several members could also be the quorum of a slightly larger cluster.
+			is = "the member is probably" // Several members could also be the quorum of a slightly larger cluster.
 		}
 		d.Cause = diagnosis.Cause{Name: diagnosis.MemberRemoved, Meaning: is + " no longer in the member list (or " + phrase.JoinNames(running) + " could not serve alone)", Traits: diagnosis.Unusable}
 	}
 	c := d.Container
 	keepsExitingCleanly := c.State != "Running" && c.Restarts > 1 && c.Last.ExitCode == 0
 	if d.Weight() == diagnosis.WeightNone && c.LeavesOnStop && keepsExitingCleanly && ev.CanServeWithout(*m.Member) {
-		d.Cause = diagnosis.Cause{Name: diagnosis.ProbablyRemoved, Meaning: "its preStop hook has probably removed it from the cluster"}
+		d.Cause = diagnosis.Cause{Name: diagnosis.ProbablyRemoved, Meaning: "the preStop hook has probably removed the member from the cluster"}
 	}
 	f.Message += d.DescribeEvidence(f.Message) + ev.describeNodeEvent(d)
 	switch {
 	case d.Name != "":
 		f.Message, f.Brief, f.Steps = d.DescribeCause()+"; "+f.Message, d.DescribeCause(), ev.advisor.KeepPossible(ev.advisor.PreventSecondCluster(d, ev.advisor.Fix(d)))
 		if f.Cause = d.DescribeCause(); d.Name == diagnosis.ProbeKills {
-			f.Brief = "its " + d.Detail + " probe fails and kills it"
+			f.Brief = "the " + d.Detail + " probe fails and kills the container"
 		}
 		ev.concludeFromCause(m, f, d)
 	case d.Quote.Level >= model.LogError && d.Container.State != "Running":
@@ -88,7 +88,7 @@ func (ev *Evaluator) describeNodeEvent(d diagnosis.Diagnosis) string {
 	}
 	for _, e := range slices.Backward(d.Member.NodeEvents) {
 		if at := cmp.Or(d.Container.Last.Time, ev.Now); e.Last.After(at.Add(-diagnosis.IncidentWindow)) && e.First.Before(at.Add(diagnosis.IncidentWindow)) {
-			return "; its node reports " + e.Reason + ": " + e.Message
+			return "; the node reports " + e.Reason + ": " + e.Message
 		}
 	}
 	return ""
@@ -125,6 +125,6 @@ func (ev *Evaluator) concludeFromCause(m *state.Member, f *finding.Finding, d di
 func (ev *Evaluator) explainByRestoration(m *state.Member) {
 	i := slices.IndexFunc(ev.found.Findings, func(f finding.Finding) bool { return f.Subject == m.Name && f.Severity != finding.Notice })
 	if i >= 0 && !m.IsReady() && facts.HasRestorationFailed(*m.Member) {
-		ev.found.Findings[i].Message += "; its last restoration failed" + ev.DescribeAgo(m.Restoration.End) + advice.Prefixed(": ", logs.Quote(m.Restoration.Message))
+		ev.found.Findings[i].Message += "; the last restoration failed" + ev.DescribeAgo(m.Restoration.End) + advice.Prefixed(": ", logs.Quote(m.Restoration.Message))
 	}
 }

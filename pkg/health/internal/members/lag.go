@@ -21,7 +21,8 @@ func (ev *Evaluator) MeasureLag() []finding.Finding {
 		}
 		m.Lag = model.Known(max(0, last-applied), model.SourceLive, m.RaftAppliedIndex.Time)
 		if m.Lag.Value > SnapshotCatchUp && m.Vote != state.VoteNone {
-			ev.found.Add(finding.MemberLagging, finding.Warning, m.Name, fmt.Sprintf("is %d raft entries behind: more than a leader keeps, so it may need a snapshot of the whole database", m.Lag.Value), advice.Do("wait until it has caught up; restart no other member until then"))
+			ev.found.Add(finding.MemberLagging, finding.Warning, m.Name, fmt.Sprintf("is %d raft entries behind. A leader keeps fewer entries, so the member "+
+				"may need a snapshot of the whole database", m.Lag.Value), advice.Do("wait until the member has caught up. Do not restart any other member until then"))
 		}
 	}
 	return ev.found.Take()

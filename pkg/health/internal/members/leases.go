@@ -19,7 +19,7 @@ import (
 // evaluateLease evaluates a member of etcd-druid whose etcd container is ready, or that is externally managed.
 func (ev *Evaluator) evaluateLease(m *state.Member) state.Vote {
 	lease, known := m.Lease.Get()
-	logs := ev.advisor.CheckSidecar(*m.Member).Then(remedy.AskLive("or ask etcd with --live"))
+	logs := ev.advisor.CheckSidecar(*m.Member).Then(remedy.AskLive("or query etcd with --live"))
 	but := "etcd is ready, but "
 	if m.Address != "" {
 		but = "" // There is no pod that could be ready.
@@ -28,23 +28,25 @@ func (ev *Evaluator) evaluateLease(m *state.Member) state.Vote {
 	case m.NoLease:
 		return ev.reportUnrenewedLease(finding.LeaseMissing, m, string(finding.LeaseMissing), but+"there is no Lease "+m.Name, ev.adviseOnMissingLease())
 	case !known:
-		return ev.reportUnrenewedLease(finding.LeaseMissing, m, "LeaseUnread", but+"its Lease was not read", advice.Do("allow reading Leases, or add them to the files").Then(remedy.AskLive("or ask etcd with --live")))
+		return ev.reportUnrenewedLease(finding.LeaseMissing, m, "LeaseUnread", but+"the member's Lease was not read", advice.Do("grant permission to read Leases, or add the Leases to the files").Then(remedy.AskLive("You can also query etcd with --live")))
 	case lease.IsZero():
-		return ev.reportUnrenewedLease(finding.LeaseExpired, m, "LeaseUnheld", but+"its Lease has no holder", logs)
+		return ev.reportUnrenewedLease(finding.LeaseExpired, m, "LeaseUnheld", but+"the member's Lease has no holder", logs)
 	case ev.FreshnessUnknown:
-		return ev.reportUnknown(finding.LeaseExpired, m, "FreshnessUnknown", "the age of its Lease is unknown: the files have no other current timestamp; give --now", nil)
+		return ev.reportUnknown(finding.LeaseExpired, m, "FreshnessUnknown", "the age of the member's Lease is unknown: the files have no other current "+
+			"timestamp. Set the time with --now", nil)
 	case lease.Sub(ev.Now) > facts.StaleAfter:
-		ev.reportUnknown(finding.LeaseExpired, m, string(finding.LeaseExpired), fmt.Sprintf("its Lease is %s in the future: clocks differ", phrase.Duration(lease.Sub(ev.Now)))+facts.DescribeClock(m.Node.Value), advice.Do(remedy.SetClock(m.Node.Value)))
+		ev.reportUnknown(finding.LeaseExpired, m, string(finding.LeaseExpired), fmt.Sprintf("the member's Lease is %s in the future, because clocks differ", phrase.Duration(lease.Sub(ev.Now)))+facts.DescribeClock(m.Node.Value), advice.Do(remedy.SetClock(m.Node.Value)))
 		ev.found.Last().IsAboutClock = true
 		return state.VoteUnknown
 	case ev.Now.Sub(lease) > facts.LeaseStaleAfter && ev.Now.Add(m.Node.Value.ClockAhead).Sub(lease) <= facts.LeaseStaleAfter:
-		ev.found.Add(finding.LeaseExpired, finding.Warning, m.Name, "its Lease looks "+phrase.Age(ev.Now, lease)+" old, because "+facts.ClocksDiffer+facts.DescribeClock(m.Node.Value), advice.Do(remedy.SetClock(m.Node.Value)))
+		ev.found.Add(finding.LeaseExpired, finding.Warning, m.Name, "the member's Lease looks "+phrase.Age(ev.Now, lease)+" old, because "+facts.ClocksDiffer+facts.DescribeClock(m.Node.Value), advice.Do(remedy.SetClock(m.Node.Value)))
 		ev.found.Last().IsAboutClock = true
 	case ev.Now.Sub(lease) > facts.LeaseStaleAfter:
-		return ev.reportUnrenewedLease(finding.LeaseExpired, m, string(finding.LeaseExpired), but+"its Lease was last renewed "+phrase.Age(ev.Now, lease)+" ago", logs)
+		return ev.reportUnrenewedLease(finding.LeaseExpired, m, string(finding.LeaseExpired), but+"the member's Lease was last renewed "+phrase.Age(ev.Now, lease)+" ago", logs)
 	}
 	if ahead := lease.Sub(ev.Now); ahead > facts.SkewTolerated {
-		ev.found.Add(finding.HeartbeatInFuture, finding.Notice, m.Name, fmt.Sprintf("its Lease is %s in the future: clocks differ", phrase.Duration(ahead)), advice.Do("compare its node's clock with those of other nodes"))
+		ev.found.Add(finding.HeartbeatInFuture, finding.Notice, m.Name, fmt.Sprintf("the member's Lease is %s in the future, because clocks differ", phrase.Duration(ahead)), advice.Do("compare the clock of the member's node with the "+
+			"clocks of other nodes"))
 	}
 	m.SetHealth(state.Healthy, "", "")
 	return state.VoteUp
@@ -70,7 +72,7 @@ func (ev *Evaluator) reportUnrenewedLease(code finding.Code, m *state.Member, re
 		v = state.VoteUp
 	}
 	if code == finding.LeaseExpired {
-		ev.found.SetBrief("its Lease is not renewed")
+		ev.found.SetBrief("the Lease is not renewed")
 	}
 	return v
 }
@@ -93,7 +95,7 @@ func (ev *Evaluator) readLeaseRole(m model.Member) string {
 // StatefulSet with too few replicas.
 func (ev *Evaluator) adviseOnMissingLease() advice.Steps {
 	if ev.Cluster.NoSet {
-		return remedy.AskLive("ask etcd with --live").Do("do not reconcile while the StatefulSet is missing: druid counts members by their Leases")
+		return remedy.AskLive("query etcd with --live").Do("do not reconcile while the StatefulSet is missing, because druid counts members by their Leases")
 	}
-	return remedy.AskLive("ask etcd with --live").Then(advice.Lead("druid recreates the Lease when it reconciles", ev.advisor.Reconcile()))
+	return remedy.AskLive("query etcd with --live").Then(advice.Lead("druid recreates the Lease at the next reconciliation", ev.advisor.Reconcile()))
 }

@@ -27,18 +27,18 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 	case l.Serves && l.Err != "":
 		// Only a voter responds to a linearizable read. The status request was not permitted, or timed out.
 		m.SetHealth(state.Healthy, "", "")
-		ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "serves, but its status could not be read: "+l.Err, nil)
+		ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "serves, but the member's status could not be read: "+l.Err, nil)
 		return state.VoteUp
 	case l.Refused && l.Err != "":
 		m.SetHealth(state.Unknown, "PermissionDenied", "access denied: "+l.Err)
-		next := "give the certificate of a user with role root by --cert and --key"
+		next := "pass the certificate of a user with the role root, using --cert and --key"
 		if ev.hasInvalidClientCertificate(l) {
 			next = "renew your client certificate"
 		}
-		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "access denied, so its health is unknown: "+l.Err, advice.Do(next))
+		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "access denied, so the member's health is unknown: "+l.Err, advice.Do(next))
 		return state.VoteUnknown
 	case l.NotAsked && ev.Cluster.Unmanaged == model.ByEndpoints:
-		m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be asked: "+l.Err)
+		m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be queried: "+l.Err)
 		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, m.Message, nil)
 		if m.PodState.Source == model.SourceLog {
 			ev.evaluateLog(m) // The log can be old, so it does not decide the vote.
@@ -48,10 +48,10 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 		v := ev.evaluatePublished(m)
 		if v == state.VoteUp {
 			// The user has requested the member's own response, so no other source can make the member healthy.
-			m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be asked: "+l.Err)
+			m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be queried: "+l.Err)
 			v = state.VoteUnknown
 		}
-		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "could not be asked: "+l.Err, nil)
+		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "could not be queried: "+l.Err, nil)
 		return v
 	case l.Err != "" && m.PodState.Value.Phase == "Pending":
 		// Nothing runs in the pod that could respond or log. The kubelet knows why.
@@ -59,15 +59,15 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 	case l.Err != "" && ev.isHeldByAction(*m.Member):
 		return ev.evaluateFreshStatus(m)
 	case l.Err != "":
-		message := "does not answer: " + l.Err
+		message := "does not respond: " + l.Err
 		switch etcd := m.PodState.Value.Etcd; {
 		case etcd.Name != "" && etcd.State != "Running":
-			message += "; its container " + ev.DescribeContainer(etcd)
+			message += ". The container " + ev.DescribeContainer(etcd)
 		case etcd.Restarts > 0 && !etcd.Since.IsZero():
-			message += fmt.Sprintf("; its container started %s ago, and was restarted %s", phrase.Age(ev.Now, etcd.Since), plural.Of(etcd.Restarts, "time"))
+			message += fmt.Sprintf(". The container started %s ago, and was restarted %s", phrase.Age(ev.Now, etcd.Since), plural.Of(etcd.Restarts, "time"))
 		}
 		if ev.mayAwaitQuorum(*m.Member) {
-			message += "; after a start etcd answers only when it has reached a quorum"
+			message += ". After a start, etcd does not respond until there is a quorum"
 		}
 		m.SetHealth(state.Unhealthy, "NotAnswering", message)
 		next := advice.Do("read etcd's log", ev.advisor.ReadLogs(m.Pod, m.PodState.Value.Etcd.Name))
@@ -75,7 +75,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 			next = advice.Do("read etcd's log at " + m.Address)
 		}
 		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, message, next)
-		ev.found.SetBrief("does not answer")
+		ev.found.SetBrief("does not respond")
 		// The member is down if the kubelet says so, or if another member has responded over the same route and port. Otherwise the route
 		// may be slow or broken, or the port may be wrong.
 		if started := m.PodState.Value.Etcd.Since; ev.mayAwaitQuorum(*m.Member) && !started.IsZero() && ev.Now.Sub(started) <= facts.StartGrace {
@@ -94,9 +94,9 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 		m.SetHealth(state.Healthy, "", "")
 		return state.VoteUp
 	default:
-		reason, message := "NotServing", "answers, but a linearizable read fails: "+l.ServeErr
+		reason, message := "NotServing", "responds, but a linearizable read fails: "+l.ServeErr
 		if l.Leader == "" && (!ev.IsFromEtcdFiles() || strings.Contains(l.ServeErr, "no leader")) {
-			reason, message = "NoLeader", "knows no leader, so it serves nothing: "+l.ServeErr
+			reason, message = "NoLeader", "has no leader, and cannot serve requests: "+l.ServeErr
 		}
 		m.SetHealth(state.Unhealthy, reason, message)
 		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, message, nil)
@@ -107,7 +107,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 	}
 }
 
-const servesNoReads = "serves no reads"
+const servesNoReads = "does not serve reads"
 
 // reportLearner reports a member that is a learner, and so has no vote.
 func (ev *Evaluator) reportLearner(m *state.Member) state.Vote {

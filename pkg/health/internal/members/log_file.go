@@ -16,26 +16,27 @@ import (
 func (ev *Evaluator) evaluateLog(m *state.Member) state.Vote {
 	p, logged := m.PodState.Get()
 	if !logged {
-		m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "only the log of another member names it")
+		m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "the member appears only in the log of another member")
 		return state.VoteUnknown
 	}
 	m.Basis = model.SourceLog
-	const others = "keep its data, and add the logs of the other members to the files"
+	const others = "keep the member's data, and add the logs of the other members to the files"
 	switch {
 	case p.Etcd.State == "Terminated":
-		return ev.reportDown(finding.MemberNotServing, m, "Ended", "etcd has ended", advice.Do(others))
+		return ev.reportDown(finding.MemberNotServing, m, "Ended", "etcd has exited", advice.Do(others))
 	case facts.IsSeekingLeader(*m.Member):
-		return ev.reportDown(finding.MemberNotServing, m, "NoLeader", "etcd has no leader where its log ends", advice.Do(others))
+		return ev.reportDown(finding.MemberNotServing, m, "NoLeader", "etcd has no leader at the end of the log", advice.Do(others))
 	}
 	if d := ev.diagnoser.Diagnose(*m.Member); !p.Etcd.Ready && d.Name != "" && !d.Has(diagnosis.Survivable) {
 		return ev.reportUnknown(finding.MemberNotServing, m, "NoProgress", "nothing shows that etcd has served since", advice.Do(others))
 	}
 	if quote := quoteMissedPeer(*m.Member); quote != "" {
-		const brief = "it can't reach a peer"
-		ev.found.Add(finding.EtcdComplains, finding.Warning, m.Name, brief+"; its log says: "+quote, advice.Do("check that peer and the network to it, and add its log to the files; restart no other member until then"))
+		const brief = "cannot reach a peer"
+		ev.found.Add(finding.EtcdComplains, finding.Warning, m.Name, brief+"; the log says: "+quote, advice.Do("check that peer and the network connection, and "+
+			"add the peer's log to the files. Do not restart any other member until then"))
 		ev.found.SetBrief(brief)
 	}
-	m.SetHealth(state.Unknown, state.ReasonNotProven, "its log does not end with a failure")
+	m.SetHealth(state.Unknown, state.ReasonNotProven, "the log does not end with a failure")
 	return state.VoteUnknown
 }
 

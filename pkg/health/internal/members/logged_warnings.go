@@ -44,7 +44,7 @@ func (ev *Evaluator) reportLoggedWarning(m *state.Member) {
 	case d.Name == diagnosis.OtherCluster && len(ev.SelectMembers(func(o model.Member) bool { return ev.diagnoser.Diagnose(o).Name == diagnosis.OtherCluster })) > 1:
 		ev.state.IsSplit = true // All members are ready, so both clusters serve.
 		if ev.isLoggedAsAlone(*m.Member) {
-			message = m.Name + " is a cluster of its own: " + message
+			message = m.Name + " is a separate cluster: " + message
 		}
 		ev.found.Add(finding.ClusterSplit, finding.Critical, m.Name, message, ev.advisor.Fix(d))
 	case rejects && d.Name == diagnosis.CertificateExpired:
@@ -136,6 +136,6 @@ func (ev *Evaluator) reportWorstLine(m *state.Member, d diagnosis.Diagnosis) {
 		}
 	}
 	if worst.Text != "" {
-		ev.found.Add(finding.EtcdComplains, finding.Notice, m.Name, "its log shows no known cause; the worst line is: "+worst.Text, nil)
+		ev.found.Add(finding.EtcdComplains, finding.Notice, m.Name, "the log shows no known cause. The most severe line is: "+worst.Text, nil)
 	}
 }

@@ -14,7 +14,7 @@ import (
 // summarizeLostNode moves the node's name into brackets at the end, so that the headline can group members on different nodes.
 func summarizeLostNode(lost string, m model.Member) string {
 	node := m.PodState.Value.Node
-	return strings.Replace(lost, "node "+node+" ", "node ", 1) + " (" + node + ")"
+	return strings.Replace(lost, "node "+node+" ", "the node ", 1) + " (" + node + ")"
 }
 
 // evaluateOnLostNode evaluates a member whose node is gone, and whose pod has not been deleted yet.
@@ -23,7 +23,7 @@ func (ev *Evaluator) evaluateOnLostNode(m *state.Member) (v state.Vote) {
 	if facts.IsNodeCertainlyOff(*m.Member) {
 		v = ev.reportDown(finding.NodeLost, m, string(finding.NodeLost), lost, next)
 	} else {
-		v = ev.reportUnknown(finding.NodeLost, m, string(finding.NodeLost), lost+": the state of its pod is old", next)
+		v = ev.reportUnknown(finding.NodeLost, m, string(finding.NodeLost), lost+": the pod's status is outdated", next)
 	}
 	ev.found.SetBrief(summarizeLostNode(lost, *m.Member))
 	return v
@@ -53,21 +53,22 @@ func (ev *Evaluator) explainByLostNode(m *state.Member) {
 func (ev *Evaluator) evaluateNode(m *state.Member) state.Vote {
 	n := m.Node.Value
 	m.Basis = model.SourceNode
-	const gone = "bring the machine back, and restart no other server"
+	const gone = "bring the machine back. Do not restart any other server"
 	switch {
 	case n.Ready == "Unknown":
-		v := ev.reportUnknown(finding.NodeLost, m, string(finding.NodeLost), "its node has not reported"+ev.DescribeDuration(n.Since)+"; while its member is down and listed, no new one can join", advice.Do(gone))
-		ev.found.SetBrief("its node has not reported" + ev.DescribeDuration(n.Since))
+		v := ev.reportUnknown(finding.NodeLost, m, string(finding.NodeLost), "the node has not reported"+ev.DescribeDuration(n.Since)+". No new member can join while this member is "+
+			"down and still in the member list", advice.Do(gone))
+		ev.found.SetBrief("the node has not reported" + ev.DescribeDuration(n.Since))
 		return v
 	case n.Voter.Status == "False" && strings.Contains(n.Voter.Reason, "Learner"):
 		return ev.reportLearner(m)
 	case n.Voter.Status == "False":
-		return ev.reportDown(finding.MemberNotServing, m, n.Voter.Reason, "its node reports that it is no healthy voter"+phrase.InBrackets(n.Voter.Reason, phrase.OneLine(n.Voter.Message)),
-			advice.Do("read the log of the server on that node (journalctl -u k3s, or -u rke2-server), and restart no other server"))
+		return ev.reportDown(finding.MemberNotServing, m, n.Voter.Reason, "the node reports that the member is not a healthy voter"+phrase.InBrackets(n.Voter.Reason, phrase.OneLine(n.Voter.Message)),
+			advice.Do("read the log of the server on that node (journalctl -u k3s, or -u rke2-server). Do not restart any other server"))
 	case n.Voter.Status == "True" && n.Ready == "True":
 		m.SetHealth(state.Healthy, "", "")
 		return state.VoteUp
 	}
-	m.SetHealth(state.Unknown, state.ReasonNotProven, "its node reports, which proves nothing about its member")
+	m.SetHealth(state.Unknown, state.ReasonNotProven, "the node is reporting, which does not prove that the member serves")
 	return state.VoteUnknown
 }

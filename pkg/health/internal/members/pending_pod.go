@@ -34,12 +34,12 @@ func (ev *Evaluator) ExplainPendingPods(findings []finding.Finding) {
 		}
 		f := &findings[at]
 		if o := ev.findBlocker(*m.Member); o.cause != "" {
-			f.Message = "its pod has been Pending" + ev.DescribeDuration(pod.Created) + ": " + o.cause + phrase.InBrackets("", o.details)
+			f.Message = "the pod has been Pending" + ev.DescribeDuration(pod.Created) + ": " + o.cause + phrase.InBrackets("", o.details)
 			f.Brief, f.Steps, m.Message, m.IsExplained = o.cause, ev.advisor.KeepPossible(o.next), f.Message, true
 		} else if state, next := ev.advisor.ExplainNodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
-			f.Message += "; its " + state
+			f.Message += "; " + state
 			if ev.diagnoser.Diagnose(*m.Member).Weight() < diagnosis.WeightFatal && !facts.HasPodEnded(pod) {
-				f.Brief, f.Steps, m.IsExplained = "its "+state, next, true
+				f.Brief, f.Steps, m.IsExplained = state, next, true
 			}
 		}
 	}
@@ -61,25 +61,26 @@ func (ev *Evaluator) findBlocker(m model.Member) blocker {
 	}
 	said, _, _ = strings.Cut(said, " preemption:")
 	if !claim.Deleting.IsZero() && claim.Finalizer != "" {
-		return blocker{"finalizer " + claim.Finalizer + " keeps its old claim", claim.Name + " has been Terminating" + ev.DescribeDuration(claim.Deleting), ev.advisor.ReleaseClaim(claim)}
+		return blocker{"finalizer " + claim.Finalizer + " blocks the deletion of the old PVC", claim.Name + " has been Terminating" + ev.DescribeDuration(claim.Deleting), ev.advisor.ReleaseClaim(claim)}
 	}
 	for _, c := range append([]model.Claim{claim}, m.OtherClaims...) {
 		if c.Phase == "Pending" && (c.Trouble.Reason != "" || strings.Contains(said, "unbound") || strings.Contains(said, "volumes to bind")) {
 			why, next := ev.advisor.ExplainUnboundClaim(c)
-			return blocker{"its claim " + c.Name + " gets no volume", why, next}
+			return blocker{"PVC " + c.Name + " is not bound", why, next}
 		}
 	}
 	if pod.Reason == "SchedulingGated" && pod.Gate == v1alpha1.RestoreGate {
-		return blocker{"a restore holds it", "scheduling gate " + pod.Gate, advice.Do("leave the gate; the task says what it waits for", ev.advisor.PluginOnCluster("rollout status", ""))}
+		return blocker{"a restore holds the pod", "scheduling gate " + pod.Gate, advice.Do("do not remove the gate. See what the task is waiting for", ev.advisor.PluginOnCluster("rollout status", ""))}
 	}
 	if pod.Reason == "SchedulingGated" && pod.Gate != "" {
-		return blocker{"scheduling gate " + pod.Gate + " holds it", "", advice.Do("find out why the controller of that gate does not remove it; restart no other member")}
+		return blocker{"scheduling gate " + pod.Gate + " blocks the pod", "", advice.Do("find out why the gate's controller does not remove the gate. " +
+			"Do not restart any other member")}
 	}
 	if isMisplaced(m, said) {
-		return blocker{"its volume was created where its pod cannot run",
+		return blocker{"the volume was created where the pod cannot run",
 			"StorageClass " + claim.StorageClass + " binds immediately, and chose " + cmp.Or(claim.Node, claim.Zone) + " without regard to the pod",
 			advice.Do("use a StorageClass with volumeBindingMode WaitForFirstConsumer. Then delete the pod and PVC " + claim.Name +
-				", which has never held data unless you bound an existing volume to it")}
+				". That PVC has never held data, unless you bound an existing volume to it")}
 	}
 	if claim.NoNode {
 		return blocker{} // The finding says so already.
@@ -87,20 +88,20 @@ func (ev *Evaluator) findBlocker(m model.Member) blocker {
 	if len(m.VolumeNodes) > 0 && !slices.ContainsFunc(m.VolumeNodes, func(n model.Node) bool { state, _ := ev.explainClosedNode(n, said); return state == "" }) {
 		state, next := ev.explainClosedNode(m.VolumeNodes[0], said)
 		if claim.Node != "" && m.VolumeNodes[0].OutOfService {
-			next = advice.Lead("unless node "+claim.Node+" comes back, its data is lost. ", ev.advisor.ReplaceLostMember(m))
+			next = advice.Lead("unless node "+claim.Node+" comes back, the member's data is lost. ", ev.advisor.ReplaceLostMember(m))
 		}
 		if len(m.VolumeNodes) == 1 {
-			return blocker{state, "its volume can be used on no other node", next}
+			return blocker{state, "the volume cannot be used on any other node", next}
 		}
-		return blocker{state, "no other node where its volume can be used takes the pod either", next}
+		return blocker{state, "the other nodes that can use the volume do not accept the pod either", next}
 	}
 	for _, r := range schedulerReasons {
 		if found := r.pattern.FindStringSubmatch(said); found != nil {
 			where := ""
 			if place := cmp.Or(claim.Node, claim.Zone); place != "" {
-				where = "; its volume can only be used in " + place
+				where = "; the volume can only be used in " + place
 				if claim.Node != "" {
-					where = "; its volume can only be used on node " + place
+					where = "; the volume can only be used on node " + place
 				}
 			}
 			fill := strings.NewReplacer("$1", found[len(found)-1]).Replace
@@ -130,32 +131,35 @@ var schedulerReasons = []struct {
 	next    advice.Steps
 }{
 	{
-		regexp.MustCompile(`Insufficient ([\w./-]*\w)`), "no node for it has enough $1",
-		advice.Do("free $1 on a node where its volume can be used, or add a node there; a priority class lets etcd displace other pods. Keep its claim"),
+		regexp.MustCompile(`Insufficient ([\w./-]*\w)`), "no eligible node has enough $1",
+		advice.Do("free $1 on a node that can use the volume, or add such a node. A priority class lets etcd preempt other pods. Keep the PVC"),
 	},
-	{regexp.MustCompile(`Too many pods`), "the nodes for it run as many pods as they may", advice.Do("move other pods away, or add a node where its volume can be used. Keep its claim")},
+	{regexp.MustCompile(`Too many pods`), "the eligible nodes are at their pod limit", advice.Do("move other pods away, or add a node that can use the " +
+		"volume. Keep the PVC")},
 	{
-		regexp.MustCompile(`exceed max volume count`), "the nodes for it can attach no more volumes",
-		advice.Do("move other pods with volumes away, or add a node where its volume can be used. Keep its claim"),
+		regexp.MustCompile(`exceed max volume count`), "the eligible nodes cannot attach more volumes",
+		advice.Do("move other pods with volumes away, or add a node that can use the volume. Keep the PVC"),
 	},
-	{regexp.MustCompile(`free ports`), "its host port is in use", advice.Do("stop the pod that has this port, or add a node")},
-	{regexp.MustCompile(`enough free storage`), "no node has room for its volume", advice.Do("free or add capacity in the storage class of its claim")},
+	{regexp.MustCompile(`free ports`), "the pod's host port is in use", advice.Do("stop the other pod that uses this port, or add a node")},
+	{regexp.MustCompile(`enough free storage`), "no node has free space for the volume", advice.Do("free or add capacity in the PVC's StorageClass")},
 	{
-		regexp.MustCompile(`taint \{node.kubernetes.io/([a-z]+-pressure|not-ready|unreachable|network-unavailable)`), "a node that it needs has taint $1",
-		advice.Do("repair that node, and keep the claim; the pod then starts by itself", advice.Kubectl("get nodes")),
+		regexp.MustCompile(`taint \{node.kubernetes.io/([a-z]+-pressure|not-ready|unreachable|network-unavailable)`), "a node that the pod needs has taint $1",
+		advice.Do("repair that node, and keep the PVC. The pod then starts automatically", advice.Kubectl("get nodes")),
 	},
-	{regexp.MustCompile(`were unschedulable`), "a node that it needs is cordoned", advice.Do("uncordon that node, and drain no other until this member is back", advice.Kubectl("get nodes"))},
+	{regexp.MustCompile(`were unschedulable`), "a node that the pod needs is cordoned", advice.Do("uncordon that node. Do not drain any other node until "+
+		"this member is back. Find the node", advice.Kubectl("get nodes"))},
 	{
-		regexp.MustCompile(volumeElsewhere), "its volume is in a zone or on a node where it can't run",
-		advice.Do("add a node where its volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep its claim"),
+		regexp.MustCompile(volumeElsewhere), "the volume is in a zone or on a node where the pod cannot run",
+		advice.Do("add a node where the volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep the PVC"),
 	},
 	{
-		regexp.MustCompile(`anti-affinity`), "its anti-affinity needs a node without another member or matching pod",
-		advice.Do("add a node, or move other pods that the rule matches (such as a Job's); or make the rule preferred instead of required"),
+		regexp.MustCompile(`anti-affinity`), "the pod's anti-affinity needs a node without another member or matching pod",
+		advice.Do("add a node, or move other pods that the rule matches (such as a Job's). Alternatively, make the rule preferred instead of required"),
 	},
-	{regexp.MustCompile(`topology spread`), "its topology spread constraints leave no node", advice.Do("add a node in the zone that lacks a member, with the label of the topology key; or relax the constraint")},
-	{regexp.MustCompile(`node affinity|node selector`), "no node matches its node selector or affinity", advice.Do("label a node, or correct the selector", advice.Kubectl("get nodes --show-labels"))},
-	{regexp.MustCompile(`taint \{([^:}]+)`), "it does not tolerate taint $1", advice.Do("add a node without that taint, remove the taint, or give the pod a toleration")},
+	{regexp.MustCompile(`topology spread`), "no node meets the pod's topology spread constraints", advice.Do("add a node in the zone that lacks a member, with " +
+		"the label of the topology key. Alternatively, relax the constraint")},
+	{regexp.MustCompile(`node affinity|node selector`), "no node matches the pod's node selector or affinity", advice.Do("label a node, or correct the selector", advice.Kubectl("get nodes --show-labels"))},
+	{regexp.MustCompile(`taint \{([^:}]+)`), "the pod does not tolerate taint $1", advice.Do("add a node without that taint, remove the taint, or give the pod a toleration")},
 	{regexp.MustCompile(`no nodes available`), "there is no node", advice.Do("add a node")},
 }
 
@@ -179,26 +183,27 @@ func (ev *Evaluator) findBlockerOnNode(m model.Member) blocker {
 	}
 	switch other, attach := m.AttachedTo, cmp.Or(last("Multi-Attach"), last("FailedAttachVolume")); {
 	case other.Ready == "Unknown":
-		return blocker{"its volume is still attached to node " + other.Name, "that node has not reported" + ev.DescribeDuration(other.Since),
-			advice.Do("keep the claim. If machine "+other.Name+" is certainly off, let Kubernetes detach the volume", remedy.TaintOutOfService(other.Name))}
+		return blocker{"the volume is still attached to node " + other.Name, "that node has not reported" + ev.DescribeDuration(other.Since),
+			advice.Do("keep the PVC. If machine "+other.Name+" is certainly off, let Kubernetes detach the volume", remedy.TaintOutOfService(other.Name))}
 	case strings.Contains(attach, "Multi-Attach") && ev.IsDeployment():
-		return blocker{"the old pod still has its volume", attach, ev.advisor.UseRecreateStrategy()}
+		return blocker{"the old pod still uses the volume", attach, ev.advisor.UseRecreateStrategy()}
 	case strings.Contains(attach, "Multi-Attach"), other.Name != "" && attach != "":
-		return blocker{"its volume is still attached to " + cmp.Or(advice.Prefixed("node ", other.Name), "another node"), attach,
-			advice.Do("keep the claim, and stop what uses it there; if that machine is certainly off, taint it out-of-service", advice.Kubectl("get volumeattachments").Pipe(advice.Program("grep", cmp.Or(m.Claim.Value.Volume, "true"))))}
+		return blocker{"the volume is still attached to " + cmp.Or(advice.Prefixed("node ", other.Name), "another node"), attach,
+			advice.Do("keep the PVC, and stop whatever uses the volume on that node. If that machine is certainly off, taint the node out-of-service. Find the attachment", advice.Kubectl("get volumeattachments").Pipe(advice.Program("grep", cmp.Or(m.Claim.Value.Volume, "true"))))}
 	case attach != "":
-		return blocker{"its volume can't be attached to node " + pod.Node, attach, advice.Do("keep the claim; check the disk at the storage provider, and the log of the storage driver's controller")}
+		return blocker{"the volume cannot be attached to node " + pod.Node, attach, advice.Do("keep the PVC. Check the disk at the storage provider, and " +
+			"the log of the storage driver's controller")}
 	}
 	if state, next := ev.advisor.ExplainNodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
-		return blocker{"its " + state, phrase.OneLine(pod.Trouble.Message), next}
+		return blocker{state, phrase.OneLine(pod.Trouble.Message), next}
 	}
 	if mount := cmp.Or(last("MountVolume"), last("FailedMount")); mount != "" {
 		return blocker{"a volume can't be mounted on node " + pod.Node, mount,
-			advice.Do("keep the claim, and repair what the message names; check the storage and its driver's pod on that node", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
+			advice.Do("keep the PVC, and fix the reported error. Check the storage and the storage driver's pod on that node", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
 	}
 	if sandbox := last("FailedCreatePodSandBox"); sandbox != "" {
-		return blocker{"node " + pod.Node + " can't create its network or sandbox", sandbox,
-			advice.Do("check the network plugin and its free addresses, and the container runtime, on that node", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
+		return blocker{"node " + pod.Node + " cannot create the pod's network or sandbox", sandbox,
+			advice.Do("on that node, check the network plugin, the free IP addresses and the container runtime", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
 	}
 	return blocker{}
 }
@@ -207,11 +212,13 @@ func (ev *Evaluator) findBlockerOnNode(m model.Member) blocker {
 func (ev *Evaluator) explainClosedNode(n model.Node, said string) (state string, next advice.Steps) {
 	switch {
 	case n.Ready == "Unknown":
-		return "node " + n.Name + " has not reported" + ev.DescribeDuration(n.Since), advice.Do("bring node " + n.Name + " back, or add a node where the volume can be used; restart no other member")
+		return "node " + n.Name + " has not reported" + ev.DescribeDuration(n.Since), advice.Do("bring node " + n.Name + " back, or add a node that can use the volume. " +
+			"Do not restart any other member")
 	case n.Trouble.Type != "":
 		return ev.advisor.ExplainNodeTrouble(n)
 	case n.Leaving:
-		return "node " + n.Name + " has been cordoned" + ev.DescribeDuration(n.LeavingSince), advice.Do("drain no other node, and when its maintenance is over", advice.Kubectl("uncordon", n.Name))
+		return "node " + n.Name + " has been cordoned" + ev.DescribeDuration(n.LeavingSince), advice.Do("do not drain any other node. "+
+			"When the maintenance is over, uncordon this node", advice.Kubectl("uncordon", n.Name))
 	}
 	for taint := range strings.FieldsSeq(n.Taints) {
 		if strings.Contains(said, "{"+taint+":") {

@@ -27,17 +27,18 @@ func (ev *Evaluator) evaluatePod(m *state.Member) state.Vote {
 	case m.NoPod:
 		return ev.reportMissingPod(m)
 	case !podKnown:
-		return ev.reportUnknown(finding.PodUnread, m, string(finding.PodUnread), "the state of its pod is unknown", advice.Do("allow reading pods, or add them to the files").Then(remedy.AskLive("or ask etcd with --live")))
+		return ev.reportUnknown(finding.PodUnread, m, string(finding.PodUnread), "the state of the pod is unknown", advice.Do("grant permission to read pods, or add the pods to the files").Then(remedy.AskLive("You can also query etcd with --live")))
 	case pod.Phase == "Succeeded" || pod.Phase == "Failed":
-		v := ev.reportDown(finding.PodNotRunning, m, "Pod"+pod.Phase, fmt.Sprintf("its pod ended%s: %s%s", ev.DescribeAgo(pod.ReadySince), pod.Phase, phrase.InBrackets(pod.Reason, phrase.OneLine(pod.Message))), ev.advisor.DeleteEndedPod(*m.Member))
-		ev.found.SetBrief("its pod ended: " + pod.Phase + phrase.InBrackets(pod.Reason, ""))
+		v := ev.reportDown(finding.PodNotRunning, m, "Pod"+pod.Phase, fmt.Sprintf("the pod ended%s: %s%s", ev.DescribeAgo(pod.ReadySince), pod.Phase, phrase.InBrackets(pod.Reason, phrase.OneLine(pod.Message))), ev.advisor.DeleteEndedPod(*m.Member))
+		ev.found.SetBrief("the pod ended: " + pod.Phase + phrase.InBrackets(pod.Reason, ""))
 		return v
 	case !pod.Deleting.IsZero():
 		return ev.evaluateTerminatingPod(m)
 	case pod.Phase == "Pending" && etcd.State != "Running":
 		return ev.reportPendingPod(m)
 	case etcd.Name == "":
-		return ev.reportUnknown(finding.PodUnread, m, "NoEtcdContainer", "it is unknown which container of pod "+m.Pod+" runs etcd: name it etcd, or start etcd in one container only", nil)
+		return ev.reportUnknown(finding.PodUnread, m, "NoEtcdContainer", "the etcd container of pod "+m.Pod+" cannot be identified. Name the container etcd, "+
+			"or start etcd in only one container", nil)
 	case ev.DescribeLostNode(*m.Member) != "":
 		return ev.evaluateOnLostNode(m)
 	case etcd.State != "Running" && !etcd.Ready:
@@ -57,10 +58,10 @@ func (ev *Evaluator) evaluatePod(m *state.Member) state.Vote {
 		return state.VoteUp
 	case ev.HasStoredNodeLease() && !facts.IsSeekingLeader(*m.Member):
 		m.SetHealth(state.Healthy, "", "")
-		ev.found.Add(finding.NotProven, finding.Notice, m.Name, "etcd runs, and the nodes renew their Leases: that proves a quorum, but not that each member serves", remedy.AskLive("ask etcd with --live"))
+		ev.found.Add(finding.NotProven, finding.Notice, m.Name, "etcd runs, and the nodes renew their Leases. That proves a quorum, but not that each member serves", remedy.AskLive("query etcd with --live"))
 		return state.VoteUp
 	}
-	return ev.reportUnknown(finding.NotProven, m, state.ReasonNotProven, "its container is ready, which proves only what its readiness probe checks", remedy.AskLive("ask etcd with --live"))
+	return ev.reportUnknown(finding.NotProven, m, state.ReasonNotProven, "the container is ready, which proves only what the readiness probe checks", remedy.AskLive("query etcd with --live"))
 }
 
 // evaluateUnreadyPod evaluates a member whose etcd runs and is not ready.
@@ -71,16 +72,17 @@ func (ev *Evaluator) evaluateUnreadyPod(m *state.Member) state.Vote {
 	case druid && pod.Other.Name != "" && pod.Other.State != "Running":
 		return ev.reportStoppedSidecar(m)
 	case druid && ev.hasNeverJoined(*m.Member):
-		return ev.reportDown(finding.MemberNotJoined, m, string(finding.MemberNotJoined), "has never joined the cluster: its Lease never had a holder, and etcd is not ready", advice.Do("find out why", ev.advisor.ReadLogs(m.Pod, "backup-restore")))
+		return ev.reportDown(finding.MemberNotJoined, m, string(finding.MemberNotJoined), "has never joined the cluster: the member's Lease never had a "+
+			"holder, and etcd is not ready", advice.Do("find out why", ev.advisor.ReadLogs(m.Pod, "backup-restore")))
 	case druid && !etcd.Since.IsZero() && ev.Now.Sub(etcd.Since) <= facts.StartGrace:
-		return ev.reportUnknown(finding.MemberNotServing, m, "JustStarted", fmt.Sprintf("etcd started %s ago and is not ready yet: its readiness probe may not have run", phrase.Age(ev.Now, etcd.Since)), advice.Do("check again in a minute").Then(remedy.AskLive(", or ask etcd now with --live")))
+		return ev.reportUnknown(finding.MemberNotServing, m, "JustStarted", fmt.Sprintf("etcd started %s ago and is not ready yet: the readiness probe may not have run", phrase.Age(ev.Now, etcd.Since)), advice.Do("check again in a minute").Then(remedy.AskLive(", or query etcd now with --live")))
 	}
 	message := "etcd runs, but has not been ready" + ev.DescribeDuration(facts.Later(pod.ReadySince, etcd.Since))
 	if t := pod.Trouble; t.Reason == "Unhealthy" && t.Last.After(pod.ReadySince.Add(-time.Minute)) {
 		message += ": " + phrase.OneLine(pod.Trouble.Message)
 	}
 	m.SetHealth(state.Unhealthy, reasonNotReady, message)
-	ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, message, advice.Do("read etcd's log", ev.advisor.ReadLogs(m.Pod, etcd.Name)).Then(remedy.AskLive("or ask etcd with --live")))
+	ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, message, advice.Do("read etcd's log", ev.advisor.ReadLogs(m.Pod, etcd.Name)).Then(remedy.AskLive("or query etcd with --live")))
 	ev.found.SetBrief("not ready" + ev.DescribeRoughDuration(facts.Later(pod.ReadySince, etcd.Since)))
 	if !druid || etcd.Since.IsZero() {
 		return state.VoteUnknown // A probe other than etcd-druid's may fail because of an alarm, or may check something else.
@@ -92,7 +94,7 @@ func (ev *Evaluator) evaluateUnreadyPod(m *state.Member) state.Vote {
 // sidecar prepares the data and the configuration.
 func (ev *Evaluator) reportStoppedSidecar(m *state.Member) state.Vote {
 	c := m.PodState.Value.Other
-	next := advice.Do("read its last log", ev.advisor.ReadLogs(m.Pod, c.Name, "-p"))
+	next := advice.Do("read the log of the container's last run", ev.advisor.ReadLogs(m.Pod, c.Name, "-p"))
 	if !facts.HasRun(c) {
 		next = advice.Do("find out why", ev.advisor.Kubectl("describe pod", m.Pod))
 	}
@@ -118,12 +120,12 @@ func (ev *Evaluator) reportMissingPod(m *state.Member) state.Vote {
 	why, next := ev.advisor.ExplainMissingPod()
 	message += why
 	if quota := remedy.FindExceededQuota(why); quota != "" {
-		brief = "quota " + quota + " forbids its pod"
+		brief = "quota " + quota + " forbids the pod"
 	} else if why != "" {
-		brief = "the API server refuses its pod"
+		brief = "the API server refuses the pod"
 	}
 	if first := ev.FindAwaitedPredecessor(*m.Member); why == "" && first != "" {
-		message += ": its StatefulSet creates it when " + first + " is ready (podManagementPolicy OrderedReady)"
+		message += ": the StatefulSet creates the pod when " + first + " is ready (podManagementPolicy OrderedReady)"
 		next = nil
 	}
 	v := ev.reportDown(finding.PodMissing, m, string(finding.PodMissing), message, next)
@@ -138,14 +140,14 @@ const reasonNotReady = "NotReady"
 func (ev *Evaluator) reportCrash(m *state.Member) state.Vote {
 	etcd := m.PodState.Value.Etcd
 	reason := cmp.Or(etcd.Reason, "ContainerNotRunning")
-	next := advice.Do("read its last log", ev.advisor.ReadLogs(m.Pod, etcd.Name, "-p"))
+	next := advice.Do("read the log of the container's last run", ev.advisor.ReadLogs(m.Pod, etcd.Name, "-p"))
 	if !facts.HasRun(etcd) {
 		next = advice.Do("find out why", ev.advisor.Kubectl("describe pod", m.Pod))
 	}
 	if etcd.Last.Reason == facts.OOMKilled {
 		reason = facts.OOMKilled
 	}
-	v := ev.reportDown(finding.PodNotRunning, m, reason, "etcd is not running: its container "+ev.DescribeContainer(etcd), next)
+	v := ev.reportDown(finding.PodNotRunning, m, reason, "etcd is not running: the container "+ev.DescribeContainer(etcd), next)
 	ev.found.SetBrief("etcd is not running (" + reason + ")")
 	return v
 }
@@ -171,13 +173,13 @@ func (ev *Evaluator) reportPendingPod(m *state.Member) state.Vote {
 		return v
 	}
 	if c := m.Claim.Value; c.NoNode && pod.Node == "" {
-		where, next := "on node "+c.Node+", which does not exist", advice.Lead("unless node "+c.Node+" comes back, its data is lost. ", ev.advisor.ReplaceLostMember(*m.Member))
-		brief := "node " + c.Node + " of its volume does not exist"
+		where, next := "on node "+c.Node+", which does not exist", advice.Lead("unless node "+c.Node+" comes back, the member's data is lost. ", ev.advisor.ReplaceLostMember(*m.Member))
+		brief := "the volume's node " + c.Node + " does not exist"
 		if c.Node == "" {
-			brief = "there is no node in " + c.Zone + " for its volume"
-			where, next = "in "+c.Zone+", which has no node", advice.Lead("add a node there. If there will be none, its data is lost. ", ev.advisor.ReplaceLostMember(*m.Member))
+			brief = "there is no node in " + c.Zone + " for the volume"
+			where, next = "in "+c.Zone+", which has no node", advice.Lead("add a node in that zone. If that is not possible, the member's data is lost. ", ev.advisor.ReplaceLostMember(*m.Member))
 		}
-		v := ev.reportDown(finding.PodNotRunning, m, "VolumeNodeMissing", fmt.Sprintf("its pod has been Pending%s: volume %s can only be used %s", ev.DescribeDuration(pod.Created), c.Volume, where), next)
+		v := ev.reportDown(finding.PodNotRunning, m, "VolumeNodeMissing", fmt.Sprintf("the pod has been Pending%s: volume %s can only be used %s", ev.DescribeDuration(pod.Created), c.Volume, where), next)
 		ev.found.SetBrief(brief)
 		return v
 	}
@@ -189,10 +191,10 @@ func (ev *Evaluator) reportPendingPod(m *state.Member) state.Vote {
 		message = "image " + pod.Etcd.Image + ": " + message
 	}
 	if c := m.Claim.Value; c.Node != "" && pod.Node == "" {
-		message += "; its volume can only be used on node " + c.Node
+		message += "; the volume can only be used on node " + c.Node
 	}
-	v := ev.reportDown(finding.PodNotRunning, m, reason, "its pod has been Pending"+ev.DescribeDuration(pod.Created)+phrase.InBrackets(reason, message)+ev.describeClaimTrouble(*m.Member), advice.Do("", describe))
-	ev.found.SetBrief("its pod is Pending (" + reason + ")")
+	v := ev.reportDown(finding.PodNotRunning, m, reason, "the pod has been Pending"+ev.DescribeDuration(pod.Created)+phrase.InBrackets(reason, message)+ev.describeClaimTrouble(*m.Member), advice.Do("", describe))
+	ev.found.SetBrief("the pod is Pending (" + reason + ")")
 	return v
 }
 
@@ -200,11 +202,11 @@ func (ev *Evaluator) reportPendingPod(m *state.Member) state.Vote {
 func (ev *Evaluator) describeClaimTrouble(m model.Member) string {
 	switch c, known := m.Claim.Get(); {
 	case m.NoClaim:
-		return "; its claim does not exist"
+		return ". The PVC does not exist"
 	case known && !c.Deleting.IsZero():
-		return "; its claim " + c.Name + " is being deleted"
+		return ". PVC " + c.Name + " is being deleted"
 	case known && c.Phase != "Bound":
-		return fmt.Sprintf("; its claim %s is %s (storage class %s)", c.Name, c.Phase, cmp.Or(c.StorageClass, "none"))
+		return fmt.Sprintf(". PVC %s is %s (storage class %s)", c.Name, c.Phase, cmp.Or(c.StorageClass, "none"))
 	default:
 		return ""
 	}
@@ -217,26 +219,27 @@ func (ev *Evaluator) evaluateTerminatingPod(m *state.Member) state.Vote {
 	if pod.Etcd.Ready && !facts.IsNodeCertainlyOff(*m.Member) {
 		v = state.VoteUnknown // The member serves until etcd stops.
 	}
-	since := "its pod has been Terminating" + ev.DescribeDuration(pod.Deleting)
+	since := "the pod has been Terminating" + ev.DescribeDuration(pod.Deleting)
 	lost := ev.DescribeLostNode(*m.Member)
 	switch overdue := ev.Now.Sub(pod.Deleting) > facts.TerminationOverdue; {
 	case lost != "":
 		m.SetHealth(state.Unhealthy, string(finding.NodeLost), lost+", and "+since)
-		ev.found.Add(finding.NodeLost, finding.Warning, m.Name, m.Message+": it can't end without its node", ev.advisor.FreeFromNode(*m.Member))
+		ev.found.Add(finding.NodeLost, finding.Warning, m.Name, m.Message+". The deletion cannot finish without the node", ev.advisor.FreeFromNode(*m.Member))
 		ev.found.SetBrief(summarizeLostNode(lost, *m.Member))
 	case overdue && pod.Finalizer != "" && pod.Etcd.State != "Running":
-		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), since+": finalizer "+pod.Finalizer+" keeps it")
-		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, m.Message, advice.Do("restart no other member. Find out why the controller of that finalizer does not remove it. If that controller is gone for good", ev.advisor.ChangePod("patch pod", m.Pod).With("--type=merge -p", `{"metadata":{"finalizers":null}}`)))
+		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), since+": finalizer "+pod.Finalizer+" blocks the deletion")
+		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, m.Message, advice.Do("do not restart any other member. Find out why the finalizer's "+
+			"controller does not remove the finalizer. If that controller is permanently gone, remove the pod's finalizers", ev.advisor.ChangePod("patch pod", m.Pod).With("--type=merge -p", `{"metadata":{"finalizers":null}}`)))
 	case overdue:
-		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), since+": the kubelet of node "+cmp.Or(pod.Node, "none")+" does not end it")
-		next := advice.Do("restart no other member, and find out why", ev.advisor.Kubectl("describe pod", m.Pod))
+		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), since+": the kubelet of node "+cmp.Or(pod.Node, "none")+" has not stopped the pod")
+		next := advice.Do("do not restart any other member. Find out why the pod does not stop", ev.advisor.Kubectl("describe pod", m.Pod))
 		if !m.Node.Known() {
 			next = advice.Do("check node " + pod.Node).Then(ev.advisor.FreeFromNode(*m.Member))
 		}
 		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, m.Message, next)
 	default:
-		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), "its pod is being deleted")
-		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, m.Message, advice.Do("wait until it is back; restart no other member until then"))
+		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), "the pod is being deleted")
+		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, m.Message, advice.Do("wait until the member is back. Do not restart any other member until then"))
 	}
 	return v
 }

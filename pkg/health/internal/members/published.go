@@ -41,18 +41,20 @@ func (ev *Evaluator) evaluatePublished(m *state.Member) state.Vote {
 		if v == state.VoteUp {
 			v = state.VoteUnknown // The member serves until etcd stops.
 		}
-		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), "its pod is being deleted")
-		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, "its pod is being deleted", advice.Do("wait until it is back; restart no other member until then"))
+		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), "the pod is being deleted")
+		ev.found.Add(finding.PodTerminating, finding.Warning, m.Name, "the pod is being deleted", advice.Do("wait until the member is back. "+
+			"Do not restart any other member until then"))
 		return v
 	case isFresh:
 		m.Basis = m.Published.Source
 		return ev.evaluateFreshStatus(m)
 	case seen && ev.isHibernated(*m.Member):
-		m.SetHealth(state.Stopped, "Hibernated", "the desired number of members is 0, and it has no pod")
+		m.SetHealth(state.Stopped, "Hibernated", "the desired number of members is 0, and this member has no pod")
 		return state.VoteUnknown
 	case facts.IsAwaitingObserver(*m.Member):
 		m.Basis, m.Role = model.SourcePod, ev.readLeaseRole(*m.Member)
-		ev.found.Add(finding.NeverPublished, finding.Notice, m.Name, "is judged by its pod, which has no agent: the controller has published no status for it yet", ev.advisor.CheckController())
+		ev.found.Add(finding.NeverPublished, finding.Notice, m.Name, "only the pod was checked: the pod has no agent, and the controller has not published "+
+			"the member's status yet", ev.advisor.CheckController())
 		return ev.evaluatePod(m)
 	case seen:
 		m.Basis = model.SourcePod
@@ -108,23 +110,24 @@ func (ev *Evaluator) checkFreshness(m model.Member) (fresh bool, reason finding.
 	}
 	switch {
 	case !m.Published.Known() && !m.State.Known() && !m.Ready.Known():
-		return false, finding.NeverPublished, "no status has been published for it yet"
+		return false, finding.NeverPublished, "the member has no published status yet"
 	case ev.FreshnessUnknown:
-		return false, finding.PublisherGone, "the age of its published status is unknown: the files have no other current timestamp; give --now"
+		return false, finding.PublisherGone, "the age of the published status is unknown: the files have no other current timestamp. Set the time with --now"
 	case m.NoHeartbeat:
-		return false, finding.PublisherGone, "its heartbeat Lease " + v1alpha1.HeartbeatLeaseName(m.Name) + " is missing, or lacks its labels"
+		return false, finding.PublisherGone, "the heartbeat Lease " + v1alpha1.HeartbeatLeaseName(m.Name) + " is missing, or lacks the required labels"
 	case !known:
-		return false, finding.PublisherGone, "its heartbeat can't be read"
+		return false, finding.PublisherGone, "the heartbeat cannot be read"
 	case beat.Sub(ev.Now) > facts.StaleAfter:
 		// The true age is unknown, and a publisher that has died must not look current until that time.
-		return false, finding.PublisherGone, fmt.Sprintf("its heartbeat is %s in the future: clocks differ", phrase.Duration(beat.Sub(ev.Now)))
+		return false, finding.PublisherGone, fmt.Sprintf("the heartbeat is %s in the future, because clocks differ", phrase.Duration(beat.Sub(ev.Now)))
 	case beat.IsZero():
-		return false, finding.PublisherGone, "its heartbeat has never been renewed"
+		return false, finding.PublisherGone, "the heartbeat has never been renewed"
 	case ev.Now.Sub(beat) > stale:
 		return false, finding.PublisherGone, fmt.Sprintf("%s %s ago", last, phrase.Age(ev.Now, beat))
 	}
 	if ahead := beat.Sub(ev.Now); ahead > facts.SkewTolerated {
-		ev.found.Add(finding.HeartbeatInFuture, finding.Notice, m.Name, fmt.Sprintf("its heartbeat is %s in the future: clocks differ", phrase.Duration(ahead)), advice.Do("compare its node's clock with those of other nodes"))
+		ev.found.Add(finding.HeartbeatInFuture, finding.Notice, m.Name, fmt.Sprintf("the heartbeat is %s in the future, because clocks differ", phrase.Duration(ahead)), advice.Do("compare the clock of the member's node with the "+
+			"clocks of other nodes"))
 	}
 	return true, "", ""
 }
@@ -132,15 +135,15 @@ func (ev *Evaluator) checkFreshness(m model.Member) (fresh bool, reason finding.
 // reportMissingPublisher reports a member without a current publisher. The finding is only a notice if another source shows that the member
 // serves.
 func (ev *Evaluator) reportMissingPublisher(m model.Member, why finding.Code, message string, v state.Vote) {
-	next := advice.Do("check its pod and the agent in it", ev.advisor.Kubectl("get pod", m.Pod))
+	next := advice.Do("check the member's pod and agent", ev.advisor.Kubectl("get pod", m.Pod))
 	if m.Heartbeat.Source == model.SourceObserver {
 		next = ev.advisor.CheckController()
 	}
 	if m.NoHeartbeat {
-		next = advice.Do("create it", ev.advisor.Plugin("adopt", ev.Cluster.Key.Argument()))
+		next = advice.Do("create the Lease", ev.advisor.Plugin("adopt", ev.Cluster.Key.Argument()))
 	}
 	if why == finding.NeverPublished {
-		next = advice.Do("check that its pod has an agent, and read its log", ev.advisor.ReadLogs(m.Pod, "agent"))
+		next = advice.Do("check that the pod has an agent, and read the agent's log", ev.advisor.ReadLogs(m.Pod, "agent"))
 		druidPodUnread := ev.Cluster.Key.Kind == model.KindEtcd && !m.PodState.Known()
 		if m.PodState.Value.NoAgent || druidPodUnread {
 			next = ev.advisor.CheckController()
@@ -166,19 +169,19 @@ func (ev *Evaluator) evaluateFreshStatus(m *state.Member) state.Vote {
 	switch published := v1alpha1.MemberState(m.State.Or("")); {
 	case published == v1alpha1.StateNew || published == v1alpha1.StateInitializing:
 		last := lastTransition(*m.Member)
-		next := advice.Do("read its last transitions", ev.advisor.Kubectl("get etcdmembers.druid.gardener.cloud", m.Name, "-o", "yaml"))
+		next := advice.Do("read the member's last transitions", ev.advisor.Kubectl("get etcdmembers.druid.gardener.cloud", m.Name, "-o", "yaml"))
 		if ready.Reason == v1alpha1.ReadyReasonNotStarted {
 			// The agent reports what it waits for, and what helps.
 			next = advice.Lead("the agent reports: "+said, ev.adviseRelease(*m.Member, last.Reason))
 		}
 		m.SetHealth(state.Unhealthy, cmp.Or(last.Reason, string(published)), cmp.Or(last.Message, "etcd has not started"))
-		ev.found.Add(finding.MemberNotStarted, finding.Warning, m.Name, fmt.Sprintf("etcd has not started: its state is %s (%s)", describeState(*m.Member), cmp.Or(last.Reason, "no reason given")), next)
+		ev.found.Add(finding.MemberNotStarted, finding.Warning, m.Name, fmt.Sprintf("etcd has not started: the member's state is %s (%s)", describeState(*m.Member), cmp.Or(last.Reason, "no reason given")), next)
 		return state.VoteDown
 	case published == v1alpha1.StateStarting:
 		m.SetHealth(state.Syncing, m.SubState.Or(string(published)), "does not vote yet")
-		what := fmt.Sprintf("does not vote yet: its state is %s", describeState(*m.Member))
+		what := fmt.Sprintf("does not vote yet: the member's state is %s", describeState(*m.Member))
 		if ready.Reason == v1alpha1.ReadyReasonNotStarted {
-			what += ", and it waits: " + said
+			what += ". The member is waiting: " + said
 		}
 		ev.found.Add(finding.MemberNotVoting, finding.Warning, m.Name, what, ev.advisor.PromoteLearner(*m.Member))
 		if m.SubState.Or("") == string(v1alpha1.SubStateLearner) {
@@ -188,7 +191,7 @@ func (ev *Evaluator) evaluateFreshStatus(m *state.Member) state.Vote {
 		return state.VoteDown
 	case !known || ready.Status == "Unknown":
 		m.SetHealth(state.Unknown, reason, said)
-		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, "it is unknown whether it serves: "+said, nil)
+		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, "the member's health is unknown: "+said, nil)
 		return state.VoteUnknown
 	case published == v1alpha1.StateStarted && m.SubState.Or("") == string(v1alpha1.SubStateLearner):
 		// DEP-04 puts learners in the state Starting, but this combination is also unambiguous.
@@ -199,7 +202,7 @@ func (ev *Evaluator) evaluateFreshStatus(m *state.Member) state.Vote {
 		m.SetHealth(state.Healthy, "", "")
 		return state.VoteUp
 	case ready.Status == "True":
-		m.SetHealth(state.Unknown, "StateNotUnderstood", fmt.Sprintf("condition Ready is True, but its state is %s, which this version does not know", describeState(*m.Member)))
+		m.SetHealth(state.Unknown, "StateNotUnderstood", fmt.Sprintf("condition Ready is True, but the member's state is %s, which this version does not know", describeState(*m.Member)))
 		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, "is Ready in a state that this version does not know: "+describeState(*m.Member), advice.Do("use a newer kubectl-etcdmember"))
 		return state.VoteUnknown
 	case reason == v1alpha1.ReadyReasonAlarm:
@@ -225,7 +228,7 @@ func (ev *Evaluator) adviseRelease(m model.Member, reason string) advice.Steps {
 	if reason != v1alpha1.ReasonHeld {
 		return nil
 	}
-	return advice.Do("; release it", ev.advisor.Kubectl("patch etcdmembers.druid.gardener.cloud", m.Name).With("--type=merge -p", `{"spec":{"action":null}}`))
+	return advice.Do(". Release the member", ev.advisor.Kubectl("patch etcdmembers.druid.gardener.cloud", m.Name).With("--type=merge -p", `{"spec":{"action":null}}`))
 }
 
 // isHibernated reports whether no members are desired and the member has no pod.

@@ -51,7 +51,7 @@ func (cp *Comparer) InferMembership() []finding.Finding {
 	}
 	switch cp.Cluster.Unmanaged {
 	case model.NotInPods:
-		cp.found.Add(finding.MemberNotAsked, finding.Notice, "", cp.Cluster.Outside.Sign+": only the nodes were judged", cp.askOutside())
+		cp.found.Add(finding.MemberNotAsked, finding.Notice, "", cp.Cluster.Outside.Sign+": only the nodes were checked", cp.askOutside())
 	case model.StaticPods:
 		cp.reportControlPlaneGaps()
 	case model.OwnPods, model.ByEndpoints:

@@ -25,18 +25,18 @@ func (cp *Comparer) FindExternalEtcd() (summary string, found []finding.Finding)
 	proxies := len(members) > 0 && !slices.ContainsFunc(members, func(m model.Member) bool { return !isProxy(m) })
 	switch {
 	case proxies:
-		summary = "this is etcd's gRPC proxy, and no member"
-		message := summary + ": it says nothing about the members behind it"
+		summary = "this is etcd's gRPC proxy, not a member"
+		message := summary + ". The proxy shows nothing about the members"
 		if l := members[0].Live.Value; l.Serves {
-			message += ", except that they answer a linearizable read"
+			message += ", except that they serve a linearizable read"
 		} else if l.ServeErr != "" {
-			message += ", but a linearizable read through it fails: " + l.ServeErr
+			message += ", but a linearizable read through the proxy fails: " + l.ServeErr
 		}
 		for _, m := range members {
 			cp.state.Members = append(cp.state.Members, state.Member{Member: &m, Health: state.Unknown, Reason: reasonProxy, Message: summary, Vote: state.VoteNone})
 		}
 		cp.found.Findings = append(cp.found.Findings, finding.Finding{Code: finding.MemberNotAsked, Severity: finding.Warning, Message: message,
-			Steps: advice.Do("ask the members at their own URLs, which are in the proxy's --endpoints", advice.Plugin("doctor --endpoints URL,URL,URL"))})
+			Steps: advice.Do("query the members at their own URLs, which are in the proxy's --endpoints", advice.Plugin("doctor --endpoints URL,URL,URL"))})
 	case cp.Cluster.Unmanaged == model.NotInPods && len(members) == 0:
 		summary = cp.Cluster.Outside.Sign
 		cp.found.Add(finding.MemberNotAsked, finding.Warning, "", summary+", at "+strings.Join(cp.Cluster.Outside.Endpoints, ", "), cp.askOutside())
@@ -54,11 +54,11 @@ func (cp *Comparer) askOutside() advice.Steps {
 	command := advice.Plugin("doctor").With("--endpoints", urls).OnNode()
 	switch {
 	case o.CA != "":
-		return advice.Do("ask the members, as root on a node that has these files", command.With(manual.TLSFlags(o.CA, o.Cert, o.Key)))
+		return advice.Do("query the members, as root on a node that has these files", command.With(manual.TLSFlags(o.CA, o.Cert, o.Key)))
 	case cp.Distribution() == distribution.Talos:
-		return advice.Do("ask the members with 'talosctl etcd status', or with their certificates (--cacert, --cert, --key)", command)
+		return advice.Do("query the members with 'talosctl etcd status', or with their certificates (--cacert, --cert, --key)", command)
 	case strings.Contains(urls, "https:"):
-		return advice.Do("ask the members, with their certificates (--cacert, --cert, --key)", command)
+		return advice.Do("query the members with their certificates (--cacert, --cert, --key)", command)
 	}
-	return advice.Do("ask the members", command)
+	return advice.Do("query the members", command)
 }

@@ -61,7 +61,8 @@ func (cp *Comparer) findLeader() {
 	default:
 		if cp.IsFromEtcdFiles() && !cp.state.IsMemberListKnown && !cp.state.IsSplit {
 			cp.state.IsSplit = true // Only etcdctl's JSON output has cluster IDs.
-			cp.found.Add(finding.ClusterSplit, finding.Critical, "", leaders[0].Name+" and "+leaders[1].Name+" both lead: they are separate clusters, unless the files are of different times", cp.adviseOnSplit())
+			cp.found.Add(finding.ClusterSplit, finding.Critical, "", leaders[0].Name+" and "+leaders[1].Name+" are both leaders: they are separate clusters, "+
+				"unless the files are from different times", cp.adviseOnSplit())
 		} else if terms := leaders[0].RaftTerm.Known() && leaders[1].RaftTerm.Known(); terms {
 			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", fmt.Sprintf("%s and %s both report themselves as leader, in terms %d and %d", leaders[0].Name, leaders[1].Name, leaders[0].RaftTerm.Value, leaders[1].RaftTerm.Value), nil)
 		} else {

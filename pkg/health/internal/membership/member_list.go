@@ -71,13 +71,14 @@ func (cp *Comparer) reportUnlisted(m *state.Member, from state.Member) {
 	switch {
 	case m.Health == state.Missing:
 	case m.SourceCluster:
-		m.Message = "belongs to the source cluster, and is not in the membership"
+		m.Message = "belongs to the source cluster, and is not in the member list"
 	case cp.IsLeaving(*m.Member):
 		m.MarkLeaving()
 	case m.Live.Value.Serves || answers:
-		cp.found.Add(finding.NotInMembership, finding.Warning, m.Name, fmt.Sprintf("answers with ID %s, which %s does not list: the member was removed", m.ID.Or("unknown"), from.Name), advice.Do("a removed member can't rejoin with its data: replace its volume while the others hold quorum").That(advice.DiscardsData))
+		cp.found.Add(finding.NotInMembership, finding.Warning, m.Name, fmt.Sprintf("responds with ID %s, which %s does not list: the member was removed", m.ID.Or("unknown"), from.Name), advice.Do("a removed member cannot rejoin with the old data. "+
+			"Replace the member's volume while the other members have quorum").That(advice.DiscardsData))
 	default:
-		m.SetHealth(state.Unhealthy, string(finding.MemberNotJoined), from.Name+" does not list it: the member has not joined, or was removed")
+		m.SetHealth(state.Unhealthy, string(finding.MemberNotJoined), from.Name+" does not list the member: the member has not joined, or was removed")
 		next := advice.Do("find out why", cp.advisor.ReadLogs(m.Pod, m.PodState.Value.Etcd.Name))
 		if cp.Cluster.Key.Kind == model.KindEtcd {
 			next = cp.advisor.CheckSidecar(*m.Member) // The sidecar adds etcd-druid's members to the cluster.
@@ -112,17 +113,19 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 	case entry.Name == "":
 		m.Reason, m.Message = "Unstarted", "is in the member list, but has never started"
 		m.Health = state.Unhealthy
-		effect := "it counts for the quorum like a member that is down"
+		effect := "the entry counts for the quorum like a member that is down"
 		if entry.Learner {
 			m.Health, m.Vote = state.Syncing, state.VoteNone
-			effect = "no other learner can be added until it votes"
+			effect = "no other learner can be added until this learner is promoted"
 		} else if m.Vote != state.VoteUp {
 			m.Vote = state.VoteDown
 		}
-		cp.found.Add(finding.MemberUnstarted, finding.Warning, m.Name, fmt.Sprintf("is in the member list as %s%s, but has never started: %s", entry.ID, phrase.InBrackets(strings.Join(entry.PeerURLs, ", "), ""), effect), advice.Do("start it, and restart no other member until then; if its machine is gone: etcdctl member remove "+entry.ID))
+		cp.found.Add(finding.MemberUnstarted, finding.Warning, m.Name, fmt.Sprintf("is in the member list as %s%s, but has never started: %s", entry.ID, phrase.InBrackets(strings.Join(entry.PeerURLs, ", "), ""), effect), advice.Do("start the member. Do not restart any other member "+
+			"until then. If the member's machine is gone, run: etcdctl member remove "+entry.ID))
 	case m.Live.Known() && m.Live.Value.Err == "" && m.Live.Value.Learner != entry.Learner:
 		word := map[bool]string{true: "a learner", false: "a voter"}
-		cp.found.Add(finding.LearnerMismatch, finding.Warning, m.Name, fmt.Sprintf("reports itself as %s, but is in the member list as %s (etcd-io/etcd#18347, #21694)", word[m.Live.Value.Learner], word[entry.Learner]), cp.advisor.GuardRestart(advice.Do("wait a minute; if it persists, restart it while the others hold quorum and none is a learner; as a last resort, replace its volume")))
+		cp.found.Add(finding.LearnerMismatch, finding.Warning, m.Name, fmt.Sprintf("reports itself as %s, but is in the member list as %s (etcd-io/etcd#18347, #21694)", word[m.Live.Value.Learner], word[entry.Learner]), cp.advisor.GuardRestart(advice.Do("wait a minute. If the mismatch persists, restart "+
+			"the member while the other members have quorum and none is a learner. As a last resort, replace the member's volume")))
 	case entry.Learner && m.Vote != state.VoteUp:
 		m.Vote = state.VoteNone
 		if m.Health == state.Unknown {
@@ -140,7 +143,8 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 	}
 	for _, raw := range entry.PeerURLs {
 		if len(cp.state.Members) > 1 && isLoopback(raw) && !cp.isOneMachine {
-			cp.found.Add(finding.PeerURLUnexpected, finding.Warning, m.Name, fmt.Sprintf("its peer URL is %s, which other members can't reach", raw), advice.Do("update its peer URL: until then no other member can join"))
+			cp.found.Add(finding.PeerURLUnexpected, finding.Warning, m.Name, fmt.Sprintf("the peer URL is %s, which other members cannot reach", raw), advice.Do("update the member's peer URL. "+
+				"Until then, no other member can join"))
 		}
 	}
 }
@@ -151,7 +155,7 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 	if slices.ContainsFunc(cp.state.Members, func(m state.Member) bool { return m.Name == name }) {
 		name = entry.ID // The name belongs to the member that is running.
 	}
-	why := "no pod has its name or the host of its peer URL"
+	why := "no pod matches the member's name or peer URL"
 	if match.Kind == model.EntryOfOtherID {
 		why = cp.state.Members[match.Member].Name + " now runs with another ID"
 	}
@@ -169,7 +173,9 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 	case cp.Cluster.PodsRead:
 		m.Vote = state.VoteDown
 	}
-	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name, fmt.Sprintf("%s lists it with ID %s, but %s: the entry is left over, and still counts for the quorum", teller, entry.ID, why), advice.Do("remove it from the membership only if it is gone for good"))
+	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name, fmt.Sprintf("%s lists the member with ID %s, but %s. "+
+		"The entry is left over, and still counts for the quorum", teller, entry.ID, why), advice.Do("remove the entry from the member list only if that "+
+		"member is permanently gone"))
 	return m
 }
 
@@ -183,7 +189,7 @@ func (cp *Comparer) compareLists(reference state.Member) {
 		}
 	}
 	if len(differ) > 0 {
-		cp.found.Add(finding.MembershipDiffers, finding.Warning, "", fmt.Sprintf("%s and %s report different member lists", reference.Name, strings.Join(differ, ", ")), advice.Lead("compare them", cp.advisor.RunOnMembers("status", "--live -o json")))
+		cp.found.Add(finding.MembershipDiffers, finding.Warning, "", fmt.Sprintf("%s and %s report different member lists", reference.Name, strings.Join(differ, ", ")), advice.Lead("compare the member lists", cp.advisor.RunOnMembers("status", "--live -o json")))
 	}
 }
 

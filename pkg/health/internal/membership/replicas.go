@@ -23,7 +23,8 @@ func (cp *Comparer) compareReplicas() {
 	if !known {
 		cp.state.MayHaveMoreVoters = len(cp.state.Members) < 2 || cp.diagnoser.CountNamedPeers() != len(cp.state.Members)
 		if len(cp.state.Members) > 0 {
-			cp.found.Add(finding.WantedMembersUnsure, finding.Warning, "", fmt.Sprintf("the desired number of members is unknown, so there may be more than the %d found", len(cp.state.Members)), advice.Do("allow reading the StatefulSet or Etcd, or add it to the files"))
+			cp.found.Add(finding.WantedMembersUnsure, finding.Warning, "", fmt.Sprintf("the desired number of members is unknown, so there may be more than the %d found", len(cp.state.Members)), advice.Do("grant permission to read the StatefulSet or Etcd "+
+				"resource, or add that object to the files"))
 		}
 		return
 	}
@@ -50,17 +51,17 @@ func (cp *Comparer) compareReplicas() {
 		}
 	}
 	unread := cp.Offline && !cp.Cluster.PodsRead // A pod that is not in the files can still exist.
-	adopt := advice.Do("create the others", cp.advisor.Plugin("adopt", cp.Cluster.Key.Argument()))
+	adopt := advice.Do("create the missing EtcdMembers", cp.advisor.Plugin("adopt", cp.Cluster.Key.Argument()))
 	if missing := n - len(have); missing > 0 {
 		cp.addMissingMembers(have)
 		if unread {
-			cp.found.Add(finding.MembersMissing, finding.Warning, "", fmt.Sprintf("nothing is known of %d of %d desired members: the files do not have all pods", missing, n), advice.Do("add them to the files", cp.advisor.Kubectl("get pods -o yaml")))
+			cp.found.Add(finding.MembersMissing, finding.Warning, "", fmt.Sprintf("nothing is known about %d of %d desired members: the files do not have all pods", missing, n), advice.Do("add the pods to the files", cp.advisor.Kubectl("get pods -o yaml")))
 		} else if nothingSeen := len(have) == 0 && !cp.Cluster.PodsRead; len(adopted) > 0 || nothingSeen {
 			cp.found.Add(finding.MembersMissing, finding.Warning, "", fmt.Sprintf("%d of %d desired members have an EtcdMember", len(adopted), n), adopt)
 		} else {
 			why, next := cp.advisor.ExplainMissingPod()
 			if cp.IsScaling(model.ScalingOut) {
-				next = advice.Do("wait until druid has added them; restart no other member until then")
+				next = advice.Do("wait until druid has added the members. Do not restart any other member until then")
 			}
 			cp.found.Add(finding.MembersMissing, finding.Warning, "", fmt.Sprintf("%d of %d desired members have neither a pod nor a Lease%s", missing, n, why), next)
 		}
@@ -72,9 +73,11 @@ func (cp *Comparer) compareReplicas() {
 	}
 	if surplus > 0 && !cp.IsScaling(model.ScalingIn) {
 		if len(adopted) > 0 {
-			cp.found.Add(finding.MembersSurplus, finding.Warning, "", fmt.Sprintf("EtcdMembers beyond the desired members: %d", surplus), advice.Do("remove those that are gone for good, first from etcd's membership (etcdctl member remove), where they count for the quorum, then their EtcdMembers", cp.advisor.Plugin("adopt --prune", cp.Cluster.Key.Argument())))
+			cp.found.Add(finding.MembersSurplus, finding.Warning, "", fmt.Sprintf("EtcdMembers beyond the desired members: %d", surplus), advice.Do("if these members are permanently gone, first "+
+				"remove them from etcd's member list (etcdctl member remove), where they count for the quorum. Then delete their EtcdMembers", cp.advisor.Plugin("adopt --prune", cp.Cluster.Key.Argument())))
 		} else {
-			cp.found.Add(finding.MembersSurplus, finding.Warning, "", fmt.Sprintf("members beyond the desired ones: %d", surplus), remedy.AskLive("check whether they are still in the membership: add --live"))
+			cp.found.Add(finding.MembersSurplus, finding.Warning, "", fmt.Sprintf("members beyond the desired ones: %d", surplus), remedy.AskLive("add --live to check whether these members are "+
+				"still in the member list"))
 		}
 	}
 }
@@ -98,7 +101,7 @@ func (cp *Comparer) addMissingMembers(have map[string]bool) {
 		}
 		m := state.Member{
 			Member: &model.Member{Name: prefix + pod, Pod: pod}, Health: state.Missing,
-			Reason: string(finding.MembersMissing), Message: "desired, but nothing of it exists",
+			Reason: string(finding.MembersMissing), Message: "the member is desired, but none of its objects was found",
 		}
 		switch {
 		case cp.Cluster.PodsRead:

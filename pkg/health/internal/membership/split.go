@@ -45,7 +45,8 @@ func (cp *Comparer) compareIDs() {
 	}
 	for _, id := range phrase.SortedKeys(ids) {
 		if names := ids[id]; len(names) > 1 && !cp.hasClones {
-			cp.found.Add(finding.DuplicateMemberID, finding.Critical, "", fmt.Sprintf("%s have the same member ID %s: they run on copies of the same data, or one has published the other's status", strings.Join(names, " and "), id), advice.Do("change nothing until you know which member's peer URL is listed with that ID; the other one runs on a copy: replace its volume while the rest hold quorum"))
+			cp.found.Add(finding.DuplicateMemberID, finding.Critical, "", fmt.Sprintf("%s have the same member ID %s: they run on copies of the same data, or one has published the other's status", strings.Join(names, " and "), id), advice.Do("do not change anything until you know which "+
+				"member's peer URL is listed with that ID. The other member runs on a copy. Replace the volume with the copy while the remaining members have quorum"))
 			cp.state.IsSplit = true
 		}
 	}
@@ -53,11 +54,11 @@ func (cp *Comparer) compareIDs() {
 
 // adviseOnSplit returns the advice for a split. The advice must not favour the majority, which may have started empty.
 func (cp *Comparer) adviseOnSplit() advice.Steps {
-	const next = "change nothing until you know which cluster has the data; there is no automatic repair"
+	const next = "do not change anything until you know which cluster has the data. There is no automatic repair"
 	if !cp.HasWorkload() || cp.HasMember(facts.HasDataOffClaim) {
 		return advice.Do(next)
 	}
-	return cp.advisor.ReplaceLoneMember().Or(advice.Lead(next+". To compare their data", cp.advisor.Restore("plan restore", "")))
+	return cp.advisor.ReplaceLoneMember().Or(advice.Lead(next+". To compare the data of the clusters", cp.advisor.Restore("plan restore", "")))
 }
 
 // isIDCurrent reports whether an ID from this source is current.
@@ -89,7 +90,7 @@ func (cp *Comparer) markMinority(clusters map[string][]string) {
 		}
 		m.Health, m.Reason, m.Message = state.Unhealthy, string(finding.ClusterSplit), "belongs to cluster "+id
 		if most != "" {
-			m.Message += ", and most members to " + most
+			m.Message += ", but most members belong to " + most
 		}
 	}
 }
@@ -110,7 +111,7 @@ func (cp *Comparer) reportClones() bool {
 		}
 		var each []string
 		for _, m := range byID[id] {
-			m.SetHealth(state.Unhealthy, string(finding.ClusterSplit), "is a cluster of its own")
+			m.SetHealth(state.Unhealthy, string(finding.ClusterSplit), "is a separate cluster")
 			name := m.Name
 			if revision, known := m.Revision.Get(); known {
 				name += fmt.Sprint(" at revision ", revision)
@@ -164,7 +165,7 @@ func (cp *Comparer) reportDisjointLists() bool {
 	for _, i := range serving {
 		m := &cp.state.Members[i]
 		if n := len(views[fingerprintList(m.Live.Value.List)]); n < most || n < model.Quorum(len(serving)) {
-			m.Health, m.Reason, m.Message = state.Unhealthy, string(finding.ClusterSplit), "its member list differs from that of other healthy members"
+			m.Health, m.Reason, m.Message = state.Unhealthy, string(finding.ClusterSplit), "has a different member list than other healthy members"
 		}
 	}
 	cp.state.IsSplit, cp.hasSeveralClusters = true, true
@@ -181,7 +182,7 @@ func (cp *Comparer) reportSecondCluster() {
 		younger := cp.FindNewcomers(*m.Member)
 		if of, text := facts.FindClusterMismatch(append(younger, *m.Member)); text != "" && len(younger) > 0 {
 			cp.state.IsSplit = true
-			cp.found.Add(finding.ClusterSplit, finding.Critical, "", phrase.JoinNames(younger)+" have formed a second cluster on newer volumes, and the old data is on "+m.Name+": the log of "+of+" says: "+text, cp.advisor.KeepOnlyCopy(*m.Member))
+			cp.found.Add(finding.ClusterSplit, finding.Critical, "", phrase.JoinNames(younger)+" have formed a second cluster on newer volumes, and the old data is on "+m.Name+". The log of "+of+" says: "+text, cp.advisor.KeepOnlyCopy(*m.Member))
 			cp.found.SetBrief(phrase.JoinNames(younger) + " have formed a second cluster")
 		}
 	}
@@ -206,9 +207,11 @@ func (cp *Comparer) reportIndependentMembers() {
 	switch {
 	case len(serving) > 1:
 		cp.state.IsSplit, cp.hasSeveralClusters = true, true
-		cp.found.Add(finding.ClusterSplit, finding.Critical, "", strings.Join(serving, ", ")+" are independent single members, and no cluster: their flags name no peers, so each has its own data, and a Service gives clients any of them",
-			advice.Do("delete no pod, and save a snapshot of each; then form one cluster (--initial-cluster) from the right one", cp.advisor.SaveSnapshot(*cp.state.Members[slices.IndexFunc(cp.state.Members, serves)].Member)))
-		cp.found.SetBrief(plural.Of(len(serving), "independent single member") + ", each with its own data")
+		cp.found.Add(finding.ClusterSplit, finding.Critical, "", strings.Join(serving, ", ")+" are independent single members, not a cluster. "+
+			"Their flags name no peers, so each member has separate data, and a Service sends clients to any of them",
+			advice.Do("do not delete any pod. Save a snapshot of each member, and then form one cluster (--initial-cluster) from the snapshot with the right "+
+				"data. To save a snapshot", cp.advisor.SaveSnapshot(*cp.state.Members[slices.IndexFunc(cp.state.Members, serves)].Member)))
+		cp.found.SetBrief(plural.Of(len(serving), "independent single member") + ", each with separate data")
 		cp.found.Last().Supersedes = []finding.Code{
 			finding.ClusterSplit, finding.DuplicateMemberID, finding.SeveralLeaders, finding.NotProven, finding.NotInMembership, finding.MembershipDiffers,
 		}

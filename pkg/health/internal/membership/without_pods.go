@@ -37,18 +37,18 @@ func (cp *Comparer) reportGonePeers() bool {
 		}
 	}
 	for _, id := range phrase.SortedKeys(gone) {
-		const remove = "bring it back, and restart no other member until then. Only if it is gone for good, remove its member before you add another"
+		const remove = "bring the member back. Do not restart any other member until then. Only if the member is permanently gone, remove it before you add another member"
 		peer := gone[id].Peer
 		host, _, _ := net.SplitHostPort(peer.Address) // A name that does not resolve has no port.
 		next := advice.Lead(remove, cp.advisor.RunOnMembers("remove-member", id)).That(advice.DiscardsData)
 		switch {
 		case len(cp.state.Members) < model.Quorum(len(cp.state.Members)+len(gone)):
-			next = advice.Lead("bring it back: the others are no quorum without it. Ask them", cp.advisor.RunOnMembers("doctor", "--live"))
+			next = advice.Lead("bring the member back, because the other members are too few for a quorum. Query the other members", cp.advisor.RunOnMembers("doctor", "--live"))
 		case cp.IsOnHosts():
 			next = advice.Lead(remove, cp.advisor.DescribeHosts().Remove(manual.Member{ID: id, Address: host}))
 		}
 		brief := "member " + id + advice.Prefixed(" at ", cmp.Or(host, peer.Address)) + " has no pod"
-		cp.found.Add(finding.MembersMissing, finding.Warning, "", brief+", and is still in the member list: the others log: "+gone[id].Text, next)
+		cp.found.Add(finding.MembersMissing, finding.Warning, "", brief+", but is still in the member list. The other members log: "+gone[id].Text, next)
 		cp.found.SetBrief(brief)
 	}
 	return len(gone) > 0
@@ -85,9 +85,9 @@ func (cp *Comparer) reportControlPlaneGaps() {
 		}
 	}
 	n := len(cp.state.Members)
-	check := "see the member list, and remove an entry only if its machine is gone for good (remove-member), before you add a node"
+	check := "check the member list (use remove-member only for a machine that is permanently gone)"
 	see := cp.advisor.RunOnMembers("doctor", "--live")
-	spare := fmt.Sprintf("; %s survive the loss of no further one", plural.Of(n, "member"))
+	spare := fmt.Sprintf(". With %s, the cluster cannot tolerate another failure", plural.Of(n, "member"))
 	if n != 2 {
 		spare = ""
 	}
@@ -95,16 +95,16 @@ func (cp *Comparer) reportControlPlaneGaps() {
 		// Keep the advice to query the members even for files, because nothing else can settle the question.
 		cp.found.Findings = append(cp.found.Findings, finding.Finding{Code: finding.MembersMissing, Severity: s, Message: message, Steps: next})
 	}
-	listed := " has no pod, and may still be in the member list, where it counts for the quorum"
+	listed := " has no pod, but may still be in the member list and count for the quorum"
 	switch {
 	case len(cp.Cluster.PodlessNodes) > 0:
 		add(finding.Warning, "control-plane node "+strings.Join(cp.Cluster.PodlessNodes, ", ")+" runs no etcd pod, and may still be in the member list"+spare,
-			advice.Lead("check the kubelet and etcd's manifest on that node, restart no other member, and see the member list", see))
+			advice.Lead("check the kubelet and etcd's manifest on that node. Do not restart any other member. Check the member list", see))
 	case len(gone) > 0 && n%2 == 0:
-		add(finding.Warning, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names it"+spare, advice.Lead(check, see))
+		add(finding.Warning, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names the member"+spare, advice.Lead("before you add a node, "+check, see))
 	case len(gone) > 0 && n > 1:
-		add(finding.Notice, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names it, as it also does after a clean replacement", advice.Lead(check, see))
+		add(finding.Notice, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names the member, which is also the case after a clean replacement", advice.Lead("before you add a node, "+check, see))
 	case n == 2:
-		add(finding.Warning, "the control plane has only 2 members, one short of tolerating a failure", advice.Lead("add a third control-plane node, but first "+strings.TrimSuffix(check, ", before you add a node"), see))
+		add(finding.Warning, "the control plane has only 2 members, and needs 3 to tolerate a failure", advice.Lead("add a third control-plane node, but first "+check, see))
 	}
 }

@@ -96,7 +96,7 @@ func JoinNames(ms []model.Member) string {
 	return strings.Join(all, " and ")
 }
 
-// NameNode returns "node NAME", or "its machine" if the member's node is unknown.
+// NameNode returns "node NAME", or "the member's machine" if the member's node is unknown.
 func NameNode(m model.Member) string {
-	return cmp.Or(advice.Prefixed("node ", m.PodState.Value.Node), "its machine")
+	return cmp.Or(advice.Prefixed("node ", m.PodState.Value.Node), "the member's machine")
 }

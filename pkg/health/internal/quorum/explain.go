@@ -30,30 +30,32 @@ func (qc *Count) reportQuorum() {
 	case qc.UnknownReason.Code != "":
 		qc.found.Add(qc.UnknownReason.Code, qc.UnknownReason.Severity, "", qc.UnknownReason.Message, qc.UnknownReason.Steps)
 	case qc.IsNew && qc.state.Quorum.State == state.QuorumIsLost:
-		qc.found.Add(finding.QuorumLost, finding.Critical, "", qc.describeNeverFormed()+", so nothing is lost", advice.Do("resolve what keeps the members from starting, as the findings below say; they then form the cluster by themselves"))
+		qc.found.Add(finding.QuorumLost, finding.Critical, "", qc.describeNeverFormed()+", so nothing is lost", advice.Do("fix what keeps the members from starting (see the "+
+			"findings below). The members then form the cluster automatically"))
 	case qc.ScaledDown != nil && qc.state.Quorum.State == state.QuorumIsLost:
 		qc.found.Add(finding.QuorumLost, finding.Critical, "", "quorum is lost: no member has been ready"+qc.DescribeDuration(qc.state.Members[0].PodState.Value.ReadySince), qc.ScaledDown.Steps)
 	case qc.IsNew:
-		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", "the cluster may not have formed yet: no member has been ready since it was created"+qc.DescribeAgo(qc.CreationTime()), advice.Do("resolve what keeps the members unready, as the findings below say"))
+		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", "the cluster may not have formed yet: no member has been ready since the cluster was created"+qc.DescribeAgo(qc.CreationTime()), advice.Do("fix what keeps the members unready (see the findings below)"))
 	case qc.state.Quorum.State == state.QuorumIsLost:
 		lost := "quorum is lost"
 		if since := qc.LostSince(); !since.IsZero() {
 			lost = "quorum has been lost" + qc.DescribeDuration(since)
 		}
-		first := "first bring members back with their own data; only if the data of a quorum is lost"
+		first := "first bring the members back with their own data. Restore only if too few members for a quorum still have data"
 		if qc.diagnoser.IsQuorumDataLost() {
-			first = "too few members have usable data, so delete nothing, and restore"
+			first = "too few members have usable data. Do not delete anything. Restore the cluster"
 		}
 		next := advice.Lead(first, qc.advisor.Restore("plan restore", ""))
 		switch {
 		case qc.Size() > 1 && qc.diagnoser.AreAllVolumesNew():
 			next = qc.advisor.RestoreBackup("plan restore")
 		case qc.CanComeBack():
-			next = advice.Do("keep all volumes, and bring the members back with their own data, as the findings below say")
+			next = advice.Do("keep all volumes, and bring the members back with their own data (see the findings below)")
 		}
 		qc.found.Add(finding.QuorumLost, finding.Critical, "", fmt.Sprintf("%s: %d of %d voters healthy, %d needed", lost, qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed), qc.advisor.PreferRebuild(next))
 	case qc.Electing > 0 && !qc.state.IsSplit:
-		qc.found.Add(finding.NoLeaderKnown, finding.Critical, "", fmt.Sprintf("there is no leader now: %d of %d voters answer, and none of them reaches one", qc.Electing, qc.state.Quorum.Voters), advice.Do("ask again in some seconds: they may be electing one; if it lasts, they do not reach each other at their peer URLs"))
+		qc.found.Add(finding.NoLeaderKnown, finding.Critical, "", fmt.Sprintf("there is no leader now: %d of %d voters respond, and none of them reaches a leader", qc.Electing, qc.state.Quorum.Voters), advice.Do("check again in a few seconds, because the members "+
+			"may be electing a leader. If there is still no leader, the members cannot reach each other at their peer URLs"))
 		qc.found.Last().Supersedes = []finding.Code{finding.NoLeaderKnown} // This finding says more than the earlier one.
 	case qc.state.Quorum.State == state.QuorumIsUnknown && !qc.state.IsSplit:
 		if _, unproven := qc.IsOnlyUnproven(); unproven {
@@ -61,7 +63,7 @@ func (qc *Count) reportQuorum() {
 		}
 		if nodes := qc.listSilentNodes(); len(nodes) > 0 {
 			qc.found.Add(finding.QuorumUnknown, finding.Critical, "", fmt.Sprintf("quorum is lost unless members still run on %s (not reporting): %d of at most %d voters healthy, %d needed", strings.Join(nodes, " and "), qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed),
-				qc.advisor.PreferRebuild(advice.Do("find out whether these machines are off, and restart no other member until then")))
+				qc.advisor.PreferRebuild(advice.Do("find out whether these machines are off. Do not restart any other member until then")))
 			return
 		}
 		who := ""
@@ -78,14 +80,14 @@ const FindUnknown = "find out whether the unknown members serve"
 // askUnknown says how to learn whether the unknown members serve.
 func (qc *Count) askUnknown() advice.Steps {
 	if qc.Cluster.Unmanaged == model.NotInPods {
-		return advice.Do("restart no server until you know whether the unknown members serve")
+		return advice.Do("do not restart any server until you know whether the unknown members serve")
 	}
 	if unknown := qc.SelectMembers(func(m model.Member) bool { return slices.Contains(qc.unknownMembers, m.Name) }); len(unknown) > 0 &&
 		!slices.ContainsFunc(unknown, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready || qc.diagnoser.Diagnose(m).Name == "" }) {
-		return advice.Do("keep all volumes, and resolve what keeps the members unready, as the findings below say").Then(remedy.AskLive("--live asks them"))
+		return advice.Do("keep all volumes, and fix what keeps the members unready (see the findings below)").Then(remedy.AskLive("Add --live to query the members"))
 	}
 	qc.IsUnexplained = true
-	return advice.Do(FindUnknown).Then(remedy.AskLive("--live asks them"))
+	return advice.Do(FindUnknown).Then(remedy.AskLive("Add --live to query the members"))
 }
 
 // CanComeBack reports whether enough members for a quorum run, or are down only for known causes that leave the data intact. Advice must

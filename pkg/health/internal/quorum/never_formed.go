@@ -70,5 +70,5 @@ func (qc *Count) detectNeverFormed() {
 
 // describeNeverFormed returns the message for a cluster that has never formed.
 func (qc *Count) describeNeverFormed() string {
-	return "the cluster has never formed: no member has been ready since it was created" + qc.DescribeAgo(qc.CreationTime())
+	return "the cluster has never formed: no member has been ready since the cluster was created" + qc.DescribeAgo(qc.CreationTime())
 }

@@ -35,10 +35,12 @@ func (qc *Count) detectScaleDown() {
 	}) {
 		return
 	}
-	scaleBack := advice.Do("delete no claim, and bring the others back; to shrink, remove each member first (etcdctl member remove)", qc.advisor.Scale(had))
+	scaleBack := advice.Do("do not delete any PVC. A cluster can shrink only if each member is removed first (etcdctl member remove). "+
+		"Scale up to bring the other members back", qc.advisor.Scale(had))
 	qc.ScaledDown = &finding.Finding{
 		Code: finding.MembersMissing, Severity: finding.Warning, Steps: scaleBack, Rank: finding.RankObserved, Brief: fmt.Sprintf("scaled down from %d members", had),
-		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, and has claims of %d members: unless those were removed from the member list, %d are needed for a quorum", n, had, model.Quorum(had)),
+		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, but has PVCs of %d members. "+
+			"Unless the stopped members were removed from the member list, %d are needed for a quorum", n, had, model.Quorum(had)),
 	}
 	if !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
 		qc.state.Quorum.State = state.QuorumIsLost

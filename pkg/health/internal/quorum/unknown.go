@@ -26,25 +26,26 @@ func (qc *Count) detectUnknownReason() {
 	d, implied := finding.Finding{Code: finding.QuorumUnknown, Severity: finding.Warning}, []finding.Code{finding.NoLeaderKnown}
 	switch {
 	case qc.Cluster.Unmanaged == "" && len(qc.SelectMembers(qc.HasNewPod)) > 0 && all(qc.isStarting) && !all(state.Member.IsReady):
-		d.Brief, d.Message = "starting", "the cluster is starting: its pods are less than "+phrase.Duration(facts.FormingTime)+" old, and none has failed"
-		d.Steps = advice.Do("change nothing, and check again in a minute")
+		d.Brief, d.Message = "starting", "the cluster is starting: the pods are less than "+phrase.Duration(facts.FormingTime)+" old, and none has failed"
+		d.Steps = advice.Do("do not change anything. Check again in a minute")
 		if qc.Size() > 1 {
 			implied = append(implied, finding.ClaimYoung) // That finding would mistake starting members for failing members.
 		}
 	case !qc.Cluster.Wanted.Known() && all(qc.isLeftOver):
 		d.Code, d.Brief = finding.StatefulSetMissing, "no pods"
-		d.Message = "there is no StatefulSet " + qc.Cluster.Key.Name + ", and no pod: its EtcdMembers are left over"
-		d.Steps = advice.Do("if that was not intended, keep its claims and create it again; the controller deletes the EtcdMembers once the claims are gone")
+		d.Message = "there is no StatefulSet " + qc.Cluster.Key.Name + " and no pod: only the EtcdMembers are left"
+		d.Steps = advice.Do("if the StatefulSet was deleted by mistake, keep the PVCs and create the StatefulSet again. " +
+			"The controller deletes the EtcdMembers once the PVCs are gone")
 		implied = append(implied, finding.MemberNotServing, finding.WantedMembersUnsure, finding.MemberNotAsked, finding.PodMissing)
 	case qc.Cluster.PartlyRead && !qc.HasOnlyLogs():
-		d.Brief, d.Message = "not checked", "quorum was not checked: the text that was not understood may show members that serve"
+		d.Brief, d.Message = "not checked", "quorum was not checked: part of the input could not be parsed, and that part may show members that serve"
 	case all(func(m state.Member) bool { return m.Live.Value.Learner }):
-		d.Brief, d.Message = "not checked", "quorum was not checked: only a learner was asked, which answers no reads and gives no member list"
-		d.Steps = advice.Do("give --endpoints the URL of another member, too")
+		d.Brief, d.Message = "not checked", "quorum was not checked: only a learner was queried, and a learner does not serve reads or the member list"
+		d.Steps = advice.Do("add the URL of another member to --endpoints")
 	case qc.state.Quorum.State == state.QuorumIsLost:
 		return
 	case qc.HasOnlyLogs(), all(isUnobserved):
-		d.Brief, d.Message = "not checked", "quorum was not checked: there is no answer or state of any member, and no sign of an outage"
+		d.Brief, d.Message = "not checked", "quorum was not checked: there is no response or status from any member, and no sign of an outage"
 	case qc.Cluster.Unmanaged == model.ByEndpoints && all(state.Member.IsSilent):
 		d.Severity, d.Brief, d.Steps = finding.Critical, "nothing serves", qc.askUnknown()
 		d.Message = "nothing serves at " + plural.Of(len(qc.state.Members), "endpoint") + ": quorum is lost, unless the URLs are wrong or the cluster has other members"

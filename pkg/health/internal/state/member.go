@@ -35,7 +35,7 @@ func (m *Member) CorrectFacts() *model.Member {
 }
 
 // MarkLeaving records that the member has stopped because etcd-druid is removing it.
-func (m *Member) MarkLeaving() { m.SetHealth(Stopped, model.ScalingIn, "druid is removing it") }
+func (m *Member) MarkLeaving() { m.SetHealth(Stopped, model.ScalingIn, "druid is removing the member") }
 
 // ReasonNotProven is the reason of a member that shows no failure, although nothing proves that the member serves.
 const ReasonNotProven = "NotProven"

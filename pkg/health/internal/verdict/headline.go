@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
@@ -90,13 +91,17 @@ func (h Headline) writeForm(form int, leader string) string {
 	default:
 		parts = append(parts, causes[0].text)
 	}
-	if more := len(causes) - 1; more > 0 && form < noCounts {
-		parts = append(parts, fmt.Sprintf("%d more", more))
+	line := strings.Join(parts, "; ")
+	switch more := len(causes) - 1; {
+	case more > 0 && form < shortQuorum:
+		line += " (" + plural.Of(more, "more finding") + ")"
+	case more > 0 && form < noCounts:
+		line += fmt.Sprintf(" (+%d more)", more)
 	}
-	return strings.Join(parts, "; ")
+	return line
 }
 
-// describeCause returns the text of a finding for a form. Short forms cut off the details, which follow a colon or are in brackets.
+// describeCause returns the text of a finding for a form. Short forms cut off the details, which follow the first statement or are in brackets.
 func describeCause(f finding.Finding, form int) string {
 	text := cmp.Or(f.Brief, f.Message)
 	switch {
@@ -108,7 +113,7 @@ func describeCause(f finding.Finding, form int) string {
 	if container, rest, ok := strings.Cut(text, ": "); ok && strings.HasPrefix(container, "container ") && strings.Count(container, " ") == 1 {
 		text = "in " + strings.TrimPrefix(container, "container ") + " " + rest
 	}
-	for _, details := range []string{": ", "; ", " ("} {
+	for _, details := range []string{": ", "; ", ". ", " ("} {
 		text, _, _ = strings.Cut(text, details)
 	}
 	if form >= shortQuorum {
@@ -123,16 +128,19 @@ type causeGroup struct {
 	text    string
 }
 
-// needsSubject matches a text that is about one member, but does not name the member.
-const needsSubject = `\bits?\b|^(?:has|is|does|raises|knows|serves|could|may) `
+// startsWithVerb matches a text whose grammatical subject is the member's name.
+const startsWithVerb = `^(?:has|is|does|raises|responds|reports|serves|cannot|could|may) `
+
+// needsSubject matches a text that is about one member, and could be mistaken for a statement about the cluster without the member's name.
+const needsSubject = `\bits?\b|^the |\bthe (?:member|pod|volume|data)\b|^etcd (?:cannot|does|has|runs) |` + startsWithVerb
 
 // describe names the members, or counts them if there are more than most.
 func (c causeGroup) describe(most int) string {
 	switch n := len(c.members); {
 	case n == 0:
 		return c.text
-	case n > most && phrase.Regexp(needsSubject).MatchString(c.text):
-		return fmt.Sprintf("each of %d: %s", n, c.text)
+	case n > most && phrase.Regexp(startsWithVerb).MatchString(c.text):
+		return fmt.Sprintf("each of %d members %s", n, c.text)
 	case n > most:
 		return fmt.Sprintf("%d members: %s", n, c.text)
 	default:
@@ -193,7 +201,7 @@ func (sm *summarizer) buildHeadline(causes []finding.Finding) Headline {
 		h.Quorum, h.ShortQuorum = sm.count.UnknownReason.Brief, sm.count.UnknownReason.Brief
 	case unproven:
 		h.ShortVoters = fmt.Sprintf("%d of %d ready", ready, max(ready, q.Voters))
-		h.Voters = fmt.Sprintf("%d of %d pods ready, but etcd was not asked", ready, max(ready, q.Voters))
+		h.Voters = fmt.Sprintf("%d of %d pods ready, but etcd was not queried", ready, max(ready, q.Voters))
 		if sm.Cluster.Unmanaged == model.NotInPods {
 			h.Voters = strings.Replace(h.Voters, "pods", "etcd nodes", 1)
 		} else if !sm.Offline && !sm.HasMember(func(m model.Member) bool { return m.Live.Known() }) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
@@ -60,7 +61,7 @@ func (sm *summarizer) writeMessage(causes []finding.Finding) string {
 		parts = append(parts, c.describe(sm.State.Len()))
 	}
 	if more := len(said) - most; more > 0 {
-		parts = append(parts, fmt.Sprintf("and %d more", more))
+		parts = append(parts, "and "+plural.Of(more, "more finding"))
 	}
 	return strings.Join(parts, "; ")
 }
@@ -81,8 +82,8 @@ func (sm *summarizer) describeVoters() string {
 		by = " by Leases"
 	}
 	how := "healthy"
-	if sm.describeVoterHealth() == answer {
-		how = answer
+	if sm.describeVoterHealth() == respond {
+		how = respond
 	}
 	if sm.isListDenied() {
 		text := fmt.Sprintf("%d of %d endpoints %s, quorum", q.Healthy, q.Voters, how)
@@ -108,11 +109,11 @@ func (sm *summarizer) describeExternal() string {
 func (sm *summarizer) describeMissingAccess() string {
 	switch {
 	case sm.isListDenied():
-		return "etcd denies access, so its member list is unknown"
+		return "etcd denies access, so the member list is unknown"
 	case sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.Denied && !m.Live.Value.LoginUnanswered }):
 		return "etcd denies access"
 	case sm.Cluster.Unmanaged == "" && sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.NoCredentials }):
-		return "etcd was not asked, for lack of a certificate"
+		return "etcd was not queried, because --live has no client certificate"
 	case sm.State.HasMember(func(m state.Member) bool { return m.Basis == model.SourcePod && facts.IsObserverDenied(*m.Member) }):
 		return "the controller has no access to etcd"
 	}
@@ -124,13 +125,13 @@ func (sm *summarizer) isListDenied() bool {
 	return sm.Cluster.Unmanaged == model.ByEndpoints && !sm.State.IsMemberListKnown() && sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.Denied })
 }
 
-const mayLackMembers = "a status omits members that are down"
+const mayLackMembers = "the endpoint status omits members that are down"
 
-// answer is the word for voters that serve reads, but are not all healthy.
-const answer = "answer"
+// respond is the word for voters that serve reads, but are not all healthy.
+const respond = "respond"
 
 // describeVoterHealth returns the word for the voters that count for the quorum. The word is "ready" if only a pod or a node shows that,
-// which does not prove that a member has caught up. The word is "answer" if a voter is unhealthy, data is corrupt, or an alarm stops all
+// which does not prove that a member has caught up. The word is "respond" if a voter is unhealthy, data is corrupt, or an alarm stops all
 // writes. Otherwise the word is "healthy".
 func (sm *summarizer) describeVoterHealth() string {
 	how := "healthy"
@@ -138,13 +139,13 @@ func (sm *summarizer) describeVoterHealth() string {
 		switch {
 		case m.Vote != state.VoteUp:
 		case m.Health != state.Healthy:
-			return answer
+			return respond
 		case m.Basis == model.SourcePod, m.Basis == model.SourceNode:
 			how = "ready"
 		}
 	}
 	if sm.State.IsCorrupt() || sm.HasNoSpaceAlarm() {
-		return answer
+		return respond
 	}
 	return how
 }
