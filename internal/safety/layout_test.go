@@ -28,9 +28,9 @@ func TestLayoutOf(t *testing.T) {
 		declared, found [3]string
 		want            string
 	}{
-		{"nothing is known", [3]string{}, [3]string{}, "error: unreadable, and no member's volume shows it"},
+		{"nothing is known", [3]string{}, [3]string{}, "error: unreadable, and the directory was not found on any member's volume"},
 		{"settings alone", [3]string{"d/a"}, [3]string{}, "d/a"},
-		{"certain settings that a volume contradicts", [3]string{"d/new!"}, [3]string{"d/old"}, "error: the settings of main-0 name d/new, and its files are in d/old"},
+		{"certain settings that a volume contradicts", [3]string{"d/new!"}, [3]string{"d/old"}, "error: the settings of main-0 specify d/new, but the member's files are in d/old"},
 		{"the annotation before all else", [3]string{"d/new!!"}, [3]string{"d/old"}, "d/new"},
 		{"certainly on no claim", [3]string{"!"}, [3]string{"d/old"}, "error: unreadable"},
 		{"own data before a script", [3]string{"d/a"}, [3]string{"d/b l"}, "d/b and l"},
@@ -41,10 +41,10 @@ func TestLayoutOf(t *testing.T) {
 		{"the pod's name", [3]string{}, [3]string{2: "d2/main-2.etcd l/main-2"}, "d2/main-0.etcd and l/main-0"},
 		{"a witness without a log counts last", [3]string{}, [3]string{"d/a?", "d/a?", "d/a d/wal"}, "d/a and d/wal"},
 		{"all are corrupt", [3]string{}, [3]string{"d/v3?"}, "d/v3"},
-		{"a number of one witness", [3]string{}, [3]string{2: "d/member2"}, "error: they do not follow from those of main-2 (d/member2)"},
+		{"a number of one witness", [3]string{}, [3]string{2: "d/member2"}, "error: the directories cannot be derived from the directories of main-2 (d/member2)"},
 		{"a number that stays", [3]string{}, [3]string{1: "d/v2", 2: "d/v2"}, "d/v2"},
 		{"the ordinal", [3]string{}, [3]string{1: "d/member1", 2: "d/member2"}, "d/member0"},
-		{"witnesses differ", [3]string{}, [3]string{1: "d/a", 2: "d/b"}, "error: they do not follow from those of main-1 (d/a) and main-2 (d/b)"},
+		{"witnesses differ", [3]string{}, [3]string{1: "d/a", 2: "d/b"}, "error: the directories cannot be derived from the directories of main-1 (d/a) and main-2 (d/b)"},
 	} {
 		var all []MemberLayout
 		for i, pod := range []string{"main-0", "main-1", "main-2"} {

@@ -83,7 +83,7 @@ func TestUndoneByTemplate(t *testing.T) {
 		"would lose its selector":         func(c claim, _ *string) { c.Spec.Selector = &metav1.LabelSelector{} },
 		"would lose its access modes":     func(c claim, _ *string) { c.Spec.AccessModes = append(c.Spec.AccessModes, corev1.ReadWriteOncePod) },
 
-		"would get the storage of its old volume pvc-1, which is named after the claim": func(_ claim, dir *string) { *dir = "/disks/ns/data-main-0" },
+		"would get the storage of its old volume pvc-1, which is named after the PVC": func(_ claim, dir *string) { *dir = "/disks/ns/data-main-0" },
 	} {
 		o, pv := boundAsTemplate(), &corev1.PersistentVolume{}
 		pv.Name, pv.Annotations = "pvc-1", map[string]string{"pv.kubernetes.io/provisioned-by": "local-path"}

@@ -527,11 +527,11 @@ func TestTLSFileErrors(t *testing.T) {
 	_, otherKey := ca.issue(t)
 	certFile, keyFile := write(t, filepath.Join(dir, "c"), cert), write(t, filepath.Join(dir, "k"), key)
 	for want, files := range map[string]TLSFiles{
-		"no such file":           {CA: filepath.Join(dir, "missing")},
-		"no certificate in PEM":  {CA: junk},
-		"both or neither":        {Cert: certFile},
-		"failed to find any PEM": {Cert: junk, Key: keyFile},
-		"does not match":         {Cert: certFile, Key: write(t, filepath.Join(dir, "o"), otherKey)},
+		"no such file":          {CA: filepath.Join(dir, "missing")},
+		"no certificate in PEM": {CA: junk},
+		"both the certificate and the key, or neither": {Cert: certFile},
+		"failed to find any PEM":                       {Cert: junk, Key: keyFile},
+		"does not match":                               {Cert: certFile, Key: write(t, filepath.Join(dir, "o"), otherKey)},
 	} {
 		if _, err := files.TLSConfig(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: %v: want an error with %q", files, err, want)

@@ -27,7 +27,7 @@ func TestParseEndpoint(t *testing.T) {
 		"https://a;https://b":    "",
 	} {
 		got, err := ParseEndpoint(typed, true)
-		if err != nil && (strings.HasPrefix(want, "http") || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "write it as https://HOST:2379")) || err == nil && got != want {
+		if err != nil && (strings.HasPrefix(want, "http") || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "Use the form https://HOST:2379")) || err == nil && got != want {
 			t.Errorf("%q: %q, %v, want %q", typed, got, err, want)
 		}
 	}

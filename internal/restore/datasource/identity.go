@@ -29,7 +29,7 @@ func Identify(v *restore.View) (_ v1alpha1.RestoreIdentity, why string) {
 	case slices.ContainsFunc(theirs, func(id string) bool { return slices.Contains(ours, id) }):
 		return v1alpha1.IdentitySame, "the source has member IDs of this cluster, although any cluster with the same peer URLs and token has the same IDs"
 	case newest == nil || len(newest.KnownIDs) == 0 || max(len(newest.KnownIDs), len(theirs)) >= restore.MaxKnownIDs:
-		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "all members were replaced after the source was saved")
+		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "this cluster was restored, or all members were replaced, after the source was saved")
 	case history.MayHaveRestoreBetween(read.Revision, history.MaxRevision(newest)):
 		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "the source is this cluster's data from before a restore, because a restore changes the cluster ID and the member IDs")
 	case mayHaveStartedEmpty(newest, read):

@@ -49,7 +49,7 @@ func TestChoice(t *testing.T) {
 		{"the backup is older, and its Lease is unreadable", withStore(survivor(), 150), nil,
 			"the data of main-2 is the newest that is left: revision 200; the backup has revision 150", [][]string{surveyed, readBack, checked}, false},
 		{"the backup is newer", withStore(survivor(), 260), func(w *world) { w.Announced, w.Published, w.Request.AllowDataLoss = 260, 270, new(true) },
-			"the backup can be restored: revision 260, 7 keys, with all writes until 2001-09-09 01:46:40 UTC; the cluster comes back with 3 voters; the loss is at least 10 writes; revision 270 was published", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
+			"the backup can be restored: revision 260, 7 keys, with all writes until 2001-09-09 01:46:40 UTC; the cluster comes back with 3 voters; the loss is at least 10 writes; the cluster is known to have reached revision 270", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
 		{"the log may have more than the backup", withStore(survivor(), 205), func(w *world) {
 			w.Announced = 205
 			d := w.on["main-2"]
@@ -153,11 +153,11 @@ func TestFirstBackup(t *testing.T) {
 		t.Fatalf("%+v, suspended %t", d, w.Suspended)
 	}
 	for words, change := range map[string]func(v *restore.View){
-		"and has a new full backup": func(v *restore.View) { v.BackedUp = true },
-		"but has no backup yet":     func(v *restore.View) { v.Now = v.Now.Add(firstBackupTimeout) },
-		"snapshot main --to backup": func(v *restore.View) { v.Desired = v1alpha1.DesiredAborted },
-		"does not show that yet":    func(v *restore.View) { v.StatusLags, v.Now = true, v.Now.Add(firstBackupTimeout) },
-		"is restored; whether":      func(v *restore.View) { v.Store = false },
+		"and has a new full backup":         func(v *restore.View) { v.BackedUp = true },
+		"but has no backup yet":             func(v *restore.View) { v.Now = v.Now.Add(firstBackupTimeout) },
+		"snapshot main --to backup":         func(v *restore.View) { v.Desired = v1alpha1.DesiredAborted },
+		"does not show the new members yet": func(v *restore.View) { v.StatusLags, v.Now = true, v.Now.Add(firstBackupTimeout) },
+		"is restored; whether":              func(v *restore.View) { v.Store = false },
 	} {
 		v := w.View
 		change(&v)

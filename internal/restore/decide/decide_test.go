@@ -194,7 +194,7 @@ func TestRestoreNewest(t *testing.T) {
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataCorrupt), sound("main-2", 7, 100))
 	w.Published, w.Request.AllowDataLoss = 250, new(true)
 	steps, d := w.run(t)
-	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "the data of main-2 is the newest that is left: revision 200; the cluster comes back with 3 voters; the loss is at least 50 writes; revision 250 was published (main-0: lost, it is lost; main-1: corrupt, it is corrupt)",
+	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "the data of main-2 is the newest that is left: revision 200; the cluster comes back with 3 voters; the loss is at least 50 writes; the cluster is known to have reached revision 250; some data is missing, damaged or unreadable (main-0: lost, it is lost; main-1: corrupt, it is corrupt)",
 		"SurveyData", "RecordSurvey", "RemoveWorkers", "CheckRebuild main-2")
 	w.Confirmed = true
 	steps, d = w.run(t)
@@ -229,7 +229,7 @@ func TestRestoreRefused(t *testing.T) {
 		{name: "nothing is left", world: newWorld(bad("main-0", v1alpha1.RestoreDataLost)),
 			kind: roll.Refuse, reason: v1alpha1.TaskReasonNoSource, words: "--from file=PATH", steps: []string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CleanUp"}},
 		{name: "a quorum is possible", world: newWorld(sound("main-0", 7, 90), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100)),
-			kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumPossible, words: "main-0, main-2 have sound data", steps: []string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CleanUp"}},
+			kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumPossible, words: "the data of main-0, main-2 is intact", steps: []string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CleanUp"}},
 		{name: "the claims would go", world: lost(), change: func(w *world) { w.Set.DeletesClaims = true },
 			kind: roll.Refuse, reason: v1alpha1.TaskReasonClaimsDeleted, words: "Retain"},
 		{name: "there is no backup", world: lost(), change: func(w *world) { w.Request.Source = v1alpha1.RestoreFromBackup },

@@ -18,7 +18,7 @@ func TestFenceIsWrong(t *testing.T) {
 		w.Members[1].Pod.Lost, w.Live["main-1"] = true, restore.Live{Answers: true}
 		fence(w)
 		steps, d := w.run(t)
-		want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "main-1 is said to be fenced, but its etcd answers")
+		want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "main-1 was declared fenced, but the member still responds")
 	}
 }
 
@@ -48,7 +48,7 @@ func TestForceDeletedPod(t *testing.T) {
 	w := oneSurvivor()
 	w.Members[1].Pod, w.Members[1].UnfencedDisk = restore.Pod{Exists: true}, "node-1"
 	steps, d := w.run(t)
-	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "node node-1 can't be reached")
+	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "node node-1 is unreachable")
 	w.Request.Fenced = []string{"main-1"}
 	if _, d := w.run(t); d.Reason != v1alpha1.TaskReasonSucceeded {
 		t.Errorf("%s: %s", d.Reason, d.Message)

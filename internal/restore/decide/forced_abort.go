@@ -87,7 +87,7 @@ func placeOrHoldMembers(v *restore.View) (all []roll.Duty, mayStart bool) {
 			all = append(all, roll.DutyOf(restore.Act(restore.PlaceVolumes, m.Name, "", "give %s its new volume, and keep the old one", m.Name), ""))
 			fallthrough
 		case v.Set.Gated:
-			all = append(all, roll.DutyOf(restore.Act(roll.HoldMember, m.Name, "", "keep %s stopped, because it does not have its new volume", m.Name), ""))
+			all = append(all, roll.DutyOf(restore.Act(roll.HoldMember, m.Name, "", "keep %s stopped, because the new volume is not in place", m.Name), ""))
 		}
 		all, mayStart = append(all, lacks), mayStart && m.Pod.Held
 	}

@@ -135,10 +135,10 @@ func TestPassedOver(t *testing.T) {
 			refusal: "the backup could not be read (timeout), and may have later writes", accepted: "the backup can't be restored: timeout"},
 		{name: "a newer backup, for a named member", member: "main-2", data: data{lost("main-0"), lost("main-1"), survivor},
 			change:  func(w *world) { w.Store, w.Announced, w.Published = true, 200, 200 },
-			refusal: "the backup has revision 200 by its Leases", accepted: "the loss is at least 4 writes"},
+			refusal: "the backup has revision 200 according to the snapshot Leases", accepted: "the loss is at least 4 writes"},
 		{name: "other values", data: data{lost("main-0"), at("main-1", 2, 202, 194, hashed("a")), at("main-2", 2, 204, 196, hashed("b"))},
 			change:  func(w *world) { w.Set.Replicas = 0 },
-			refusal: "main-2 and main-1 have different keys or values at revision 192", accepted: "one is corrupt"},
+			refusal: "main-2 and main-1 have different keys or values at revision 192", accepted: "one of the two members is corrupt"},
 		{name: "keys of the v2 API", data: data{lost("main-0"), lost("main-1"), at("main-2", 2, 204, 196, func(d *v1alpha1.RestoreData) { d.V2Keys = new(true) })},
 			refusal: "main-2 has keys of etcd's v2 API", accepted: "v2 API, which remain only on the old volumes"},
 	} {

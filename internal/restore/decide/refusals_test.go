@@ -29,16 +29,16 @@ func TestRefusalsAreReportedTogether(t *testing.T) {
 			func(w *world) {
 				w.Live = splitWorld().Live
 				w.Members[1].Pod.Hooks.Removing = "its hook"
-			}, v1alpha1.TaskReasonSplitCluster, []string{split, "would remove it from its cluster"},
+			}, v1alpha1.TaskReasonSplitCluster, []string{split, "removes the member from its cluster"},
 		},
 		"a lost node, a hook and a missing Secret": {oneSurvivor(), func(w *world) {
 			unknownHook(w)
 			w.Members[0].Pod.Lost, w.Members[2].Restart.Next = true, &model.NextPod{Missing: []string{"Secret tls"}}
-		}, v1alpha1.TaskReasonNotFenced, []string{"node node-main-0 can't be reached", hook, "lacks Secret tls"}},
+		}, v1alpha1.TaskReasonNotFenced, []string{"node node-main-0 is unreachable", hook, "lacks Secret tls"}},
 		"a hook, a loss and a PVC in use": {oneSurvivor(), func(w *world) {
 			unknownHook(w)
 			w.Published, w.Members[0].Claims[0].Holder = 5000, "pod debug"
-		}, v1alpha1.TaskReasonPreStopHook, []string{hook, "--allow-data-loss", "pod debug keeps"}},
+		}, v1alpha1.TaskReasonPreStopHook, []string{hook, "--allow-data-loss", "pod debug prevents"}},
 		"deleted PVCs and a hook": {oneSurvivor(), func(w *world) {
 			unknownHook(w)
 			w.Set.DeletesClaims = true

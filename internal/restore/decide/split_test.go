@@ -82,7 +82,7 @@ func TestSplitSideThatServes(t *testing.T) {
 	w = splitWorld()
 	w.Request.Member, w.Request.AllowDataLoss, w.Members[0].Pod.Hooks.Removing = "main-0", new(true), "its hook"
 	_, d := w.run(t)
-	want(t, nil, d, roll.Refuse, v1alpha1.TaskReasonPreStopHook, "would remove it from its cluster")
+	want(t, nil, d, roll.Refuse, v1alpha1.TaskReasonPreStopHook, "removes the member from its cluster")
 }
 
 // TestNotSplit: a member that only lags is no side, so no flag restores a cluster that serves from it.

@@ -72,7 +72,7 @@ func TestSnapshotFromBeforeRestore(t *testing.T) {
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost))
 	w.Confirmed, w.Request.Source, w.Published = true, v1alpha1.RestoreFromFile, restore.Bump+500_000
 	w.failing = map[roll.Name]restore.Worker{restore.RebuildSource: {Exists: true, Ready: true, Made: restore.Made{From: restore.Original{Revision: 200}}}}
-	w.ends(t, v1alpha1.TaskReasonNewerData, "revision 1000500000 was published", false)
+	w.ends(t, v1alpha1.TaskReasonNewerData, "the cluster is known to have reached revision 1000500000", false)
 }
 
 func TestScaledWhileAsked(t *testing.T) {

@@ -41,10 +41,10 @@ func TestTriedBeforeTheStop(t *testing.T) {
 	}{
 		"all works":              {nil, ready, v1alpha1.TaskReasonSucceeded, ""},
 		"a login needs a quorum": {answers(restore.Live{Denied: true, LoginNeedsQuorum: true}), ready, v1alpha1.TaskReasonSucceeded, ""},
-		"no password":            {answers(restore.Live{Denied: true, Why: "no user"}), ready, v1alpha1.TaskReasonNoAccess, "can't ask main-2: no user"},
-		"blocked traffic":        {answers(restore.Live{NotAsked: true, Why: "timed out"}), ready, v1alpha1.TaskReasonNoAccess, "can't ask main-2: timed out"},
+		"no password":            {answers(restore.Live{Denied: true, Why: "no user"}), ready, v1alpha1.TaskReasonNoAccess, "cannot query main-2: no user"},
+		"blocked traffic":        {answers(restore.Live{NotAsked: true, Why: "timed out"}), ready, v1alpha1.TaskReasonNoAccess, "cannot query main-2: timed out"},
 		"a Job holds a claim": {
-			func(w *world) { w.Members[1].Claims[0].Holder = "pod job (Succeeded)" }, ready, v1alpha1.TaskReasonClaimInUse, "pod job (Succeeded) keeps claim data-main-1",
+			func(w *world) { w.Members[1].Claims[0].Holder = "pod job (Succeeded)" }, ready, v1alpha1.TaskReasonClaimInUse, "pod job (Succeeded) prevents PVC data-main-1",
 		},
 		"a reader has no image": {
 			func(w *world) {
@@ -93,7 +93,7 @@ func TestHolderWhileStopped(t *testing.T) {
 	w.until(t, restore.RecordVolumes)
 	w.Members[0].Claims[0].Holder = "pod job (Running)"
 	steps, d := w.run(t)
-	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonClaimInUse, "pod job (Running) keeps claim data-main-0")
+	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonClaimInUse, "pod job (Running) prevents PVC data-main-0")
 }
 
 // TestDeniedIsNotFenced: a member that refuses to tell its status runs.
@@ -101,7 +101,7 @@ func TestDeniedIsNotFenced(t *testing.T) {
 	w := oneSurvivor()
 	w.Request.Fenced, w.Members[0].Pod.Lost, w.Live["main-0"] = []string{"main-0"}, true, restore.Live{Denied: true}
 	steps, d := w.run(t)
-	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "its etcd answers")
+	want(t, steps, d, roll.Refuse, v1alpha1.TaskReasonNotFenced, "the member still responds")
 }
 
 // TestEmptyWithoutRecord: a task of an earlier release has not recorded what it has made, and an empty cluster is still no success.
