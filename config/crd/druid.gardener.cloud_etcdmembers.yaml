@@ -67,10 +67,11 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          EtcdMember is one member of an etcd cluster: its published state, and the action that it is asked to carry out.
+          EtcdMember represents one member of an etcd cluster. The object holds the member's published state, and the action that the member is
+          requested to carry out.
 
-          Its name is the member's name, which is its pod's name unless the cluster has a member name prefix. Deleting an
-          EtcdMember deletes no data and stops no etcd.
+          The object has the member's name, which is the pod's name unless the cluster has a member name prefix. Deleting an EtcdMember does not
+          delete data or stop etcd.
         properties:
           apiVersion:
             description: |-
@@ -94,8 +95,9 @@ spec:
               and its current action.
             properties:
               action:
-                description: action is the action that the member's agent or the controller
-                  carries out now. Its progress and result are in status.action.
+                description: action is the current action for the member's agent or
+                  the controller to carry out. The progress and the result are in
+                  status.action.
                 properties:
                   archive:
                     description: archive configures an action of type Archive. Required
@@ -170,13 +172,13 @@ spec:
                   rule: has(self.archive) == (self.type == 'Archive')
                 - message: stepDown may be set only if type is StepDown
                   rule: '!has(self.stepDown) || self.type == ''StepDown'''
-                - message: 'an action is immutable: ask for another one under a new
-                    id'
+                - message: 'an action is immutable: use a new id to request another
+                    action'
                   rule: self.id != oldSelf.id || self == oldSelf
               bootstrap:
                 description: |-
-                  bootstrap permits the member to start with an empty data directory as an initial member of a new cluster. Without
-                  it, a member with an empty data directory can only join an existing cluster, as a learner.
+                  bootstrap permits the member to start with an empty data directory as an initial member of a new cluster. Without a permit, a member
+                  with an empty data directory can only join an existing cluster, as a learner.
                 properties:
                   initialCluster:
                     description: initialCluster lists the names of all initial members,
@@ -329,12 +331,12 @@ spec:
                 x-kubernetes-map-type: atomic
               actionPolicy:
                 description: |-
-                  actionPolicy is written once by the controller, when it finds the admission policy for Archive and Defragment in force. The
-                  controller runs only actions of these types that were stored afterwards.
+                  actionPolicy records that the admission policy for Archive and Defragment is enforced. The controller writes this field once, and
+                  runs actions of these types only if they were stored afterwards.
                 properties:
                   confirmedAt:
-                    description: confirmedAt is when the controller found the policy
-                      in force.
+                    description: confirmedAt is when the controller confirmed that
+                      the policy is enforced.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
@@ -359,7 +361,7 @@ spec:
                 x-kubernetes-list-type: set
               bootstrapPermitUsed:
                 description: bootstrapPermitUsed is the bootstrap permit that the
-                  member has used. The member never uses it again.
+                  member has used. A member never uses a permit twice.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -468,8 +470,8 @@ spec:
                 type: string
               lastComparison:
                 description: |-
-                  lastComparison is the result of the last comparison of the member's data with the data of the other members. The controller
-                  writes it, and removes it when the member is replaced.
+                  lastComparison is the result of the last comparison of the member's data with the data of the other members. The controller writes
+                  this field, and removes the field when the member is replaced.
                 properties:
                   comparedAt:
                     description: comparedAt is when the comparison ended.
@@ -485,8 +487,8 @@ spec:
                     type: string
                   result:
                     description: |-
-                      result is Equal if the member has the majority's data, and Differs if it has other data. It is Disputed if the members
-                      have different data, and either no majority agrees or the majority started empty.
+                      result is Equal if the member has the majority's data, and Differs if the member has other data. The result is Disputed if the
+                      members have different data, and either no majority agrees or the majority started empty.
                     enum:
                     - Equal
                     - Differs
@@ -542,8 +544,9 @@ spec:
                     maxLength: 128
                     type: string
                   reconstructed:
-                    description: reconstructed is true if this was concluded afterwards,
-                      from logs, counters or samples. Its times are approximate then.
+                    description: |-
+                      reconstructed is true if the defragmentation was inferred afterwards from logs, counters or samples. In that case, the times are
+                      approximate.
                     type: boolean
                   startTime:
                     description: startTime is when the defragmentation started.
@@ -576,8 +579,9 @@ spec:
                     maxLength: 128
                     type: string
                   reconstructed:
-                    description: reconstructed is true if this was concluded afterwards,
-                      from logs, counters or samples. Its times are approximate then.
+                    description: |-
+                      reconstructed is true if the restoration was inferred afterwards from logs, counters or samples. In that case, the times are
+                      approximate.
                     type: boolean
                   revision:
                     description: revision is the last revision of the backup that
@@ -605,8 +609,9 @@ spec:
                     - FromLeader
                     type: string
                   writesLost:
-                    description: writesLost says whether that loss is proven. If it
-                      is false and writesMayBeLost is true, the loss is unknown.
+                    description: |-
+                      writesLost is true if acknowledged writes are proven to be lost. If writesLost is false and writesMayBeLost is true, the loss is
+                      unknown.
                     type: boolean
                   writesMayBeLost:
                     description: writesMayBeLost is true if the restored data may
@@ -614,29 +619,31 @@ spec:
                     type: boolean
                 type: object
               observation:
-                description: observation is what the controller's observer has accounted
-                  for. Absent for a member with an agent.
+                description: |-
+                  observation records what the controller's observer has already processed, so that each event is reported only once. The field is
+                  absent if the member has an agent.
                 properties:
                   answeredAt:
-                    description: answeredAt is the time of that answer.
+                    description: answeredAt is when the member last responded.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   clusterID:
-                    description: clusterID is the cluster ID in that answer.
+                    description: clusterID is the cluster ID in the member's last
+                      response.
                     maxLength: 16
                     minLength: 1
                     pattern: ^[0-9a-f]{1,16}$
                     type: string
                   defragmentationMilliseconds:
-                    description: defragmentationMilliseconds is how long they have
-                      taken together.
+                    description: defragmentationMilliseconds is the total duration
+                      of the defragmentations since etcdStartedAt.
                     format: int64
                     minimum: 0
                     type: integer
                   defragmentations:
-                    description: defragmentations is how many defragmentations that
-                      process has completed.
+                    description: defragmentations is the number of defragmentations
+                      that the etcd process has completed since etcdStartedAt.
                     format: int64
                     minimum: 0
                     type: integer
@@ -647,18 +654,18 @@ spec:
                     type: string
                   highestRevision:
                     description: highestRevision is the highest revision that the
-                      member has had in that cluster, since a loss of writes was last
+                      member has had under clusterID since a loss of writes was last
                       reported.
                     format: int64
                     minimum: 1
                     type: integer
                   highestRevisionAt:
-                    description: highestRevisionAt is when it last had it.
+                    description: highestRevisionAt is when the member last had highestRevision.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   id:
-                    description: id is the member's ID in its last answer.
+                    description: id is the member ID in the member's last response.
                     maxLength: 16
                     minLength: 1
                     pattern: ^[0-9a-f]{1,16}$
@@ -670,13 +677,14 @@ spec:
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   restorations:
-                    description: restorations is how many restorations that process
-                      has completed.
+                    description: restorations is the number of restorations that the
+                      backup sidecar has completed since sidecarStartedAt.
                     format: int64
                     minimum: 0
                     type: integer
                   sidecarReadAt:
-                    description: sidecarReadAt is when its counters were read.
+                    description: sidecarReadAt is when the counters of the backup
+                      sidecar were read.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
@@ -687,8 +695,9 @@ spec:
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   unread:
-                    description: unread says which sources could not be read, and
-                      why. What only they show is unknown.
+                    description: unread lists the sources that the observer could
+                      not read, with the reasons. Information that only these sources
+                      provide is unknown.
                     maxLength: 1024
                     type: string
                 type: object
@@ -723,8 +732,8 @@ spec:
                       rule: duration(self) >= duration('0s')
                   schemaVersion:
                     description: schemaVersion is the version of this schema that
-                      the publisher was built for. Publishers for version 1 leave
-                      it out.
+                      the publisher was built for. Publishers for version 1 omit the
+                      field.
                     format: int32
                     minimum: 1
                     type: integer
@@ -752,9 +761,9 @@ spec:
                     minimum: 0
                     type: integer
                   index:
-                    description: index is the index of the last committed log entry
-                      that the member's volume certainly has. If the log ends before
-                      it, the volume was rolled back.
+                    description: |-
+                      index is the index of the last committed log entry that is certainly on the member's volume. If the log ends before this index, the
+                      volume was rolled back.
                     format: int64
                     minimum: 0
                     type: integer
@@ -766,8 +775,8 @@ spec:
                 type: object
               revision:
                 description: |-
-                  revision is the revision of the member's store at publishedAt. A new revision alone does not cause a publication, so
-                  the value can be minutes old. A member that has lost its data has no id, and keeps its last revision until it has data again.
+                  revision is the revision of the member's store at publishedAt. A new revision alone does not cause a publication, so the value can be
+                  minutes old. After a loss of data, id is absent, and revision keeps the last value until the member has data again.
                 format: int64
                 minimum: 0
                 type: integer
@@ -881,9 +890,9 @@ spec:
                       minLength: 1
                       type: string
                     reconstructed:
-                      description: reconstructed is true if this was concluded afterwards,
-                        from logs, counters or samples. Its times are approximate
-                        then.
+                      description: |-
+                        reconstructed is true if the transition was inferred afterwards from logs, counters or samples. In that case, the time is
+                        approximate.
                       type: boolean
                     state:
                       description: state is the new state.
@@ -938,8 +947,9 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: capacity is the size of the file system, as the member
-                      sees it. An observer publishes the capacity of the claim.
+                    description: capacity is the size of the file system, as seen
+                      by the member. An observer publishes the capacity of the PVC
+                      instead.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
                   claim:
@@ -953,12 +963,12 @@ spec:
                     minLength: 1
                     type: string
                   readOnly:
-                    description: readOnly is true if the file system is mounted read-only.
-                      An observer publishes only true, when the member's logs show
-                      it.
+                    description: |-
+                      readOnly is true if the file system is mounted read-only. An observer sets the field only if the member's logs show a read-only file
+                      system, and never publishes false.
                     type: boolean
                   storageClass:
-                    description: storageClass is the claim's storage class.
+                    description: storageClass is the StorageClass of the PVC.
                     maxLength: 253
                     type: string
                   volume:

@@ -36,10 +36,10 @@ func restoreSummary(t *v1alpha1.EtcdMemberTask, width int, route advice.Route) s
 	} else if s.Identity != v1alpha1.IdentitySame {
 		line("Warning", "cannot verify that the data belongs to this cluster")
 	}
-	for _, note := range s.Notes {
+	for _, note := range t.Status.Restore.Notes {
 		line("Note", route.Message(note))
 	}
-	if len(s.Notes) == 0 { // An older controller reports the evidence and the side effects only in the message.
+	if len(t.Status.Restore.Notes) == 0 { // An older controller reports the evidence and the side effects only in the message.
 		line("Details", message)
 	}
 	return b.String()

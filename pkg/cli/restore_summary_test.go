@@ -44,9 +44,10 @@ func TestRestoreSummary(t *testing.T) {
 }
 
 func TestRestoreSummaryPrintsNotesInsteadOfDetails(t *testing.T) {
-	s := &v1alpha1.RestoreStatement{Loss: v1alpha1.LossNone, Identity: v1alpha1.IdentitySame, Notes: []string{"first", "second"}}
+	restore := unconfirmedRestore(&v1alpha1.RestoreStatement{Loss: v1alpha1.LossNone, Identity: v1alpha1.IdentitySame})
+	restore.Status.Restore.Notes = []string{"first", "second"}
 	const want = "  Data loss:  none\n  Note:       first\n  Note:       second\n"
-	if got := restoreSummary(unconfirmedRestore(s), 0, advice.Route{}); !strings.HasSuffix(got, want) {
+	if got := restoreSummary(restore, 0, advice.Route{}); !strings.HasSuffix(got, want) {
 		t.Errorf("got\n%swant the ending\n%s", got, want)
 	}
 }

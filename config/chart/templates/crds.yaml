@@ -70,10 +70,11 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          EtcdMember is one member of an etcd cluster: its published state, and the action that it is asked to carry out.
+          EtcdMember represents one member of an etcd cluster. The object holds the member's published state, and the action that the member is
+          requested to carry out.
 
-          Its name is the member's name, which is its pod's name unless the cluster has a member name prefix. Deleting an
-          EtcdMember deletes no data and stops no etcd.
+          The object has the member's name, which is the pod's name unless the cluster has a member name prefix. Deleting an EtcdMember does not
+          delete data or stop etcd.
         properties:
           apiVersion:
             description: |-
@@ -97,8 +98,9 @@ spec:
               and its current action.
             properties:
               action:
-                description: action is the action that the member's agent or the controller
-                  carries out now. Its progress and result are in status.action.
+                description: action is the current action for the member's agent or
+                  the controller to carry out. The progress and the result are in
+                  status.action.
                 properties:
                   archive:
                     description: archive configures an action of type Archive. Required
@@ -173,13 +175,13 @@ spec:
                   rule: has(self.archive) == (self.type == 'Archive')
                 - message: stepDown may be set only if type is StepDown
                   rule: '!has(self.stepDown) || self.type == ''StepDown'''
-                - message: 'an action is immutable: ask for another one under a new
-                    id'
+                - message: 'an action is immutable: use a new id to request another
+                    action'
                   rule: self.id != oldSelf.id || self == oldSelf
               bootstrap:
                 description: |-
-                  bootstrap permits the member to start with an empty data directory as an initial member of a new cluster. Without
-                  it, a member with an empty data directory can only join an existing cluster, as a learner.
+                  bootstrap permits the member to start with an empty data directory as an initial member of a new cluster. Without a permit, a member
+                  with an empty data directory can only join an existing cluster, as a learner.
                 properties:
                   initialCluster:
                     description: initialCluster lists the names of all initial members,
@@ -332,12 +334,12 @@ spec:
                 x-kubernetes-map-type: atomic
               actionPolicy:
                 description: |-
-                  actionPolicy is written once by the controller, when it finds the admission policy for Archive and Defragment in force. The
-                  controller runs only actions of these types that were stored afterwards.
+                  actionPolicy records that the admission policy for Archive and Defragment is enforced. The controller writes this field once, and
+                  runs actions of these types only if they were stored afterwards.
                 properties:
                   confirmedAt:
-                    description: confirmedAt is when the controller found the policy
-                      in force.
+                    description: confirmedAt is when the controller confirmed that
+                      the policy is enforced.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
@@ -362,7 +364,7 @@ spec:
                 x-kubernetes-list-type: set
               bootstrapPermitUsed:
                 description: bootstrapPermitUsed is the bootstrap permit that the
-                  member has used. The member never uses it again.
+                  member has used. A member never uses a permit twice.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -471,8 +473,8 @@ spec:
                 type: string
               lastComparison:
                 description: |-
-                  lastComparison is the result of the last comparison of the member's data with the data of the other members. The controller
-                  writes it, and removes it when the member is replaced.
+                  lastComparison is the result of the last comparison of the member's data with the data of the other members. The controller writes
+                  this field, and removes the field when the member is replaced.
                 properties:
                   comparedAt:
                     description: comparedAt is when the comparison ended.
@@ -488,8 +490,8 @@ spec:
                     type: string
                   result:
                     description: |-
-                      result is Equal if the member has the majority's data, and Differs if it has other data. It is Disputed if the members
-                      have different data, and either no majority agrees or the majority started empty.
+                      result is Equal if the member has the majority's data, and Differs if the member has other data. The result is Disputed if the
+                      members have different data, and either no majority agrees or the majority started empty.
                     enum:
                     - Equal
                     - Differs
@@ -545,8 +547,9 @@ spec:
                     maxLength: 128
                     type: string
                   reconstructed:
-                    description: reconstructed is true if this was concluded afterwards,
-                      from logs, counters or samples. Its times are approximate then.
+                    description: |-
+                      reconstructed is true if the defragmentation was inferred afterwards from logs, counters or samples. In that case, the times are
+                      approximate.
                     type: boolean
                   startTime:
                     description: startTime is when the defragmentation started.
@@ -579,8 +582,9 @@ spec:
                     maxLength: 128
                     type: string
                   reconstructed:
-                    description: reconstructed is true if this was concluded afterwards,
-                      from logs, counters or samples. Its times are approximate then.
+                    description: |-
+                      reconstructed is true if the restoration was inferred afterwards from logs, counters or samples. In that case, the times are
+                      approximate.
                     type: boolean
                   revision:
                     description: revision is the last revision of the backup that
@@ -608,8 +612,9 @@ spec:
                     - FromLeader
                     type: string
                   writesLost:
-                    description: writesLost says whether that loss is proven. If it
-                      is false and writesMayBeLost is true, the loss is unknown.
+                    description: |-
+                      writesLost is true if acknowledged writes are proven to be lost. If writesLost is false and writesMayBeLost is true, the loss is
+                      unknown.
                     type: boolean
                   writesMayBeLost:
                     description: writesMayBeLost is true if the restored data may
@@ -617,29 +622,31 @@ spec:
                     type: boolean
                 type: object
               observation:
-                description: observation is what the controller's observer has accounted
-                  for. Absent for a member with an agent.
+                description: |-
+                  observation records what the controller's observer has already processed, so that each event is reported only once. The field is
+                  absent if the member has an agent.
                 properties:
                   answeredAt:
-                    description: answeredAt is the time of that answer.
+                    description: answeredAt is when the member last responded.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   clusterID:
-                    description: clusterID is the cluster ID in that answer.
+                    description: clusterID is the cluster ID in the member's last
+                      response.
                     maxLength: 16
                     minLength: 1
                     pattern: ^[0-9a-f]{1,16}$
                     type: string
                   defragmentationMilliseconds:
-                    description: defragmentationMilliseconds is how long they have
-                      taken together.
+                    description: defragmentationMilliseconds is the total duration
+                      of the defragmentations since etcdStartedAt.
                     format: int64
                     minimum: 0
                     type: integer
                   defragmentations:
-                    description: defragmentations is how many defragmentations that
-                      process has completed.
+                    description: defragmentations is the number of defragmentations
+                      that the etcd process has completed since etcdStartedAt.
                     format: int64
                     minimum: 0
                     type: integer
@@ -650,18 +657,18 @@ spec:
                     type: string
                   highestRevision:
                     description: highestRevision is the highest revision that the
-                      member has had in that cluster, since a loss of writes was last
+                      member has had under clusterID since a loss of writes was last
                       reported.
                     format: int64
                     minimum: 1
                     type: integer
                   highestRevisionAt:
-                    description: highestRevisionAt is when it last had it.
+                    description: highestRevisionAt is when the member last had highestRevision.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   id:
-                    description: id is the member's ID in its last answer.
+                    description: id is the member ID in the member's last response.
                     maxLength: 16
                     minLength: 1
                     pattern: ^[0-9a-f]{1,16}$
@@ -673,13 +680,14 @@ spec:
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   restorations:
-                    description: restorations is how many restorations that process
-                      has completed.
+                    description: restorations is the number of restorations that the
+                      backup sidecar has completed since sidecarStartedAt.
                     format: int64
                     minimum: 0
                     type: integer
                   sidecarReadAt:
-                    description: sidecarReadAt is when its counters were read.
+                    description: sidecarReadAt is when the counters of the backup
+                      sidecar were read.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
@@ -690,8 +698,9 @@ spec:
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   unread:
-                    description: unread says which sources could not be read, and
-                      why. What only they show is unknown.
+                    description: unread lists the sources that the observer could
+                      not read, with the reasons. Information that only these sources
+                      provide is unknown.
                     maxLength: 1024
                     type: string
                 type: object
@@ -726,8 +735,8 @@ spec:
                       rule: duration(self) >= duration('0s')
                   schemaVersion:
                     description: schemaVersion is the version of this schema that
-                      the publisher was built for. Publishers for version 1 leave
-                      it out.
+                      the publisher was built for. Publishers for version 1 omit the
+                      field.
                     format: int32
                     minimum: 1
                     type: integer
@@ -755,9 +764,9 @@ spec:
                     minimum: 0
                     type: integer
                   index:
-                    description: index is the index of the last committed log entry
-                      that the member's volume certainly has. If the log ends before
-                      it, the volume was rolled back.
+                    description: |-
+                      index is the index of the last committed log entry that is certainly on the member's volume. If the log ends before this index, the
+                      volume was rolled back.
                     format: int64
                     minimum: 0
                     type: integer
@@ -769,8 +778,8 @@ spec:
                 type: object
               revision:
                 description: |-
-                  revision is the revision of the member's store at publishedAt. A new revision alone does not cause a publication, so
-                  the value can be minutes old. A member that has lost its data has no id, and keeps its last revision until it has data again.
+                  revision is the revision of the member's store at publishedAt. A new revision alone does not cause a publication, so the value can be
+                  minutes old. After a loss of data, id is absent, and revision keeps the last value until the member has data again.
                 format: int64
                 minimum: 0
                 type: integer
@@ -884,9 +893,9 @@ spec:
                       minLength: 1
                       type: string
                     reconstructed:
-                      description: reconstructed is true if this was concluded afterwards,
-                        from logs, counters or samples. Its times are approximate
-                        then.
+                      description: |-
+                        reconstructed is true if the transition was inferred afterwards from logs, counters or samples. In that case, the time is
+                        approximate.
                       type: boolean
                     state:
                       description: state is the new state.
@@ -941,8 +950,9 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: capacity is the size of the file system, as the member
-                      sees it. An observer publishes the capacity of the claim.
+                    description: capacity is the size of the file system, as seen
+                      by the member. An observer publishes the capacity of the PVC
+                      instead.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                     x-kubernetes-int-or-string: true
                   claim:
@@ -956,12 +966,12 @@ spec:
                     minLength: 1
                     type: string
                   readOnly:
-                    description: readOnly is true if the file system is mounted read-only.
-                      An observer publishes only true, when the member's logs show
-                      it.
+                    description: |-
+                      readOnly is true if the file system is mounted read-only. An observer sets the field only if the member's logs show a read-only file
+                      system, and never publishes false.
                     type: boolean
                   storageClass:
-                    description: storageClass is the claim's storage class.
+                    description: storageClass is the StorageClass of the PVC.
                     maxLength: 253
                     type: string
                   volume:
@@ -1139,20 +1149,20 @@ spec:
                 - name
                 type: object
               config:
-                description: 'config is the operation. Exactly one field must be set:
-                  it is the task''s type.'
+                description: config is the operation. Exactly one field must be set,
+                  and that field determines the task's type.
                 maxProperties: 1
                 minProperties: 1
                 properties:
                   archive:
                     description: |-
-                      archive keeps the members' data as it is now: the volumes of stopped members (mode RetainVolume), or snapshots of the volumes (mode
-                      VolumeSnapshot). Other modes are not supported yet: the task is Rejected.
+                      archive preserves the members' current data. Mode RetainVolume retains the volumes of stopped members. Mode VolumeSnapshot takes
+                      snapshots of the volumes. A task with any other mode is Rejected.
                     properties:
                       mode:
                         description: |-
-                          mode is RetainVolume (keep the old volume), KeepAside (rename the data directory on the same volume), VolumeSnapshot
-                          (take a CSI snapshot of the claim) or Store (copy the data to storeName).
+                          mode is how the data is kept. RetainVolume keeps the old volume. VolumeSnapshot takes a CSI snapshot of the PVC. KeepAside (rename
+                          the data directory on the same volume) and Store (copy the data to storeName) are not supported.
                         enum:
                         - RetainVolume
                         - KeepAside
@@ -1183,28 +1193,29 @@ spec:
                         VolumeSnapshot
                       rule: '!has(self.volumeSnapshotClassName) || self.mode == ''VolumeSnapshot'''
                   defragment:
-                    description: defragment defragments the members' databases, one
-                      at a time, leader last.
+                    description: defragment defragments the members' databases. Members
+                      are defragmented one at a time, and the leader is last.
                     properties:
                       compactAfter:
                         description: |-
-                          compactAfter has the task compact the cluster first: to the revision of the task's start, once that is so old. Clients that
-                          still read an older revision then get an error. If it is absent, the task does not compact.
+                          compactAfter makes the task compact the cluster before defragmenting. The task takes the revision at its start, waits until that
+                          revision has this age, and compacts up to that revision. Clients that still read an older revision then get an error. If the field is
+                          absent, the task does not compact.
                         type: string
                         x-kubernetes-validations:
                         - message: compactAfter must be between 0s and 24h
                           rule: duration(self) >= duration('0s') && duration(self)
                             <= duration('24h')
                       disarm:
-                        description: disarm has the task disarm the alarm NOSPACE
-                          at the end, and prove that the cluster accepts writes.
+                        description: disarm makes the task disarm the NOSPACE alarm
+                          at the end, and verify that the cluster accepts writes.
                         type: boolean
                       minimumFreePercent:
                         default: 10
                         description: |-
-                          minimumFreePercent is the part of a database, in percent, that must be free for the member to be defragmented. A
-                          database with less than 4 MiB free is skipped, because etcd never fills its pages completely. With disarm, a database
-                          that is too close to its quota is defragmented if that gives it enough room.
+                          minimumFreePercent is the percentage of a database that must be free for the member to be defragmented. A database with less than 4
+                          MiB free is skipped, because etcd never fills pages completely. If disarm is set, a database that is too close to the quota is also
+                          defragmented, provided that this frees enough space.
                         format: int32
                         maximum: 100
                         minimum: 0
@@ -1222,8 +1233,8 @@ spec:
                     type: object
                   replace:
                     description: |-
-                      replace gives a new volume to one member that is corrupt, has lost its volume, or is on a dead node, while the others hold the
-                      quorum. The task has exactly one member.
+                      replace gives a new volume to a member that is corrupt, has lost its volume, or is on a dead node. The other members must have
+                      quorum. The task must name exactly one member.
                     properties:
                       allowDataLoss:
                         description: |-
@@ -1231,14 +1242,15 @@ spec:
                           or differs from a majority that started empty. Its old volume is retained.
                         type: boolean
                       fenced:
-                        description: fenced says that the member's etcd is stopped
-                          and can't start again, although its node can't be reached.
-                          A user confirms this.
+                        description: |-
+                          fenced is the user's confirmation that the member's etcd is stopped and cannot start again, although the member's node is
+                          unreachable.
                         type: boolean
                       soak:
                         default: 30s
                         description: soak is how long the member must be a healthy
-                          voter before the task ends. 0s to 24h.
+                          voter before the task ends. The value must be between 0s
+                          and 24h.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -1246,8 +1258,9 @@ spec:
                             <= duration('24h')
                     type: object
                   restore:
-                    description: restore restores a cluster that has lost its quorum
-                      permanently, from the newest data of its members.
+                    description: |-
+                      restore restores a cluster that has permanently lost quorum. The source can be a member's data, an archive, a backup or a snapshot
+                      file.
                     properties:
                       allowDataLoss:
                         description: allowDataLoss permits a restore although a member
@@ -1259,8 +1272,8 @@ spec:
                         properties:
                           mode:
                             description: |-
-                              mode is RetainVolume (keep the old volume), KeepAside (rename the data directory on the same volume), VolumeSnapshot
-                              (take a CSI snapshot of the claim) or Store (copy the data to storeName).
+                              mode is how the data is kept. RetainVolume keeps the old volume. VolumeSnapshot takes a CSI snapshot of the PVC. KeepAside (rename
+                              the data directory on the same volume) and Store (copy the data to storeName) are not supported.
                             enum:
                             - RetainVolume
                             - KeepAside
@@ -1293,16 +1306,16 @@ spec:
                           rule: '!has(self.volumeSnapshotClassName) || self.mode ==
                             ''VolumeSnapshot'''
                       archiveName:
-                        description: archiveName is the name of an archive in another
-                          task's status, which is a PersistentVolume. Required for
-                          source Archive, and not allowed otherwise.
+                        description: |-
+                          archiveName is the name of an archived PersistentVolume, as listed in another task's status. The field is required for source
+                          Archive, and is not allowed otherwise.
                         maxLength: 253
                         minLength: 1
                         type: string
                       backupOf:
                         description: |-
-                          backupOf is another Etcd in the namespace of the task, whose latest backup is restored. Its sidecar reads the store, and it is not
-                          changed. The task's cluster must be a StatefulSet that has never had data.
+                          backupOf names another Etcd resource in the task's namespace, whose latest backup is restored. The backup sidecar of that Etcd reads
+                          the store, and that Etcd is not changed. The task's cluster must be a StatefulSet that has never had data.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -1313,8 +1326,8 @@ spec:
                         minLength: 1
                         type: string
                       compareBackup:
-                        description: compareBackup has the latest backup in the store
-                          restored instead, if it is newer than the data of every
+                        description: |-
+                          compareBackup restores the latest backup in the store instead of a member's data, if the backup is newer than the data of every
                           member.
                         type: boolean
                       fenced:
@@ -1329,23 +1342,24 @@ spec:
                         type: array
                         x-kubernetes-list-type: set
                       image:
-                        description: 'image has the programs etcd and etcdutl of the
-                          cluster''s minor version. Default: the image of the pods''
-                          etcd container.'
+                        description: |-
+                          image is a container image that contains etcd and etcdutl in the cluster's minor version. Defaults to the image of the pods' etcd
+                          container.
                         maxLength: 512
                         minLength: 1
                         type: string
                       member:
-                        description: 'member is the member whose data is restored,
-                          for source Survivor. Default: the one with the newest data.'
+                        description: member is the member whose data is restored,
+                          for source Survivor. Defaults to the member with the newest
+                          data.
                         maxLength: 63
                         minLength: 1
                         type: string
                       path:
                         description: |-
-                          path is the snapshot file on the claim, or a directory with those that 'kubectl etcdmember snapshot --to pvc/NAME' has saved: then
-                          the cluster's newest is restored. DIRECTORY/CLUSTER is the newest snapshot of that cluster in the directory. Default: the
-                          claim's root directory.
+                          path is the path of the snapshot file on the PVC. The path can also be a directory with snapshots from 'kubectl etcdmember snapshot
+                          --to pvc/NAME'. For a directory, the cluster's newest snapshot is used. DIRECTORY/CLUSTER selects the newest snapshot of the named
+                          cluster in the directory. Defaults to the root directory of the PVC.
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -1362,9 +1376,9 @@ spec:
                         - Claim
                         type: string
                       verifyOnly:
-                        description: verifyOnly ends the task when the backup was
-                          restored to a temporary volume and checked. The cluster
-                          may serve, and is not changed.
+                        description: |-
+                          verifyOnly ends the task after the backup has been restored to a temporary volume and checked. The cluster is not changed, and can
+                          keep serving.
                         type: boolean
                     required:
                     - archive
@@ -1389,13 +1403,15 @@ spec:
                     - message: backupOf may be set only if source is Backup
                       rule: '!has(self.backupOf) || self.source == ''Backup'''
                   rollPods:
-                    description: rollPods replaces the pods that don't have the newest
-                      revision, one at a time, leader last.
+                    description: |-
+                      rollPods replaces the pods that do not have the StatefulSet's newest revision. Pods are replaced one at a time, and the leader is
+                      last.
                     properties:
                       soak:
                         default: 30s
                         description: soak is how long a replaced member must be a
-                          healthy voter before the next one is disrupted. 0s to 24h.
+                          healthy voter before the next member is disrupted. The value
+                          must be between 0s and 24h.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -1403,8 +1419,8 @@ spec:
                             <= duration('24h')
                     type: object
                   rollVolumes:
-                    description: rollVolumes changes the members' volumes, one at
-                      a time, leader last.
+                    description: rollVolumes changes the members' volumes. Members
+                      are changed one at a time, and the leader is last.
                     properties:
                       archive:
                         description: 'archive configures how the old data is kept.
@@ -1412,8 +1428,8 @@ spec:
                         properties:
                           mode:
                             description: |-
-                              mode is RetainVolume (keep the old volume), KeepAside (rename the data directory on the same volume), VolumeSnapshot
-                              (take a CSI snapshot of the claim) or Store (copy the data to storeName).
+                              mode is how the data is kept. RetainVolume keeps the old volume. VolumeSnapshot takes a CSI snapshot of the PVC. KeepAside (rename
+                              the data directory on the same volume) and Store (copy the data to storeName) are not supported.
                             enum:
                             - RetainVolume
                             - KeepAside
@@ -1447,13 +1463,13 @@ spec:
                             ''VolumeSnapshot'''
                       keepTemplate:
                         description: |-
-                          keepTemplate changes only the claims, and leaves the workload's claim templates as they are. Default: true if the templates can't be
-                          changed, or if an earlier task has kept them.
+                          keepTemplate changes only the PVCs, and leaves the workload's volume claim templates unchanged. Defaults to true if the templates
+                          cannot be changed, or if an earlier task has kept the templates.
                         type: boolean
                       maxDowntime:
                         description: |-
-                          maxDowntime is the longest time that a member may be expected to be down while its volume is copied. The task ends before it stops a
-                          member whose predicted downtime is longer. It applies only to method Copy. 1s to 24h. Default: no limit.
+                          maxDowntime limits the predicted downtime of a member whose volume is copied. If the prediction for a member is longer, the task ends
+                          before stopping that member. The limit applies only to method Copy, and must be between 1s and 24h. By default there is no limit.
                         type: string
                         x-kubernetes-validations:
                         - message: maxDowntime must be between 1s and 24h
@@ -1461,8 +1477,9 @@ spec:
                             <= duration('24h')
                       method:
                         description: |-
-                          method is how a member gets its data onto a new volume: Copy from its old volume, or Rejoin the cluster with an empty one.
-                          Default: volumes grow in place if they can; otherwise Rejoin where that is possible, and else Copy.
+                          method is how a member's data gets onto the new volume. With Copy, the old volume is copied. With Rejoin, the member rejoins the
+                          cluster with an empty volume. By default, volumes are expanded in place if possible. Otherwise the task uses Rejoin if possible, and
+                          Copy if not.
                         enum:
                         - Copy
                         - Rejoin
@@ -1476,29 +1493,30 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: 'size is the size of the new volumes. Default:
-                          the size of the existing claims.'
+                        description: size is the size of the new volumes. Defaults
+                          to the size of the existing PVCs.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                         x-kubernetes-int-or-string: true
                       soak:
                         default: 30s
                         description: soak is how long a replaced member must be a
-                          healthy voter before the next one is disrupted. 0s to 24h.
+                          healthy voter before the next member is disrupted. The value
+                          must be between 0s and 24h.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
                           rule: duration(self) >= duration('0s') && duration(self)
                             <= duration('24h')
                       storageClassName:
-                        description: 'storageClassName is the storage class of the
-                          new volumes. Default: the class of the existing claims.'
+                        description: storageClassName is the StorageClass of the new
+                          volumes. Defaults to the class of the existing PVCs.
                         maxLength: 253
                         minLength: 1
                         type: string
                       volumeAttributesClassName:
-                        description: |-
-                          volumeAttributesClassName is the volume attributes class of the new volumes. Default: the class of the existing
-                          claims.
+                        description: volumeAttributesClassName is the VolumeAttributesClass
+                          of the new volumes. Defaults to the class of the existing
+                          PVCs.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -1509,8 +1527,9 @@ spec:
                       rule: has(self.storageClassName) || has(self.size) || has(self.volumeAttributesClassName)
                         || (has(self.renew) && self.renew)
                   snapshot:
-                    description: 'snapshot takes a backup with the cluster''s backup
-                      sidecar. Not supported yet: the task is Rejected.'
+                    description: snapshot requests a backup from the cluster's backup
+                      sidecar. This operation is not supported yet, so the task is
+                      Rejected.
                     properties:
                       type:
                         description: type is Full or Delta.
@@ -1523,8 +1542,8 @@ spec:
                     type: object
                   upgrade:
                     description: |-
-                      upgrade changes the image of etcd, one member at a time, leader last: to another patch release, or to the next minor
-                      version.
+                      upgrade changes the etcd image to another patch release or to the next minor version. Members are upgraded one at a time, and the
+                      leader is last.
                     properties:
                       image:
                         description: image is the new image of the container that
@@ -1533,8 +1552,9 @@ spec:
                         minLength: 1
                         type: string
                       removeFlags:
-                        description: removeFlags are names of flags of etcd to remove,
-                          without dashes, together with their environment variables.
+                        description: removeFlags lists the names of etcd flags to
+                          remove, without leading dashes. The corresponding environment
+                          variables are removed too.
                         items:
                           maxLength: 128
                           pattern: ^[a-z][a-z0-9-]*$
@@ -1544,12 +1564,12 @@ spec:
                         x-kubernetes-list-type: set
                       sameRepository:
                         description: |-
-                          sameRepository has the task rejected unless image is of the same repository as the present one. A user without the verb anyImage on
-                          etcdmembertasks must set it.
+                          sameRepository requires image to be from the same repository as the current image. Otherwise the task is Rejected. Users who lack the
+                          verb anyImage on etcdmembertasks must set this field.
                         type: boolean
                       setFlags:
-                        description: setFlags are flags of etcd to set or replace,
-                          as NAME=VALUE without dashes.
+                        description: setFlags lists etcd flags to set or replace,
+                          as NAME=VALUE without leading dashes.
                         items:
                           maxLength: 1024
                           pattern: ^[a-z][a-z0-9-]*=
@@ -1560,7 +1580,8 @@ spec:
                       soak:
                         default: 30s
                         description: soak is how long a replaced member must be a
-                          healthy voter before the next one is disrupted. 0s to 24h.
+                          healthy voter before the next member is disrupted. The value
+                          must be between 0s and 24h.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -1593,14 +1614,15 @@ spec:
                   rule: oldSelf != 'Aborted' || self == 'Aborted'
               finish:
                 description: |-
-                  finish permits what can't be undone. An upgrade to the next minor version may change the last member, after which the old
-                  image no longer works. A restore may stop the members and restore the data that status.restore names. Without it the task
-                  waits there. It can be set while the task runs.
+                  finish permits steps that cannot be undone. An upgrade to the next minor version may then change the last member, after which the old
+                  image no longer works. A restore may then stop the members and restore the data that status.restore describes. Until finish is true,
+                  the task waits before these steps. You can set this field while the task runs.
                 type: boolean
               force:
                 description: |-
-                  force ends an aborted task without waiting for its members. It gives back what it can, and lists the rest in status.left.
-                  A member is released only onto its valid volume. It can be set while the task runs.
+                  force ends an aborted task without waiting for the members. The task cleans up as much as possible, and lists the rest in
+                  status.left. A held member is allowed to start only on the volume that has its valid data. You can set this field while the task
+                  runs.
                 type: boolean
               members:
                 description: |-
@@ -1616,9 +1638,9 @@ spec:
                       minLength: 1
                       type: string
                     uid:
-                      description: 'uid is the EtcdMember''s UID. A member of a hibernated
-                        cluster may have no EtcdMember: then it is that of its data''s
-                        claim.'
+                      description: uid is the EtcdMember's UID. If a member of a hibernated
+                        cluster has no EtcdMember, uid is the UID of the member's
+                        data PVC.
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -1660,14 +1682,13 @@ spec:
             - members
             type: object
             x-kubernetes-validations:
-            - message: 'a task that replaces a member has exactly one: replace one
-                at a time'
+            - message: a replace task must list exactly one member
               rule: '!has(self.config.replace) || size(self.members) == 1'
-            - message: force requires desired Aborted
+            - message: force may be set only if desired is Aborted
               rule: '!has(self.force) || !self.force || has(self.desired) && self.desired
                 == ''Aborted'''
-            - message: 'spec is immutable but for desired and finish: create another
-                task'
+            - message: 'spec is immutable except for desired, finish and force: create
+                another task'
               rule: self.clusterRef == oldSelf.clusterRef && self.members == oldSelf.members
                 && self.config == oldSelf.config && has(self.notAfter) == has(oldSelf.notAfter)
                 && (!has(self.notAfter) || self.notAfter == oldSelf.notAfter) && has(self.progressDeadline)
@@ -1716,8 +1737,8 @@ spec:
                       minLength: 1
                       type: string
                     revision:
-                      description: revision is the last one of the member that was
-                        known when its data was kept. The data can be newer.
+                      description: revision is the member's last known revision when
+                        the data was archived. The archived data can be newer.
                       format: int64
                       minimum: 0
                       type: integer
@@ -1752,15 +1773,16 @@ spec:
                 x-kubernetes-list-type: map
               baseline:
                 description: baseline is what etcd itself reported before the first
-                  step of a roll. Each changed member is compared with it.
+                  step of a roll. Each changed member is compared with the baseline.
                 properties:
                   revision:
-                    description: revision is the highest one that a quorum had applied.
+                    description: revision is the highest revision that a quorum had
+                      applied.
                     format: int64
                     minimum: 0
                     type: integer
                   voters:
-                    description: voters are those of etcd's member list.
+                    description: voters lists the voters in etcd's member list.
                     items:
                       description: TaskVoter is a voter before a roll.
                       properties:
@@ -1770,8 +1792,8 @@ spec:
                           minLength: 1
                           type: string
                         version:
-                          description: version is that of its etcd. It is absent if
-                            the member did not answer.
+                          description: version is the member's etcd version. The field
+                            is absent if the member did not respond.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -1791,8 +1813,9 @@ spec:
                 type: string
               conditions:
                 description: |-
-                  conditions are Stalled (the progress deadline was missed), Reconciling (the task is unfinished), Ready (the task
-                  has succeeded) and Verified (False if the members could not be asked for the result, Unknown while that is tried).
+                  conditions describe the task. Stalled is True if the progress deadline was missed. Reconciling is True while the task is unfinished.
+                  Ready is True if the task has succeeded. Verified is False if the members could not be queried to verify the result, and Unknown
+                  while the task is still trying. Queued is True while the task waits because the controller is disrupting too many other clusters.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1949,8 +1972,8 @@ spec:
                         minimum: 0
                         type: integer
                       skipped:
-                        description: skipped says why the task has continued without
-                          the comparison. It is absent if the comparison has run.
+                        description: skipped explains why the task continued without
+                          the comparison. The field is absent if the comparison ran.
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -2015,8 +2038,8 @@ spec:
                         minimum: 0
                         type: integer
                       skipped:
-                        description: skipped says why the task has continued without
-                          the comparison. It is absent if the comparison has run.
+                        description: skipped explains why the task continued without
+                          the comparison. The field is absent if the comparison ran.
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -2027,7 +2050,8 @@ spec:
                     maxLength: 1024
                     type: string
                   failures:
-                    description: failures is the number of those reads that failed.
+                    description: failures is the number of linearizable reads that
+                      failed.
                     format: int64
                     minimum: 0
                     type: integer
@@ -2097,25 +2121,26 @@ spec:
                 pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                 type: string
               left:
-                description: left lists what a task that gave up could not complete
-                  or give back.
+                description: left lists what the task could not complete or clean
+                  up after giving up.
                 items:
-                  description: TaskLeftover is something that a task has left to a
-                    person.
+                  description: TaskLeftover is an item that a person must complete
+                    or clean up after the task.
                   properties:
                     error:
-                      description: error is how the last attempt has failed. It is
-                        absent if there was no error.
+                      description: error is the error of the last attempt. The field
+                        is absent if there was no error.
                       maxLength: 1024
                       minLength: 1
                       type: string
                     message:
-                      description: message says what is left, and how to go on.
+                      description: message describes what is left, and what to do
+                        next.
                       maxLength: 2048
                       minLength: 1
                       type: string
                     name:
-                      description: name identifies it within the task.
+                      description: name identifies the item within the task.
                       maxLength: 256
                       minLength: 1
                       type: string
@@ -2135,54 +2160,55 @@ spec:
                     member.
                   properties:
                     claims:
-                      description: |-
-                        claims lists the member's data claim, and the claims that are replaced together with it, such as a separate WAL
-                        claim.
+                      description: claims lists the member's data PVC and the PVCs
+                        that are replaced at the same time, such as a separate PVC
+                        for the WAL.
                       items:
-                        description: TaskClaim is one of a member's claims before
+                        description: TaskClaim describes one of a member's PVCs before
                           and after the task.
                         properties:
                           name:
-                            description: name is the claim's name. The task does not
-                              change it.
+                            description: name is the name of the PVC. The task does
+                              not change the name.
                             maxLength: 253
                             minLength: 1
                             type: string
                           newReclaimPolicy:
-                            description: newReclaimPolicy is the one that newVolume
-                              was created with. The volume gets it back when the member
-                              has it.
+                            description: |-
+                              newReclaimPolicy is the reclaim policy with which newVolume was created. The task restores this policy once the member has the new
+                              volume.
                             maxLength: 16
                             minLength: 1
                             type: string
                           newSettings:
-                            description: newSettings are the settings of the claim
-                              when the member was done.
+                            description: newSettings are the settings of the PVC when
+                              the task finished with the member.
                             properties:
                               size:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: size is the storage that the claim requests.
+                                description: size is the amount of storage that the
+                                  PVC requests.
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                                 x-kubernetes-int-or-string: true
                               storageClassName:
-                                description: storageClassName is the name of the claim's
-                                  StorageClass. It is absent if the claim has no class.
+                                description: storageClassName is the name of the PVC's
+                                  StorageClass. The field is absent if the PVC has
+                                  no class.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                               volumeAttributesClassName:
                                 description: volumeAttributesClassName is the name
-                                  of the claim's VolumeAttributesClass. It is absent
-                                  if the claim has no such class.
+                                  of the PVC's VolumeAttributesClass. The field is
+                                  absent if the PVC has no such class.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                             type: object
                           newUID:
-                            description: newUID is the UID of the claim after the
-                              task.
+                            description: newUID is the UID of the PVC after the task.
                             maxLength: 64
                             minLength: 1
                             type: string
@@ -2193,41 +2219,41 @@ spec:
                             minLength: 1
                             type: string
                           oldReclaimPolicy:
-                            description: oldReclaimPolicy is that of oldVolume before
-                              a copy. The volume gets it back if the member keeps
-                              it.
+                            description: |-
+                              oldReclaimPolicy is the reclaim policy of oldVolume before a copy. The task restores this policy if the member stays on the old
+                              volume.
                             maxLength: 16
                             minLength: 1
                             type: string
                           oldSettings:
-                            description: oldSettings are the settings of the claim
-                              before the task. They are absent if the claim did not
-                              exist.
+                            description: oldSettings are the settings of the PVC before
+                              the task. The field is absent if the PVC did not exist.
                             properties:
                               size:
                                 anyOf:
                                 - type: integer
                                 - type: string
-                                description: size is the storage that the claim requests.
+                                description: size is the amount of storage that the
+                                  PVC requests.
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                                 x-kubernetes-int-or-string: true
                               storageClassName:
-                                description: storageClassName is the name of the claim's
-                                  StorageClass. It is absent if the claim has no class.
+                                description: storageClassName is the name of the PVC's
+                                  StorageClass. The field is absent if the PVC has
+                                  no class.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                               volumeAttributesClassName:
                                 description: volumeAttributesClassName is the name
-                                  of the claim's VolumeAttributesClass. It is absent
-                                  if the claim has no such class.
+                                  of the PVC's VolumeAttributesClass. The field is
+                                  absent if the PVC has no such class.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                             type: object
                           oldUID:
-                            description: oldUID is the UID of the claim before the
-                              task.
+                            description: oldUID is the UID of the PVC before the task.
                             maxLength: 64
                             minLength: 1
                             type: string
@@ -2246,16 +2272,17 @@ spec:
                       - name
                       x-kubernetes-list-type: map
                     comparison:
-                      description: comparison is that of the voters' hashes before
-                        this member gave up its data.
+                      description: comparison is the result of comparing the voters'
+                        hashes before this member's data was discarded.
                       properties:
                         comparedAt:
-                          description: comparedAt is when it ended.
+                          description: comparedAt is when the comparison ended.
                           format: date-time
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                           type: string
                         differing:
-                          description: differing are the members with another hash.
+                          description: differing lists the members that have any other
+                            hash.
                           items:
                             maxLength: 63
                             minLength: 1
@@ -2264,9 +2291,9 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         majority:
-                          description: majority are the members with the hash that
-                            a majority of the voters has. It is absent if no hash
-                            has a majority.
+                          description: majority lists the members whose hash is shared
+                            by a majority of the voters. The field is absent if no
+                            hash has a majority.
                           items:
                             maxLength: 63
                             minLength: 1
@@ -2275,7 +2302,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         revision:
-                          description: revision is the one that was hashed.
+                          description: revision is the revision at which the data
+                            was hashed.
                           format: int64
                           minimum: 0
                           type: integer
@@ -2294,26 +2322,29 @@ spec:
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                           x-kubernetes-int-or-string: true
                         failure:
-                          description: failure says why the copy was given up. The
-                            member then starts on its old volumes, and the task fails.
+                          description: failure explains why the copy was abandoned.
+                            The member then starts on the old volumes, and the task
+                            fails.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         progressAt:
-                          description: progressAt is when copied last grew.
+                          description: progressAt is when the value of copied last
+                            increased.
                           format: date-time
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                           type: string
                         releasedAt:
                           description: releasedAt is when the member was allowed to
-                            start on the new volumes. From then on it never starts
-                            on the old ones.
+                            start on the new volumes. From then on, the member never
+                            starts on the old volumes.
                           format: date-time
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                           type: string
                         revision:
-                          description: revision is the member's revision before it
-                            was stopped. It must report at least this one afterwards.
+                          description: revision is the member's revision before the
+                            member was stopped. The member must report at least this
+                            revision afterwards.
                           format: int64
                           minimum: 0
                           type: integer
@@ -2338,25 +2369,27 @@ spec:
                       pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                       type: string
                     join:
-                      description: join is set if a task of type replace creates the
-                        member's claims itself. copy then has its release and its
-                        failure.
+                      description: |-
+                        join is set if a replace task creates the member's PVCs itself. In that case, copy.releasedAt records when the member was allowed to
+                        start, and copy.failure records a failure.
                       properties:
                         dataDir:
-                          description: 'dataDir is etcd''s data directory: the name
-                            of a claim template, and a path on its volume.'
+                          description: dataDir is etcd's data directory. The value
+                            is the name of a volume claim template, followed by a
+                            path on that volume.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         group:
-                          description: 'group is the ID of their group. Default: root.'
+                          description: group is the ID of the group that owns dataDir
+                            and walDir. Defaults to root.
                           format: int64
                           minimum: 1
                           type: integer
                         guardedPods:
                           description: |-
-                            guardedPods are the other members' pods, if a learner would count as ready. Policy etcdmember-evictions denies evicting them until
-                            the member votes or the task ends.
+                            guardedPods lists the other members' pods, if the pod of a learner would count as ready. The admission policy etcdmember-evictions
+                            denies evictions of these pods until the member votes or the task ends.
                           items:
                             maxLength: 253
                             minLength: 1
@@ -2365,8 +2398,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         peerURLs:
-                          description: peerURLs are those with which the member is
-                            added as a learner.
+                          description: peerURLs are the URLs with which the member
+                            is added as a learner.
                           items:
                             maxLength: 512
                             minLength: 1
@@ -2375,14 +2408,15 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         user:
-                          description: 'user is the ID of the user who owns these
-                            directories. Default: root.'
+                          description: user is the ID of the user who owns dataDir
+                            and walDir. Defaults to root.
                           format: int64
                           minimum: 1
                           type: integer
                         walDir:
-                          description: walDir is the directory of etcd's log in the
-                            same form, if it has one of its own.
+                          description: walDir is etcd's WAL directory, in the same
+                            form as dataDir. The field is absent if the WAL is in
+                            the data directory.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -2416,9 +2450,9 @@ spec:
                       minLength: 1
                       type: string
                     oldRevision:
-                      description: oldRevision is the member's revision when the task
-                        began with it. A member that keeps its data must report at
-                        least this one afterwards.
+                      description: |-
+                        oldRevision is the member's revision when the task started to work on the member. A member that keeps its data must report at least
+                        this revision afterwards.
                       format: int64
                       minimum: 0
                       type: integer
@@ -2438,8 +2472,9 @@ spec:
                       pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                       type: string
                     votingSince:
-                      description: votingSince is the start of the current uninterrupted
-                        time as a healthy voter, after the task disrupted the member.
+                      description: votingSince is the time since which the member
+                        has continuously been a healthy voter, after the task disrupted
+                        the member.
                       format: date-time
                       pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                       type: string
@@ -2479,18 +2514,18 @@ spec:
                 maxLength: 128
                 type: string
               restore:
-                description: restore is what a task of type restore has found, and
-                  what it restores.
+                description: restore describes the data that a restore task has found,
+                  and the data that the task restores.
                 properties:
                   askedAt:
-                    description: askedAt is when the task began to wait for its confirmation.
-                      From then on the number of voters does not change.
+                    description: askedAt is when the task began to wait for confirmation.
+                      From then on, the number of voters does not change.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   backup:
-                    description: backup is the latest backup in the store, as it was
-                      read back.
+                    description: backup is the result of reading the latest backup
+                      from the store.
                     properties:
                       dbSize:
                         anyOf:
@@ -2500,7 +2535,8 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                         x-kubernetes-int-or-string: true
                       keys:
-                        description: keys is the number of keys, without deleted ones.
+                        description: keys is the number of keys, excluding deleted
+                          keys.
                         format: int64
                         minimum: 0
                         type: integer
@@ -2514,8 +2550,9 @@ spec:
                         minimum: 0
                         type: integer
                       state:
-                        description: state is Sound, Corrupt (it can't be restored),
-                          Lost (there is none) or Unknown.
+                        description: state is Sound (the backup is intact), Corrupt
+                          (the backup cannot be restored), Lost (there is no backup)
+                          or Unknown.
                         enum:
                         - Sound
                         - Corrupt
@@ -2524,9 +2561,9 @@ spec:
                         - Unknown
                         type: string
                       takenAt:
-                        description: 'takenAt is the time up to which the backup has
-                          all writes, by the Lease of the snapshot with its revision.
-                          Absent: unknown.'
+                        description: |-
+                          takenAt is the time up to which the backup contains all writes. The time comes from the snapshot Lease that has the backup's
+                          revision. The field is absent if the time is unknown.
                         format: date-time
                         pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                         type: string
@@ -2534,22 +2571,22 @@ spec:
                     - state
                     type: object
                   confirmedRevision:
-                    description: confirmedRevision is the revision of the member's
-                      data whose restore was confirmed. Older data is not restored
-                      in its place.
+                    description: |-
+                      confirmedRevision is the revision that the source member's data had when the restore was confirmed. The task does not restore older
+                      data instead.
                     format: int64
                     minimum: 0
                     type: integer
                   data:
-                    description: data lists the members' data, as it was found on
-                      their volumes.
+                    description: data describes the data that was found on each member's
+                      volumes.
                     items:
                       description: RestoreData is the data of a member.
                       properties:
                         alarmed:
-                          description: alarmed says that the state is Corrupt only
-                            because alarm CORRUPT is raised for the member. Such data
-                            is restored if the member is named.
+                          description: |-
+                            alarmed is true if the state is Corrupt only because the CORRUPT alarm is raised for the member. Such data is restored if you name
+                            the member as the source.
                           type: boolean
                         clusterID:
                           description: clusterID is the ID of the cluster that the
@@ -2559,9 +2596,9 @@ spec:
                           pattern: ^[0-9a-f]{1,16}$
                           type: string
                         dataPath:
-                          description: dataPath and walPath are where the data is
-                            on the member's volumes, below the names of the claim
-                            templates.
+                          description: dataPath is the location of the data directory.
+                            The value is the name of a volume claim template, followed
+                            by a path on that volume.
                           maxLength: 1024
                           type: string
                         dbSize:
@@ -2572,31 +2609,32 @@ spec:
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                           x-kubernetes-int-or-string: true
                         empty:
-                          description: empty says that the member's volumes had no
+                          description: empty is true if the member's volumes had no
                             data when they were read after all members had stopped.
                             Such volumes can be pruned.
                           type: boolean
                         fencedAddress:
-                          description: fencedAddress is the IP address of the member's
-                            pod, if its node could not be reached. The restore stops
-                            if the member answers there.
+                          description: |-
+                            fencedAddress is the IP address of the member's pod, if the pod's node was unreachable. The restore stops if the member responds at
+                            this address.
                           maxLength: 64
                           type: string
                         hashes:
-                          description: hashes are checksums of sound data at some
-                            of its revisions, the oldest first.
+                          description: hashes lists checksums of intact data at several
+                            revisions, oldest first.
                           items:
                             description: RestoreHash is a checksum of keys and their
-                              values. It is not the one that etcd reports.
+                              values. This checksum differs from the hash that etcd
+                              reports.
                             properties:
                               hash:
-                                description: hash is hexadecimal.
+                                description: hash is the checksum in hexadecimal.
                                 maxLength: 16
                                 minLength: 1
                                 type: string
                               revision:
-                                description: revision is the one at which the keys
-                                  existed.
+                                description: revision is the revision at which the
+                                  keys were hashed.
                                 format: int64
                                 minimum: 1
                                 type: integer
@@ -2608,19 +2646,21 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         inconsistent:
-                          description: 'inconsistent says that a Partial recovery
-                            lacks more than the last writes: any key may be missing
-                            or old. Other data and the backup are preferred.'
+                          description: |-
+                            inconsistent is true if a Partial recovery lacks more than the last writes, so that any key may be missing or outdated. The task
+                            prefers other members' data and the backup.
                           type: boolean
                         index:
-                          description: index is the log's last entry. Of data with
-                            the same term, that with the higher index is newer.
+                          description: index is the index of the log's last entry.
+                            If the terms are equal, the data with the higher index
+                            is newer.
                           format: int64
                           minimum: 0
                           type: integer
                         knownIDs:
-                          description: knownIDs are the IDs of the present and removed
-                            members in the data. A full list may be incomplete.
+                          description: knownIDs lists the IDs of the current and removed
+                            members in the data. If the list has the maximum length,
+                            some IDs may be missing.
                           items:
                             description: |-
                               EtcdID is an ID of etcd in lower-case hexadecimal without padding. It is a string because many JSON readers round 64-bit
@@ -2633,8 +2673,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         learner:
-                          description: learner says that the member does not vote,
-                            by its own data.
+                          description: learner is true if the member's own data shows
+                            that the member does not vote.
                           type: boolean
                         member:
                           description: member is the member's name.
@@ -2656,47 +2696,51 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: 'neededSize is the size that a new volume must
-                            have for this data. Absent: the member''s own volume is
-                            large enough.'
+                          description: neededSize is the size that a new volume needs
+                            for this data. The field is absent if the member's own
+                            volume is large enough.
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                           x-kubernetes-int-or-string: true
                         node:
-                          description: node is where the data was read. The source's
-                            new volume must be usable there.
+                          description: node is the node on which the data was read.
+                            The new volume of the source member must be usable on
+                            this node.
                           maxLength: 253
                           type: string
                         origin:
-                          description: 'origin is a checksum of the first request
-                            in the log. It differs between clusters that were bootstrapped
-                            with the same IDs. Absent: unknown.'
+                          description: |-
+                            origin is a checksum of the first request in the log. The checksum distinguishes clusters that were bootstrapped with the same IDs.
+                            The field is absent if the checksum is unknown.
                           maxLength: 16
                           type: string
                         recovery:
                           description: |-
-                            recovery says what corrupt data still gives: Whole, Partial, or WithSnapshot if its log needs one. term, index and revision are then those of
-                            what can be recovered. Absent: nothing.
+                            recovery is how much of corrupt data can be recovered: Whole, Partial, or WithSnapshot if the log is usable only together with a
+                            snapshot. If recovery is set, term, index and revision describe the recoverable data. The field is absent if nothing can be
+                            recovered.
                           enum:
                           - Whole
                           - Partial
                           - WithSnapshot
                           type: string
                         removed:
-                          description: removed says that the member was removed from
-                            its cluster, by its own data.
+                          description: removed is true if the member's own data shows
+                            that the member was removed from the cluster.
                           type: boolean
                         revision:
-                          description: revision is the revision of the database, without
-                            the entries of the log that it has not applied.
+                          description: revision is the revision of the database, excluding
+                            log entries that have not been applied.
                           format: int64
                           minimum: 0
                           type: integer
                         served:
-                          description: served says that the member had a quorum when
-                            its data was first read.
+                          description: served is true if the member had quorum when
+                            the data was first read.
                           type: boolean
                         state:
-                          description: state is Sound, Corrupt, Lost, InUse or Unknown.
+                          description: |-
+                            state is Sound (etcd can start with the data), Corrupt, Lost (the volume is missing or empty), InUse (the member is running) or
+                            Unknown (the data could not be read).
                           enum:
                           - Sound
                           - Corrupt
@@ -2705,14 +2749,14 @@ spec:
                           - Unknown
                           type: string
                         stopped:
-                          description: stopped says that the data was read after the
-                            task had stopped all members, so that it does not change
-                            any more.
+                          description: stopped is true if the data was read after
+                            the task had stopped all members. Such data no longer
+                            changes.
                           type: boolean
                         superseded:
-                          description: superseded says that the data is left from
-                            before an earlier restore, on a claim that no voter uses.
-                            It is ignored.
+                          description: superseded is true if the data dates from before
+                            an earlier restore, and is on a PVC that no voter uses.
+                            The task ignores such data.
                           type: boolean
                         term:
                           description: term is the raft term of the log's last entry.
@@ -2728,18 +2772,19 @@ spec:
                               that one leader has written.
                             properties:
                               first:
-                                description: first is the index of the first one that
-                                  the WAL has.
+                                description: first is the index of the term's first
+                                  committed entry in the WAL.
                                 format: int64
                                 minimum: 1
                                 type: integer
                               last:
-                                description: last is the index of the last one.
+                                description: last is the index of the term's last
+                                  committed entry in the WAL.
                                 format: int64
                                 minimum: 1
                                 type: integer
                               term:
-                                description: term is that of the entries.
+                                description: term is the raft term of the entries.
                                 format: int64
                                 minimum: 1
                                 type: integer
@@ -2752,23 +2797,25 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         unapplied:
-                          description: unapplied is how many entries at the end of
-                            the log the database has not applied. Each can be a further
-                            revision.
+                          description: unapplied is the number of entries at the end
+                            of the log that have not been applied to the database.
+                            Each entry can add one revision.
                           format: int64
                           minimum: 0
                           type: integer
                         v2Keys:
-                          description: v2Keys says that keys were written with etcd's
-                            v2 API. They are not restored.
+                          description: v2Keys is true if keys were written with etcd's
+                            v2 API. These keys are not restored.
                           type: boolean
                         voters:
-                          description: voters is the membership in the data.
+                          description: voters lists the voters that are recorded in
+                            the data.
                           items:
-                            description: RestoreVoter is a voter of a membership.
+                            description: RestoreVoter is a voter that is recorded
+                              in a member's data.
                             properties:
                               id:
-                                description: id is its ID in etcd.
+                                description: id is the member's ID in etcd.
                                 maxLength: 16
                                 minLength: 1
                                 pattern: ^[0-9a-f]{1,16}$
@@ -2779,8 +2826,8 @@ spec:
                                 minLength: 1
                                 type: string
                               peerURLs:
-                                description: peerURLs are the URLs by which the other
-                                  members reach it.
+                                description: peerURLs are the URLs at which the other
+                                  members reach this member.
                                 items:
                                   maxLength: 1024
                                   type: string
@@ -2794,8 +2841,9 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         walPath:
-                          description: walPath is empty if the log is in the data
-                            directory.
+                          description: walPath is the location of the WAL directory,
+                            in the same form as dataPath. The field is absent if the
+                            WAL is in the data directory.
                           maxLength: 1024
                           type: string
                         writtenAt:
@@ -2814,18 +2862,18 @@ spec:
                     - member
                     x-kubernetes-list-type: map
                   fromBackup:
-                    description: fromBackup says that the backup is restored, and
-                      not a member's data.
+                    description: fromBackup is true if the task restores the backup
+                      instead of a member's data.
                     type: boolean
                   made:
-                    description: 'made describes the new data. It is recorded together
-                      with the new volumes. Absent: the agent in the task''s pods
-                      is too old to report it.'
+                    description: |-
+                      made describes the restored data, and is recorded together with the new volumes. The field remains absent if the agent in the task's
+                      pods is too old to report this information.
                     properties:
                       alarms:
-                        description: alarms are those that the data has kept, such
-                          as "CORRUPT of main-1". The cluster refuses writes until
-                          they are disarmed.
+                        description: |-
+                          alarms lists the alarms that remain in the restored data, such as "CORRUPT of main-1". The cluster refuses writes until the alarms
+                          are disarmed.
                         items:
                           maxLength: 300
                           type: string
@@ -2839,14 +2887,15 @@ spec:
                         pattern: ^[0-9a-f]{1,16}$
                         type: string
                       keys:
-                        description: 'keys is the number of keys at that revision,
-                          as they were counted in the source. Absent: there are none.'
+                        description: keys is the number of keys at the first revision,
+                          as counted in the source. The field is absent if there are
+                          no keys.
                         format: int64
                         minimum: 0
                         type: integer
                       revision:
-                        description: revision is its first revision. All earlier ones
-                          are compacted.
+                        description: revision is the first revision of the new cluster.
+                          All earlier revisions are compacted.
                         format: int64
                         minimum: 1
                         type: integer
@@ -2854,29 +2903,41 @@ spec:
                     - clusterID
                     - revision
                     type: object
+                  notes:
+                    description: |-
+                      notes lists sentences to read before you confirm the restore. They say what happens next, and give the evidence and the side effects
+                      that the statement lacks. The task sets the notes while waiting for confirmation. The wording can change between releases.
+                    items:
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   publishedRevision:
-                    description: publishedRevision is the highest revision that any
-                      member, snapshot or backup was known to have. Those of the restored
-                      cluster are higher.
+                    description: |-
+                      publishedRevision is the highest revision that any member, snapshot or backup was known to have. The restored cluster starts at a
+                      higher revision.
                     format: int64
                     minimum: 0
                     type: integer
                   refusal:
-                    description: refusal is why the task gives back what it holds,
-                      and then ends without a restore.
+                    description: refusal explains why the task cleans up and ends
+                      without restoring the cluster.
                     properties:
                       message:
-                        description: message explains it.
+                        description: message explains the refusal.
                         maxLength: 4096
                         minLength: 1
                         type: string
                       reason:
-                        description: reason is the one that the task ends with.
+                        description: reason is the reason with which the task ends.
                         maxLength: 128
                         minLength: 1
                         type: string
                       rule:
-                        description: rule is the number of the safety rule.
+                        description: rule is the number of the safety rule that prevents
+                          the restore.
                         format: int32
                         minimum: 1
                         type: integer
@@ -2890,19 +2951,19 @@ spec:
                     minimum: 1
                     type: integer
                   scaledToZero:
-                    description: scaledToZero says that the StatefulSet had no replicas.
-                      replicas is the number of members then, which start only with
-                      restored data.
+                    description: |-
+                      scaledToZero is true if the StatefulSet had no replicas. In that case, replicas is the number of members, and the members are started
+                      only with restored data.
                     type: boolean
                   setUID:
-                    description: setUID is the UID of that StatefulSet.
+                    description: setUID is the UID of the cluster's StatefulSet.
                     maxLength: 64
                     minLength: 1
                     type: string
                   snapshotOwner:
-                    description: 'snapshotOwner is the ID of the user as whom a snapshot
-                      on a claim is read, because etcd''s user may not. Absent: etcd''s
-                      user reads it.'
+                    description: |-
+                      snapshotOwner is the user ID with which a snapshot on a PVC is read, if etcd's user lacks permission. If the field is absent, the
+                      snapshot is read as etcd's user.
                     format: int64
                     minimum: 1
                     type: integer
@@ -2912,19 +2973,19 @@ spec:
                     type: string
                   statement:
                     description: |-
-                      statement says what is restored, to how many voters, and what is lost. It is there before the confirmation, and is updated when the stopped
-                      members' data has been read.
+                      statement describes which data is restored, to how many voters, and what is lost. The statement is available before you confirm the
+                      restore. The task updates the statement after reading the data of the stopped members.
                     properties:
                       formerVoters:
-                        description: 'formerVoters is the number of voters in the
-                          newest data. Absent: unknown.'
+                        description: formerVoters is the number of voters in the newest
+                          data. The field is absent if the number is unknown.
                         format: int32
                         minimum: 1
                         type: integer
                       identity:
                         description: |-
-                          identity says whether the data is of this cluster: Same, Other or Unknown. Clusters that were bootstrapped with the same peer URLs and
-                          token have the same IDs, and count as the same.
+                          identity indicates whether the data belongs to this cluster: Same, Other or Unknown. Clusters that were bootstrapped with the same
+                          peer URLs and token have the same IDs, and count as the same cluster.
                         enum:
                         - Same
                         - Other
@@ -2939,14 +3000,15 @@ spec:
                         - Unknown
                         type: string
                       lostWrites:
-                        description: lostWrites is the lower bound of loss AtLeast,
-                          in revisions. There is no upper bound.
+                        description: lostWrites is the minimum number of lost revisions
+                          if loss is AtLeast. There is no upper bound.
                         format: int64
                         minimum: 1
                         type: integer
                       revision:
-                        description: 'revision is the revision of that data. A member''s
-                          WAL can add later ones. Absent: unknown.'
+                        description: revision is the revision of the source data.
+                          A member's WAL can add later revisions. The field is absent
+                          if the revision is unknown.
                         format: int64
                         minimum: 0
                         type: integer
@@ -2957,8 +3019,8 @@ spec:
                         minLength: 1
                         type: string
                       voters:
-                        description: voters is the number of members that the cluster
-                          comes back with. status.members names them.
+                        description: voters is the number of members in the restored
+                          cluster. Their names are in status.members.
                         format: int32
                         minimum: 1
                         type: integer
@@ -2969,8 +3031,8 @@ spec:
                     - voters
                     type: object
                   version:
-                    description: 'version is the cluster''s minor version of etcd,
-                      such as 3.6. Absent: unknown.'
+                    description: version is the cluster's minor version of etcd, such
+                      as 3.6. The field is absent if the version is unknown.
                     maxLength: 16
                     type: string
                 type: object
@@ -2988,8 +3050,8 @@ spec:
                 description: steps lists the last 256 steps in order. Each is recorded
                   before it is carried out.
                 items:
-                  description: TaskStep is one step. It is recorded before it is carried
-                    out.
+                  description: TaskStep is one step of a task. Each step is recorded
+                    before being carried out.
                   properties:
                     doneAt:
                       description: doneAt is when the effect of the step was observed.
@@ -3048,8 +3110,8 @@ spec:
                     type: string
                   guardedPods:
                     description: |-
-                      guardedPods are the other members' pods while the task has one member down. Policy etcdmember-rollouts denies the StatefulSet's
-                      controller to delete them.
+                      guardedPods lists the other members' pods while the task keeps one member down. The admission policy etcdmember-rollouts prevents the
+                      StatefulSet controller from deleting these pods.
                     items:
                       maxLength: 253
                       minLength: 1
@@ -3058,8 +3120,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   keepTemplate:
-                    description: keepTemplate is true if only the claims are changed,
-                      and not the workload's claim templates. It is chosen when the
+                    description: |-
+                      keepTemplate is true if the task changes only the PVCs, and not the workload's volume claim templates. The value is chosen when the
                       task starts.
                     type: boolean
                   manifest:
@@ -3069,16 +3131,16 @@ spec:
                     minLength: 1
                     type: string
                   manifestHash:
-                    description: manifestHash is the SHA-256 of that manifest, without
-                      its update strategy. A manifest with another hash was changed,
-                      and is not used.
+                    description: |-
+                      manifestHash is the SHA-256 hash of the saved manifest, excluding the update strategy. The task does not use a manifest whose hash
+                      has changed.
                     maxLength: 64
                     minLength: 64
                     type: string
                   method:
                     description: |-
-                      method is Replace if the members rejoin with empty volumes, Copy if their volumes are copied, and Expand if these grow in place.
-                      It is chosen when the task starts.
+                      method is Replace if the members rejoin with empty volumes, Copy if the volumes are copied, and Expand if the volumes are expanded in
+                      place. The method is chosen when the task starts.
                     enum:
                     - Replace
                     - Expand
@@ -3101,7 +3163,7 @@ spec:
                     x-kubernetes-list-type: set
                   updateStrategy:
                     description: updateStrategy is the StatefulSet's original update
-                      strategy. The task restores it at the end.
+                      strategy, which the task restores at the end.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -3111,7 +3173,7 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: a finished task stays as it ended
+        - message: status.phase of a finished task is immutable
           rule: '!has(oldSelf.status) || !has(oldSelf.status.phase) || !(oldSelf.status.phase
             in [''Succeeded'', ''Failed'', ''Aborted'', ''Rejected'']) || (has(self.status)
             && has(self.status.phase) && self.status.phase == oldSelf.status.phase)'

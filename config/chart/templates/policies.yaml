@@ -28,9 +28,9 @@ spec:
   - expression: '(object == null ? oldObject : object).metadata.?ownerReferences.orValue([]).exists(o,
       o.kind == ''EtcdMemberTask'') && (object == null || string(dyn(object.spec).?maxUnavailable.orValue(0))
       == ''1'')'
-    message: 'the verb supply on poddisruptionbudgets permits to create and delete
-      only budgets that an EtcdMemberTask owns, with maxUnavailable: 1; others require
-      the verb update'
+    message: 'the verb supply on poddisruptionbudgets permits creating and deleting
+      only PodDisruptionBudgets that an EtcdMemberTask owns, with maxUnavailable:
+      1. Other PodDisruptionBudgets require the verb update'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -72,8 +72,9 @@ spec:
   - expression: variables.spec.?podSelector.?matchLabels[?'etcdmember.github.io/restore-of'].hasValue()
       && variables.peers.all(peers, peers.size() > 0 && peers.all(p, !has(p.namespaceSelector)
       && p.?podSelector.?matchLabels[?'etcdmember.github.io/restore-of'].hasValue()))
-    message: the verb supply on networkpolicies permits to create and delete only
-      policies between the pods of restores; others require the verb update
+    message: the verb supply on networkpolicies permits creating and deleting only
+      NetworkPolicies between the pods of restores. Other NetworkPolicies require
+      the verb update
     reason: Forbidden
   variables:
   - expression: 'dyn(object == null ? oldObject : object).spec'
@@ -120,11 +121,11 @@ spec:
     kind: EtcdMemberTask
   validations:
   - expression: '!(object.metadata.name in params.metadata.?annotations[?''etcdmember.github.io/held-claims''].orValue('''').split('',''))'
-    message: a claim must name its volume while an EtcdMemberTask holds its member
-    messageExpression: '''claim '' + object.metadata.name + '' must name its volume
-      while EtcdMemberTask '' + params.metadata.name + '' holds its member: the member
-      would start without its data. To end the task: kubectl etcdmember rollout abort
-      task/'' + params.metadata.name + '' -n '' + request.namespace'
+    message: a PVC must name its volume while an EtcdMemberTask holds its member
+    messageExpression: '''PVC '' + object.metadata.name + '' must name its volume
+      while EtcdMemberTask '' + params.metadata.name + '' holds the member. Otherwise,
+      the member would start without its data. To end the task: kubectl etcdmember
+      rollout abort task/'' + params.metadata.name + '' -n '' + request.namespace'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -169,8 +170,8 @@ spec:
     message: the pod is needed for the quorum of etcd while an EtcdMemberTask replaces
       another member
     messageExpression: '''pod '' + request.name + '' is needed for the quorum of etcd
-      until EtcdMemberTask '' + params.metadata.name + '' has replaced another member:
-      try again later'''
+      until EtcdMemberTask '' + params.metadata.name + '' has replaced another member.
+      Try again later'''
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -213,7 +214,7 @@ spec:
       - leases
   validations:
   - expression: variables.pod == '' || request.operation == 'UPDATE' || variables.adopts
-    message: an agent may not create or delete a heartbeat Lease; to adopt clusters
+    message: an agent may not create or delete a heartbeat Lease. Adopting clusters
       from a pod requires the verb adopt on etcdmembers.druid.gardener.cloud by name,
       as in ClusterRole etcdmember-admin
     reason: Forbidden
@@ -224,8 +225,8 @@ spec:
     messageExpression: '''heartbeat Lease '' + request.name + '' may be renewed only
       by the agent in the pod that its annotation etcdmember.github.io/pod-name names,
       with that pod\''s own token; '' + (variables.pod == '''' ? ''this token is not
-      bound to a pod'' : ''this token is of pod '' + variables.pod) + ''; if the annotation
-      is missing, adopt the cluster again'''
+      bound to a pod'' : ''this token belongs to pod '' + variables.pod) + ''. If
+      the annotation is missing, adopt the cluster again'''
     reason: Forbidden
   - expression: variables.pod == '' || request.operation != 'UPDATE' || object.metadata.?labels.orValue({})
       == oldObject.metadata.?labels.orValue({}) && object.metadata.?annotations.orValue({})
@@ -233,8 +234,8 @@ spec:
       == oldObject.metadata.?ownerReferences.orValue([]) && object.metadata.?finalizers.orValue([])
       == oldObject.metadata.?finalizers.orValue([]) || variables.adopts
     message: an agent may not change labels, annotations, owners or finalizers of
-      a heartbeat Lease; they identify its member, and "kubectl etcdmember adopt"
-      sets them
+      a heartbeat Lease. These fields identify the member, and "kubectl etcdmember
+      adopt" sets them
     reason: Forbidden
   variables:
   - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
@@ -294,17 +295,17 @@ spec:
   validations:
   - expression: object.metadata.?finalizers.orValue([]).filter(f, f != variables.finalizer)
       == oldObject.metadata.?finalizers.orValue([]).filter(f, f != variables.finalizer)
-    message: the verb hold permits to change only the finalizer etcdmember.github.io/hold
-      of a pod, and kubernetes.io/pvc-protection of a deleted claim; others require
-      the verb update
+    message: the verb hold permits changing only the finalizer etcdmember.github.io/hold
+      of a pod, and kubernetes.io/pvc-protection of a terminating PVC. Other finalizers
+      require the verb update
     reason: Forbidden
   - expression: '!variables.isPod || object.spec == oldObject.spec && object.metadata.?labels.orValue({})
       == oldObject.metadata.?labels.orValue({}) && object.metadata.?ownerReferences.orValue([])
       == oldObject.metadata.?ownerReferences.orValue([]) && variables.after.all(k,
       k == ''etcdmember.github.io/last-pass'' || k in variables.before && variables.before[k]
       == variables.after[k]) && variables.before.all(k, k in variables.after)'
-    message: the verb hold on pods permits to change only a finalizer and the annotation
-      etcdmember.github.io/last-pass; other fields require the verb update
+    message: the verb hold on pods permits changing only a finalizer and the annotation
+      etcdmember.github.io/last-pass. Other fields require the verb update
     reason: Forbidden
   variables:
   - expression: request.resource.resource == 'pods'
@@ -359,7 +360,7 @@ spec:
       - etcdmembers
   validations:
   - expression: variables.pod == '' || !variables.wildcard && variables.rights.check('adopt').allowed()
-    message: an agent may not create, change or delete an EtcdMember; to adopt clusters
+    message: an agent may not create, change or delete an EtcdMember. Adopting clusters
       from a pod requires the verb adopt on etcdmembers.druid.gardener.cloud by name,
       as in ClusterRole etcdmember-admin
     reason: Forbidden
@@ -468,10 +469,10 @@ spec:
   - expression: request.operation != 'CREATE' || !variables.restoring || !object.metadata.?ownerReferences.orValue([]).exists(o,
       o.name == params.spec.clusterRef.name) || object.spec.?schedulingGates.orValue([]).exists(g,
       g.name == 'etcdmember.github.io/restore')
-    message: the members must stay stopped until their restore starts them, or is
-      deleted
+    message: the members must stay stopped until their restore starts them, or until
+      the task is deleted
     messageExpression: '''the members must stay stopped until EtcdMemberTask '' +
-      params.metadata.name + '' starts them, or is deleted'''
+      params.metadata.name + '' starts them, or until the task is deleted'''
     reason: Forbidden
   variables:
   - expression: params.?status.?restore.?replicas.hasValue() && !has(params.status.finishedAt)
@@ -574,9 +575,9 @@ spec:
     messageExpression: '''the status of EtcdMember '' + request.name + '' may be published
       only by the agent in pod '' + request.namespace + ''/'' + oldObject.spec.podName
       + '', with that pod\''s own token; '' + (variables.pod == '''' ? ''this token
-      is not bound to a pod'' : ''this token is of pod '' + variables.pod + '' for
-      '' + request.userInfo.username) + ''; a manual repair requires the verb override
-      on etcdmembers.druid.gardener.cloud'''
+      is not bound to a pod'' : ''this token belongs to pod '' + variables.pod + ''
+      for '' + request.userInfo.username) + ''. A manual repair requires the verb
+      override on etcdmembers.druid.gardener.cloud'''
     reason: Forbidden
   - expression: variables.conditionsAfter.all(c, !(c.type in variables.controllers)
       || c in variables.conditionsBefore || c.type in variables.withdrawn) && variables.conditionsBefore.all(c,
@@ -601,7 +602,7 @@ spec:
       || variables.permitAfter != '' && variables.permitAfter == oldObject.spec.?bootstrap.?permit.orValue('')
       || variables.overrides
     message: status.bootstrapPermitUsed of an EtcdMember may not be removed, and may
-      be changed only to the permit in spec.bootstrap; a manual repair requires the
+      be changed only to the permit in spec.bootstrap. A manual repair requires the
       verb override on etcdmembers.druid.gardener.cloud
     reason: Forbidden
   - expression: variables.publishes || variables.overrides || variables.after.all(k,
@@ -617,8 +618,8 @@ spec:
       variables.conditionsBefore.all(c, c.type in variables.controllers || variables.conditionsAfter.exists(d, d.type == c.type))
     message: the verb control on etcdmembers.druid.gardener.cloud permits only the
       conditions Reconciling, Stalled, ClusterReady and ClusterAllMembersReady, and
-      Ready=Unknown with reason PublisherLost; others require the verb observe, or
-      the token of the member's agent
+      Ready=Unknown with reason PublisherLost. Other conditions require the verb observe,
+      or the token of the member's agent
     reason: Forbidden
   variables:
   - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
@@ -721,7 +722,7 @@ spec:
     reason: Forbidden
   - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?claimName.hasValue()
       || variables.rights.check('anyClaim').allowed()
-    message: to restore from a claim requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
+    message: restoring from a PVC requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
     reason: Forbidden
   variables:
   - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
@@ -939,16 +940,16 @@ spec:
       'claimRef' && variables.rebinds || k in variables.before && variables.before[k]
       == variables.after[k]) && variables.before.all(k, k == 'persistentVolumeReclaimPolicy'
       || k in variables.after)
-    message: the verb retain on persistentvolumes permits to change only spec.persistentVolumeReclaimPolicy,
-      and rebind the claim of a released volume within its namespace; other fields
-      require the verb update
+    message: the verb retain on persistentvolumes permits changing only spec.persistentVolumeReclaimPolicy,
+      and the verb rebind permits reserving a released volume for another PVC in the
+      same namespace. Other fields require the verb update
     reason: Forbidden
   - expression: variables.marks.all(m, m[1].all(k, k.startsWith('etcdmember.github.io/archive')
       || k in m[0] && m[0][k] == m[1][k]) && m[0].all(k, k.startsWith('etcdmember.github.io/archive')
       || k in m[1])) && object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([])
       && object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
-    message: the verb retain on persistentvolumes does not permit to change metadata
-      but etcdmember.github.io/archive*, which requires the verb update
+    message: the verb retain on persistentvolumes does not permit changing metadata,
+      except for etcdmember.github.io/archive*. Other metadata requires the verb update
     reason: Forbidden
   variables:
   - expression: dyn(oldObject.spec)
@@ -1016,10 +1017,10 @@ spec:
     message: updateStrategy must stay OnDelete until the EtcdMemberTask that works
       on the cluster has finished
     messageExpression: '''updateStrategy of StatefulSet '' + request.name + '' must
-      stay OnDelete until EtcdMemberTask '' + params.metadata.name + '' has finished:
-      otherwise a second pod is replaced without checking etcd; the task restores
-      the former strategy. To end it early: kubectl etcdmember rollout abort task/''
-      + params.metadata.name + '' -n '' + request.namespace'
+      stay OnDelete until EtcdMemberTask '' + params.metadata.name + '' has finished.
+      Otherwise, a second pod would be replaced without checking etcd. The task restores
+      the previous strategy. To end the task early: kubectl etcdmember rollout abort
+      task/'' + params.metadata.name + '' -n '' + request.namespace'
     reason: Forbidden
   variables:
   - expression: request.userInfo.username.startsWith('system:serviceaccount:') &&

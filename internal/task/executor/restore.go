@@ -91,10 +91,11 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 // unchanged.
 func (e *restoreEngine) withStatement(d roll.Decision) roll.Decision {
 	if s := statement.Build(&e.view); s != nil {
+		status := e.restoreStatus()
+		status.Statement, status.Notes = s, nil
 		if d.Reason == v1alpha1.TaskReasonFinishNotConfirmed {
-			s.Notes = truncateNotes(statement.Notes(&e.view))
+			status.Notes = truncateNotes(statement.Notes(&e.view))
 		}
-		e.restoreStatus().Statement = s
 	}
 	if d.Reason == v1alpha1.TaskReasonFinishNotConfirmed && !e.view.Asked {
 		e.restoreStatus().AskedAt = new(metav1.NewTime(e.now()))

@@ -11,6 +11,14 @@ type TaskRestore struct {
 	// restore. The task updates the statement after reading the data of the stopped members.
 	// +optional
 	Statement *RestoreStatement `json:"statement,omitempty"`
+	// notes lists sentences to read before you confirm the restore. They say what happens next, and give the evidence and the side effects
+	// that the statement lacks. The task sets the notes while waiting for confirmation. The wording can change between releases.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=2048
+	Notes []string `json:"notes,omitempty"`
 	// askedAt is when the task began to wait for confirmation. From then on, the number of voters does not change.
 	// +optional
 	AskedAt *metav1.Time `json:"askedAt,omitempty"`
@@ -99,14 +107,6 @@ type RestoreStatement struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	LostWrites int64 `json:"lostWrites,omitempty"`
-	// notes lists sentences to read before you confirm the restore. They say what happens next, and give the evidence and the side effects
-	// that the other fields lack. The task sets the notes while waiting for confirmation. The wording can change between releases.
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=64
-	// +kubebuilder:validation:items:MinLength=1
-	// +kubebuilder:validation:items:MaxLength=2048
-	Notes []string `json:"notes,omitempty"`
 }
 
 // RestoreLoss says whether a restore loses acknowledged writes.

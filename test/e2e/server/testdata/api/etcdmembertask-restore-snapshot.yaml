@@ -28,7 +28,8 @@ status:
   restore:
     snapshotOwner: 65532
     askedAt: "2026-12-01T10:05:00Z"
-    statement: {source: the data of main-0, revision: 98765, identity: Same, voters: 3, formerVoters: 5, loss: AtLeast, lostWrites: 12, notes: [the cluster is known to have reached revision 98777]}
+    statement: {source: the data of main-0, revision: 98765, identity: Same, voters: 3, formerVoters: 5, loss: AtLeast, lostWrites: 12}
+    notes: [the cluster is known to have reached revision 98777]
     made: {clusterID: cdf818194e3a8c33, revision: 1000098765, keys: 12, alarms: [NOSPACE]}
     source: main-0
     replicas: 3
