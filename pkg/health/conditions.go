@@ -14,6 +14,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Other controllers and 'kubectl wait' read conditions, and not reports. This file reduces an evaluation to two conditions.
+
 // ClusterConditions returns the conditions ClusterReady and ClusterAllMembersReady. They say whether a quorum of the desired members, and
 // whether all desired members, are healthy voters. A condition that depends on unknown members is Unknown. A missing desired member is
 // unknown unless the pods were read. Members that are not desired do not count.

@@ -15,11 +15,20 @@
 //	diagnosis   finds out why a member fails
 //	remedy      writes advice
 //	finding     defines findings and their codes
-//	members     stage 1: decides the health and the vote of each member
-//	membership  stage 2: decides who belongs to the cluster, and who leads
-//	checks      stage 3: finds all other problems, by subject
-//	quorum      stage 4: counts the votes
-//	revise      stage 5: removes superseded findings, sorts the rest, and overrides harmful advice
-//	verdict     stage 6: derives the verdict and its explanation
+//	members     decides the health and the vote of each member
+//	membership  decides who belongs to the cluster, and who leads
+//	checks      finds all other problems, by subject
+//	quorum      counts the votes
+//	revise      removes superseded findings, sorts the rest, and overrides harmful advice
+//	verdict     derives the verdict and its explanation
 //	drain       decides from finished reports whether a node may be drained
+//
+// The packages from members to verdict are the stages. The first stages take turns, because each needs results of the others:
+//  1. membership ends the evaluation early if the input only points to an etcd elsewhere.
+//  2. For each member, members decides the health and the vote, and checks.OfMember run.
+//  3. membership adds the missing members. Then members explains pending pods, and records backup times and lag.
+//  4. membership looks for a split and finds the leader. Then checks.OfCluster run.
+//  5. membership infers what logs and flags say about the member list.
+//  6. quorum counts the votes. Then checks.AfterQuorum run.
+//  7. revise adds the finding about the quorum and revises all findings. Then verdict summarizes them.
 package health

@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 )
 
+// This file is the public API behind 'doctor --drain', which tells an operator before node maintenance whether etcd survives the drain.
+// Package drain makes the decision.
+
 // JudgeDrain decides from the reports of all clusters whether a node may be drained now. offline is true if the reports are from files.
 // unread lists what could not be read.
 func JudgeDrain(node string, reports []Report, offline bool, unread ...string) Drain {

@@ -8,6 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 )
 
+// This file has the public form of a finding. The stages keep advice as steps that can still be revised, so advice becomes text only here.
+
 // Finding is one observation that a user should know.
 type Finding struct {
 	Code     Code

@@ -67,6 +67,7 @@ func (p *pipeline) run() verdict.Summary {
 
 	p.runChecks(checks.OfCluster)
 
+	// The last corrections of the votes must precede the count.
 	p.add(p.comparer.InferMembership())
 	count := quorum.Decide(&p.state, p.diagnoser, p.advisor)
 	p.runChecks(checks.AfterQuorum)

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// An expired certificate cuts a member off from its peers and clients. These checks warn while there is still time to renew the
+// certificate.
+
 // A certificate is reported only if both the remaining time and the remaining fraction of the lifetime are below their limits. The fraction
 // spares short-lived certificates, which programs renew: cert-manager when a third is left, and SPIRE when half is left.
 const (

@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A PodDisruptionBudget that never allows an eviction goes unnoticed until a node upgrade hangs. The finding is therefore a notice, and
+// becomes a warning when a member's node is cordoned.
+
 // checkDisruptionBudgets reports PodDisruptionBudgets under which no drain can ever finish.
 func (ck *Checker) checkDisruptionBudgets() {
 	var blocked *state.Member
@@ -26,6 +29,7 @@ func (ck *Checker) checkDisruptionBudgets() {
 	next := advice.Do("change the PDB to allow one disruption", ck.advisor.Kubectl("patch pdb", b[0].Name).With("--type=merge -p", `{"spec":{"minAvailable":null,"maxUnavailable":1}}`))
 	switch {
 	case len(b) > 1:
+		// Suggest deleting a PDB that is not named after the cluster, because such a PDB may select these pods by accident.
 		var all []string
 		extra := b[0].Name
 		for _, budget := range b {

@@ -90,6 +90,7 @@ func (ck *Checker) describeEvictionThreat() string {
 // findTotalLoss returns when and how all members lost their ephemeral data at once, long after the cluster was created. Such members serve
 // again, but are empty. The time is zero if that has not happened.
 func (ck *Checker) findTotalLoss() (when time.Time, how string) {
+	// Pods that were created this close together had no time to copy the data from each other.
 	const together = 10 * time.Second
 	p := ck.State.At(0).PodState.Value
 	restartedLately := p.Etcd.Last.Time.Sub(p.Created) > facts.SettlingTime && ck.Now.Sub(p.Etcd.Last.Time) < facts.NewClaimReportedFor

@@ -15,7 +15,8 @@ import (
 
 // A cluster that serves can be one ordinary event away from an outage. These checks find such risks.
 
-// checkQuorumRisks reports what would make the next failure fatal. It reports nothing if quorum is lost already.
+// checkQuorumRisks reports what would make the next failure fatal. It reports nothing if quorum is lost, the cluster is split, or only
+// endpoints are known.
 func (ck *Checker) checkQuorumRisks() {
 	if ck.State.Quorum().State == state.QuorumIsLost || ck.State.IsSplit() || ck.Cluster.Unmanaged == model.ByEndpoints {
 		return
@@ -99,6 +100,7 @@ func (ck *Checker) checkPlacement() {
 			return
 		}
 	}
+	// With fewer than three zones, no placement survives the loss of every single zone, so there is nothing to advise.
 	for _, zone := range phrase.SortedKeys(zones) {
 		if zone != "" && ck.Cluster.Zones > 2 && fatal(zones[zone]) {
 			ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", fmt.Sprintf("%d of %d members run in zone %s, so a failure of that one zone would break quorum: %s", len(zones[zone]), voters, zone, strings.Join(zones[zone], ", ")), spread("zones"))

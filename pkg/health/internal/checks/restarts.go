@@ -35,6 +35,7 @@ func (ck *Checker) checkRestarts() {
 			message += d.DescribeEvidence(message)
 			// The restarts continue, unless the time since the last restart is much longer than the usual interval.
 			usual := c.Last.Time.Sub(pod.Created) / time.Duration(max(c.Restarts, 1))
+			// A few restarts that are days apart are not a pattern. Neither are the restarts of a new pod that waits for its peers.
 			frequent := c.Restarts >= facts.ManyRestarts && (usual < 2*facts.RestartReportedFor || c.Restarts > 3*facts.ManyRestarts)
 			goesOn := frequent && c.Last.Time.Sub(pod.Created) > facts.SettlingTime && since < min(max(time.Hour, 2*usual), facts.RestartReportedFor)
 			switch {

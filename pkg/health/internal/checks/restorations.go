@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A member can start again on older data without anybody noticing, for example when etcd-druid's sidecar restores a backup. The cluster
+// then looks healthy, but the latest writes may be lost. These checks tell the user.
+
 const (
 	// A restoration that may have lost writes is a warning during lossWarned. A restoration is a notice during restorationNoticed.
 	lossWarned         = 24 * time.Hour

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Members can serve different data without raising an alarm. Every status has a revision, so this check can find such a difference without
+// the cost of --hash.
+
 // checkRevisions compares members that have applied the same raft entries. Such members have the same revision unless their data differs
 // (etcd-io/etcd#13766). During writes, the index and the revision in one response can be from different moments, so only idle members prove
 // a difference.

@@ -56,8 +56,8 @@ func (ck *Checker) checkStatefulSet() {
 }
 
 // checkInitialClusterState reports a template whose members would form an empty cluster if a quorum lost their volumes. A cluster that does
-// not serve yet may still need the state "new" for its first start. A restored cluster does not, and etcd's own guard no longer works
-// there, because the IDs have changed.
+// not serve yet may still need the state "new" for its first start. A restored cluster does not, and is at greater risk. etcd refuses to
+// bootstrap a member ID that the cluster already knows, but a restore changes the IDs.
 func (ck *Checker) checkInitialClusterState(s model.StatefulSet) {
 	if ck.Cluster.Key.Kind != model.KindStatefulSet || s.Replicas < 2 || ck.HasEphemeralData() {
 		return

@@ -12,6 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A task that stops halfway can leave a member down. These checks distinguish a task that makes progress from a task that is stalled or has
+// no controller, so that the user knows whether to wait or to act.
+
 // checkTasks reports the cluster's unfinished EtcdMemberTasks.
 func (ck *Checker) checkTasks() {
 	for _, t := range ck.Cluster.MemberTasks {

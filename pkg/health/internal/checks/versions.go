@@ -12,6 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// An upgrade or a change of peer TLS reaches one member at a time, and can stop halfway while all members serve. These checks report such
+// unfinished changes, including an unfinished upgrade of the agents or the controller.
+
 // checkMixedSettings compares the etcd version and the peer TLS setting of the members.
 func (ck *Checker) checkMixedSettings() {
 	versions, tls := map[string][]string{}, map[bool][]string{}

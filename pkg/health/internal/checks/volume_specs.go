@@ -14,7 +14,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These checks compare the members' PVCs with what the workload specifies.
+// These checks compare the members' PVCs with what the workload specifies. Kubernetes applies a volumeClaimTemplate only to new PVCs, and
+// by default keeps the PVCs of removed pods. The actual volumes can therefore differ from what the user expects.
 
 // specifiedVolume returns the size and the StorageClass that the members' PVCs should have, and the words that say where these values are from.
 // A value that is not specified is zero.

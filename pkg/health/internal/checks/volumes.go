@@ -14,6 +14,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A member can keep serving while its volume fills up or its PVC is being deleted. These checks report such storage problems before the
+// next write or restart turns them into a failure.
+
 // checkMountedVolume reports a volume that the member finds read-only or wrong.
 func (ck *Checker) checkMountedVolume(m state.Member) {
 	if c := m.VolumeReadOnly.Value; c.Status == "True" {

@@ -6,8 +6,8 @@ type Cause struct {
 	Name string
 	// pattern is matched against logs, events and the container's state. The first group that is not empty becomes Diagnosis.Detail.
 	pattern string
-	// Meaning says what has happened, in a few words that follow the names of one or more members. DescribeCause replaces a leading
-	// "etcd" if another container fails.
+	// Meaning says what has happened, in a few words that follow the names of one or more members. DescribeCause replaces a leading "etcd" if
+	// another container fails, and "a probe" in the meaning of ProbeKills. Keep those words when you reword a meaning.
 	Meaning string
 	Traits  Traits
 }

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The reason for a crash can be in the current log, the previous log, the termination message or an event. These sources also have old and
+// harmless errors. This file selects the messages of the current incident, so that the diagnosis does not blame the wrong error.
+
 // Clue is a message with its source.
 type Clue struct {
 	model.LogEntry
@@ -129,6 +132,7 @@ func inferKillingProbe(m model.Member, c model.Container) string {
 	if c.StartupProbe == "" {
 		probe = "startup"
 	}
+	// 137 means SIGKILL, and 143 means SIGTERM. A process that handles SIGTERM can exit with 0.
 	mayBeSignal := c.Last.ExitCode == 137 || c.Last.ExitCode == 143 || c.Last.ExitCode == 0
 	if c.Last.Reason == facts.OOMKilled || !mayBeSignal {
 		return ""

@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A failing member logs many errors, most of which are consequences. This file chooses the one cause that explains the most, because the
+// cause selects the advice.
+
 // Diagnoser diagnoses the members of one cluster.
 type Diagnoser struct {
 	*facts.Facts
@@ -151,6 +154,7 @@ func (d Diagnosis) hasExitedWithError() bool {
 func (dg *Diagnoser) canExplain(d Diagnosis, c Cause) bool {
 	switch c.Name {
 	case StoppedFromOutside:
+		// One stop is an ordinary restart, so only repeated stops count. Signal 9 (SIGKILL) is not a clean shutdown.
 		cutShort := dg.IsFromEtcdFiles() && facts.HasLogged(d.Member, func(e model.LogEntry) bool { return e.ShortRuns > 0 })
 		return cutShort || (d.Container.Restarts > 1 && d.Container.Last.ExitCode%128 != 9)
 	case ClientWithoutCertificate:

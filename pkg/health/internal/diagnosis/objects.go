@@ -10,7 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// What Kubernetes objects show counts for more than what a member logs. This file has the causes that follow from PVCs and pod specs.
+// What Kubernetes objects show counts for more than what a member logs. This file has the causes that follow from PVCs and pod specs. For
+// example, a member that has lost its volume may log only that it finds no leader, while the age of the PVC shows the real cause.
 
 // correctByObjects corrects a diagnosis from logs by the member's PVC and flags.
 func (dg *Diagnoser) correctByObjects(d Diagnosis) Diagnosis {

@@ -9,7 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These functions relate a member's failure to the other members.
+// The same error needs different advice depending on the other members. A member without a leader needs no repair if its peers are down,
+// and members that share a cause need only one fix. Without --live there is no member list, so this file infers from pods and logs which
+// other members exist and run.
 
 // SelectAlike returns the members that fail for the same cause, including the diagnosed member.
 func (dg *Diagnoser) SelectAlike(d Diagnosis) []model.Member {
@@ -37,6 +39,7 @@ func (dg *Diagnoser) IsStopped(m model.Member) bool {
 		return m.NoPod
 	}
 	d := dg.Diagnose(m)
+	// A container that a probe kills still runs, and can vote, between the kills.
 	stopped := p.Etcd.State != "Running" && d.KilledBy == ""
 	failsFatally := !p.Etcd.Ready && d.Weight() >= WeightFatal && !d.Has(Survivable)
 	return stopped || failsFatally || dg.DescribeLostNode(m) != ""
@@ -56,7 +59,8 @@ func (dg *Diagnoser) IsQuorumRunning() bool {
 }
 
 // IsRemovalImplied reports whether a member must have been removed from the member list. That is so if fewer members than a quorum of the
-// desired size have served for longer than any probe could be wrong.
+// desired size have served for longer than any probe could be wrong. For example, if one of three pods serves alone, the member list must
+// have shrunk to that member.
 func (dg *Diagnoser) IsRemovalImplied(m model.Member) bool {
 	p, running := m.PodState.Value, dg.SelectRunning()
 	doubtful := slices.ContainsFunc(running, func(s model.Member) bool {
@@ -64,20 +68,24 @@ func (dg *Diagnoser) IsRemovalImplied(m model.Member) bool {
 		// After a restart, a member may serve a cluster of its own, unless a hook explains why the others are gone.
 		continues := !since.IsZero() && (since.Before(p.ReadySince) || p.Etcd.LeavesOnStop)
 		long := continues && dg.Now.Sub(facts.Later(since, p.ReadySince)) > 5*time.Minute
+		// A member that was queried reports the real member list, so nothing is inferred from that member.
 		return s.Name == m.Name || !dg.HasProvenQuorum(s) || s.Live.Known() || !long
 	})
 	return len(running) > 0 && len(running) < model.Quorum(dg.Size()) && !doubtful && facts.HasRun(p.Etcd)
 }
 
 // AreAllPodsKnown reports whether a cluster without a StatefulSet certainly has no further members, such as on lost nodes or at other URLs.
+// Only then can the known pods prove that quorum or all data is lost.
 func (dg *Diagnoser) AreAllPodsKnown() bool {
 	members := dg.Cluster.Members
 	if dg.Cluster.Unmanaged != model.OwnPods {
 		return false
 	}
+	// Either --initial-cluster names as many members as there are pods, or no pod suggests a further member.
 	return dg.CountNamedPeers() == len(members) || !slices.ContainsFunc(members, func(m model.Member) bool {
 		p := m.PodState.Value
 		mayHavePeers := !p.Alone && (!dg.IsDeployment() || len(p.PeerNames()) > 1)
+		// A pod that has ended after it found no peers or no leader does not suggest that members run elsewhere.
 		return mayHavePeers && (!facts.HasPodEnded(p) || !dg.IsMissingPeers(m))
 	})
 }

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A PodDisruptionBudget only counts ready pods. A drain that the PDB allows can still break quorum, delete data on an emptyDir, or collide
+// with a rollout. Each check in this file covers one way in which a drain can do harm or hang.
+
 // clusterDrain evaluates the drain for the members of one cluster.
 type clusterDrain struct {
 	*Cluster

@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Before node maintenance, an operator runs 'doctor --drain'. A node can have members of several clusters, so this file finds all of these
+// members and combines their answers. Input that could not be read may hide a member, and therefore rules out the answer Yes.
+
 // Cluster is the part of a health report on which a drain depends.
 type Cluster struct {
 	*model.Cluster

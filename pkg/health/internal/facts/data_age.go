@@ -8,7 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// The ages of PVCs and pods show since when each member has had its data, and so which members have started empty.
+// The ages of PVCs and pods show since when each member has had its data, and so which members have started empty. etcd does not report
+// that, and a quorum of empty members looks healthy. Advice needs these ages so that it never discards the only copy of the original data.
 
 const (
 	// ReplacedClaimGap is how much younger than the cluster a PVC must be to count as replaced. At a bootstrap, all PVCs are created within

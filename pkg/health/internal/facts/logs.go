@@ -8,6 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// If the members were not queried, their logs may be the only evidence of a split or of a missing leader. These functions search for that
+// evidence.
+
 // FindClusterMismatch returns a log message about a peer of another cluster, and the member that logged it. Old messages count too, because
 // the messages end when that peer stops.
 func FindClusterMismatch(members []model.Member) (of, text string) {

@@ -11,7 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These functions answer from the observations which members there are, and which of them serve.
+// These functions answer from the observations which members there are, and which of them serve. Advice that restarts or replaces a member
+// is safe only if the other members have a quorum. A ready pod does not always prove that, so the functions distinguish proof
+// (IsQuorumProven) from likelihood (CanServe).
 
 // SelectMembers returns the cluster's own members that meet the condition.
 func (fs *Facts) SelectMembers(is func(model.Member) bool) []model.Member {

@@ -5,6 +5,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// When a node fails, its containers keep their last status, and can still look ready. When a node's clock is wrong, current heartbeats can
+// look old. These functions recognize such nodes, so that the stages do not trust that status.
+
 // DescribeLostNode describes the member's node if that node was deleted or no longer reports. Otherwise it returns an empty string.
 func (fs *Facts) DescribeLostNode(m model.Member) string {
 	pod := m.PodState.Value

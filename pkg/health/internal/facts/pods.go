@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Kubernetes keeps no history of a pod. These functions infer from the current status whether a member has ever run or served, and what
+// stopping the pod would do. A member that has never served needs different advice than a member with data to lose.
+
 // DescribeContainer returns a phrase about a container that does not run: how the last run ended, or what the container is waiting for.
 func (fs *Facts) DescribeContainer(c model.Container) string {
 	text := "is " + cmp.Or(c.State, "not started") + phrase.InBrackets(c.Reason, c.Message)
@@ -50,6 +53,7 @@ func HasPodEnded(p model.Pod) bool { return p.Phase == "Succeeded" || p.Phase ==
 // HasBeenReady reports whether a pod has ever been ready. A pod begins unready, so the condition Ready keeps the pod's creation time until
 // then.
 func HasBeenReady(p model.Pod) bool {
+	// The margin allows for the time until the kubelet first reports the condition.
 	return !p.ReadySince.IsZero() && p.ReadySince.Sub(p.Created) > time.Minute
 }
 

@@ -5,7 +5,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These functions interpret the status that the agent or the controller has published in an EtcdMember.
+// These functions interpret the status that the agent or the controller has published in an EtcdMember. The controller queries members over
+// the network, and may lack access to a healthy member. Such a status must not count as a failure of the member.
 
 // IsObserverDenied reports whether the controller has published only that access to the member was denied.
 func IsObserverDenied(m model.Member) bool {

@@ -6,7 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These functions say whether a member's data survives the deletion of the pod.
+// These functions say whether a member's data survives the deletion of the pod. Many fixes recreate a pod, so advice must check this first.
 
 // HasEphemeralData reports whether any member keeps data on an emptyDir, or on no volume at all.
 func (fs *Facts) HasEphemeralData() bool {

@@ -8,7 +8,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These functions say what unfinished EtcdMemberTasks are doing to the cluster, and whether a controller still runs them.
+// These functions say what unfinished EtcdMemberTasks are doing to the cluster, and whether a controller still runs them. A task stops
+// members and replaces PVCs on purpose, which must not be mistaken for a failure.
 
 // HasTaskBegun reports whether a task may be giving members new PVCs on purpose.
 func (fs *Facts) HasTaskBegun() bool { return slices.ContainsFunc(fs.Cluster.MemberTasks, HasBegun) }

@@ -6,6 +6,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 )
 
+// Files can be evaluated long after they were saved, and clocks can differ. An age would then be wrong or negative, so these functions fall
+// back to the absolute time.
+
 // DescribeDuration returns a phrase such as " for 5h6m", or " since TIME" if the current time is unknown. It returns an empty string for a
 // zero time.
 func (fs *Facts) DescribeDuration(since time.Time) string {

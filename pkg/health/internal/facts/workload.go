@@ -11,7 +11,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These functions say what runs the members, and whether that workload is being scaled or updated.
+// These functions say what runs the members, and whether that workload is being scaled or updated. The workload decides where a fix must be
+// made, and whether a missing pod is expected.
 
 // HasWorkload reports whether the members are pods of an Etcd resource or a StatefulSet. Tasks can stop only such members.
 func (fs *Facts) HasWorkload() bool {

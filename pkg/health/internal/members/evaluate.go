@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The sources about a member can be missing, outdated or contradictory. Evaluate lets the most direct source decide whether the member
+// serves, and then adds the cause of a failure.
+
 // Evaluator evaluates the members of one cluster.
 type Evaluator struct {
 	*facts.Facts

@@ -16,6 +16,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A state such as CrashLoopBackOff does not tell the user what to do. This file adds the cause and its fix to the finding about a member
+// that is down. A cause can also settle a vote that the pod alone leaves unknown.
+
 // explainByDiagnosis adds the diagnosed cause to a member's failure finding. A known cause also replaces the advice with the fix. For a
 // member that serves, it reports the warnings in the log instead.
 func (ev *Evaluator) explainByDiagnosis(m *state.Member) {

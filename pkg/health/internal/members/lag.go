@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A member that is far behind may need a copy of the whole database before it helps to commit writes again. Restarting another member
+// meanwhile can stall the cluster, so the lag is reported.
+
 // MeasureLag records how many raft entries each member is behind, and reports members that are far behind. Only live responses are from the
 // same moment, and so comparable.
 func (ev *Evaluator) MeasureLag() []finding.Finding {

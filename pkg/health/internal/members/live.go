@@ -15,6 +15,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A member's own response is the best evidence, because a linearizable read proves a quorum. A missing response proves less, because the
+// user's network or credentials may be at fault. This file therefore counts a silent member as down only with further evidence.
+
 // evaluateResponse evaluates a member by its response to --live or --endpoints. If the member could not be queried, other sources decide.
 func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 	l := m.Live.Value

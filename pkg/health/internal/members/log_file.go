@@ -12,6 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// When the etcd of a control plane fails, kubectl fails too, and the user may have only a log to pass to 'doctor -f'. This file evaluates
+// such a member.
+
 // evaluateLog evaluates a member of which only a log file is known, by how that log ends. A log never proves that the member serves.
 func (ev *Evaluator) evaluateLog(m *state.Member) state.Vote {
 	p, logged := m.PodState.Get()

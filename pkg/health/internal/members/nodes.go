@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A member's node decides in two situations. If the node is lost, the pod's status is outdated, and the member may still serve behind a
+// network partition. If etcd runs outside of pods, as in k3s, the node is the only object that shows the member.
+
 // summarizeLostNode moves the node's name into brackets at the end, so that the headline can group members on different nodes.
 func summarizeLostNode(lost string, m model.Member) string {
 	node := m.PodState.Value.Node

@@ -16,6 +16,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A pod can stay Pending because of the scheduler, a volume or a node. Replacing the member would then usually discard intact data and fix
+// nothing. This file finds the object that blocks the pod, so that the advice repairs that object.
+
 // blocker is something in Kubernetes that keeps a member's pod from starting. Nothing is then wrong with etcd or the data.
 type blocker struct {
 	cause, details string

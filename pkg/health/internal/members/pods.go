@@ -15,6 +15,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Without --live and without a current published status, the pod is the main evidence about a member. A pod can prove that etcd is down. A
+// ready pod proves that etcd serves only if the probe, or another signal such as a Lease, needs a quorum.
+
 // evaluatePod evaluates a member by its pod and Lease, if there is no better source. These objects prove neither roles nor replication.
 func (ev *Evaluator) evaluatePod(m *state.Member) state.Vote {
 	pod, podKnown := m.PodState.Get()

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The agent or the controller publishes each member's status, so that users need no access to etcd. That status stays Ready if the
+// publisher dies. This file therefore trusts a status only while the heartbeat is current and the pod does not contradict the status.
+
 // evaluatePublished evaluates a member by the status of its EtcdMember. If that status is missing or outdated, the pod and the Lease
 // decide.
 func (ev *Evaluator) evaluatePublished(m *state.Member) state.Vote {

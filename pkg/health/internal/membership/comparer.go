@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Members that each look healthy can still be too few, or belong to different clusters. This file has the entry points of the comparisons
+// that find such problems, in the order in which the pipeline calls them.
+
 // Comparer compares the members of one cluster. Each exported method returns the findings that it has made.
 type Comparer struct {
 	*facts.Facts

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A user may point a command at etcd's gRPC proxy, or at a Kubernetes cluster whose etcd runs on other machines. A verdict on that input
+// would say nothing about the real members, so this file tells the user how to query those members instead.
+
 // reasonProxy is the reason of an endpoint or pod that only forwards requests to members.
 const reasonProxy = "Proxy"
 

@@ -12,6 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Roles are observed at different times, so after an election no member or several members may appear to lead. This file chooses the leader
+// that the report shows, without mistaking outdated roles for an outage.
+
 // findLeader records the leader, and reports if there is none or more than one. A former leader that is cut off still claims the role, so
 // the higher term wins, and then the newer Lease.
 func (cp *Comparer) findLeader() {

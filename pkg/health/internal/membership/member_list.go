@@ -15,6 +15,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// etcd computes the quorum from its member list, and not from the pods. After a failed join or a careless removal, the two differ. A
+// voter's entry without a pod still counts for the quorum, and a pod without an entry has no vote. This file reports such differences, and
+// corrects the votes.
+
 // compareMemberList matches the members with the entries of the most reliable member list, and reports what has no match on either side.
 func (cp *Comparer) compareMemberList() {
 	reference := cp.findBestList()

@@ -12,6 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A member whose objects are all gone does not appear in the input, so two remaining members of three would look like a complete cluster.
+// This file compares the members with the workload's replicas to find such gaps.
+
 // compareReplicas reports missing and surplus members. It compares the names of pods, because the right number of members can still be the
 // wrong members.
 func (cp *Comparer) compareReplicas() {

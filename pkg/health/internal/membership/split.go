@@ -15,7 +15,8 @@ import (
 )
 
 // A split shows in one of five ways: different or duplicate IDs, clones of one member, member lists that exclude each other, a logged
-// cluster ID mismatch, or flags that name no peers.
+// cluster ID mismatch, or flags that name no peers. Each side of a split can look healthy and accept writes that cannot be merged later, so
+// a split is always critical.
 
 // compareIDs compares the member IDs and cluster IDs of the members.
 func (cp *Comparer) compareIDs() {

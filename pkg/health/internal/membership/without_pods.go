@@ -19,12 +19,14 @@ import (
 )
 
 // Deleting a node or a pod does not remove the member from etcd, where the member still counts for the quorum. Without the member list,
-// only the logs and flags of the other members show such a member.
+// only the logs and flags of the other members show such a member. The user must know about that member, because the cluster tolerates
+// fewer failures than the pods suggest.
 
 // reportGonePeers reports the peers that ready members cannot reach, and that match no pod. It returns whether there are any.
 func (cp *Comparer) reportGonePeers() bool {
 	ownSet := cp.Cluster.Key.Kind == model.KindStatefulSet && len(cp.Cluster.MemberTasks) == 0 && len(cp.state.Members) == cp.Size()
 	allPods := ownSet || (cp.Cluster.Unmanaged == model.StaticPods && len(cp.Cluster.PodlessNodes) == 0)
+	// Unless all expected pods exist and are ready, the unreachable peer may simply be one of those pods.
 	if cp.state.IsMemberListKnown || !allPods || cp.IsAnyMemberDown() || cp.state.IsSplit {
 		return false
 	}
@@ -61,6 +63,7 @@ func mayBePeer(m model.Member, peer model.LoggedPeer) bool {
 	}
 	first, _, _ := strings.Cut(m.PodState.Value.Host.PeerURLs, ",")
 	u, err := url.Parse(first)
+	// A DNS name cannot be compared with the logged address. Assume a match then, so that the advice never removes a member that has a pod.
 	return err != nil || net.ParseIP(u.Hostname()) == nil || strings.Contains(m.PodState.Value.Host.PeerURLs, peer.Address)
 }
 
@@ -70,7 +73,8 @@ func (cp *Comparer) reportControlPlaneGaps() {
 	if cp.state.IsMemberListKnown || len(cp.state.Members) == 0 {
 		return
 	}
-	// The flags of the member that joined last name all members of that time.
+	// The flags of the member that joined last name all members of that time. The first member names only itself, even if its pod is the
+	// newest. The limit of 2 therefore prefers all members that name a peer, and the creation time decides among them.
 	newest := slices.MaxFunc(cp.state.Members, func(a, b state.Member) int {
 		return cmp.Or(cmp.Compare(min(len(a.PodState.Value.PeerNames()), 2), min(len(b.PodState.Value.PeerNames()), 2)), a.Created.Compare(b.Created))
 	})
@@ -101,6 +105,7 @@ func (cp *Comparer) reportControlPlaneGaps() {
 		add(finding.Warning, "control-plane node "+strings.Join(cp.Cluster.PodlessNodes, ", ")+" runs no etcd pod, and may still be in the member list"+spare,
 			advice.Lead("check the kubelet and etcd's manifest on that node. Do not restart any other member. Check the member list", see))
 	case len(gone) > 0 && n%2 == 0:
+		// Control planes normally have an odd size, so an even number of pods suggests that the member was lost and not replaced.
 		add(finding.Warning, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names the member"+spare, advice.Lead("before you add a node, "+check, see))
 	case len(gone) > 0 && n > 1:
 		add(finding.Notice, strings.Join(gone, ", ")+listed+": --initial-cluster of "+newest.Name+" names the member, which is also the case after a clean replacement", advice.Lead("before you add a node, "+check, see))

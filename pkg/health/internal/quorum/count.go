@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A wrong "quorum is lost" can lead a user to restore a cluster that still serves, and a wrong "held" hides an outage. This file therefore
+// counts unknown members both ways, and leaves the quorum unknown if the result depends on them.
+
 // Count says why the quorum of one cluster is in its state. The numbers are in state.Cluster.Quorum.
 type Count struct {
 	*facts.Facts

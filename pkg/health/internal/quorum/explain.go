@@ -15,6 +15,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// In an outage, the user must choose between bringing members back, which loses nothing, and a restore, which can lose writes. This file
+// writes the finding that guides that choice.
+
 // Explain returns the finding about a quorum that is lost or unknown. It returns nil if there is nothing to report.
 func (qc *Count) Explain() []finding.Finding {
 	if !qc.IsScaledToZero() {

@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A first installation that fails looks like a loss of quorum, but needs a corrected setup instead of a restore. The finding says that
+// nothing is lost, so any sign of earlier data rules this explanation out.
+
 // hasNeverFormed reports whether no member has been ready since the workload, the PVCs and the pods were created together. Such a cluster
 // has lost nothing, and has nothing to restore.
 func (qc *Count) hasNeverFormed() bool {
@@ -46,8 +49,8 @@ func (qc *Count) hasNeverServed(m model.Member, began time.Time) bool {
 		neverRan := pod.Etcd.Restarts == 0 && pod.Etcd.Last.Time.IsZero() && !facts.HasBeenReady(pod)
 		return neverRan || pod.Node == ""
 	case !pod.Etcd.Probed:
-		// Without a probe, a running container is always ready. The kubelet restarts a crashing container every five minutes, after a few
-		// faster tries.
+		// Without a probe, a running container is always ready. The kubelet restarts a crashing container every five minutes, after a few faster
+		// tries. One restart for every 330 s of the pod's life therefore means that the container has crashed from the start.
 		return pod.Etcd.State != "Running" && pod.Etcd.Restarts >= facts.ManyRestarts+int(qc.Now.Sub(pod.Created)/(330*time.Second))
 	}
 	// Condition Ready has not changed since the kubelet first reported it.

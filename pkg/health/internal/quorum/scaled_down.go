@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A user who scales a StatefulSet from three replicas to one loses quorum, because etcd still expects two votes. This file recognizes that
+// mistake, so that the advice is to scale up again instead of restoring.
+
 // detectScaleDown sets ScaledDown if the remaining replicas of a StatefulSet are no quorum of the earlier members. Scaling down removes
 // pods, but leaves their members in etcd's member list. The unused PVCs show how many members there were.
 func (qc *Count) detectScaleDown() {

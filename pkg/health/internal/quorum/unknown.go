@@ -14,6 +14,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A cluster that is starting, or that the user could not read, has no healthy voters either. Reporting an outage could lead to a needless
+// restore, so this file gives such situations their own explanation.
+
 // detectUnknownReason sets UnknownReason if quorum is not proven, but "lost" or "may be lost" would mislead. For example, the cluster is
 // starting, or no member was observed.
 func (qc *Count) detectUnknownReason() {

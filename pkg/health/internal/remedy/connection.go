@@ -10,7 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These functions build commands that connect to etcd, through the API server or directly at the members' URLs.
+// These functions build commands that connect to etcd, through the API server or directly at the members' URLs. Advice must choose the
+// route that works. For example, the API server is down when its own etcd has lost quorum.
 
 // RunOnMembers continues a sentence with a command that connects to the members, in the way that works for this cluster.
 func (adv *Advisor) RunOnMembers(verb, flags string) advice.Steps {

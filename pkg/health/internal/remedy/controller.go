@@ -2,6 +2,9 @@ package remedy
 
 import "github.com/etcdmember/kubectl-etcdmember/internal/advice"
 
+// The controller can run in its own Deployment, or inside another operator. The commands that find or upgrade the controller differ, so
+// findings get that advice from here.
+
 // CheckController returns the advice to check whether the controller runs, in its own Deployment or inside another operator.
 func (adv *Advisor) CheckController() advice.Steps {
 	pods := advice.Kubectl("get pods -A -l app.kubernetes.io/name=etcdmember-controller")

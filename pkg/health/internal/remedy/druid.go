@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// etcd-druid reverts manual changes to the objects that it manages, and may restart members when it reconciles. Advice for its clusters
+// therefore changes the Etcd resource, or suspends etcd-druid until a manual repair is complete.
+
 // These annotations of the Etcd resource control etcd-druid.
 const (
 	ReconcileAnnotation = "druid.gardener.cloud/operation=reconcile"

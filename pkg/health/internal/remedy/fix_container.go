@@ -10,7 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These are the fixes for a container that cannot start, or that is killed.
+// These are the fixes for a container that cannot start, or that is killed. The data is intact in these cases, so the fixes change only the
+// image, the memory limit or a probe.
 
 func (adv *Advisor) fixImagePull(d diagnosis.Diagnosis) advice.Steps {
 	const change = "correct the image or its pull secret, or let the node reach the registry"
@@ -60,6 +61,7 @@ func (adv *Advisor) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
 	}
 	c := d.Container
 	change, fields := "add a startup probe to give the container time to start", `"startupProbe":`+c.StartupProbe
+	// A run that lasted far longer than the probe allows for a start has stalled later, so a startup probe would not help.
 	killedAfterStart := !c.Last.Started.IsZero() && c.Last.Time.Sub(c.Last.Started) > 2*c.StartLimit+diagnosis.IncidentWindow/5
 	switch {
 	case d.Detail == "startup":

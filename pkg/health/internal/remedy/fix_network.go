@@ -13,7 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These are the fixes for certificates, DNS names, ports and addresses.
+// These are the fixes for certificates, DNS names, ports and addresses. The member that logs such an error is often not at fault, so the
+// fixes consider whether a peer or a client needs the repair.
 
 // fixCertificates returns a fix that replaces certificates.
 func fixCertificates(change string) fix {

@@ -10,7 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 )
 
-// These are the fixes for a volume that is full, slow, failing or not writable.
+// These are the fixes for a volume that is full, slow, failing or not writable. The data is usually intact, so the fixes repair the storage
+// first, and replace a member only as a last resort.
 
 func (adv *Advisor) fixFullVolume(d diagnosis.Diagnosis) advice.Steps {
 	next := adv.GrowVolume(d.Member)

@@ -6,6 +6,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A node with a full disk, too little memory or a wrong clock causes several different findings. These findings share the advice here,
+// which repairs the node and leaves etcd alone.
+
 // ExplainNodeTrouble says what is wrong with a node that still reports, and what to do. Both results are empty if nothing is wrong.
 func (adv *Advisor) ExplainNodeTrouble(n model.Node) (state string, next advice.Steps) {
 	if n.Trouble.Type == "" {

@@ -11,7 +11,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 )
 
-// These functions explain from a StatefulSet's events why the API server refuses to create a pod.
+// These functions explain from a StatefulSet's events why the API server refuses to create a pod. A quota or an admission policy can block
+// a member long after the installation, when the pod is recreated. There is then no pod or log to inspect.
 
 var quotaName = regexp.MustCompile(`exceeded quota: ([^\s,]+)`)
 

@@ -11,7 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// This file has the advice for a database that has reached its quota, so that etcd raises the alarm NOSPACE and refuses writes.
+// This file has the advice for a database that has reached its quota, so that etcd raises the alarm NOSPACE and refuses writes. The order
+// of the steps matters. Compaction frees pages, defragmentation shrinks the file, and an alarm that is disarmed before that is raised
+// again.
 
 // DescribeSpaceAlarm describes the alarm NOSPACE of a member, and says in which order to free the cluster. Compaction removes old versions of keys. If
 // current keys fill the database, only a higher quota or fewer keys help, and the task says so.

@@ -7,7 +7,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// This file has the advice that brings back one member while the others have quorum, with new data if necessary.
+// This file has the advice that brings back one member while the others have quorum, with new data if necessary. The advice prefers the
+// replace task, which checks each step. Manual steps are for the clusters that the task would refuse.
 
 // appendReplacements adds a replace command for each member to the last step.
 func (adv *Advisor) appendReplacements(steps advice.Steps, members []model.Member) advice.Steps {

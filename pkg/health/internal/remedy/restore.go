@@ -7,7 +7,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// This file has the advice for a cluster in which too few members have data for a quorum.
+// This file has the advice for a cluster in which too few members have data for a quorum. Replacing a member needs a quorum, so such a
+// cluster must start again from the remaining data or from a backup.
 
 // RestoreSingleMember continues a sentence with the restore of a single member whose data is unusable.
 func (adv *Advisor) RestoreSingleMember(m model.Member, verb string) advice.Steps {

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Checks write advice without regard to how the user has reached the cluster. Each new finding passes its advice through this file, so that
+// the user is not told to run a command that cannot work.
+
 // Advisor writes advice that fits one cluster, its workload and the workload's owner.
 type Advisor struct {
 	*facts.Facts

@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The repair of a full, slow or unbound volume depends on the kind of storage. For example, a task can grow a provisioned volume, but not a
+// node's own disk. Several findings share this advice.
+
 // ReleaseClaim returns the advice for a deleted PVC that only a finalizer keeps.
 func (adv *Advisor) ReleaseClaim(c model.Claim) advice.Steps {
 	return advice.Do("check or restart the controller of finalizer "+c.Finalizer+". Do not restart any other member. Only if that controller is "+

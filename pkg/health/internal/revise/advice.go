@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 )
 
+// Advice that is right for one finding can fail or destroy data in combination with another finding. A check cannot see that, so these
+// revisions correct the advice when all findings are known.
+
 // suspendProbesFirst overrides the advice for the alarm NOSPACE while probes kill the members. No space can be freed until the members keep running.
 func (rv *reviser) suspendProbesFirst() {
 	for i, f := range rv.findings {

@@ -14,6 +14,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The stages write advice for pods, with kubectl and tasks. Tasks cannot stop static pods or services of a machine, and kubectl fails when
+// the control plane's etcd is down. This file substitutes steps on the machines. Forcing a new cluster can lose writes, so the cases with a
+// safer repair come first.
+
 // adviseOnHosts overrides advice for members on hosts. The right manual procedure depends on all members, and on whether the API server
 // still works.
 func (rv *reviser) adviseOnHosts() {

@@ -9,6 +9,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 )
 
+// One fault causes many findings. Users act on the first finding, and the headline names only one cause, so the root cause must come first.
+
 // priority orders findings of equal severity by their codes. A higher priority comes first.
 type priority int
 

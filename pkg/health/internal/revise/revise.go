@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 )
 
+// Each check sees only its own subject, so the collected findings can repeat or contradict each other. This file runs the revisions that
+// turn the findings into one consistent report.
+
 // reviser holds the findings of one cluster while they are revised.
 type reviser struct {
 	*facts.Facts

@@ -6,6 +6,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 )
 
+// A finding can be true and still mislead. For example, a cluster that has never formed has no backup, but the backup is not what the user
+// must fix. This file removes such findings.
+
 // KeepDamage returns the findings that still matter for a member that etcd-druid is removing. The member is meant to stop, so only critical findings remain.
 // This revision runs before the checks of the cluster, which must not react to the other findings.
 func KeepDamage(ofMember []finding.Finding) []finding.Finding {

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The first line of a status must show the state and the worst cause within the width of the terminal. Cutting off the end would lose the
+// cause, so this file tries ever shorter forms until one fits.
+
 // Headline has the parts from which Line builds the first line of a status.
 type Headline struct {
 	// Voters says how many voters serve, and ShortVoters does so in fewer words. Both are empty for a split cluster, whose voters do not

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The message explains the verdict in documents such as JSON, where width does not matter. The message also names weak evidence, so that
+// readers do not mistake ready pods for members that were queried.
+
 // writeMessage returns Report.Message, which has the voters, the quorum, the leader and up to three causes.
 func (sm *summarizer) writeMessage(causes []finding.Finding) string {
 	parts := []string{sm.describeVoters()}

@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 )
 
+// Users and scripts need one word for the state of a cluster. Only a lost quorum, a split or corrupt data make a cluster Unhealthy. While
+// quorum holds, any other problem makes the cluster Degraded, even if the finding is critical.
+
 // Verdict summarises the health of a cluster.
 type Verdict string
 
