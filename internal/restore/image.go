@@ -7,6 +7,9 @@ import (
 	"sync"
 )
 
+// A worker runs etcd and etcdutl to build the new data. The programs should have the members' minor version, because the storage format
+// depends on that version. This file chooses an image that contains such programs.
+
 // upstream has the images of the etcd project by minor version.
 var upstream = map[string]string{
 	"3.5": "gcr.io/etcd-development/etcd:v3.5.35",

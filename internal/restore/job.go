@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The controller cannot mount volumes, so worker pods read and build the data. This file defines the JSON messages between both sides. The
+// controller sends a Job, and a worker reports Found or Made.
+
 // ArchiveDir is the directory in which a worker mounts a volume that does not belong to a member. The members' volumes are mounted beside
 // that directory, under the names of their PVC templates.
 const ArchiveDir = "archive"

@@ -6,6 +6,8 @@ import (
 	"slices"
 )
 
+// These queries tell a restore whether a member may still be running, has a volume to survey, and is ready to start on its new volumes.
+
 // NameOfPod returns the name of the member's pod.
 func (m *Member) NameOfPod() string { return cmp.Or(m.PodName, m.Name) }
 

@@ -8,6 +8,9 @@ import (
 	"strings"
 )
 
+// A restore writes the full member list into the new data, so the restore needs the peer URLs of every member. The list in a snapshot can lack
+// a member, or can belong to another cluster. Pods of a StatefulSet have URLs of one pattern, which helps in both cases.
+
 // URLsOf returns a member's peer URLs according to a stored list of voters. If the list lacks the member, URLsOf takes another voter's
 // URLs, and replaces the name of that voter or its pod. The argument all lists the cluster's members, because a stored name can be
 // different or missing.

@@ -5,6 +5,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 )
 
+// These aliases give importers the results of Decide and Duties, whose types are defined below internal/roll.
+
 // Decision is what to do next.
 type Decision = decision.Decision
 

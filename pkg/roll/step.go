@@ -4,6 +4,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 )
 
+// These aliases give importers the names of internal/roll/step, where each step is documented.
+
 // Step is one change to make. A step identifies its object by UID, so that no other object is changed.
 type Step = step.Step
 

@@ -4,6 +4,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 )
 
+// These aliases give importers the types of internal/roll/view, where the fields are documented.
+
 // View is everything that a decision depends on: the cluster as it was just observed, and what the task has recorded so far.
 type View = view.View
 

@@ -6,6 +6,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// With etcd-druid, the backup can be newer than every surviving volume, for example if only a lagging member has survived. This file chooses
+// between the two. Reading the backup takes a full test restore, so the backup is read only if it could be the better source.
+
 // NeedsBackup reports whether the backup must be read before the source can be chosen. The second argument is the result of MemberData. Reading is
 // skipped if the sidecar has announced a revision that is not above the member's revision.
 func NeedsBackup(v *restore.View, source *v1alpha1.RestoreData) bool {

@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// After a loss of quorum, the members' volumes can be intact, lagging, corrupt or empty. This file chooses the data that loses the fewest
+// writes. Corrupt data is the last resort, because its recovery may be incomplete.
+
 // Exists reports whether there is anything to restore.
 func Exists(v *restore.View) bool { return IsExternal(v) || MemberData(v) != nil }
 

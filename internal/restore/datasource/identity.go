@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// During an outage, a user can easily pick the snapshot of another cluster. This file looks for evidence of that mistake. Member IDs also
+// change for legitimate reasons, so the source counts as foreign only if none of those reasons can apply.
+
 // Identify determines whether the source belongs to this cluster (safety.RuleSameCluster), and explains the result. A snapshot has no cluster ID, but
 // contains the IDs of all members that its cluster has ever had. The explanation is empty for the cluster's own volumes and backups.
 func Identify(v *restore.View) (_ v1alpha1.RestoreIdentity, why string) {

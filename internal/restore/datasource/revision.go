@@ -5,6 +5,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 )
 
+// etcd appends a write to the WAL before it applies the write to the database. The revision of stopped data is therefore a range until a
+// worker has replayed the WAL. A restore needs these revisions to count lost writes, and to start the new cluster above every revision that
+// clients have seen.
+
 // Revisions returns the revision that the source certainly has, and the highest revision that the source can reach with its WAL. Zero means unknown.
 func Revisions(v *restore.View) (certain, highest int64) {
 	switch {

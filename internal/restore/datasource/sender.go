@@ -6,6 +6,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
+// Only one worker reads the source, and the other workers fetch its result, so that all members start with the same data. That worker must
+// mount the source's volumes, which may be tied to a node or zone. The member that has those volumes is therefore preferred as the sender.
+
 // Sender returns the member whose worker builds the new data and sends the data to the other workers. If the source is a surplus member, the first
 // member is the sender.
 func Sender(v *restore.View) restore.Member {

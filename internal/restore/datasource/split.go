@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Members that lose their volumes can bootstrap a second cluster, which then accepts writes. Two histories cannot be merged, so a restore
+// keeps only one. This file tells the user which histories are left out, and whether they contain writes.
+
 // OtherHistories returns the histories of a split cluster that are not restored. It returns nil if the cluster is not split.
 func OtherHistories(v *restore.View) []history.History {
 	histories := history.Group(v.Data)

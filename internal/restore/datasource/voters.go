@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// Without a quorum, etcd cannot provide an agreed member list, and each volume has the list from the time when its member stopped. The newest
+// of these lists determines the size of the cluster, and whose data counts toward a quorum.
+
 // NewestMemberList returns the newest data that contains a member list, or nil. If a member's data is restored, the other sides of a split are
 // ignored.
 func NewestMemberList(v *restore.View) (newest *v1alpha1.RestoreData) {

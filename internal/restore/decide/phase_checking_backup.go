@@ -9,6 +9,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// Only a restore proves that a backup is usable. This phase lets a user try etcd-druid's backup before a disaster happens.
+
 // decideCheckingBackup restores the latest backup to a temporary volume, and reports the result. The members are not touched, so the cluster may be
 // serving.
 func decideCheckingBackup(v *restore.View) *roll.Decision {

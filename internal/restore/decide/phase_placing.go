@@ -6,6 +6,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// The new data is complete, but the members' PVCs are still bound to the old volumes. No member starts before all PVCs are switched, because
+// members with old data and members with new data would be two clusters behind one Service.
+
 // decidePlacing binds the PVCs of one member after another to the new volumes, and then starts all members.
 func decidePlacing(v *restore.View) *roll.Decision {
 	if !v.Set.Gated {

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A user may have scaled a cluster to zero although a quorum still has intact data. Starting those members is better than a restore, because
+// the cluster keeps its IDs and its revisions.
+
 // decideRestarting decides after the task has recorded the step that starts the members with their old data. Nothing is restored.
 func decideRestarting(v *restore.View) *roll.Decision {
 	next := awaitRestart(v)

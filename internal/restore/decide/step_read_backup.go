@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// The sidecar's Leases only announce that snapshots were taken. A test restore shows whether the snapshots are usable, and which revision they
+// reach.
+
 // backupReadTimeout is how long reading a backup may take. After that time, the state of the backup is recorded as unknown.
 const backupReadTimeout = time.Hour
 

@@ -8,6 +8,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// Starting the members takes two changes to the StatefulSet: the scheduling gate is removed, and the replicas are set. This file repairs the
+// two cases that would leave members down. The controller may crash between the changes, or someone may have scaled up while the template had
+// the gate.
+
 // ReplicasToStart returns the number of replicas that step StartMembers sets.
 func ReplicasToStart(v *restore.View) int {
 	switch {

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// Members that are down cannot report their data, so workers read their volumes. The survey before the stop lets the user confirm a source. If
+// the source is a member's data, a second survey follows the stop, because running members may have changed their data.
+
 // readerStartTimeout is how long a worker may take to begin reading a member's data. After that time, the data counts as unknown. The usual cause is
 // a dead node.
 const readerStartTimeout = 3 * time.Minute

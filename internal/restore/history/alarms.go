@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Data can pass every check of its files although etcd has found that its keys differ from those of other members. A restore would copy that
+// fault to all members, so data with the alarm CORRUPT is restored only if the user names the member.
+
 // MarkAlarms records in each member's data which alarms are raised for that member. The map has the alarms that each member knows of, by member name.
 // The knowledge of more advanced members counts too, because a member may have stopped before it learned of its own alarm.
 func MarkAlarms(data []v1alpha1.RestoreData, known map[string][]model.Alarm) {

@@ -8,6 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// A restore should start from the newest log. As in a raft election, the log with the later term is newer, and the index decides within a
+// term.
+
 // CompareLogs orders the data of one history by the last log entry. The result is positive if a is newer.
 func CompareLogs(a, b *v1alpha1.RestoreData) int {
 	// Elections raise a running member's term without adding an entry, and a database without its WAL may have no term. Prefer revisions then.

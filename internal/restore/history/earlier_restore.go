@@ -32,4 +32,5 @@ func hasSuperseded(restored, old *v1alpha1.RestoreData) bool {
 }
 
 // MayHaveRestoreBetween reports whether a restore may explain the gap between two revisions. The gap is then not a number of writes.
+// A restore adds restore.Bump. Half of that amount suffices here, because the old cluster may have advanced too.
 func MayHaveRestoreBetween(earlier, later int64) bool { return later-earlier > restore.Bump/2 }

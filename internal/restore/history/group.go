@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A restore must notice a split cluster, because choosing the newest log would silently drop the writes of the other side. Equal IDs do not
+// rule out a split. This file therefore looks for pairs of logs that raft cannot have produced in one cluster.
+
 // History is the data of members whose logs continue each other, with the best data first. Members that lost their volumes and bootstrapped again
 // have their own history, often under the same cluster ID and member IDs.
 type History []*v1alpha1.RestoreData

@@ -25,6 +25,7 @@ func IsEmpty(d *v1alpha1.RestoreData) bool {
 	if d == nil || d.State == v1alpha1.RestoreDataLost {
 		return true
 	}
+	// etcd bootstraps if it finds no WAL. A bootstrapped member stays at term 1 and revision 1 until the first election.
 	withoutWAL := d.State == v1alpha1.RestoreDataCorrupt && d.WrittenAt == nil && !restore.IsTrue(d.Alarmed)
 	return withoutWAL || (IsUsable(d) && d.Term == 1 && d.Revision == 1)
 }

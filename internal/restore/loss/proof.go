@@ -8,6 +8,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A restore tells the user that nothing is lost only if that is proven, because a lost volume may have had writes of which no trace is left.
+// etcd acknowledges a write after a quorum has stored the write. With 3 voters, any 2 complete WALs therefore contain all acknowledged writes,
+// but 1 may not.
+
 // IsProvenComplete reports whether the source has every acknowledged write. That is proven if every possible quorum includes a voter whose WAL was
 // read to the end. Each acknowledged write is then in one of those WALs, and therefore in the newest WAL.
 func IsProvenComplete(v *restore.View) bool {
@@ -24,6 +28,8 @@ func IsProvenComplete(v *restore.View) bool {
 			read++
 		}
 	}
+	// The WALs overlap every quorum if the unread voters are too few to form one. If the voters may have changed, a full majority is required.
+	// etcd adds or removes one voter at a time, and a majority from before such a change overlaps every quorum after that change.
 	quorum := model.Quorum(len(source.Voters))
 	if source.Unapplied > 0 { // An unapplied entry may change the voters.
 		return read >= quorum

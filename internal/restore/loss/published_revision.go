@@ -8,6 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 )
 
+// Revisions that members or the backup sidecar have published in Kubernetes objects outlive the volumes. Such a revision can be the only
+// evidence of writes whose data is gone.
+
 // findInPublishedRevision returns an omission if a member has published a higher revision than the source has. Published revisions are samples, so
 // the cluster may have advanced much further.
 func findInPublishedRevision(v *restore.View) []Omission {

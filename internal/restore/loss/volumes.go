@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// The source is not always the newest data. The user may have named an old snapshot or a lagging member, or a newer volume may be damaged or
+// unreadable. This file finds what would stay behind on the old volumes, so that the user can choose a better source or accept the loss.
+
 // findOnVolumes returns the omissions on the members' volumes: other sides of a split, newer or unread data, and keys of the v2 API.
 func findOnVolumes(v *restore.View) (all []Omission) {
 	leftOut := datasource.OtherHistories(v)

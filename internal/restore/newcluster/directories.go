@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The restored data must be exactly where etcd will look, because a member that finds no data can bootstrap an empty cluster. A start script
+// can hide the directories from the pod's settings, so the old volumes serve as further evidence.
+
 // LayoutOf returns the directories in which a member will look for its data on the new volumes. It combines the members' settings with the
 // directories that the survey found.
 func LayoutOf(v *restore.View, member string) (restore.Layout, error) {

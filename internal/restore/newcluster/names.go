@@ -8,6 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
+// The task's first list of members comes from leftover PVCs or EtcdMembers, so the list can have gaps or extra members. A StatefulSet runs
+// consecutive ordinals. This file derives the names that the restored members must therefore have.
+
 // NeedsOtherMembers reports whether the task's members differ from the members that must come back.
 func NeedsOtherMembers(v *restore.View) bool {
 	return !slices.EqualFunc(MemberNames(v, Size(v)), v.Members, func(name string, m restore.Member) bool { return m.Name == name })

@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// Restored members find each other through the member list in their new data. With wrong peer URLs in that list, the members cannot form a
+// quorum.
+
 // Peers returns the members of a cluster that is restored from a member's data. The peer URLs come from the members' settings, or else from the
 // source's member list. The result ok is false if neither provides the URLs of some member.
 func Peers(v *restore.View, source *v1alpha1.RestoreData) (all []restore.Peer, ok bool) {

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Users often scale a broken cluster to zero, so the replicas no longer show its size. The size must then come from the data. If too few
+// members were restored, applying the user's manifest would start the remaining members as a second cluster.
+
 // Size returns the number of members of the restored cluster.
 func Size(v *restore.View) int {
 	if v.DesiredReplicas() > 0 {

@@ -8,6 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A restore does not access etcd-druid's backup store itself. It runs the StatefulSet's backup sidecar, which has the store's settings and
+// credentials. These checks require that sidecar and a usable backup, and keep another cluster's backup from replacing existing data.
+
 // checkSidecarTemplateExists requires the StatefulSet, whose pod template defines the backup sidecar.
 func checkSidecarTemplateExists(v *restore.View) *roll.Decision {
 	if !v.Set.Exists {

@@ -15,6 +15,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// The user must accept a known or suspected loss explicitly. The data is read again after the members have stopped, and a volume may have
+// failed by then. These checks also keep the task from restoring less than the user has confirmed.
+
 // checkLossAccepted requires --allow-data-loss if the source lacks, or may lack, any known data. The refusal names the omission with the best remedy.
 func checkLossAccepted(v *restore.View) *roll.Decision {
 	if !datasource.Exists(v) || restore.IsTrue(v.Request.AllowDataLoss) {

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// The old cluster must not run beside the restored cluster, because clients would use two different sets of data. Kubernetes cannot stop etcd
+// on an unreachable node, so a person must power that node off. That is called fencing.
+
 // checkFenced requires that no member may still be running on an unreachable node. A task that has already stopped the members waits for the fence.
 func checkFenced(v *restore.View) *roll.Decision {
 	for _, m := range v.All() {

@@ -15,6 +15,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A restore stops all members and gives the cluster a new identity, so a restore is the last resort. These checks refuse a cluster that has a
+// quorum or can regain one, and tell the user the less disruptive repair.
+
 // checkQuorumLost refuses to restore a cluster that serves, unless the cluster is split and the user has named the side to keep.
 func checkQuorumLost(v *restore.View) *roll.Decision {
 	i := slices.IndexFunc(v.All(), func(m restore.Member) bool { return v.HasServed(m.Name) })

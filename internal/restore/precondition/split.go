@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A split cluster has two or more histories, for example because members lost their volumes and bootstrapped again. A restore keeps only one
+// history, and only the user can know which history has the data that matters.
+
 // checkSideNamed requires the user to name a member if a split cluster is restored from a member's data.
 func checkSideNamed(v *restore.View) *roll.Decision {
 	if history.IsSplit(v.Data) && v.Request.Source == v1alpha1.RestoreFromSurvivor && v.Request.Member == "" {

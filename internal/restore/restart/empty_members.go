@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A failed or aborted restore normally starts the members again. However, if 2 of 3 members have lost their volumes, those two could bootstrap
+// an empty cluster and serve clients. Leaving all members stopped is safer in that case.
+
 // ExplainStayingStopped says why a failed or aborted task must not start the members that it has stopped: the members without the data could form a
 // cluster. It returns an empty string if the members may start.
 func ExplainStayingStopped(v *restore.View) string {

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A cluster that is down may still have a quorum of intact volumes, for example after it was scaled to zero. This file detects that case, so
+// that the cluster keeps its identity instead of being restored.
+
 // IsSufficient reports whether starting the members with their old data restores the quorum, so that no restore is needed.
 func IsSufficient(v *restore.View) bool {
 	// Do not start the members instead of restoring a requested snapshot. The task would report success with other data, which may be empty.
@@ -23,6 +26,7 @@ func IsSufficient(v *restore.View) bool {
 	}
 	// An empty member that starts under its old ID can elect a lagging member.
 	startsEmpty := slices.ContainsFunc(newcluster.MemberNames(v, replicas), func(name string) bool { return history.IsEmpty(restore.DataOf(v.Data, name)) })
+	// Under OrderedReady, a member without usable data never becomes ready, and blocks the pods with higher ordinals.
 	blocksOthers := v.Set.Ordered && slices.ContainsFunc(newcluster.MemberNames(v, len(names)), func(name string) bool { return !slices.Contains(names, name) })
 	return v.Set.Replicas >= replicas || v.CanMembersRejoin() || (!startsEmpty && !blocksOthers)
 }

@@ -8,6 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
+// Some refusals ask the user to stop the members first. etcd-druid, another operator or a GitOps tool would undo a plain scale-in, so the
+// advice depends on who owns the StatefulSet.
+
 // AdviseManualStop tells the user how to stop all members. Do not give this advice for a StatefulSet that deletes its PVCs when it is scaled in
 // (safety.RuleCheckAdvice).
 func AdviseManualStop(v *restore.View) string {

@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
+// A successful restore can leave two surprises, which its last message mentions. Clients may be unable to connect until the pods are ready,
+// and the manifest may still let members without data bootstrap a cluster.
+
 // DescribeReadiness names the serving members whose pods are not ready. The task does not wait for these pods, because a readiness probe may have a
 // delay of minutes.
 func DescribeReadiness(v *restore.View) string {

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// Before confirming a restore, the user must be able to judge whether the source is the right one. These texts give the source's age and
+// defects, and the state of the alternatives.
+
 // describeSource names the source, and says how recent the source is.
 func describeSource(v *restore.View) string {
 	text, d := datasource.Name(v), datasource.MemberData(v)

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// This file compares each PVC with the class, size and attributes class that the task requests. The result decides which members need a
+// change, and when an expansion is complete.
+
 // target is the desired state of PVCs. The size only applies to the PVC with the database.
 type target struct {
 	class, attributes string

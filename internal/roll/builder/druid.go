@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// etcd-druid changes the same StatefulSet as a task, so a task waits while etcd-druid is working. However, the Etcd's status can show an
+// unfinished operation that will never continue. This file tells the two cases apart, so that a task neither interferes nor waits forever.
+
 // withRunningReplicas returns the cluster with the StatefulSet's number of replicas, if etcd-druid has yet to hibernate the cluster or is prevented
 // from waking it up. The running members still need their quorum, and the member in progress must be finished.
 func withRunningReplicas(c *model.Cluster, t *v1alpha1.EtcdMemberTask) *model.Cluster {

@@ -10,6 +10,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A replaced member needs empty PVCs and a new entry in etcd's member list. Normally the StatefulSet creates the PVCs, and a keeper (the agent
+// or etcd-druid's sidecar) adds the entry. Without a keeper, the task does both. The task also creates the PVCs if the claim templates would
+// lose a setting. This file makes that choice, and reads the progress from the recorded steps.
+
 // chooseJoinMethod decides whether a replacement creates the PVCs itself. The choice is fixed once the member has begun.
 func (b *viewBuilder) chooseJoinMethod() {
 	if b.Task.Type != view.Replace || b.objects == nil {
@@ -17,6 +21,7 @@ func (b *viewBuilder) chooseJoinMethod() {
 	}
 	members := b.task.Status.Members
 	i := slices.IndexFunc(members, func(m v1alpha1.TaskMemberStatus) bool { return m.StartedAt != nil })
+	// The first cases repeat the recorded choice. A record has peer URLs only if the task adds the member itself.
 	switch s := &b.Storage; {
 	case i >= 0 && members[i].Join == nil:
 	case i >= 0 && len(members[i].Join.PeerURLs) == 0:

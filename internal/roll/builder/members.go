@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// This file merges each member's response, pod, PVCs and recorded progress. A member that was not observed is still added, with unknown facts,
+// so that the preconditions wait for that member instead of overlooking it.
+
 // addMembers adds the members that were observed, that the workload requests, or that the task names.
 func (b *viewBuilder) addMembers() {
 	named, records := map[string]bool{}, map[string]v1alpha1.TaskMemberStatus{}

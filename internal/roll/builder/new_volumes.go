@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// PVCs often differ from their claim templates, for example after a manual resize. A new PVC from the template could then be too small, or
+// have another class. This file derives the settings of each new PVC, and finds such problems before a member gives up its old volume.
+
 // newClaim is a PVC that a member will get. It has the settings of the old PVC, except for what the user changes (rule 16).
 type newClaim struct {
 	safety.Origin
@@ -22,6 +25,7 @@ type newClaim struct {
 	data bool
 }
 
+// readClaimSettings returns the settings that a new PVC inherits. A pending PVC has no volume whose settings could be kept.
 func readClaimSettings(c model.Claim) model.ClaimIntent {
 	if c.Phase == "Pending" {
 		return model.ClaimIntent{}

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// This file reduces a pod's status to what decisions need: whether etcd is starting, running or failing permanently. A task changes failed
+// members first, and advises a repair instead of waiting for a crash loop to end.
+
 const (
 	crashLoop = "CrashLoopBackOff"
 	// manyCrashes is the number of restarts that take the kubelet more than two minutes.
@@ -82,6 +85,7 @@ func (b *viewBuilder) addRestartFacts(m *view.Member, from *model.Member) {
 		m.Restart.Data.Unknown = ""
 	}
 	// A supervisor's container keeps running while its etcd crashes.
+	// A reported full volume therefore counts as a crash too.
 	reportedFull := m.Free >= 0 && m.Free < model.CopyRoom(0)
 	crashes := m.Pod.Class == view.PodDead || (reportedFull && !m.Unknown)
 	down := m.Pod.Exists && !m.Pod.Pending && !m.Pod.Ready && !m.Answers

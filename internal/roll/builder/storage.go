@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// A member that has given up its volume stays down if no new volume can be made. This file collects the facts with which the preconditions
+// find that out in advance, such as unsuitable claim templates and the result of the test volumes.
+
 // addStorage adds the requested state of the volumes, and any reason why that state cannot be reached.
 func (b *viewBuilder) addStorage() {
 	r := b.task.Spec.Config.RollVolumes

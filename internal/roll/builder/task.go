@@ -15,6 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
+// Decisions have no memory, and the controller can restart at any time. This file recovers the progress of a task from the task's status.
+
 // readTask returns what a task requests, and what it has recorded.
 func readTask(t *v1alpha1.EtcdMemberTask) view.Task {
 	to := view.Task{

@@ -12,6 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The time that one member has needed predicts the time for the next member. This file reads those times from the recorded steps, so that a
+// task can stop before it exceeds --max-downtime or triggers a liveness probe.
+
 // addTiming adds the facts about a member that only estimates use.
 func (b *viewBuilder) addTiming(m *view.Member, from *model.Member) {
 	m.SingleMount = from.Claim.Value.SingleMount

@@ -12,6 +12,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Volumes can be changed in three ways. Unless the user names a method, expansion is preferred, because it usually stops no member. Otherwise,
+// members rejoin on empty volumes, or their volumes are copied if rejoining is unsuitable. The claim templates stay unchanged if the
+// workload's owner would reject or revert a change.
+
 // chooseVolumeMethod decides how volumes are changed, and whether the claim templates are kept. Both choices are fixed once the task has begun.
 func (b *viewBuilder) chooseVolumeMethod(copies bool) {
 	r, s := b.task.Spec.Config.RollVolumes, &b.Storage

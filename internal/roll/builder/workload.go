@@ -12,6 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A task may recreate the StatefulSet and override its update strategy, while users and operators can change the same objects. This file
+// compares the objects with the task's record, so that the task undoes only its own changes and waits for the changes of others.
+
 // addWorkload adds the facts about the StatefulSet, the Etcd and the PodDisruptionBudgets.
 func (b *viewBuilder) addWorkload() {
 	w, c := &b.Workload, b.cluster

@@ -19,6 +19,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// Each member was verified when it was done, but the cluster may have changed since. A task therefore checks the whole cluster again before it
+// reports success.
+
 // finishTask verifies the result, lets the procedure conclude, cleans up, and ends a task whose members are all done.
 func finishTask(s *state.State) *decision.Decision {
 	for i := range s.Members {

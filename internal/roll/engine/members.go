@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 )
 
+// Only one member is in progress at a time, so that the other members keep the quorum. This file chooses that member, and passes it to the
+// procedure.
+
 // chooseNextMember skips a member that needs no change, or begins the first member in the queue. It returns nil if no member is left.
 func chooseNextMember(s *state.State) *decision.Decision {
 	for i := range s.Members {

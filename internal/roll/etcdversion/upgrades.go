@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
+// A new minor version of etcd may fail to start with flags or data that the previous version accepted. This file lists the requirements of
+// each version, so that an upgrade is refused before the first member stops.
+
 // upgrades describes the upgrade to each minor version from the previous minor version.
 var upgrades = map[string]struct {
 	// oldest is the oldest patch release from which the upgrade is safe. It is empty if every patch release is safe.
@@ -22,6 +25,7 @@ var upgrades = map[string]struct {
 		removed: []string{"debug", "log-output", "log-package-levels"},
 		ask:     "the task cannot tell whether authentication is on. Authentication must be off, because members with 3.4 and 3.5 do not work together otherwise",
 	},
+	// Earlier releases of 3.5 can keep traces of removed members, which break 3.6. A start with 3.5.32 or later cleans up those traces.
 	"3.6": {
 		oldest:  "3.5.32",
 		removed: []string{"enable-v2", "experimental-enable-v2v3", "proxy", "proxy-*", "v2-deprecation=not-yet", "discovery-fallback=proxy"},

@@ -2,6 +2,9 @@ package member
 
 import "github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 
+// A running member can already be about to lose its data, because Kubernetes keeps a deleted PVC only until the pod ends. These queries tell
+// the preconditions whether a member's data survives a restart, and whether its PVCs can be replaced.
+
 // FindClaim returns the member's PVC with the given name. It returns nil if there is none.
 func FindClaim(m *view.Member, name string) *view.Claim {
 	return view.FindFirst(m.Claims, func(c *view.Claim) bool { return c.Name == name })

@@ -7,7 +7,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 )
 
+// etcd's database file shrinks only through defragmentation, which blocks the member and needs space for a second copy. These functions weigh
+// the gain against that cost.
+
 // IsNearQuota reports whether a database of the given size is so close to the member's quota that the next writes would raise NOSPACE again.
+// The margin is a tenth of the quota, and at most 100 MiB.
 func IsNearQuota(m *view.Member, size int64) bool {
 	return m.Quota > 0 && size > m.Quota-min(100<<20, m.Quota/10)
 }

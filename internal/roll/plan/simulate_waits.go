@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// A real task waits for Kubernetes and etcd, for example until a pod is recreated. A plan assumes that such events happen, so that the plan
+// can show the later steps. The plan ends at a wait whose outcome cannot be predicted.
+
 // simulateWait simulates the event for which the task waits. It reports whether that event happens without a person.
 func simulateWait(s *state.State, d decision.Decision) bool {
 	w := &s.Workload

@@ -15,6 +15,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// A copy keeps its member down during the last pass and the restart. These checks avoid that downtime if the copy would be useless, could not
+// be verified, or would take longer than the user allows.
+
 // checkDataCanBeCopied requires that the member has intact data to copy (rules 8 and 13).
 func checkDataCanBeCopied(s *state.State, m *view.Member) *decision.Decision {
 	claimGone := len(m.Claims) == 0 && !m.ClaimsUnknown && !member.IsRunningWithoutClaim(m)

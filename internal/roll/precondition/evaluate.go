@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
+// This file runs the rows of the table in table.go. Callers name an effect instead of single checks, so a new row protects every procedure
+// with that effect.
+
 // Check returns the decision of the first failed row that applies to the effects. It returns nil if all rows pass. m is the member concerned, and may
 // be nil for effects on the whole cluster.
 func Check(s *state.State, effects effect.Set, m *view.Member) *decision.Decision {

@@ -12,6 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
+// The engine passes each step that a procedure chooses through Guard, so a procedure cannot forget these checks. Guard does not check quorum
+// or leadership. Stop a member with restart.RemovePod, which checks both.
+
 // Guard checks the step that has been chosen. It returns that step if all rows pass, and otherwise the decision of the failed row. A decision without
 // a step is returned unchanged.
 func Guard(s *state.State, d *decision.Decision) *decision.Decision {

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// If the leader stops, the cluster accepts no writes until an election has ended. A task therefore changes the leader last, and transfers
+// leadership first.
+
 // checkMemberCanBegin requires that the member is healthy if the task must query or call the member (rule 7). The leader only begins if another member
 // can take over (rule 3).
 func checkMemberCanBegin(s *state.State, m *view.Member) *decision.Decision {

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// A fact that could not be read must not be mistaken for a missing pod or PVC. These checks make a task wait until the state of a member is
+// known, unless that wait could never end.
+
 // checkMemberIsObserved requires that the facts which a step needs about the member could be read. This also applies before a member is skipped.
 func checkMemberIsObserved(s *state.State, m *view.Member) *decision.Decision {
 	switch {

@@ -89,7 +89,8 @@ func awaitOtherOperation(s *state.State) *decision.Decision {
 	return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonOtherOperation, "%s", s.Operation)
 }
 
-// checkOtherMembersAreStable requires that a member has its data, is not about to lose the data, and has no alarm that blocks the task.
+// checkOtherMembersAreStable requires that another member is a listed voter that has started. That member must have its data, must not be
+// about to lose the data, and must have no alarm that blocks the task.
 func checkOtherMembersAreStable(s *state.State, m *view.Member) *decision.Decision {
 	noClaim := s.HasEffect(effect.ReplacesData) && !m.ClaimsUnknown && len(m.Claims) == 0
 	switch {

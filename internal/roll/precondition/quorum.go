@@ -14,6 +14,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// etcd serves only while a majority of its voters works. These checks keep a task from stopping a member that the majority needs.
+
 // checkEnoughMembers refuses clusters that are too small. A single member never gives up its data, and is only stopped with the user's consent (rule
 // 9). Two members have no quorum while one is down (rule 1).
 func checkEnoughMembers(s *state.State, _ *view.Member) *decision.Decision {

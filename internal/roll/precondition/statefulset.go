@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// A task relies on the StatefulSet's controller to recreate pods, but that controller knows nothing about etcd's quorum. These checks ensure
+// that a stopped member gets a new pod, and that neither a rolling update nor the garbage collector stops a second member.
+
 // checkOnlyTaskReplacesPods requires that only the task replaces pods, and that a deleted pod comes back with the newest template (rules 2 and 5).
 func checkOnlyTaskReplacesPods(s *state.State, _ *view.Member) *decision.Decision {
 	w := &s.Workload

@@ -1,4 +1,4 @@
-// Package precondition checks whether a task or a step is safe. All preconditions are rows of one ordered table, which is in table.go. The other files
+// Package precondition checks whether a task or a step is safe. The preconditions are rows of one ordered table, which is in table.go. The other files
 // contain the checks and their messages, by subject.
 //
 // A row applies to effects (see package effect). A function named check... returns nil if the precondition is met, and otherwise makes the task wait,
@@ -6,12 +6,31 @@
 //
 // The table is consulted in three ways:
 //
-//   - Preflight checks the effects of the whole task, before the first step and between members.
+//   - Preflight checks the effects of the whole task, whenever the task continues and no member is past its point of no return.
 //   - Check checks the effect of the next action, before a procedure chooses the step.
 //   - Guard checks the effects of the chosen step. The engine calls Guard, so a procedure cannot omit these rows.
 //
-// For example, a task evicts a pod after the rows for effect.EvictsPod (which is part of the groups stops and disruptions), effect.StopsMember,
-// effect.NeedsBudget and effect.AnyStep have passed.
+// # Before an eviction
+//
+// A task evicts a pod only after all of the following checks. Names without a package are rows of the table.
+//
+//  1. Package engine checks the task, outside the table. The type is supported, and at most one member is in progress. The cluster still exists,
+//     is not externally managed, and was read completely. The task has not given up. No pause, abort or hibernation takes effect. No urgent step
+//     is due, such as recreating the StatefulSet, suspending etcd-druid again, setting OnDelete, releasing a held member or deleting a redundant
+//     PDB. The controller's access was checked before the task's first step.
+//  2. Unless the member is past its point of no return: DataMayBeDiscarded, ReplacementIsNeeded, NotScaling, MembersAreRequested, the Preflight
+//     rows (EnoughMembers to OwnerAllowsTask) that match the procedure's method Effects, and DataIsComparedFirst. A task that prepares the
+//     StatefulSet first also checks SetIsDeletedOnce.
+//  3. Earlier, when the member began: MemberCanBegin, UpdatedPodsAreHealthy if the task applies a pod template, and DataIsComparedBeforeStop for
+//     a copy or a roll of pods. An expansion skips these rows. An upgrade has also passed the rows from DataIsEqual to HealthyForUpgrade.
+//  4. MemberIsObserved, and the procedure's own rows. A copy has CopyFitsDowntime and ReadyForLastPass. An expansion has RestartIsAllowed and
+//     BudgetAllowsRestart. A rejoin has StorageIsNotShared. An upgrade has FinishIsConfirmed.
+//  5. In restart.RemovePod, for effect.EvictsPod: PodWillBeRecreated, MembershipIsStable, OtherMembersAreStable, ClaimsAreFree,
+//     QuorumWithoutMember, MemberCanRejoin and MemberIsNotLeader.
+//  6. In Guard: MemberCanReturn, DataIsOnClaim, FilesExist, BudgetExists and ImagesAreAvailable. A task that replaces data also checks
+//     LeaderHasMajorityData until the point of no return. MemberCanReturn calls safety.Stop, which covers missing PVCs, ephemeral data, preStop
+//     hooks, IP addresses in peer URLs, a node that fits, and the settings and the admission of the replacement pod.
+//  7. The executor records the step, observes the cluster, and decides again. It then evicts the pod by UID, and the API server enforces the PDB.
 package precondition
 
 import (
@@ -22,6 +41,7 @@ import (
 // These groups of effects share preconditions.
 const (
 	// stops take a running member out of service.
+	// The group does not contain effect.StopsMember, which selects the rows of Guard.
 	stops = effect.EvictsPod | effect.HoldsForCopy | effect.DeletesClaim | effect.DefragmentsMember | effect.RestartsWithImage
 	// disruptions are all effects after which the cluster must work without the member.
 	disruptions = stops | effect.BeginsMember | effect.ForceDeletesPod | effect.BindsEmptyVolumes

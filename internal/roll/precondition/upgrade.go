@@ -18,6 +18,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// etcd supports upgrades by one minor version at a time, and the old image no longer starts once all members are upgraded. These checks find
+// the known causes of a failed upgrade in advance, and ask the user before the step that cannot be undone.
+
 // checkNoMemberIsLeftBehind requires that the upgrade names every member. A member that is added after the image has changed already gets the new
 // version.
 func checkNoMemberIsLeftBehind(s *state.State, m *view.Member) *decision.Decision {

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// Some releases of etcd have defects that a membership change or a defragmentation triggers. These checks keep a task from triggering those
+// defects.
+
 // checkNoKnownBadVersion refuses versions that corrupt the membership when members are removed and promoted. A broken member is still replaced if the
 // defect only harms a later upgrade. Only a comparison shows whether a serving member is broken, so checkReplacementIsNeeded decides that case.
 func checkNoKnownBadVersion(s *state.State, m *view.Member) *decision.Decision {

@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
+// Many waits and refusals advise the same repairs. This file words those commands in one place, and warns if a repair would end the running
+// task.
+
 // AdviseRestore says that only a restore can bring back the quorum.
 func AdviseRestore(s *state.State) string {
 	return "Too many members have lost their data for a quorum. Run " + advice.Plugin("restore").For(s.Key).Quoted() + mentionEndOfTask(s)

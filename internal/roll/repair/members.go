@@ -15,6 +15,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A task waits for unhealthy members, but a member that has lost its data or keeps crashing does not recover with time. This file tells such
+// members from slow ones, and chooses advice that does not endanger the remaining data.
+
 const (
 	// crashTimeout is how long a member may crash before a task stops expecting the member back. Peers and DNS names appear sooner.
 	crashTimeout = 2 * time.Minute

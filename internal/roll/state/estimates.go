@@ -8,6 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The time that a member needs depends on its database and its storage. These estimates are used for plans, for --max-downtime, and for
+// timeouts.
+
 // EstimateFor returns what package estimate needs to know about a member.
 func (s *State) EstimateFor(m *view.Member) estimate.Member {
 	member := estimate.Member{

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// This file orders the members of a task. Failed members come first, because stopping them takes nothing from the quorum. The leader comes
+// last, so that leadership has to move only once.
+
 // FindMemberInProgress returns the member in progress, or nil if there is none. It returns an error if there are two, which means that someone has
 // edited the task's status.
 func (s *State) FindMemberInProgress() (*view.Member, error) {

@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// An upgrade can be rolled back only while some member still runs the old image. Any pod that restarts gets the new image, even if the task
+// did not stop that pod. These queries therefore look at the pods as well as at the task's record.
+
 // WillChangeImage reports whether the task has yet to set its image in the pod template.
 func (s *State) WillChangeImage() bool {
 	return s.HasEffect(effect.ChangesImage) && !s.Task.Image.Recorded

@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// Claim templates are immutable, so a task changes them by deleting the StatefulSet without its pods and creating it again. These queries say
+// how far that change has come, because a task must not pause or end while the StatefulSet is missing.
+
 // HasWorkLeft reports whether volumes or the StatefulSet differ from the request.
 func (s *State) HasWorkLeft() bool {
 	if w := &s.Workload; !w.Right || s.IsRecreatingSet() {

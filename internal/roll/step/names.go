@@ -91,7 +91,7 @@ const (
 	// Step.Argument.
 	MeasureVolume  Name = "MeasureVolume"
 	EndMeasurement Name = "EndMeasurement"
-	// CheckFiles creates the same pod to look for deleted files, unless that is refused.
+	// CheckFiles creates the same pod to look for deleted files. The check is skipped if the API server denies the pod.
 	CheckFiles Name = "CheckFiles"
 	// DefragmentMember defragments the member's database.
 	DefragmentMember Name = "DefragmentMember"

@@ -61,6 +61,8 @@ func EffectsOf(n Name) safety.Effect { return table[n].effects }
 type definition struct {
 	traits Trait
 	// effects select the preconditions that precondition.Guard checks for the step.
+	// Guard checks DiscardsData only if the procedure declares effect.ReplacesData. SwitchVolumes discards data in a replacement, but not in a
+	// copy.
 	effects safety.Effect
 }
 

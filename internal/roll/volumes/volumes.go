@@ -16,7 +16,7 @@ const (
 	HelperAttempts = 5
 )
 
-// Retain returns the step that makes a volume outlive its PVC (rule 4).
+// Retain returns the step that makes a volume outlive its PVC (safety.RuleRetainData).
 func Retain(m *view.Member, c view.Claim) *decision.Decision {
 	return decision.Act(step.Step{Name: step.RetainVolume, Member: m.Name, Claim: c.Name, UID: c.UID},
 		"set volume %s of %s to Retain, so that the volume outlives its PVC", c.Volume, m.Name)

@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 )
 
+// Under RollingUpdate, a change of the pod template makes the StatefulSet's controller stop pods, even while the task has another member down.
+// That could cost the quorum, so the task sets OnDelete temporarily.
+
 // NeedsOnDelete reports whether the StatefulSet's controller could replace outdated pods while a member has no data. That controller only checks the
 // readiness of the pods that it has replaced itself.
 func NeedsOnDelete(s *state.State) bool {

@@ -21,6 +21,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// This file replaces a member if no keeper would add the member again, or if the claim templates would give the wrong PVCs. The member is held
+// until its new volumes are ready, because etcd could otherwise start without data and bootstrap its own cluster. procedure.go lists the
+// steps.
+
 // whileHeld replaces a member whose new PVCs are created by the task. It holds, switches and releases the member with the steps of a copy. The pod
 // that prepares the volumes takes the place of the copying pod.
 type whileHeld struct {

@@ -17,6 +17,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// A replacement can fail, or be paused or aborted, while the member is held. Before the point of no return, the member is released onto its
+// old volumes. Afterwards, the old data may belong to a removed member ID, so the member either starts on the new volumes or stays stopped.
+
 // quorumTimeout is how long a stopped member that is still listed stays down while the other members have no quorum. An election takes less time.
 const quorumTimeout = 20 * time.Second
 

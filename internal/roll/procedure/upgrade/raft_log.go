@@ -8,6 +8,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
+// A member that runs 3.6 can still have log entries from 3.5, which wrote member attributes and the cluster version as v2 requests. etcd 3.6
+// converts those requests, but 3.7 panics on them at every start. A member replays only the entries after its last raft snapshot, and a quiet
+// cluster may not have taken a snapshot since 3.5. The upgrade therefore adds harmless entries until each member takes one.
+
 // needsSnapshot reports whether the members' logs may contain requests that the new version cannot read. etcd 3.5 writes such requests, and etcd 3.7
 // panics on them.
 func needsSnapshot(i *view.Image, members []view.Member) bool {

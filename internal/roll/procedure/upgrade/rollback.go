@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The cluster version rises only after the last member is upgraded. Until then, the old image still starts, so an aborted upgrade returns to
+// that image instead of leaving mixed versions.
+
 // rollback gives the upgraded members the old image again. It restarts them in the same way as the upgrade does.
 type rollback struct{ forward }
 

@@ -19,6 +19,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A copy can fail or hang while its member is stopped, for example because a node is lost. Waiting would keep the member down, so the task
+// gives up and starts the member on its old volumes. That is safe only if the member has not run on the copy, because the old volumes would
+// lack the later writes.
+
 // explainFailure says why the member's copy cannot succeed. It returns an empty string if the copy may still succeed.
 func explainFailure(s *state.State, m *view.Member) string {
 	switch c := &m.Copy.Copier; {
@@ -37,6 +41,8 @@ func explainFailure(s *state.State, m *view.Member) string {
 	return ""
 }
 
+// isInLastPass reports whether the member is down and waits for the running last pass. Requested and Completed contain the UID of the stopped
+// pod for which that pass was requested or completed.
 func isInLastPass(m *view.Member) bool {
 	c := &m.Copy.Copier
 	return member.IsHeldAndStopped(m) && c.Requested == m.Copy.Pod.UID && c.Completed == "" && c.Pending == ""
@@ -64,7 +70,10 @@ func adviseOnPendingPod(pending string) string {
 func returnToOldVolumes(s *state.State, m *view.Member) *decision.Decision {
 	c, r := &m.Copy, &m.Record
 	unbound := slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return !c.Claim.Bound })
+	// Revert only if the member cannot have written to a new volume. That is certain if the member has been held since the last pass, if a PVC is
+	// unbound so that no pod can start, or if no PVC has its new volume.
 	revertible := member.HasCurrentCopy(m) || unbound || !member.HasClaimOnNewVolume(m)
+	// Guarded means that an admission policy keeps the StatefulSet from creating an empty PVC for the member.
 	switch old := member.IsOnOldVolumes(m); {
 	case !old && member.IsHeldAndStopped(m) && revertible:
 		return decision.Act(step.Step{Name: step.RevertVolumes, Member: m.Name, UID: c.Pod.UID}, "bind the PVCs of %s to its old volumes again", m.Name)

@@ -12,6 +12,8 @@
 //  8. ResetReclaimPolicy restores the reclaim policy of the new volumes.
 //  9. FinishMember follows when the member votes again and has soaked.
 //
+// The engine and the preconditions add shared steps, such as CreateBudget, CompareHashes, BeginMember, TransferLeader and BeginSoak.
+//
 // Advance chooses the steps while the member is free to run (1 to 4, and 9). Settle chooses the steps from the stop to the release (5 to 8). If the
 // copy fails or is aborted before step 7, the member returns to its old volumes (failure.go).
 //

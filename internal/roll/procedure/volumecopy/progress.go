@@ -13,6 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A copy can take many minutes. These messages show the user that the copy advances, and how much downtime to expect.
+
 // awaitCopy waits for the copying pod, and reports the progress.
 func awaitCopy(m *view.Member) *decision.Decision {
 	c := &m.Copy.Copier

@@ -5,6 +5,9 @@ import (
 	"fmt"
 )
 
+// A copy switches a member's PVCs one by one, and can be interrupted at any point. This model tracks which volumes really have all writes, so
+// that tests notice if a member could start on an empty or stale volume. The model has two PVCs to cover a partial switch.
+
 // Volume is which volume a claim has.
 type Volume int8
 

@@ -1,5 +1,6 @@
-// Package oracle judges single steps by the safety rules, for tests of package roll. It knows nothing of how roll decides, and
-// imports none of it: what is written here is written a second time, from the rules alone.
+// Package oracle checks single steps against the safety rules, for the tests of package roll. The oracle implements the rules a second time
+// and imports none of the decision code, so that a mistake in that code is not repeated in its tests. docs/get-started/concepts.md lists the
+// rules by number.
 package oracle
 
 import "fmt"
@@ -103,7 +104,7 @@ func Judge(c Cluster, s Step) error {
 	return c.disrupt(m)
 }
 
-// right is rules 4, 5, 6 and 7: is this what may be deleted, and now?
+// right checks that the step changes the intended object, and that no data is lost with that object (rules 4 to 7).
 func (c *Cluster) right(m Member, s Step) error {
 	switch {
 	case !m.InTask || !m.Begun:
@@ -140,7 +141,7 @@ func (c *Cluster) right(m Member, s Step) error {
 	return nil
 }
 
-// disrupt is rules 1, 2, 3, 7 and 9: can the others do without it?
+// disrupt checks that the cluster can work without the member (rules 1, 2, 3, 7 and 9).
 func (c *Cluster) disrupt(m Member) error {
 	if !c.Clear {
 		return fmt.Errorf("rule 7: %s is disrupted while it is not known who else is there, or somebody else is at work", m.Name)
@@ -185,7 +186,7 @@ func (c *Cluster) disrupt(m Member) error {
 	return nil
 }
 
-// transfer is rule 3: may this one lead?
+// transfer checks that the new leader is suitable (rule 3).
 func (c *Cluster) transfer(s Step) error {
 	from, err := c.find(s.Member)
 	if err != nil {
@@ -214,7 +215,8 @@ func (c *Cluster) transfer(s Step) error {
 	return nil
 }
 
-// begin is rules 2, 3 and 6: one after the other, and the leader last, unless its claim is being deleted: rule 2 holds up all others then.
+// begin checks that members begin one at a time, and the leader last (rules 2, 3 and 6). A leader whose PVC is being deleted may begin
+// earlier, because that PVC blocks all other members.
 func (c *Cluster) begin(s Step) error {
 	m, err := c.find(s.Member)
 	if err != nil {
@@ -234,7 +236,7 @@ func (c *Cluster) begin(s Step) error {
 	return nil
 }
 
-// end is rule 6: not in the middle of a member.
+// end checks that the task does not leave a member down after its point of no return (rule 6).
 func (c *Cluster) end() error {
 	for _, m := range c.Members {
 		if m.Begun && m.Past && !healthy(m) {

@@ -2,6 +2,9 @@ package oracle
 
 import "fmt"
 
+// A task recreates the StatefulSet while its pods keep running, because claim templates are immutable. This model lets tests notice a step
+// that could lose the StatefulSet, leave a member without a pod, or let a rolling update stop a second member.
+
 // Set is what is true of what runs the pods at the moment of a step, where the set is made anew under its pods.
 type Set struct {
 	// Exists says that there is a StatefulSet, Gone that there is none, Leaving that it is being deleted. None of them: it can't be read.
