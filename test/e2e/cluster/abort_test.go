@@ -70,7 +70,7 @@ func TestAbortForced(t *testing.T) {
 	})
 	run := r.plugin(t, "rollout", "abort", "main", "--force", "--timeout=3m")
 	t.Logf("abort:\n%s%s", run.Stderr, run.Stdout)
-	left := regexp.MustCompile(held + ` must not start before you have bound claim ` + claim + ` to volume (\S+)\. To release it: (.*)`).FindStringSubmatch(run.Stderr)
+	left := regexp.MustCompile(held + ` must not start before you have bound PVC ` + claim + ` to volume (\S+)\. To release the pod, run: (.*)`).FindStringSubmatch(run.Stderr)
 	if run.Code != 0 || left == nil {
 		t.Fatalf("exit code %d", run.Code)
 	}

@@ -95,7 +95,7 @@ func TestCopyDruid(t *testing.T) {
 	run := c.Plugin(t, copyArgs(c, smaller)...)
 	task := printedTask(t, run, 0)
 	wantCopied(t, c, task, smaller)
-	if !strings.Contains(run.Stderr, "the cluster is down for one restart") || !strings.Contains(run.Stderr, "only the claims change") {
+	if !strings.Contains(run.Stderr, "the cluster is down for one restart") || !strings.Contains(run.Stderr, "only the PVCs change") {
 		t.Error("the plan lacks its notes")
 	}
 	e2e.NoError(t, c.Reconcile(t, original))

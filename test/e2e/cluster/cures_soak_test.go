@@ -29,15 +29,15 @@ func TestCures(t *testing.T) {
 		}, []string{"runs out of memory"}},
 		"probe": {chart, func(t *testing.T, c *cureRun) {
 			c.patchEtcd(t, before("sleep 45")+`,"livenessProbe":{"initialDelaySeconds":1,"periodSeconds":3,"failureThreshold":2,"terminationGracePeriodSeconds":1}`)
-		}, []string{"its liveness probe fails", "startupProbe"}},
+		}, []string{"the liveness probe fails", "startupProbe"}},
 		"image": {plain, func(t *testing.T, c *cureRun) {
 			c.patchEtcd(t, `"image":"etcdmember.local/etcd:missing"`)
-		}, []string{"its image can't be pulled", "rollout undo"}},
+		}, []string{"the image cannot be pulled", "rollout undo"}},
 		"permission": {plain, func(t *testing.T, c *cureRun) {
 			c.kubectl(t, "scale", c.Ref, "--replicas=0")
 			c.kubectl(t, "delete", "pvc", "--all")
 			c.kubectl(t, "patch", c.Ref, "-p", `{"spec":{"replicas":3,"template":{"spec":{"securityContext":{"fsGroup":null}}}}}`)
-		}, []string{"permission denied on its volume", "-0 ", "-1 ", "-2 -n"}},
+		}, []string{"permission denied on the volume", "-0 ", "-1 ", "-2 -n"}},
 		"names": {plain, func(t *testing.T, c *cureRun) {
 			c.kubectl(t, "scale", c.Ref, "--replicas=0")
 			c.kubectl(t, "delete", "pvc", "--all")
@@ -45,30 +45,30 @@ func TestCures(t *testing.T) {
 			c.kubectl(t, "patch", "service", service, "-p", `{"spec":{"publishNotReadyAddresses":false}}`)
 			c.kubectl(t, "scale", c.Ref, "--replicas=3")
 		}, []string{"names of members do not resolve"}},
-		"damaged": {plain, func(t *testing.T, c *cureRun) { c.Corrupt(t, c.Pods()[1]) }, []string{"its data is damaged", "replace"}},
+		"damaged": {plain, func(t *testing.T, c *cureRun) { c.Corrupt(t, c.Pods()[1]) }, []string{"member data is damaged", "replace"}},
 		"only-one-damaged": {shapes.Options{Kind: shapes.Plain, Members: 1}, func(t *testing.T, c *cureRun) {
 			c.Plugin(t, "snapshot", c.Ref, "--to", filepath.Join(c.dir, c.Name+".db"), e2e.Patiently).Contains(t, 0)
 			c.Corrupt(t, c.Pods()[0])
-		}, []string{"its data is damaged", "restore"}},
+		}, []string{"member data is damaged", "restore"}},
 		"two-damaged": {plain, func(t *testing.T, c *cureRun) {
 			c.Corrupt(t, c.Pods()[1])
 			c.Corrupt(t, c.Pods()[2])
-		}, []string{"its data is damaged", "no quorum can come back"}},
+		}, []string{"member data is damaged", "the remaining data is not enough for a quorum"}},
 		"lost": {plain, func(t *testing.T, c *cureRun) {
 			c.kubectl(t, "delete", "pvc/"+c.Claims(c.Pods()[1])[0], "pod/"+c.Pods()[1])
-		}, []string{"its data is gone", "replace"}},
-		"removed": {plain, func(t *testing.T, c *cureRun) { c.remove(t, c.Pods()[1]) }, []string{"it was removed from the cluster", "replace"}},
+		}, []string{"member data is lost", "replace"}},
+		"removed": {plain, func(t *testing.T, c *cureRun) { c.remove(t, c.Pods()[1]) }, []string{"removed from the cluster", "replace"}},
 		"two-removed-by-a-hook": {plain, func(t *testing.T, c *cureRun) {
 			c.patchEtcd(t, `"lifecycle":{"preStop":{"exec":{"command":["etcdctl","member","remove","0"]}}}`)
 			c.rolledOut(t)
 			c.remove(t, c.Pods()[2])
 			c.remove(t, c.Pods()[1])
-		}, []string{"it was removed from the cluster", "preStop", "-1 -n", "-2 -n"}},
+		}, []string{"removed from the cluster", "preStop", "-1 -n", "-2 -n"}},
 		"volume-full": {shapes.Options{Kind: shapes.Plain, Storage: shapes.Storage{Class: lab.ClassExpandable}}, func(t *testing.T, c *cureRun) {
 			pod := c.Pods()[1]
 			c.Lab.FillClaim(t, c.Namespace, c.Claims(pod)[0], 0)
 			c.write(t, 8)
-		}, []string{"its volume is full"}},
+		}, []string{"the volume is full"}},
 		"database-full": {plain, func(t *testing.T, c *cureRun) {
 			c.patchEtcd(t, `"env":[{"name":"ETCD_QUOTA_BACKEND_BYTES","value":"8388608"}],"readinessProbe":{"httpGet":{"path":"/health"}}`)
 			c.rolledOut(t)

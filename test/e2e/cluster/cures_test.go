@@ -35,7 +35,7 @@ func TestCure(t *testing.T) {
 		breaks: func(t *testing.T, c *cureRun) {
 			c.kubectl(t, "patch", c.Ref, "--type=json", "-p", `[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--enable-v2"}]`)
 		},
-		says: []string{"an option that this version does not know", "its log says: flag provided but not defined: -enable-v2"},
+		says: []string{"etcd does not recognize a flag", "the log says: flag provided but not defined: -enable-v2"},
 	}.run(t)
 }
 

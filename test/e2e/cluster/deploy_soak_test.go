@@ -67,7 +67,7 @@ func TestDeploy(t *testing.T) {
 	l.Kubectl(t, "patch", "serviceaccount", "default", "-n", c.Namespace, "-p", `{"imagePullSecrets":[{"name":"for-etcd"}]}`)
 	schedule := []string{"snapshot", c.Name, "-n", c.Namespace, "--to=pvc/" + snapshotClaim, "--schedule=@yearly", e2e.Patiently}
 	plugin.In = nil
-	plugin.Run(t, schedule...).Contains(t, 0, "no current copy of Secret", "with --grant")
+	plugin.Run(t, schedule...).Contains(t, 0, "no current copy of Secret", "add --grant")
 	plugin.Run(t, append(schedule, "--grant")...).Contains(t, 0, "granted: copy the registry's password")
 	if names := l.Kubectl(t, "get", "cronjobs", "-n", c.Namespace, "-o", "jsonpath={..imagePullSecrets[*].name}"); names != "for-etcd etcdmember-registry" {
 		t.Errorf("the CronJob's pull secrets are %q", names)

@@ -40,10 +40,10 @@ func TestObstacles(t *testing.T) {
 	plans(0)
 
 	renew := []string{"roll-volumes", c.Ref, "--renew", "--method=copy", "--yes", "--timeout=2m", e2e.Patiently}
-	c.Plugin(t, renew...).Contains(t, 1, "image "+missing+" can't be pulled")
+	c.Plugin(t, renew...).Contains(t, 1, "image "+missing+" cannot be pulled")
 	snapshot := []string{"snapshot", c.Ref, "--to=pvc/" + snapshotClaim, "--agent-image=" + missing, e2e.Patiently}
 	credentialsRun{c}.createSnapshotClaim(t)
-	c.Plugin(t, snapshot...).Contains(t, 2, "image "+missing+" can't be pulled")
+	c.Plugin(t, snapshot...).Contains(t, 2, "image "+missing+" cannot be pulled")
 	if jobs := kubectl("get", "jobs", "-o", "name"); jobs != "" {
 		t.Errorf("these Jobs are left: %s", jobs)
 	}

@@ -42,7 +42,7 @@ func TestProofWrongLeader(t *testing.T) {
 	r.says(t, "replace "+r.followers(t)[0]+unattended, 3, "DataDiffers", advice)
 	r.says(t, moveClass+" --method=copy", 3, "DataDiffers")
 	untouched()
-	r.says(t, advice+unattended, 0, "differed from that of the majority")
+	r.says(t, advice+unattended, 0, "differed from the majority's data")
 	r.says(t, moveClass, 0, "the method is rejoin")
 	for _, pod := range r.etcd.Pods() {
 		r.wantValue(t, pod, soundValue)
@@ -106,7 +106,7 @@ func TestProofPendingTemplate(t *testing.T) {
 	untouched()
 	r.kubectlHere(t, "create", "secret", "generic", "extra")
 	r.kubectlHere(t, "create", "quota", "full", "--hard=pods=4") // the members and the controller
-	r.says(t, "roll-pods main"+unattended, 0, "--max-wals (unset) -> 7", "not checked for the next pod: Secret extra")
+	r.says(t, "roll-pods main"+unattended, 0, "--max-wals (unset) -> 7", "not checked for the replacement pod: Secret extra")
 	r.kubectlHere(t, "delete", "quota", "full")
 	r.etcd.WaitReady(t)
 

@@ -90,7 +90,7 @@ func TestReplaceLost(t *testing.T) {
 		r.loseVolume(t, member)
 		node := r.toDeadNode(t, member)
 		run := r.plugin(t, "replace", member, "--yes", e2e.Patiently)
-		run.Contains(t, 3, "node "+node+" can't be reached", "--fenced")
+		run.Contains(t, 3, "node "+node+" is unreachable", "--fenced")
 		task := r.replace(t, member, "--fenced")
 		if d := cmp.Diff([]string{member}, steps(task, roll.ForceDeletePod)); d != "" {
 			t.Errorf("pods deleted by force (-want +got):\n%s", d)

@@ -38,7 +38,7 @@ func TestRestoreDamaged(t *testing.T) {
 	e2e.Step(t, "the logs have every write", func(t *testing.T) {
 		put(t, "first")
 		r.corrupt(t, lab.DBPath, r.etcd.Pods()...)
-		restore(t, "all can be recovered from its WAL")
+		restore(t, "all data can be recovered from its WAL")
 	})
 	e2e.Step(t, "a log continues the snapshot", func(t *testing.T) {
 		file := filepath.Join(t.TempDir(), "main.db")
@@ -46,12 +46,12 @@ func TestRestoreDamaged(t *testing.T) {
 		r.plugin(t, "snapshot", "main", "--to", file, e2e.Patiently).Contains(t, 0)
 		put(t, "only in the log")
 		r.corrupt(t, lab.DBPath, r.etcd.Pods()...)
-		restore(t, "is applied to it", "--from", "file="+file)
+		restore(t, "is applied to the snapshot", "--from", "file="+file)
 	})
 	e2e.Step(t, "the logs are destroyed", func(t *testing.T) {
 		put(t, "in the database")
 		r.corrupt(t, lab.WALPath, r.etcd.Pods()...)
 		r.refused(t, "accept the loss with --allow-data-loss")
-		restore(t, "a part can be recovered from its database", "--allow-data-loss")
+		restore(t, "only part of the data can be recovered from its database", "--allow-data-loss")
 	})
 }

@@ -120,7 +120,7 @@ func TestRestoreInto(t *testing.T) {
 	// Nothing but the volume tells that there was a cluster.
 	saved.Scale(t, 0)
 	e2e.NoError(t, r.dynamic.Resource(v1alpha1.EtcdMemberResource).Namespace(r.namespace()).Delete(t.Context(), "saved-0", metav1.DeleteOptions{}))
-	r.plugin(t, "restore", "main", "--into", "saved", "--yes").Contains(t, 3, "may have data, and nothing was changed: that of saved-0 is sound")
+	r.plugin(t, "restore", "main", "--into", "saved", "--yes").Contains(t, 3, "may have data, so nothing was changed. The data of saved-0 is sound")
 	set, err := r.lab.Client().AppsV1().StatefulSets(r.namespace()).Get(t.Context(), "saved", metav1.GetOptions{})
 	e2e.NoError(t, err)
 	if *set.Spec.Replicas != 0 {

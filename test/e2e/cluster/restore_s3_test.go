@@ -130,7 +130,7 @@ func TestRestoreFromS3(t *testing.T) {
 	again, plugin := site(second, 0)
 	restore := []string{"restore", "main", "--from", "s3://backups/prod", "--yes", e2e.Patiently}
 	plugin(append(restore, "--s3-secret=wrong")...).Contains(t, 2, "check the credentials")
-	if run := plugin(append(restore, "--s3-secret=s3")...); run.Code != 0 || !strings.Contains(run.Stderr, "its origin is") {
+	if run := plugin(append(restore, "--s3-secret=s3")...); run.Code != 0 || !strings.Contains(run.Stderr, "The snapshot's origin is") {
 		t.Fatalf("exit code %d", run.Code)
 	}
 	again.WaitReady(t)
@@ -139,6 +139,6 @@ func TestRestoreFromS3(t *testing.T) {
 	}
 	noSecret(second)
 	if e2e.Soaking() {
-		plugin(append(save, "--s3-secret=s3")...).Contains(t, 0, "1 snapshot of another cluster named main, or of one that was created again, kept")
+		plugin(append(save, "--s3-secret=s3")...).Contains(t, 0, "kept 1 snapshot of another cluster named main, or of this cluster before it was created again")
 	}
 }

@@ -111,7 +111,7 @@ func TestRestoreMounts(t *testing.T) {
 	r.corrupt(t, lab.DBPath, r.followers(t)...)
 	w.Stop()
 	r.lab.LoadImages(t, "agent")
-	r.refused(t, "scale the StatefulSet to zero to have it read first") // no second pod can mount these claims
+	r.refused(t, "To let the task read the data first, scale the StatefulSet to zero") // no second pod can mount these claims
 	r.restore(t, survivor, id, "--allow-data-loss")
 	r.finish(t, w)
 }
@@ -131,9 +131,9 @@ func TestRestoreRefusals(t *testing.T) {
 	r.corrupt(t, lab.DBPath, r.followers(t)...)
 	pod := r.etcd.GetPod(t, survivor).UID
 	newer, _ := r.lab.EtcdImage(t, lab.Etcd37)
-	r.refused(t, "the image has etcd 3.7, and the cluster is of etcd 3.6", "--image", newer)
+	r.refused(t, "the image has etcd 3.7, but the cluster uses etcd 3.6", "--image", newer)
 	r.refused(t, "the image has etcd 3.7", "--image", newer, "--from", "file="+foreign, "--allow-data-loss")
-	r.refused(t, "the snapshot is of another cluster", "--from", "file="+foreign, "--allow-data-loss")
+	r.refused(t, "the snapshot belongs to another cluster", "--from", "file="+foreign, "--allow-data-loss")
 	r.refused(t, "the snapshot is incomplete", "--from", "file="+truncated, "--allow-data-loss")
 	r.refused(t, v1alpha1.TaskReasonNotFenced, "--fenced", survivor)
 	r.lab.Kubectl(t, "annotate", "sts/main", "-n", r.namespace(), v1alpha1.AnnotationClaims+`={"size":"100Mi"}`)

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"testing"
 	"time"
 
@@ -94,7 +95,7 @@ func TestRestoreScaledIn(t *testing.T) {
 	s.lag(t, 50)
 	s.kubectl(t, "scale", s.Ref, "--replicas=1")
 	s.kubectl(t, "wait", "--for=delete", "--timeout=2m", "pod/"+s.Pods()[1], "pod/"+s.Pods()[2])
-	s.Plugin(t, "restore", s.Ref, "--yes").Contains(t, 3, "QuorumPossible", "scale it back to 3")
+	s.Plugin(t, "restore", s.Ref, "--yes").Contains(t, 3, "QuorumPossible", "Scale the cluster back to 3")
 	s.kubectl(t, "delete", "pvc", s.Claims(s.Pods()[2])[0])
 	if got := s.stated(t); got.Source != "the data of "+s.Pods()[1] || got.Voters != 1 || got.FormerVoters != 3 || got.Loss != v1alpha1.LossNone {
 		t.Errorf("got %+v, want all data of the second member on 1 of 3 voters", got)
@@ -131,7 +132,11 @@ func TestRestoreKnownLoss(t *testing.T) {
 	s.Hibernate(t)
 	s.kubectl(t, "delete", "pvc", s.Claims(pods[1])[0], s.Claims(pods[2])[0])
 	lost := 50 + int64(len(s.writes.acknowledged())-len(held))
-	s.Plugin(t, "restore", s.Ref, "--yes").Contains(t, 3, "NewerData", "loses at least", "was published by")
+	refusal := s.Plugin(t, "restore", s.Ref, "--yes")
+	refusal.Contains(t, 3, "NewerData", "loses at least")
+	if !regexp.MustCompile(`is known to have reached revision \d+ by `).MatchString(refusal.Stderr) {
+		t.Errorf("the refusal does not name the published revision and its time: %s", refusal.Stderr)
+	}
 	got := s.stated(t, "--allow-data-loss")
 	// Entries that the survivor could not commit, and writes that have timed out, blur the count a little.
 	if t.Logf("revision %d is left, about %d writes are lost, and it states %d", has, lost, got.LostWrites); got.Loss != v1alpha1.LossAtLeast || got.LostWrites < 40 || got.LostWrites > lost+5 {
@@ -151,7 +156,7 @@ func TestRestoreForeign(t *testing.T) {
 		staging.Plugin(t, "snapshot", staging.Ref, "--to", s.file+".staging", e2e.Patiently).Contains(t, 0)
 	})
 	s.Hibernate(t)
-	s.Plugin(t, "restore", s.Ref, "--yes", "--allow-data-loss", "--from", "file="+s.file+".staging").Contains(t, 3, "is of another cluster")
+	s.Plugin(t, "restore", s.Ref, "--yes", "--allow-data-loss", "--from", "file="+s.file+".staging").Contains(t, 3, "belongs to another cluster")
 	// The second time it is from before a restore.
 	for _, want := range []v1alpha1.RestoreIdentity{v1alpha1.IdentitySame, v1alpha1.IdentityUnknown} {
 		s.Hibernate(t)

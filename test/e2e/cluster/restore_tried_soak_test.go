@@ -40,8 +40,8 @@ func TestRestoreTried(t *testing.T) {
 			}},
 		}}
 		e2e.MustGet[*corev1.Pod](t)(r.lab.Client().CoreV1().Pods(r.namespace()).Create(t.Context(), job, metav1.CreateOptions{}))
-		r.refused(t, "pod job (Succeeded) keeps claim "+claim)
-		r.refused(t, "image etcd:no:name can't be pulled", "--image", "etcd:no:name")
+		r.refused(t, "pod job (Succeeded) prevents PVC "+claim)
+		r.refused(t, "image etcd:no:name cannot be pulled", "--image", "etcd:no:name")
 	})
 	t.Run("a zone is missing", func(t *testing.T) {
 		r, survivor := lost(t)

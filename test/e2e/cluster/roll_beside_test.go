@@ -465,7 +465,7 @@ func besideChangeOfMind(t *testing.T) {
 // wantStops waits until a task that can't stop yet says that it will after the member.
 func (r *rollingCluster) wantStops(t *testing.T, name, member, how string) {
 	t.Helper()
-	said := fmt.Sprintf("; the task %s after %s is a healthy voter again", how, member)
+	said := fmt.Sprintf(". The task %s after %s is a healthy voter again", how, member)
 	r.reaches(t, name, "it says when it "+how, func(task *v1alpha1.EtcdMemberTask) bool {
 		if at(task) == nil {
 			t.Fatalf("it never said %q: %s %s", said, task.Status.Phase, task.Status.Message)

@@ -114,7 +114,7 @@ func TestRollRefused(t *testing.T) {
 			}
 			return nil
 		})
-		if want := "task " + runs.Name + " is not finished on StatefulSet main: one at a time"; other.Status.Reason != v1alpha1.TaskReasonOtherTask || other.Status.Message != want || other.Status.StartedAt != nil {
+		if want := "task " + runs.Name + " is not finished on StatefulSet main, and a cluster runs only one task at a time"; other.Status.Reason != v1alpha1.TaskReasonOtherTask || other.Status.Message != want || other.Status.StartedAt != nil {
 			t.Errorf("the other is %s: %s; want OtherTask: %s", other.Status.Reason, other.Status.Message, want)
 		}
 		// A third person is told the same.
@@ -174,7 +174,7 @@ func TestRollRefused(t *testing.T) {
 			return err
 		})
 		again := r.follow(t, restored.Name, e2e.Settled, nil)
-		if again.UID == restored.UID || again.Status.Phase != v1alpha1.TaskRejected || again.Status.Reason != v1alpha1.TaskReasonMemberReplaced || !strings.Contains(again.Status.Message, "a task that is restored from a backup does not run again") {
+		if again.UID == restored.UID || again.Status.Phase != v1alpha1.TaskRejected || again.Status.Reason != v1alpha1.TaskReasonMemberReplaced || !strings.Contains(again.Status.Message, "A task that is restored from a backup does not run again") {
 			t.Errorf("it is %s, %s: %s", again.Status.Phase, again.Status.Reason, again.Status.Message)
 		}
 		r.serving(t, "the members serve on")

@@ -43,7 +43,7 @@ func TestSeed(t *testing.T) {
 	t.Run("without the profile", func(t *testing.T) {
 		c := startShoot(t, shapes.Options{Members: 1})
 		unreached := "  " + c.Ref + " in namespace " + c.Namespace + ": "
-		install(t).Contains(t, 0, unreached+"it may not read Secret etcd-main-ca", "--read-secrets", "--profile gardener")
+		install(t).Contains(t, 0, unreached+"the controller lacks permission to read Secret etcd-main-ca", "--read-secrets", "--profile gardener")
 		install(t, "--read-secrets").Contains(t, 0, unreached+"etcd-main-0: the controller can't reach the member", "--pod-labels")
 	})
 	t.Run("with it", func(t *testing.T) {
@@ -195,7 +195,7 @@ func testSeedRestore(t *testing.T) {
 		}
 	}}.Run(t, "restore", s.Ref, "-n", s.Namespace, "--yes", "--timeout=10m", e2e.Patiently)
 	t.Log(restore.Stderr)
-	restore.Contains(t, 0, "its protection of the cluster's objects off", "suspend etcd-druid again")
+	restore.Contains(t, 0, "will not protect the cluster's objects", "suspend etcd-druid again")
 	s.WaitReady(t)
 	e2e.NoError(t, s.Reconcile(t, s.Storage))
 	wantKeys(t, s.Cluster, keys)

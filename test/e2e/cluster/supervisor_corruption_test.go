@@ -118,14 +118,14 @@ func testCorruptFollower(t *testing.T) {
 		{what: "a truncated database", message: "corrupt", before: []string{wayUnclean}, damage: func(t *testing.T) {
 			k.lab.CorruptAndKill(t, k.namespace(), victim, lab.Corruption{Kind: lab.CorruptTruncate})
 		}},
-		{what: "an empty database", message: "it is empty", before: []string{wayUnclean}, damage: func(t *testing.T) {
+		{what: "an empty database", message: "the file is empty", before: []string{wayUnclean}, damage: func(t *testing.T) {
 			k.lab.CorruptAndKill(t, k.namespace(), victim, lab.Corruption{Kind: lab.CorruptEmpty})
 		}},
 		{what: "a log that is cut, and no more copies may be kept", before: []string{wayUnclean}, damage: func(t *testing.T) {
 			k.lab.CorruptAndKill(t, k.namespace(), victim, lab.Corruption{Kind: lab.CorruptTruncate, Path: lab.WALPath})
 		}, after: func(t *testing.T) {
 			k.WantWaiting(t, victim, v1alpha1.ReasonDBCorruptionDetected, "the limit of copies of data that are kept aside is reached (3 of 3)")
-			k.wantCondition(t, victim, v1alpha1.ConditionDataCorrupt, metav1.ConditionTrue, "its end is lost")
+			k.wantCondition(t, victim, v1alpha1.ConditionDataCorrupt, metav1.ConditionTrue, "the end of the WAL is lost")
 			k.runsNoEtcd(t, victim)
 			k.lab.Exec(t, "rm", "-r", filepath.Join(k.dataDir(t, victim), ".etcdmember", "aside", k.aside(t, victim)[0]))
 		}},
@@ -219,6 +219,6 @@ func testCorruptSingle(t *testing.T) {
 	})
 	e2e.Step(t, "also without anything", func(t *testing.T) {
 		k.wipe(t, "main-0")
-		stopped(t, v1alpha1.ReasonNoPermit, "has been used: a second cluster is never bootstrapped")
+		stopped(t, v1alpha1.ReasonNoPermit, "has been used, so a second cluster is never bootstrapped")
 	})
 }

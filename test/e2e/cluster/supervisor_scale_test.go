@@ -49,7 +49,7 @@ func TestSupervisorScale(t *testing.T) {
 			if replicas == 3 {
 				// All wait, and say for whom.
 				for _, pod := range added {
-					k.WantWaiting(t, pod, "WaitingToJoinAsLearner", "one learner at a time: waiting until "+stranger.String()+" (not started yet, at https://nobody.example:2380) is promoted")
+					k.WantWaiting(t, pod, "WaitingToJoinAsLearner", "waiting until "+stranger.String()+" (not started yet, at https://nobody.example:2380) is promoted, because only one learner at a time can join")
 				}
 				if err := k.patientAsker(t, "main-0").RemoveMember(t.Context(), stranger); err != nil {
 					t.Fatal(err)

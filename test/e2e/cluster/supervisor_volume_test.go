@@ -117,7 +117,7 @@ func TestSupervisorVolume(t *testing.T) {
 		k.wantCondition(t, victim, v1alpha1.ConditionDataVolumeReadOnly, metav1.ConditionTrue, "read-only")
 		e2e.WaitFor(t, e2e.Settled, "it says what it waits for", func(ctx context.Context) error {
 			m, err := k.get(ctx, victim)
-			if err == nil && (e2e.ReadyCondition(m) != "False/NotStarted" || e2e.ReadyMessage(m) != "the data volume's file system is read-only: etcd can't be started on it") {
+			if err == nil && (e2e.ReadyCondition(m) != "False/NotStarted" || e2e.ReadyMessage(m) != "the data volume's file system is read-only, so etcd cannot be started") {
 				err = fmt.Errorf("it is %s: %s", e2e.ReadyCondition(m), e2e.ReadyMessage(m))
 			}
 			return err

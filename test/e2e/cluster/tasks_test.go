@@ -78,7 +78,7 @@ func TestTaskCommands(t *testing.T) {
 
 	before := r.claims(t)
 	out := plugin("roll-volumes", "main", "main-2", "--renew", "--soak=1s", e2e.Patiently, "--yes", "--timeout=5m")
-	out.Contains(t, 0, "main-2: done in ", " (1 of 1 members done)", "Evidence:", "Linearizable reads:", "equal on all members: hash ", "Kept until you delete it:")
+	out.Contains(t, 0, "main-2: done in ", " (1 of 1 members done)", "Evidence:", "Linearizable reads:", "equal on all members: hash ", "Archives, kept until you delete them:")
 	after := r.claims(t)
 	for name, c := range before {
 		kept := "main-2  RetainVolume  " + c.Spec.VolumeName

@@ -206,7 +206,7 @@ func TestWorkloadCopy(t *testing.T) {
 			t.Errorf("%+v", state)
 		}
 		e2e.WantError(t, w.clients.FinishCopy(t.Context(), h.task, h.move), "has not ended yet")
-		h.refuses("no last pass was completed")
+		h.refuses("no last pass of the copy has completed")
 		e2e.WantError(t, w.clients.ReleaseMember(t.Context(), h.task, h.move, workload.NewVolumes), "is not bound to the new volume")
 		writer.WriteFor(t, 0)
 		h.stop()
@@ -260,7 +260,7 @@ func TestWorkloadCopy(t *testing.T) {
 		h := w.newMove(t, "small", lab.ClassStandard, "64Mi")
 		h.twice(w.clients.StartCopy)
 		state := h.await("the copier gives up", func(c *model.Copy) bool { return c.Copier.Final })
-		if !state.Copier.Result.NoRoom || !strings.Contains(state.Copier.Failure, "has room for") || state.Copier.InSync {
+		if !state.Copier.Result.NoRoom || !strings.Contains(state.Copier.Failure, "has space for only") || state.Copier.InSync {
 			t.Errorf("%+v", state.Copier)
 		}
 		h.move.Claims[0].NewVolume = state.Claims[0].StandIn.Volume
@@ -296,7 +296,7 @@ func TestWorkloadCopyOrdered(t *testing.T) {
 	peer := w.etcd.GetPod(t, "main-1")
 	w.lab.Kubectl(t, "delete", "pod", peer.Name, "-n", peer.Namespace, "--grace-period=2")
 	set := string(metav1.GetControllerOf(peer).UID)
-	e2e.WantError(t, w.clients.CreateMemberPod(t.Context(), peer.Namespace, "main", set, "main-2"), "not one of its replicas")
+	e2e.WantError(t, w.clients.CreateMemberPod(t.Context(), peer.Namespace, "main", set, "main-2"), "not one of the StatefulSet's replicas")
 	for range 2 {
 		e2e.NoError(t, w.clients.CreateMemberPod(t.Context(), peer.Namespace, "main", set, peer.Name))
 	}
