@@ -82,7 +82,7 @@ func TestStartedWithoutQuorum(t *testing.T) {
 	e2e.Eventually(t, e2e.Settled, func() error {
 		a := c.status()
 		for _, row := range a.Members {
-			if strings.Contains(row.Message, "after a start etcd answers only when it has reached a quorum") {
+			if strings.Contains(row.Message, "After a start, etcd responds only once there is a quorum") {
 				return nil
 			}
 		}

@@ -128,8 +128,8 @@ func (n nodes) removalWithoutMetrics(t *testing.T) {
 	}
 	n.Members[0].Await(t)
 	n.Members[1].Await(t)
-	remove().Contains(t, 3, "answers at its peer URL")
+	remove().Contains(t, 3, "is still running, because its peer URL responds")
 	last.Kill()
-	remove().Contains(t, 0, "Succeeded", "cp-3 is removed", "metrics can't be read")
+	remove().Contains(t, 0, "Succeeded", "cp-3 is removed", "metrics cannot be read")
 	remove().Contains(t, 0, "nothing to do")
 }

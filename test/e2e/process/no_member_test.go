@@ -29,19 +29,19 @@ func TestWhatIsNoMember(t *testing.T) {
 	}
 	var r e2e.Result
 	e2e.Eventually(t, e2e.Settled, func() error {
-		if r = doctor("http://" + at); !strings.Contains(r.Stdout, "answer a linearizable read") {
+		if r = doctor("http://" + at); !strings.Contains(r.Stdout, "serve a linearizable read") {
 			return fmt.Errorf("%+v", r)
 		}
 		return nil
 	})
-	r.Contains(t, 2, "gRPC proxy, and no member", "ask the members at their own URLs")
+	r.Contains(t, 2, "gRPC proxy, not a member", "query the members at their own URLs")
 	for _, wrong := range []string{"quorum", "removed", "volume"} {
 		if strings.Contains(r.Stdout, wrong) {
 			t.Errorf("the answer has %q: %s", wrong, r.Stdout)
 		}
 	}
-	e2e.Invocation{Kubeconfig: "/nonexistent/kubeconfig"}.Run(t, "defrag", "--endpoints", "http://"+at, "--yes", e2e.Patiently).Contains(t, 3, "gRPC proxy, and no member")
-	doctor("http://"+at+","+strings.Join(urls, ",")).Contains(t, 0, "Healthy. 3 of 3", "it is etcd's gRPC proxy")
+	e2e.Invocation{Kubeconfig: "/nonexistent/kubeconfig"}.Run(t, "defrag", "--endpoints", "http://"+at, "--yes", e2e.Patiently).Contains(t, 3, "gRPC proxy, not a member")
+	doctor("http://"+at+","+strings.Join(urls, ",")).Contains(t, 0, "Healthy. 3 of 3", "this endpoint is etcd's gRPC proxy")
 
 	client, gone, id := c.client(), "http://"+apiserver.FreePort(t), uint64(0)
 	e2e.WaitFor(t, e2e.Settled, "the learner is added", func(ctx context.Context) error {
@@ -51,5 +51,5 @@ func TestWhatIsNoMember(t *testing.T) {
 		}
 		return err
 	})
-	doctor(strings.Join(urls, ",")).Contains(t, 1, "Degraded. 3 of 3", gone, "start it", fmt.Sprintf("kubectl etcdmember remove-member %x", id))
+	doctor(strings.Join(urls, ",")).Contains(t, 1, "Degraded. 3 of 3", gone, "start the member", fmt.Sprintf("kubectl etcdmember remove-member %x", id))
 }

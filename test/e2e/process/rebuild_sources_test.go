@@ -242,7 +242,7 @@ func TestRebuildSnapshot(t *testing.T) {
 	})
 	t.Run("of a newer etcd", func(t *testing.T) {
 		_, err := fromSnapshot(t, "etcd36", snapshot).make()
-		wantFinal(t, err, "the data is of etcd 3.7, and etcd 3.6 can't start with it")
+		wantFinal(t, err, "the data was written by etcd 3.7, and etcd 3.6 cannot start with such data")
 		older, _ := startAlone(t, "etcd36")
 		fromSnapshot(t, "etcd35", snapshotOf(t, older)).want("a", "c")
 	})

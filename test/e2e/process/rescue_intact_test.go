@@ -117,7 +117,7 @@ func TestRescueOlderCopy(t *testing.T) {
 	e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "late", "value"))
 	must(t, os.WriteFile(later, snapshotOf(t, c), 0o600))
 	plugin(t, "doctor", "--data-dir", aside).Contains(t, 0, "intact")
-	plugin(t, "rescue", aside, "--base", later, "--etcd", c.path, "--to", later+".new").Contains(t, 3, "restore it as it is")
+	plugin(t, "rescue", aside, "--base", later, "--etcd", c.path, "--to", later+".new").Contains(t, 3, "restore the snapshot directly")
 }
 
 // TestRescue34: etcd 3.5 applies the WAL of 3.4, as in an upgrade.

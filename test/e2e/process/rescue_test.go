@@ -242,7 +242,7 @@ func TestRescueOtherHistory(t *testing.T) {
 		if ours.ClusterID != theirs.ClusterID || ours.MemberID != theirs.MemberID || ours.Term != theirs.Term {
 			t.Fatalf("IDs or terms tell the histories apart: %+v, %+v", ours, theirs)
 		}
-		rescue(own, "--base", filepath.Join(dir, name+".db"), "--allow-data-loss", "--trust-base").Contains(t, cli.ExitRefused, "are not one history", `key "key-`)
+		rescue(own, "--base", filepath.Join(dir, name+".db"), "--allow-data-loss", "--trust-base").Contains(t, cli.ExitRefused, "have different histories", `key "key-`)
 	}
 	if !maps.Equal(contentsOf(t, own), before) {
 		t.Error("the directory has changed")
@@ -279,11 +279,11 @@ func TestRescueAltered(t *testing.T) {
 		says          string
 	}{
 		"no change":       {log: []int{1, 3, 4, 20, 30}, says: "saved: revision 65, 31 keys"},
-		"before a gap":    {database: []int{15}, log: []int{20}, code: cli.ExitRefused, says: `"key-15" at revision 32 is not one that the WAL has written`},
+		"before a gap":    {database: []int{15}, log: []int{20}, code: cli.ExitRefused, says: `"key-15" at revision 32 does not match any write in the WAL`},
 		"between gaps":    {database: []int{15}, log: []int{10, 20, 25}, code: cli.ExitRefused, says: `"key-15" at revision 32`},
-		"in the snapshot": {database: []int{5}, log: []int{5, 20}, flags: []string{"--base", base}, code: cli.ExitRefused, says: `"key-5" at revision 12 is not the snapshot's`},
+		"in the snapshot": {database: []int{5}, log: []int{5, 20}, flags: []string{"--base", base}, code: cli.ExitRefused, says: `"key-5" at revision 12 differs from the snapshot`},
 		"in a snapshot that the log does not continue": {
-			database: []int{5}, log: []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}, flags: []string{"--base", base}, code: cli.ExitRefused, says: "is not the snapshot's",
+			database: []int{5}, log: []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}, flags: []string{"--base", base}, code: cli.ExitRefused, says: "differs from the snapshot",
 		},
 		"no other copy": {database: []int{20}, log: []int{20}, says: "1 of the database's 64 values could not be compared"},
 	} {
@@ -339,7 +339,7 @@ func TestRescueRestored(t *testing.T) {
 	must(t, os.Remove(filepath.Join(m.paths.Data, "member/snap/db")))
 	rescue("early.db").Contains(t, cli.ExitRefused, "is in use by a running etcd")
 	c.stop(m, syscall.SIGKILL)
-	rescue("wrong.db", "--etcd", apiserver.Binary(t, "etcd37", "etcd")).Contains(t, cli.ExitRefused, "the data is of etcd 3.5")
+	rescue("wrong.db", "--etcd", apiserver.Binary(t, "etcd37", "etcd")).Contains(t, cli.ExitRefused, "the data was written by etcd 3.5")
 	rescue("first.db").Contains(t, 0, "saved: revision 2, 1 key")
 
 	must(t, os.RemoveAll(m.paths.Data))

@@ -50,8 +50,8 @@ func TestSnapshotDamaged(t *testing.T) {
 		args = append(args, "--endpoints", strings.Join(endpoints, ","), "--to", file, e2e.Patiently)
 		return e2e.Invocation{Kubeconfig: "/nonexistent/kubeconfig"}.Run(t, append([]string{"snapshot"}, args...)...)
 	}
-	save("--member", follower.name).Contains(t, 2, "its snapshot is damaged")
-	save().Contains(t, 0, follower.name+": its snapshot is damaged", "bytes of "+leader.name)
+	save("--member", follower.name).Contains(t, 2, "the snapshot is damaged")
+	save().Contains(t, 0, follower.name+": the snapshot is damaged", "bytes of "+leader.name)
 	if keys, err := datadir.CountKeys(t.Context(), file); err != nil || keys != 42 { // with that of WaitWritten
 		t.Errorf("%d keys, %v", keys, err)
 	}

@@ -36,7 +36,7 @@ func bootstrapping(namespace, members string) string {
 	return lines("statefulset.apps/main in namespace "+namespace+" is bootstrapped, once, with "+members, unseen)
 }
 
-const unseen = "Their volumes can't be checked from here: a member that has data starts with it, and then no new cluster is created"
+const unseen = "This command cannot check whether the volumes are empty. If a member has data, the member starts with that data, and no new cluster is created"
 
 // get reads an object.
 func (s *apiServer) get(t *testing.T, namespace string, r schema.GroupVersionResource, name string) *unstructured.Unstructured {
@@ -80,7 +80,7 @@ func TestAdoptBootstrap(t *testing.T) {
 	const image = "registry.example/etcd:v3.7.3"
 	three := "main-0, main-1 and main-2"
 	overrule := func(ns string) string {
-		return "To give up all of its data for good, delete the EtcdMembers and claims of statefulset.apps/main, run 'kubectl delete configmap -n " + ns + " " + e2e.RecordName + " --ignore-not-found', and adopt with --bootstrap again"
+		return "To discard all data of the cluster permanently, delete the EtcdMembers and PVCs of statefulset.apps/main, run 'kubectl delete configmap -n " + ns + " " + e2e.RecordName + " --ignore-not-found', and adopt with --bootstrap again"
 	}
 	// prepared is a namespace with a StatefulSet of three.
 	prepared := func(t *testing.T, ns string) string {
@@ -258,7 +258,7 @@ func TestAdoptBootstrap(t *testing.T) {
 		const ns = "scaled"
 		interrupted(t, ns, "main-0")
 		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 3, "", lines("error: configmap/"+e2e.RecordName+" in namespace scaled records that the bootstrap of statefulset.apps/main was begun by alice at 2026-12-01T00:00:00Z with main-0, "+
-			"but now the members are main-0, main-1 and main-2, so nothing was changed; restore spec.replicas and spec.ordinals"))
+			"but now the members are main-0, main-1 and main-2, so nothing was changed. Set spec.replicas and spec.ordinals back to their earlier values"))
 		s.wantNames(t, ns, v1alpha1.EtcdMemberResource)
 	})
 
@@ -279,7 +279,7 @@ func TestAdoptBootstrap(t *testing.T) {
 		ns := prepared(t, "foreign")
 		s.in(t, ns, e2e.ConfigMaps, e2e.ParseObject(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: `+e2e.RecordName+`}}`))
 		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 3, "", lines("error: configmap/"+e2e.RecordName+` in namespace foreign exists and is not the bootstrap record of statefulset.apps/main, `+
-			`so nothing was changed: it has label app.kubernetes.io/component="" and clusterRef ""; find out who uses it`))
+			`so nothing was changed. The ConfigMap has label app.kubernetes.io/component="" and clusterRef "". Find out who uses the ConfigMap`))
 	})
 
 	// Whatever says that there has been a cluster, also of a member that has no replica any more, and in a bootstrap that continues.
@@ -326,7 +326,7 @@ func TestAdoptBootstrap(t *testing.T) {
 			set(t, o, map[string]any{"permit": "old", "initialCluster": []any{"main-0", "main-1"}}, "spec", "bootstrap")
 		})
 		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 3, "", lines("error: etcdmember.druid.gardener.cloud/main-1 in namespace permit has the permit of another bootstrap in spec.bootstrap "+
-			"(old, with main-0 and main-1), so nothing was changed; if that bootstrap never finished, delete the EtcdMember, which owns nothing, and adopt again"))
+			"(old, with main-0 and main-1), so nothing was changed. If that bootstrap never finished, delete the EtcdMember, which deletes no data, and adopt again"))
 		s.wantNames(t, ns, e2e.ConfigMaps)
 	})
 
@@ -337,15 +337,15 @@ func TestAdoptBootstrap(t *testing.T) {
 		s.in(t, ns, e2e.StatefulSets, statefulSet(t, "events", image, func(o *unstructured.Unstructured) {
 			o.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: owner.GetAPIVersion(), Kind: "Etcd", Name: "events", UID: owner.GetUID(), Controller: new(true)}})
 		}))
-		druid := lines("error: etcd.druid.gardener.cloud/events in namespace never is bootstrapped by etcd-druid: --bootstrap is for StatefulSets that no Etcd owns; adopt it without")
+		druid := lines("error: etcd.druid.gardener.cloud/events in namespace never is bootstrapped by etcd-druid, and --bootstrap is for StatefulSets that no Etcd owns. Repeat the command without --bootstrap")
 		s.plugin(t, "adopt", "etcd/events", "-n", ns, "--bootstrap").Want(t, 3, "", druid)
 		s.plugin(t, "adopt", "sts/events", "-n", ns, "--bootstrap").Want(t, 3, "", lines("statefulset.apps/events belongs to etcd.druid.gardener.cloud/events, which is adopted")+druid)
 		s.plugin(t, "adopt", "sts/main", "etcd/events", "-n", ns, "--bootstrap").Want(t, 3, "", druid)
-		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap", "--prune").Want(t, 2, "", lines("error: --bootstrap is for a new cluster, and --prune for the rest of an old one: run one after the other"))
+		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap", "--prune").Want(t, 2, "", lines("error: --bootstrap cannot be used with --prune. --bootstrap starts a new cluster, and --prune cleans up after an old one. Run two separate commands"))
 		s.scale(t, ns, e2e.StatefulSets, "main", "16")
-		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 2, "", lines("error: can't bootstrap statefulset.apps/main in namespace never with 16 members: a cluster starts with 15 at most; scale out afterwards"))
+		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 2, "", lines("error: cannot bootstrap statefulset.apps/main in namespace never with 16 members: a cluster starts with 15 at most. Start with fewer replicas, and scale out afterwards"))
 		s.scale(t, ns, e2e.StatefulSets, "main", "0")
-		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 3, "", lines("error: statefulset.apps/main in namespace never is hibernated (spec.replicas is 0): it has no member to bootstrap; scale it out first"))
+		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 3, "", lines("error: statefulset.apps/main in namespace never is hibernated (spec.replicas is 0) and has no member to bootstrap. Scale out the StatefulSet first"))
 		s.wantNames(t, ns, v1alpha1.EtcdMemberResource)
 		s.wantNames(t, ns, e2e.ConfigMaps)
 	})
@@ -358,7 +358,7 @@ func TestAdoptBootstrap(t *testing.T) {
 			set(t, o, containers, "spec", "template", "spec", "containers")
 		}))
 		s.merge(t, ns, e2e.StatefulSets, "main", `{"status":{"replicas":3,"readyReplicas":2}}`, "status")
-		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 3, "", lines("error: statefulset.apps/main in namespace serves has 2 ready pods and may serve a cluster already, so no bootstrap permit was given: adopt it without --bootstrap"))
+		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 3, "", lines("error: statefulset.apps/main in namespace serves has 2 ready pods and may serve a cluster already, so no bootstrap permit was given. Adopt the cluster without --bootstrap"))
 		s.wantNames(t, ns, v1alpha1.EtcdMemberResource)
 		s.wantNames(t, ns, e2e.ConfigMaps)
 		if r := s.plugin(t, "adopt", "main", "-n", ns); r.Code != 0 {
@@ -373,8 +373,8 @@ func TestAdoptBootstrap(t *testing.T) {
 			set(t, o, []any{e2e.ParseObject(t, `{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`).Object}, "spec", "volumeClaimTemplates")
 		}))
 		s.in(t, ns, e2e.Claims, e2e.ParseObject(t, `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-main-2}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`))
-		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 3, "", lines("error: claim data-main-2 in namespace left is of a member that statefulset.apps/main does not have now, and may hold the data of a cluster, "+
-			"so nothing was changed: scale out as before, or, if that data is given up for good, delete the claim"))
+		s.plugin(t, "adopt", "main", "-n", ns, "--bootstrap").Want(t, 3, "", lines("error: PVC data-main-2 in namespace left belongs to a member that statefulset.apps/main no longer has, and may contain the data of a cluster, "+
+			"so nothing was changed. Scale out to the earlier number of replicas. Do not delete the PVC unless you want to discard that data permanently"))
 		s.wantNames(t, ns, v1alpha1.EtcdMemberResource)
 		s.wantNames(t, ns, e2e.ConfigMaps)
 	})

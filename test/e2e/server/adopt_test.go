@@ -101,7 +101,7 @@ func TestAdopt(t *testing.T) {
 	s := startAPIServer(t)
 	t.Run("without EtcdMembers", func(t *testing.T) {
 		s.in(t, "default", e2e.StatefulSets, statefulSet(t, "main", "registry.example/etcd:v3.7.3"))
-		s.plugin(t, "adopt", "main").Want(t, 2, "", lines("error: EtcdMembers are not installed in this Kubernetes cluster; an administrator must run 'kubectl etcdmember install': the server could not find the requested resource"))
+		s.plugin(t, "adopt", "main").Want(t, 2, "", lines("error: EtcdMembers are not installed in this Kubernetes cluster, so an administrator must run 'kubectl etcdmember install': the server could not find the requested resource"))
 	})
 	s.installDruidCRDs(t)
 	if r := s.plugin(t, "crd", "install"); r.Code != 0 {
@@ -247,7 +247,7 @@ func TestAdopt(t *testing.T) {
 			o.SetLabels(map[string]string{"app.kubernetes.io/part-of": "other"})
 		})
 		r := s.plugin(t, "adopt", "main", "-n", ns)
-		if r.Code != 3 || r.Stdout != "" || !strings.Contains(r.Stderr, "etcdmember.druid.gardener.cloud/main-0 in namespace conflict is left as it is, because other managers own some of its fields: ") || !strings.Contains(r.Stderr, `conflict with "test"`) {
+		if r.Code != 3 || r.Stdout != "" || !strings.Contains(r.Stderr, "etcdmember.druid.gardener.cloud/main-0 in namespace conflict was not changed, because other managers own some of its fields: ") || !strings.Contains(r.Stderr, `conflict with "test"`) {
 			t.Errorf("%+v", r)
 		}
 		s.plugin(t, "adopt", "main", "-n", ns, "--force-conflicts").Want(t, 0, lines("etcdmember.druid.gardener.cloud/main-0 configured", "lease.coordination.k8s.io/etcdmember-main-0 created"), "")
@@ -261,12 +261,12 @@ func TestAdopt(t *testing.T) {
 			set(t, o, "events", "spec", "clusterRef", "name")
 		})
 		s.plugin(t, "adopt", "events", "main", "-n", ns, "--force", "--force-conflicts").Want(t, 3, "",
-			lines("error: etcdmember.druid.gardener.cloud/main-2 in namespace foreign belongs to StatefulSet events and not to statefulset.apps/main, so nothing was changed; if it is stale, delete it first: an EtcdMember owns nothing, so no data is lost"))
+			lines("error: etcdmember.druid.gardener.cloud/main-2 in namespace foreign belongs to StatefulSet events and not to statefulset.apps/main, so nothing was changed. If the EtcdMember is stale, delete the EtcdMember first. An EtcdMember owns nothing, so no data is lost"))
 		s.wantNames(t, ns, v1alpha1.EtcdMemberResource, "main-2")
 
 		s.in(t, ns, e2e.Leases, e2e.ParseObject(t, `{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: etcdmember-events-1, labels: {app.kubernetes.io/component: etcd-member-lease, app.kubernetes.io/part-of: etcdmember-events}}}`))
 		s.plugin(t, "adopt", "events", "-n", ns).Want(t, 3, "",
-			lines(`error: lease.coordination.k8s.io/etcdmember-events-1 in namespace foreign is not a heartbeat of statefulset.apps/events, so nothing was changed: it has labels app.kubernetes.io/component="etcd-member-lease" and app.kubernetes.io/part-of="etcdmember-events"; delete it first if it is unused`))
+			lines(`error: lease.coordination.k8s.io/etcdmember-events-1 in namespace foreign is not a heartbeat of statefulset.apps/events, so nothing was changed. The Lease has labels app.kubernetes.io/component="etcd-member-lease" and app.kubernetes.io/part-of="etcdmember-events". If nothing uses the Lease, delete the Lease and try again`))
 		s.wantNames(t, ns, e2e.Leases, "etcdmember-events-1")
 	})
 
@@ -277,7 +277,7 @@ func TestAdopt(t *testing.T) {
 			set(t, o, map[string]any{"kind": "Etcd", "name": "main"}, "spec", "clusterRef")
 		})
 		s.plugin(t, "adopt", "main", "-n", ns).Want(t, 3, "",
-			lines("error: etcdmember.druid.gardener.cloud/a-main-0 in namespace pod is that of pod a-main-0 and not of pod main-0, so nothing was changed; if it is stale, delete it first: an EtcdMember owns nothing, so no data is lost"))
+			lines("error: etcdmember.druid.gardener.cloud/a-main-0 in namespace pod belongs to pod a-main-0 and not to pod main-0, so nothing was changed. If the EtcdMember is stale, delete the EtcdMember first. An EtcdMember owns nothing, so no data is lost"))
 	})
 
 	t.Run("an EtcdMember that is being deleted", func(t *testing.T) {
@@ -288,7 +288,7 @@ func TestAdopt(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.plugin(t, "adopt", "main", "-n", ns).Want(t, 2, "",
-			lines("error: can't adopt statefulset.apps/main: etcdmember.druid.gardener.cloud/main-1 in namespace terminating is being deleted; wait until it is gone, and adopt again"))
+			lines("error: cannot adopt statefulset.apps/main: etcdmember.druid.gardener.cloud/main-1 in namespace terminating is being deleted. Wait until the EtcdMember is gone, and adopt again"))
 	})
 
 	t.Run("prune", func(t *testing.T) {
@@ -334,7 +334,7 @@ func TestAdopt(t *testing.T) {
 		s.scale(t, ns, e2e.StatefulSets, "main", "1")
 		s.plugin(t, "adopt", "main", "-n", ns, "--prune").Want(t, 3, lines(append(did("unchanged", "main-0"),
 			"etcdmember.druid.gardener.cloud/main-2 deleted", "lease.coordination.k8s.io/etcdmember-main-2 deleted")...),
-			lines("error: not pruned, because an unfinished task needs it: etcdmember.druid.gardener.cloud/main-1; see 'kubectl get etcdmembertasks.druid.gardener.cloud -n task'"))
+			lines("error: not pruned, because an unfinished task still needs etcdmember.druid.gardener.cloud/main-1. See 'kubectl get etcdmembertasks.druid.gardener.cloud -n task'"))
 		s.wantNames(t, ns, v1alpha1.EtcdMemberResource, "main-0", "main-1")
 		s.wantNames(t, ns, e2e.Leases, "etcdmember-main-0", "etcdmember-main-1")
 	})
@@ -383,7 +383,7 @@ func TestAdopt(t *testing.T) {
 	t.Run("what does not look like etcd", func(t *testing.T) {
 		ns := s.Namespace(t, "looks")
 		s.in(t, ns, e2e.StatefulSets, statefulSet(t, "web", "registry.example/nginx:1"))
-		s.plugin(t, "adopt", "web", "-n", ns).Want(t, 3, "", lines("error: statefulset.apps/web in namespace looks does not look like etcd: none of its containers has an image or a command of that name, or etcd's ports; adopt it with --force if it is one"))
+		s.plugin(t, "adopt", "web", "-n", ns).Want(t, 3, "", lines("error: statefulset.apps/web in namespace looks does not look like etcd, because no container has etcd's image, command or ports. If the StatefulSet does run etcd, repeat the command with --force"))
 		s.plugin(t, "adopt", "web", "-n", ns, "--force").Want(t, 0, lines(did("created", "web-0", "web-1", "web-2")...), "")
 	})
 
@@ -405,12 +405,12 @@ func TestAdopt(t *testing.T) {
 			{[]string{"sts/none"}, "there is no statefulset.apps/none in namespace bad"},
 			{[]string{"pod/none"}, `"pod/none" does not name a cluster: unknown kind "pod"; use NAME, etcd/NAME or sts/NAME`},
 			{[]string{"a\x1b[2Jb"}, `"a\x1b[2Jb" does not name a cluster: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')`},
-			{[]string{"dotted.name"}, `can't adopt etcd.druid.gardener.cloud/dotted.name in namespace bad: its name would be a label's value and a part of its pods' names: must not contain dots`},
+			{[]string{"dotted.name"}, `cannot adopt etcd.druid.gardener.cloud/dotted.name in namespace bad: the name must be usable as a label value and as part of pod names: must not contain dots`},
 			{[]string{long}, `can't adopt statefulset.apps/` + long + ` in namespace bad: "` + long + `-0" can't be the name of an EtcdMember: must be no more than 63 characters`},
 			{[]string{"main", "--dry-run=perhaps"}, `invalid argument "perhaps" for "--dry-run" flag: must be "none", "client" or "server"; see 'kubectl etcdmember adopt --help'`},
 			{[]string{"main", "--field-manager="}, "--field-manager is empty; leave it out or name a manager"},
 			{[]string{"etcd/main", "--as=nobody"}, forbidden("can't read etcd.druid.gardener.cloud/main in namespace bad", `etcds.druid.gardener.cloud "main"`, `"etcds" in API group "druid.gardener.cloud"`) + "; request the permission from an administrator, or use another user with --context or --as"},
-			{[]string{"main", "--as=nobody"}, forbidden("can't tell whether there is an Etcd main in namespace bad", `etcds.druid.gardener.cloud "main"`, `"etcds" in API group "druid.gardener.cloud"`) + "; write sts/main if it is a StatefulSet"},
+			{[]string{"main", "--as=nobody"}, forbidden("cannot tell whether there is an Etcd main in namespace bad", `etcds.druid.gardener.cloud "main"`, `"etcds" in API group "druid.gardener.cloud"`) + ". If you mean a StatefulSet, write sts/main"},
 			{[]string{"sts/main", "--as=nobody"}, forbidden("can't read statefulset.apps/main in namespace bad", `statefulsets.apps "main"`, `"statefulsets" in API group "apps"`) + "; request the permission from an administrator, or use another user with --context or --as"},
 		} {
 			t.Run(strings.Join(tc.args, " "), func(t *testing.T) {

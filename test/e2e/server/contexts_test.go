@@ -27,7 +27,7 @@ func TestPastedCommands(t *testing.T) {
 		rollable(t, s, ns)
 		// The words are those that earlier releases have stored, too.
 		e2e.NoError(t, s.report(t.Context(), ns, s.ask(t, ns), `{phase: Failed, reason: NotVerified, finishedAt: "2026-12-01T12:01:30Z", message: "main-0 is still held. `+
-			`To release it: kubectl patch pod main-0 -n shop -p '{\"metadata\":{\"$deleteFromPrimitiveList/finalizers\":[\"`+v1alpha1.FinalizerHold+`\"]}}'"}`))
+			`To release the pod, run: kubectl patch pod main-0 -n shop -p '{\"metadata\":{\"$deleteFromPrimitiveList/finalizers\":[\"`+v1alpha1.FinalizerHold+`\"]}}'"}`))
 		s.ask(t, ns)
 		for i := range 3 {
 			s.runPod(t, ns, "main", i)
@@ -52,7 +52,7 @@ func TestPastedCommands(t *testing.T) {
 	for _, c := range []struct{ command, printed, more string }{
 		{"doctor main", `(kubectl .*rollout resume .*)`, " --wait=false"},
 		{"roll-pods main --yes", `'(kubectl .*rollout resume [^']*)'`, " --wait=false"},
-		{"rollout status task/" + failed, `To release it: (.*)`, ""},
+		{"rollout status task/" + failed, `To release the pod, run: (.*)`, ""},
 	} {
 		staging.merge(t, ns, taskResource, paused, `{"spec":{"desired":"Paused"}}`)
 		said, _ := shell(ours + c.command)

@@ -93,7 +93,7 @@ func TestControllerForFleet(t *testing.T) {
 		for i, inUse := range []string{"190Mi", "50Mi", "50Mi"} {
 			s.publishAs(t, ns, fmt.Sprint("main-", i), `{"publishedAt":"NOW","publishedBy":{"type":"Agent"},"dbSize":"200Mi","dbSizeInUse":"`+inUse+`"}`)
 		}
-		s.plugin(t, "defrag", "main", "-n", ns, "--schedule=nightly").Contains(t, 2, "is no cron schedule")
+		s.plugin(t, "defrag", "main", "-n", ns, "--schedule=nightly").Contains(t, 2, "is not a cron schedule")
 		s.plugin(t, "defrag", "main", "-n", ns, "--schedule=@daily", "--compact").Contains(t, 2, "--compact can't be used with --schedule")
 		s.plugin(t, "defrag", "main", "-n", ns, "--schedule=*/5 * * * *", "--minimum-free=45%", "--minimum-size=100Mi").Contains(t, 0, "statefulset.apps/main configured")
 		made := s.wantTask(t, ns, "defragments", func(k v1alpha1.EtcdMemberTask) bool { return k.Spec.Config.Defragment != nil })

@@ -73,7 +73,7 @@ func TestController(t *testing.T) {
 		s.member(t, ns, "main-0", func(o *unstructured.Unstructured) { set(t, o, "another", "spec", "clusterRef", "name") })
 		s.in(t, ns, e2e.Leases, e2e.ParseObject(t, `{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: etcdmember-main-1}}`))
 		s.in(t, ns, e2e.StatefulSets, keptSet(t, "main", 3))
-		s.wantEvent(t, ns, "NotOurs", "EtcdMember main-0 is of pod main-0 of StatefulSet another")
+		s.wantEvent(t, ns, "NotOurs", "EtcdMember main-0 belongs to pod main-0 of StatefulSet another")
 		e2e.Eventually(t, e2e.Settled, func() error {
 			if !slices.Contains(s.names(t, ns, v1alpha1.EtcdMemberResource), "main-2") {
 				return errors.New("the member that nobody is in the way of is not there")

@@ -105,7 +105,7 @@ func TestControlPlane(t *testing.T) {
 func (p plane) full(t *testing.T) {
 	cured := p.fill(t)
 	command := p.advised(t)
-	p.onNode(t, "defrag", "--compact", "--disarm", "--free-space=1Gi", "--dry-run=client").Contains(t, 0, "after 0s", "lock can't be taken", "nothing was changed")
+	p.onNode(t, "defrag", "--compact", "--disarm", "--free-space=1Gi", "--dry-run=client").Contains(t, 0, "after 0s", "lock cannot be taken", "nothing was changed")
 	p.onNode(t, "plan", "defrag", "--compact", "--compact-after=1m", "--free-space=1Gi").Contains(t, 0, "after 1m0s")
 
 	ctx, interrupt := context.WithCancel(t.Context())
@@ -148,7 +148,7 @@ func (p plane) cronJob(t *testing.T) {
 	for i, mount := range pod.Containers[0].VolumeMounts {
 		args = strings.Replace(args, "="+mount.MountPath, "="+pod.Volumes[i].HostPath.Path, 1)
 	}
-	e2e.Invocation{Kubeconfig: "/nonexistent"}.Run(t, strings.Fields(args)...).Contains(t, 0, "no database has 1Gi")
+	e2e.Invocation{Kubeconfig: "/nonexistent"}.Run(t, strings.Fields(args)...).Contains(t, 0, "no database has a size of at least 1Gi")
 }
 
 // create creates an object with its status.
@@ -184,7 +184,7 @@ func (p plane) staticPods(t *testing.T) {
 	cured := p.fill(t)
 	laptop.Run(t, "defrag", "etcd", "-n=kube-system", "--compact", "--disarm").
 		Contains(t, 2, "node: kubectl etcdmember defrag --compact --disarm --endpoints https://127.0.0.1:2379\n")
-	run("defrag", "etcd", "--compact", "--disarm").Contains(t, 3, "Mi for a copy", "give the least with --free-space")
+	run("defrag", "etcd", "--compact", "--disarm").Contains(t, 3, "Mi for a copy", "pass the smallest available space with --free-space")
 	run("defrag", "etcd", "--compact", "--disarm", "--free-space=1100Ki").Contains(t, 1, "Failed (NoRoom)")
 	run("defrag", "etcd", "--compact", "--disarm", "--free-space=1Gi").Contains(t, 0, "database is full", "taken from --free-space", "Succeeded")
 	cured()
@@ -192,7 +192,7 @@ func (p plane) staticPods(t *testing.T) {
 	if moved.Contains(t, 0, "Succeeded"); regexp.MustCompile(`Leader changes: +0`).MatchString(moved.Stdout) {
 		t.Errorf("the evidence misses the move:\n%s", moved.Stdout)
 	}
-	run("remove-member", "etcd-main-2").Contains(t, 3, "main-2 answers")
+	run("remove-member", "etcd-main-2").Contains(t, 3, "main-2 responds")
 }
 
 func (p plane) statefulSet(t *testing.T) {
@@ -214,7 +214,7 @@ func (p plane) statefulSet(t *testing.T) {
 	}
 	compact := []string{"defrag", "sts/main", "--compact", "--compact-after=0s", "--free-space=1Gi"}
 	run(func() {
-		run(nil, "move-leader", "sts/main", "--timeout=3s").Contains(t, 124, "another executor holds the cluster's lock")
+		run(nil, "move-leader", "sts/main", "--timeout=3s").Contains(t, 124, "another controller or plugin command holds the cluster's lock")
 	}, compact...).Contains(t, 0, "NoteRevision:", "Succeeded")
 	if _, err := leases.Get(t.Context(), name, metav1.GetOptions{}); !apierrors.IsNotFound(err) {
 		t.Errorf("the lock is not released: %v", err)
@@ -226,7 +226,7 @@ func (p plane) statefulSet(t *testing.T) {
 	p.create(t, rbacv1.SchemeGroupVersion.WithResource("rolebindings"), e2e.ParseObject(t, `{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding,
 		metadata: {namespace: default, name: reader}, roleRef: {kind: Role, name: reader}, subjects: [{kind: User, name: reader}]}`))
 	run(nil, "move-leader", "sts/main").Contains(t, 0, "Succeeded")
-	run(nil, "move-leader", "sts/main", "--as=reader").Contains(t, 0, "lock can't be taken", "Succeeded")
+	run(nil, "move-leader", "sts/main", "--as=reader").Contains(t, 0, "lock cannot be taken", "Succeeded")
 
 	lost := run(func() {
 		patch := `{"metadata":{"annotations":{"` + v1alpha1.AnnotationTask + `":"other/1"}},"spec":{"holderIdentity":"other"}}`
@@ -248,14 +248,14 @@ func (p plane) removeMember(t *testing.T) {
 	e2e.NoError(t, err)
 	id := fmt.Sprintf("%016x", status.Header.MemberId)
 	p.onNode(t, "move-leader", "--to="+first.Name, "--yes").Contains(t, 0)
-	remove(id).Contains(t, 3, last.Name+" answers")
+	remove(id).Contains(t, 3, last.Name+" responds")
 
 	// It votes, and no client reaches it.
 	last.Kill()
 	last.Args = append(last.Args, "--listen-client-urls=https://"+apiserver.FreePort(t))
 	last.Start(t)
 	e2e.Eventually(t, time.Minute, func() error {
-		if r := remove(last.Name, "--dry-run=client"); r.Code != 3 || !strings.Contains(r.Stderr, "the leader hears from it") {
+		if r := remove(last.Name, "--dry-run=client"); r.Code != 3 || !strings.Contains(r.Stderr, "the leader receives its messages") {
 			return errors.New(r.Stderr)
 		}
 		return nil

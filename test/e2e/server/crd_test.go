@@ -219,14 +219,14 @@ func TestCRD(t *testing.T) {
 		defer s.clean(t)
 		install(t)
 		s.patch(t, e2e.MembersCRD, "kubectl-edit", `[{"op":"replace","path":"/spec/versions/0/additionalPrinterColumns/0/name","value":"Changed"}]`)
-		s.plugin(t, "crd", "install").Want(t, 3, "", lines("error: "+e2e.MembersLine+" was installed by this plugin and then changed by others, and nothing was changed now: "+
-			"its versions were written by kubectl-edit, and it has label app.kubernetes.io/part-of=kubectl-etcdmember; see 'kubectl etcdmember crd diff', and overwrite it with --force-conflicts only if they agree"))
+		s.plugin(t, "crd", "install").Want(t, 3, "", lines("error: "+e2e.MembersLine+" was installed by this plugin and then changed by others: "+
+			"its versions were written by kubectl-edit, and it has label app.kubernetes.io/part-of=kubectl-etcdmember. Nothing was changed. See 'kubectl etcdmember crd diff', and overwrite the CRD with --force-conflicts only if the other owners agree"))
 		s.plugin(t, "crd", "diff").Want(t, 1, lines(
 			"--- cluster/"+e2e.MembersCRD, "+++ built-in/"+e2e.MembersCRD, "@@ -22,7 +22,7 @@",
 			"   versions:", "   - additionalPrinterColumns:", "     - jsonPath: .spec.clusterRef.name", "-      name: Changed", "+      name: Cluster", "       type: string", "     - jsonPath: .status.state", "       name: State"),
 			lines("warning: "+e2e.MembersLine+" was not installed by this plugin, or was changed by others: its versions were written by kubectl-edit, and it has label app.kubernetes.io/part-of=kubectl-etcdmember"))
 		s.plugin(t, "crd", "uninstall", "--yes").Want(t, 3, "", lines("error: "+e2e.MembersLine+" belongs to another project or was changed by others, and nothing was deleted: "+
-			"its versions were written by kubectl-edit, and it has label app.kubernetes.io/part-of=kubectl-etcdmember; let its owner remove it"))
+			"its versions were written by kubectl-edit, and it has label app.kubernetes.io/part-of=kubectl-etcdmember. Ask the owner to remove the CRD"))
 		s.plugin(t, "crd", "install", "--force-conflicts").Want(t, 0, lines(e2e.MembersLine+" configured", e2e.TasksLine+" unchanged"), "")
 		s.plugin(t, "crd", "diff").Want(t, 0, "", "")
 	})
@@ -239,8 +239,8 @@ func TestCRD(t *testing.T) {
 		if _, err := s.Dynamic.Resource(e2e.CRDs).Apply(t.Context(), e2e.MembersCRD, newer, metav1.ApplyOptions{FieldManager: v1alpha1.FieldManagerCLI, Force: true}); err != nil {
 			t.Fatal(err)
 		}
-		s.plugin(t, "crd", "install").Want(t, 3, "", lines("error: "+e2e.MembersLine+" has schema version 99, the plugin has "+schemaVersion(t)+", and nothing was changed; "+
-			"upgrade the plugin, or check 'kubectl etcdmember crd diff' and use --allow-downgrade"))
+		s.plugin(t, "crd", "install").Want(t, 3, "", lines("error: "+e2e.MembersLine+" has schema version 99, but the plugin has version "+schemaVersion(t)+". Nothing was changed. "+
+			"Upgrade the plugin, or check 'kubectl etcdmember crd diff' and use --allow-downgrade"))
 		s.plugin(t, "crd", "install", "--allow-downgrade").Want(t, 0, lines(e2e.MembersLine+" configured", e2e.TasksLine+" unchanged"), "")
 	})
 
@@ -250,10 +250,10 @@ func TestCRD(t *testing.T) {
 		before := s.installed(t, e2e.TasksCRD)
 		const origin = "its versions were written by helm, and it has label app.kubernetes.io/managed-by=Helm and annotation meta.helm.sh/release-name=etcd-druid^[[31m"
 		for _, args := range [][]string{{"crd", "install"}, {"crd", "install", "--force-conflicts", "--allow-downgrade"}, {"crd", "install", "--dry-run=client"}} {
-			s.plugin(t, args...).Want(t, 3, "", lines("error: "+e2e.TasksLine+" belongs to another project, and nothing was changed: "+origin+"; "+
-				"the plugin reads the fields that it knows, see 'kubectl etcdmember crd diff'; to install this plugin's version, let the owner remove the other one first"))
+			s.plugin(t, args...).Want(t, 3, "", lines("error: "+e2e.TasksLine+" belongs to another project, and nothing was changed: "+origin+". "+
+				"The plugin still reads the fields that it knows. To compare the schemas, run 'kubectl etcdmember crd diff'. To install this plugin's version, ask the owner to remove the installed CRD first"))
 		}
-		s.plugin(t, "crd", "uninstall", "--yes").Want(t, 3, "", lines("error: "+e2e.TasksLine+" belongs to another project or was changed by others, and nothing was deleted: "+origin+"; let its owner remove it"))
+		s.plugin(t, "crd", "uninstall", "--yes").Want(t, 3, "", lines("error: "+e2e.TasksLine+" belongs to another project or was changed by others, and nothing was deleted: "+origin+". Ask the owner to remove the CRD"))
 		r := s.plugin(t, "crd", "diff", "etcdmembertasks")
 		if r.Code != 1 || r.Stderr != lines("warning: "+e2e.TasksLine+" was not installed by this plugin, or was changed by others: "+origin) || !strings.Contains(r.Stdout, "+    etcdmember.github.io/schema-version: \""+schemaVersion(t)+"\"\n") {
 			t.Errorf("crd diff: %+v", r)
@@ -304,8 +304,8 @@ func TestCRD(t *testing.T) {
 		s.member(t, "b", "main-0")
 		s.member(t, "a", "main-0")
 		s.member(t, "a", "main-1")
-		s.plugin(t, "crd", "uninstall", "--yes").Want(t, 3, "", lines("error: "+e2e.MembersLine+" still has 3 objects in namespaces a (2) and b (1), which would be deleted too, so nothing was changed; "+
-			"see 'kubectl get "+e2e.MembersCRD+" -A', and delete them first"))
+		s.plugin(t, "crd", "uninstall", "--yes").Want(t, 3, "", lines("error: "+e2e.MembersLine+" still has 3 objects in namespaces a (2) and b (1), which would be deleted too, so nothing was changed. "+
+			"List the objects with 'kubectl get "+e2e.MembersCRD+" -A', and delete them first"))
 		if s.installed(t, e2e.TasksCRD) == nil {
 			t.Error("the other one was deleted, although not all could be")
 		}
@@ -354,7 +354,7 @@ func TestCRD(t *testing.T) {
 		if err := s.Dynamic.Resource(e2e.CRDs).Delete(t.Context(), e2e.MembersCRD, metav1.DeleteOptions{}); err != nil {
 			t.Fatal(err)
 		}
-		s.plugin(t, "crd", "install", "etcdmembers").Want(t, 2, "", lines("error: can't install "+e2e.MembersLine+": it is being deleted; wait until 'kubectl get crd "+e2e.MembersCRD+"' no longer finds it"))
+		s.plugin(t, "crd", "install", "etcdmembers").Want(t, 2, "", lines("error: cannot install "+e2e.MembersLine+" while it is being deleted. Wait until 'kubectl get crd "+e2e.MembersCRD+"' no longer finds the CRD"))
 		r := s.plugin(t, "crd", "uninstall", "etcdmembers", "--yes", "--timeout=300ms")
 		if r.Code != 124 || !strings.Contains(r.Stderr, e2e.MembersLine+" is still being deleted after 300ms: ") {
 			t.Errorf("crd uninstall: %+v", r)

@@ -29,8 +29,8 @@ func TestDruidOnServer(t *testing.T) {
 	t.Parallel()
 	s := startAPIServer(t)
 	t.Run("neither druid nor anything of ours", func(t *testing.T) {
-		s.plugin(t, "status").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid: name a StatefulSet of etcd (sts/NAME, with --live), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
-		s.plugin(t, "doctor", "-A", "-o", "json").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid: name a StatefulSet of etcd (sts/NAME, with --live), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
+		s.plugin(t, "status").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME, with --live), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
+		s.plugin(t, "doctor", "-A", "-o", "json").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME, with --live), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
 	})
 	s.installDruidCRDs(t)
 	t.Run("druid, and no cluster", func(t *testing.T) {
@@ -166,7 +166,7 @@ func (s *apiServer) druidForbidden(t *testing.T) {
 		stderr string
 	}{
 		{"etcds", "", 2, "error: can't list Etcds in namespace druid-forbidden: etcds.druid.gardener.cloud is forbidden: "},
-		{"pods", "Unknown", 2, "warning: Pods in namespace druid-forbidden: can't be listed, so the state of members that publish none is unknown: pods is forbidden: "},
+		{"pods", "Unknown", 2, "warning: Pods in namespace druid-forbidden: can't be listed, so the state of members without a published status is unknown: pods is forbidden: "},
 		{"leases", "Degraded", 1, "warning: Leases in namespace druid-forbidden: can't be listed, so the heartbeats of members are unknown: leases.coordination.k8s.io is forbidden: "},
 		// The server has no such kind, so no warning is due.
 		{"etcdmembers", "Healthy", 0, ""},
@@ -355,11 +355,11 @@ var (
 	anyUID = regexp.MustCompile(`[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}`)
 )
 
-// askLive is the advice to ask the members themselves.
-var askLive = regexp.MustCompile(`(; or|, or)? ?(ask etcd( now)?|find the leader) with --live|; --live asks them`)
+// askLive is the advice to query the members directly.
+var askLive = regexp.MustCompile(`(; or|, or|\. You can also)? ?(query etcd( now)?|find the leader) with --live|\. Add --live to query the members`)
 
 // notComparable is what only one side can say: this server has no kubelets to ask for logs, and all its claims are of the same age.
-var notComparable = regexp.MustCompile(`; its log could not be read: no preferred addresses found; known addresses: \[\]|; started without its data \S+ ago`)
+var notComparable = regexp.MustCompile(`; the log could not be read: no preferred addresses found; known addresses: \[\]|; etcd started without data \S+ ago`)
 
 // masked is a document without what a server sets anew: UIDs, when objects were created or must be gone, and how long
 // ago that is.

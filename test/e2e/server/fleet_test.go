@@ -126,7 +126,7 @@ func TestFleet(t *testing.T) {
 		r = fleet.Run(t, "campaign", "status", file, "-o", "json")
 		r.Contains(t, 2, `"Unknown": 1`, `"Done": 1`, "error: context seed/b: ")
 		wantSchema(t, "campaign", r.Stdout)
-		fleet.Run(t, "campaign", "pause", file).Contains(t, 2, "error: context seed/b: ", "repeat the command")
+		fleet.Run(t, "campaign", "pause", file).Contains(t, 2, "error: context seed/b: ", "Repeat the command")
 		fleet.Run(t, "campaign", "status", file).Contains(t, 2, "campaign move: Paused. 1 Unknown")
 	})
 	t.Run("outdated volumes", func(t *testing.T) {
@@ -136,7 +136,7 @@ func TestFleet(t *testing.T) {
 		a.pluginOn(t, strings.NewReader(saved), "roll-volumes", "--plan=-", "--yes").Contains(t, 0, "nothing to do")
 		a.plugin(t, "plan", "roll-volumes", "main", "-n", "two", "--created-before=2999-01-01").Contains(t, 2, "is in the future")
 		saved = a.plugin(t, "plan", "roll-volumes", "--all", "-n", "two", "--storage-class=typo", "-o", "yaml").Stdout
-		a.pluginOn(t, strings.NewReader(saved), "campaign", "run", "-", "--yes").Contains(t, 3, "StorageClassMissing", ": Refused. ", "refuses all of its clusters")
+		a.pluginOn(t, strings.NewReader(saved), "campaign", "run", "-", "--yes").Contains(t, 3, "StorageClassMissing", ": Refused. ", "refuses all clusters")
 		a.plugin(t, "plan", "roll-volumes", "-A", "-l", "role", "--renew").Contains(t, 0, "createdBefore 20", "Postpone   1          Unhealthy")
 	})
 	t.Run("watch", func(t *testing.T) {
@@ -171,7 +171,7 @@ func testCampaign(t *testing.T, fleet e2e.Invocation, file string, a, b *apiServ
 	fleet.Run(t, "campaign", "run", file).Contains(t, 2, "confirm with --yes")
 	fleet.Run(t, "roll-volumes", "--plan", file, "--context=seed/a").Contains(t, 2, "use 'kubectl etcdmember --context seed/a campaign run")
 	closed := time.Now().UTC().Add(2*time.Hour).Format("15:04-") + time.Now().UTC().Add(3*time.Hour).Format("15:04")
-	fleet.Run(t, "campaign", "run", file, "--yes", "--window", closed).Contains(t, 124, "Unfinished. 2 Waiting, 1 Unchanged; it is outside of the window")
+	fleet.Run(t, "campaign", "run", file, "--yes", "--window", closed).Contains(t, 124, "Unfinished. 2 Waiting, 1 Unchanged; the current time is outside of the window")
 
 	junit, ended := filepath.Join(t.TempDir(), "result.xml"), make(chan e2e.Result, 1)
 	run := func(args ...string) {
@@ -192,7 +192,7 @@ func testCampaign(t *testing.T, fleet e2e.Invocation, file string, a, b *apiServ
 	}
 	run()
 	report(a, `{phase: Running, startedAt: "2026-12-01T00:00:00Z"}`)
-	fleet.Run(t, "campaign", "run", file, "--yes").Contains(t, 3, "runs campaign move now")
+	fleet.Run(t, "campaign", "run", file, "--yes").Contains(t, 3, "is already running campaign move")
 	fleet.Run(t, "campaign", "pause", file).Contains(t, 0, "campaign move: Paused")
 	if tasks := a.tasks(t, "one"); len(tasks) != 1 || tasks[0].Spec.Desired != v1alpha1.DesiredPaused || len(b.tasks(t, "one")) > 0 {
 		t.Fatalf("only the canary must have a task, which is paused: %+v", tasks)

@@ -43,8 +43,8 @@ func testInstall(t *testing.T, s *apiServer) {
 	before := s.earlierRelease(t)
 
 	t.Run("a development build has no image", func(t *testing.T) {
-		s.plugin(t, "install").Want(t, 2, "", lines("error: this plugin is a development build (dev), for which no image is published; in its clone, run "+
-			"'make deploy REGISTRY=registry.example/team' (kind, k3d and minikube need no REGISTRY); or set --image and --agent-image, or use --without=controller"))
+		s.plugin(t, "install").Want(t, 2, "", lines("error: this plugin is a development build (dev), for which no image is published. In your clone of the repository, run "+
+			"'make deploy REGISTRY=registry.example/team' (kind, k3d and minikube need no REGISTRY). Alternatively, set --image and --agent-image, or use --without=controller"))
 		s.plugin(t, "install", "--image=registry.example/controller:v1", "--dry-run=client").Contains(t, 0, "warning: without --agent-image")
 	})
 	t.Run("a dry run changes nothing", func(t *testing.T) {
@@ -152,7 +152,7 @@ func testInstallRefuses(t *testing.T, s *apiServer) {
 		},
 		{
 			name: "in another namespace", args: []string{"-n", "elsewhere"},
-			want: "the controller is installed in namespace etcdmember-system, and nothing was changed; upgrade it there with '-n etcdmember-system'",
+			want: "the controller is installed in namespace etcdmember-system, and nothing was changed. Upgrade that controller with '-n etcdmember-system'",
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -207,8 +207,8 @@ func testInstallRights(t *testing.T, s *apiServer) {
 		"; request the permission from an administrator, or use another user with --context or --as"))
 	// To change a role's rules takes the rights that it grants.
 	s.merge(t, "", clusterRoles, "etcdmember-agent", `{"rules":[]}`)
-	s.installer(t, "--as=half-user", "--force-conflicts").Want(t, 2, "", lines("error: can't apply clusterrole.rbac.authorization.k8s.io/etcdmember-agent: it grants rights that you do not have, "+
-		"which requires the verb escalate on clusterroles.rbac.authorization.k8s.io; let a cluster-admin install, or grant you this verb"))
+	s.installer(t, "--as=half-user", "--force-conflicts").Want(t, 2, "", lines("error: cannot apply clusterrole.rbac.authorization.k8s.io/etcdmember-agent: the object grants permissions that you do not have, "+
+		"which requires the verb escalate on clusterroles.rbac.authorization.k8s.io. Ask a cluster-admin to run the installation or to grant you this verb"))
 	if r := s.installer(t, "--as=installer-user", "--force-conflicts"); r.Code != 0 || strings.Contains(r.Stderr, "standard verbs") {
 		t.Errorf("install with the documented rights: %+v", r)
 	}

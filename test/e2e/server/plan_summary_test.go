@@ -27,7 +27,7 @@ func testPlanSummary(t *testing.T, s *apiServer) {
 	for _, args := range [][]string{plan, append(roll, "--dry-run=client")} {
 		shown := s.onTerminal(t, args...)
 		for _, want := range []string{"size 1Gi -> 2Gi\n", "  Method:     copy, since the cluster is hibernated", "  Order:      main-0, main-1, main-2\n",
-			"  Duration:   about ", "  Kept:       the old volumes", "set storage: 2Gi\n", "-o wide shows its "} {
+			"  Duration:   about ", "  Kept:       the old volumes", "set storage: 2Gi\n", "-o wide shows the "} {
 			if !strings.Contains(shown, want) || strings.Count(shown, "\n") > 12 {
 				t.Errorf("%v: more than a dozen lines, or no %q:\n%s", args, want, shown)
 			}
@@ -37,5 +37,5 @@ func testPlanSummary(t *testing.T, s *apiServer) {
 		}
 	}
 	s.namespaceAdmin(t, "one")
-	s.plugin(t, append(plan, asAdmin)...).Contains(t, 0, "SwitchVolumes", "\nChange: ", "\nDuration: about ", "\nAfterwards: ", "you may not read StorageClasses")
+	s.plugin(t, append(plan, asAdmin)...).Contains(t, 0, "SwitchVolumes", "\nChange: ", "\nDuration: about ", "\nAfterwards: ", "you lack permission to read StorageClasses")
 }

@@ -177,7 +177,7 @@ func testSupervisorDisputes(t *testing.T, p *processes) {
 		c.named = "main-0"
 		impostor := c.add(story)
 		c.named = ""
-		object := c.WantWaiting(t, impostor.name, v1alpha1.ReasonVolumeMismatch, "etcd's --name main-0 is neither")
+		object := c.WantWaiting(t, impostor.name, v1alpha1.ReasonVolumeMismatch, "etcd's --name main-0 matches neither")
 		if object.Status.ID != "" {
 			t.Errorf("it is member %s", object.Status.ID)
 		}

@@ -58,7 +58,7 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 			"  Fewest healthy voters:     2, with a quorum of 2",
 			"  Leader changes:            1",
 			"  Data:                      equal on all members: hash 1a2b at revision 4711",
-			"Kept until you delete it:",
+			"Archives, kept until you delete them:",
 			"  main-0  RetainVolume  pv-1  1Gi",
 		)},
 		{"failed", []told{
@@ -138,7 +138,7 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 				cancel()
 			}
 		}}.RunTo(ctx, &stdout, &stderr, "roll-pods", "main", "-n", ns, "--yes")
-		(e2e.Result{Stdout: stdout.String(), Stderr: stderr.String(), Code: code}).Masked().Contains(t, 130, "interrupted; task/main-roll-pods-GEN waits for a controller. Follow it: kubectl etcdmember rollout status task/main-roll-pods-GEN -n interrupted; pause it: kubectl etcdmember rollout pause task/main-roll-pods-GEN -n interrupted; or abort it: kubectl etcdmember rollout abort task/main-roll-pods-GEN -n interrupted")
+		(e2e.Result{Stdout: stdout.String(), Stderr: stderr.String(), Code: code}).Masked().Contains(t, 130, "interrupted; task/main-roll-pods-GEN waits for a controller. To follow the task: kubectl etcdmember rollout status task/main-roll-pods-GEN -n interrupted; to pause: kubectl etcdmember rollout pause task/main-roll-pods-GEN -n interrupted; to abort: kubectl etcdmember rollout abort task/main-roll-pods-GEN -n interrupted")
 		if tasks := s.tasks(t, ns); len(tasks) != 1 || tasks[0].Spec.Desired != v1alpha1.DesiredRun {
 			t.Errorf("an interrupt is no abort: %+v", tasks)
 		}

@@ -35,9 +35,9 @@ func testInto(t *testing.T, s *apiServer) {
 
 	// The old cluster can't be asked, since none runs. The EtcdMembers are as many as etcd's flags say, or else as the old cluster has.
 	newSet("drill", "drill", `, "--initial-cluster=drill-0=http://drill-0:2380"`)
-	into("drill", 2, "etcdmember.druid.gardener.cloud/drill-0 ", "no member of sts/main answers")
+	into("drill", 2, "etcdmember.druid.gardener.cloud/drill-0 ", "no member of sts/main responds")
 	newSet("other", "other", "")
-	into("other", 2, "etcdmember.druid.gardener.cloud/other-2 ", "no member of sts/main answers")
+	into("other", 2, "etcdmember.druid.gardener.cloud/other-2 ", "no member of sts/main responds")
 
 	_, err := s.Dynamic.Resource(v1alpha1.EtcdMemberResource).Namespace(ns).Patch(t.Context(), "drill-0", types.MergePatchType, []byte(`{"status":{"clusterID":"cdf818194e3a8c32"}}`), metav1.PatchOptions{}, "status")
 	e2e.NoError(t, err)

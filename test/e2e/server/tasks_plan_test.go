@@ -68,7 +68,7 @@ func testPlanFile(t *testing.T, s *apiServer) {
 	if err := s.Dynamic.Resource(v1alpha1.EtcdMemberResource).Namespace(ns).Delete(t.Context(), "main-1", metav1.DeleteOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	s.plugin(t, "roll-volumes", "--plan", file, "--yes").Contains(t, 3, "is outdated, and nothing was changed: EtcdMember main-1 no longer exists; create a new plan")
+	s.plugin(t, "roll-volumes", "--plan", file, "--yes").Contains(t, 3, "is outdated, and nothing was changed: EtcdMember main-1 no longer exists. Create a new plan")
 	if r := s.plugin(t, "adopt", "main", "-n", ns); r.Code != 0 {
 		t.Fatal(r.Stderr)
 	}

@@ -41,13 +41,13 @@ func testWithoutMembers(t *testing.T, s *apiServer) {
 	s.Create(t, roleBindings, e2e.ParseObject(t, `{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: operator-only},
 		roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: operator-only}, subjects: [{kind: User, name: operator-only}]}`), "test")
 
-	const note = "Note: no EtcdMember exists yet for main-1 and main-2. The command creates the missing ones"
+	const note = "Note: no EtcdMember exists yet for main-1 and main-2. The command creates the missing EtcdMembers"
 	s.plugin(t, "plan", "roll-pods", "main", "-n", ns).Contains(t, 1, note)
 	s.plugin(t, "roll-pods", "main", "-n", ns, "--dry-run=client").Contains(t, 0, note)
 	s.plugin(t, "roll-pods", "main", "-n", ns, "--dry-run=server").Contains(t, 0, note, "etcdmember.druid.gardener.cloud/main-1 created (server dry run)")
 	s.plugin(t, "roll-pods", "main", "-n", ns).Contains(t, 2, "confirm with --yes")
 	s.plugin(t, "roll-pods", "main", "-n", ns, "--yes", "--as=operator-only").Contains(t, 3,
-		"error: no EtcdMember exists for main-1, main-2; create it with 'kubectl etcdmember adopt sts/main -n unadopted', which needs the role etcdmember-admin")
+		"error: no EtcdMember exists for main-1, main-2; create it with 'kubectl etcdmember --as operator-only adopt sts/main -n unadopted', which needs the role etcdmember-admin")
 	plan := s.plugin(t, "plan", "roll-pods", "main", "-n", ns, "-o", "yaml").Stdout
 	if now := uids(); !maps.Equal(now, before) || len(s.tasks(t, ns)) > 0 {
 		t.Fatalf("something was created: %v, %v", now, s.tasks(t, ns))

@@ -33,7 +33,7 @@ func testGrant(t *testing.T, s *apiServer) {
 			t.Fatalf("something was created: %s%v", roles, s.tasks(t, ns))
 		}
 	}
-	s.plugin(t, append(roll, "--yes")...).Contains(t, 3, "with --grant", "kubectl create role etcdmember-controller-main-tls", "no task was created")
+	s.plugin(t, append(roll, "--yes")...).Contains(t, 3, "add --grant", "kubectl create role etcdmember-controller-main-tls", "no task was created")
 	s.plugin(t, append(roll, "--grant", "--dry-run=server")...).Contains(t, 0, "granted (server dry run)")
 	s.pluginOn(t, e2e.Terminal(t, "n\n"), roll...).Contains(t, 3, "Grant that? [y/N]", "no task was created")
 	s.pluginOn(t, e2e.Terminal(t, "y\nother\n"), roll...).Contains(t, 3, "not confirmed")

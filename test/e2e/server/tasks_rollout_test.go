@@ -56,13 +56,13 @@ func testRollout(t *testing.T, s *apiServer) {
 	if d := s.tasks(t, ns)[0].Spec.Desired; d != v1alpha1.DesiredRun {
 		t.Errorf("a dry run has made it %s", d)
 	}
-	s.plugin(t, "rollout", "pause", "main", "-n", ns, "--wait=false").Want(t, 0, printed("paused"), lines(arg+" does not start until it is resumed; it is rejected if it has not started by "+
+	s.plugin(t, "rollout", "pause", "main", "-n", ns, "--wait=false").Want(t, 0, printed("paused"), lines(arg+" does not start until it is resumed. The task is rejected if it has not started by "+
 		s.tasks(t, ns)[0].Spec.NotAfter.UTC().Format(time.RFC3339)))
 	s.plugin(t, "rollout", "resume", "sts/main", "-n", ns, "--wait=false").Want(t, 0, printed("resumed"), lines(arg+" continues"))
 
 	report(`{phase: Waiting, reason: Rejoining, message: main-1 is a learner, startedAt: "2026-12-01T12:00:00Z", step: EvictPod main-1, members: [{name: main-0, phase: Done}, {name: main-1, phase: InProgress, startedAt: "2026-12-01T12:00:00Z"}],
 		steps: [{number: 1, name: EvictPod, member: main-1, object: u1, recordedAt: "2026-12-01T12:00:01.000000Z", message: evict}]}`)
-	s.plugin(t, "rollout", "pause", "main", "-n", ns, "--timeout=1200ms").Contains(t, 124, arg+" pauses when main-1, which it has disrupted, is a healthy voter again", "error: "+arg+" is still Waiting after 1.2s, and waits for a controller.")
+	s.plugin(t, "rollout", "pause", "main", "-n", ns, "--timeout=1200ms").Contains(t, 124, arg+" pauses when the disrupted member main-1 is a healthy voter again", "error: "+arg+" is still Waiting after 1.2s, and waits for a controller.")
 	obey(v1alpha1.DesiredPaused, `{phase: Paused, reason: Paused, message: the task is paused}`)
 	s.plugin(t, "rollout", "pause", "main", "-n", ns, "--timeout=30s").Contains(t, 0, printed("paused"))
 
@@ -83,7 +83,7 @@ func testRollout(t *testing.T, s *apiServer) {
 	s.plugin(t, "rollout", "status", "main", "-n", ns, "--watch=false").Contains(t, 0, arg+" on sts/main: Running", "main-1   InProgress")
 
 	obey(v1alpha1.DesiredAborted, `{phase: Aborted, reason: Aborted, message: aborted}`)
-	s.plugin(t, "rollout", "abort", arg, "-n", ns, "--timeout=30s").Contains(t, 0, arg+" ends when main-1, which it has disrupted, is a healthy voter again", printed("aborted"))
+	s.plugin(t, "rollout", "abort", arg, "-n", ns, "--timeout=30s").Contains(t, 0, arg+" ends when the disrupted member main-1 is a healthy voter again", printed("aborted"))
 	s.plugin(t, "rollout", "abort", arg, "-n", ns).Want(t, 0, printed("aborted"), lines(arg+" is already aborted"))
 	s.plugin(t, "rollout", "pause", arg, "-n", ns).Contains(t, 1, "error: "+arg+" in namespace rollout has ended: Aborted: aborted")
 
@@ -91,13 +91,13 @@ func testRollout(t *testing.T, s *apiServer) {
 	name = s.ask(t, ns)
 	arg = "task/" + name
 	obey(v1alpha1.DesiredAborted, `{phase: Succeeded, reason: Succeeded, message: every member is as wanted}`)
-	s.plugin(t, "rollout", "abort", "main", "-n", ns, "--timeout=30s").Contains(t, 1, arg+" has not started; it ends as soon as a controller reads it", "error: "+arg+" ended before it could be aborted: Succeeded: every member is as wanted")
+	s.plugin(t, "rollout", "abort", "main", "-n", ns, "--timeout=30s").Contains(t, 1, arg+" has not started, and ends as soon as a controller reads the request", "error: "+arg+" ended before it could be aborted: Succeeded: every member is as wanted")
 
 	name = s.ask(t, ns)
 	if r := s.plugin(t, "rollout", "abort", "main", "-n", ns, "--wait=false"); r.Code != 0 {
 		t.Errorf("%+v", r)
 	}
-	s.plugin(t, "rollout", "resume", "main", "-n", ns).Contains(t, 2, "is being aborted and can't be resumed")
+	s.plugin(t, "rollout", "resume", "main", "-n", ns).Contains(t, 2, "is being aborted and cannot be resumed")
 
 	r = s.plugin(t, "rollout", "history", "main", "-n", ns)
 	rows := strings.Split(strings.TrimSpace(r.Stdout), "\n")
@@ -115,7 +115,7 @@ func testRollout(t *testing.T, s *apiServer) {
 	// The last task is being aborted, and does not end.
 	arg = "task/" + name
 	report(`{phase: Waiting, reason: Rejoining, startedAt: "2026-12-01T12:00:00Z"}`)
-	s.plugin(t, "rollout", "abort", "main", "-n", ns, "--force", "--yes", "--wait=false").Contains(t, 0, arg+" gives back what it can without waiting")
+	s.plugin(t, "rollout", "abort", "main", "-n", ns, "--force", "--yes", "--wait=false").Contains(t, 0, arg+" cleans up as far as possible without waiting")
 	if !slices.ContainsFunc(s.tasks(t, ns), func(task v1alpha1.EtcdMemberTask) bool { return task.Name == name && ptr.Deref(task.Spec.Force, false) }) {
 		t.Error("spec.force is not set")
 	}

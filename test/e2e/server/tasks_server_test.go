@@ -85,4 +85,4 @@ func (s *apiServer) ask(t *testing.T, namespace string) string {
 }
 
 // waits is where the plan of a cluster ends whose members don't run.
-const waits = "The task would wait here by safety rule 7: the member list is unknown: no member answers linearizable reads"
+const waits = "The task would wait here by safety rule 7: the member list is unknown: no member responds to linearizable reads"

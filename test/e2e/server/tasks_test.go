@@ -41,8 +41,8 @@ func TestTasks(t *testing.T) {
 		select {
 		case r := <-lonely:
 			r.Masked().Contains(t, 124,
-				"warning: no controller has picked up task/main-move-leader-GEN for 30s; check that etcdmember-controller runs and watches namespace nobody. To install it: kubectl etcdmember install. The task has not started; to delete it: kubectl delete etcdmembertasks main-move-leader-GEN -n nobody",
-				"error: task/main-move-leader-GEN is not picked up by a controller after 35s, and waits for a controller. Follow it: kubectl etcdmember rollout status task/main-move-leader-GEN -n nobody")
+				"warning: no controller has picked up task/main-move-leader-GEN for 30s; check that etcdmember-controller runs and watches namespace nobody. To install the controller: kubectl etcdmember install. The task has not started. To delete the task: kubectl delete etcdmembertasks main-move-leader-GEN -n nobody",
+				"error: task/main-move-leader-GEN is not picked up by a controller after 35s, and waits for a controller. To follow the task: kubectl etcdmember rollout status task/main-move-leader-GEN -n nobody")
 		case <-time.After(90 * time.Second):
 			t.Error("the command does not end at --timeout")
 		}
@@ -90,7 +90,7 @@ func TestTasks(t *testing.T) {
 		}{
 			{"name a cluster", []string{"roll-pods"}},
 			{"no Etcd, EtcdMember or StatefulSet has that name", []string{"roll-pods", "other"}},
-			{"sts/main in namespace arguments has no member main-7; it has main-0, main-1 and main-2", []string{"roll-pods", "main", "main-7"}},
+			{"sts/main in namespace arguments has no member main-7. The cluster has main-0, main-1 and main-2", []string{"roll-pods", "main", "main-7"}},
 			{"members can't be both named and selected with -l", []string{"roll-pods", "main", "main-0", "-l", "a=b"}},
 			{"no member of sts/main in namespace arguments has labels a=b", []string{"roll-pods", "main", "-l", "a=b"}},
 			{"takes one cluster, not 2 arguments", []string{"move-leader", "main", "main-0"}},
@@ -136,7 +136,7 @@ func TestTasks(t *testing.T) {
 
 	t.Run("dry run", func(t *testing.T) {
 		ns := rollable(t, s, "dry")
-		plan := lines("sts/main in namespace dry: replace the pods of main-0, main-1, main-2", waits+"; main-0 could not be asked: it has no pod")
+		plan := lines("sts/main in namespace dry: replace the pods of main-0, main-1, main-2", waits+"; main-0 could not be queried: the member has no pod")
 		s.plugin(t, "roll-pods", "main", "-n", ns, "--dry-run=client").Want(t, 0, lines("etcdmembertask.druid.gardener.cloud/main-roll-pods-* created (dry run)"), plan)
 		s.plugin(t, "roll-pods", "main", "-n", ns, "--dry-run=server").Masked().Want(t, 0, lines("etcdmembertask.druid.gardener.cloud/main-roll-pods-GEN created (server dry run)"), plan)
 		r := s.plugin(t, "roll-pods", "main", "main-1", "-n", ns, "--dry-run=client", "-o", "yaml", "--soak=5s", "--allow-downtime", "--not-after=2099-01-01T00:00:00Z")
@@ -212,7 +212,7 @@ func TestTasks(t *testing.T) {
 	t.Run("two at once", func(t *testing.T) {
 		ns := rollable(t, s, "two")
 		first := s.ask(t, ns)
-		says := "Refused by safety rule 2: EtcdMemberTask " + first + " (rollPods) on sts/main has not finished; follow it with 'kubectl etcdmember rollout status task/" + first + " -n two'"
+		says := "Refused by safety rule 2: EtcdMemberTask " + first + " (rollPods) on sts/main has not finished. Follow that task with 'kubectl etcdmember rollout status task/" + first + " -n two'"
 		s.plugin(t, "defrag", "main", "-n", ns, "--yes").Contains(t, 3, says)
 		s.plugin(t, "plan", "defrag", "main", "-n", ns).Contains(t, 3, says)
 		if err := s.report(t.Context(), ns, first, `{phase: Succeeded}`); err != nil {

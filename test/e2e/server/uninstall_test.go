@@ -12,7 +12,7 @@ import (
 
 // testUninstall removes what testInstall has installed. A task runs, and holds itself and an EtcdMember.
 func testUninstall(t *testing.T, s *apiServer) {
-	refused := "error: task/main-roll-volumes in namespace stored: unfinished, so nothing was deleted; wait until the end, or abort with --abort-tasks"
+	refused := "error: nothing was deleted, because of unfinished tasks: task/main-roll-volumes in namespace stored. Wait for the tasks to finish, or abort them with --abort-tasks"
 	s.plugin(t, "uninstall", "--yes").Want(t, 3, "", lines(refused))
 	s.plugin(t, "uninstall", "--all", "--yes").Want(t, 3, "", lines(refused))
 
@@ -33,7 +33,7 @@ func testUninstall(t *testing.T, s *apiServer) {
 		s.plugin(t, "uninstall", "--abort-tasks").Want(t, 2, "", plan+lines("error: can't ask for confirmation to uninstall: standard input is not a terminal; confirm with --yes"))
 		s.pluginOn(t, e2e.Terminal(t, "yes\n"), "uninstall", "--abort-tasks").Want(t, 3, "", plan+"To uninstall, type test: error: not confirmed: nothing was changed\n")
 
-		if r := s.plugin(t, "uninstall", "--abort-tasks", "--yes", "--timeout=300ms"); r.Code != 124 || r.Stdout != "" || !strings.Contains(r.Stderr, "not released by the controller after 300ms, and nothing was deleted") {
+		if r := s.plugin(t, "uninstall", "--abort-tasks", "--yes", "--timeout=300ms"); r.Code != 124 || r.Stdout != "" || !strings.Contains(r.Stderr, "the controller has not released ") || !strings.Contains(r.Stderr, " after 300ms, so nothing was deleted") {
 			t.Errorf("uninstall while nobody ends the task: %+v", r)
 		}
 		// The test ends the task, as the controller would.

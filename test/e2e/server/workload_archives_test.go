@@ -76,7 +76,7 @@ func testArchives(t *testing.T, w *workloads) {
 
 	take := func(uid string) (string, error) { return w.clients.SnapshotClaim(ctx, w.task, claim.Name, uid, record) }
 	_, err := take(otherUID)
-	e2e.WantError(t, err, "there is no claim of UID "+otherUID)
+	e2e.WantError(t, err, "there is no PVC with UID "+otherUID)
 	name := e2e.MustGet[string](t)(take(string(claim.UID)))
 	if again := e2e.MustGet[string](t)(take(string(claim.UID))); again != name {
 		t.Errorf("the task takes another snapshot of the same claim: %s and %s", name, again)

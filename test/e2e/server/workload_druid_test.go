@@ -89,6 +89,6 @@ func testSuspend(t *testing.T, w *workloads) {
 	w.cluster.Etcd = model.Fact[model.Etcd]{}
 	e2e.NoError(t, w.Dynamic.Resource(druid.EtcdResource).Namespace(w.namespace).Delete(ctx, "main", metav1.DeleteOptions{}))
 	_, err = w.clients.Suspend(ctx, w.cluster, w.task)
-	e2e.WantError(t, err, "there is none")
+	e2e.WantError(t, err, "the Etcd resource does not exist")
 	e2e.NoError(t, w.clients.Release(ctx, w.cluster, nil, w.task))
 }

@@ -74,5 +74,5 @@ func TestNextPod(t *testing.T) {
 
 	w.allow(t, "reader", `[{"apiGroups":["","apps"],"resources":["pods","persistentvolumeclaims","configmaps","statefulsets"],"verbs":["get","list"]}]`)
 	finds(w.clientsAs(t, "reader"), "denied [], missing [PersistentVolumeClaim backups], "+
-		"unchecked [Secret gone (no right to read it) Secret tls (no right to read it) the admission of pods (no right to create them)")
+		"unchecked [Secret gone (no read permission) Secret tls (no read permission) the admission of pods (no permission to create them)")
 }

@@ -79,7 +79,7 @@ func testProofObjects(t *testing.T, w *workloads) {
 	if d := cmp.Diff([]string{"fast 25Gi", "fast 25Gi", "fast 25Gi", "fast 2Gi", "fast 2Gi", "fast 2Gi"}, sizes); d != "" {
 		t.Errorf("claims (-want +got):\n%s", d)
 	}
-	if p := proof(); p.Pods != 3 || p.Mounted != 0 || !p.Left || p.Incomplete || !strings.Contains(p.Message, "in zone a claim main-canary-") {
+	if p := proof(); p.Pods != 3 || p.Mounted != 0 || !p.Left || p.Incomplete || !strings.Contains(p.Message, "in zone a, PVC main-canary-") {
 		t.Errorf("%+v", p)
 	}
 

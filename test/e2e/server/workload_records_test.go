@@ -74,7 +74,7 @@ func testRecords(t *testing.T, w *workloads) {
 		_, err := w.clients.Read(ctx, w.cluster, w.task)
 		e2e.WantError(t, err, "parsing the manifest", key)
 		_, err = w.clients.KeepManifest(ctx, w.cluster, w.task, uid)
-		e2e.WantError(t, err, "has the manifest of another StatefulSet")
+		e2e.WantError(t, err, "already contains the manifest of another StatefulSet")
 	})
 }
 

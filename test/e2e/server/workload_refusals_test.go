@@ -26,13 +26,13 @@ func testChangedManifest(t *testing.T, w *workloads) {
 	}
 	w.task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
 	edit(`"etcd:1"`, `"other:1"`)
-	e2e.WantError(t, w.clients.RestoreImage(ctx, w.cluster, w.task, uid), "was changed since the task stored it")
+	e2e.WantError(t, w.clients.RestoreImage(ctx, w.cluster, w.task, uid), "was changed after being stored")
 	edit(`"other:1"`, `"etcd:1"`)
 	e2e.NoError(t, w.clients.OrphanSet(ctx, "main", uid, w.task))
 	w.collectOrphan(t)
 
 	edit(`"etcd:1"`, `"other:1"`)
-	e2e.WantError(t, w.clients.CreateSet(ctx, w.cluster, w.task), "was changed since the task stored it")
+	e2e.WantError(t, w.clients.CreateSet(ctx, w.cluster, w.task), "was changed after being stored")
 	w.wantNames(t, w.namespace, e2e.StatefulSets)
 	if read := e2e.MustGet[*model.Workload](t)(w.clients.Read(ctx, w.cluster, w.task)); !read.Manifest.Stale || len(read.ClaimTemplates) > 0 {
 		t.Errorf("%+v", read)
@@ -106,7 +106,7 @@ func testTry(t *testing.T, w *workloads) {
 
 	w.allow(t, "only-reads", `[{"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list"]}]`)
 	refused(w.clientsAs(t, "only-reads"), workload.Needs{Budget: true}, "creating PodDisruptionBudget")
-	refused(w.clientsAs(t, "only-reads"), workload.Needs{Rebind: true}, "requires the verb rebind")
+	refused(w.clientsAs(t, "only-reads"), workload.Needs{Rebind: true}, "requires permission for the verb rebind")
 	w.merge(t, "", corev1.SchemeGroupVersion.WithResource("namespaces"), w.namespace,
 		`{"metadata":{"labels":{"pod-security.kubernetes.io/enforce":"restricted"}}}`)
 	refused(w.clients, workload.Needs{AgentPod: true}, "refuses the task's short-lived pods: pods")

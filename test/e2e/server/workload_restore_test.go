@@ -34,7 +34,7 @@ func testKeptVolume(t *testing.T, w *workloads) {
 		return string(e2e.MustGet[[]byte](t)(json.Marshal(map[string]any{"metadata": map[string]any{"annotations": map[string]string{v1alpha1.AnnotationArchive: string(record)}}})))
 	}
 	w.merge(t, "", persistentVolumes, volume, `{"status":{"phase":"Bound"}}`, "status")
-	want("only a volume that no claim uses")
+	want("Only a retained volume that no PVC uses")
 	w.merge(t, "", persistentVolumes, volume, `{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)
 	w.merge(t, "", persistentVolumes, volume, `{"status":{"phase":"Released"}}`, "status")
 	want("")

@@ -35,8 +35,8 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	uid := string(old.GetUID())
 
 	_, err := w.clients.KeepManifest(ctx, w.cluster, w.task, otherUID)
-	e2e.WantError(t, err, "no longer "+otherUID)
-	e2e.WantError(t, w.clients.CreateSet(ctx, w.cluster, w.task), "there is no manifest")
+	e2e.WantError(t, err, "was deleted and created again", "expected "+otherUID)
+	e2e.WantError(t, w.clients.CreateSet(ctx, w.cluster, w.task), "the stored manifest of the StatefulSet was deleted")
 	w.wantNames(t, w.namespace, e2e.ConfigMaps)
 
 	sets := statefulset.New(e2e.MustGet[*kubeclient.Clients](t)(kubeclient.New(w.Config)))
@@ -45,9 +45,9 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	// What could not be made again is not deleted.
 	bad := w.task.DeepCopy()
 	bad.Spec.Config.RollVolumes.StorageClassName = "no class has_such_a_name"
-	e2e.WantError(t, sets.DryRunSet(ctx, w.cluster, bad), "can't be created", "has_such_a_name")
+	e2e.WantError(t, sets.DryRunSet(ctx, w.cluster, bad), "be created as the task requests", "has_such_a_name")
 	_, err = w.clients.KeepManifest(ctx, w.cluster, bad, uid)
-	e2e.WantError(t, err, "can't be created")
+	e2e.WantError(t, err, "be created as the task requests")
 	w.wantNames(t, w.namespace, e2e.ConfigMaps)
 
 	var kept *v1alpha1.TaskWorkload
@@ -107,10 +107,10 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	}
 	// Nor is the manifest of another set put in the place of the kept one.
 	_, err = w.clients.KeepManifest(ctx, w.cluster, w.task, string(made.GetUID()))
-	e2e.WantError(t, err, "has the manifest of another StatefulSet")
+	e2e.WantError(t, err, "already contains the manifest of another StatefulSet")
 
 	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", uid, "RollingUpdate", w.task), "to RollingUpdate")
-	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "OnDelete", w.task), "its manifest has")
+	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "OnDelete", w.task), "the stored manifest has the strategy")
 	for range 2 {
 		e2e.NoError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "RollingUpdate", w.task))
 		strategy, _, _ := unstructured.NestedMap(w.set(t).Object, "spec", "updateStrategy")
@@ -125,7 +125,7 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	if data := bootstrap.Data(w.get(t, w.namespace, e2e.ConfigMaps, "etcdmember-statefulset-main")); data["manifest-"+string(w.task.UID)] != "" || data[v1alpha1.BootstrapKeyClusterRef] != "StatefulSet/main" {
 		t.Errorf("%v", data)
 	}
-	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "RollingUpdate", w.task), "there is no manifest")
+	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "RollingUpdate", w.task), "the stored manifest of the StatefulSet was deleted")
 
 	// What an Etcd that is another by now has owned would be taken away by the garbage collector.
 	t.Run("its owner is another", func(t *testing.T) {

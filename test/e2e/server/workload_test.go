@@ -43,13 +43,13 @@ func TestWorkloadObjects(t *testing.T) {
 
 		// Not of another claim.
 		_, _, err := w.clients.Retain(ctx, w.namespace, claim.Name, otherUID)
-		e2e.WantError(t, err, "there is no claim of UID "+otherUID)
+		e2e.WantError(t, err, "there is no PVC with UID "+otherUID)
 		_, _, err = w.clients.Retain(ctx, w.namespace, "nobody", uid)
-		e2e.WantError(t, err, "there is no claim")
+		e2e.WantError(t, err, "there is no PVC")
 		// A volume that is bound to another claim, whatever this one says.
 		w.merge(t, "", persistentVolumes, claim.Spec.VolumeName, `{"spec":{"claimRef":{"uid":"`+otherUID+`"}}}`)
 		_, _, err = w.clients.Retain(ctx, w.namespace, claim.Name, uid)
-		e2e.WantError(t, err, claim.Spec.VolumeName, "if it is that of claim")
+		e2e.WantError(t, err, claim.Spec.VolumeName, "provided that the volume belongs to PVC")
 		if p := w.policyOf(t, claim); p != "Delete" {
 			t.Errorf("another's volume was set to %s", p)
 		}
@@ -88,8 +88,8 @@ func TestWorkloadObjects(t *testing.T) {
 		ctx := t.Context()
 		claim, fixed := w.boundClaim(t, "data-main-0", "growing"), w.boundClaim(t, "data-main-1", "slow")
 		size, less := resource.MustParse("5Gi"), resource.MustParse("512Mi")
-		e2e.WantError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, otherUID, &size, ""), "there is no claim of UID")
-		e2e.WantError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, string(claim.UID), &less, ""), "never shrinks")
+		e2e.WantError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, otherUID, &size, ""), "there is no PVC with UID")
+		e2e.WantError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, string(claim.UID), &less, ""), "cannot shrink")
 		e2e.WantError(t, w.clients.GrowClaim(ctx, w.namespace, fixed.Name, string(fixed.UID), &size, ""), "only dynamically provisioned pvc can be resized")
 		for range 2 {
 			e2e.NoError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, string(claim.UID), &size, "gold"))
