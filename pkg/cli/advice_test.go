@@ -38,14 +38,14 @@ func TestCures(t *testing.T) {
 		"chart-member-lost-its-log":       {[]string{"OnDelete", `"lifecycle":null`, "replace sts/api-etcd api-etcd-2"}, []string{"restore", "etcdmember upgrade"}},
 		"power-cut-only-a-log":            {[]string{"cp -a /var/lib/etcd/.", "only in the log", "rescue /var/lib/etcd --to", "etcdutl snapshot restore", "--name cp-1"}, []string{"--skip-hash-check", "rm ", "remove-member", "replace"}},
 		"manifest-is-not-an-outage":       {nil, []string{"restore", "cluster-reset"}},
-		"rke2-port-taken":                 {[]string{"on node server-2, stop what listens"}, []string{"another port", "cluster-reset", "mv ", "/etc/kubernetes/manifests"}},
+		"rke2-port-taken":                 {[]string{"on node server-2, stop the process that listens"}, []string{"another port", "cluster-reset", "mv ", "/etc/kubernetes/manifests"}},
 		"chart-on-slow-nfs":               {[]string{"class nfs-client", "roll-volumes sts/vec-etcd --storage-class"}, []string{"etcdmember replace", "restore"}},
-		"k3s-embedded":                    {[]string{"gone for good", "kubectl delete node k3s-c"}, []string{"etcdctl", "kubeadm"}},
+		"k3s-embedded":                    {[]string{"permanently gone", "kubectl delete node k3s-c"}, []string{"etcdctl", "kubeadm"}},
 		"survivor-on-a-copy":              {[]string{"restore etcd/etcd-main"}, []string{"delete pvc", "etcdmember replace"}},
 		"full-and-killed":                 {[]string{`"livenessProbe":null`, "delete pod kv-etcd-0 kv-etcd-1 kv-etcd-2", "defrag sts/kv-etcd", "/livez"}, nil},
 		"volume-read-only":                {[]string{"delete pod dcs-1", "replace sts/dcs dcs-1"}, nil},
 		"waking":                          {nil, []string{"plan restore", "etcdmember restore"}},
-		"all-damaged-without-statefulset": {[]string{"too few members have usable data"}, []string{"bring members back"}},
+		"all-damaged-without-statefulset": {[]string{"too few members have usable data"}, []string{"bring the members back"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := here(t, "doctor", "-A", "-f", filepath.Join("testdata", "cases", name))
@@ -91,8 +91,8 @@ var obstacles = map[string]func(*model.Cluster){
 
 // removedFirst are the words with which advice has a person remove the reason of a refusal before the command.
 var removedFirst = map[string]string{
-	v1alpha1.TaskReasonPreStopHook: "preStop hook", v1alpha1.TaskReasonTwoMembers: "add a third member", v1alpha1.TaskReasonOtherTask: "let task ",
-	v1alpha1.TaskReasonNoStatefulSet: "bring the StatefulSet back", v1alpha1.TaskReasonTwoDisruptionBudgets: "leave one PodDisruptionBudget",
+	v1alpha1.TaskReasonPreStopHook: "preStop hook", v1alpha1.TaskReasonTwoMembers: "add a third member", v1alpha1.TaskReasonOtherTask: "wait for task ",
+	v1alpha1.TaskReasonNoStatefulSet: "bring the StatefulSet back", v1alpha1.TaskReasonTwoDisruptionBudgets: "only one PodDisruptionBudget selects the pods",
 }
 
 // TestAdviceIsNotRefused gives each of our commands that doctor advises, for any dump with any obstacle, to the parser and the planner.

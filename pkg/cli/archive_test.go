@@ -74,7 +74,7 @@ func TestArchiveList(t *testing.T) {
 		"pv-needed":   {State: "Kept", Member: "gone-1", KeptBy: "t", NeededBy: "again", Revision: 42, ClusterID: "c1", MemberID: "a1"},
 		"pv-deleting": {State: "Deleting", Member: "main-0"},
 		"pv-node":     {State: "Kept", Member: "main-0"},
-		"pv-no-node":  {State: "Unknown", Member: "main-0", Message: "it is on a disk of node gone, which no longer exists"},
+		"pv-no-node":  {State: "Unknown", Member: "main-0", Message: "the volume is on a disk of node gone, which no longer exists"},
 		"snap":        {State: "Failed", Member: "main-0", Message: "no such class"},
 	}
 	if len(all) != len(want) {
@@ -95,7 +95,7 @@ func TestArchiveList(t *testing.T) {
 		t.Errorf("archives of all namespaces: %+v", of)
 	}
 	s.Refuse("nodes", http.StatusForbidden)
-	if a := list()["pv-node"]; a.State != "Unknown" || !strings.Contains(a.Message, "Nodes can't be listed") {
+	if a := list()["pv-node"]; a.State != "Unknown" || !strings.Contains(a.Message, "Nodes cannot be listed") {
 		t.Errorf("without the right to list nodes: %+v", a)
 	}
 	s.Refuse("persistentvolumes", http.StatusForbidden)

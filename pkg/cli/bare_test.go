@@ -26,7 +26,7 @@ func (r ran) says(t *testing.T, code int, parts ...string) {
 func TestBareLogs(t *testing.T) {
 	log := string(readFile(t, "testdata/cases/power-cut-only-a-log/etcd.log"))
 	want := given(t, log, "doctor", "-f", "-")
-	want.says(t, 2, "cp-1: its data is damaged;\n    etcd has ended;\n    its log says: failed to recover")
+	want.says(t, 2, "cp-1: member data is damaged;\n    etcd has exited;\n    the log says: failed to recover")
 	for _, prefix := range []string{
 		"Dec 27 09:58:20 cp-1 etcd[812]: ", "2026-12-27T09:58:20+0000 cp-1 k3s[812]: ", "10.40.0.11: ", "fd00::11: ", "2026-12-27T09:58:20.1Z stderr F ", "docker",
 	} {
@@ -45,7 +45,7 @@ func TestBareLogs(t *testing.T) {
 	const later = `{"level":"info","ts":"2026-12-27T09:59:00Z","msg":"starting an etcd server"}` + "\n" + `{"level":"info","ts":"2026-12-27T09:59:01Z","msg":`
 	for message, first := range map[string]string{
 		`"ready to serve client requests"}`:         "does not show the quorum\n",
-		`"a is starting a new election at term 2"}`: "cp-1: it finds no leader\n",
+		`"a is starting a new election at term 2"}`: "cp-1: etcd finds no leader\n",
 	} {
 		given(t, log+later+message, "doctor", "-f", "-").says(t, 2, first)
 	}
@@ -64,7 +64,7 @@ func TestEtcdctlOutput(t *testing.T) {
 	}
 	for seed, file := range files {
 		t.Run(file, func(t *testing.T) {
-			here(t, "doctor", "-f", file).says(t, 1, "Degraded. 2 of 3", "CRITICAL AlarmRaised: cp-1:", "cp-3: does not answer", "can't tell why a member fails")
+			here(t, "doctor", "-f", file).says(t, 1, "Degraded. 2 of 3", "CRITICAL AlarmRaised: cp-1:", "cp-3: does not respond", "do not show why a member fails")
 			validate(t, "clusterstatus", here(t, "doctor", "etcd", "-f", file, "-o", "json").stdout)
 			text, r := string(readFile(t, file)), rand.New(rand.NewPCG(seeds.One(t)+uint64(seed), 0))
 			for range 10 {
@@ -81,9 +81,9 @@ func TestEtcdctlOutput(t *testing.T) {
 	given(t, "0.1:2379, a, 3.5.21, 2 MB, true, false, 5, 9, 9,\nhttp://10.0.0.2:2379, b, 3.5.21, 2 MB, false, false, 5, 9, 9,\n"+
 		"http://10.0.0.1:2379 is healthy: successfully committed proposal: took = 1ms\n"+
 		"http://10.0.0.3:2379 is unhealthy: failed to commit proposal: context deadline exceeded\n", "doctor", "-f", "-").says(t, 1, "2 of 3")
-	given(t, list, "doctor", "-f", "-").says(t, 2, "quorum was not checked", "can't tell whether members serve")
+	given(t, list, "doctor", "-f", "-").says(t, 2, "quorum was not checked", "do not show whether members serve")
 	given(t, list+"http://a:2379, a, 3.5.21, 2.1 MB, false, false, 5, 9, 9, etcdserver: no leader\n"+
-		"Failed to get the status of endpoint http://b:2379 (context deadline exceeded)\n", "doctor", "-f", "-").says(t, 1, "QuorumLost", "cp-1: knows no leader")
+		"Failed to get the status of endpoint http://b:2379 (context deadline exceeded)\n", "doctor", "-f", "-").says(t, 1, "QuorumLost", "cp-1: has no leader")
 }
 
 // TestRestoredSeparately: answers with one ID under three names are three clusters.

@@ -46,7 +46,7 @@ func TestCertificates(t *testing.T) {
 
 	for args, want := range map[string]string{
 		"status -o wide": "   12d server   ",
-		"doctor":         "WARNING CertificateExpires: cp-1: its server certificate expires in 12d\n",
+		"doctor":         "WARNING CertificateExpires: cp-1: the server certificate expires in 12d\n",
 		"status -o jsonpath={.members[0].certificates[*].use},{.members[0].certificates[*].daysLeft}": "server client CA,12 12 365",
 	} {
 		_, stdout, stderr := withoutKubernetes(t, NodePKI{Dir: dir}, append(strings.Fields(args), "--endpoints=https://"+at.Addr().String())...)

@@ -81,14 +81,14 @@ func TestEndpoints(t *testing.T) {
 	urls := "--endpoints=" + at.Addr().String() + "," + frozen.Addr().String()
 
 	code, stdout, stderr := withoutKubernetes(t, none, "status", urls, "--member-timeout=1s", "--exit-code")
-	if code != ExitFindings || stderr != "" || !strings.HasPrefix(stdout, "etcd: Degraded. 1 of 2 voters healthy, leader cp-1; cp-2: does not answer\n") ||
+	if code != ExitFindings || stderr != "" || !strings.HasPrefix(stdout, "etcd: Degraded. 1 of 2 voters healthy, leader cp-1; cp-2: does not respond\n") ||
 		!strings.Contains(stdout, "\ncp-2 ") {
 		t.Errorf("status: %d\n%s\n%s", code, stdout, stderr)
 	}
 	// Without TLS the node's certificates are not read.
 	plain := "--endpoints=http://" + at.Addr().String() + ",http://" + frozen.Addr().String()
 	code, stdout, stderr = withoutKubernetes(t, junkPKI(t), "doctor", plain, "--member-timeout=1s")
-	if code != ExitFindings || stderr != "" || !strings.Contains(stdout, "next: read etcd's log on its node") || strings.Contains(stdout, "kubectl") {
+	if code != ExitFindings || stderr != "" || !strings.Contains(stdout, "next: read etcd's log on the member's node") || strings.Contains(stdout, "kubectl") {
 		t.Errorf("doctor: %d\n%s\n%s", code, stdout, stderr)
 	}
 	code, stdout, stderr = withoutKubernetes(t, none, "status", urls, "--member-timeout=1s", "-o", "json")
@@ -115,7 +115,7 @@ func TestEndpointsRefused(t *testing.T) {
 	url := "--endpoints=https://" + listen(t).Addr().String()
 	for args, want := range map[string]string{
 		"status --endpoints=":                     "--endpoints is empty",
-		"status --endpoints=htps://10.0.0.1:2379": `invalid endpoint "htps://10.0.0.1:2379": it begins with neither https:// nor http://; write it as https://HOST:2379`,
+		"status --endpoints=htps://10.0.0.1:2379": `invalid endpoint "htps://10.0.0.1:2379": the URL begins with neither https:// nor http://. Use the form https://HOST:2379`,
 		"status -A " + url:                        "--all-namespaces cannot be used with --endpoints",
 		"status -f x.yaml " + url:                 "--filename cannot be used with --endpoints",
 		"status main " + url:                      "main cannot be used with --endpoints",

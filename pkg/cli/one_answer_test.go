@@ -164,5 +164,5 @@ func TestReadyPodComplains(t *testing.T) {
 	}
 	cluster := serveState(t, "testdata/cases/full-database-logged-once/objects.yaml", now, func(of source.LogOf) string { return logs[of.Pod] })
 	oneAnswer(t, cluster)
-	given(t, "", "doctor", "-A", cluster).says(t, 1, "Degraded", "etcd-1: its disk", "slow fdatasync", "roll-volumes sts/etcd --storage-class")
+	given(t, "", "doctor", "-A", cluster).says(t, 1, "Degraded", "etcd-1: the disk", "slow fdatasync", "roll-volumes sts/etcd --storage-class")
 }

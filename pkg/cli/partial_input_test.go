@@ -50,10 +50,10 @@ func TestPartialInput(t *testing.T) {
 		"status alone":   {[]string{status}, 2, "Unknown. 2 of 2|omits members that are down", "Healthy"},
 		"full by status": {[]string{status + third}, 1, "defrag --endpoints https://a:99,https://b:99,https://c:99 ", "2379"},
 		"full by log":    {[]string{serves + line(2, "warn", `"alarm raised","alarm":"NOSPACE"`)}, 2, "defrag --endpoints https://c:99 ", "2379"},
-		"peer is dead":   {[]string{misses}, 2, "c: it can't reach a peer|https://a:2380", "CRITICAL"},
+		"peer is dead":   {[]string{misses}, 2, "c: cannot reach a peer|https://a:2380", "CRITICAL"},
 		"peer is back":   {[]string{misses + line(10, "info", `"peer became active"`)}, 2, "Unknown", "WARNING"},
 		"peer was dead":  {[]string{misses + line(59, "info", `"saved snapshot"`)}, 2, "Unknown", "WARNING"},
-		"end of a crash": {[]string{"go.etcd.io/bbolt.Open()\n\tgo.etcd.io/bbolt@v1.3.12/db.go:295 +0x43f\n"}, 2, "etcd has ended|db.go:295|cut off", "etcdutl"},
+		"end of a crash": {[]string{"go.etcd.io/bbolt.Open()\n\tgo.etcd.io/bbolt@v1.3.12/db.go:295 +0x43f\n"}, 2, "etcd has exited|db.go:295|cut off", "etcdutl"},
 		"etcdctl fails": {
 			[]string{`{"level":"warn","ts":"2026-12-27T09:00:00Z","logger":"etcd-client","msg":"retrying of unary invoker failed"}` + "\nError: context deadline exceeded\n"},
 			2, "error from etcdctl (context deadline exceeded)|endpoint status", "kubectl get",

@@ -54,7 +54,7 @@ func TestPastes(t *testing.T) {
 		"unknown rows": {
 			strings.ReplaceAll(table, "|        12 |", "|"), 2, []string{"2 lines could not be understood", "10.60.0.22"}, []string{"CRITICAL", "nothing serves", "force-new-cluster"},
 		},
-		"a table and a log": {table + strings.ReplaceAll(damaged, "cp-1", "a"), 1, []string{"leader 10.60.0.22", "its data is damaged"}, nil},
+		"a table and a log": {table + strings.ReplaceAll(damaged, "cp-1", "a"), 1, []string{"leader 10.60.0.22", "member data is damaged"}, nil},
 		"the v2 API": {
 			"member a is healthy: got healthy result from http://a:2379\nmember b is healthy: got healthy result from http://b:2379\n" +
 				"member c is unreachable: [http://c:2379] are all unreachable\ncluster is degraded\n", 1, []string{"Degraded. 2 of 3"}, []string{"understood"},
@@ -66,16 +66,16 @@ func TestPastes(t *testing.T) {
 		"the text logger in a journal": {paste("journal-text-logger.log"), 2, []string{"WARNING", "edge-1: ", "certificate", "dates, names and CA"}, []string{"restore"}},
 		"systemctl status": {
 			"● etcd.service - etcd\n   Loaded: loaded\n   Active: activating\n\nDec 28 13:59:48 a etcd[9]: listen tcp 10.0.0.1:2380: bind: address already in use\n",
-			2, []string{"another process has its port"}, nil,
+			2, []string{"the port is already in use"}, nil,
 		},
 		"k0s": {
 			eachLine(strings.ReplaceAll(damaged, "/etc/kubernetes", "/srv"), `Dec 27 09:58:20 cp-1 k0s[8]: time="2026-12-27 09:58:20" level=info msg=%q component=etcd stream=stderr`),
-			2, []string{"cp-1: its data is damaged", "k0s"}, []string{"cut off"},
+			2, []string{"cp-1: member data is damaged", "k0s"}, []string{"cut off"},
 		},
 		"two containers": {
-			eachLine(damaged, "etcd-1  | %s") + `etcd-2  | {"level":"info","msg":"ready to serve client requests","local-member-id":"b"}`, 2, []string{"cp-1: its data is damaged"}, nil,
+			eachLine(damaged, "etcd-1  | %s") + `etcd-2  | {"level":"info","msg":"ready to serve client requests","local-member-id":"b"}`, 2, []string{"cp-1: member data is damaged"}, nil,
 		},
-		"an early alarm":      {alarm + strings.Repeat(works, 20000), 2, []string{"NOSPACE", "only its alarms and its end are judged"}, nil},
+		"an early alarm":      {alarm + strings.Repeat(works, 20000), 2, []string{"NOSPACE", "only the alarms and the end of this log are evaluated"}, nil},
 		"an alarm that ended": {alarm + strings.Replace(alarm, "raised", "disarmed", 1) + strings.Repeat(works, 20000), 2, []string{"Unknown"}, []string{"NOSPACE"}},
 		"no known cause":      {works + `{"level":"error","msg":"the moon is in the way"}` + "\n" + `{"level":"warn","msg":"it rains"}`, 2, []string{"the moon is in the way"}, []string{"it rains"}},
 		"another program":     {"E1227 09:58:20.000000 1 shop.go:7] no such shop", 2, []string{"no line was written by etcd", "the worst line is: no such shop"}, nil},
@@ -127,16 +127,16 @@ func TestLogBesideEndpoints(t *testing.T) {
 	t.Cleanup(g.Stop)
 	both := "--endpoints=" + url + "," + down
 	got := given(t, "", "doctor", "-o", "wide", "-f", log, both, "--member-timeout=2s")
-	got.says(t, 1, "cp-1: its data is damaged", "give it the data of the others", "cp-2=http://cp-2:2380")
+	got.says(t, 1, "cp-1: member data is damaged", "rejoin with the data of the other members", "cp-2=http://cp-2:2380")
 	got.omits(t, "LIST")
 	given(t, strings.ReplaceAll(string(readFile(t, log)), "cp-1", "other"), "doctor", "-f", "-", both, "--member-timeout=2s").says(t, 1, "the log does not match any member")
 	given(t, "", "doctor", "-f", "testdata/pastes/old-table.txt", both, "--member-timeout=2s").says(t, 1, "only etcd's logs are used")
 
-	given(t, "", "doctor", "-f", log, "--endpoints", url).says(t, 1, "cp-1: could not be asked", "cp-1: its data is damaged")
+	given(t, "", "doctor", "-f", log, "--endpoints", url).says(t, 1, "cp-1: could not be queried", "cp-1: member data is damaged")
 
 	// The others were not asked, and may serve.
 	got = given(t, "", "doctor", "-o", "wide", "-f", log, "--endpoints", down, "--member-timeout=1s")
-	got.says(t, 2, "its data is damaged", "restore a snapshot only if you know that there are none")
+	got.says(t, 2, "member data is damaged", "restore a snapshot only if you know that there are no other members")
 	got.omits(t, "force-new-cluster")
 }
 
@@ -157,7 +157,7 @@ func TestExpiredOnTheNode(t *testing.T) {
 		}
 	}
 	for urls, want := range map[string]string{
-		silentURL(t, "https"): "its peer certificate expired",
+		silentURL(t, "https"): "the peer certificate expired",
 		silentURL(t, "https") + "," + silentURL(t, "https") + "," + silentURL(t, "https"): "certificate expired",
 	} {
 		var got ran

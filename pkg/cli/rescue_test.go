@@ -68,11 +68,11 @@ func TestRescueCommands(t *testing.T) {
 		"rescue DIR --list --to NEW":               {2, "--to can't be used with --list"},
 		"rescue DIR --to s3://bucket/x.db":         {2, "name a file on this machine"},
 		"rescue DIR --to PARENT":                   {2, "exists"},
-		"rescue DIR --to DIR/member/x.db":          {3, "which is only read"},
+		"rescue DIR --to DIR/member/x.db":          {3, "which this command only reads"},
 		"rescue DIR --to NEW --before 10":          {3, "has no entry 10"},
 		"rescue DIR --to NEW --base NEW":           {2, "does not exist"},
 		"rescue DIR --to NEW --base rescue.go":     {3, "format is unknown"},
-		"rescue DIR --to NEW --etcd DIR/not-there": {2, "name the program with --etcd"},
+		"rescue DIR --to NEW --etcd DIR/not-there": {2, "Specify the program with --etcd"},
 	} {
 		got := here(t, strings.Fields(names.Replace(args))...)
 		said := strings.Join(strings.Fields(got.stdout+got.stderr), " ")

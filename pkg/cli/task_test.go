@@ -54,7 +54,7 @@ func TestNewTask(t *testing.T) {
 	}{
 		{2, "", ""},
 		{2, "main-0 main-1", ""},
-		{2, "main-0 main-2", "main-2 is not a desired member of sts/main in namespace ns: it was removed by scaling in"},
+		{2, "main-0 main-2", "main-2 is not a desired member of sts/main in namespace ns. Either the member was removed by scaling in"},
 		{-1, "main-0", "can't plan a task for sts/main in namespace ns: the desired number of members is unknown"},
 		{2, "--progress-deadline=0", "spec.progressDeadline is 0s, but must be at least 10s"},
 	} {
@@ -214,8 +214,8 @@ func TestTasksOnOtherPods(t *testing.T) {
 	const pod = `{apiVersion: v1, kind: Pod, metadata: {name: etcd-%s, namespace: ns, labels: {component: etcd, app: etcd}, ownerReferences: [{apiVersion: v1, kind: %s, name: %s, controller: true}]},
 		spec: {nodeName: cp-1, containers: [{name: etcd, image: "registry.k8s.io/etcd:3.6.4-0", command: [etcd]}]}, status: {phase: Running}}` + "\n---\n"
 	for name, tc := range map[string]struct{ objects, cluster, says string }{
-		"static pods":       {fmt.Sprintf(pod, "cp-1", "Node", "cp-1"), "etcd", " etcd in namespace ns: its members are static pods, which only the kubelets of their nodes start and stop: "},
-		"an operator's own": {fmt.Sprintf(pod, "x7k2p", "EtcdCluster", "mine"), "mine", " mine in namespace ns: its pods belong to no StatefulSet: use the operator that creates them"},
+		"static pods":       {fmt.Sprintf(pod, "cp-1", "Node", "cp-1"), "etcd", " etcd in namespace ns: the members are static pods, which only the kubelets of their nodes start and stop: "},
+		"an operator's own": {fmt.Sprintf(pod, "x7k2p", "EtcdCluster", "mine"), "mine", " mine in namespace ns: the pods belong to no StatefulSet. Use the operator that creates the pods"},
 	} {
 		s := listserver.Start(t, tc.objects)
 		for _, kind := range append(taskTypes(), newRestoreType(&restoreFlags{})) {

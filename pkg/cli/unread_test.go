@@ -157,7 +157,7 @@ func TestWatchThroughAnOutage(t *testing.T) {
 			if code := <-done; code != ExitInterrupted {
 				t.Errorf("exit code %d", code)
 			}
-			for _, never := range []string{"there no more", "there is no", "No resources"} {
+			for _, never := range []string{"no longer exists", "there is no", "no etcd cluster", "No resources"} {
 				if strings.Contains(stdout.String()+stderr.String(), never) {
 					t.Errorf("what could not be read is %q:\n%s\n%s", never, &stdout, &stderr)
 				}

@@ -183,7 +183,7 @@ func TestUsageMember(t *testing.T) {
 		c := &model.Cluster{Key: model.Key{Name: "main"}, Members: slices.Clone(tc.members)}
 		m, err := usageMember(c)
 		if tc.want < 0 {
-			if err == nil || !strings.Contains(err.Error(), "m: no answer in time; m: not asked") {
+			if err == nil || !strings.Contains(err.Error(), "m: no answer in time; m: not queried") {
 				t.Errorf("%s: %v", name, err)
 			}
 		} else if err != nil || m != &c.Members[tc.want] {

@@ -37,26 +37,26 @@ func TestAdviceDoesNoHarm(t *testing.T) {
 	}{
 		"the set is missing, and druid counts all members":      {druid(3, gone), StatefulSetMissing, "suspend", reconcile},
 		"the set is missing, and druid would make it too small": {druid(3, gone, short), StatefulSetMissing, reconcile, "suspend"},
-		"a pod has ended, and there is no set to make it anew":  {druid(3, gone, pod(2, func(p *model.Pod) { p.Phase = "Failed" })), PodNotRunning, "kubectl delete", "delete no pod"},
-		"a Lease is missing, and a change waits":                {druid(3, noLease, etcd(func(e *model.Etcd) { e.Generation = 9 })), LeaseMissing, "annotate", "no change of the Etcd is pending"},
+		"a pod has ended, and there is no set to make it anew":  {druid(3, gone, pod(2, func(p *model.Pod) { p.Phase = "Failed" })), PodNotRunning, "kubectl delete", "do not delete any pod"},
+		"a Lease is missing, and a change waits":                {druid(3, noLease, etcd(func(e *model.Etcd) { e.Generation = 9 })), LeaseMissing, "annotate", "no change to the Etcd resource is pending"},
 		"a change waits, and a member is down":                  {druid(3, pod(2, unready(time.Hour)), etcd(func(e *model.Etcd) { e.Generation = 9 })), SpecNotReconciled, "annotate", "when all members are healthy"},
 		"a change waits, and druid takes a snapshot first":      {druid(3, etcd(func(e *model.Etcd) { e.Generation = 9 })), SpecNotReconciled, "snapshot", reconcile},
-		"a change waits, and druid skips the snapshot":          {druid(3, etcd(func(e *model.Etcd) { e.Generation, e.SkipsSnapshot = 9, true })), SpecNotReconciled, "when all members", "take a full snapshot first, since druid takes none (annotation druid.gardener.cloud/skip-spec-update-snapshot); then reconcile"},
+		"a change waits, and druid skips the snapshot":          {druid(3, etcd(func(e *model.Etcd) { e.Generation, e.SkipsSnapshot = 9, true })), SpecNotReconciled, "when all members", "take a full snapshot first, because druid does not take one (annotation druid.gardener.cloud/skip-spec-update-snapshot). Then reconcile"},
 		"versions are mixed, so there is a way back":            {cluster(3, older), VersionsMixed, "druid", "go back to the old version while one member still runs it"},
-		"versions are mixed while druid upgrades etcd":          {asked(3, older), VersionsMixed, "go back", "wait some minutes: a newer druid upgrades etcd by itself"},
-		"one holds this, and one holds that":                    {asked(2, hash(0, 7, 100, 50), hash(1, 8, 100, 50)), HashesDiffer, "the majority's", "no majority"},
-		"two hold this, and one holds that":                     {asked(3, hash(0, 7, 100, 50), hash(1, 8, 100, 50), hash(2, 7, 100, 50)), HashesDiffer, "no majority", "the majority's"},
+		"versions are mixed while druid upgrades etcd":          {asked(3, older), VersionsMixed, "go back", "wait a few minutes. A newer druid upgrades etcd automatically"},
+		"one holds this, and one holds that":                    {asked(2, hash(0, 7, 100, 50), hash(1, 8, 100, 50)), HashesDiffer, "The majority's", "No majority"},
+		"two hold this, and one holds that":                     {asked(3, hash(0, 7, 100, 50), hash(1, 8, 100, 50), hash(2, 7, 100, 50)), HashesDiffer, "No majority", "The majority's"},
 		"the set is missing, and a Lease with it":               {druid(3, gone, short, noLease), LeaseMissing, "annotate", "do not reconcile"},
-		"a pod runs on a claim that is gone":                    {druid(3, at(2, func(m *model.Member) { m.Claim, m.NoClaim = model.Fact[model.Claim]{}, true })), ClaimMissing, "delete", "restart nothing"},
-		"a claim that is being deleted before it was bound":     {druid(3, claim(2, func(c *model.Claim) { c.Deleting, c.Volume = now, "" })), ClaimTerminating, "patch", "restart no other"},
+		"a pod runs on a claim that is gone":                    {druid(3, at(2, func(m *model.Member) { m.Claim, m.NoClaim = model.Fact[model.Claim]{}, true })), ClaimMissing, "delete", "do not restart anything"},
+		"a claim that is being deleted before it was bound":     {druid(3, claim(2, func(c *model.Claim) { c.Deleting, c.Volume = now, "" })), ClaimTerminating, "patch", "Do not restart any other"},
 		"a container that has never run has no log":             {druid(3, pod(1, unready(time.Hour)), pod(1, sidecarWithoutImage)), MemberNotServing, "logs", "describe pod etcd-main-1"},
-		"a task has ended druid's protection":                   {druid(3, etcd(func(e *model.Etcd) { e.ProtectionDisabled, e.SuspendedBy = true, "u1" }), rollsVolumes), ProtectionDisabled, "remove the annotation", "change nothing"},
-		"a task has suspended druid":                            {druid(3, etcd(func(e *model.Etcd) { e.Suspended, e.SuspendedBy = true, "u1" }), rollsVolumes), ReconcileSuspended, "remove the annotation", "change nothing"},
+		"a task has ended druid's protection":                   {druid(3, etcd(func(e *model.Etcd) { e.ProtectionDisabled, e.SuspendedBy = true, "u1" }), rollsVolumes), ProtectionDisabled, "remove the annotation", "do not change anything"},
+		"a task has suspended druid":                            {druid(3, etcd(func(e *model.Etcd) { e.Suspended, e.SuspendedBy = true, "u1" }), rollsVolumes), ReconcileSuspended, "remove the annotation", "do not change anything"},
 		"the volumes are being rolled to the specified size":    {druid(3, etcd(func(e *model.Etcd) { e.StorageCapacity = 99 << 30 }), claim(0, func(c *model.Claim) { c.Requested = 1 << 30 }), rollsVolumes), VolumeNotAsWanted, "roll", ""},
 		"peer TLS is being turned on":                           {asked(3, at(1, func(m *model.Member) { m.PeerTLS.Value = false }), etcd(func(e *model.Etcd) { e.LastOperation.State = "Requeue" })), PeerTLSNotAsWanted, "restart", "wait"},
-		"current keys fill the quota":                           {cluster(3, filled(1900)), DatabaseNearQuota, "--live", "see which keys fill it: kubectl etcdmember status sts/main --usage -n default"},
+		"current keys fill the quota":                           {cluster(3, filled(1900)), DatabaseNearQuota, "--live", "see which keys fill the database: kubectl etcdmember status sts/main --usage -n default"},
 		"free pages fill the quota":                             {cluster(3, filled(100)), DatabaseNearQuota, "--usage", "defragment"},
-		"current keys have raised the alarm":                    {cluster(3, filled(1900), at(1, alarmed)), AlarmRaised, "--live", "then repeat it; see which keys fill it: kubectl etcdmember status sts/main --usage"},
+		"current keys have raised the alarm":                    {cluster(3, filled(1900), at(1, alarmed)), AlarmRaised, "--live", "then free space and disarm the alarm again; see which keys fill the database: kubectl etcdmember status sts/main --usage"},
 		"the log of a leader with a prefix is in its pod":       {druid(1, func(c *model.Cluster) { c.Backups.Value.Full = model.Snapshot{} }, at(0, func(m *model.Member) { m.Name = "v2-" + m.Name })), BackupMissing, "v2-", "logs etcd-main-0 "},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -81,7 +81,7 @@ func TestRolloutThatHangs(t *testing.T) {
 	}{
 		{"OrderedReady", "RollingUpdate", Warning, "kubectl delete pod etcd-main-2 "},
 		{"Parallel", "OnDelete", Warning, "kubectl delete pod etcd-main-2 "},
-		{"Parallel", "RollingUpdate", Notice, "restart nothing else"},
+		{"Parallel", "RollingUpdate", Notice, "do not restart anything else"},
 	} {
 		r := Judge(druid(3, func(c *model.Cluster) {
 			c.Set.Value.PodManagement, c.Set.Value.UpdateStrategy = tc.management, tc.strategy
@@ -104,10 +104,10 @@ func TestRolloutOnDelete(t *testing.T) {
 		tasks    []model.MemberTask
 		advice   string
 	}{
-		{"OnDelete", model.KindStatefulSet, nil, "replace them one at a time: kubectl etcdmember roll-pods sts/main -n default"},
-		{"OnDelete", model.KindStatefulSet, []model.MemberTask{{Name: "t", Phase: "Running"}}, "restart nothing else until all have revision r1"},
-		{"OnDelete", model.KindEtcd, nil, "restart nothing else until all have revision r1"},
-		{"RollingUpdate", model.KindStatefulSet, nil, "restart nothing else until all have revision r1"},
+		{"OnDelete", model.KindStatefulSet, nil, "replace the pods one at a time: kubectl etcdmember roll-pods sts/main -n default"},
+		{"OnDelete", model.KindStatefulSet, []model.MemberTask{{Name: "t", Phase: "Running"}}, "do not restart anything else until all pods have revision r1"},
+		{"OnDelete", model.KindEtcd, nil, "do not restart anything else until all pods have revision r1"},
+		{"RollingUpdate", model.KindStatefulSet, nil, "do not restart anything else until all pods have revision r1"},
 	} {
 		r := Judge(cluster(3, func(c *model.Cluster) {
 			c.Key.Kind, c.MemberTasks = tc.kind, tc.tasks
@@ -149,7 +149,7 @@ func TestAdviceForFullDatabase(t *testing.T) {
 			m.DBSize, m.DBSizeInUse = known(int64(2<<30)), known(inUse<<20)
 		}
 	}
-	const command, raise, repeat = "kubectl etcdmember defrag sts/main --compact --disarm", "raise --quota-backend-bytes of etcd", "then repeat it"
+	const command, raise, repeat = "kubectl etcdmember defrag sts/main --compact --disarm", "raise --quota-backend-bytes of etcd", "then free space and disarm the alarm again"
 	for name, tc := range map[string]struct {
 		cluster model.Cluster
 		code    Code
@@ -172,7 +172,7 @@ func TestAdviceForFullDatabase(t *testing.T) {
 		"a single member that does not start": {druid(1, pod(0, func(p *model.Pod) {
 			unready(time.Hour)(p)
 			p.Etcd.State, p.Etcd.Last = "Waiting", model.Termination{ExitCode: 1, Time: now, Message: "Error: etcdserver: mvcc: database space exceeded"}
-		})), PodNotRunning, []string{"first raise spec.etcd.quota in the Etcd, so that etcd can start", "then free space", "defrag etcd/etcd-main --compact --disarm --allow-downtime"}, "as soon as quorum holds"},
+		})), PodNotRunning, []string{"first raise spec.etcd.quota in the Etcd resource, so that etcd can start", "then free space", "defrag etcd/etcd-main --compact --disarm --allow-downtime"}, "as soon as quorum holds"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			findings := Judge(tc.cluster, Options{Now: now}).Findings

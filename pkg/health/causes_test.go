@@ -166,27 +166,27 @@ func TestEvidence(t *testing.T) {
 		want, not string
 	}{
 		"an unknown fatal error counts for more than what all members log": {
-			byPods(3, endsWith(0, 1, refused+`{"level":"fatal","msg":"gremlins","error":"in the wiring"}`+"\n"+refused)), Degraded, "its log says: gremlins: in the wiring", "can't reach",
+			byPods(3, endsWith(0, 1, refused+`{"level":"fatal","msg":"gremlins","error":"in the wiring"}`+"\n"+refused)), Degraded, "the log says: gremlins: in the wiring", "cannot reach",
 		},
 		"an unknown error of a script": {byPods(3, endsWith(0, 1, refused+"setup.sh: line 4: PEERS: bad array subscript\nbye\n")), Degraded, "PEERS: bad array subscript", "bye"},
 		"a log without an error":       {byPods(3, endsWith(0, 137, `{"level":"info","msg":"opening the backend"}`)), Degraded, "has no error, and ends with: opening the backend", "crashes"},
 		"a log that may not be read": {
 			byPods(3, endsWith(0, 1, ""), at(0, func(m *model.Member) { m.Logs = []model.Log{{Container: "etcd", Previous: true, Unread: "no right"}} })),
-			Degraded, "its log could not be read: no right", "says",
+			Degraded, "the log could not be read: no right", "says",
 		},
 		"the node's warning": {
 			byPods(3, endsWith(0, 137, ""), at(0, func(m *model.Member) {
 				m.NodeEvents = []model.Event{{Reason: "SystemOOM", Message: "victim: etcd", Last: now}}
 			})),
-			Degraded, "its node reports SystemOOM: victim: etcd", "says",
+			Degraded, "the node reports SystemOOM: victim: etcd", "says",
 		},
 		"a crash of long ago": {
-			byPods(3, hangs(0, refused), logging(0, true, damaged), pod(0, func(p *model.Pod) { p.Etcd.Last.Time = now.Add(-time.Hour) })), Degraded, "can't reach its peers", "damaged",
+			byPods(3, hangs(0, refused), logging(0, true, damaged), pod(0, func(p *model.Pod) { p.Etcd.Last.Time = now.Add(-time.Hour) })), Degraded, "cannot reach the peers", "damaged",
 		},
 		"one is damaged":                {byPods(3, endsWith(0, 2, damaged)), Degraded, "etcdmember replace sts/main main-0", "restore"},
 		"two are damaged":               {byPods(3, endsWith(0, 2, damaged), endsWith(1, 2, damaged), hangs(2, refused)), Unhealthy, "etcdmember restore sts/main", "etcdmember replace"},
-		"the third waits for them":      {byPods(3, endsWith(0, 2, damaged), endsWith(1, 2, damaged), hangs(2, refused)), Unhealthy, "it waits for a quorum", "firewalls"},
-		"the third is killed for that":  {byPods(3, endsWith(0, 2, damaged), endsWith(1, 2, damaged), endsWith(2, 137, ""), warned(2, killed)), Unhealthy, "it waits for a quorum", "patch"},
+		"the third waits for them":      {byPods(3, endsWith(0, 2, damaged), endsWith(1, 2, damaged), hangs(2, refused)), Unhealthy, "is only waiting for a quorum", "firewalls"},
+		"the third is killed for that":  {byPods(3, endsWith(0, 2, damaged), endsWith(1, 2, damaged), endsWith(2, 137, ""), warned(2, killed)), Unhealthy, "is only waiting for a quorum", "patch"},
 		"one is damaged, one only down": {byPods(3, endsWith(0, 2, damaged), endsWith(1, 1, "boom"), hangs(2, refused)), Unhealthy, "first bring back main-1", "etcdmember replace"},
 		"the only one is damaged":       {byPods(1, endsWith(0, 2, damaged)), Unhealthy, "--from file=", "etcdmember replace"},
 		"a static pod is damaged":       {byPods(3, static, endsWith(0, 2, damaged)), Degraded, "on node node-0", "etcdmember replace"},
@@ -194,8 +194,8 @@ func TestEvidence(t *testing.T) {
 		"one is of another cluster":     {byPods(3, hangs(0, mismatch), claim(0, young)), Degraded, "etcdmember replace sts/main main-0", "restore"},
 		"two have begun a new cluster":  {byPods(3, hangs(0, mismatch), claim(1, young), claim(2, young)), Unhealthy, "main-0 has the real data", "etcdmember replace"},
 		"two have no data, one has it":  {byPods(3, endsWith(0, 1, joinNoOne), endsWith(1, 1, joinNoOne), hangs(2, refused)), Unhealthy, "etcdmember restore sts/main", "state=new"},
-		"both clusters serve":           {byPods(3, logging(0, false, mismatch), logging(1, false, mismatch)), Unhealthy, "delete nothing", "etcdmember replace"},
-		"the node's disk is full":       {byPods(3, endsWith(0, 1, ""), warned(0, "Failed to create pod sandbox: no space left on device")), Degraded, "", "its volume"},
+		"both clusters serve":           {byPods(3, logging(0, false, mismatch), logging(1, false, mismatch)), Unhealthy, "do not delete anything", "etcdmember replace"},
+		"the node's disk is full":       {byPods(3, endsWith(0, 1, ""), warned(0, "Failed to create pod sandbox: no space left on device")), Degraded, "", "the volume"},
 		"one slow write":                {byPods(3, logging(0, false, slow)), Healthy, "", "slow"},
 		"many slow writes":              {byPods(3, logging(0, false, slow+slow+slow)), Degraded, "faster disk", "restore"},
 		"the new cluster has published its loss": {
@@ -215,10 +215,10 @@ func TestEvidence(t *testing.T) {
 			byPods(3, hangs(1, refused), answers(0, 6, "a0"), answers(1, 8, ""), answers(2, 6, "a0")), Degraded, "--member main-1", "let the members reach",
 		},
 		"a probe that can never succeed": {
-			byPods(3, endsWith(0, 137, ""), warned(0, "Liveness probe failed: HTTP probe failed with statuscode: 404"), warned(0, killed)), Degraded, "correct the liveness probe", "more patient",
+			byPods(3, endsWith(0, 137, ""), warned(0, "Liveness probe failed: HTTP probe failed with statuscode: 404"), warned(0, killed)), Degraded, "correct the liveness probe", "relax the liveness probe",
 		},
 		"the only copy is on an emptyDir": {
-			byPods(1, endsWith(0, 2, "flag provided but not defined: -v2"), pod(0, func(p *model.Pod) { p.EmptyDir = true })), Unhealthy, "first copy its emptyDir", "kubectl delete",
+			byPods(1, endsWith(0, 2, "flag provided but not defined: -v2"), pod(0, func(p *model.Pod) { p.EmptyDir = true })), Unhealthy, "Before you make the change, copy the pod's emptyDir", "kubectl delete",
 		},
 		"two new volumes, and the old one is damaged": {byPods(3, endsWith(0, 2, damaged), claim(1, young), claim(2, young)), Degraded, "main-0 has the real data", "etcdmember replace"},
 		"a version that can corrupt data": {
@@ -226,12 +226,12 @@ func TestEvidence(t *testing.T) {
 		},
 		"a peer's certificate is wrong": {
 			byPods(3, static, hangs(2, ""), logging(0, false, `{"level":"warn","msg":"prober detected unhealthy status","error":"x509: certificate is valid for a, not b"}`)),
-			Degraded, "on node node-2; restart no member that is ready", "node-0",
+			Degraded, "on node node-2. Do not restart any member that is ready", "node-0",
 		},
 		"a kill whose event has expired": {
 			byPods(3, endsWith(0, 137, ""), pod(0, func(p *model.Pod) {
 				p.Etcd.StartLimit, p.Etcd.StartupProbe, p.Etcd.Last.Started = time.Minute, "{}", p.Etcd.Last.Time.Add(-80*time.Second)
-			})), Degraded, "its liveness probe fails", "memory",
+			})), Degraded, "the liveness probe fails", "memory",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

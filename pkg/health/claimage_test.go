@@ -72,7 +72,7 @@ func TestCaughtUp(t *testing.T) {
 		c.Members[0].Claim = by(model.SourceClaim, model.Claim{Phase: "Bound", Created: now.Add(-190 * 24 * time.Hour)})
 		c.Members[1].Claim = by(model.SourceClaim, model.Claim{Phase: "Bound", Created: now.Add(-time.Hour)})
 	}
-	const verified, unverified, ask = "and has caught up with the others", "is not verified", "check with --live that it has caught up"
+	const verified, unverified, ask = "and has caught up with the others", "is not verified", "check with --live that the member has caught up"
 	for name, tc := range map[string]struct {
 		cluster         model.Cluster
 		offline         bool
@@ -84,7 +84,7 @@ func TestCaughtUp(t *testing.T) {
 		"its agent's read works":    {cluster(3, renewed), false, verified, ""},
 		"its agent's read fails":    {cluster(3, renewed, at(1, notServing("ReadFailed"))), false, unverified, ask},
 		"a read of the old volume":  {cluster(3, renewed, claim(1, func(c *model.Claim) { c.Created = now })), false, unverified, ask},
-		"a read of another cluster": {asked(3, renewed, at(1, func(m *model.Member) { m.ClusterID.Value = "c2" })), false, "it started without data", ""},
+		"a read of another cluster": {asked(3, renewed, at(1, func(m *model.Member) { m.ClusterID.Value = "c2" })), false, "etcd started without data", ""},
 		"its agent is gone":         {cluster(3, renewed, at(1, publisherGone)), false, unverified, ask},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -100,7 +100,7 @@ func TestCaughtUp(t *testing.T) {
 // TestClaimsFilled: a claim that a task has filled is as old as its data.
 func TestClaimsFilled(t *testing.T) {
 	began := now.Add(-190 * 24 * time.Hour)
-	const survivor = "Warning: the claim of etcd-main-1, etcd-main-2 was created"
+	const survivor = "Warning: the PVC of etcd-main-1, etcd-main-2 was created"
 	for name, tc := range map[string]struct {
 		members int
 		since   time.Time
@@ -110,8 +110,8 @@ func TestClaimsFilled(t *testing.T) {
 		"the others have lost their volumes":  {3, began, false, survivor},
 		"and only the task says it":           {3, time.Time{}, false, survivor},
 		"a single member":                     {1, began, false, ""},
-		"it had started empty":                {1, now.Add(-time.Hour), false, "Critical: the claim of etcd-main-0 was created"},
-		"the sidecar had restored it earlier": {1, began, true, "Notice: was restored from its backup by the sidecar, as its ID shows, between 190d ago"},
+		"it had started empty":                {1, now.Add(-time.Hour), false, "Critical: the PVC of etcd-main-0 was created"},
+		"the sidecar had restored it earlier": {1, began, true, "Notice: was restored from a backup by the sidecar, as the member ID shows, between 190d ago"},
 	} {
 		c := druid(tc.members, func(c *model.Cluster) {
 			c.Backups, c.Etcd.Value.Created = model.Fact[model.Backups]{}, began

@@ -73,46 +73,46 @@ func TestDataOnEmptyDir(t *testing.T) {
 		not             string
 	}{
 		"all serve": {
-			onEmptyDirs(3), DataWithoutClaim, Notice, "the member then can't rejoin by itself", "delete and restart no pod", "snapshot restore",
+			onEmptyDirs(3), DataWithoutClaim, Notice, "The member then cannot rejoin automatically", "do not delete or restart any pod", "snapshot restore",
 		},
 		"one of three has lost its data": {
-			onEmptyDirs(3, pod(2, replaced(time.Hour))), PodNotRunning, Warning, "has already been bootstrapped", "remove it from the member list", "snapshot restore",
+			onEmptyDirs(3, pod(2, replaced(time.Hour))), PodNotRunning, Warning, "has already been bootstrapped", "remove the broken member from the member list", "snapshot restore",
 		},
 		"two of three have lost their data": {
-			onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour))), PodNotRunning, Warning, "has already been bootstrapped", "only main-0 has data: save it, to start a new cluster from that file (etcdutl snapshot restore): " + save, "While the others hold quorum",
+			onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour))), PodNotRunning, Warning, "has already been bootstrapped", "data remains only on main-0. Save that data, and then start a new cluster from the file (etcdutl snapshot restore). To save the data: " + save, "the other members have quorum",
 		},
 		"two of three: what is left": {
-			onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour))), DataWithoutClaim, Critical, "only main-0 still has the data", "Delete and restart no pod. No quorum can come back", "member remove",
+			onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour))), DataWithoutClaim, Critical, "only main-0 still has the data", "Do not delete or restart any pod. Quorum cannot return", "member remove",
 		},
 		"two of three: the quorum": {
-			onEmptyDirs(3, pod(0, noQuorum), pod(1, ended), pod(2, replaced(time.Hour))), QuorumLost, Critical, "quorum", save, "bring members back with their own data",
+			onEmptyDirs(3, pod(0, noQuorum), pod(1, ended), pod(2, replaced(time.Hour))), QuorumLost, Critical, "quorum", save, "bring the members back with their own data",
 		},
 		"two of three do not serve, but have their data": {
-			onEmptyDirs(3, pod(0, noQuorum), pod(1, noQuorum)), DataWithoutClaim, Critical, "the data of main-0, main-1, main-2 is on an emptyDir", "delete and restart no pod", "new cluster",
+			onEmptyDirs(3, pod(0, noQuorum), pod(1, noQuorum)), DataWithoutClaim, Critical, "the data of main-0, main-1, main-2 is on an emptyDir", "do not delete or restart any pod", "new cluster",
 		},
 		"two of three have lost their data, with claims": {
-			onClaims(onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour)))), PodNotRunning, Warning, "has already been bootstrapped", "kubectl etcdmember restore sts/main -n ns", "While the others hold quorum",
+			onClaims(onEmptyDirs(3, pod(0, noQuorum), pod(1, replaced(time.Hour)), pod(2, replaced(time.Hour)))), PodNotRunning, Warning, "has already been bootstrapped", "kubectl etcdmember restore sts/main -n ns", "the other members have quorum",
 		},
 		"one of three has lost its data, with claims": {
 			onClaims(onEmptyDirs(3, pod(1, replaced(time.Hour)))), PodNotRunning, Warning, "has already been bootstrapped", "etcdmember replace sts/main main-1", "etcdmember restore",
 		},
 		"all pods have ended": {
-			onEmptyDirs(3, pod(0, ended), pod(1, ended), pod(2, ended)), DataWithoutClaim, Critical, "was on an emptyDir, and is lost", "restore a backup", "snapshot save",
+			onEmptyDirs(3, pod(0, ended), pod(1, ended), pod(2, ended)), DataWithoutClaim, Critical, "was on an emptyDir, and is lost", "Restore a backup", "snapshot save",
 		},
 		"a single member": {
-			onEmptyDirs(1), DataWithoutClaim, Notice, "is on an emptyDir: it is lost with the pod", "delete and restart no pod", "rejoin",
+			onEmptyDirs(1), DataWithoutClaim, Notice, "is on an emptyDir, and will be lost if the pod is deleted", "do not delete or restart any pod", "rejoin",
 		},
 		"a single member that was replaced": {
 			onEmptyDirs(1, pod(0, startedEmpty(22*time.Minute))), DataWithoutClaim, Critical, "was lost when the pod was replaced 22m ago", "restore a backup", "rejoin",
 		},
 		"a single member whose pod has ended": {
-			onEmptyDirs(1, pod(0, ended)), PodNotRunning, Warning, "its pod ended", "its data was on an emptyDir, and is lost. No other member has it: restore a backup", "rejoin",
+			onEmptyDirs(1, pod(0, ended)), PodNotRunning, Warning, "the pod ended", "the member's data was on an emptyDir, and is lost. No other member has the data, so restore a backup", "rejoin",
 		},
 		"all members that were replaced together": {
 			onEmptyDirs(3, pod(0, startedEmpty(22*time.Minute)), pod(1, startedEmpty(22*time.Minute)), pod(2, startedEmpty(22*time.Minute))), DataWithoutClaim, Critical, "was lost", "restore a backup", "rejoin",
 		},
 		"all members that were replaced one by one, and copied the data": {
-			onEmptyDirs(3, pod(0, startedEmpty(22*time.Minute)), pod(1, startedEmpty(20*time.Minute)), pod(2, startedEmpty(18*time.Minute))), DataWithoutClaim, Notice, "it is lost with the pod", "first save a snapshot", "restore a backup",
+			onEmptyDirs(3, pod(0, startedEmpty(22*time.Minute)), pod(1, startedEmpty(20*time.Minute)), pod(2, startedEmpty(18*time.Minute))), DataWithoutClaim, Notice, "will be lost if the pod is deleted", "First save a snapshot", "restore a backup",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

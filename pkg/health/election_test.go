@@ -55,14 +55,14 @@ func TestElection(t *testing.T) {
 	if got, want := r.Line(120), "0 of 3 voters healthy, no leader now; "; !strings.HasPrefix(got, want) {
 		t.Errorf("line is %q, want %q", got, want)
 	}
-	if got := r.Findings[0].Message; got != "there is no leader now: 3 of 3 voters answer, and none of them reaches one" {
+	if got := r.Findings[0].Message; got != "there is no leader now: 3 of 3 voters respond, and none of them reaches a leader" {
 		t.Errorf("finding is %q", got)
 	}
 }
 
 // TestStartWithoutQuorum: etcd answers nothing after its start until it has reached a quorum. Members that wait for the others so seem to hang.
 func TestStartWithoutQuorum(t *testing.T) {
-	const hint = "after a start etcd answers only when it has reached a quorum"
+	const hint = "After a start, etcd does not respond until there is a quorum"
 	started := func(ago time.Duration) func(*model.Member) {
 		return func(m *model.Member) {
 			silent(true)(m)

@@ -22,7 +22,7 @@ func withHeldPod(size int, phase string, change func(*model.Member)) model.Clust
 }
 
 func TestHeldPod(t *testing.T) {
-	const hold = "its pod is held by task/copy: the task is Waiting: the last changes are being written"
+	const hold = "the pod is held by task/copy: the task is Waiting: the last changes are being written"
 	silent := func(m *model.Member) { m.Live = by(model.SourceLive, model.Live{Err: "no answer in time"}) }
 	for name, c := range map[string]struct {
 		change          func(*model.Member)
@@ -30,9 +30,9 @@ func TestHeldPod(t *testing.T) {
 	}{
 		"by its pod":      {func(*model.Member) {}, hold, "rollout status task/copy"},
 		"asked":           {silent, hold, "rollout status task/copy"},
-		"dead node":       {onNode("Unknown", false), "its node node-a has not reported for 5h, and " + hold, remedy.TaintOutOfService("node-a").String()},
-		"dead node, live": {func(m *model.Member) { silent(m); onNode("Unknown", false)(m) }, "its node node-a has not reported for 5h, and " + hold, remedy.TaintOutOfService("node-a").String()},
-		"deleted node":    {func(m *model.Member) { m.NoNode = true }, "its node node-a no longer exists, and " + hold, "rollout status task/copy"},
+		"dead node":       {onNode("Unknown", false), "node node-a has not reported for 5h, and " + hold, remedy.TaintOutOfService("node-a").String()},
+		"dead node, live": {func(m *model.Member) { silent(m); onNode("Unknown", false)(m) }, "node node-a has not reported for 5h, and " + hold, remedy.TaintOutOfService("node-a").String()},
+		"deleted node":    {func(m *model.Member) { m.NoNode = true }, "node node-a no longer exists, and " + hold, "rollout status task/copy"},
 	} {
 		for _, cluster := range []model.Cluster{withHeldPod(1, "Succeeded", c.change), withHeldPod(3, "Failed", c.change), withHeldPod(3, "Running", c.change)} {
 			found := Judge(cluster, Options{Now: now}).Findings
@@ -51,8 +51,8 @@ func TestHeldPod(t *testing.T) {
 func TestMissingController(t *testing.T) {
 	for want, o := range map[string]Options{
 		"": {Now: now},
-		"no controller has updated EtcdMemberTask copy for 1m1s":  {Now: now.Add(26 * time.Second)},
-		"the controller is scaled to 0, so task/copy can't go on": {Now: now, ControllerDown: "the controller is scaled to 0", ControllerCure: "start it"},
+		"no controller has updated EtcdMemberTask copy for 1m1s":      {Now: now.Add(26 * time.Second)},
+		"the controller is scaled to 0, so task/copy cannot continue": {Now: now, ControllerDown: "the controller is scaled to 0", ControllerCure: "start it"},
 	} {
 		got := ""
 		for _, f := range Judge(withHeldPod(1, "Succeeded", func(*model.Member) {}), o).Findings {

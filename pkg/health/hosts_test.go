@@ -49,10 +49,10 @@ func TestStepsOfDistributions(t *testing.T) {
 		},
 		"k3s": {
 			"manifests", "stop k3s|delete node node-0|https://10.0.0.1:6443|no cluster-init|mv /var/lib/rancher/k3s/server/db |start k3s", "stays off|delete node node-0",
-			"node-2|cp -a|Take 'server' out|k3s server --cluster-reset\n", "cp -a|rescue /var/lib/rancher/k3s/server/db/etcd |--cluster-reset-restore-path",
+			"node-2|cp -a|Remove 'server'|k3s server --cluster-reset\n", "cp -a|rescue /var/lib/rancher/k3s/server/db/etcd |--cluster-reset-restore-path",
 		},
 		"RKE2": {"manifests", "stop rke2-server|rke2-killall.sh|:9345|mv |start rke2-server", "delete node", "rke2 server --cluster-reset\n", "--cluster-reset-restore-path"},
-		"k0s":  {"manifests", "k0s stop|leave --peer-address 10.0.0.0|k0s reset|--token-file", "k0s etcd leave", "tar |force-new-cluster|Take that setting out", "tar |k0s reset|k0s restore"},
+		"k0s":  {"manifests", "k0s stop|leave --peer-address 10.0.0.0|k0s reset|--token-file", "k0s etcd leave", "tar |force-new-cluster|Remove that setting", "tar |k0s reset|k0s restore"},
 		"Talos": {
 			"As root", "-n 10.0.0.1 etcd remove-member|-n 10.0.0.0 reset", "-n 10.0.0.1 etcd remove-member", "-n 10.0.0.2 etcd snapshot| cp | reset |bootstrap",
 			" cp |only in the log| reset |bootstrap",
@@ -97,7 +97,7 @@ func TestAdviceAtEndpoints(t *testing.T) {
 	wantAdvice(t, judge(1, at(0, alarmed)), "etcdctl", "--allow-downtime --quota QUOTA")
 	wantAdvice(t, judge(2, at(0, alarmed)), "etcdmember defrag", "--cacert 'my ca' --user root compact", "cp-0", " defrag", "cp-1", " defrag", "alarm disarm")
 	wantAdvice(t, judge(3, at(0, alarmed), at(2, silent(true))), "etcdmember defrag", "whole cluster pauses", "whole cluster pauses", "alarm disarm")
-	wantAdvice(t, judge(3, at(2, silent(true))), "force-new", "gone for good", "remove-member etcd-main-2 --endpoints https://cp-0"+flags)
+	wantAdvice(t, judge(3, at(2, silent(true))), "force-new", "permanently lost", "remove-member etcd-main-2 --endpoints https://cp-0"+flags)
 	wantAdvice(t, judge(1, at(0, silent(true))), "force-new", "the URLs of all members")
 	fsync := func(i int, ms time.Duration) func(*model.Cluster) {
 		return live(i, func(l *model.Live) { l.Fsync = model.Latency{P99: ms * time.Millisecond, Count: 140} })

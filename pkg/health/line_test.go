@@ -25,20 +25,20 @@ func TestLine(t *testing.T) {
 		"healthy":                            {druid(3), []string{"3 of 3 ready", "3 of 3 ready, leader etcd-main-0", "3 of 3 voters ready, leader etcd-main-0"}},
 		"healthy, and proven by the members": {cluster(3), []string{"3 of 3 healthy", "3 of 3 healthy, leader main-0", "3 of 3 voters healthy, leader main-0"}},
 		"full, which stops the writes of all": {cluster(1, at(0, alarmed)), []string{
-			"1 of 1 answer; AlarmRaised", "main-0: raises alarm NOSPACE", "1 of 1 answer; main-0: raises alarm NOSPACE",
-			"1 of 1 answer, leader main-0; main-0: raises alarm NOSPACE", "1 of 1 voters answer, leader main-0; main-0: raises alarm NOSPACE",
+			"1 of 1 respond; AlarmRaised", "main-0: raises alarm NOSPACE", "1 of 1 respond; main-0: raises alarm NOSPACE",
+			"1 of 1 respond, leader main-0; main-0: raises alarm NOSPACE", "1 of 1 voters respond, leader main-0; main-0: raises alarm NOSPACE",
 		}},
 		"corrupt": {cluster(1, at(0, func(m *model.Member) { m.Alarms = known([]string{"CORRUPT"}) })), []string{
-			"1 of 1 answer; DataCorrupt", "main-0: raises alarm CORRUPT", "1 of 1 answer; main-0: raises alarm CORRUPT",
+			"1 of 1 respond; DataCorrupt", "main-0: raises alarm CORRUPT", "1 of 1 respond; main-0: raises alarm CORRUPT",
 		}},
 		"no quorum, and data that is lost": {onEmptyDirs(3, pod(1, ended), pod(2, ended)), []string{"no quorum; data is on an emptyDir"}},
 		"one member is pending": {druid(3, pending), []string{
 			"2 of 3 ready; PodNotRunning",
-			"etcd-main-1: its pod is Pending",
-			"2 of 3 ready; etcd-main-1: its pod is Pending",
-			"2 of 3 ready, leader etcd-main-0; etcd-main-1: its pod is Pending",
-			"2 of 3 voters ready, leader etcd-main-0; etcd-main-1: its pod is Pending",
-			"2 of 3 voters ready, leader etcd-main-0; etcd-main-1: its pod is Pending (Unschedulable)",
+			"etcd-main-1: the pod is Pending",
+			"2 of 3 ready; etcd-main-1: the pod is Pending",
+			"2 of 3 ready, leader etcd-main-0; etcd-main-1: the pod is Pending",
+			"2 of 3 voters ready, leader etcd-main-0; etcd-main-1: the pod is Pending",
+			"2 of 3 voters ready, leader etcd-main-0; etcd-main-1: the pod is Pending (Unschedulable)",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

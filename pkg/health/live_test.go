@@ -408,9 +408,9 @@ func TestCrashLooping(t *testing.T) {
 	}
 	want := []string{
 		": quorum may be lost: 0 of at most 3 voters healthy, 2 needed, 2 unknown: etcd-main-1, etcd-main-2",
-		"etcd-main-0: does not answer: no answer in time; its container is Terminated (Error), restarted 9 times",
-		"etcd-main-1: does not answer: no answer in time; its container started 2s ago, and was restarted 8 times",
-		"etcd-main-2: does not answer: no answer in time",
+		"etcd-main-0: does not respond: no answer in time. The container is Terminated (Error), restarted 9 times",
+		"etcd-main-1: does not respond: no answer in time. The container started 2s ago, and was restarted 8 times",
+		"etcd-main-2: does not respond: no answer in time",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q\nwant %q", got, want)

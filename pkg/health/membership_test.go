@@ -18,7 +18,7 @@ func TestUnstarted(t *testing.T) {
 		quorum  string
 	}{
 		{false, "counts for the quorum like a member that is down", false, "Held 1/2 2"},
-		{true, "no other learner can be added until it votes", true, "Held 1/1 1"},
+		{true, "no other learner can be added until this learner is promoted", true, "Held 1/1 1"},
 	} {
 		r := Judge(asked(3, at(1, silent(true)), at(2, silent(true)), lists(func(l []model.Listed) []model.Listed {
 			l[1].Name, l[1].ID, l[1].Learner = "", "ff", test.learner

@@ -67,26 +67,26 @@ func TestObservedFirst(t *testing.T) {
 		cluster          model.Cluster
 		first, want, not string
 	}{
-		"a script can't add one again":      {byPods(3, empty(exists, 1)), "main-1: it has lost its volume", "replace sts/main main-1", "left over"},
-		"a script can't add two again":      {byPods(3, hangs(0, refused), empty(exists, 1, 2)), "main-2: it has lost its volume", "restore sts/main", "bring"},
-		"the survivor's script complained":  {byPods(3, three, hangs(0, harmless+refused), empty("", 1, 2)), "it has lost its volume", "restore sts/main", "delete pod"},
+		"a script can't add one again":      {byPods(3, empty(exists, 1)), "main-1: the volume was lost", "replace sts/main main-1", "stale entries"},
+		"a script can't add two again":      {byPods(3, hangs(0, refused), empty(exists, 1, 2)), "main-2: the volume was lost", "restore sts/main", "bring"},
+		"the survivor's script complained":  {byPods(3, three, hangs(0, harmless+refused), empty("", 1, 2)), "the volume was lost", "restore sts/main", "delete pod"},
 		"scaled from three to five":         {byPods(5, three, empty(unnamed, 3, 4)), "never added", "--replicas=3", "delete pod"},
 		"scaled, without logs":              {byPods(3, peers("main-0"), empty("", 1, 2)), "never added", "--replicas=1", "are lost"},
 		"a member's name is wrong":          {byPods(3, three, empty(unnamed, 2)), "does not match", "state to existing", "--replicas"},
-		"empty pods fail for another cause": {byPods(3, three, empty(badFlag, 1, 2)), "an option", "first set --initial-cluster-state=existing", "--replicas"},
+		"empty pods fail for another cause": {byPods(3, three, empty(badFlag, 1, 2)), "does not recognize a flag", "first set --initial-cluster-state=existing", "--replicas"},
 		"a client of another CA":            {byPods(3, logging(0, false, strings.Repeat(foreign, 4))), "3 of 3", "the client at 10.9.9.9", "all members"},
 		"all miss a fourth": {
 			byPods(3, each(func(i int) change { return logging(i, false, strings.Repeat(refused, 4)) }, 0, 1, 2)), "at 10.0.0.7 has no pod", "remove-member sts/main 6a40fb43fd32183c", "restore",
 		},
 		"two miss the third": {byPods(3, each(func(i int) change { return logging(i, false, strings.Repeat(refused, 4)) }, 0, 1)), "3 of 3", "", "remove-member"},
 		"a certificate that was renewed": {
-			byPods(3, hangs(0, foreign+refused), at(0, func(m *model.Member) { m.Logs[0].Entries[0].Time = now.Add(-5 * time.Minute) })), "can't reach its peers", "firewalls", "certificate",
+			byPods(3, hangs(0, foreign+refused), at(0, func(m *model.Member) { m.Logs[0].Entries[0].Time = now.Add(-5 * time.Minute) })), "cannot reach the peers", "firewalls", "certificate",
 		},
 		"the Service publishes already": {
 			byPods(3, hangs(0, noName), func(c *model.Cluster) { c.Access.Service, c.Access.PublishesUnready = "peers", true }), "do not resolve", "DNS", "patch service",
 		},
 		"a dead node, and members were asked": {
-			asked(3, at(1, silent(false)), at(1, func(m *model.Member) { m.Node = known(dead) })), "etcd-main-1: its node", "out-of-service", "kubectl logs",
+			asked(3, at(1, silent(false)), at(1, func(m *model.Member) { m.Node = known(dead) })), "etcd-main-1: the node", "out-of-service", "kubectl logs",
 		},
 		"its node is out of service": {
 			byPods(3, at(1, func(m *model.Member) {
@@ -94,8 +94,8 @@ func TestObservedFirst(t *testing.T) {
 				m.VolumeNodes[0].OutOfService = true
 			})), "node node-1", "replace sts/main main-1", "restore",
 		},
-		"a restore runs": {druid(3, each(noPod, 0, 1, 2), task("restore", "RebuildTargets")), "task/t is restoring", "change nothing", "find out why"},
-		"a roll runs":    {byPods(3, noPod(1), task("rollPods", "EvictPod main-1")), "main-1: task/t has stopped it", "rollout status task/t", "find out why"},
+		"a restore runs": {druid(3, each(noPod, 0, 1, 2), task("restore", "RebuildTargets")), "task/t is restoring", "do not change anything", "find out why"},
+		"a roll runs":    {byPods(3, noPod(1), task("rollPods", "EvictPod main-1")), "main-1: task/t has stopped the member", "rollout status task/t", "find out why"},
 		"certificates have expired": {
 			asked(3, allSilent, atEndpoints, live(0, func(l *model.Live) {
 				l.Certificates = []model.Certificate{{Use: model.PeerCertificate, NotAfter: now.Add(-time.Hour), File: "peer.crt"}}
@@ -110,7 +110,7 @@ func TestObservedFirst(t *testing.T) {
 		"only a learner is asked": {asked(1, learns(0), atEndpoints), "not checked", "another member", "force"},
 		"a rollout fails": {
 			byPods(3, endsWith(2, 2, badFlag), pod(1, func(p *model.Pod) { p.RevisionHash = "a" }), pod(2, func(p *model.Pod) { p.RevisionHash = "b" }),
-				func(c *model.Cluster) { c.Set.Value.CurrentRevision, c.Set.Value.UpdateRevision = "a", "b" }), "an option", "only once", "partition",
+				func(c *model.Cluster) { c.Set.Value.CurrentRevision, c.Set.Value.UpdateRevision = "a", "b" }), "does not recognize a flag", "Do not undo the rollout more than once", "partition",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -46,36 +46,36 @@ func TestAdviceForOneMember(t *testing.T) {
 	}{
 		"druid's, out of memory": {druid(3, crashes(1, memory, "")), []string{
 			"restart only this pod: " + suspend + " && kubectl patch statefulset etcd-main -n shoot " + onDelete + " && kubectl set resources statefulset etcd-main -c etcd --limits=memory=1Gi -n shoot && kubectl delete pod etcd-main-1 -n shoot; ",
-			"when all members are healthy, set the same limit as spec.etcd.resources in the Etcd, and let druid go on: " + release,
+			"when all members are healthy, set spec.etcd.resources to the same limit in the Etcd resource, and resume etcd-druid: " + release,
 		}},
 		"druid's, and it is suspended": {druid(3, crashes(1, memory, ""), etcd(func(e *model.Etcd) { e.Suspended = true })), []string{
-			"restart only this pod: kubectl patch statefulset", "kubectl delete pod etcd-main-1 -n shoot; when all members are healthy, set the same limit as spec.etcd.resources in the Etcd",
+			"restart only this pod: kubectl patch statefulset", "kubectl delete pod etcd-main-1 -n shoot; when all members are healthy, set spec.etcd.resources to the same limit in the Etcd resource",
 		}},
-		"druid's only one, out of memory": {druid(1, crashes(0, memory, "")), []string{"raise the memory limit in the Etcd, spec.etcd.resources, and have druid apply it: kubectl annotate etcd etcd-main druid.gardener.cloud/operation=reconcile -n shoot"}},
+		"druid's only one, out of memory": {druid(1, crashes(0, memory, "")), []string{"raise the memory limit in spec.etcd.resources of the Etcd resource, and have etcd-druid apply the change: kubectl annotate etcd etcd-main druid.gardener.cloud/operation=reconcile -n shoot"}},
 		"druid's, full": {druid(3, crashes(1, "Error", full)), []string{
 			"first raise quota-backend-bytes for this member alone, so that etcd can start: " + suspend + " && kubectl edit configmap etcd-main-config -n shoot && kubectl delete pod etcd-main-1 -n shoot; then free space and disarm the alarm: kubectl etcdmember defrag etcd/etcd-main --compact --disarm -n shoot; ",
-			"when all members are healthy, set the same quota as spec.etcd.quota", release,
+			"when all members are healthy, set spec.etcd.quota to the same quota", release,
 		}},
 		"of a StatefulSet, full": {druid(3, plain(""), crashes(1, "Error", full)), []string{
 			"restart only this pod: kubectl patch statefulset main -n ns " + onDelete, "kubectl edit statefulset main -n ns && kubectl delete pod etcd-main-1 -n ns; then free space",
 		}},
 		"of an operator, out of memory": {druid(3, plain("EtcdCluster/main"), crashes(1, memory, "")), []string{
-			"first keep healthy members from being restarted: kubectl patch statefulset main -n ns " + onDelete, "then raise the memory limit of container etcd in EtcdCluster/main", "must not change that back; then: kubectl delete pod etcd-main-1 -n ns",
+			"first keep healthy members from being restarted: kubectl patch statefulset main -n ns " + onDelete, "then raise the memory limit of container etcd in EtcdCluster/main", "does not revert the update strategy. Then delete only this pod: kubectl delete pod etcd-main-1 -n ns",
 		}},
 		"a full volume": {druid(3, crashes(1, "Error", disk)), []string{"grow the volumes: kubectl etcdmember roll-volumes etcd/etcd-main --size 2Gi -n shoot"}},
 		"a full volume, by the sidecar": {druid(3, pod(1, unready(time.Hour)), pod(1, func(p *model.Pod) {
 			p.Other = model.Container{Name: "backup-restore", State: "Waiting", Last: model.Termination{Message: disk, Time: now}}
 		})), []string{"grow the volumes: "}},
-		"a full volume that can't grow":    {druid(3, crashes(1, "Error", disk), claim(1, local)), []string{"free space on the disk of node n1, or grow that disk; only if the class of this local volume provides larger ones"}},
+		"a full volume that can't grow":    {druid(3, crashes(1, "Error", disk), claim(1, local)), []string{"free space on the disk of node n1, or grow that disk. Only if the StorageClass of this local volume provides larger volumes"}},
 		"a full volume that a driver made": {druid(3, crashes(1, "Error", disk), claim(1, local), claim(1, func(c *model.Claim) { c.Handle = "lvm-1" })), []string{"grow the volumes: "}},
-		"a full disk under an emptyDir":    {druid(3, plain(""), crashes(1, "Error", disk), pod(1, func(p *model.Pod) { p.EmptyDir = true })), []string{"free space on node node1, and delete no pod"}},
+		"a full disk under an emptyDir":    {druid(3, plain(""), crashes(1, "Error", disk), pod(1, func(p *model.Pod) { p.EmptyDir = true })), []string{"free space on node node1. Do not delete any pod"}},
 		"a full disk under a static pod":   {druid(3, plain(""), crashes(1, "Error", disk), func(c *model.Cluster) { c.Unmanaged = model.StaticPods }), []string{"free space on the disk of node node1"}},
 		"a full volume of an operator's pod": {druid(3, plain(""), crashes(1, "Error", disk), func(c *model.Cluster) { c.Unmanaged = model.OwnPods }), []string{
 			`kubectl patch pvc etcd-main-etcd-main-1 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}' -n ns`,
 		}},
 		"a probe, and a member is down": {druid(3, plain(""), crashes(1, memory, ""), all(func(m *model.Member) { m.PodState.Value.Etcd.Liveness = model.FailsOnAlarm })), []string{"when all members are back, let the probe request /livez"}},
 		"a probe, and a full member": {druid(3, plain(""), crashes(1, "Error", full), all(func(m *model.Member) { m.PodState.Value.Etcd.Liveness = model.FailsOnAlarm }), pod(0, func(p *model.Pod) { p.Trouble.Message = "ALARM NOSPACE" })), []string{
-			"first end the alarm: kubectl etcdmember defrag sts/main --compact --disarm -n ns; after that, when all members are back, let the probe request /livez",
+			"first clear the alarm: kubectl etcdmember defrag sts/main --compact --disarm -n ns; after that, when all members are back, let the probe request /livez",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -138,7 +138,7 @@ func TestLoneMemberIsReplaced(t *testing.T) {
 	newPVC := foundedAgo(5*time.Minute, recreated(time.Minute, 2), respondingAsFounders, alone)
 	wantAdvice(t, Judge(newPVC, Options{Now: now}), "restore", "snapshot sts/main --member main-2", "etcdmember replace sts/main main-2")
 	oldPVC := foundedAgo(5*time.Minute, respondingAsFounders, alone)
-	wantAdvice(t, Judge(oldPVC, Options{Now: now}), "replace", "change nothing", "plan restore")
+	wantAdvice(t, Judge(oldPVC, Options{Now: now}), "replace", "do not change anything", "plan restore")
 }
 
 func TestTwoLostVolumes(t *testing.T) {
@@ -173,7 +173,7 @@ func TestTwoLostVolumes(t *testing.T) {
 				if first := r.Findings[0]; r.Verdict != Unhealthy || first.Code != QuorumLost || !strings.HasPrefix(first.Advice, "too few members have usable data") {
 					t.Errorf("the verdict is %s, and the first finding is %+v", r.Verdict, first)
 				}
-				for _, harmful := range []string{"bring back", "bring members back", "Parallel"} {
+				for _, harmful := range []string{"bring back", "bring the members back", "Parallel"} {
 					wantAdvice(t, r, harmful, "plan restore sts/main")
 				}
 			})
@@ -191,7 +191,7 @@ func TestRepairsDoNotWaitForWaitingTasks(t *testing.T) {
 			"replace sts/main main-1": byPods(3, task, endsWith(1, 1, lost)),
 			"restore sts/main":        byPods(3, task, hangs(0, ""), endsWith(1, 1, lost), endsWith(2, 1, lost)),
 		} {
-			if got := findingsOf(c, PodNotRunning); !strings.Contains(got, command) || strings.Contains(got, "let task t end") != blocks {
+			if got := findingsOf(c, PodNotRunning); !strings.Contains(got, command) || strings.Contains(got, "wait for task t to end") != blocks {
 				t.Errorf("with a task in phase %q: %s", phase, got)
 			}
 		}
@@ -239,7 +239,7 @@ func TestBootstrapsAgainAfterRestore(t *testing.T) {
 
 func TestUnprovenLineMentionsLive(t *testing.T) {
 	c := byPods(3, all(func(m *model.Member) { m.PodState.Value.ReadsWhenReady = false }))
-	check(t, "the line", Judge(c, Options{Now: now}).Line(100), "3 of 3 pods ready, but etcd was not asked (add --live)")
+	check(t, "the line", Judge(c, Options{Now: now}).Line(100), "3 of 3 pods ready, but etcd was not queried (add --live)")
 	check(t, "a short line", Judge(c, Options{Now: now}).Line(30), "3 of 3 ready (add --live)")
-	check(t, "the line for files", Judge(c, Options{Now: now, Offline: true}).Line(100), "3 of 3 pods ready, but etcd was not asked")
+	check(t, "the line for files", Judge(c, Options{Now: now, Offline: true}).Line(100), "3 of 3 pods ready, but etcd was not queried")
 }

@@ -14,8 +14,8 @@ func TestAdvicePassesGates(t *testing.T) {
 		roll, replace string
 	}{
 		"no obstacle":      {func(*model.Member) {}, "etcdmember roll-pods", "etcdmember replace"},
-		"data on no claim": {func(m *model.Member) { m.Unclaimed = true }, "no task does that", "No task can"},
-		"a removing hook":  {func(m *model.Member) { m.PodState.Value.Etcd.LeavesOnStop = true }, "take out the preStop hook", "No task can"},
+		"data on no claim": {func(m *model.Member) { m.Unclaimed = true }, "A task cannot do that", "The replace command cannot be used"},
+		"a removing hook":  {func(m *model.Member) { m.PodState.Value.Etcd.LeavesOnStop = true }, "remove the preStop hook", "The replace command cannot be used"},
 		"a lost node":      {func(m *model.Member) { m.Node = by(model.SourceNode, model.Node{Ready: "Unknown"}) }, "etcdmember roll-pods", "--fenced"},
 	} {
 		cluster := byPods(3, onNodes, at(0, c.change))

@@ -204,8 +204,8 @@ func advises(r health.Report, pattern *regexp.Regexp, except ...health.Code) str
 }
 
 var (
-	restores     = regexp.MustCompile(`etcdmember (plan )?restore|snapshot restore|restore (a|the) (backup|snapshot)`)
-	restarts     = regexp.MustCompile(`roll-pods|rollout restart|kubectl (set resources|edit statefulset|edit deployment)|(^|[;:,] )restart (it|one|the members)|"template"`)
+	restores     = regexp.MustCompile(`etcdmember (plan )?restore|snapshot restore|[Rr]estore (a|the) (backup|snapshot)`)
+	restarts     = regexp.MustCompile(`roll-pods|rollout restart|kubectl (set resources|edit statefulset|edit deployment)|(^|[;:,.] )[Rr]estart (it|one|the member)|"template"`)
 	deletesPods  = regexp.MustCompile(`kubectl delete pod ([^&;]*) -n `)
 	statefulSets = regexp.MustCompile(`(?i)kubectl [a-z ]*statefulset|the StatefulSet|\bsts/|etcdmember (roll-|replace|restore|plan|adopt)`)
 )
@@ -241,7 +241,7 @@ func restartWithoutVolume(in input) (bool, string) {
 	return len(holders) > 0, advises(r, restarts)
 }
 
-var keeps = regexp.MustCompile(`keep claim and volume of (\S+):|(\S+) has the real data`)
+var keeps = regexp.MustCompile(`keep the PVC and the volume of (\S+), which|(\S+) has the real data`)
 
 // replacesOnlyCopy gives all ready members new claims at once.
 func replacesOnlyCopy(in input) (bool, string) {

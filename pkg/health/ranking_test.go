@@ -62,7 +62,7 @@ func TestWhatCounts(t *testing.T) {
 		"a write after a refused one": {
 			byPods(3, logging(0, false, warn("etcdserver: no space")), func(c *model.Cluster) { c.NodeRenewed = now.Add(2 * SkewTolerated) }), Healthy, "", "NOSPACE",
 		},
-		"members know no alarm": {byPods(3, hangs(1, raised), answers), Degraded, "does not answer", "NOSPACE"},
+		"members know no alarm": {byPods(3, hangs(1, raised), answers), Degraded, "does not respond", "NOSPACE"},
 		"the list has a member that logs its removal": {
 			byPods(3, endsWith(1, 1, warn("the member has been permanently removed from the cluster")), answers, at(1, func(m *model.Member) { m.SubState = known("Leader") })),
 			Degraded, "2 of 3 voters healthy", "main-1 is Leader",
@@ -70,7 +70,7 @@ func TestWhatCounts(t *testing.T) {
 		"a new claim in a young cluster": {
 			byPods(3, func(c *model.Cluster) { c.Set.Value.Created = now.Add(-9 * time.Minute) }, each(func(m *model.Member) {
 				m.Claim.Value.Created, m.Transitions = now.Add(-9*time.Minute), []model.Transition{{State: "Started", Time: now.Add(-8 * time.Minute)}}
-			}), claim(2, func(c *model.Claim) { c.Created = now })), Healthy, "the claim of main-2 has replaced", "claim of main-0",
+			}), claim(2, func(c *model.Claim) { c.Created = now })), Healthy, "the PVC of main-2 has replaced", "PVC of main-0",
 		},
 		"a rejected local connection": {byPods(3, hangs(0, warn(`rejected connection: tls: "::1" does not match any of DNSNames`))), Degraded, "not ready", "certificate"},
 		"what those log that serve":   {byPods(3, hangs(0, stranger), logging(1, false, stranger)), Degraded, "main-0: not ready", "main-0: a certificate"},
@@ -92,7 +92,7 @@ func TestWhatCounts(t *testing.T) {
 			})),
 			Unhealthy, "never compacted", "at -1",
 		},
-		"the damaged member leads": {byPods(5, hangs(0, ""), endsWith(4, 2, "panic: freepages: x")), Degraded, "ready; main-4: its data is damaged", "lost"},
+		"the damaged member leads": {byPods(5, hangs(0, ""), endsWith(4, 2, "panic: freepages: x")), Degraded, "ready; main-4: member data is damaged", "lost"},
 		"a start":                  {byPods(3, started(time.Minute)), Unknown, "starting", "lost"},
 		"a start that is overdue":  {byPods(3, started(time.Hour)), Unknown, "may be lost", "starting"},
 		"a start that fails":       {byPods(3, started(time.Minute), pod(1, func(p *model.Pod) { p.Etcd.Restarts = 2 })), Unknown, "may be lost", "starting"},
@@ -113,10 +113,10 @@ func TestWhatCounts(t *testing.T) {
 		"no quorum confirms the login": {
 			byPods(3, hangs(0, ""), endsWith(1, 1, ""), endsWith(2, 1, ""), answers, at(0, func(m *model.Member) {
 				m.Live.Value.Denied, m.Live.Value.LoginUnanswered = true, true
-			})), Unhealthy, "main-0: answers, but a linearizable read fails", "denies access",
+			})), Unhealthy, "main-0: responds, but a linearizable read fails", "denies access",
 		},
 		"an EtcdMember is left over": {
-			cluster(1, func(c *model.Cluster) { c.Wanted, c.NoSet, c.Members[0].NoPod = model.Fact[int]{}, true, true }), Unknown, "left over", "Critical",
+			cluster(1, func(c *model.Cluster) { c.Wanted, c.NoSet, c.Members[0].NoPod = model.Fact[int]{}, true, true }), Unknown, "only the EtcdMembers are left", "Critical",
 		},
 		"a line after the restart": {
 			byPods(3, logging(0, false, warn("gremlins")), at(0, func(m *model.Member) {

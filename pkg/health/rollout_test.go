@@ -26,9 +26,9 @@ func TestRolloutFails(t *testing.T) {
 		severity Severity
 		message  string
 	}{
-		"no probe, and two others are left":  {3, func(*model.Cluster) {}, Critical, "is about to replace etcd-main-1, and quorum is then lost"},
-		"no probe, and four others are left": {5, func(*model.Cluster) {}, Warning, "the rollout goes on to etcd-main-3"},
-		"a probe":                            {3, probed, Warning, "waits until it is ready, then replaces etcd-main-1"},
+		"no probe, and two others are left":  {3, func(*model.Cluster) {}, Critical, "is about to replace etcd-main-1, which will break quorum"},
+		"no probe, and four others are left": {5, func(*model.Cluster) {}, Warning, "The rollout continues with etcd-main-3"},
+		"a probe":                            {3, probed, Warning, "waits until that pod is ready, and then replaces etcd-main-1"},
 		"a partition spares the others":      {3, func(c *model.Cluster) { c.Set.Value.Partition = 2 }, "", ""},
 		"pods are replaced by hand":          {3, func(c *model.Cluster) { c.Set.Value.UpdateStrategy = "OnDelete" }, "", ""},
 		"it has only just started": {3, pod(2, func(p *model.Pod) {

@@ -17,7 +17,7 @@ func TestSchedule(t *testing.T) {
 		"in time":   {func(*model.SnapshotSchedule) {}, "", ""},
 		"running":   {func(s *model.SnapshotSchedule) { s.Due = now.Add(-30 * time.Minute) }, "", ""},
 		"late":      {func(s *model.SnapshotSchedule) { s.Due = now.Add(-40 * time.Minute) }, BackupStale, "last snapshot 5h ago, expected every 6h (0 */6 * * *)"},
-		"suspended": {func(s *model.SnapshotSchedule) { s.Suspended = true }, BackupStale, "CronJob main-snapshots is suspended and saves no snapshots: the last one was 5h ago"},
+		"suspended": {func(s *model.SnapshotSchedule) { s.Suspended = true }, BackupStale, "CronJob main-snapshots is suspended and saves no snapshots: the last snapshot was saved 5h ago"},
 		"never": {func(s *model.SnapshotSchedule) { s.Last, s.Due = time.Time{}, now.Add(-time.Hour) }, BackupMissing,
 			"there is no snapshot: CronJob main-snapshots has saved none in 7h"},
 		"not yet":  {func(s *model.SnapshotSchedule) { s.Last, s.Due = time.Time{}, now.Add(time.Hour) }, "", ""},

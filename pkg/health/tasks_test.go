@@ -10,9 +10,9 @@ import (
 // TestTaskAdvice: what is offered is what can still be asked of the task.
 func TestTaskAdvice(t *testing.T) {
 	for desired, want := range map[string]string{
-		"Run":     "follow it; 'rollout pause' and 'rollout abort' stop it: kubectl etcdmember rollout status task/a -n default",
-		"Paused":  "end it with 'rollout abort', or let it go on: kubectl etcdmember rollout resume task/a -n default",
-		"Aborted": "show it: kubectl etcdmember rollout status task/a -n default",
+		"Run":     "you can stop the task with 'rollout pause' or 'rollout abort'. To follow the task: kubectl etcdmember rollout status task/a -n default",
+		"Paused":  "end the task with 'rollout abort', or resume the task: kubectl etcdmember rollout resume task/a -n default",
+		"Aborted": "show the task's status: kubectl etcdmember rollout status task/a -n default",
 	} {
 		r := Judge(cluster(3, func(m *model.Cluster) {
 			m.MemberTasks = []model.MemberTask{{Name: "a", Phase: "Running", Desired: desired}}
@@ -35,12 +35,12 @@ func TestTasks(t *testing.T) {
 		{"new", model.MemberTask{Name: "a", Type: "rollPods", Created: now.Add(-30 * time.Second)}, TaskInProgress, Notice, "EtcdMemberTask a (rollPods) is new"},
 		{"without a controller", model.MemberTask{Name: "a", Type: "rollPods", Created: now.Add(-31 * time.Second)}, TaskNotPickedUp, Notice, "no controller has picked up EtcdMemberTask a (rollPods) for 31s"},
 		{"begun, and its controller has died", model.MemberTask{Name: "a", Type: "rollPods", Phase: "Running", Step: "DeletePod main-1", Members: 3, Done: 1, Watched: now.Add(-301 * time.Second)}, TaskNotPickedUp, Warning,
-			"no controller has updated EtcdMemberTask a (rollPods) for 5m1s: it is Running at DeletePod main-1, 1 of 3 members done"},
+			"no controller has updated EtcdMemberTask a (rollPods) for 5m1s. The task is Running at DeletePod main-1, 1 of 3 members done"},
 		{"comparing data at the end", model.MemberTask{Name: "a", Phase: "Running", Members: 3, Done: 3, Watched: now.Add(-5 * time.Minute)}, TaskInProgress, Notice, "EtcdMemberTask a is Running, 3 of 3 members done"},
 		{"asked to pause, and its controller has died", model.MemberTask{Name: "a", Phase: "Running", Members: 3, Desired: "Paused", Unseen: now.Add(-31 * time.Second), Watched: now.Add(-time.Minute)}, TaskNotPickedUp, Warning,
-			"no controller has acted on the last change of EtcdMemberTask a for 31s: it is Running, 0 of 3 members done"},
+			"no controller has acted on the last change of EtcdMemberTask a for 31s. The task is Running, 0 of 3 members done"},
 		{"asked to pause before it was begun", model.MemberTask{Name: "a", Phase: "Pending", Members: 3, Desired: "Paused", Unseen: now.Add(-31 * time.Second)}, TaskNotPickedUp, Notice,
-			"no controller has acted on the last change of EtcdMemberTask a for 31s: it is Pending, 0 of 3 members done"},
+			"no controller has acted on the last change of EtcdMemberTask a for 31s. The task is Pending, 0 of 3 members done"},
 		{"asked to pause just now", model.MemberTask{Name: "a", Phase: "Running", Members: 3, Desired: "Paused", Unseen: now.Add(-30 * time.Second)}, TaskInProgress, Notice, "EtcdMemberTask a is Running, 0 of 3 members done"},
 		{"running", model.MemberTask{Name: "a", Type: "rollPods", Phase: "Running", Step: "EvictPod main-1", Members: 3, Done: 1}, TaskInProgress, Notice, "EtcdMemberTask a (rollPods) is Running at EvictPod main-1, 1 of 3 members done"},
 		{"waiting", model.MemberTask{Name: "a", Phase: "Waiting", Members: 3, Message: "main-1 is a learner"}, TaskInProgress, Notice, "EtcdMemberTask a is Waiting, 0 of 3 members done: main-1 is a learner"},

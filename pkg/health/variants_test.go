@@ -67,7 +67,7 @@ func TestVariants(t *testing.T) {
 			"kubectl patch pdb all", "delete pdb"},
 		"pressure on a member that serves": {"two-budgets", func(c *model.Cluster) {
 			c.Members[0].Node.Value.Trouble = model.Condition{Type: "MemoryPressure", Status: "True"}
-		}, "WARNING QuorumAtRisk: vault-etcd-0: its node blue-1 has had MemoryPressure", "Healthy"},
+		}, "WARNING QuorumAtRisk: vault-etcd-0: node blue-1 has had MemoryPressure", "Healthy"},
 		"each is a cluster of its own": {"all-on-one-node", each(func(m *model.Member) { m.PodState.Value.Alone = true }), "3 independent single members", "Healthy"},
 		"all are proxies":              {"all-on-one-node", each(func(m *model.Member) { m.PodState.Value.Proxy = true }), "Unknown. this is etcd's gRPC proxy", "quorum"},
 		"one restart some hours ago": {"ready-between-oom-kills", each(func(m *model.Member) {
@@ -80,7 +80,7 @@ func TestVariants(t *testing.T) {
 			for _, m := range []*model.Member{&c.Members[1], &c.Members[2]} {
 				m.Claim.Value.Created, m.PodState.Value.Created = present.Add(-time.Minute), present.Add(-time.Minute)
 			}
-		}, "the claim of routes-etcd-1, routes-etcd-2 was created 1m ago", "never formed"},
+		}, "the PVC of routes-etcd-1, routes-etcd-2 was created 1m ago", "never formed"},
 		"scaled down to one": {"two-budgets", func(c *model.Cluster) {
 			c.LooseClaims, c.Members, c.Wanted.Value = []model.Claim{c.Members[1].Claim.Value, c.Members[2].Claim.Value}, c.Members[:1], 1
 			p := &c.Members[0].PodState.Value
@@ -118,7 +118,7 @@ func TestEtcdOutsideOfPods(t *testing.T) {
 	}
 	for objects, want := range map[string]string{
 		pod(`kube-apiserver, "--etcd-servers=https://a:2379,https://b:2379", --etcd-cafile=/ca, --etcd-certfile=/crt, --etcd-keyfile=/key`): "--endpoints https://a:2379,https://b:2379 --cacert /ca --cert /crt --key /key",
-		pod(`etcd, grpc-proxy, start, "--endpoints=http://a:2379"`):                                                                         "pod p is a proxy and no member",
+		pod(`etcd, grpc-proxy, start, "--endpoints=http://a:2379"`):                                                                         "pod p is not a member, but a proxy",
 		`{apiVersion: v1, kind: Node, metadata: {name: cp, labels: {node-role.kubernetes.io/control-plane: ""}},
   status: {nodeInfo: {osImage: Talos (v1.9.0)}, conditions: [{type: Ready, status: "True"}]}}`: "talosctl etcd status",
 	} {

@@ -43,24 +43,24 @@ func TestCertificates(t *testing.T) {
 	}{
 		"none is seen":                 {cluster: asked(3)},
 		"more than 30 days":            {cluster: asked(3, live(1, certified(until(model.ServerCertificate, 30*day+1))))},
-		"30 days":                      {asked(3, live(1, certified(until(model.ServerCertificate, 30*day)))), []string{"Warning etcd-main-1: its server certificate expires in 30d | renew it; etcd reads the new files without a restart"}},
-		"more than 7 days":             {asked(3, live(1, certified(until(model.PeerCertificate, 7*day+1)))), []string{"Warning etcd-main-1: its peer certificate expires in 8d"}},
-		"7 days":                       {asked(3, live(1, certified(until(model.PeerCertificate, 7*day)))), []string{"Critical etcd-main-1: its peer certificate expires in 7d"}},
-		"hours":                        {asked(3, live(1, certified(until(model.PeerCertificate, 5*time.Hour)))), []string{"Critical etcd-main-1: its peer certificate expires in 5h"}},
-		"expired":                      {asked(3, live(1, certified(until(model.ServerCertificate, -3*day)))), []string{"Critical etcd-main-1: its server certificate expired 3d ago"}},
-		"not valid yet":                {asked(3, live(1, certified(young))), []string{"Critical etcd-main-1: its server certificate is not valid before " + young.NotBefore.UTC().Format(time.RFC3339)}},
-		"two of one member":            {asked(3, live(1, certified(until(model.ServerCertificate, 20*day), until(model.PeerCertificate, day)))), []string{"Critical etcd-main-1: its peer certificate expires in 24h, its server certificate expires in 20d |"}},
-		"ours, by a Secret":            {asked(3, live(0, certified(until(model.ClientCertificate, 9*day))), live(1, certified(until(model.ClientCertificate, 9*day))), func(c *model.Cluster) { c.Access.ClientSecret = "client" }), []string{"Warning : your client certificate expires in 9d | renew it in Secret client, or give another one by --cert and --key"}},
-		"ours, and the CA":             {asked(3, live(0, certified(until(model.ClientCertificate, -day), until(model.CACertificate, 20*day)))), []string{"Critical : your client certificate expired 24h ago | renew it, or give", "Warning : the CA of the server certificates expires in 20d"}},
+		"30 days":                      {asked(3, live(1, certified(until(model.ServerCertificate, 30*day)))), []string{"Warning etcd-main-1: the server certificate expires in 30d | renew the certificate. etcd reads the new files without a restart"}},
+		"more than 7 days":             {asked(3, live(1, certified(until(model.PeerCertificate, 7*day+1)))), []string{"Warning etcd-main-1: the peer certificate expires in 8d"}},
+		"7 days":                       {asked(3, live(1, certified(until(model.PeerCertificate, 7*day)))), []string{"Critical etcd-main-1: the peer certificate expires in 7d"}},
+		"hours":                        {asked(3, live(1, certified(until(model.PeerCertificate, 5*time.Hour)))), []string{"Critical etcd-main-1: the peer certificate expires in 5h"}},
+		"expired":                      {asked(3, live(1, certified(until(model.ServerCertificate, -3*day)))), []string{"Critical etcd-main-1: the server certificate expired 3d ago"}},
+		"not valid yet":                {asked(3, live(1, certified(young))), []string{"Critical etcd-main-1: the server certificate is not valid before " + young.NotBefore.UTC().Format(time.RFC3339)}},
+		"two of one member":            {asked(3, live(1, certified(until(model.ServerCertificate, 20*day), until(model.PeerCertificate, day)))), []string{"Critical etcd-main-1: the peer certificate expires in 24h, the server certificate expires in 20d |"}},
+		"ours, by a Secret":            {asked(3, live(0, certified(until(model.ClientCertificate, 9*day))), live(1, certified(until(model.ClientCertificate, 9*day))), func(c *model.Cluster) { c.Access.ClientSecret = "client" }), []string{"Warning : your client certificate expires in 9d | renew the certificate in Secret client, or pass another one with --cert and --key"}},
+		"ours, and the CA":             {asked(3, live(0, certified(until(model.ClientCertificate, -day), until(model.CACertificate, 20*day)))), []string{"Critical : your client certificate expired 24h ago | renew the certificate, or pass", "Warning : the CA of the server certificates expires in 20d"}},
 		"of a day, fresh":              {cluster: asked(3, live(1, certified(lives(day, 8*time.Hour))))},
-		"of a day, not renewed":        {asked(3, live(1, certified(lives(day, 7*time.Hour)))), []string{"Warning etcd-main-1: its peer certificate expires in 7h"}},
-		"of a day, at its end":         {asked(3, live(1, certified(lives(day, 2*time.Hour)))), []string{"Critical etcd-main-1: its peer certificate expires in 2h"}},
+		"of a day, not renewed":        {asked(3, live(1, certified(lives(day, 7*time.Hour)))), []string{"Warning etcd-main-1: the peer certificate expires in 7h"}},
+		"of a day, at its end":         {asked(3, live(1, certified(lives(day, 2*time.Hour)))), []string{"Critical etcd-main-1: the peer certificate expires in 2h"}},
 		"of 90 days, as it is renewed": {cluster: asked(3, live(1, certified(lives(90*day, 30*day))))},
-		"of 90 days, not renewed":      {asked(3, live(1, certified(lives(90*day, 26*day)))), []string{"Warning etcd-main-1: its peer certificate expires in 26d"}},
+		"of 90 days, not renewed":      {asked(3, live(1, certified(lives(90*day, 26*day)))), []string{"Warning etcd-main-1: the peer certificate expires in 26d"}},
 		"several members, the first to expire first": {asked(3, live(0, certified(until(model.ServerCertificate, 20*day))), live(2, certified(until(model.PeerCertificate, 10*day), until(model.ServerCertificate, 15*day)))), []string{
-			"Warning etcd-main-2: its peer certificate expires in 10d, its server certificate expires in 15d", "Warning etcd-main-0: its server certificate expires in 20d",
+			"Warning etcd-main-2: the peer certificate expires in 10d, the server certificate expires in 15d", "Warning etcd-main-0: the server certificate expires in 20d",
 		}},
-		"on kubeadm's nodes": {asked(1, live(0, certified(until(model.ServerCertificate, 9*day))), func(c *model.Cluster) { c.Unmanaged = model.ByEndpoints }), []string{"Warning etcd-main-0: its server certificate expires in 9d | renew it; etcd reads the new files without a restart; kubeadm renews with 'kubeadm certs renew all' on the member's node"}},
+		"on kubeadm's nodes": {asked(1, live(0, certified(until(model.ServerCertificate, 9*day))), func(c *model.Cluster) { c.Unmanaged = model.ByEndpoints }), []string{"Warning etcd-main-0: the server certificate expires in 9d | renew the certificate. etcd reads the new files without a restart. With kubeadm, run 'kubeadm certs renew all' on the member's node"}},
 	} {
 		got := strings.Split(findingsOf(tc.cluster, CertificateExpires), "\n")
 		if len(tc.want) == 0 {
@@ -103,8 +103,8 @@ func TestSlowWrites(t *testing.T) {
 	}{
 		"unknown":       {asked(3), ""},
 		"fast":          {took(10*ms, 25*ms, 1000), ""},
-		"slow fsync":    {took(35*ms, 25*ms, 1000), "Notice etcd-main-2: writes slowly, p99 since it started: fsync of its WAL 35ms (limit 10ms) |"},
-		"both are slow": {took(11*ms, 26*ms, 100), "Notice etcd-main-2: writes slowly, p99 since it started: fsync of its WAL 11ms (limit 10ms), commit of its database 26ms (limit 25ms) |"},
+		"slow fsync":    {took(35*ms, 25*ms, 1000), "Notice etcd-main-2: writes are slow. The p99 since etcd started is: WAL fsync 35ms (limit 10ms) |"},
+		"both are slow": {took(11*ms, 26*ms, 100), "Notice etcd-main-2: writes are slow. The p99 since etcd started is: WAL fsync 11ms (limit 10ms), database commit 26ms (limit 25ms) |"},
 		"too few":       {took(time.Second, time.Second, 99), ""},
 	} {
 		if got := findingsOf(tc.cluster, WritesSlow); !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {
@@ -125,10 +125,10 @@ func TestAlarmProbes(t *testing.T) {
 		want    string
 	}{
 		"none":                         {asked(3, full), ""},
-		"/health":                      {asked(3, probes(model.FailsOnAlarm, "")), "Notice : the liveness probe requests /health, which fails on every member while an alarm is raised: one full database puts all members in a restart loop | let the probe request /livez"},
+		"/health":                      {asked(3, probes(model.FailsOnAlarm, "")), "Notice : the liveness probe requests /health, which fails on every member while an alarm is raised. One full database would put all members in a restart loop | let the probe request /livez"},
 		"/health, and nearly full":     {asked(3, probes(model.FailsOnAlarm, ""), filled(1900), at(1, func(m *model.Member) { m.DBSizeQuota = known(int64(2 << 30)) })), "Warning : "},
-		"/health, and full":            {asked(3, probes(model.FailsOnAlarm, model.FailsOnAlarm), full), "Critical : alarm NOSPACE is raised, and makes the liveness probe fail: the kubelet restarts members again and again | first end the alarm: kubectl etcdmember defrag etcd/etcd-main --compact --disarm -n shoot; after that, let the probe request /livez"},
-		"etcdctl":                      {asked(3, probes(model.MayFailOnAlarm, "")), "Notice : the liveness probe runs 'etcdctl endpoint health', which fails on every member while an alarm is raised or quorum is lost: all members are then restarted again and again"},
+		"/health, and full":            {asked(3, probes(model.FailsOnAlarm, model.FailsOnAlarm), full), "Critical : alarm NOSPACE is raised, and makes the liveness probe fail: the kubelet restarts members again and again | first clear the alarm: kubectl etcdmember defrag etcd/etcd-main --compact --disarm -n shoot; after that, let the probe request /livez"},
+		"etcdctl":                      {asked(3, probes(model.MayFailOnAlarm, "")), "Notice : the liveness probe runs 'etcdctl endpoint health', which fails on every member while an alarm is raised or quorum is lost. All members would then be in a restart loop"},
 		"etcdctl, and full":            {asked(3, probes(model.MayFailOnAlarm, ""), full), "Critical : "},
 		"at the start alone":           {asked(3, probes("", model.FailsOnAlarm)), ""},
 		"at the start alone, and full": {asked(3, probes("", model.FailsOnAlarm), full), "Warning : alarm NOSPACE is raised, and makes the startup probe fail: a member that restarts now stays in a restart loop"},
