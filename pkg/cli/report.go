@@ -137,7 +137,7 @@ func (o *reportOptions) save(ctx context.Context, in collect.Input) error {
 	fmt.Fprintln(out, printer.Sanitize(fmt.Sprintf("saved a report of %s to %s, %d KiB. Review the report before you publish it",
 		plural.Of(len(in.Clusters), "cluster"), o.to, (size+1023)/1024)))
 	for _, gap := range gaps {
-		o.warn("the report lacks %s", gap)
+		o.warn("the report is incomplete: %s", gap)
 	}
 	switch {
 	case ctx.Err() != nil:

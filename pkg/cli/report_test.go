@@ -158,10 +158,10 @@ func TestReportOfServer(t *testing.T) {
 		"without logs": {args: "--log-lines=0", files: []string{
 			"README.txt", "doctor.json", "doctor.txt", "etcdmember-report.json", "objects.yaml", "status.txt", "timeline.txt",
 		}},
-		"logs are forbidden": {refused: "log", code: 2, stderr: "warning: the report lacks can't read the log of container etcd in pod ns/main-0: log is refused\n", files: []string{
+		"logs are forbidden": {refused: "log", code: 2, stderr: "warning: the report is incomplete: can't read the log of container etcd in pod ns/main-0: log is refused\n", files: []string{
 			"README.txt", "doctor.json", "doctor.txt", "etcdmember-report.json", "objects.yaml", "status.txt", "timeline.txt",
 		}},
-		"events are forbidden": {refused: "events", code: 2, stderr: "warning: the report lacks can't list events in namespace ns: events is refused\n", files: []string{
+		"events are forbidden": {refused: "events", code: 2, stderr: "warning: the report is incomplete: can't list events in namespace ns: events is refused\n", files: []string{
 			"README.txt", "doctor.json", "doctor.txt", "etcdmember-report.json", "logs/ns/main-0/etcd.log", "logs/ns/main-0/etcd.previous.log", "objects.yaml", "status.txt", "timeline.txt",
 		}},
 	} {

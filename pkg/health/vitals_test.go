@@ -103,8 +103,8 @@ func TestSlowWrites(t *testing.T) {
 	}{
 		"unknown":       {asked(3), ""},
 		"fast":          {took(10*ms, 25*ms, 1000), ""},
-		"slow fsync":    {took(35*ms, 25*ms, 1000), "Notice etcd-main-2: writes are slow. The p99 since etcd started is: WAL fsync 35ms (limit 10ms) |"},
-		"both are slow": {took(11*ms, 26*ms, 100), "Notice etcd-main-2: writes are slow. The p99 since etcd started is: WAL fsync 11ms (limit 10ms), database commit 26ms (limit 25ms) |"},
+		"slow fsync":    {took(35*ms, 25*ms, 1000), "Notice etcd-main-2: writes are slow. The 99th percentiles since etcd started are: WAL fsync 35ms (limit 10ms) |"},
+		"both are slow": {took(11*ms, 26*ms, 100), "Notice etcd-main-2: writes are slow. The 99th percentiles since etcd started are: WAL fsync 11ms (limit 10ms), database commit 26ms (limit 25ms) |"},
 		"too few":       {took(time.Second, time.Second, 99), ""},
 	} {
 		if got := findingsOf(tc.cluster, WritesSlow); !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {

@@ -193,7 +193,7 @@ func (c *Client) requireUnverifiedManifest(ctx context.Context, t *v1alpha1.Etcd
 	name := v1alpha1.BootstrapRecordName(t.Spec.ClusterRef)
 	switch {
 	case m == nil:
-		return nil, fmt.Errorf("the stored manifest of the StatefulSet was deleted from key %s of ConfigMap %s/%s", manifestKey(t), t.Namespace, name)
+		return nil, fmt.Errorf("the stored manifest of the StatefulSet is missing from key %s of ConfigMap %s/%s", manifestKey(t), t.Namespace, name)
 	case t.Status.Workload != nil && t.Status.Workload.OldSetUID != "" && m.SetUID != string(t.Status.Workload.OldSetUID):
 		return nil, fmt.Errorf("the manifest in key %s of ConfigMap %s/%s was changed. The manifest describes a StatefulSet with UID %s, but the task recorded %s", manifestKey(t), t.Namespace, name, m.SetUID, t.Status.Workload.OldSetUID)
 	}

@@ -30,7 +30,7 @@ func testHoldStrategy(t *testing.T, w *workloads) {
 	apply()
 	uid, before := string(w.set(t).GetUID()), strategy()
 	// What is not recorded could not be given back.
-	e2e.WantError(t, w.clients.HoldStrategy(ctx, w.cluster, w.task, uid), "unable to restore the current strategy", "the stored manifest of the StatefulSet was deleted")
+	e2e.WantError(t, w.clients.HoldStrategy(ctx, w.cluster, w.task, uid), "unable to restore the current strategy", "the stored manifest of the StatefulSet is missing")
 	w.task.Status.Workload = &v1alpha1.TaskWorkload{OldSetUID: v1alpha1.UID(uid), UpdateStrategy: "RollingUpdate"}
 
 	e2e.WantError(t, w.clients.HoldStrategy(ctx, w.cluster, w.task, otherUID), "has another UID")

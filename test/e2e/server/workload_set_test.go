@@ -36,7 +36,7 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 
 	_, err := w.clients.KeepManifest(ctx, w.cluster, w.task, otherUID)
 	e2e.WantError(t, err, "was deleted and created again", "expected "+otherUID)
-	e2e.WantError(t, w.clients.CreateSet(ctx, w.cluster, w.task), "the stored manifest of the StatefulSet was deleted")
+	e2e.WantError(t, w.clients.CreateSet(ctx, w.cluster, w.task), "the stored manifest of the StatefulSet is missing")
 	w.wantNames(t, w.namespace, e2e.ConfigMaps)
 
 	sets := statefulset.New(e2e.MustGet[*kubeclient.Clients](t)(kubeclient.New(w.Config)))
@@ -125,7 +125,7 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	if data := bootstrap.Data(w.get(t, w.namespace, e2e.ConfigMaps, "etcdmember-statefulset-main")); data["manifest-"+string(w.task.UID)] != "" || data[v1alpha1.BootstrapKeyClusterRef] != "StatefulSet/main" {
 		t.Errorf("%v", data)
 	}
-	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "RollingUpdate", w.task), "the stored manifest of the StatefulSet was deleted")
+	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "RollingUpdate", w.task), "the stored manifest of the StatefulSet is missing")
 
 	// What an Etcd that is another by now has owned would be taken away by the garbage collector.
 	t.Run("its owner is another", func(t *testing.T) {

@@ -44,7 +44,7 @@ func (ck *Checker) checkWriteLatency(m state.Member) {
 		}
 	}
 	if len(parts) > 0 {
-		ck.found.Add(finding.WritesSlow, severity, m.Name, "writes are slow. The p99 since etcd started is: "+strings.Join(parts, ", "), ck.advisor.UseFasterDisk(*m.Member))
+		ck.found.Add(finding.WritesSlow, severity, m.Name, "writes are slow. The 99th percentiles since etcd started are: "+strings.Join(parts, ", "), ck.advisor.UseFasterDisk(*m.Member))
 		ck.found.SetBrief("writes take up to " + worst.Round(time.Millisecond).String())
 		ck.found.Last().Latency = worst
 	}

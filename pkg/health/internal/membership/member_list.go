@@ -171,14 +171,16 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 	if tls, known := hasPeerTLS(entry); known {
 		m.CorrectFacts().PeerTLS = model.Known(tls, model.SourceLive, cp.Now)
 	}
+	harm := ", and still counts for the quorum"
 	switch {
 	case entry.Learner:
 		m.Vote, m.Role = state.VoteNone, string(v1alpha1.SubStateLearner)
+		harm = ", and can prevent another learner from joining"
 	case cp.Cluster.PodsRead:
 		m.Vote = state.VoteDown
 	}
 	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name, fmt.Sprintf("%s lists the member with ID %s, but %s. "+
-		"The entry is left over, and still counts for the quorum", teller, entry.ID, why), advice.Do("remove the entry from the member list only if that "+
+		"The entry is left over%s", teller, entry.ID, why, harm), advice.Do("remove the entry from the member list only if that "+
 		"member is permanently gone"))
 	return m
 }

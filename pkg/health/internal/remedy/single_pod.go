@@ -41,7 +41,7 @@ func (adv *Advisor) raiseQuotaOfOne(m model.Member) advice.Steps {
 	switch several := adv.Cluster.Wanted.Or(0) > 1; {
 	case adv.HasEphemeralData() && adv.CanServeWithout(m):
 		return advice.Do("do not change any pod, because the data is on an emptyDir. Run these commands on the running members: etcdctl compact REVISION, " +
-			"etcdctl defrag, etcdctl alarm disarm")
+			"etcdctl defrag (one member at a time), etcdctl alarm disarm")
 	case adv.HasEphemeralData():
 		return advice.Do("do not restart the pod with a higher quota. The data is on an emptyDir, and would be lost with the pod. "+
 			"Start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)", adv.SaveAnySnapshot())

@@ -2,6 +2,7 @@ package remedy
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -120,11 +121,22 @@ func (adv *Advisor) explainReplaceRefusal(m model.Member) string {
 	case last != nil && last.Reason == v1alpha1.TaskReasonJoinNotPrepared && advice.FailedAt(last, m.Name):
 		return "task " + last.Name + " could not prepare the member's volumes, and another task would fail until the cause is resolved ('rollout status task/" + last.Name + "' says why)"
 	case failed.has(v1alpha1.TaskReasonKnownBadVersion):
-		return "this version of etcd has a defect with learners. Upgrade etcd afterwards"
+		return "etcd " + adv.listVersionsOfOthers(m) + " has a defect with learners. Upgrade etcd afterwards"
 	case failed.has(v1alpha1.TaskReasonVersionsMixed):
 		return "the other members run different minor versions"
 	}
 	return ""
+}
+
+// listVersionsOfOthers names the known versions of the other members that respond.
+func (adv *Advisor) listVersionsOfOthers(m model.Member) string {
+	var versions []string
+	for _, other := range adv.SelectOthers(m, adv.CanRespond) {
+		if v := facts.VersionOf(other); v != "" && !slices.Contains(versions, v) {
+			versions = append(versions, v)
+		}
+	}
+	return strings.Join(versions, " or ")
 }
 
 // Replace continues a sentence with how broken members get the data of the others. The result may end with numbered steps.
