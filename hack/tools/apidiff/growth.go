@@ -27,7 +27,8 @@ func additions(release, now map[string]*types.Package) []string {
 	return added
 }
 
-// exports lists a package's exported names, and the methods of the types that it declares. Fields don't count: the views of deciders grow with their facts.
+// exports lists the exported names of a package, and the methods of its types. That includes internal types that an alias makes public.
+// Fields do not count, because a view grows with the facts that decisions need.
 func exports(p *types.Package) []string {
 	if p == nil {
 		return nil
@@ -38,7 +39,7 @@ func exports(p *types.Package) []string {
 			continue
 		}
 		names = append(names, name)
-		if t := declaration(p, name); t != nil && t.Pkg() == p {
+		if t := declaration(p, name); t != nil && (t.Pkg() == p || isInternal(t.Pkg().Path())) {
 			for method := range types.NewMethodSet(types.NewPointer(t.Type())).Methods() {
 				if method.Obj().Exported() {
 					names = append(names, name+"."+method.Obj().Name())
