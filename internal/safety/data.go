@@ -11,18 +11,20 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Rule 17: data is deleted only on record.
+// This file checks whether a volume may be deleted (RulePruneOnlyReplaced). An archive is an old volume that a task has kept. The archive's
+// successor is the volume to which the task moved the data.
 
-// Heir is the cluster that is to have an archive's data now.
+// Heir describes the cluster that is expected to have an archive's data.
 type Heir struct {
-	// Gone says that it was deleted together with its namespace, and that a person has given up its data.
+	// Gone is true if the cluster was deleted with its namespace, and the user has agreed to delete its data.
 	Gone bool
-	// Volumes are those that its members use.
+	// Volumes lists the volumes that the members use.
 	Volumes []string
-	// ClusterID and Revision are what they report. Empty or 0: unknown.
+	// ClusterID and Revision come from the member with the highest revision. Zero values mean unknown.
 	ClusterID string
 	Revision  int64
-	// LostWrites is when its data was last replaced by older data or by none, other than by a task. Zero: that was not seen.
+	// LostWrites is when the cluster's data was last replaced by older or empty data, other than by a task. It is zero if that was never
+	// observed.
 	LostWrites time.Time
 }
 
@@ -41,27 +43,29 @@ func (h *Heir) Add(m *model.Member) {
 	}
 }
 
-// DeleteVolume is the gate for deleting a volume's storage, whoever asks for it. sharedWith is its entry in SharedStorage.
+// DeleteVolume checks whether a volume's storage may be deleted, even on an explicit request. The argument sharedWith is the volume's entry
+// in the result of SharedStorage.
 func DeleteVolume(name, sharedWith string) *Objection {
 	if sharedWith == "" {
 		return nil
 	}
-	return keep("volume %s has the same storage, and would lose its data. To delete only the object: %s", sharedWith, advice.Kubectl("delete pv", name))
+	return refuseDeletion("volume %s has the same storage, and would lose its data. To delete only the object: %s", sharedWith, advice.Kubectl("delete pv", name))
 }
 
-// DeleteArchive is that gate for an archive. A volume that is about to be made does not show in SharedStorage yet, and would lose its directory, too.
+// DeleteArchive extends DeleteVolume for an archive. A volume that is about to be provisioned is not in SharedStorage yet, but could lose
+// its directory too.
 func DeleteArchive(a model.Archive) *Objection {
 	if a.SharedWith == "" && a.Awaited {
-		return keep("its directory is named after claim %s, which is about to get a new volume, probably with this directory: "+
+		return refuseDeletion("its directory is named after claim %s, which is about to get a new volume, probably with this directory: "+
 			"try again when the claim is bound, or when the cluster is scaled to zero and has no such claim", a.Claim)
 	}
 	if strings.HasSuffix(a.SharedWith, "-verify") {
-		return keep("volume %s has the same storage: let '%s' end, or run it again", a.SharedWith, advice.Plugin("archive verify", a.Name).In(a.Cluster.Namespace))
+		return refuseDeletion("volume %s has the same storage: let '%s' end, or run it again", a.SharedWith, advice.Plugin("archive verify", a.Name).In(a.Cluster.Namespace))
 	}
 	return DeleteVolume(a.Name, a.SharedWith)
 }
 
-// AwaitsVolume reports whether a claim of a cluster has no volume, and is to get one.
+// AwaitsVolume reports whether a PVC of a cluster has no volume yet, and is expected to get one.
 func AwaitsVolume(c *model.Cluster, claim string) bool {
 	wanted := !c.Wanted.Known()
 	for pod := range c.DesiredPods() {
@@ -77,71 +81,72 @@ func AwaitsVolume(c *model.Cluster, claim string) bool {
 	return wanted
 }
 
-// PruneArchive is the gate for deleting an archive that no person has named. kept are all archived volumes by name. Its messages are the same for
-// all archives with one obstacle, so that these can be counted.
+// PruneArchive checks whether an archive may be deleted without being named by the user. The map kept has all archived volumes by name. The
+// messages do not name the archive, so that callers can count archives with the same message.
 func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objection {
 	switch {
 	case a.NoSuccessor == v1alpha1.ArchiveEmpty:
 		return nil
 	case a.NoSuccessor == v1alpha1.ArchiveLeftOut:
-		return keep("a restore has left out the data, and has not proven that there was none")
+		return refuseDeletion("a restore has left out the data, and has not proven that there was none")
 	case a.NoSuccessor == v1alpha1.ArchiveInterrupted:
-		return keep("the task has ended before it finished changing the volumes")
+		return refuseDeletion("the task has ended before it finished changing the volumes")
 	case h.Gone:
 		return nil
 	case a.NoSuccessor != "":
-		return keep("no task has verified that another volume has the data")
+		return refuseDeletion("no task has verified that another volume has the data")
 	case h.LostWrites.After(a.Time):
-		return keep("the cluster's data was replaced since")
+		return refuseDeletion("the cluster's data was replaced since")
 	case a.Successor == "" && (a.ClusterID == "" || a.Revision == 0):
-		return keep("the cluster ID or revision was not recorded")
+		return refuseDeletion("the cluster ID or revision was not recorded")
 	case a.Successor == "":
-		return h.has(history{a.ClusterID, a.Revision})
+		return h.checkHasData(dataVersion{a.ClusterID, a.Revision})
 	}
-	want, found := follow(a, kept, h.Volumes)
+	want, found := followSuccessors(a, kept, h.Volumes)
 	if !found {
-		return keep("no volume in use is known to continue the data")
+		return refuseDeletion("no volume in use is known to continue the data")
 	}
-	return h.has(want)
+	return h.checkHasData(want)
 }
 
-func keep(message string, args ...any) *Objection {
-	return object(17, v1alpha1.TaskReasonDataNotKept, message, args...)
+func refuseDeletion(message string, args ...any) *Objection {
+	return newObjection(RulePruneOnlyReplaced, v1alpha1.TaskReasonDataNotKept, message, args...)
 }
 
-// history is how far the data of a cluster has come. It is empty for the copy of a hibernated member, which was compared byte for byte instead.
-type history struct {
+// dataVersion identifies a cluster and a revision. Both are unset for the copy of a hibernated member, which was compared byte for byte
+// instead.
+type dataVersion struct {
 	clusterID string
 	revision  int64
 }
 
-// follow goes from successor to successor until a volume that is used, and returns the history which that must have.
-func follow(a model.Archive, kept map[string]model.Archive, used []string) (want history, found bool) {
-	for range len(kept) + 1 { // edited records may form a circle
+// followSuccessors follows the chain of successors to a volume in use, and returns the cluster ID and the lowest revision that this volume must have.
+func followSuccessors(a model.Archive, kept map[string]model.Archive, used []string) (want dataVersion, found bool) {
+	for range len(kept) + 1 { // The loop is limited, because edited records may form a cycle.
 		otherCluster := want.clusterID != "" && a.ClusterID != "" && a.ClusterID != want.clusterID
 		wentBack := a.Revision > 0 && a.Revision < want.revision
 		if otherCluster || wentBack || a.Successor == "" || a.SuccessorGone {
 			break
 		}
-		want = history{cmp.Or(a.RestoredClusterID, a.ClusterID, want.clusterID), cmp.Or(a.RestoredRevision, a.Revision, want.revision)}
+		want = dataVersion{cmp.Or(a.RestoredClusterID, a.ClusterID, want.clusterID), cmp.Or(a.RestoredRevision, a.Revision, want.revision)}
 		if slices.Contains(used, a.Successor) {
 			return want, true
 		}
 		a = kept[a.Successor]
 	}
-	return history{}, false
+	return dataVersion{}, false
 }
 
-func (h Heir) has(want history) *Objection {
+func (h Heir) checkHasData(want dataVersion) *Objection {
 	switch {
 	case want.revision > 0 && h.Revision == 0:
-		return keep("the cluster's revision is unknown; run prune with --live")
+		return refuseDeletion("the cluster's revision is unknown; run prune with --live")
 	case want.clusterID != "" && h.ClusterID == "":
-		return keep("the cluster's ID is unknown; run prune with --live")
+		return refuseDeletion("the cluster's ID is unknown; run prune with --live")
 	case want.clusterID != "" && h.ClusterID != want.clusterID:
-		return keep("the cluster has another ID, so it may not have the data")
+		return refuseDeletion("the cluster has another ID, so it may not have the data")
 	case want.revision > h.Revision:
-		return keep("the cluster has a lower revision, so it may not have the data")
+		return refuseDeletion("the cluster has a lower revision, so it may not have the data")
 	}
 	return nil
 }

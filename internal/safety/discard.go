@@ -10,10 +10,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Rule 22: no copy of the data is given up for one that was not compared.
+// This file ensures that a member does not give up its data for data that was not compared (RuleCompareData).
 
-// Sides sorts members by their hashes at one revision. filled are those that the task has given the leader's data. They would only repeat the
-// leader's word, so they decide no dispute.
+// Sides uses the hashes at one revision to divide members into the majority and the differing members. The list filled names the members to
+// which the task has given the leader's data. Those members only repeat the leader's hash, so they do not count if the hashes differ.
 func Sides(hashes map[string]string, voters int, filled []string) (majority, differing []string) {
 	names, votes := slices.Sorted(maps.Keys(hashes)), map[string]int{}
 	disputed := slices.ContainsFunc(names, func(name string) bool { return hashes[name] != hashes[names[0]] })
@@ -32,40 +32,43 @@ func Sides(hashes map[string]string, voters int, filled []string) (majority, dif
 	return majority, differing
 }
 
-// Discard describes a member that gives up its data for that of the others.
+// Discard describes a member that gives up its data, and receives the other members' data.
 type Discard struct {
 	Member  string
 	Cluster model.Key
 	Hashes  v1alpha1.TaskComparison
-	// Older are the members that have data from before a majority started empty.
+	// Older lists the members that have data from before a majority started empty.
 	Older []string
 	// AllowDataLoss is true if the user accepts that Member may have data that the others lack.
 	AllowDataLoss bool
 }
 
-// Check is the gate. Where hashes differ, a majority must agree, and none of its members gives up its data. A majority that started
-// empty is no evidence against an older member.
+// Check returns nil if the member may give up its data. If hashes differ, a majority must agree, and the member must not belong to that
+// majority. A majority that started empty is no evidence against an older member.
 func (d Discard) Check() *Objection {
-	switch h, original := d.Hashes, d.outvotedOriginal(); {
+	switch h, original := d.Hashes, d.findOutvotedOriginal(); {
 	case original != "" && !(d.AllowDataLoss && original == d.Member):
-		return object(22, v1alpha1.TaskReasonDataDiffers, "%s may have the only copy of the original data, because %s started empty and are not known to have its data. "+
-			"For the steps that keep its data, run %s. If the majority has the data that you need, run %s",
+		return newObjection(RuleCompareData, v1alpha1.TaskReasonDataDiffers,
+			"%s may have the only copy of the original data, because %s started empty and are not known to have its data. "+
+				"For the steps that keep its data, run %s. If the majority has the data that you need, run %s",
 			original, strings.Join(h.Majority, " and "), advice.Plugin("doctor").For(d.Cluster).With("--live --hash").Quoted(),
 			advice.Plugin("replace", original).In(d.Cluster.Namespace).With("--allow-data-loss").Quoted())
 	case len(h.Differing) == 0:
 	case len(h.Majority) == 0:
-		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differ, and no majority shows which is right, so %s keeps its own: "+
-			"see '%s'", h.Revision, strings.Join(h.Differing, ", "), d.Member, advice.Plugin("explain HashesDiffer"))
+		return newObjection(RuleCompareData, v1alpha1.TaskReasonDataDiffers,
+			"at revision %d the data of %s differ, and no majority shows which is right, so %s keeps its own: "+
+				"see '%s'", h.Revision, strings.Join(h.Differing, ", "), d.Member, advice.Plugin("explain HashesDiffer"))
 	case slices.Contains(h.Majority, d.Member):
-		return object(22, v1alpha1.TaskReasonDataDiffers, "at revision %d the data of %s differs from that of the majority (%s), and could spread to %s: "+
-			"first run '%s'",
+		return newObjection(RuleCompareData, v1alpha1.TaskReasonDataDiffers,
+			"at revision %d the data of %s differs from that of the majority (%s), and could spread to %s: "+
+				"first run '%s'",
 			h.Revision, strings.Join(h.Differing, ", "), strings.Join(h.Majority, ", "), d.Member, advice.Plugin("replace", h.Differing[0]).In(d.Cluster.Namespace))
 	}
 	return nil
 }
 
-// outvotedOriginal returns an older member whose data is at stake, and that no older member outvotes. It returns an empty string if there is none.
-func (d Discard) outvotedOriginal() string {
+// findOutvotedOriginal returns an older member whose data is at stake, and that no older member outvotes. It returns an empty string if there is none.
+func (d Discard) findOutvotedOriginal() string {
 	isOlder := func(name string) bool { return slices.Contains(d.Older, name) }
 	if len(d.Hashes.Majority) == 0 || slices.ContainsFunc(d.Hashes.Majority, isOlder) {
 		return ""
@@ -77,7 +80,8 @@ func (d Discard) outvotedOriginal() string {
 	return ""
 }
 
-// Continued reports whether the new volume of a member that has rejoined is proven to have the data of its old one: each had the majority's hash.
+// Continued reports whether the new volume of a rejoined member is proven to have the old volume's data. The proof is that both volumes had
+// the majority's hash.
 func Continued(m v1alpha1.TaskMemberStatus, task *v1alpha1.EtcdMemberTaskStatus) bool {
 	agreed := func(c *v1alpha1.TaskComparison) bool { return c != nil && slices.Contains(c.Majority, m.Name) }
 	agreedAtEnd := task.Evidence != nil && task.Evidence.Hash != ""

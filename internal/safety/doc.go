@@ -1,6 +1,9 @@
-// Package safety has one gate for each dangerous effect of a step: stopping a member, making a volume, discarding or deleting data, and changing a workload
-// (safety rules 15 to 18, 22 and 23 in docs/get-started/concepts.md). Rolls, restores, pruning and advice ask the same gates,
-// in the plan and again before the step.
+// Package safety contains the preconditions that rolls, restores, pruning and advice share. Each check is a pure function of facts, and
+// runs in the plan and again before the step. The package does no I/O.
 //
-// A gate is a pure function of facts. The package may import the model and the API types, and nothing that does I/O.
+// An Effect is something dangerous that a step does. Each effect has a type that holds the facts, with a method Check: Stop, Volume,
+// Discard and Change. A failed check returns an Objection, which names one of the safety rules in rules.go.
+//
+// The package also checks whether archived volumes may be deleted (PruneArchive), finds a member's data directories (LayoutOf), lists
+// defective versions of etcd (KnownBad), and decides when a waiting task must end for a repair (Repair).
 package safety

@@ -1,17 +1,17 @@
 package safety
 
-// Effect is a set of dangerous things that a step does. Each has one gate.
+// Effect is a set of dangerous things that a step does. The effects determine the step's preconditions.
 type Effect uint8
 
 const (
-	// StopsMember: see Stop.
+	// StopsMember means that a member's etcd stops. See Stop.
 	StopsMember Effect = 1 << iota
-	// MakesVolume: a claim is created, by the step or by the StatefulSet's controller after it.
+	// MakesVolume means that a PVC is created, by the step or afterwards by the StatefulSet controller. See Volume.
 	MakesVolume
-	// DeletesSet and ChangesPods: see Change.
+	// DeletesSet means that the StatefulSet is deleted and recreated. ChangesPods means that the pod template changes. See Change.
 	DeletesSet
 	ChangesPods
-	// DiscardsData: a member gives up its data, and gets that of the others. See Discard.
+	// DiscardsData means that a member gives up its data, and receives the other members' data. See Discard.
 	DiscardsData
 )
 

@@ -7,15 +7,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Filled is the record of rule 17 on a claim: it is new, but its data is not.
+// Filled is an annotation on a PVC. It records that a task has put existing data on the new volume (RulePruneOnlyReplaced).
 type Filled struct {
 	Volume string `json:"volume"`
 	Task   string `json:"task"`
-	// Since is when the first claim with that data was created. Zero: unknown.
+	// Since is when the first PVC with that data was created. It is zero if the time is unknown.
 	Since time.Time `json:"since,omitzero"`
 }
 
-// FilledOf returns the record of a claim. Annotations get copied to other claims, so it counts only for the volume that it names.
+// FilledOf returns the record in a PVC's annotations. Annotations can be copied to other PVCs, so a record is valid only for the volume
+// that the record names.
 func FilledOf(annotations map[string]string, volume string) (f Filled, ok bool) {
 	text := annotations[v1alpha1.AnnotationFilled]
 	if text == "" || json.Unmarshal([]byte(text), &f) != nil || f.Volume != volume || f.Task == "" {
@@ -24,9 +25,9 @@ func FilledOf(annotations map[string]string, volume string) (f Filled, ok bool) 
 	return f, true
 }
 
-// String is the value of the annotation.
+// String returns the value of the annotation.
 func (f Filled) String() string {
 	f.Since = f.Since.UTC()
-	text, _ := json.Marshal(f) // strings, and a time that came from JSON
+	text, _ := json.Marshal(f) // Strings and a time that came from JSON cannot fail.
 	return string(text)
 }

@@ -12,52 +12,53 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// DeclareLayout is the way out if LayoutOf fails.
+// DeclareLayout tells the user what to do if LayoutOf fails.
 const DeclareLayout = "declare etcd's directories in annotation " + v1alpha1.AnnotationEtcdFlags + " of the StatefulSet, for example '--data-dir=/data/$(HOSTNAME)'"
 
-// MemberLayout is what is known of one member's directories.
+// MemberLayout contains what is known about one member's directories.
 type MemberLayout struct {
 	Pod string
-	// Declared is what the settings of its pod say.
+	// Declared has the directories in the pod's settings.
 	Declared model.DeclaredLayout
-	// Found is where files were found on its volumes. Zero: nowhere, or nothing has looked.
+	// Found says where files were found on the member's volumes. It is zero if there were no files, or if the volumes were not read.
 	Found model.DataLayout
-	// LogMissing says that Found lacks the log's directory, because the log may be lost.
+	// LogMissing is true if Found lacks the WAL directory because the WAL may be lost.
 	LogMissing bool
 }
 
-// LayoutOf returns the directories of the member with that pod, without their owner. In this order it takes settings that are certain, what was
-// found on its own volumes, settings that nothing found contradicts, and what follows from the volumes of the others. It fails if a volume contradicts
-// certain settings, unless a person has declared these.
+// LayoutOf returns the directories of the member in the given pod, without the files' owner. A task that prepares volumes must know these
+// directories. If the files are anywhere else, etcd starts without data and bootstraps a cluster.
 //
-// A task that prepares volumes must know them: etcd starts without data, and founds a cluster, if its files are anywhere else.
+// LayoutOf uses the first of these sources: settings that are certain, files on the member's own volumes, settings that no volume
+// contradicts, and files on the other members' volumes. It fails if a volume contradicts settings that are certain, unless the user has
+// declared those settings in an annotation.
 func LayoutOf(pod string, all []MemberLayout) (model.DataLayout, error) {
 	i := slices.IndexFunc(all, func(m MemberLayout) bool { return m.Pod == pod })
 	if i < 0 {
 		return model.DataLayout{}, fmt.Errorf("%s is no member's pod", pod)
 	}
-	own, witnesses := all[i], witnessesOf(all)
-	contrary := slices.IndexFunc(witnesses, MemberLayout.contradicts)
+	own, witnesses := all[i], selectMembersWithFiles(all)
+	contrary := slices.IndexFunc(witnesses, MemberLayout.hasConflictingSettings)
 	switch declared := own.Declared; {
 	case declared.Certain && declared.Data == "":
 		return model.DataLayout{}, errors.New(declared.Why)
-	case declared.Certain && !declared.Annotated && contrary >= 0: // the template was changed since, or a webhook changes the pods
+	case declared.Certain && !declared.Annotated && contrary >= 0: // The template has changed, or a webhook changes the pods.
 		w := witnesses[contrary]
 		return model.DataLayout{}, fmt.Errorf("the settings of %s name %s, and its files are in %s", w.Pod, w.Declared.DataLayout, w.Found)
 	case declared.Certain:
 		return declared.DataLayout, nil
 	case own.Found.Data != "" && !own.LogMissing:
-		return dirs(own.Found), nil
+		return dropOwner(own.Found), nil
 	case declared.Data != "" && contrary < 0:
 		return declared.DataLayout, nil
 	case len(witnesses) == 0:
 		return model.DataLayout{}, fmt.Errorf("%s, and no member's volume shows it", cmp.Or(declared.Why, "etcd's --data-dir is unknown"))
 	}
-	return byAnalogy(pod, witnesses)
+	return inferFromOtherMembers(pod, witnesses)
 }
 
-// witnessesOf are the members with files. Those without a log count only if there are no others.
-func witnessesOf(all []MemberLayout) []MemberLayout {
+// selectMembersWithFiles returns the members on whose volumes files were found. Members without a WAL are returned only if no member has a WAL.
+func selectMembersWithFiles(all []MemberLayout) []MemberLayout {
 	found := slices.DeleteFunc(slices.Clone(all), func(m MemberLayout) bool { return m.Found.Data == "" })
 	if whole := slices.DeleteFunc(slices.Clone(found), func(m MemberLayout) bool { return m.LogMissing }); len(whole) > 0 {
 		return whole
@@ -65,24 +66,26 @@ func witnessesOf(all []MemberLayout) []MemberLayout {
 	return found
 }
 
-func (m MemberLayout) contradicts() bool {
+func (m MemberLayout) hasConflictingSettings() bool {
 	return m.Declared.Data != "" && (m.Declared.Data != m.Found.Data || (m.Declared.WAL != m.Found.WAL && !m.LogMissing))
 }
 
-func dirs(l model.DataLayout) model.DataLayout { return model.DataLayout{Data: l.Data, WAL: l.WAL} }
+func dropOwner(l model.DataLayout) model.DataLayout {
+	return model.DataLayout{Data: l.Data, WAL: l.WAL}
+}
 
-// byAnalogy returns the directories if those of the witnesses differ only in their pods' names, or in their ordinals.
-func byAnalogy(pod string, witnesses []MemberLayout) (model.DataLayout, error) {
+// inferFromOtherMembers infers a pod's directories from the members with files. Their directories must differ only in the pod name or in the ordinal.
+func inferFromOtherMembers(pod string, witnesses []MemberLayout) (model.DataLayout, error) {
 	var seen []string
 	for _, w := range witnesses {
 		seen = append(seen, fmt.Sprintf("%s (%s)", w.Pod, w.Found))
 	}
-	// A single witness does not show whether a number in its path is the same for all members.
+	// A single member does not show whether a number in its path is the same for all members.
 	first := witnesses[0]
 	if len(witnesses) > 1 || first.Pod == pod || !hasNumber(first.Found.Renamed(first.Pod, "pod")) {
-		for _, rename := range []func(l model.DataLayout, from, to string) model.DataLayout{model.DataLayout.Renamed, renumbered} {
-			l := rename(dirs(first.Found), first.Pod, pod)
-			if !slices.ContainsFunc(witnesses, func(w MemberLayout) bool { return rename(dirs(w.Found), w.Pod, pod) != l }) {
+		for _, rename := range []func(l model.DataLayout, from, to string) model.DataLayout{model.DataLayout.Renamed, replaceOrdinal} {
+			l := rename(dropOwner(first.Found), first.Pod, pod)
+			if !slices.ContainsFunc(witnesses, func(w MemberLayout) bool { return rename(dropOwner(w.Found), w.Pod, pod) != l }) {
 				return l, nil
 			}
 		}
@@ -98,8 +101,8 @@ func hasNumber(l model.DataLayout) bool {
 	return number.MatchString(data + log)
 }
 
-// renumbered replaces the ordinal of one pod by that of another.
-func renumbered(l model.DataLayout, from, to string) model.DataLayout {
+// replaceOrdinal replaces one pod's ordinal with another pod's ordinal in the directories.
+func replaceOrdinal(l model.DataLayout, from, to string) model.DataLayout {
 	ordinal := func(pod string) string { return pod[strings.LastIndex(pod, "-")+1:] }
 	for _, dir := range []*string{&l.Data, &l.WAL} {
 		if template, below, ok := strings.Cut(*dir, "/"); ok {

@@ -2,10 +2,11 @@ package safety
 
 import "slices"
 
-// AnnotationProvisioner names the driver on a claim.
+// AnnotationProvisioner names the storage driver on a PVC.
 const AnnotationProvisioner = "volume.kubernetes.io/storage-provisioner"
 
-// singleMountDrivers mount the device itself for each pod, so a read-only mount fails beside the member's, or they refuse any second one.
+// singleMountDrivers lists drivers with which a second pod cannot read a member's volume. Some drivers refuse any second mount. Other
+// drivers mount the device separately for each pod, so that a read-only mount fails beside the member's mount.
 var singleMountDrivers = []string{
 	"topolvm.io", "topolvm.cybozu.com", "csi.hetzner.cloud", "linstor.csi.linbit.com", "local.csi.openebs.io", "zfs.csi.openebs.io",
 }

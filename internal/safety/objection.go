@@ -2,15 +2,15 @@ package safety
 
 import "fmt"
 
-// Objection is a gate's no. Nil: the gate is open.
+// Objection describes a failed precondition. A check returns nil if the precondition holds.
 type Objection struct {
-	// Rule is the number of the safety rule, and Reason one of v1alpha1's TaskReason constants.
+	// Rule is one of the Rule constants. Reason is one of v1alpha1's TaskReason constants.
 	Rule   int
 	Reason string
-	// Message names the obstacle, and a way that works.
+	// Message says what is wrong, and what the user can do.
 	Message string
 }
 
-func object(rule int, reason, message string, args ...any) *Objection {
+func newObjection(rule int, reason, message string, args ...any) *Objection {
 	return &Objection{Rule: rule, Reason: reason, Message: fmt.Sprintf(message, args...)}
 }

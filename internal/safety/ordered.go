@@ -7,7 +7,7 @@ package safety
 type OrderedPod struct {
 	// BlocksOthers is true if the pod is missing, terminating or not ready.
 	BlocksOthers bool
-	// CanBeCreated is true if the pod is missing, and its member may start on the volumes that it has (safety rule 11).
+	// CanBeCreated is true if the pod is missing, and the member may start on its current volumes (RuleOneHistory).
 	CanBeCreated bool
 }
 

@@ -5,15 +5,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Rule 26: before a repair task starts, the task that waits for the repair cleans up and ends.
+// Before a repair task starts, a task that waits for the repair must clean up and end (RuleNoHopelessWait). This file decides which tasks
+// end.
 
-// The types of the tasks that repair a cluster.
+// These are the types of the tasks that repair a cluster.
 const (
 	RepairByReplace = "replace"
 	RepairByRestore = "restore"
 )
 
-// Repair is a task that repairs a cluster. The zero value is no task.
+// Repair is a task that repairs a cluster. The zero value means that there is no repair.
 type Repair struct {
 	// Type is RepairByReplace or RepairByRestore.
 	Type string
@@ -40,7 +41,7 @@ func (r Repair) Ends(other model.MemberTask, c *model.Cluster) bool {
 	case r.Type == RepairByRestore:
 		return !hasOneQuorum(c)
 	}
-	// The task may be waiting for a restart that passes. Replacing a healthy member is no reason to end such a task.
+	// The task may only be waiting for a member to restart. Replacing a healthy member is no reason to end such a task.
 	return class == WaitRequested || class == WaitForRepair || !isServingWithoutAlarm(c.Member(r.Member))
 }
 

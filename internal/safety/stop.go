@@ -10,54 +10,58 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Stop describes the stop of one member.
+// Stop contains the facts that determine whether a member may be stopped.
 type Stop struct {
 	Member string
-	// Data is where it has the data that it needs afterwards. NoClaim says that it has no claim at all.
+	// Data says where the member keeps its data. NoClaim is true if the member has no PVC at all.
 	Data    model.DataPlace
 	NoClaim bool
-	// ClaimsDeleted says that it is stopped by scaling in a StatefulSet that then deletes claims.
+	// ClaimsDeleted is true if the member is stopped by scaling in a StatefulSet that then deletes the PVCs.
 	ClaimsDeleted bool
 	Hooks         model.StopHooks
-	// PodURL is its peer URL, if that has an address which its next pod may not have.
+	// PodURL is the member's peer URL, if the URL contains an IP address that the replacement pod may not get.
 	PodURL string
-	// NoNode says why no node fits its next pod and the volumes of that.
+	// NoNode says why no node fits the replacement pod and its volumes. It is empty if no reason is known.
 	NoNode string
 	Next   Start
 }
 
-// Check is rules 15 and 23: a member is stopped only if it can come back. Unknown data is the last objection, because a caller may be able to measure it.
+// Check returns nil if the member can come back after the stop (RuleMemberComesBack and RuleTryReplacementPod). An unknown location of the
+// data is reported last, because the caller may be able to find the data by measuring the volume.
 func (s Stop) Check() *Objection {
 	const persist = "save a snapshot, put etcd's directories on a claim in the pod template, and restore the snapshot"
 	switch h, next := s.Hooks, s.Next.check(s.Member); {
 	case s.NoClaim:
-		return object(4, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim, so its data would be lost with the pod", s.Member)
+		return newObjection(RuleRetainData, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim, so its data would be lost with the pod", s.Member)
 	case s.Data.Ephemeral != "":
-		return object(15, v1alpha1.TaskReasonNoClaims, "%s could start without its data: %s; correct that, or %s", s.Member, s.Data.Ephemeral, persist)
+		return newObjection(RuleMemberComesBack, v1alpha1.TaskReasonNoClaims,
+			"%s could start without its data: %s; correct that, or %s", s.Member, s.Data.Ephemeral, persist)
 	case s.ClaimsDeleted:
-		return object(4, v1alpha1.TaskReasonClaimsDeleted, "the StatefulSet deletes claims when it is scaled in: "+
+		return newObjection(RuleRetainData, v1alpha1.TaskReasonClaimsDeleted, "the StatefulSet deletes claims when it is scaled in: "+
 			"set persistentVolumeClaimRetentionPolicy.whenScaled to Retain")
 	case h.Removing != "" && h.Set != "":
-		return object(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s may remove it from the cluster, by %s: %s. Otherwise %s",
-			s.Member, h.Removing, declareHarmless(h), removeHook(h.Namespace))
+		return newObjection(RuleRetainData, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s may remove it from the cluster, by %s: %s. Otherwise %s",
+			s.Member, h.Removing, adviseDeclaringHarmless(h), adviseRemovingHook(h.Namespace))
 	case h.Removing != "":
-		return object(4, v1alpha1.TaskReasonPreStopHook, "stopping the pod of %s would remove it from the cluster, by %s: %s", s.Member, h.Removing, removeHook(h.Namespace))
+		return newObjection(RuleRetainData, v1alpha1.TaskReasonPreStopHook,
+			"stopping the pod of %s would remove it from the cluster, by %s: %s", s.Member, h.Removing, adviseRemovingHook(h.Namespace))
 	case h.Unknown != "":
-		return object(7, v1alpha1.TaskReasonPreStopHook, "%s", UnknownHook(s.Member, h))
+		return newObjection(RuleStopIfUnknown, v1alpha1.TaskReasonPreStopHook, "%s", UnknownHook(s.Member, h))
 	case s.PodURL != "":
-		return object(15, v1alpha1.TaskReasonPeerURLsUnknown, "the peer URL of %s (%s) has an IP address, which its next pod may not have: "+
+		return newObjection(RuleMemberComesBack, v1alpha1.TaskReasonPeerURLsUnknown, "the peer URL of %s (%s) has an IP address, which its next pod may not have: "+
 			"let the members advertise their DNS names, and set these with 'etcdctl member update ID --peer-urls URL'", s.Member, s.PodURL)
 	case s.NoNode != "":
-		return object(15, v1alpha1.TaskReasonUnschedulable, "%s could not start again: %s", s.Member, s.NoNode)
+		return newObjection(RuleMemberComesBack, v1alpha1.TaskReasonUnschedulable, "%s could not start again: %s", s.Member, s.NoNode)
 	case next != nil:
 		return next
 	case s.Data.Unknown != "":
-		return object(15, v1alpha1.TaskReasonDataDirNotKnown, "it is unknown whether the data of %s outlives its pod: %s", s.Member, s.Data.Unknown)
+		return newObjection(RuleMemberComesBack, v1alpha1.TaskReasonDataDirNotKnown,
+			"it is unknown whether the data of %s outlives its pod: %s", s.Member, s.Data.Unknown)
 	}
 	return nil
 }
 
-// CheckAll returns an objection for each subject that Check would object to, in the same order.
+// CheckAll returns one failed precondition for each subject, in the order of Check.
 func (s Stop) CheckAll() (all []*Objection) {
 	for _, subject := range []Stop{
 		{NoClaim: s.NoClaim, Data: model.DataPlace{Ephemeral: s.Data.Ephemeral}}, {ClaimsDeleted: s.ClaimsDeleted}, {Hooks: s.Hooks},
@@ -71,23 +75,24 @@ func (s Stop) CheckAll() (all []*Objection) {
 	return all
 }
 
-func removeHook(namespace string) string {
+func adviseRemovingHook(namespace string) string {
 	return "save a snapshot, and take the hook out of the pod template (Bitnami's chart: removeMemberOnContainerTermination=false); " +
 		"each pod runs it a last time when it is replaced, so delete them one at a time under updateStrategy OnDelete, " +
 		"and run " + advice.Plugin("replace MEMBER").In(namespace).Quoted() + " for one that does not come back"
 }
 
-// UnknownHook says why a member is not stopped whose pod has a hook with unknown effects.
+// UnknownHook explains why a member is not stopped if its preStop hook has unknown effects.
 func UnknownHook(member string, h model.StopHooks) string {
-	return fmt.Sprintf("stopping the pod of %s would run %s, whose effect is unknown: %s", member, h.Unknown, declareHarmless(h))
+	return fmt.Sprintf("stopping the pod of %s would run %s, whose effect is unknown: %s", member, h.Unknown, adviseDeclaringHarmless(h))
 }
 
-func declareHarmless(h model.StopHooks) string {
+func adviseDeclaringHarmless(h model.StopHooks) string {
 	return fmt.Sprintf("if it neither removes the member nor deletes data, declare that with '%s'",
 		advice.Kubectl("annotate statefulset").With(h.Set).In(h.Namespace).With(v1alpha1.AnnotationHarmlessPreStop+"=true"))
 }
 
-// AddressURL returns the first URL whose host is an IP address other than loopback, and that address. Empty: all have names.
+// AddressURL returns the first URL whose host is an IP address other than loopback, and that address. It returns empty strings if there is
+// no such URL.
 func AddressURL(urls []string) (found, address string) {
 	for _, text := range urls {
 		u, err := url.Parse(text)

@@ -10,50 +10,57 @@ import (
 
 // Start describes the start that follows a member's stop.
 type Start struct {
-	// Pod is what a trial of the next pod has shown. Nil: it was not tried.
+	// Pod is the result of trying the replacement pod. It is nil if the pod was not tried.
 	Pod *model.NextPod
-	// Alone says that the cluster has no other member. Serves says that this one works with its present settings.
+	// Alone is true if the cluster has no other member. Serves is true if the member works with its current settings.
 	Alone, Serves bool
-	// FixedPeerURL says that nothing will tell the other members of a new one.
+	// FixedPeerURL is true if nothing will tell the other members about a new peer URL.
 	FixedPeerURL bool
-	// DBSize and Quota are what it reports of its database, in bytes. 0: unknown.
+	// DBSize and Quota are the sizes in bytes that the member reports. Zero means unknown.
 	DBSize, Quota int64
-	// Version is set if etcd's minor version would change without an upgrade. Cluster names the cluster for the command that makes one.
+	// Version is set if etcd's minor version would change outside an upgrade task. Cluster names the cluster for the advised upgrade
+	// command.
 	Version model.Difference
 	Cluster model.Key
-	// Downgrade says that it would be an earlier one.
+	// Downgrade is true if the new version is older.
 	Downgrade bool
 }
 
-// check is rule 23: the next pod is tried before this one is stopped.
+// check returns nil unless the trial shows that the replacement pod would fail, or would harm the cluster (RuleTryReplacementPod).
 func (s Start) check(member string) *Objection {
 	switch p := s.Pod; {
 	case p == nil:
 	case p.ForcesNewCluster && !s.Alone:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would start etcd with --force-new-cluster, and so split the cluster: "+
-			"take that setting out of the pod template or its ConfigMap", member)
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
+			"the next pod of %s would start etcd with --force-new-cluster, and so split the cluster: "+
+				"take that setting out of the pod template or its ConfigMap", member)
 	case p.Name.To != "" && s.Serves:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would start etcd with the name %s instead of %s: "+
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would start etcd with the name %s instead of %s: "+
 			"set the old name in the pod template again", member, p.Name.To, p.Name.From)
 	case p.PeerPorts.To != "" && s.FixedPeerURL && s.Serves:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would listen for peers on port %s instead of %s, where they call it: "+
-			"have --listen-peer-urls name both until you have updated the peer URLs in the member list", member, p.PeerPorts.To, p.PeerPorts.From)
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
+			"the next pod of %s would listen for peers on port %s instead of %s, where they call it: "+
+				"have --listen-peer-urls name both until you have updated the peer URLs in the member list", member, p.PeerPorts.To, p.PeerPorts.From)
 	case p.ClosedPeerPort != "" && !s.Alone && s.Serves:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would advertise the peer port %s, and not listen on it: "+
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would advertise the peer port %s, and not listen on it: "+
 			"correct --initial-advertise-peer-urls, or add that port to --listen-peer-urls", member, p.ClosedPeerPort)
 	case p.LowerQuota > 0 && p.LowerQuota <= s.DBSize && (s.Quota == 0 || p.LowerQuota < s.Quota):
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would have a quota of %s for a database of %s, which stops all writes: "+
-			"raise --quota-backend-bytes in the pod template or its ConfigMap, or defragment first", member, Bytes(p.LowerQuota), Bytes(s.DBSize))
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
+			"the next pod of %s would have a quota of %s for a database of %s, which stops all writes: "+
+				"raise --quota-backend-bytes in the pod template or its ConfigMap, or defragment first", member, Bytes(p.LowerQuota), Bytes(s.DBSize))
 	case s.Version.To != "" && s.Downgrade:
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would run etcd %s on the data of %s: set the image %s in the pod template, "+
-			"and in your manifest", member, s.Version.To, s.Version.From, p.Image.From)
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
+			"the next pod of %s would run etcd %s on the data of %s: set the image %s in the pod template, "+
+				"and in your manifest", member, s.Version.To, s.Version.From, p.Image.From)
 	case s.Version.To != "":
-		return object(23, v1alpha1.TaskReasonNextPodDiffers, "the next pod of %s would run etcd %s instead of %s: set the old image in the pod template again, "+
-			"or first run '%s'", member, s.Version.To, s.Version.From, advice.Plugin("upgrade").For(s.Cluster).With("--image", p.Image.To))
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
+			"the next pod of %s would run etcd %s instead of %s: set the old image in the pod template again, "+
+				"or first run '%s'", member, s.Version.To, s.Version.From, advice.Plugin("upgrade").For(s.Cluster).With("--image", p.Image.To))
 	case p.Denied != "":
-		return object(23, v1alpha1.TaskReasonNextPodFails, "%s could not start again, so correct what denies this dry run: %s", member, p.Denied)
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodFails, "%s could not start again, so correct what denies this dry run: %s", member, p.Denied)
 	case len(p.Missing) > 0:
-		return object(23, v1alpha1.TaskReasonNextPodFails, "%s could not start again, because its next pod lacks %s: create that, or take it out of the pod template",
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodFails,
+			"%s could not start again, because its next pod lacks %s: create that, or take it out of the pod template",
 			member, strings.Join(p.Missing, ", "))
 	}
 	return nil
@@ -67,7 +74,7 @@ func UncheckedRequests(r model.Restart) []string {
 	return []string{"whether its requests fit a node (" + r.RequestsUnchecked + ")"}
 }
 
-// Unchecked names what the trial of a next pod had to leave out, as the end of a sentence.
+// Unchecked lists the checks that were skipped for a replacement pod. The text is appended to a message, and may be empty.
 func Unchecked(p *model.NextPod) string {
 	if p == nil || len(p.Unchecked) == 0 {
 		return ""

@@ -18,24 +18,25 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// NextPod is a member's next pod, and what limits its choice of a node. Its requests are checked separately, by Shortage.
+// NextPod contains a member's replacement pod, and the objects that limit where the pod can be scheduled. Shortage checks the pod's
+// resource requests separately.
 type NextPod struct {
 	Pod     *corev1.Pod
 	Volumes []*corev1.PersistentVolume
-	// Others are the pods of its namespace that go on running.
+	// Others lists the pods in the namespace that keep running.
 	Others []corev1.Pod
 }
 
-// Nodes returns the names of the nodes that fit. If none does, it says why, and what to do.
+// Nodes returns the names of the nodes that fit the pod. If no node fits, the second result says why, and what to do.
 func (p NextPod) Nodes(all []corev1.Node) (fit []string, why string) {
 	const named = 3
 	var obstacles []string
 	for i := range all {
 		node := &all[i]
-		if !p.reachesVolumes(node) {
+		if !p.canMountVolumes(node) {
 			continue
 		}
-		if o := p.obstacle(node, all); o != "" {
+		if o := p.explainUnschedulable(node, all); o != "" {
 			obstacles = append(obstacles, "node "+node.Name+" "+o)
 		} else {
 			fit = append(fit, node.Name)
@@ -52,33 +53,33 @@ func (p NextPod) Nodes(all []corev1.Node) (fit []string, why string) {
 	return nil, "of the nodes that can mount its volumes, " + strings.Join(obstacles, "; ") + ". Make one of them fit, or add one that does"
 }
 
-// DependsOnOthers reports whether other pods can keep it from a node.
+// DependsOnOthers reports whether other pods can keep the pod from being scheduled to a node.
 func (p NextPod) DependsOnOthers() bool {
-	return len(p.antiAffinity()) > 0 || slices.ContainsFunc(p.Pod.Spec.TopologySpreadConstraints, mandatory)
+	return len(p.antiAffinity()) > 0 || slices.ContainsFunc(p.Pod.Spec.TopologySpreadConstraints, isMandatory)
 }
 
-// PinnedTo reports whether one of its volumes is a disk of that node.
+// PinnedTo reports whether one of the pod's volumes is a local disk of the node.
 func (p NextPod) PinnedTo(node *corev1.Node) bool {
 	twin := node.DeepCopy()
 	twin.Name += "-twin"
 	maps.DeleteFunc(twin.Labels, func(key, value string) bool { return key == corev1.LabelHostname || value == node.Name })
-	return p.reachesVolumes(node) && !p.reachesVolumes(twin)
+	return p.canMountVolumes(node) && !p.canMountVolumes(twin)
 }
 
-func (p NextPod) reachesVolumes(node *corev1.Node) bool {
+func (p NextPod) canMountVolumes(node *corev1.Node) bool {
 	return !slices.ContainsFunc(p.Volumes, func(v *corev1.PersistentVolume) bool {
 		if v.Spec.NodeAffinity == nil || v.Spec.NodeAffinity.Required == nil {
 			return false
 		}
-		reaches, _ := scheduling.MatchNodeSelectorTerms(node, v.Spec.NodeAffinity.Required) // the scheduler takes an invalid term as no match, too
+		reaches, _ := scheduling.MatchNodeSelectorTerms(node, v.Spec.NodeAffinity.Required) // The scheduler also treats an invalid term as no match.
 		return !reaches
 	})
 }
 
-// obstacle says why the pod is not scheduled to a node, to be read after the node's name. Empty: it can be.
-func (p NextPod) obstacle(node *corev1.Node, all []corev1.Node) string {
-	switch taint := p.untolerated(node); {
-	case !p.selects(node):
+// explainUnschedulable says why the pod cannot be scheduled to a node. The text follows the node's name, and is empty if the node fits.
+func (p NextPod) explainUnschedulable(node *corev1.Node, all []corev1.Node) string {
+	switch taint := p.findUntoleratedTaint(node); {
+	case !p.isNodeSelected(node):
 		return "does not match the pod template's node selector or affinity"
 	case taint == corev1.TaintNodeUnschedulable:
 		return "is cordoned (" + advice.Kubectl("uncordon", node.Name).String() + ")"
@@ -86,27 +87,27 @@ func (p NextPod) obstacle(node *corev1.Node, all []corev1.Node) string {
 		return "has the taint " + taint
 	}
 	for _, term := range p.antiAffinity() {
-		if domain, ok := node.Labels[term.TopologyKey]; ok && p.count(all, term.TopologyKey, term.LabelSelector, term.MatchLabelKeys)[domain] > 0 {
+		if domain, ok := node.Labels[term.TopologyKey]; ok && p.countPodsByDomain(all, term.TopologyKey, term.LabelSelector, term.MatchLabelKeys)[domain] > 0 {
 			return "is excluded by the pod template's anti-affinity over " + term.TopologyKey
 		}
 	}
 	for _, c := range p.Pod.Spec.TopologySpreadConstraints {
-		if mandatory(c) && !p.spreads(c, node, all) {
+		if isMandatory(c) && !p.isWithinSkew(c, node, all) {
 			return "is excluded by the pod template's spread over " + c.TopologyKey
 		}
 	}
 	return ""
 }
 
-func (p NextPod) selects(node *corev1.Node) bool {
+func (p NextPod) isNodeSelected(node *corev1.Node) bool {
 	matches, _ := nodeaffinity.GetRequiredNodeAffinity(p.Pod).Match(node)
 	return matches
 }
 
-// untolerated is the key of a taint that keeps the pod off the node. Empty: there is none.
-func (p NextPod) untolerated(node *corev1.Node) string {
+// findUntoleratedTaint returns the key of a taint that keeps the pod off the node, or an empty string.
+func (p NextPod) findUntoleratedTaint(node *corev1.Node) string {
 	taints := node.Spec.Taints
-	if node.Spec.Unschedulable { // its taint follows a moment later
+	if node.Spec.Unschedulable { // A cordoned node gets its taint a moment later.
 		taints = append(slices.Clone(taints), corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule})
 	}
 	forbids := func(t *corev1.Taint) bool { return t.Effect != corev1.TaintEffectPreferNoSchedule }
@@ -114,7 +115,7 @@ func (p NextPod) untolerated(node *corev1.Node) string {
 	return taint.Key
 }
 
-// antiAffinity are the required terms that concern the pod's own namespace.
+// antiAffinity returns the required anti-affinity terms that concern the pod's own namespace.
 func (p NextPod) antiAffinity() []corev1.PodAffinityTerm {
 	a := p.Pod.Spec.Affinity
 	if a == nil || a.PodAntiAffinity == nil {
@@ -126,36 +127,36 @@ func (p NextPod) antiAffinity() []corev1.PodAffinityTerm {
 	})
 }
 
-func mandatory(c corev1.TopologySpreadConstraint) bool {
+func isMandatory(c corev1.TopologySpreadConstraint) bool {
 	return c.WhenUnsatisfiable == corev1.DoNotSchedule
 }
 
-// spreads reports whether the pod on that node keeps within the constraint's skew.
-func (p NextPod) spreads(c corev1.TopologySpreadConstraint, node *corev1.Node, all []corev1.Node) bool {
+// isWithinSkew reports whether the constraint's maximum skew holds with the pod on the node.
+func (p NextPod) isWithinSkew(c corev1.TopologySpreadConstraint, node *corev1.Node, all []corev1.Node) bool {
 	byAffinity := ptr.Deref(c.NodeAffinityPolicy, corev1.NodeInclusionPolicyHonor) == corev1.NodeInclusionPolicyHonor
 	byTaints := ptr.Deref(c.NodeTaintsPolicy, corev1.NodeInclusionPolicyIgnore) == corev1.NodeInclusionPolicyHonor
 	eligible := slices.DeleteFunc(slices.Clone(all), func(n corev1.Node) bool {
-		return (byAffinity && !p.selects(&n)) || (byTaints && p.untolerated(&n) != "")
+		return (byAffinity && !p.isNodeSelected(&n)) || (byTaints && p.findUntoleratedTaint(&n) != "")
 	})
 	domain, labelled := node.Labels[c.TopologyKey]
 	if !labelled {
 		return false
 	}
-	counts, least := p.count(eligible, c.TopologyKey, c.LabelSelector, c.MatchLabelKeys), 0
+	counts, least := p.countPodsByDomain(eligible, c.TopologyKey, c.LabelSelector, c.MatchLabelKeys), 0
 	if len(counts) >= int(ptr.Deref(c.MinDomains, 1)) {
 		least = slices.Min(slices.Collect(maps.Values(counts)))
 	}
-	if p.matches(p.Pod, c.LabelSelector, nil) {
+	if p.isPodSelected(p.Pod, c.LabelSelector, nil) {
 		counts[domain]++
 	}
 	return counts[domain]-least <= int(c.MaxSkew)
 }
 
-// count returns the number of selected other pods in each domain of these nodes.
-func (p NextPod) count(nodes []corev1.Node, key string, selector *metav1.LabelSelector, sameLabels []string) map[string]int {
+// countPodsByDomain returns the number of selected other pods in each domain of these nodes.
+func (p NextPod) countPodsByDomain(nodes []corev1.Node, key string, selector *metav1.LabelSelector, sameLabels []string) map[string]int {
 	onNode, counts := map[string]int{}, map[string]int{}
 	for i := range p.Others {
-		if o := &p.Others[i]; p.matches(o, selector, sameLabels) {
+		if o := &p.Others[i]; p.isPodSelected(o, selector, sameLabels) {
 			onNode[o.Spec.NodeName]++
 		}
 	}
@@ -167,13 +168,13 @@ func (p NextPod) count(nodes []corev1.Node, key string, selector *metav1.LabelSe
 	return counts
 }
 
-func (p NextPod) matches(o *corev1.Pod, selector *metav1.LabelSelector, sameLabels []string) bool {
+func (p NextPod) isPodSelected(o *corev1.Pod, selector *metav1.LabelSelector, sameLabels []string) bool {
 	s, err := metav1.LabelSelectorAsSelector(selector)
 	differs := func(key string) bool { own, has := p.Pod.Labels[key]; return has && o.Labels[key] != own }
 	return err == nil && s.Matches(labels.Set(o.Labels)) && !slices.ContainsFunc(sameLabels, differs)
 }
 
-// NodeState is the state of a node, as far as it concerns its pods.
+// NodeState returns the part of a node's state that affects the node's pods.
 func NodeState(node *corev1.Node) model.Node {
 	state := model.Node{OutOfService: slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeOutOfService })}
 	for _, c := range node.Status.Conditions {
@@ -184,7 +185,7 @@ func NodeState(node *corev1.Node) model.Node {
 	return state
 }
 
-// NodeLost says whether a node can't be reached, and whether it is out of service for certain. Nil is a node that was removed.
+// NodeLost reports whether a node is unreachable, and whether the node is certainly out of service. Pass nil for a node that was deleted.
 func NodeLost(node *corev1.Node) (lost, fenced bool) {
 	if node == nil {
 		return true, true

@@ -8,14 +8,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// SameStorage reports whether two volumes have the same handle, or the same directory on one host. Provisioners that name a directory after its claim
-// make such pairs.
+// SameStorage reports whether two volumes have the same handle, or the same directory on one host. That happens with provisioners that name
+// a directory after its PVC.
 func SameStorage(a, b *corev1.PersistentVolume) bool {
-	return a != nil && b != nil && holdsStorage(a, b) && holdsStorage(b, a)
+	return a != nil && b != nil && containsStorage(a, b) && containsStorage(b, a)
 }
 
-// holdsStorage reports whether all data of b is on a.
-func holdsStorage(a, b *corev1.PersistentVolume) bool {
+// containsStorage reports whether all data of b is on a.
+func containsStorage(a, b *corev1.PersistentVolume) bool {
 	x, y := storageOf(a), storageOf(b)
 	if x.system == "" || x.system != y.system {
 		return false
@@ -24,11 +24,11 @@ func holdsStorage(a, b *corev1.PersistentVolume) bool {
 		return true
 	}
 	nested := x.dir != "" && strings.HasPrefix(y.dir, x.dir)
-	return nested && (x.system != onNode || !nodesDiffer(a, b))
+	return nested && (x.system != onNode || !areOnDifferentNodes(a, b))
 }
 
-// SharedStorage names, for each volume whose deletion would take all data of other volumes, one of these. A directory below that of another volume
-// is not among them: provisioners mount their whole export as a volume.
+// SharedStorage finds the volumes whose deletion would delete all data of another volume. It maps each such volume to one affected volume.
+// A volume in a subdirectory of another volume is not included, because provisioners mount their whole export as a volume.
 func SharedStorage(volumes []corev1.PersistentVolume) map[string]string {
 	// A fleet has too many volumes to compare each pair.
 	index := map[storage][]*corev1.PersistentVolume{}
@@ -50,7 +50,7 @@ func SharedStorage(volumes []corev1.PersistentVolume) map[string]string {
 			}
 		}
 		for _, other := range near {
-			if other != pv && holdsStorage(other, pv) {
+			if other != pv && containsStorage(other, pv) {
 				shared[other.Name] = pv.Name
 			}
 		}
@@ -58,7 +58,7 @@ func SharedStorage(volumes []corev1.PersistentVolume) map[string]string {
 	return shared
 }
 
-// NamedAfterClaim reports whether the next volume for a claim of the same name is likely to get this one's directory.
+// NamedAfterClaim reports whether the next volume for a PVC of the same name is likely to get this volume's directory.
 func NamedAfterClaim(pv *corev1.PersistentVolume) bool {
 	dir, claim := storageOf(pv).dir, pv.Spec.ClaimRef
 	return claim != nil && strings.Contains(dir, claim.Name) && !strings.Contains(dir, pv.Name)
@@ -105,8 +105,8 @@ func storageOf(pv *corev1.PersistentVolume) storage {
 	return storage{}
 }
 
-// nodesDiffer reports whether no node can have both volumes. One without an affinity may be on any.
-func nodesDiffer(a, b *corev1.PersistentVolume) bool {
+// areOnDifferentNodes reports whether no node can have both volumes. A volume without a node affinity may be on any node.
+func areOnDifferentNodes(a, b *corev1.PersistentVolume) bool {
 	terms := func(pv *corev1.PersistentVolume) []corev1.NodeSelectorTerm {
 		if affinity := pv.Spec.NodeAffinity; affinity != nil && affinity.Required != nil {
 			return affinity.Required.NodeSelectorTerms
@@ -115,7 +115,7 @@ func nodesDiffer(a, b *corev1.PersistentVolume) bool {
 	}
 	for _, x := range terms(a) {
 		for _, y := range terms(b) {
-			if !contradict(x.MatchExpressions, y.MatchExpressions) && !contradict(x.MatchFields, y.MatchFields) {
+			if !areDisjoint(x.MatchExpressions, y.MatchExpressions) && !areDisjoint(x.MatchFields, y.MatchFields) {
 				return false
 			}
 		}
@@ -123,8 +123,8 @@ func nodesDiffer(a, b *corev1.PersistentVolume) bool {
 	return true
 }
 
-// contradict reports whether both lists restrict one key, and have no value for it in common.
-func contradict(a, b []corev1.NodeSelectorRequirement) bool {
+// areDisjoint reports whether both lists restrict the same key, and allow no common value.
+func areDisjoint(a, b []corev1.NodeSelectorRequirement) bool {
 	for _, x := range a {
 		for _, y := range b {
 			lists := x.Key == y.Key && x.Operator == corev1.NodeSelectorOpIn && y.Operator == corev1.NodeSelectorOpIn

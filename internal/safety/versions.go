@@ -6,16 +6,15 @@ import (
 	"golang.org/x/mod/semver"
 )
 
-// knownBad are versions of etcd that persist a wrong membership when members are removed and learners promoted, as a roll of volumes
-// does.
+// knownBad lists the versions of etcd that persist a wrong member list when members are removed and learners are promoted.
 var knownBad = []struct{ from, before, why string }{
 	{"v3.5.0", "v3.5.20", "promotions of learners are not persisted before 3.5.20 (etcd#19557), and the cluster could not be upgraded afterwards: upgrade to 3.5.26 or newer first"},
 	{"v3.5.20", "v3.5.26", "members that were removed come back after an upgrade, before 3.5.26 (etcd#20995): upgrade to 3.5.26 or newer first"},
 	{"v3.6.0", "v3.6.4", "a member may fail to start while it replays the promotion of a learner, before 3.6.4 (etcd#20387): upgrade first"},
 }
 
-// KnownBad says why volumes must not be rolled with a version of etcd (rule 10). Empty: no reason is known, or the version can't be
-// parsed.
+// KnownBad says why volumes must not be rolled with a version of etcd (RuleAvoidBadVersions). It returns an empty string if no defect is
+// known, or if the version cannot be parsed.
 func KnownBad(version string) string {
 	v := "v" + version
 	if version == "" || !semver.IsValid(v) {
@@ -34,8 +33,8 @@ func HarmsOnlyUpgrades(version string) bool {
 	return KnownBad(version) != "" && Minor(version) == "3.5"
 }
 
-// BadDefragmentation says why members must not defragment with a version of etcd. Empty: no reason is known, or the version can't be
-// parsed.
+// BadDefragmentation says why members must not be defragmented with a version of etcd. It returns an empty string if no defect is known, or
+// if the version cannot be parsed.
 func BadDefragmentation(version string) string {
 	v := "v" + version
 	if version != "" && semver.IsValid(v) && semver.Compare(v, "v3.5.0") >= 0 && semver.Compare(v, "v3.5.6") < 0 {
@@ -44,5 +43,5 @@ func BadDefragmentation(version string) string {
 	return ""
 }
 
-// Minor is the minor version of a version, such as 3.6 of 3.6.12. Empty: it has none.
+// Minor returns the minor version, such as 3.6 for 3.6.12. It returns an empty string for an invalid version.
 func Minor(version string) string { return strings.TrimPrefix(semver.MajorMinor("v"+version), "v") }

@@ -20,12 +20,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Rule 16: a new volume is what the old one was, except for what was asked. Origin and ClaimOrigin derive it, and Volume is its gate.
+// A new volume has the settings of the old volume, except for what the user changes (RuleKeepVolumeSettings). Origin and ClaimOrigin derive
+// the settings, and Volume checks them.
 
-// Origin is what the classes and the size of a new volume follow from, in this order. Empty fields say nothing.
+// Origin lists the sources for the classes and the size of a new volume, in order of precedence. Empty fields are ignored.
 type Origin struct {
 	Asked, Intent, Old, Template model.ClaimIntent
-	// Peers is the size of the largest such claim of the other members, if the data comes from them.
+	// Peers is the size of the other members' largest corresponding PVC, if the data comes from those members.
 	Peers int64
 }
 
@@ -36,13 +37,14 @@ func (o Origin) Derive() model.ClaimIntent {
 		AttributesClass: cmp.Or(o.Asked.AttributesClass, o.Intent.AttributesClass),
 		Size:            o.size(),
 	}
-	if was := cmp.Or(o.Old, o.Template); was.StorageClass == to.StorageClass { // attributes belong to one driver
+	if was := cmp.Or(o.Old, o.Template); was.StorageClass == to.StorageClass { // An attributes class belongs to one driver.
 		to.AttributesClass = cmp.Or(to.AttributesClass, was.AttributesClass)
 	}
 	return to
 }
 
-// size shrinks only on request. A template that is larger than its claim was enlarged for new volumes, so it counts.
+// size returns the size of the new volume, which shrinks only on request. A template that is larger than the PVC takes precedence, because
+// the template was enlarged for new volumes.
 func (o Origin) size() int64 {
 	ownSize := o.Old.Size > 0 && o.Old.Size != o.Template.Size
 	switch {
@@ -51,22 +53,22 @@ func (o Origin) size() int64 {
 	case ownSize:
 		return max(o.Old.Size, cmp.Or(o.Intent.Size, o.Template.Size))
 	}
-	// The claim is lost, or the StatefulSet may have created it in the place of a lost one.
+	// The PVC is lost, or the StatefulSet may have created the PVC in place of a lost PVC.
 	return cmp.Or(o.Intent.Size, max(o.Template.Size, o.Peers))
 }
 
-// ClaimOrigin is an Origin with whole claims. Old and Template may be nil.
+// ClaimOrigin is an Origin with whole PVCs. Old and Template may be nil.
 type ClaimOrigin struct {
 	Asked, Intent model.ClaimIntent
 	Old, Template *corev1.PersistentVolumeClaim
 	Peers         int64
 }
 
-// Derive returns the new claim, without a name. It names no volume, node or data source.
+// Derive returns the new PVC, without a name. The PVC does not name a volume, a node or a data source.
 func (o ClaimOrigin) Derive() *corev1.PersistentVolumeClaim {
 	template := cmp.Or(o.Template, &corev1.PersistentVolumeClaim{})
 	origin, was := Origin{Asked: o.Asked, Intent: o.Intent, Template: KindOf(template), Peers: o.Peers}, template.DeepCopy()
-	if o.Old != nil && o.Old.Status.Phase != corev1.ClaimPending { // one that never got a volume may be what is wrong
+	if o.Old != nil && o.Old.Status.Phase != corev1.ClaimPending { // The settings of a PVC that never got a volume may be wrong.
 		origin.Old, was = KindOf(o.Old), o.Old.DeepCopy()
 	}
 	kind := origin.Derive()
@@ -75,7 +77,7 @@ func (o ClaimOrigin) Derive() *corev1.PersistentVolumeClaim {
 	}}
 	claim.Labels, claim.OwnerReferences = labels.Merge(template.Labels, was.Labels), was.OwnerReferences
 	claim.Annotations = labels.Merge(template.Annotations, was.Annotations)
-	maps.DeleteFunc(claim.Annotations, func(key, _ string) bool { return describesVolume(key) })
+	maps.DeleteFunc(claim.Annotations, func(key, _ string) bool { return isVolumeStateKey(key) })
 	if kind.Size != KindOf(was).Size {
 		size := resource.NewQuantity(kind.Size, resource.BinarySI)
 		claim.Spec.Resources = corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: *size}}
@@ -86,13 +88,13 @@ func (o ClaimOrigin) Derive() *corev1.PersistentVolumeClaim {
 	if kind.AttributesClass != "" {
 		claim.Spec.VolumeAttributesClassName = &kind.AttributesClass
 	}
-	if kind.StorageClass == KindOf(was).StorageClass { // a selector chooses among the volumes of one class, and provisioners refuse it
+	if kind.StorageClass == KindOf(was).StorageClass { // A selector applies to the volumes of one class, and provisioners reject selectors.
 		claim.Spec.Selector = was.Spec.Selector
 	}
 	return claim
 }
 
-// KindOf returns the classes and the size that a claim requests.
+// KindOf returns the classes and the size that a PVC requests.
 func KindOf(claim *corev1.PersistentVolumeClaim) model.ClaimIntent {
 	return model.ClaimIntent{
 		StorageClass:    cmp.Or(claim.Annotations[corev1.BetaStorageClassAnnotation], ptr.Deref(claim.Spec.StorageClassName, "")),
@@ -100,37 +102,39 @@ func KindOf(claim *corev1.PersistentVolumeClaim) model.ClaimIntent {
 	}
 }
 
-// describesVolume reports whether an annotation of a claim records something about its present volume, and requests nothing.
-func describesVolume(key string) bool {
-	return inDomain(key, "pv.kubernetes.io", "volume.kubernetes.io", "volume.beta.kubernetes.io", "storage.kubernetes.io", "etcdmember.github.io")
+// isVolumeStateKey reports whether an annotation of a PVC only describes the current volume, and requests nothing.
+func isVolumeStateKey(key string) bool {
+	return isInDomain(key, "pv.kubernetes.io", "volume.kubernetes.io", "volume.beta.kubernetes.io", "storage.kubernetes.io", "etcdmember.github.io")
 }
 
-// tracks reports whether a tool recognizes its own objects by a label or annotation.
-func tracks(key string) bool {
+// isTrackingKey reports whether a tool recognizes its own objects by a label or annotation.
+func isTrackingKey(key string) bool {
 	return slices.Contains([]string{"app.kubernetes.io/instance", v1alpha1.LabelPartOf, v1alpha1.LabelManagedBy}, key) ||
-		inDomain(key, "argoproj.io", "fluxcd.io", "helm.sh", "k14s.io", "resources.gardener.cloud", "kubectl.kubernetes.io", "applyset.kubernetes.io")
+		isInDomain(key, "argoproj.io", "fluxcd.io", "helm.sh", "k14s.io", "resources.gardener.cloud", "kubectl.kubernetes.io", "applyset.kubernetes.io")
 }
 
-func inDomain(key string, domains ...string) bool {
+func isInDomain(key string, domains ...string) bool {
 	domain, _, _ := strings.Cut(key, "/")
 	return slices.ContainsFunc(domains, func(d string) bool { return strings.HasSuffix("."+domain, "."+d) })
 }
 
-// StandIn returns the claim for which the volume of a derived claim is provisioned. Provisioners read labels and annotations, for example to encrypt.
-// It lacks those by which it would be taken for a member's claim, or be pruned.
+// StandIn returns the temporary PVC for which the volume of a derived PVC is provisioned. Labels and annotations are kept, because
+// provisioners read them, for example to enable encryption. Keys are removed if they would make the temporary PVC look like a member's PVC,
+// or would make a GitOps tool prune the temporary PVC.
 func StandIn(claim *corev1.PersistentVolumeClaim, own metav1.ObjectMeta, ofMembers map[string]string) *corev1.PersistentVolumeClaim {
 	claim = claim.DeepCopy()
-	maps.DeleteFunc(claim.Labels, func(key, _ string) bool { return labels.Set(ofMembers).Has(key) || tracks(key) })
-	maps.DeleteFunc(claim.Annotations, func(key, _ string) bool { return tracks(key) })
+	maps.DeleteFunc(claim.Labels, func(key, _ string) bool { return labels.Set(ofMembers).Has(key) || isTrackingKey(key) })
+	maps.DeleteFunc(claim.Annotations, func(key, _ string) bool { return isTrackingKey(key) })
 	own.Labels, own.Annotations = labels.Merge(claim.Labels, own.Labels), labels.Merge(claim.Annotations, own.Annotations)
 	claim.ObjectMeta = own
 	return claim
 }
 
-// Undone says what would be lost if the StatefulSet created the claim again, apart from size and classes. old is its volume. Empty: nothing.
+// Undone says which settings, other than size and classes, would be lost if the StatefulSet recreated the PVC. The argument old is the
+// PVC's volume. Undone returns an empty string if nothing would be lost.
 func (o ClaimOrigin) Undone(old *corev1.PersistentVolume) string {
 	want, got := o.Derive(), ClaimOrigin{Template: o.Template}.Derive()
-	lost := slices.Concat(lacking("label", want.Labels, got.Labels), lacking("annotation", want.Annotations, got.Annotations))
+	lost := slices.Concat(listLostKeys("label", want.Labels, got.Labels), listLostKeys("annotation", want.Annotations, got.Annotations))
 	if want.Spec.Selector != nil && !equality.Semantic.DeepEqual(want.Spec.Selector, got.Spec.Selector) {
 		lost = append(lost, "its selector")
 	}
@@ -140,34 +144,34 @@ func (o ClaimOrigin) Undone(old *corev1.PersistentVolume) string {
 	switch {
 	case len(lost) > 0:
 		return "would lose " + strings.Join(lost, ", ")
-	case old != nil && old.Spec.StorageClassName == KindOf(want).StorageClass && namedAfter(old, o.Old):
+	case old != nil && old.Spec.StorageClassName == KindOf(want).StorageClass && isProvisionedByClaimName(old, o.Old):
 		return "would get the storage of its old volume " + old.Name + ", which is named after the claim"
 	}
 	return ""
 }
 
-func lacking(kind string, want, got map[string]string) (lost []string) {
+func listLostKeys(kind string, want, got map[string]string) (lost []string) {
 	for _, key := range slices.Sorted(maps.Keys(want)) {
 		// etcd-druid before 0.23 and Velero's restores leave labels that request nothing.
-		leftOver := key == "instance" || key == "name" || inDomain(key, "velero.io")
-		if value, ok := got[key]; (!ok || value != want[key]) && !tracks(key) && !leftOver {
+		leftOver := key == "instance" || key == "name" || isInDomain(key, "velero.io")
+		if value, ok := got[key]; (!ok || value != want[key]) && !isTrackingKey(key) && !leftOver {
 			lost = append(lost, kind+" "+key)
 		}
 	}
 	return lost
 }
 
-// namedAfter reports whether a provisioner has named a volume's storage after its claim, and after nothing that is unique.
-func namedAfter(pv *corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim) bool {
+// isProvisionedByClaimName reports whether a provisioner has named a volume's storage after the PVC, without any unique part.
+func isProvisionedByClaimName(pv *corev1.PersistentVolume, claim *corev1.PersistentVolumeClaim) bool {
 	at := storageOf(pv)
 	name := cmp.Or(at.dir, at.handle)
 	return pv.Annotations["pv.kubernetes.io/provisioned-by"] != "" && strings.Contains(name, claim.Name) && !strings.Contains(name, pv.Name)
 }
 
-// variesByClaim matches the placeholders for the name or UID of a claim or volume.
+// variesByClaim matches the placeholders for the name or UID of a PVC or volume.
 var variesByClaim = regexp.MustCompile(`(?i)\bpvc?\.?(metadata\.|objectmeta\.)?(name|uid)\b`)
 
-// FixedPath returns the parameter by which a StorageClass gives a claim and its stand-in the same directory. Empty: there is none.
+// FixedPath returns the parameter that makes a StorageClass give a PVC and its temporary PVC the same directory, or an empty string.
 func FixedPath(parameters map[string]string) string {
 	for key, value := range parameters {
 		namesPath := strings.EqualFold(key, "pathPattern") || strings.EqualFold(key, "subDir")
@@ -178,59 +182,64 @@ func FixedPath(parameters map[string]string) string {
 	return ""
 }
 
-// Volume has the facts about a new volume. Zero values raise no objection.
+// Volume contains the facts about a new volume. Zero values pass every check.
 type Volume struct {
 	Member string
 	// Kind is what Origin has derived. OldClass is the class of the old volume.
 	Kind     model.ClaimIntent
 	OldClass string
-	// Class is its StorageClass, unless that is missing.
+	// Class is the new volume's StorageClass, unless ClassMissing is true.
 	Class                             model.StorageClass
 	ClassMissing, NoAttributesClasses bool
-	// Used is the space that the data takes. Needed is what must fit a new file system. Quota is the database's, if there are backups.
+	// Used is the space that the data occupies. Needed is the space that a new file system must offer. Quota is the database's quota, and
+	// is set only if the cluster has backups.
 	Used, Needed, Quota int64
-	// ExcludedNode is a node that must mount it, and that its class does not allow.
+	// ExcludedNode is a node that must mount the volume, but that the StorageClass does not allow.
 	ExcludedNode string
-	// Shared names it and the old volume, if it exists and both are the same storage.
+	// Shared names the new and the old volume, if both exist and use the same storage.
 	Shared string
-	// Workload is the StatefulSet or Etcd as arguments of kubectl, if the command has no flags for class and size. Intent is what is recorded there.
+	// Workload names the StatefulSet or Etcd resource, if the command has no flags for class and size. Intent is the class and size that
+	// are recorded on that object.
 	Workload model.Key
 	Intent   model.ClaimIntent
 }
 
-// Check is the gate.
+// Check returns nil if the new volume can be provisioned, has its own storage, and is large enough.
 func (v Volume) Check() *Objection {
-	otherClass := v.request(model.ClaimIntent{StorageClass: "NAME"})
+	otherClass := v.adviseOtherVolumes(model.ClaimIntent{StorageClass: "NAME"})
 	switch class := v.Kind.StorageClass; {
 	case v.Shared != "":
-		return object(16, v1alpha1.TaskReasonSharedStorage, "volumes %s of %s are the same storage, so deleting one deletes both: "+
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonSharedStorage, "volumes %s of %s are the same storage, so deleting one deletes both: "+
 			"use a StorageClass whose paths contain the volume's name%s", v.Shared, v.Member, otherClass)
 	case v.ClassMissing:
-		return object(16, v1alpha1.TaskReasonStorageClassMissing, "StorageClass %s does not exist%s", class, otherClass)
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonStorageClassMissing, "StorageClass %s does not exist%s", class, otherClass)
 	case v.NoAttributesClasses:
-		return object(16, v1alpha1.TaskReasonNotSupported, "this Kubernetes has no VolumeAttributesClasses, which need version 1.34 or their feature gate: "+
-			"use a StorageClass with such parameters")
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonNotSupported,
+			"this Kubernetes has no VolumeAttributesClasses, which need version 1.34 or their feature gate: "+
+				"use a StorageClass with such parameters")
 	case v.Class.FixedPath != "" && class == v.OldClass:
-		return object(16, v1alpha1.TaskReasonSharedStorage, "parameter %s of StorageClass %s would give the new volume of %s the directory of the old one: "+
-			"use a class whose paths contain the volume's name%s", v.Class.FixedPath, class, v.Member, otherClass)
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonSharedStorage,
+			"parameter %s of StorageClass %s would give the new volume of %s the directory of the old one: "+
+				"use a class whose paths contain the volume's name%s", v.Class.FixedPath, class, v.Member, otherClass)
 	case v.ExcludedNode != "":
-		return object(16, v1alpha1.TaskReasonNoVolume, "the allowed topologies of the StorageClass exclude node %s, where the data of %s is copied; "+
-			"choose a StorageClass that is available there, or move the members to other nodes with --method rejoin", v.ExcludedNode, v.Member)
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonNoVolume,
+			"the allowed topologies of the StorageClass exclude node %s, where the data of %s is copied; "+
+				"choose a StorageClass that is available there, or move the members to other nodes with --method rejoin", v.ExcludedNode, v.Member)
 	}
-	if why := v.tooSmall(); why != "" {
+	if why := v.explainTooSmall(); why != "" {
 		const gi = 1 << 30
 		enough := (max(v.Used, v.Needed)*5/4/gi + 1) * gi
-		return object(16, v1alpha1.TaskReasonTooSmall, "%s%s", why, v.request(model.ClaimIntent{Size: enough}))
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonTooSmall, "%s%s", why, v.adviseOtherVolumes(model.ClaimIntent{Size: enough}))
 	}
-	return v.available()
+	return v.checkStaticVolumeAvailable()
 }
 
-func (v Volume) tooSmall() string {
+func (v Volume) explainTooSmall() string {
 	switch size := v.Kind.Size; {
 	case size == 0:
 	case v.Used > size:
 		return fmt.Sprintf("%s uses %s, and the new volumes would have %s", v.Member, Bytes(v.Used), Bytes(size))
-	case v.Needed > size-size/10: // a tenth is what ext4 and XFS take of small volumes
+	case v.Needed > size-size/10: // ext4 and XFS use about a tenth of a small volume.
 		return fmt.Sprintf("the database and the WAL of %s need %s on a new volume, and a file system on %s has less", v.Member, Bytes(v.Needed), Bytes(size))
 	case size < 3*v.Quota:
 		return fmt.Sprintf("with backups a volume must have 3 times the database quota (gardener#11545): 3 times %s is more than %s", Bytes(v.Quota), Bytes(size))
@@ -238,22 +247,22 @@ func (v Volume) tooSmall() string {
 	return ""
 }
 
-// available objects if a class without a provisioner has no volume left.
-func (v Volume) available() *Objection {
+// checkStaticVolumeAvailable fails if a StorageClass without a provisioner has no suitable volume left.
+func (v Volume) checkStaticVolumeAvailable() *Objection {
 	switch largest, known := v.Class.Available.Get(); {
 	case !v.Class.Static:
 	case !known:
-		return object(16, v1alpha1.TaskReasonNoVolume, "StorageClass %s has no provisioner, and its available volumes are unknown: "+
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonNoVolume, "StorageClass %s has no provisioner, and its available volumes are unknown: "+
 			"allow the controller to list persistentvolumes", v.Class.Name)
 	case largest < max(v.Kind.Size, 1):
-		return object(16, v1alpha1.TaskReasonNoVolume, "StorageClass %s has no provisioner, and no available PersistentVolume of at least %s: "+
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonNoVolume, "StorageClass %s has no provisioner, and no available PersistentVolume of at least %s: "+
 			"create one where the next member can run", v.Class.Name, Bytes(v.Kind.Size))
 	}
 	return nil
 }
 
-// request says how a command without flags for it gets another class or size, as the end of a message.
-func (v Volume) request(change model.ClaimIntent) string {
+// adviseOtherVolumes tells the user how to request another class or size, if the command has no flags for that. The text is appended to a message.
+func (v Volume) adviseOtherVolumes(change model.ClaimIntent) string {
 	if v.Workload.Name == "" {
 		return ""
 	}
@@ -262,7 +271,7 @@ func (v Volume) request(change model.ClaimIntent) string {
 		advice.Kubectl("annotate --overwrite", v.Workload.Resource()).In(v.Workload.Namespace).With("", v1alpha1.AnnotationClaims+"="+intent.String()))
 }
 
-// Bytes writes a size as people do.
+// Bytes formats a size as a Kubernetes quantity.
 func Bytes(n int64) string {
 	if n%1024 != 0 && n%1000 == 0 {
 		return resource.NewQuantity(n, resource.DecimalSI).String()

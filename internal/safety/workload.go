@@ -14,17 +14,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Change describes a change of a StatefulSet: DeletesSet, to create it with other immutable fields, or ChangesPods, of its pod template.
+// Change describes a change of a StatefulSet. The effect is DeletesSet if the StatefulSet is recreated with other immutable fields, and
+// ChangesPods if the pod template changes.
 type Change struct {
 	Effect Effect
 	Owner  model.Owner
-	// DeletesClaims says that the claims are deleted with the StatefulSet.
+	// DeletesClaims is true if the PVCs are deleted together with the StatefulSet.
 	DeletesClaims bool
-	// Instead is a way to the same end without the change. Empty: there is none.
+	// Instead tells the user how to reach the same goal without the change. It is empty if there is no such way.
 	Instead string
 }
 
-// Check is rule 18: what another controller owns stays as that one wants it. A GitOps tool may keep a changed image until its manifest follows.
+// Check returns nil if the change does not work against the StatefulSet's owner (RuleRespectOwner). A changed image is allowed under a
+// GitOps tool, because the tool may keep that image until the manifest is updated.
 func (c Change) Check() *Objection {
 	o, instead := c.Owner, ""
 	if c.Instead != "" {
@@ -33,14 +35,16 @@ func (c Change) Check() *Objection {
 	reconciled := o.Name != "" && !o.Paused
 	switch {
 	case c.Effect&DeletesSet != 0 && reconciled:
-		return object(18, v1alpha1.TaskReasonOwnerNotPaused, "the StatefulSet would be deleted and created again, and %s could stop the members meanwhile: "+
-			"%s%s, and declare that with '%s'", o.Name, instead, o.Pause, o.Declare)
+		return newObjection(RuleRespectOwner, v1alpha1.TaskReasonOwnerNotPaused,
+			"the StatefulSet would be deleted and created again, and %s could stop the members meanwhile: "+
+				"%s%s, and declare that with '%s'", o.Name, instead, o.Pause, o.Declare)
 	case c.Effect&DeletesSet != 0 && c.DeletesClaims:
 		// A bug in the garbage collector (kubernetes#131284) could then delete the data of all members, and not only their pods.
-		return object(18, v1alpha1.TaskReasonClaimsDeleted, "it can't be created again safely, because its claims are deleted with it: "+
+		return newObjection(RuleRespectOwner, v1alpha1.TaskReasonClaimsDeleted, "it can't be created again safely, because its claims are deleted with it: "+
 			"%sset spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, at least until this task has finished", instead)
 	case c.Effect&ChangesPods != 0 && reconciled && o.Operator:
-		return object(18, v1alpha1.TaskReasonOwnerNotPaused, "%s would set the old image again: change the version there; or %s, and declare that with '%s'",
+		return newObjection(RuleRespectOwner, v1alpha1.TaskReasonOwnerNotPaused,
+			"%s would set the old image again: change the version there; or %s, and declare that with '%s'",
 			o.Name, o.Pause, o.Declare)
 	}
 	return nil
@@ -53,15 +57,16 @@ var gitOpsTools = []struct {
 	managers, marks []string
 }{
 	{
-		"Argo CD", pauseArgo,
+		"Argo CD", advisePausingArgo,
 		[]string{"argocd-controller", "argocd-application-controller"}, []string{"argocd.argoproj.io/tracking-id", "argocd.argoproj.io/instance"},
 	},
-	{"Flux", pauseFlux("helmrelease", "helm"), []string{"helm-controller"}, []string{"helm.toolkit.fluxcd.io/name"}},
-	{"Flux", pauseFlux("kustomization", "kustomize"), []string{"kustomize-controller"}, []string{"kustomize.toolkit.fluxcd.io/name"}},
+	{"Flux", advisePausingFlux("helmrelease", "helm"), []string{"helm-controller"}, []string{"helm.toolkit.fluxcd.io/name"}},
+	{"Flux", advisePausingFlux("kustomization", "kustomize"), []string{"kustomize-controller"}, []string{"kustomize.toolkit.fluxcd.io/name"}},
 }
 
-// pauseArgo takes the application from its tracking ID, which is [NAMESPACE_]NAME:GROUP/KIND:OBJECT.
-func pauseArgo(set metav1.Object) string {
+// advisePausingArgo tells the user how to pause Argo CD. The application's name comes from the tracking ID, which has the form
+// [NAMESPACE_]NAME:GROUP/KIND:OBJECT.
+func advisePausingArgo(set metav1.Object) string {
 	tracked, _, _ := strings.Cut(set.GetAnnotations()["argocd.argoproj.io/tracking-id"], ":")
 	application := strings.Replace(cmp.Or(tracked, set.GetLabels()["argocd.argoproj.io/instance"]), "_", "/", 1)
 	if !applicationName.MatchString(application) {
@@ -73,7 +78,7 @@ func pauseArgo(set metav1.Object) string {
 // applicationName keeps an annotation's free text out of a command.
 var applicationName = regexp.MustCompile(`^\w[\w./-]*$`)
 
-func pauseFlux(kind, group string) func(metav1.Object) string {
+func advisePausingFlux(kind, group string) func(metav1.Object) string {
 	return func(set metav1.Object) string {
 		labels, prefix := set.GetLabels(), group+".toolkit.fluxcd.io/"
 		return fmt.Sprintf("suspend it (%s)",
@@ -81,7 +86,8 @@ func pauseFlux(kind, group string) func(metav1.Object) string {
 	}
 }
 
-// OwnerOf finds what reconciles a StatefulSet. etcd-druid does not count: tasks suspend it themselves.
+// OwnerOf finds the operator or GitOps tool that reconciles a StatefulSet. It ignores etcd-druid, because tasks suspend etcd-druid
+// themselves.
 func OwnerOf(set metav1.Object) model.Owner {
 	o := model.Owner{
 		Paused: set.GetUID() != "" && set.GetAnnotations()[v1alpha1.AnnotationOwnerPaused] == string(set.GetUID()),

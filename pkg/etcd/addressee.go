@@ -11,15 +11,17 @@ import (
 	"google.golang.org/grpc/connectivity"
 )
 
-// Safety rule 24: a request goes to the member that it names. A load balancer or an outdated DNS record can lead each connection to another one.
+// This file ensures that a request goes only to the member that the request names (safety rule 24). A load balancer or an outdated DNS
+// record can lead each connection to a different member.
 
-// ErrOtherMember says that a request was not sent, because the endpoint leads to another member than Config.MemberID.
+// ErrOtherMember means that a request was not sent, because the endpoint leads to a member other than Config.MemberID.
 var ErrOtherMember = errors.New("the URL leads to another member")
 
-// mostConnections is how often a balancer gets to choose. A random one misses one of five members that often in less than 1 of 1,000 cases.
-const mostConnections = 32
+// maxConnectionAttempts limits the attempts to reach the right member through a load balancer. With five members and a random choice, all
+// attempts fail in less than 1 of 1,000 cases.
+const maxConnectionAttempts = 32
 
-// addressee is the member that a Client is meant for, and the connection to it.
+// addressee identifies the member for which a Client is meant, and holds the connection to that member.
 type addressee struct {
 	member, cluster ID
 
@@ -33,7 +35,7 @@ type addressee struct {
 	pinned bool
 }
 
-// dialer wraps the one of the gRPC connection.
+// dialer wraps gRPC's dialer, so that no new connection is made while the connection is pinned.
 func (a *addressee) dialer(dial Dialer) Dialer {
 	return func(ctx context.Context, address string) (net.Conn, error) {
 		conn, err := dial(ctx, address)
@@ -59,12 +61,13 @@ func (a *addressee) pin(pinned bool) net.Conn {
 	return a.conn
 }
 
-func (a *addressee) sent(h Header) bool {
+func (a *addressee) isSenderOf(h Header) bool {
 	return h.MemberID == a.member && (a.cluster == 0 || h.ClusterID == a.cluster)
 }
 
-// onlyReads reports whether a request needs no check. Its answer names the member.
-func onlyReads(request any) bool {
+// isReadOnly reports whether a request can be sent without checking the member. Such a request changes nothing, and the response names the
+// member.
+func isReadOnly(request any) bool {
 	switch request.(type) {
 	case *pb.StatusRequest, *pb.RangeRequest, *pb.MemberListRequest:
 		return true
@@ -72,7 +75,7 @@ func onlyReads(request any) bool {
 	return false
 }
 
-// checkAddressee connects until the right member answers, and then keeps the Client on that connection for good.
+// checkAddressee connects until the right member responds, and then keeps the Client on that connection permanently.
 func (c *Client) checkAddressee(ctx context.Context, op string) error {
 	a := &c.addressee
 	a.checking.Lock()
@@ -81,28 +84,28 @@ func (c *Client) checkAddressee(ctx context.Context, op string) error {
 		return nil
 	}
 	for tries := 1; ; tries++ {
-		if _, err := c.Status(ctx); err != nil { // It only connects: an answer counts once the connection can't change.
+		if _, err := c.Status(ctx); err != nil { // This call only connects. A response counts only after the connection is pinned.
 			return err
 		}
 		conn := a.pin(true)
 		s, err := c.Status(ctx)
-		if a.checked = err == nil && a.sent(s.Header); a.checked {
+		if a.checked = err == nil && a.isSenderOf(s.Header); a.checked {
 			return nil
 		}
 		a.pin(false)
 		if err != nil {
 			return err
 		}
-		if tries == mostConnections {
+		if tries == maxConnectionAttempts {
 			return &CallError{Op: op, Endpoint: c.endpoint, Err: fmt.Errorf("%w, %s of cluster %s, so nothing was sent: use a URL that leads only to member %s",
 				ErrOtherMember, s.MemberID, s.ClusterID, a.member)}
 		}
-		c.hangUp(ctx, conn)
+		c.disconnect(ctx, conn)
 	}
 }
 
-// hangUp closes the connection, and waits until gRPC has noticed, so that the next call makes a new one.
-func (c *Client) hangUp(ctx context.Context, conn net.Conn) {
+// disconnect closes the connection, and waits until gRPC has noticed, so that the next call makes a new one.
+func (c *Client) disconnect(ctx context.Context, conn net.Conn) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	_ = conn.Close()

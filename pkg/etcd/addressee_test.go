@@ -44,7 +44,7 @@ func TestAddressee(t *testing.T) {
 	if err := c.MoveLeader(ctx, 1); err != nil || meant.calls.Load() != 1 {
 		t.Fatalf("the member got %d requests (%v), want 1", meant.calls.Load(), err)
 	}
-	c.hangUp(ctx, c.addressee.conn)
+	c.disconnect(ctx, c.addressee.conn)
 	if err := c.MoveLeader(ctx, 1); !IsNotAnswering(err) {
 		t.Errorf("after the checked connection has ended: got %v, want no answer", err)
 	}

@@ -11,20 +11,20 @@ import (
 	"strings"
 )
 
-// Names of alarms, as etcd spells them. With any of them, the cluster still serves reads.
+// These are the names of etcd's alarms. A cluster with an alarm still serves reads.
 const (
-	// AlarmNoSpace: the database has reached its quota. The cluster then accepts no new data, but deletions.
+	// AlarmNoSpace means that the database has reached its quota. The cluster then accepts deletions, but no new data.
 	AlarmNoSpace = "NOSPACE"
-	// AlarmCorrupt: the data of the member differs from the others'. The cluster then accepts no writes at all, deletions included. What a read returns
-	// depends on the member that answers it.
+	// AlarmCorrupt means that a member's data differs from the other members' data. The cluster then accepts neither writes nor deletions.
+	// The result of a read depends on the member that serves the read.
 	AlarmCorrupt = "CORRUPT"
 )
 
 // Alarm is an alarm that is raised in the cluster.
 type Alarm struct {
-	// Member is the member that the alarm is about. 0: it may be any (a CORRUPT without a majority of equal hashes).
+	// Member is the affected member. It is 0 for a CORRUPT alarm without a majority of equal hashes, which may concern any member.
 	Member ID
-	// Type is its name, for example NOSPACE.
+	// Type is the alarm's name, for example NOSPACE.
 	Type string
 }
 
@@ -51,7 +51,7 @@ func parseAlarm(text string) (Alarm, bool) {
 	for _, field := range alarmFields.FindAllStringSubmatch(text, -1) {
 		switch field[1] {
 		case "memberID":
-			// Always decimal in the text form, however few its digits.
+			// The ID is always decimal here, even if it is short.
 			id, err := strconv.ParseUint(field[2], 10, 64)
 			if err != nil {
 				return Alarm{}, false
@@ -64,7 +64,7 @@ func parseAlarm(text string) (Alarm, bool) {
 	return alarm, alarm.Type != ""
 }
 
-// OwnAlarms has the names of the alarms that are about the member or name no member, without duplicates.
+// OwnAlarms returns the names of the alarms that concern the member or name no member, without duplicates.
 func OwnAlarms(alarms []Alarm, member ID) []string {
 	var own []string
 	seen := map[string]bool{}
@@ -77,7 +77,8 @@ func OwnAlarms(alarms []Alarm, member ID) []string {
 	return own
 }
 
-// HealthAlarm reads one alarm of the cluster from the member's /health, which needs no user. Empty: it names none, as always before etcd 3.5.
+// HealthAlarm reads one alarm of the cluster from the member's /health endpoint, which requires no login. It returns an empty string if the
+// response names no alarm, which is always the case before etcd 3.5.
 func (c *Client) HealthAlarm(ctx context.Context) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()

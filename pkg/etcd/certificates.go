@@ -10,13 +10,13 @@ import (
 	"google.golang.org/grpc/credentials"
 )
 
-// Certificates are those of the last TLS handshake with a member. Each is nil if it was not seen.
+// Certificates contains the certificates of the last TLS handshake with a member. A certificate that was not seen is nil.
 type Certificates struct {
-	// Server is the member's own, even if it was not accepted.
+	// Server is the member's certificate, even if the client rejected the certificate.
 	Server *x509.Certificate
-	// CA is the one that ends first of those that Server depends on.
+	// CA is the certificate authority in Server's chain that expires first.
 	CA *x509.Certificate
-	// Client is ours, if the member has requested one.
+	// Client is the client's certificate, if the member requested one.
 	Client *x509.Certificate
 }
 
@@ -53,15 +53,15 @@ func (h *handshakes) watch(config *tls.Config) *tls.Config {
 	return config
 }
 
-// ended notes the member's certificate.
-func (h *handshakes) ended(config *tls.Config, info credentials.AuthInfo, err error) {
+// recordServer records the member's certificate after a handshake.
+func (h *handshakes) recordServer(config *tls.Config, info credentials.AuthInfo, err error) {
 	var server, ca *x509.Certificate
 	var rejected *tls.CertificateVerificationError
 	if errors.As(err, &rejected) && len(rejected.UnverifiedCertificates) > 0 {
 		server = rejected.UnverifiedCertificates[0]
 	}
 	if t, ok := info.(credentials.TLSInfo); ok && len(t.State.PeerCertificates) > 0 {
-		server, ca = t.State.PeerCertificates[0], firstToEnd(config, t.State)
+		server, ca = t.State.PeerCertificates[0], findFirstExpiringCA(config, t.State)
 	}
 	if server == nil {
 		return
@@ -71,17 +71,17 @@ func (h *handshakes) ended(config *tls.Config, info credentials.AuthInfo, err er
 	h.last.Server, h.last.CA = server, ca
 }
 
-// firstToEnd finds the CA that ends first in the chain that lasts longest.
-func firstToEnd(config *tls.Config, state tls.ConnectionState) *x509.Certificate {
+// findFirstExpiringCA returns the CA that expires first in the chain that is valid longest.
+func findFirstExpiringCA(config *tls.Config, state tls.ConnectionState) *x509.Certificate {
 	verified := state.VerifiedChains
-	if len(verified) == 0 { // AnyName verifies by itself
-		verified, _ = chains(config.RootCAs, state.PeerCertificates)
+	if len(verified) == 0 { // With AnyName, crypto/tls has not built the chains.
+		verified, _ = buildChains(config.RootCAs, state.PeerCertificates)
 	}
 	sooner := func(a, b *x509.Certificate) int { return a.NotAfter.Compare(b.NotAfter) }
 	var best *x509.Certificate
 	for _, chain := range verified {
 		if len(chain) < 2 {
-			continue // a certificate that is trusted by itself
+			continue // A directly trusted certificate has no CA.
 		}
 		if first := slices.MinFunc(chain[1:], sooner); best == nil || sooner(best, first) < 0 {
 			best = first

@@ -23,8 +23,8 @@ import (
 )
 
 func init() {
-	// gRPC writes connection errors to stderr, within tables, and this package returns the same errors. The log can only be set before gRPC's first use,
-	// hence init. gRPC's own environment variable still enables it.
+	// gRPC logs connection errors to stderr, where they would interrupt tables. This package returns the same errors anyway. The logger can
+	// be set only before gRPC's first use. gRPC's own environment variable still enables the log.
 	if os.Getenv("GRPC_GO_LOG_SEVERITY_LEVEL") == "" {
 		grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
 	}
@@ -34,17 +34,17 @@ func init() {
 const DefaultTimeout = 2 * time.Second
 
 const (
-	// keepAliveTime is the shortest that gRPC allows a client, and twice what etcd's default policy
-	// (--grpc-keepalive-min-time=5s) punishes with a closed connection.
+	// keepAliveTime is the shortest interval that gRPC allows. It is twice etcd's default --grpc-keepalive-min-time, below which etcd
+	// closes the connection.
 	keepAliveTime = 10 * time.Second
-	// keepAliveTimeout bounds how long a broken connection is not noticed if the network drops all packets.
+	// keepAliveTimeout limits the time to notice a broken connection if the network drops all packets.
 	keepAliveTimeout = 3 * time.Second
-	// maxReconnectDelay bounds how long a member's return is not noticed. gRPC's default is two minutes.
+	// maxReconnectDelay limits the time to notice that a member has returned. gRPC's default is two minutes.
 	maxReconnectDelay = time.Second
 	// changeTimeout is for a change of the membership, which a quorum must write to disk. etcd itself returns after 5 s plus twice the election timeout, or
 	// never if raft drops the proposal.
 	changeTimeout = 5 * time.Second
-	// maxMessage bounds the memory for an answer. The largest ones are member lists, and pages of values.
+	// maxMessage limits the size of a response. The largest responses are member lists and pages of values.
 	maxMessage = 16 << 20
 )
 
@@ -55,21 +55,23 @@ type Dialer func(ctx context.Context, address string) (net.Conn, error)
 type Config struct {
 	// Endpoint is the member's client URL, for example https://127.0.0.1:2379. Schemes are http and https.
 	Endpoint string
-	// MemberID and ClusterID name the member that is meant. Calls other than reads of status, keys and member list then go only over a connection on
-	// which it has answered with them, and once that has ended, all calls fail. See ErrOtherMember. 0: any.
+	// MemberID and ClusterID name the intended member. Zero accepts any ID. If MemberID is set, calls other than reads of the status, keys
+	// and member list use only a connection on which the member has reported these IDs. After that connection has ended, all calls fail.
+	// See ErrOtherMember.
 	MemberID, ClusterID ID
-	// TLS is used for https. Nil: the system's CAs and no client certificate.
+	// TLS is used for https. If TLS is nil, the client uses the system's CAs and no client certificate.
 	TLS TLSSource
-	// Timeout is for each call, including the connection. 0: DefaultTimeout. A caller's shorter deadline counts.
+	// Timeout limits each call, including the time to connect. Zero means DefaultTimeout. An earlier deadline of the context takes
+	// precedence.
 	Timeout time.Duration
-	// Dialer opens connections. Nil: TCP without the environment's proxies.
+	// Dialer opens connections. If Dialer is nil, the client uses TCP and ignores the environment's proxies.
 	Dialer Dialer
-	// MetricsURL has the member's metrics. Empty: Endpoint plus /metrics.
+	// MetricsURL is the URL of the member's metrics. The default is Endpoint followed by /metrics.
 	MetricsURL string
-	// Session logs in if the member denies a call. Nil: the denial is returned.
+	// Session logs in if the member denies a call. If Session is nil, the denial is returned.
 	Session *Session
-	// Others says how to reach the other members, for as long as the context lasts. It is called only to log in for a learner, which accepts no login
-	// itself. Nil: none is known.
+	// Others returns configurations for the other members, which are valid as long as the context. It is called only to log in for a
+	// learner, because a learner accepts no login. Others may be nil.
 	Others func(context.Context) []Config
 }
 
@@ -91,8 +93,8 @@ type Client struct {
 	maintenance pb.MaintenanceClient
 }
 
-// New returns a Client. The first call connects. Errors of New are those of the configuration: an endpoint that is no URL, or TLS files that can't be
-// read.
+// New returns a Client, which connects at its first call. New fails only for a wrong configuration, such as an invalid URL or unreadable
+// TLS files.
 func New(config Config) (*Client, error) {
 	endpoint, err := url.Parse(config.Endpoint)
 	if err != nil {
@@ -152,7 +154,7 @@ func New(config Config) (*Client, error) {
 	return c, nil
 }
 
-// hostPort is the address of a URL with its scheme's default port.
+// hostPort returns the address of a URL, with the scheme's default port if the URL has no port.
 func hostPort(u *url.URL) string {
 	if u.Port() != "" {
 		return u.Host
@@ -164,7 +166,7 @@ func hostPort(u *url.URL) string {
 	return net.JoinHostPort(u.Hostname(), port)
 }
 
-// Endpoint is the client URL that the Client was made for.
+// Endpoint returns the client URL for which the Client was created.
 func (c *Client) Endpoint() string { return c.endpoint }
 
 // Close closes the connection. Pending calls fail.
@@ -178,13 +180,13 @@ func call[Req, Resp any](ctx context.Context, c *Client, op string, ask func(con
 // callWithin is call with a timeout of its own.
 func callWithin[Req, Resp any](ctx context.Context, c *Client, timeout time.Duration, op string, ask func(context.Context, Req, ...grpc.CallOption) (Resp, error), request Req) (Resp, error) {
 	var answer Resp
-	if !onlyReads(request) {
+	if !isReadOnly(request) {
 		if err := c.checkAddressee(ctx, op); err != nil {
 			return answer, err
 		}
 	}
-	err := c.within(ctx, timeout, op, func(ctx context.Context) error {
-		return c.authorized(ctx, func(ctx context.Context) (err error) {
+	err := c.runWithTimeout(ctx, timeout, op, func(ctx context.Context) error {
+		return c.callWithLogin(ctx, func(ctx context.Context) (err error) {
 			answer, err = ask(ctx, request)
 			return err
 		})
@@ -192,8 +194,8 @@ func callWithin[Req, Resp any](ctx context.Context, c *Client, timeout time.Dura
 	return answer, err
 }
 
-// within limits a call, and wraps its error.
-func (c *Client) within(ctx context.Context, timeout time.Duration, op string, do func(context.Context) error) error {
+// runWithTimeout runs a call with a timeout, and wraps the error in a CallError.
+func (c *Client) runWithTimeout(ctx context.Context, timeout time.Duration, op string, do func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if err := do(ctx); err != nil {
@@ -210,5 +212,5 @@ func (c *Client) within(ctx context.Context, timeout time.Duration, op string, d
 	return nil
 }
 
-// errNoHeader is for an answer that etcd never returns, but another server on its port might.
+// errNoHeader describes a response that etcd never returns, but that another server on etcd's port might return.
 var errNoHeader = errors.New("the answer has no header: make sure that the server is etcd")

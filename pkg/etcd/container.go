@@ -13,13 +13,13 @@ import (
 type Container struct {
 	Name, Image   string
 	Command, Args []string
-	// Env has its variables as NAME=VALUE.
+	// Env lists the environment variables as NAME=VALUE.
 	Env    []string
 	Mounts []Mount
-	// Ports are the numbers of its ports. Probes are what its probes run or request: a command, or PATH:PORT.
+	// Ports lists the container's port numbers. Probes has the command or the PATH:PORT of each probe.
 	Ports  []int
 	Probes []string
-	// PodNames are names that its pod has: that of its workload, and those by labels.
+	// PodNames lists the name of the pod's workload, and the names in the pod's labels.
 	PodNames []string
 }
 
@@ -53,7 +53,7 @@ func ContainerIn(spec *corev1.PodSpec) *corev1.Container {
 // Mount is a volume of the pod and its path in a container.
 type Mount struct{ Volume, Path string }
 
-// Settings is all that configures the container's process, as one text to search.
+// Settings returns the command, the arguments and the environment as one text for searching.
 func (c Container) Settings() string {
 	return strings.Join(slices.Concat(c.Command, c.Args, c.Env), "\n")
 }
@@ -61,8 +61,8 @@ func (c Container) Settings() string {
 // startsEtcd matches a shell command that starts etcd.
 var startsEtcd = regexp.MustCompile(`(?m)(^|[;&|]|\bexec|\bthen|\bdo)\s*(\S*/)?etcd(\s|$)`)
 
-// runsEtcd says whether the container starts etcd: by its program, by a shell command, or, if the image defines the program, by options that only etcd
-// has. Other paths that end in etcd don't count, because they are often directories.
+// runsEtcd reports whether the container starts etcd, directly or in a shell command. If the image defines the program, options that only
+// etcd has count as evidence. Other paths that end in etcd do not count, because they are often directories.
 func (c Container) runsEtcd() bool {
 	if len(c.Command) > 0 {
 		if path.Base(c.Command[0]) == "etcd" {
@@ -76,35 +76,36 @@ func (c Container) runsEtcd() bool {
 	return strings.Contains(c.Settings(), "-peer-urls") || strings.Contains(c.Settings(), "_PEER_URLS")
 }
 
-// IsMember says whether the container certainly runs a member of an etcd cluster. Unlike FindContainer it does not know that its pod has one.
+// IsMember reports whether the container certainly runs a member of an etcd cluster. Unlike FindContainer, IsMember does not assume that
+// the pod has a member.
 func (c Container) IsMember() bool {
 	settings := c.Settings()
 	switch program := slices.Concat(c.Command, c.Args); {
-	case c.runsOther(settings):
+	case c.isProxyOrClient(settings):
 		return false
 	case len(c.Command) > 0 && path.Base(c.Command[0]) == "etcd":
 		return true
 	case len(c.Command) == 0 && c.image() == "etcd-wrapper":
-		return true // druid's
+		return true // This is etcd-druid's image.
 	case len(c.Command) == 0 && c.image() == "etcd":
 		return len(program) == 0 || strings.HasPrefix(program[0], "-") || path.Base(program[0]) == "etcd"
 	case peerOptions.MatchString(settings):
-		return true // whatever starts it
+		return true // The program that starts etcd does not matter.
 	default:
-		return c.isNamedEtcd() && (c.servesLikeEtcd() || slices.Contains(c.Ports, clientPort))
+		return c.isNamedEtcd() && (c.hasEtcdPortOrProbe() || slices.Contains(c.Ports, clientPort))
 	}
 }
 
-// MayBeMember says whether the container has signs of a member, although its program does not show what it is.
+// MayBeMember reports whether the container shows signs of a member, even if the program is not recognized.
 func (c Container) MayBeMember() bool {
 	settings := c.Settings()
-	if c.runsOther(settings) {
+	if c.isProxyOrClient(settings) {
 		return false
 	}
-	return c.IsMember() || c.isNamedEtcd() || c.servesLikeEtcd() || memberCommand.MatchString(settings)
+	return c.IsMember() || c.isNamedEtcd() || c.hasEtcdPortOrProbe() || memberCommand.MatchString(settings)
 }
 
-// The ports of etcd.
+// These are etcd's default ports.
 const (
 	clientPort = 2379
 	peerPort   = 2380
@@ -116,8 +117,8 @@ func (c Container) image() string {
 	return image
 }
 
-// runsOther says whether the container runs another program of etcd: one that forwards to members, or a client.
-func (c Container) runsOther(settings string) bool {
+// isProxyOrClient reports whether the container runs an etcd proxy, gateway or client instead of a member.
+func (c Container) isProxyOrClient(settings string) bool {
 	program := slices.Concat(c.Command, c.Args)
 	forwards := strings.Contains(settings, "grpc-proxy") || slices.Contains(program, "gateway")
 	isClient := len(program) > 0 && slices.Contains([]string{"etcdctl", "etcdutl", "etcdbrctl"}, path.Base(program[0]))
@@ -127,31 +128,31 @@ func (c Container) runsOther(settings string) bool {
 var (
 	// peerOptions matches options and variables that only members have.
 	peerOptions = regexp.MustCompile(`(?i)(listen|initial[-_]advertise)[-_]peer[-_]urls`)
-	// memberCommand matches etcd with a flag, whatever starts it, and the list of a cluster's founders.
+	// memberCommand matches an etcd command line within any other command, and the flag --initial-cluster.
 	memberCommand = regexp.MustCompile(`(?m)(^|[ ;]|bin/)etcd[\s\\]+--(name|data-dir|config-file|listen-)|\bexec (\S*/)?etcd(\s|$)|--initial-cluster=`)
 	// endsInEtcd matches the names of members: orders-etcd, but neither etcd-backup nor etcd-druid.
 	endsInEtcd = regexp.MustCompile(`(^|[-.])etcd$`)
-	// memberSettings are variables that only a member has.
+	// memberSettings matches variables that only a member has.
 	memberSettings = regexp.MustCompile(`(?m)^ETCD_(NAME|DATA_DIR|INITIAL_\w+)=`)
-	// dataDirs matches the usual directories for its data. Other directories with its name can have certificates for clients.
+	// dataDirs matches etcd's usual data directories. Other directories with etcd in their name may only contain client certificates.
 	dataDirs = regexp.MustCompile(`(^|/)(lib/etcd|etcd/data|etcd[-_]data|bitnami/etcd)(/|$)`)
-	// asksEtcd matches probes of etcd: its health by HTTP, also at the port that kubeadm uses, and the commands that ask for it.
-	asksEtcd = regexp.MustCompile(`^/?(health|livez|readyz)/?(\?.*)?:(2379|2381)$|\betcdctl\b.*\bendpoint\b|/etcd/healthcheck\.sh`)
+	// etcdProbe matches etcd's health probes, as commands or over HTTP. Port 2381 is the port that kubeadm uses.
+	etcdProbe = regexp.MustCompile(`^/?(health|livez|readyz)/?(\?.*)?:(2379|2381)$|\betcdctl\b.*\bendpoint\b|/etcd/healthcheck\.sh`)
 )
 
-// isNamedEtcd says whether a name or a directory of the container is etcd's.
+// isNamedEtcd reports whether a name, a variable or a directory of the container is typical of etcd.
 func (c Container) isNamedEtcd() bool {
 	return slices.ContainsFunc(append([]string{c.Name}, c.PodNames...), endsInEtcd.MatchString) || memberSettings.MatchString(strings.Join(c.Env, "\n")) ||
 		slices.ContainsFunc(c.Mounts, func(m Mount) bool { return dataDirs.MatchString(m.Path) })
 }
 
-// servesLikeEtcd says whether the container has etcd's port for peers, or is probed like etcd.
-func (c Container) servesLikeEtcd() bool {
-	return slices.Contains(c.Ports, peerPort) || slices.ContainsFunc(c.Probes, asksEtcd.MatchString)
+// hasEtcdPortOrProbe reports whether the container has etcd's peer port, or is probed like etcd.
+func (c Container) hasEtcdPortOrProbe() bool {
+	return slices.Contains(c.Ports, peerPort) || slices.ContainsFunc(c.Probes, etcdProbe.MatchString)
 }
 
-// FindContainer returns the index of the container that runs etcd: the one with that name, else the only one that starts etcd, else the only one that serves
-// like etcd, else the only one. -1: there is no such container.
+// FindContainer returns the index of the container that runs etcd, or -1. In order of preference, that is the container named etcd, the
+// only container that starts etcd, the only container with etcd's port or probe, or the only container.
 func FindContainer(cs []Container) int {
 	var found []int
 	for i, c := range cs {
@@ -164,7 +165,7 @@ func FindContainer(cs []Container) int {
 	}
 	if len(found) == 0 {
 		for i, c := range cs {
-			if !c.runsOther(c.Settings()) && c.servesLikeEtcd() {
+			if !c.isProxyOrClient(c.Settings()) && c.hasEtcdPortOrProbe() {
 				found = append(found, i)
 			}
 		}
@@ -178,18 +179,19 @@ func FindContainer(cs []Container) int {
 	return -1
 }
 
-// UsedVolumes returns those of the given volumes that the container uses, that of its data first, or all if it uses none. It returns none if the data or the
-// WAL is known to be on another volume: the given ones alone can't preserve the member.
+// UsedVolumes returns the given volumes that the container uses, with the data volume first. If the container uses none, all volumes are
+// returned. The result is empty if the data or the WAL is known to be on another volume, because the given volumes alone cannot preserve
+// the member.
 func (c Container) UsedVolumes(volumes []string) []string {
-	return c.read().UsedVolumes(volumes)
+	return c.readSettings().UsedVolumes(volumes)
 }
 
-// DataPaths returns where the data directory and the WAL directory are, as VOLUME/PATH. Empty: that is unknown, or it depends on the pod. Without a WAL
-// directory of its own, wal is empty, too.
+// DataPaths returns the data directory and the WAL directory as VOLUME/PATH. A result is empty if the directory is unknown or depends on
+// the pod. The result wal is also empty if there is no separate WAL directory.
 //
-// Deprecated: it knows neither the subPath of a mount nor the pod, so the paths can be wrong.
+// Deprecated: The paths can be wrong, because DataPaths knows neither the subPath of a mount nor the pod.
 func (c Container) DataPaths(volumes []string) (data, wal string) {
-	layout := c.read(volumes...).Layout
+	layout := c.readSettings(volumes...).Layout
 	return layout.Data, layout.WAL
 }
 

@@ -9,11 +9,11 @@ import (
 	"strings"
 )
 
-// defaultPort is etcd's for clients.
+// defaultPort is etcd's default client port.
 const defaultPort = "2379"
 
-// ParseEndpoint returns the client URL of a member as Config needs it, from what a person has typed. Without a scheme it is https if secure, and without
-// a port 2379.
+// ParseEndpoint converts a user's input into a client URL for Config. The default scheme is https if secure is true, and http otherwise.
+// The default port is 2379.
 func ParseEndpoint(typed string, secure bool) (string, error) {
 	wrong := func(err error) (string, error) {
 		return "", fmt.Errorf("invalid endpoint %q: %w; write it as https://HOST:%s", typed, err, defaultPort)

@@ -13,7 +13,7 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// CallError is a failed call of a member. The predicates of this package classify it.
+// CallError describes a failed call to a member. The functions in this file classify the error.
 type CallError struct {
 	// Op says what was requested, for example "its status".
 	Op string
@@ -25,14 +25,14 @@ type CallError struct {
 
 // Error says what was requested from which endpoint, and why it failed.
 func (e *CallError) Error() string {
-	return fmt.Sprintf("asking etcd at %s for %s: %s", e.Endpoint, e.Op, describe(e.Err))
+	return fmt.Sprintf("asking etcd at %s for %s: %s", e.Endpoint, e.Op, describeError(e.Err))
 }
 
 // Unwrap gives errors.Is and errors.As the cause.
 func (e *CallError) Unwrap() error { return e.Err }
 
-// describe is the error without gRPC's prefixes.
-func describe(err error) string {
+// describeError returns the error's text without gRPC's prefixes.
+func describeError(err error) string {
 	if login, ok := errors.AsType[*LoginError](err); ok {
 		return login.Error()
 	}
@@ -52,7 +52,7 @@ func describe(err error) string {
 	return message
 }
 
-// IsTimeout reports whether a request has had no answer before its deadline.
+// IsTimeout reports whether a request got no response before its deadline.
 func IsTimeout(err error) bool {
 	st, ok := grpcStatus(err)
 	return ok && st.Code() == codes.DeadlineExceeded
@@ -67,9 +67,9 @@ func grpcStatus(err error) (*status.Status, bool) {
 	return carrier.GRPCStatus(), true
 }
 
-// says reports whether the server's message is that of one of etcd's errors. It compares messages, because codes differ between versions (a learner's refusal
-// was Unavailable in 3.4 and 3.5, and is FailedPrecondition since).
-func says(err error, known ...error) bool {
+// isEtcdError reports whether the server returned one of the given etcd errors. Messages are compared, because codes differ between versions. For
+// example, a learner's refusal is Unavailable in 3.4 and 3.5, and FailedPrecondition in later versions.
+func isEtcdError(err error, known ...error) bool {
 	st, ok := grpcStatus(err)
 	if !ok {
 		return false
@@ -82,41 +82,42 @@ func says(err error, known ...error) bool {
 	return false
 }
 
-// IsNotSupportedForLearner: the member is a learner, and learners refuse this call. The member has not failed.
+// IsNotSupportedForLearner reports whether the member refused the call because the member is a learner. The member has not failed.
 func IsNotSupportedForLearner(err error) bool {
-	return says(err, rpctypes.ErrGRPCNotSupportedForLearner)
+	return isEtcdError(err, rpctypes.ErrGRPCNotSupportedForLearner)
 }
 
-// IsPermissionDenied: the member has authentication enabled, and denies this call to the client's user, or the client has none. The requested facts are then
-// unknown, neither good nor bad.
+// IsPermissionDenied reports whether authentication is enabled, and the client has no user who may make the call. The requested facts are
+// then unknown, and are neither good nor bad.
 func IsPermissionDenied(err error) bool {
 	st, ok := grpcStatus(err)
 	denied := ok && (st.Code() == codes.PermissionDenied || st.Code() == codes.Unauthenticated || st.Message() == "auth: permission denied")
-	// A request that needs root says so if the certificate names no user of etcd, as those of servers and peers usually do not.
-	stranger := says(err, rpctypes.ErrGRPCUserNotFound) || saysRaw(err, "auth: user not found")
+	// A request that needs root gets this error if the certificate names no etcd user, which is usual for server and peer certificates.
+	stranger := isEtcdError(err, rpctypes.ErrGRPCUserNotFound) || hasServerMessage(err, "auth: user not found")
 	return denied || stranger || isAnonymous(err) || isTokenInvalid(err)
 }
 
-// saysRaw reports whether the server's message is one of these. etcd 3.5 refuses hashes, snapshots and defragmentations without a code, in the words of
-// its package auth.
-func saysRaw(err error, messages ...string) bool {
+// hasServerMessage reports whether the server returned one of the given messages. etcd 3.5 refuses hashes, snapshots and defragmentations without a
+// code, and with the messages of its package auth.
+func hasServerMessage(err error, messages ...string) bool {
 	st, ok := grpcStatus(err)
 	return ok && slices.Contains(messages, st.Message())
 }
 
-// isAnonymous: the call had neither a token nor a certificate that names a user.
+// isAnonymous reports whether the call had neither a token nor a certificate that names a user.
 func isAnonymous(err error) bool {
-	return says(err, rpctypes.ErrGRPCUserEmpty) || saysRaw(err, "auth: user name is empty")
+	return isEtcdError(err, rpctypes.ErrGRPCUserEmpty) || hasServerMessage(err, "auth: user name is empty")
 }
 
-// isTokenInvalid: the token has expired, the member has restarted since, or users or roles were changed.
+// isTokenInvalid reports whether the token was rejected. That happens when the token expires, when the member restarts, and when users or
+// roles change.
 func isTokenInvalid(err error) bool {
-	return says(err, rpctypes.ErrGRPCInvalidAuthToken, rpctypes.ErrGRPCAuthOldRevision) ||
-		saysRaw(err, "auth: invalid auth token", "auth: revision in header is old")
+	return isEtcdError(err, rpctypes.ErrGRPCInvalidAuthToken, rpctypes.ErrGRPCAuthOldRevision) ||
+		hasServerMessage(err, "auth: invalid auth token", "auth: revision in header is old")
 }
 
-// IsNotAnswering: etcd has not answered in time: nothing listens, the connection broke, the TLS handshake failed, or the deadline passed. Errors that etcd
-// itself returns (no leader, too many requests) don't count.
+// IsNotAnswering reports whether etcd did not respond: nothing listens, the connection broke, the TLS handshake failed, or the deadline
+// passed. Errors that etcd itself returns, such as "no leader", do not count.
 func IsNotAnswering(err error) bool {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return true
@@ -135,48 +136,50 @@ func IsNotAnswering(err error) bool {
 	}
 }
 
-// IsNoLeader: the member knows no leader, or lost it during the call.
+// IsNoLeader reports whether the member knows no leader, or lost the leader during the call.
 func IsNoLeader(err error) bool {
-	return says(err, rpctypes.ErrGRPCNoLeader, rpctypes.ErrGRPCLeaderChanged,
+	return isEtcdError(err, rpctypes.ErrGRPCNoLeader, rpctypes.ErrGRPCLeaderChanged,
 		rpctypes.ErrGRPCTimeoutDueToLeaderFail, rpctypes.ErrGRPCTimeoutDueToConnectionLost)
 }
 
-// IsNotLeader: only the leader accepts this call, and the member is not the leader.
-func IsNotLeader(err error) bool { return says(err, rpctypes.ErrGRPCNotLeader) }
+// IsNotLeader reports whether a call that only the leader accepts was sent to another member.
+func IsNotLeader(err error) bool { return isEtcdError(err, rpctypes.ErrGRPCNotLeader) }
 
-// IsCorrupt: a member of the cluster, not necessarily this one, raises the alarm CORRUPT, so that all refuse writes. They still answer reads.
+// IsCorrupt reports whether the call failed because of the alarm CORRUPT, which any member may have raised. All members then refuse writes,
+// but still serve reads.
 //
-// Deprecated: use the Alarms of Status, which also name the member.
-func IsCorrupt(err error) bool { return says(err, rpctypes.ErrGRPCCorrupt) }
+// Deprecated: Use Status.Alarms, which also names the member.
+func IsCorrupt(err error) bool { return isEtcdError(err, rpctypes.ErrGRPCCorrupt) }
 
-// IsCompacted: the requested revision has been compacted.
-func IsCompacted(err error) bool { return says(err, rpctypes.ErrGRPCCompacted) }
+// IsCompacted reports whether the requested revision has been compacted.
+func IsCompacted(err error) bool { return isEtcdError(err, rpctypes.ErrGRPCCompacted) }
 
-// IsFutureRevision: the member has not reached the requested revision.
-func IsFutureRevision(err error) bool { return says(err, rpctypes.ErrGRPCFutureRev) }
+// IsFutureRevision reports whether the member has not reached the requested revision.
+func IsFutureRevision(err error) bool { return isEtcdError(err, rpctypes.ErrGRPCFutureRev) }
 
-// IsMemberNotFound: the membership has no member with that ID, or no longer has it.
-func IsMemberNotFound(err error) bool { return says(err, rpctypes.ErrGRPCMemberNotFound) }
+// IsMemberNotFound reports whether the member list does not contain the requested ID.
+func IsMemberNotFound(err error) bool { return isEtcdError(err, rpctypes.ErrGRPCMemberNotFound) }
 
-// IsTooManyLearners: the cluster has the maximum number of learners (--max-learners, 1 by default). Wait until they are promoted.
+// IsTooManyLearners reports whether the cluster already has the maximum number of learners (--max-learners, 1 by default). Wait until a
+// learner is promoted.
 //
-// Deprecated: look for learners in the member list before adding one.
-func IsTooManyLearners(err error) bool { return says(err, rpctypes.ErrGRPCTooManyLearners) }
+// Deprecated: Look for learners in the member list before adding one.
+func IsTooManyLearners(err error) bool { return isEtcdError(err, rpctypes.ErrGRPCTooManyLearners) }
 
-// IsLearnerNotReady: the learner has not copied enough of the leader's log yet. Try again.
-func IsLearnerNotReady(err error) bool { return says(err, rpctypes.ErrGRPCLearnerNotReady) }
+// IsLearnerNotReady reports whether the learner has not yet copied enough of the leader's log. Try the call again later.
+func IsLearnerNotReady(err error) bool { return isEtcdError(err, rpctypes.ErrGRPCLearnerNotReady) }
 
-// IsNotLearner: the member to promote is a voter already.
-func IsNotLearner(err error) bool { return says(err, rpctypes.ErrGRPCMemberNotLearner) }
+// IsNotLearner reports whether the member to promote is already a voter.
+func IsNotLearner(err error) bool { return isEtcdError(err, rpctypes.ErrGRPCMemberNotLearner) }
 
-// IsReconfigurationRefused: etcd does not change its membership now, because too few members are healthy, or one has just restarted
-// (--strict-reconfig-check). Try again.
+// IsReconfigurationRefused reports whether etcd refused to change the member list because too few members are healthy, or because a member
+// has just restarted (--strict-reconfig-check). Try the call again later.
 func IsReconfigurationRefused(err error) bool {
-	return says(err, rpctypes.ErrGRPCUnhealthy, rpctypes.ErrGRPCMemberNotEnoughStarted)
+	return isEtcdError(err, rpctypes.ErrGRPCUnhealthy, rpctypes.ErrGRPCMemberNotEnoughStarted)
 }
 
-// IsMemberExists: the membership has a member with that ID or with one of the peer URLs already. The IDs of removed members count, too: etcd derives the ID
-// from peer URLs, token and time in seconds, so a call one second later gets another one.
+// IsMemberExists reports whether a member already has the ID or one of the peer URLs. The IDs of removed members count too. etcd derives
+// the ID from the peer URLs, the token and the time in seconds, so a call one second later gets another ID.
 func IsMemberExists(err error) bool {
-	return says(err, rpctypes.ErrGRPCMemberExist, rpctypes.ErrGRPCPeerURLExist)
+	return isEtcdError(err, rpctypes.ErrGRPCMemberExist, rpctypes.ErrGRPCPeerURLExist)
 }

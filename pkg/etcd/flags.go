@@ -13,14 +13,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 )
 
-// read returns the settings that follow from the container alone.
-func (c Container) read(volumes ...string) podspec.Settings {
-	// Without the image, because the pod may override its working directory.
+// readSettings returns the settings that follow from the container alone.
+func (c Container) readSettings(volumes ...string) podspec.Settings {
+	// The image is left out, because the pod may override the image's working directory.
 	full, set := &corev1.Container{Name: c.Name, Command: c.Command, Args: c.Args}, &appsv1.StatefulSet{}
 	for _, e := range c.Env {
 		var v corev1.EnvVar
 		if v.Name, v.Value, _ = strings.Cut(e, "="); v.Value == "" {
-			v = podspec.Unresolved(v.Name) // it may have valueFrom
+			v = podspec.Unresolved(v.Name) // The variable may use valueFrom.
 		}
 		full.Env = append(full.Env, v)
 	}
@@ -34,13 +34,13 @@ func (c Container) read(volumes ...string) podspec.Settings {
 	return podspec.Read(podspec.Pod{Set: set, Container: full})
 }
 
-// Flags are the names of the flags that the container sets, without dashes: by its command, its arguments and variables ETCD_….
-func (c Container) Flags() []string { return c.read().Given.Names() }
+// Flags returns the names of the flags, without dashes, that the container sets in its command, its arguments and ETCD_ variables.
+func (c Container) Flags() []string { return c.readSettings().Given.Names() }
 
-// Flag is the value of a flag in the container's command and arguments, or of its variable, as it is written there. Empty: it has none, or is within a
-// shell command.
+// Flag returns the literal value of a flag in the container's command and arguments, or of the flag's variable. It returns an empty string
+// if the flag is not set, or is inside a shell command.
 func (c Container) Flag(name string) string {
-	return podspec.Lookup(name, ofEtcd(slices.Concat(c.Command, c.Args)), c.variable).Value
+	return podspec.Lookup(name, selectEtcdArguments(slices.Concat(c.Command, c.Args)), c.variable).Value
 }
 
 func (c Container) variable(name string) string {
@@ -52,14 +52,14 @@ func (c Container) variable(name string) string {
 	return ""
 }
 
-// FlagAnywhere is Flag, but also reads shell commands, and replaces variables. The value has a $ if one of them is unknown.
-func (c Container) FlagAnywhere(name string) string { return c.read().Given.Get(name) }
+// FlagAnywhere is like Flag, but also reads shell commands and expands variables. The value contains a $ if a variable is unknown.
+func (c Container) FlagAnywhere(name string) string { return c.readSettings().Given.Get(name) }
 
-// FlagVariable is the name of the variable that sets a flag, such as ETCD_DATA_DIR.
+// FlagVariable returns the name of the variable that sets a flag, such as ETCD_DATA_DIR.
 func FlagVariable(flag string) string { return podspec.Variable(flag) }
 
-// ChangeFlags returns a container's command and arguments without some flags and with others, which are NAME=VALUE. It fails for a shell
-// command, whose text can't be changed safely.
+// ChangeFlags removes and sets flags in a container's command and arguments. The flags to set have the form NAME=VALUE. ChangeFlags fails
+// for a shell command, whose text cannot be changed safely.
 func ChangeFlags(command, args, remove, set []string) (newCommand, newArgs []string, err error) {
 	if len(remove) == 0 && len(set) == 0 {
 		return command, args, nil
@@ -70,9 +70,9 @@ func ChangeFlags(command, args, remove, set []string) (newCommand, newArgs []str
 	gone := slices.Clone(remove)
 	for _, f := range set {
 		name, _, _ := strings.Cut(f, "=")
-		gone = append(gone, name) // a flag and its variable must not both be set
+		gone = append(gone, name) // Remove the old value, so that the flag is set only once.
 	}
-	newCommand, newArgs = without(command, gone), without(args, gone)
+	newCommand, newArgs = removeFlags(command, gone), removeFlags(args, gone)
 	last := &newArgs
 	if len(args) == 0 && len(command) > 0 {
 		last = &newCommand
@@ -83,9 +83,9 @@ func ChangeFlags(command, args, remove, set []string) (newCommand, newArgs []str
 	return newCommand, newArgs, nil
 }
 
-// without returns words without the flags of these names and their values.
-func without(words, names []string) []string {
-	ours := len(words) - len(ofEtcd(words))
+// removeFlags returns words without the flags of these names and their values.
+func removeFlags(words, names []string) []string {
+	ours := len(words) - len(selectEtcdArguments(words))
 	kept := append([]string(nil), words[:ours]...)
 	for a := range podspec.Arguments(words[ours:]) {
 		if a.Name == "" || !slices.Contains(names, a.Name) {
@@ -98,7 +98,7 @@ func without(words, names []string) []string {
 // MayRunAgent reports whether the container has any sign of etcdmember-agent, other than installing it.
 func (c Container) MayRunAgent() bool {
 	if len(c.Command) > 0 && path.Base(c.Command[0]) == "etcd" {
-		return false // whatever its arguments name
+		return false // The arguments do not matter.
 	}
 	words := slices.Concat(c.Command, c.Args)
 	first := len(words) > 0 && (words[0] == "sidecar" || words[0] == "run")
@@ -109,8 +109,8 @@ func (c Container) MayRunAgent() bool {
 	return first || (!slices.Contains(words, "install") && (c.Name == "agent" || strings.Contains(signs, "etcdmember")))
 }
 
-// ofEtcd are the words for etcd itself: with the agent, those after the dashes.
-func ofEtcd(words []string) []string { return words[slices.Index(words, "--")+1:] }
+// selectEtcdArguments returns the words that etcd itself receives. With the agent, these are the words after "--".
+func selectEtcdArguments(words []string) []string { return words[slices.Index(words, "--")+1:] }
 
 // isScript reports whether a word is a shell command, or the shell.
 func isScript(word string) bool {

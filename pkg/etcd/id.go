@@ -6,16 +6,16 @@ import (
 	"strings"
 )
 
-// ID is the ID of a member or of a cluster. 0 is never valid: etcd uses it for "none".
+// ID identifies a member or a cluster. etcd uses 0 for "none", so 0 is never a valid ID.
 type ID uint64
 
-// String is the ID as etcdctl prints it: lower-case hexadecimal without padding, for example 8e9e05c52164694d.
+// String formats the ID as etcdctl does, in lower-case hexadecimal without padding, for example 8e9e05c52164694d.
 func (id ID) String() string { return FormatID(uint64(id)) }
 
-// MarshalText makes IDs strings in JSON and YAML: JSON readers lose the last digits of a 64-bit number.
+// MarshalText encodes IDs as strings in JSON and YAML, because JSON readers lose the last digits of a 64-bit number.
 func (id ID) MarshalText() ([]byte, error) { return []byte(id.String()), nil }
 
-// UnmarshalText reads what ParseID reads.
+// UnmarshalText accepts the same formats as ParseID.
 func (id *ID) UnmarshalText(text []byte) error {
 	parsed, err := ParseID(string(text))
 	if err != nil {
@@ -25,14 +25,13 @@ func (id *ID) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// FormatID is the ID as etcdctl prints it: lower-case hexadecimal without padding.
+// FormatID formats an ID as etcdctl does, in lower-case hexadecimal without padding.
 func FormatID(id uint64) string { return strconv.FormatUint(id, 16) }
 
 // maxHexDigits is the length of the longest 64-bit number in hexadecimal. Longer strings of digits are decimal, as in etcd's JSON and in logs of version 3.4.
 const maxHexDigits = 16
 
-// ParseID reads an ID in hexadecimal, with or without 0x, padding or capitals. 17 digits and more are decimal; fewer digits are hexadecimal, as etcd's tools
-// print IDs.
+// ParseID parses a hexadecimal ID, with or without 0x, padding or capitals. A number with 17 or more digits is parsed as decimal.
 func ParseID(s string) (ID, error) {
 	trimmed := strings.TrimSpace(s)
 	hex, prefixed := strings.CutPrefix(strings.ToLower(trimmed), "0x")

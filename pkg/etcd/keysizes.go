@@ -11,16 +11,17 @@ import (
 	"google.golang.org/grpc/codes"
 )
 
-// NoEnd is the end of a KeyRange that has none, and also the start of one with all keys.
+// NoEnd makes a KeyRange unbounded when it is used as End. When it is also used as From, the range contains all keys.
 const NoEnd = "\x00"
 
 // KeyRange selects keys of one revision.
 type KeyRange struct {
-	// From is the first key, and End the first one after the last.
+	// From is the first key of the range. End is the first key after the range.
 	From, End string
-	// Revision to read. 0: the member's newest.
+	// Revision is the revision to read. Zero means the member's newest revision.
 	Revision int64
-	// Limit is how many keys are returned. The member reads their values, so it also bounds the member's work.
+	// Limit is the maximum number of returned keys. The member reads the value of each returned key, so Limit also bounds the member's
+	// work.
 	Limit int64
 }
 
@@ -34,17 +35,17 @@ type KeySize struct {
 type KeyPage struct {
 	Header
 	Keys []KeySize
-	// Count is the number of keys in the whole range, and More says that the page does not have all of them.
+	// Count is the number of keys in the whole range. More is true if the page does not contain all of these keys.
 	Count int64
 	More  bool
 }
 
-// KeySizes returns how large keys are, as the member itself has them. It needs no quorum. timeout is for this call alone. With authentication, the
-// user needs the right to read the range. See IsCompacted and IsTooLarge.
+// KeySizes returns the sizes of keys in the member's own database, and needs no quorum. The timeout applies only to this call. With
+// authentication, the user needs permission to read the range. See IsCompacted and IsTooLarge.
 func (c *Client) KeySizes(ctx context.Context, keys KeyRange, timeout time.Duration) (*KeyPage, error) {
 	most := maxMessage
 	if keys.Limit == 1 {
-		most = math.MaxInt32 // it can't be less than one key, whose size etcd bounds (--max-request-bytes)
+		most = math.MaxInt32 // A page cannot be smaller than one key, whose size etcd limits (--max-request-bytes).
 	}
 	ask := func(ctx context.Context, r *pb.RangeRequest, _ ...grpc.CallOption) (*pb.RangeResponse, error) {
 		return c.kv.Range(ctx, r, grpc.MaxCallRecvMsgSize(most))
@@ -62,7 +63,7 @@ func (c *Client) KeySizes(ctx context.Context, keys KeyRange, timeout time.Durat
 	return page, nil
 }
 
-// IsTooLarge: the answer is larger than this package accepts. Ask for fewer keys.
+// IsTooLarge reports whether the response is larger than this package accepts. Request fewer keys.
 func IsTooLarge(err error) bool {
 	st, ok := grpcStatus(err)
 	return ok && st.Code() == codes.ResourceExhausted && strings.Contains(st.Message(), "message larger than max")

@@ -14,9 +14,10 @@ import (
 )
 
 const (
-	// loginTimeout is for a login, which a quorum must write to disk. A call's own shorter timeout counts.
+	// loginTimeout limits a login, which a quorum must write to disk. A call's shorter timeout takes precedence.
 	loginTimeout = 5 * time.Second
-	// loginBackoff is how long a login that can't work is not tried again. Each check of a password costs a member tens of milliseconds.
+	// loginBackoff is the delay before a login that cannot succeed is tried again. Each check of a password costs a member tens of
+	// milliseconds.
 	loginBackoff = 10 * time.Second
 )
 
@@ -28,7 +29,7 @@ type Session struct {
 	user UserSource
 
 	mu sync.Mutex
-	// logins are by endpoint. A member that lags behind would not know the token of another one.
+	// logins has one login for each endpoint, because a lagging member would not know a token from another member.
 	logins map[string]*login
 }
 
@@ -43,12 +44,12 @@ type login struct {
 	// failure is returned instead of another attempt until retryAt.
 	failure error
 	retryAt time.Time
-	// unanswered says that no quorum has confirmed the last attempt.
+	// unanswered is true if no quorum confirmed the last attempt.
 	unanswered bool
 }
 
-// with runs f on the login of an endpoint, and returns a copy of the result.
-func (s *Session) with(endpoint string, f func(*login)) login {
+// updateLogin runs f on the login of an endpoint, and returns a copy of the result.
+func (s *Session) updateLogin(endpoint string, f func(*login)) login {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.logins[endpoint] == nil {
@@ -60,64 +61,66 @@ func (s *Session) with(endpoint string, f func(*login)) login {
 	return *s.logins[endpoint]
 }
 
-// LoginError says that a member has denied a call, and that the Client could not log in. IsPermissionDenied is true of it, whatever the cause: the
-// member has answered.
+// LoginError means that a member denied a call, and that the Client could not log in. IsPermissionDenied is true for every LoginError,
+// because the member has responded.
 type LoginError struct {
-	// Denial is the member's answer to the call, and Cause why the login has failed.
+	// Denial is the member's response to the call. Cause is the reason why the login failed.
 	Denial, Cause error
 }
 
-// Error says why there was no login. It never has the password.
+// Error says why the login failed. The text never contains the password.
 func (e *LoginError) Error() string { return "not logged in: " + e.Cause.Error() }
 
 // Unwrap returns the denial.
 func (e *LoginError) Unwrap() error { return e.Denial }
 
-// IsLearnerLogin: the member is a learner, and Config.Others has named no member that could log in for it.
+// IsLearnerLogin reports whether a login failed because the member is a learner, and Config.Others named no member that accepts the login
+// instead.
 func IsLearnerLogin(err error) bool {
 	login, ok := errors.AsType[*LoginError](err)
 	return ok && errors.Is(login.Cause, errLearnerLogin)
 }
 
-// IsLoginUnanswered: no quorum has confirmed the login, so it is unknown whether the password is right.
+// IsLoginUnanswered reports whether no quorum confirmed the login. The password may still be correct.
 func IsLoginUnanswered(err error) bool {
 	login, ok := errors.AsType[*LoginError](err)
 	return ok && errors.Is(login.Cause, errLoginUnanswered)
 }
 
-// NeedsLogin reports whether the member has denied a call, such as LinearizableRead, for lack of a user: authentication is on, and no certificate
-// names one.
+// NeedsLogin reports whether the member has denied a call, such as LinearizableRead, for lack of a user. Authentication is then enabled,
+// and no certificate names a user.
 func (c *Client) NeedsLogin() bool { return c.needsLogin.Load() }
 
-// authorized makes a call with the session's token. If the member wants a new one, it logs in and repeats the call: a denied call has had no effect.
-func (c *Client) authorized(ctx context.Context, try func(context.Context) error) error {
+// callWithLogin makes a call with the session's token. If the member requires a new token, the client logs in and repeats the call. That is
+// safe, because a denied call has no effect.
+func (c *Client) callWithLogin(ctx context.Context, try func(context.Context) error) error {
 	if c.session == nil {
 		return try(ctx)
 	}
-	token := c.session.with(c.endpoint, nil).token
-	err := c.tryWith(ctx, token, try)
+	token := c.session.updateLogin(c.endpoint, nil).token
+	err := c.callWithToken(ctx, token, try)
 	if !isTokenInvalid(err) && (token != "" || !IsPermissionDenied(err)) {
 		return err
 	}
 	token, cause := c.renewToken(ctx, token)
 	switch {
 	case errors.Is(cause, ErrNoPassword) && !isAnonymous(err):
-		return err // The certificate has named a user, who lacks a right.
+		return err // The certificate names a user who lacks a permission.
 	case cause != nil:
 		return &LoginError{Denial: err, Cause: cause}
 	}
-	return c.tryWith(ctx, token, try)
+	return c.callWithToken(ctx, token, try)
 }
 
-// tryWith makes a call with a token, if there is one, and forgets a token that is of no more use. That includes one with which a call gets no answer:
-// a member waits until its log has reached the token's index, which after a restore may be never (tokenSimple.isValidSimpleToken).
-func (c *Client) tryWith(ctx context.Context, token string, try func(context.Context) error) error {
+// callWithToken makes a call with the token, if there is one. The token is discarded if the member rejects the token or does not respond. A
+// member waits until its log reaches the token's index, which may never happen after a restore (tokenSimple.isValidSimpleToken).
+func (c *Client) callWithToken(ctx context.Context, token string, try func(context.Context) error) error {
 	if token == "" {
 		return try(ctx)
 	}
 	err := try(metadata.AppendToOutgoingContext(ctx, rpctypes.TokenFieldNameGRPC, token))
 	if isTokenInvalid(err) || IsNotAnswering(err) {
-		c.session.with(c.endpoint, func(l *login) {
+		c.session.updateLogin(c.endpoint, func(l *login) {
 			if l.token == token {
 				l.token = ""
 			}
@@ -126,27 +129,27 @@ func (c *Client) tryWith(ctx context.Context, token string, try func(context.Con
 	return err
 }
 
-// renewToken returns another token than the old one: that of a concurrent call, or of a new login.
+// renewToken replaces the old token with the token of a concurrent call, or else with the token of a new login.
 func (c *Client) renewToken(ctx context.Context, old string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, loginTimeout)
 	defer cancel()
-	turn := c.session.with(c.endpoint, nil).turn
+	turn := c.session.updateLogin(c.endpoint, nil).turn
 	select {
 	case turn <- struct{}{}:
 		defer func() { <-turn }()
 	case <-ctx.Done():
 		return "", errLoginUnanswered
 	}
-	switch l := c.session.with(c.endpoint, nil); {
+	switch l := c.session.updateLogin(c.endpoint, nil); {
 	case l.token != "" && l.token != old:
 		return l.token, nil
 	case time.Now().Before(l.retryAt):
 		return "", l.failure
 	}
 	token, lasting, err := c.logIn(ctx)
-	c.session.with(c.endpoint, func(l *login) {
+	c.session.updateLogin(c.endpoint, func(l *login) {
 		if l.unanswered && err != nil && ctx.Err() != nil {
-			err = errLoginUnanswered // That attempt has used up the time, and not the reading of the password.
+			err = errLoginUnanswered // The previous attempt used up the time. Do not blame the reading of the password.
 		}
 		l.unanswered = errors.Is(err, errLoginUnanswered)
 		if l.token = token; lasting {
@@ -161,7 +164,8 @@ var (
 	errLearnerLogin    = errors.New("a learner accepts no login, and no voter is known that does")
 )
 
-// logIn gets a token. It is empty if authentication was switched off meanwhile. lasting says that another attempt would fail, too.
+// logIn requests a token. The token is empty if authentication was disabled meanwhile. The result lasting is true if another attempt would
+// fail too.
 func (c *Client) logIn(ctx context.Context) (token string, lasting bool, err error) {
 	user, err := c.session.user(ctx)
 	if err != nil {
@@ -173,16 +177,16 @@ func (c *Client) logIn(ctx context.Context) (token string, lasting bool, err err
 		token, err = c.authenticateAtOthers(ctx, user)
 	}
 	switch {
-	case err == nil, says(err, rpctypes.ErrGRPCAuthNotEnabled):
+	case err == nil, isEtcdError(err, rpctypes.ErrGRPCAuthNotEnabled):
 		return token, false, nil
-	case says(err, rpctypes.ErrGRPCAuthFailed):
+	case isEtcdError(err, rpctypes.ErrGRPCAuthFailed):
 		return "", true, fmt.Errorf("etcd does not accept user %q with the password from %s", user.Name, cmp.Or(user.From, "the caller"))
-	case IsNotAnswering(err), IsNoLeader(err), says(err, rpctypes.ErrGRPCTimeout):
+	case IsNotAnswering(err), IsNoLeader(err), isEtcdError(err, rpctypes.ErrGRPCTimeout):
 		return "", false, errLoginUnanswered
 	case errors.Is(err, errLearnerLogin):
 		return "", false, err
 	default:
-		return "", false, fmt.Errorf("logging in as %q: %s", user.Name, describe(err))
+		return "", false, fmt.Errorf("logging in as %q: %s", user.Name, describeError(err))
 	}
 }
 
@@ -191,7 +195,8 @@ func (c *Client) authenticate(ctx context.Context, user User) (string, error) {
 	return r.GetToken(), err
 }
 
-// authenticateAtOthers gets a token for a learner, which learns of it through the raft log. All others are asked at once, since some may be down.
+// authenticateAtOthers gets a token for a learner, which receives the token through the raft log. All other members are called at once,
+// because some may be down.
 func (c *Client) authenticateAtOthers(ctx context.Context, user User) (string, error) {
 	if c.others == nil {
 		return "", errLearnerLogin
@@ -219,7 +224,7 @@ func (c *Client) authenticateAtOthers(ctx context.Context, user User) (string, e
 	failure := errLearnerLogin
 	for range others {
 		switch r := <-results; {
-		case r.err == nil, says(r.err, rpctypes.ErrGRPCAuthFailed, rpctypes.ErrGRPCAuthNotEnabled):
+		case r.err == nil, isEtcdError(r.err, rpctypes.ErrGRPCAuthFailed, rpctypes.ErrGRPCAuthNotEnabled):
 			return r.token, r.err
 		case !IsNotSupportedForLearner(r.err):
 			failure = r.err

@@ -14,7 +14,7 @@ func TestLoginAfterAnUnansweredOne(t *testing.T) {
 			cancel()
 			return User{}, errors.New("can't read the Secret")
 		})}
-		c.session.with(c.endpoint, func(l *login) { l.unanswered = unanswered })
+		c.session.updateLogin(c.endpoint, func(l *login) { l.unanswered = unanswered })
 		if _, err := c.renewToken(ctx, ""); errors.Is(err, errLoginUnanswered) != unanswered {
 			t.Errorf("after an unanswered login (%t): %v", unanswered, err)
 		}

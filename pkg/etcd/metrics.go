@@ -31,39 +31,40 @@ const (
 	hasLeaderMetric   = "etcd_server_has_leader"
 	activePeersMetric = "etcd_network_active_peers"
 	receivedMetric    = "etcd_network_peer_received_bytes_total"
-	// maxMetrics bounds how much of a member's metrics is read. They have about 100 KiB.
+	// maxMetrics limits how many bytes of a member's metrics are read. A typical page has about 100 KiB.
 	maxMetrics = 8 << 20
 )
 
-// ErrNoQuota: the metrics have no quota.
+// ErrNoQuota means that the metrics contain no quota.
 var ErrNoQuota = errors.New("no quota in metric " + quotaMetric)
 
 // Metrics are facts that a member reports only as metrics.
 type Metrics struct {
-	// Quota is the size in bytes at which it raises NOSPACE. 0: unknown, or disabled.
+	// Quota is the size in bytes at which the member raises NOSPACE. It is 0 if the quota is unknown or disabled.
 	Quota int64
-	// Fsync is the time to make entries of its log durable, and Commit that of a transaction of its database.
+	// Fsync is the time to make log entries durable. Commit is the time to commit a database transaction.
 	Fsync, Commit Latency
-	// Snapshots is how many snapshots of its raft log it has written to disk since it started.
+	// Snapshots is the number of raft snapshots that the member has written to disk since its start.
 	Snapshots int64
-	// Started is when its process started, by its node's clock. Zero: unknown.
+	// Started is when the process started, according to the node's clock. It is zero if the time is unknown.
 	Started time.Time
-	// Defragmentations is how many have succeeded since then, and DefragmentationTime how long they have taken together.
+	// Defragmentations counts the successful defragmentations since the start. DefragmentationTime is their total duration.
 	Defragmentations    int64
 	DefragmentationTime time.Duration
-	// Defragmenting says that one is in progress.
+	// Defragmenting is true while a defragmentation is in progress.
 	Defragmenting bool
 }
 
-// Latency says how long something has taken since the member started.
+// Latency summarizes the durations of an operation since the member started.
 type Latency struct {
-	// P99 is the time within which 99 of 100 have ended, estimated from a histogram as Prometheus does.
+	// P99 is the 99th percentile, estimated from a histogram in the same way as by Prometheus.
 	P99 time.Duration
-	// Count is how many there were. 0: P99 is unknown.
+	// Count is the number of operations. If Count is 0, P99 is unknown.
 	Count int64
 }
 
-// Metrics reads the member's metrics. They can have another URL, or need other credentials, so an error says nothing about the member.
+// Metrics reads the member's metrics. An error says nothing about the member's health, because the metrics can have another URL or need
+// other credentials.
 func (c *Client) Metrics(ctx context.Context) (Metrics, error) {
 	page, err := c.fetchMetrics(ctx)
 	if err != nil {
@@ -72,8 +73,8 @@ func (c *Client) Metrics(ctx context.Context) (Metrics, error) {
 	return page.summarize(), nil
 }
 
-// MetricsQuota reads from the member's metrics at which size in bytes it raises NOSPACE. It is for members before 3.6, whose Status has no quota. After an error
-// the quota is not known, for example because the metrics have another URL.
+// MetricsQuota reads the size in bytes at which the member raises NOSPACE from the member's metrics. Use MetricsQuota for members before
+// 3.6, whose Status has no quota. An error means that the quota is unknown, for example because the metrics have another URL.
 func (c *Client) MetricsQuota(ctx context.Context) (int64, error) {
 	m, err := c.Metrics(ctx)
 	if err == nil && m.Quota == 0 {
@@ -96,7 +97,7 @@ func (c *Client) wrapMetricsError(err error) error {
 	return fmt.Errorf("reading metrics at %s: %w", c.metricsURL, err)
 }
 
-// get reads what a URL of the member returns with status OK, or one of the others.
+// get requests a URL of the member, and passes the body to read. The status must be OK, or one of the other given codes.
 func (c *Client) get(ctx context.Context, url string, read func(io.Reader) error, others ...int) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
@@ -171,7 +172,7 @@ func (p metricsPage) histogram(name string) (h histogram) {
 	return h
 }
 
-// latency estimates the 99th percentile: it takes the values in a bucket as evenly distributed.
+// latency estimates the 99th percentile. It assumes that the values in a bucket are evenly distributed.
 func (h histogram) latency() Latency {
 	if len(h) == 0 || !math.IsInf(h[len(h)-1].bound, 1) {
 		return Latency{}
@@ -179,7 +180,7 @@ func (h histogram) latency() Latency {
 	total := h[len(h)-1].count
 	rank, lower, before := 0.99*total, 0.0, 0.0
 	for _, b := range h {
-		if !(b.bound > lower && b.count >= before && b.count <= total && total < 1<<53) { // NaN is never in order
+		if !(b.bound > lower && b.count >= before && b.count <= total && total < 1<<53) { // The negation also rejects NaN.
 			return Latency{}
 		}
 		if b.count >= rank && total > 0 {

@@ -9,8 +9,8 @@ import (
 // ErrNoRaftSnapshot says that a member is not known to have written a snapshot of its raft log.
 var ErrNoRaftSnapshot = errors.New("no snapshot of the raft log is proven")
 
-// ForceRaftSnapshots adds batches of entries to the log until the metrics of each member show that it has written a snapshot to disk. How many
-// that takes depends on --snapshot-count, which a file or a script may set. It gives up when it has added most entries.
+// ForceRaftSnapshots adds batches of entries to the log until each member's metrics show a new snapshot on disk. The required number of
+// entries depends on --snapshot-count, which a file or a script may set. The argument most limits the number of added entries.
 func ForceRaftSnapshots(ctx context.Context, members map[string]*Client, batch, most int) error {
 	before := map[string]int64{}
 	for added := 0; ; added += batch {

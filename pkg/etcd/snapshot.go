@@ -22,9 +22,9 @@ var errSnapshotIncomplete = errors.New("the snapshot is incomplete: its checksum
 var errDatabaseUnreadable = errors.New("the member can't read its database file: ask another member. If the file was deleted, " +
 	"keep etcd running, stop its clients, and copy the file from /proc/PID/fd on its node")
 
-// Snapshot writes the member's database to w, followed by its SHA-256, as "etcdctl snapshot save" does, and returns the number of bytes. It verifies the
-// checksum. The member needs no quorum for it, except for a login. With authentication, only root may call it. The
-// context limits the whole transfer.
+// Snapshot writes the member's database and its SHA-256 checksum to w, as "etcdctl snapshot save" does. Snapshot verifies the checksum, and
+// returns the number of bytes. No quorum is needed, except for a login. With authentication, only root may take a snapshot. The context
+// limits the whole transfer.
 func (c *Client) Snapshot(ctx context.Context, w io.Writer) (int64, error) {
 	if err := c.checkAddressee(ctx, "a snapshot"); err != nil {
 		return 0, err
@@ -32,9 +32,9 @@ func (c *Client) Snapshot(ctx context.Context, w io.Writer) (int64, error) {
 	fail := func(err error) error { return &CallError{Op: "a snapshot", Endpoint: c.endpoint, Err: err} }
 	var stream pb.Maintenance_SnapshotClient
 	var part *pb.SnapshotResponse
-	err := c.authorized(ctx, func(ctx context.Context) (err error) {
+	err := c.callWithLogin(ctx, func(ctx context.Context) (err error) {
 		if stream, err = c.maintenance.Snapshot(ctx, &pb.SnapshotRequest{}, grpc.ForceCodecV2(unpooledCodec{encoding.GetCodecV2(grpcproto.Name)})); err == nil {
-			part, err = stream.Recv() // a denial comes instead of the first part
+			part, err = stream.Recv() // A denial arrives instead of the first part.
 		}
 		return err
 	})
@@ -47,7 +47,7 @@ func (c *Client) Snapshot(ctx context.Context, w io.Writer) (int64, error) {
 		if err != nil {
 			return size, fail(err)
 		}
-		if len(part.GetBlob()) == 0 && part.GetRemainingBytes() > 0 { // etcd would send such parts for ever
+		if len(part.GetBlob()) == 0 && part.GetRemainingBytes() > 0 { // etcd would send such empty parts forever.
 			return size, fail(errDatabaseUnreadable)
 		}
 		n, err := w.Write(part.GetBlob())
@@ -71,7 +71,7 @@ func (c unpooledCodec) Unmarshal(data mem.BufferSlice, v any) error {
 	return c.CodecV2.Unmarshal(mem.BufferSlice{mem.SliceBuffer(data.Materialize())}, v)
 }
 
-// VerifySnapshot reads a snapshot to its end, and compares the checksum there with the rest.
+// VerifySnapshot reads a whole snapshot, and verifies the checksum at its end.
 func VerifySnapshot(r io.Reader) error {
 	sum := &trailingSum{hash: sha256.New()}
 	if _, err := io.Copy(sum, r); err != nil {

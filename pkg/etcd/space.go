@@ -7,12 +7,12 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// Compact deletes the versions of keys that revision replaces, and returns after the member itself has removed them from its database.
-// Other members compact, too, in their own time: each must be asked to know that it is done. Compacting to the same revision again is no
-// error. Afterwards the member reports the freed pages as free, unless a long read still needs them.
+// Compact deletes the versions of keys that are superseded at a revision, and returns after this member has removed those versions from its
+// database. The other members compact asynchronously, so call Compact on each member to know that all are done. Compacting to the same
+// revision again is not an error. Afterwards, the member reports the pages as free, unless a long read still needs them.
 func (c *Client) Compact(ctx context.Context, revision int64, timeout time.Duration) error {
-	// Freed pages count as in use until their last reader is gone, two commits later, and a full cluster commits nothing by itself.
-	// Each request forces a commit. Three are enough unless the member is slow.
+	// Freed pages count as in use until their last reader is gone, which takes two commits. A full cluster commits nothing automatically,
+	// but each request forces a commit. Three requests are enough unless the member is slow.
 	for range 5 {
 		_, err := callWithin(ctx, c, timeout, "a compaction", c.kv.Compact, &pb.CompactionRequest{Revision: revision, Physical: true})
 		if err != nil && !IsCompacted(err) {
@@ -49,7 +49,8 @@ func (c *Client) DisarmNoSpace(ctx context.Context) ([]Alarm, error) {
 	return left, nil
 }
 
-// DisarmCorrupt disarms the alarm CORRUPT of one member, which may be a former one. That the members' data is equal must be known.
+// DisarmCorrupt disarms the alarm CORRUPT of a current or former member. Do not call DisarmCorrupt unless the members' data is known to be
+// equal.
 func (c *Client) DisarmCorrupt(ctx context.Context, member ID) error {
 	disarm := &pb.AlarmRequest{Action: pb.AlarmRequest_DEACTIVATE, MemberID: uint64(member), Alarm: pb.AlarmType_CORRUPT}
 	_, err := call(ctx, c, "disarming CORRUPT", c.maintenance.Alarm, disarm)

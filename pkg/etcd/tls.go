@@ -20,14 +20,14 @@ type TLSSource interface {
 
 // TLSFiles is a TLSSource of PEM files, for example from a Secret's volume. They are read again for every connection.
 type TLSFiles struct {
-	// CA verifies the member's certificate. Empty: the system's CAs.
+	// CA verifies the member's certificate. If CA is empty, the system's CAs are used.
 	CA string
-	// Cert and Key are the client's certificate. Both or neither.
+	// Cert and Key are the client's certificate and its key. Set both or neither.
 	Cert, Key string
-	// ServerName is the name that the member's certificate must have. Empty: the endpoint's host.
+	// ServerName is the name that the member's certificate must have. The default is the endpoint's host.
 	ServerName string
-	// AnyName accepts a certificate of the CA with any name. It is for connections that reach the right member by a name that its certificate lacks, such as the
-	// API server's port-forward. It requires CA: a public CA issues certificates to any applicant.
+	// AnyName accepts any certificate that the CA has signed. Use AnyName if the connection reaches the right member under a name that the
+	// certificate lacks, as with a port-forward. CA must be set, because a public CA issues certificates to anyone.
 	AnyName bool
 }
 
@@ -56,13 +56,13 @@ func (f TLSFiles) TLSConfig() (*tls.Config, error) {
 	return config, nil
 }
 
-// TLSPEM is a TLSSource of PEM in memory, for example from a Secret: keys from the API are never written to disk.
+// TLSPEM is a TLSSource of PEM data in memory, so that keys from a Secret are never written to disk.
 type TLSPEM struct {
-	// CA verifies the member's certificate. Empty: the system's CAs.
+	// CA verifies the member's certificate. If CA is empty, the system's CAs are used.
 	CA []byte
-	// Cert and Key are the client's certificate. Both or neither.
+	// Cert and Key are the client's certificate and its key. Set both or neither.
 	Cert, Key []byte
-	// ServerName is the name that the member's certificate must have. Empty: the endpoint's host.
+	// ServerName is the name that the member's certificate must have. The default is the endpoint's host.
 	ServerName string
 	// AnyName accepts a certificate of the CA with any name, and requires CA. See TLSFiles.AnyName.
 	AnyName bool
@@ -90,7 +90,7 @@ func (p TLSPEM) TLSConfig() (*tls.Config, error) {
 		if config.RootCAs == nil {
 			return nil, errors.New("accepting any name of a certificate requires a CA, and none is set")
 		}
-		// crypto/tls can't verify a certificate without a name. verifyChain does the same verification but for the name.
+		// crypto/tls cannot verify a certificate without a name. verifyChain verifies everything except the name.
 		config.InsecureSkipVerify = true
 		config.VerifyConnection = verifyChain(config.RootCAs)
 	}
@@ -103,15 +103,15 @@ func verifyChain(roots *x509.CertPool) func(tls.ConnectionState) error {
 		if len(state.PeerCertificates) == 0 {
 			return errors.New("the server has presented no certificate")
 		}
-		if _, err := chains(roots, state.PeerCertificates); err != nil {
+		if _, err := buildChains(roots, state.PeerCertificates); err != nil {
 			return &tls.CertificateVerificationError{UnverifiedCertificates: state.PeerCertificates, Err: err}
 		}
 		return nil
 	}
 }
 
-// chains are the ways from a server's certificate to a root.
-func chains(roots *x509.CertPool, presented []*x509.Certificate) ([][]*x509.Certificate, error) {
+// buildChains returns the valid chains from a server's certificate to a root.
+func buildChains(roots *x509.CertPool, presented []*x509.Certificate) ([][]*x509.Certificate, error) {
 	intermediates := x509.NewCertPool()
 	for _, c := range presented[1:] {
 		intermediates.AddCert(c)
@@ -145,7 +145,7 @@ func (c *rotatingCredentials) ClientHandshake(ctx context.Context, authority str
 	}
 	config = c.seen.watch(config)
 	secured, info, err := credentials.NewTLS(config).ClientHandshake(ctx, authority, conn)
-	c.seen.ended(config, info, err)
+	c.seen.recordServer(config, info, err)
 	return secured, info, err
 }
 

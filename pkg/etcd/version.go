@@ -11,8 +11,8 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// ClusterVersion returns the version that the members have agreed on, as MAJOR.MINOR.PATCH, by its client URL. Status does not have it. It fails for members
-// that serve HTTP elsewhere (--listen-client-http-urls).
+// ClusterVersion returns the version on which the members have agreed, as MAJOR.MINOR.PATCH. Status lacks that version, so ClusterVersion
+// sends an HTTP request to the client URL. That fails for members that serve HTTP elsewhere (--listen-client-http-urls).
 func (c *Client) ClusterVersion(ctx context.Context) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
@@ -24,14 +24,14 @@ func (c *Client) ClusterVersion(ctx context.Context) (string, error) {
 	return versions.Cluster, nil
 }
 
-// atOnce is how many entries of the log are proposed at the same time.
-const atOnce = 64
+// maxConcurrentProposals is how many entries of the log are proposed at the same time.
+const maxConcurrentProposals = 64
 
-// GrowLog adds entries to the raft log that change nothing, so that members write a snapshot of their membership to disk: requests for
-// the list of alarms, which etcd answers through the log.
+// GrowLog adds entries that change nothing to the raft log, so that members write a snapshot with their member list to disk. The entries
+// are requests for the list of alarms, which etcd serves through the log.
 func (c *Client) GrowLog(ctx context.Context, entries int) error {
 	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(atOnce)
+	group.SetLimit(maxConcurrentProposals)
 	for range entries {
 		if ctx.Err() != nil {
 			break

@@ -32,7 +32,7 @@ type Client struct {
 	agentImage string
 }
 
-// New returns a Client. agentImage has the agent, for a cluster whose own pods have none.
+// New returns a Client. The image agentImage provides the agent for a cluster whose own pods do not contain the agent.
 func New(api *kubeclient.Clients, agentImage string) *Client {
 	return &Client{api: api, sets: statefulset.New(api), workers: worker.New(api), agentImage: agentImage}
 }
@@ -42,8 +42,8 @@ const measuredDir = "/volume"
 var agentTooOld = "the agent's image is too old to look for etcd's database: run " +
 	advice.Plugin("install").Quoted() + ", or set the controller's --agent-image"
 
-// MeasureVolume creates a pod beside a member's that reports the free space on its volume, and whether etcd uses a database there.
-// An existing one stays. Read reports the result.
+// MeasureVolume creates a pod on a member's node. The pod reports the free space on the member's volume, and whether etcd uses a database
+// there. An existing pod is kept. Read returns the result.
 func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
 	set, err := c.sets.SetOrManifest(ctx, cluster, t)
 	if err != nil {
@@ -53,11 +53,11 @@ func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v
 	if err != nil {
 		return fmt.Errorf("measuring the volume of %s: %w", member, err)
 	}
-	pod, err := measuringPod(w, cmp.Or(c.agentImage, w.AgentImage()), t, cluster.Member(member))
+	pod, err := newMeasuringPod(w, cmp.Or(c.agentImage, w.AgentImage()), t, cluster.Member(member))
 	if err != nil {
 		return fmt.Errorf("measuring the volume of %s: %w", member, err)
 	}
-	// Where the next pod will look, which a changed configuration may have moved.
+	// Search the directories that the replacement pod will use, because a changed configuration may have moved them.
 	files, own := c.sets.ConfigMaps(ctx, t.Namespace), &pod.Spec.Containers[0]
 	next := podspec.Pod{
 		Set: &set.Set, Name: cluster.Member(member).Pod, Container: statefulset.DataContainer(&set.Set, &set.Set.Spec.Template.Spec), ConfigMap: files.Data,
@@ -74,7 +74,7 @@ func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v
 	return c.workers.Create(ctx, w, pod)
 }
 
-func measuringPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, m *model.Member) (*corev1.Pod, error) {
+func newMeasuringPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, m *model.Member) (*corev1.Pod, error) {
 	switch {
 	case agent == "":
 		return nil, kubeclient.ErrNoAgentImage
@@ -84,14 +84,14 @@ func measuringPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, m 
 	meta := kubeclient.TaskOwned(t, "measure"+m.Pod[max(0, strings.LastIndex(m.Pod, "-")):])
 	meta.Labels[worker.LabelMeasures] = m.Pod
 	pod := w.AgentPod(meta, "measure", agent, "free-space", measuredDir)
-	// Without the scheduler, because the node may be cordoned, and no other pod is to be preempted for this one.
+	// Bypass the scheduler, because the node may be cordoned, and because this pod must not preempt another pod.
 	pod.Spec.NodeName, pod.Spec.Affinity, pod.Spec.NodeSelector = m.PodState.Value.Node, nil, nil
-	// The kubelet changes neither owners nor labels of a volume that is read-only at its claim. Some storage drivers apply fsGroup even then.
+	// The kubelet changes neither owners nor SELinux labels if the PVC is read-only. Some storage drivers apply fsGroup even then.
 	source := worker.ClaimSource(m.Claim.Value.Name)
 	source.PersistentVolumeClaim.ReadOnly = true
 	worker.AddVolume(pod, "data", measuredDir, true, source)
 	if shared := pod.Spec.SecurityContext; shared != nil {
-		if shared.FSGroup != nil { // etcd may have access to its files only by this group
+		if shared.FSGroup != nil { // etcd's files may be readable only through this group.
 			shared.SupplementalGroups = append(shared.SupplementalGroups, *shared.FSGroup)
 		}
 		shared.FSGroup, shared.FSGroupChangePolicy = nil, nil
@@ -99,7 +99,8 @@ func measuringPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, m 
 	return pod, nil
 }
 
-// EndMeasurement deletes the task's pod that measures the volume of the member in that pod. Without a name it deletes those of all members.
+// EndMeasurement deletes the task's pod that measures the volume of memberPod. If memberPod is empty, all of the task's measuring pods are
+// deleted.
 func (c *Client) EndMeasurement(ctx context.Context, t *v1alpha1.EtcdMemberTask, memberPod string) error {
 	pods := c.api.Core.Pods(t.Namespace)
 	list, err := pods.List(ctx, metav1.ListOptions{LabelSelector: worker.LabelMeasures})
@@ -117,11 +118,11 @@ func (c *Client) EndMeasurement(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	return nil
 }
 
-// Read reads, by member, how far the measurement of its volume is, or why there can be none.
+// Read returns the state of each member's measurement, or the reason why the member's volume cannot be measured.
 func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, pods []corev1.Pod) (map[string]model.Measurement, error) {
 	claims, err := c.api.Core.PersistentVolumeClaims(cluster.Key.Namespace).List(ctx, metav1.ListOptions{})
 	if apierrors.IsForbidden(err) {
-		return nil, nil // then the cluster's claims are unknown too, and the task says so
+		return nil, nil // The cluster's PVCs are then unknown too, which the task reports.
 	}
 	if err != nil {
 		return nil, fmt.Errorf("listing claims in namespace %s: %w", cluster.Key.Namespace, err)

@@ -22,10 +22,10 @@ func TestMeasuringPod(t *testing.T) {
 	}
 	m := &model.Member{Pod: "main-1"}
 	m.PodState.Value.Node, m.Claim.Value.Name = "node-b", "data-main-1"
-	if _, err := measuringPod(w, "", &v1alpha1.EtcdMemberTask{}, m); err == nil {
+	if _, err := newMeasuringPod(w, "", &v1alpha1.EtcdMemberTask{}, m); err == nil {
 		t.Error("it needs no image")
 	}
-	pod, err := measuringPod(w, "agent", &v1alpha1.EtcdMemberTask{}, m)
+	pod, err := newMeasuringPod(w, "agent", &v1alpha1.EtcdMemberTask{}, m)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,5 @@
-// Package clone guards the restore of one cluster's data into another, new StatefulSet. The task itself only knows the new one.
+// Package clone checks and adopts the target when one cluster's data is restored into a new StatefulSet. These checks run in the plugin,
+// because the task itself knows only the new StatefulSet.
 package clone
 
 import (
@@ -24,8 +25,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Prepare checks that StatefulSet name is new and apart from the cluster source, which may be gone, and creates its EtcdMembers. If the names are
-// the same, it was created again.
+// Prepare checks that the named StatefulSet is new and is separate from the source cluster, and creates its EtcdMembers. The source cluster
+// may no longer exist. Equal names mean that the StatefulSet was recreated.
 func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 	c, _, err := adopt.Resolve(ctx, a.Client, model.Key{Namespace: a.Namespace, Kind: model.KindStatefulSet, Name: name})
 	if err != nil {
@@ -44,7 +45,8 @@ func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 				c, a.Namespace, m.GetName(), id)
 		}
 	}
-	// A new cluster can be scaled to zero. Then it has as many members as etcd's flags name, or as it has EtcdMembers, or as the old one has.
+	// A new cluster may be scaled to zero. Its size then comes from etcd's flags, or else from its EtcdMembers, or else from the old
+	// cluster.
 	c.Replicas = cmp.Or(c.Replicas, statefulset.InitialMembers(c.Set), len(members))
 	var old *appsv1.StatefulSet
 	if source != name {
@@ -69,7 +71,8 @@ func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 	return a.Apply(ctx, c)
 }
 
-// checkServices refuses if clients of the old cluster would reach the new one, as after a copy of the old manifest with only another name.
+// checkServices refuses if clients of the old cluster would reach the new cluster. That happens if the old manifest is copied and only the
+// name is changed.
 func checkServices(ctx context.Context, client dynamic.Interface, set, old *appsv1.StatefulSet) error {
 	list, err := kubeapi.ListAll(ctx, client.Resource(corev1.SchemeGroupVersion.WithResource("services")).Namespace(set.Namespace), "")
 	if err != nil {
@@ -87,7 +90,8 @@ func checkServices(ctx context.Context, client dynamic.Interface, set, old *apps
 	return nil
 }
 
-// CheckEmpty refuses if the task has found data in the new cluster. It replaces a rejection for newer data, whose ways out don't apply here.
+// CheckEmpty refuses if the task has found data in the new cluster. The error replaces a rejection for newer data, whose advice does not
+// apply here.
 func CheckEmpty(t *v1alpha1.EtcdMemberTask) error {
 	if t.Status.Restore == nil || (t.Status.Phase.Finished() && t.Status.Reason != v1alpha1.TaskReasonNewerData) {
 		return nil

@@ -24,26 +24,27 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// roleBackup is the pod that reads the latest backup.
+// roleBackup is the role of the pod that reads the latest backup.
 const roleBackup = "backup"
 
-// annotationAnnounced has revision and Unix time of the last snapshot before that pod was created. The Leases do not keep these values: they are renewed
-// meanwhile.
+// annotationAnnounced records the revision and the Unix time of the last snapshot before that pod was created. The Leases do not keep these
+// values, because the sidecar keeps renewing the Leases.
 const annotationAnnounced = "etcdmember.github.io/announced-snapshot"
 
-// sidecarServes is the subcommand with which the backup sidecar runs beside a member, and sidecarRestores the one that only reads the store.
+// sidecarServes is the subcommand with which the backup sidecar runs beside a member. sidecarRestores is the subcommand that only reads the
+// store.
 const (
 	sidecarServes   = "server"
 	sidecarRestores = "restore"
 )
 
-// restoreFlags are those flags of the sidecar that its subcommand restore has, too: where the store is, and where to put the data.
+// restoreFlags lists the sidecar's flags that the subcommand restore also accepts, such as the locations of the store and of the data.
 var restoreFlags = []string{
 	"storage-provider", "store-container", "store-prefix", "store-endpoint-override", "snapstore-temp-directory", "data-dir", "restoration-temp-snapshots-dir",
 	"embedded-etcd-quota-bytes", "max-fetchers", "max-request-bytes", "max-txn-ops", "max-call-send-message-size",
 }
 
-// backupSidecar is the container that makes the backups; nil: there is none, or it has no store.
+// backupSidecar returns the container that takes the backups. It returns nil if no container has a store.
 func backupSidecar(spec *corev1.PodSpec) *corev1.Container {
 	i := slices.IndexFunc(spec.Containers, func(c corev1.Container) bool { return etcd.ContainerOf(&c).Flag("storage-provider") != "" })
 	if i < 0 {
@@ -52,12 +53,12 @@ func backupSidecar(spec *corev1.PodSpec) *corev1.Container {
 	return &spec.Containers[i]
 }
 
-// SameStore says whether the backup sidecars of two StatefulSets save their snapshots in the same place.
+// SameStore reports whether the backup sidecars of two StatefulSets save their snapshots in the same place.
 func SameStore(a, b *appsv1.StatefulSet) bool {
 	return storeOf(a) != "" && storeOf(a) == storeOf(b)
 }
 
-// storeOf is provider, container and prefix of a StatefulSet's store. Empty: it has none.
+// storeOf returns the provider, container and prefix of a StatefulSet's store, or an empty string if there is no store.
 func storeOf(set *appsv1.StatefulSet) string {
 	sidecar := backupSidecar(&set.Spec.Template.Spec)
 	if sidecar == nil {
@@ -73,8 +74,9 @@ func storeOf(set *appsv1.StatefulSet) string {
 	return path.Join(flag("storage-provider"), container, flag("store-prefix"))
 }
 
-// backupSet is the StatefulSet whose sidecar reads the backup: the cluster's own, unless the task names another. Nil: it is gone, or has no store.
-func (c *Client) backupSet(ctx context.Context, r *objects) (set *statefulset.Manifest, err error) {
+// readBackupSet returns the StatefulSet whose sidecar reads the backup. That is the cluster's own StatefulSet, unless the task names another
+// one. The result is nil if the StatefulSet does not exist or has no store.
+func (c *Client) readBackupSet(ctx context.Context, r *objects) (set *statefulset.Manifest, err error) {
 	set = r.set
 	if of := r.t.Spec.Config.Restore.BackupOf; of != "" {
 		set, err = c.sets.ReadSet(ctx, r.t.Namespace, of)
@@ -85,20 +87,21 @@ func (c *Client) backupSet(ctx context.Context, r *objects) (set *statefulset.Ma
 	return set, nil
 }
 
-// scratch is the name of the claim to which the backup is restored.
-func scratch(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
+// backupClaimName returns the name of the temporary PVC to which the backup is restored.
+func backupClaimName(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
 	return kubeclient.RestoreName(t, cluster.Key.Name, "scratch")
 }
 
-// ReadBackup creates a pod in which the cluster's own backup sidecar restores the latest backup to a new volume, and the agent then checks the data. The
-// sidecar has its own credentials and volumes, so that every store that it knows works. It writes nothing to the store.
+// ReadBackup creates a pod in which the cluster's own backup sidecar restores the latest backup to a new volume. The agent then checks the
+// data. The sidecar keeps its credentials and volumes, so every kind of store that the sidecar supports works. Nothing is written to the
+// store.
 func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, announced model.Snapshot) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
-	// The pod and its volume are like those of the members that have written the backup.
-	if r.set, err = c.backupSet(ctx, r); err != nil {
+	// The pod and its volume are modeled on the members that wrote the backup.
+	if r.set, err = c.readBackupSet(ctx, r); err != nil {
 		return err
 	}
 	if len(r.templates()) == 0 {
@@ -110,22 +113,22 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 	}
 	from := &r.set.Set.Spec.Template
 	sidecar, templates := backupSidecar(&from.Spec), r.templates()
-	peer, err := c.peerOf(ctx, t.Namespace, &from.Spec, sidecar)
+	peer, err := c.readFirstPeer(ctx, t.Namespace, &from.Spec, sidecar)
 	if err != nil {
 		return err
 	}
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(t, scratch(cluster, t), "scratch", ""), Spec: *templates[0].Spec.DeepCopy()}
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(t, backupClaimName(cluster, t), "scratch", ""), Spec: *templates[0].Spec.DeepCopy()}
 	if _, err := c.api.Core.PersistentVolumeClaims(t.Namespace).Create(ctx, claim, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("creating claim %s/%s for the restored backup: %w", t.Namespace, claim.Name, err)
 	}
 	pod.Name, pod.Labels[v1alpha1.LabelRestoreRole] = kubeclient.RestoreName(t, cluster.Key.Name, roleBackup), roleBackup
 	pod.Annotations[annotationAnnounced] = fmt.Sprint(announced.Revision, announced.Time.Unix())
-	r.identify(pod)
-	// The sidecar does not restore to a directory with data, as after a failure.
+	r.copyAccessLabels(pod)
+	// A restart would fail, because the sidecar does not restore to a directory that contains data.
 	pod.Spec.RestartPolicy = corev1.RestartPolicyNever
 	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--keys")
 	worker.MountClaim(pod, templates[0].Name, claim.Name, worker.OldDir)
-	reads, data := readingSidecar(sidecar, peer), pod.Spec.Volumes[len(pod.Spec.Volumes)-1].Name
+	reads, data := newRestoringSidecar(sidecar, peer), pod.Spec.Volumes[len(pod.Spec.Volumes)-1].Name
 	for _, mount := range sidecar.VolumeMounts {
 		if mount.Name == templates[0].Name {
 			mount.Name = data
@@ -133,7 +136,7 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 			mount.ReadOnly = true
 			pod.Spec.Volumes = append(pod.Spec.Volumes, *from.Spec.Volumes[i].DeepCopy())
 		} else {
-			continue // another claim of the member
+			continue // Skip the member's other PVCs.
 		}
 		reads.VolumeMounts = append(reads.VolumeMounts, mount)
 	}
@@ -141,9 +144,9 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 	return c.workers.Create(ctx, r.builder, pod)
 }
 
-// identify gives a pod what the members' pods have that lets them use a store without a Secret, or reach it: labels for network policies and
-// cloud identities. Labels by which the StatefulSet, Services and budgets select pods are left out.
-func (r *objects) identify(pod *corev1.Pod) {
+// copyAccessLabels copies the members' labels to a pod, because network policies and cloud identities may grant access to the store by label.
+// Labels by which the StatefulSet, Services and PodDisruptionBudgets select pods are left out.
+func (r *objects) copyAccessLabels(pod *corev1.Pod) {
 	from := &r.set.Set.Spec.Template
 	for name, value := range from.Labels {
 		if selected := statefulset.MemberLabels(&r.set.Set)[name] != ""; selected || strings.HasPrefix(name, "app.kubernetes.io/") {
@@ -155,8 +158,8 @@ func (r *objects) identify(pod *corev1.Pod) {
 	}
 }
 
-// readingSidecar is the backup sidecar, but with the subcommand that only restores.
-func readingSidecar(from *corev1.Container, peer restore.Peer) corev1.Container {
+// newRestoringSidecar returns a copy of the backup sidecar that only restores.
+func newRestoringSidecar(from *corev1.Container, peer restore.Peer) corev1.Container {
 	words := slices.Concat(from.Command, from.Args)
 	program := words[:max(slices.Index(words, sidecarServes), 0)]
 	args := []string{sidecarRestores}
@@ -176,7 +179,7 @@ func readingSidecar(from *corev1.Container, peer restore.Peer) corev1.Container 
 	to := corev1.Container{
 		Name: "read-backup", Image: from.Image, ImagePullPolicy: from.ImagePullPolicy, WorkingDir: from.WorkingDir,
 		Env: from.Env, EnvFrom: from.EnvFrom, Resources: *from.Resources.DeepCopy(), SecurityContext: from.SecurityContext.DeepCopy(),
-		// Its log says why a backup can't be restored.
+		// The log says why a backup cannot be restored.
 		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
 	}
 	if len(from.Command) > 0 {
@@ -187,9 +190,9 @@ func readingSidecar(from *corev1.Container, peer restore.Peer) corev1.Container 
 	return to
 }
 
-// peerOf is a member by etcd's configuration file, which the sidecar mounts. The membership in a backup is not restored: the sidecar makes a cluster of this
-// member, from whose URLs those of the new members follow.
-func (c *Client) peerOf(ctx context.Context, namespace string, spec *corev1.PodSpec, sidecar *corev1.Container) (restore.Peer, error) {
+// readFirstPeer reads the first member from etcd's configuration file, which the sidecar mounts. The sidecar does not restore the backup's member
+// list, but creates a cluster of this one member. The new members' URLs are derived from this member's URLs.
+func (c *Client) readFirstPeer(ctx context.Context, namespace string, spec *corev1.PodSpec, sidecar *corev1.Container) (restore.Peer, error) {
 	for _, v := range spec.Volumes {
 		if v.ConfigMap == nil || !slices.ContainsFunc(sidecar.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == v.Name }) {
 			continue
@@ -202,7 +205,7 @@ func (c *Client) peerOf(ctx context.Context, namespace string, spec *corev1.PodS
 			return restore.Peer{}, fmt.Errorf("reading etcd's configuration in ConfigMap %s/%s: %w", namespace, v.ConfigMap.Name, err)
 		}
 		for _, text := range object.Data {
-			if peer := firstPeer(text); peer.Name != "" {
+			if peer := parseFirstPeer(text); peer.Name != "" {
 				return peer, nil
 			}
 		}
@@ -210,8 +213,8 @@ func (c *Client) peerOf(ctx context.Context, namespace string, spec *corev1.PodS
 	return restore.Peer{}, nil
 }
 
-// firstPeer is the first member of a configuration's initial cluster.
-func firstPeer(config string) (first restore.Peer) {
+// parseFirstPeer returns the first member of a configuration's initial cluster.
+func parseFirstPeer(config string) (first restore.Peer) {
 	var known struct {
 		InitialCluster string `json:"initial-cluster"`
 	}
@@ -227,7 +230,7 @@ func firstPeer(config string) (first restore.Peer) {
 	return first
 }
 
-// backupReader is the state of the pod that reads the backup.
+// backupReader returns the state of the pod that reads the backup.
 func (r *objects) backupReader() restore.Worker {
 	i := slices.IndexFunc(r.workers, func(p corev1.Pod) bool { return p.Labels[v1alpha1.LabelRestoreRole] == roleBackup })
 	if i < 0 {

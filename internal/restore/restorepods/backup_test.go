@@ -23,12 +23,12 @@ func TestReadingSidecar(t *testing.T) {
 	}
 	peer := restore.Peer{Name: "main-0", PeerURLs: []string{"https://a:2380", "https://b:2380"}}
 	env := []corev1.EnvVar{{Name: "STORAGE_CONTAINER", Value: "bucket"}}
-	c := readingSidecar(&corev1.Container{Image: "sidecar:1", Args: args, Env: env, Ports: []corev1.ContainerPort{{ContainerPort: 8080}}}, peer)
+	c := newRestoringSidecar(&corev1.Container{Image: "sidecar:1", Args: args, Env: env, Ports: []corev1.ContainerPort{{ContainerPort: 8080}}}, peer)
 	if c.Command != nil || !slices.Equal(c.Args, want) || c.Image != "sidecar:1" || !slices.Equal(c.Env, env) || c.Ports != nil {
 		t.Errorf("%+v", c)
 	}
 	for _, from := range []corev1.Container{{Command: []string{"/etcdbrctl"}, Args: args}, {Command: append([]string{"/etcdbrctl"}, args...)}} {
-		if c := readingSidecar(&from, peer); !slices.Equal(c.Command, []string{"/etcdbrctl"}) || !slices.Equal(c.Args, want) {
+		if c := newRestoringSidecar(&from, peer); !slices.Equal(c.Command, []string{"/etcdbrctl"}) || !slices.Equal(c.Args, want) {
 			t.Errorf("%q, %q", c.Command, c.Args)
 		}
 	}
@@ -41,7 +41,7 @@ func TestFirstPeer(t *testing.T) {
 		"initial-cluster: ''": {},
 		"{":                   {},
 	} {
-		if got := firstPeer(config); got.Name != want.Name || !slices.Equal(got.PeerURLs, want.PeerURLs) {
+		if got := parseFirstPeer(config); got.Name != want.Name || !slices.Equal(got.PeerURLs, want.PeerURLs) {
 			t.Errorf("%s: %+v", config, got)
 		}
 	}

@@ -18,7 +18,7 @@ type Client struct {
 	agentImage string
 }
 
-// New returns a Client. agentImage has the agent, for a cluster whose own pods have none.
+// New returns a Client. The image agentImage provides the agent for a cluster whose own pods do not contain the agent.
 func New(api *kubeclient.Clients, agentImage string) *Client {
 	return &Client{
 		api:        api,

@@ -14,8 +14,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// sortOut finds the objects of the task and of the StatefulSet among those of the namespace. The latter may have any ordinal (safety rule 21).
-func (r *objects) sortOut(pods []corev1.Pod, claims []corev1.PersistentVolumeClaim) {
+// selectOwnObjects selects the pods and PVCs of the task and of the StatefulSet from those of the namespace. Ordinals above the replicas are
+// included, because their PVCs may have newer data (safety.RuleStateLoss).
+func (r *objects) selectOwnObjects(pods []corev1.Pod, claims []corev1.PersistentVolumeClaim) {
 	r.members, r.neighbours = r.t.MemberNames(), pods
 	ordinals, templates := map[int]bool{}, r.templates()
 	ofSet := func(prefix, name string) bool {
@@ -40,13 +41,13 @@ func (r *objects) sortOut(pods []corev1.Pod, claims []corev1.PersistentVolumeCla
 			r.claims = append(r.claims, claim)
 		}
 	}
-	if len(r.members) == 0 { // the task is not planned yet
+	if len(r.members) == 0 { // The task is not planned yet.
 		return
 	}
 	st := r.t.Status.Restore
 	for _, ordinal := range slices.Sorted(maps.Keys(ordinals)) {
 		name := newcluster.NamePrefix(r.members[0]) + strconv.Itoa(ordinal)
-		// What appears behind the gate has no data.
+		// An ordinal that appears after the stop has no data, because the gate keeps its pod from starting.
 		late := st != nil && st.Replicas != nil && restore.DataOf(st.Data, name) == nil
 		if !late && !slices.Contains(r.members, name) {
 			r.surplus = append(r.surplus, name)
@@ -56,7 +57,7 @@ func (r *objects) sortOut(pods []corev1.Pod, claims []corev1.PersistentVolumeCla
 
 func (r *objects) all() []string { return slices.Concat(r.members, r.surplus) }
 
-// podName is the name of a member's pod. The member's own name may have a prefix.
+// podName returns the name of a member's pod. The member's own name may have a prefix.
 func (r *objects) podName(member string) string {
 	if m := r.cluster.Member(member); m != nil && m.Pod != "" {
 		return m.Pod

@@ -20,8 +20,8 @@ func transferPolicyName(t *v1alpha1.EtcdMemberTask) string {
 	return kubeclient.RestoreName(t, t.Name, "network")
 }
 
-// allowTransfer lets the pods of a restore connect to each other, if NetworkPolicies isolate them. Without the rights it does nothing: the user may
-// have such a policy, and the trial of the transfer finds out.
+// allowTransfer lets the workers connect to each other if NetworkPolicies isolate them. A missing permission is ignored, because the user
+// may already have a suitable policy. The trial of the transfer shows whether the connection works.
 func (c *Client) allowTransfer(ctx context.Context, r *objects) error {
 	if len(r.members) < 2 {
 		return nil
@@ -43,8 +43,8 @@ func (c *Client) allowTransfer(ctx context.Context, r *objects) error {
 	return nil
 }
 
-// transferPolicy covers the directions in which other policies isolate a pod with these labels. Nil: they don't. A policy for another direction
-// would itself isolate the pods, for example from their service mesh.
+// transferPolicy returns a policy for the directions in which other policies isolate a pod with the given labels. It returns nil if the pod
+// is not isolated. A policy for any other direction would itself isolate the workers, for example from their service mesh.
 func transferPolicy(t *v1alpha1.EtcdMemberTask, pod labels.Set, others []networkingv1.NetworkPolicy) *networkingv1.NetworkPolicy {
 	pods := metav1.LabelSelector{
 		MatchLabels: map[string]string{v1alpha1.LabelRestoreOf: string(t.UID)},

@@ -15,8 +15,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// inPlaceOfMembers selects the pods that take the members' places together with a pod of that role.
-func (r *objects) inPlaceOfMembers(role string) *metav1.LabelSelector {
+// selectPeerWorkers returns a selector for the workers that run together with a worker of the given role. In scheduling rules, these workers
+// take the place of the members.
+func (r *objects) selectPeerWorkers(role string) *metav1.LabelSelector {
 	roles := []string{roleSource, roleTarget}
 	if role == roleTrial {
 		roles = []string{roleTrial}
@@ -27,7 +28,7 @@ func (r *objects) inPlaceOfMembers(role string) *metav1.LabelSelector {
 	}}
 }
 
-// affinity schedules a pod of that role where the members may run: on the same nodes, and as far apart.
+// affinity returns an affinity that schedules workers like the members: on the same nodes, and equally far apart.
 func (r *objects) affinity(role string) *corev1.Affinity {
 	from := r.set.Set.Spec.Template.Spec.Affinity.DeepCopy()
 	if from == nil {
@@ -36,24 +37,25 @@ func (r *objects) affinity(role string) *corev1.Affinity {
 	from.PodAffinity = nil
 	for _, term := range worker.Terms(from.PodAntiAffinity) {
 		if worker.SelectsMembers(&r.set.Set, term.LabelSelector) {
-			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.inPlaceOfMembers(role), nil, nil
+			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.selectPeerWorkers(role), nil, nil
 		}
 	}
 	return from
 }
 
-// spread spreads the new volumes as the members must be spread. A member whose volume is in the wrong zone could never start.
-func (r *objects) spread(role string) []corev1.TopologySpreadConstraint {
+// spreadConstraints returns constraints that spread the new volumes as the members must be spread. A member whose volume is in the wrong zone could
+// never start.
+func (r *objects) spreadConstraints(role string) []corev1.TopologySpreadConstraint {
 	all := slices.Clone(r.set.Set.Spec.Template.Spec.TopologySpreadConstraints)
 	for i := range all {
 		if worker.SelectsMembers(&r.set.Set, all[i].LabelSelector) {
-			all[i].LabelSelector, all[i].MatchLabelKeys = r.inPlaceOfMembers(role), nil
+			all[i].LabelSelector, all[i].MatchLabelKeys = r.selectPeerWorkers(role), nil
 		}
 	}
 	return all
 }
 
-// The weights of the scheduling preferences for a new volume. A separate node matters more than the former node.
+// These are the weights of the scheduling preferences for a new volume. A separate node matters more than the former node.
 const (
 	separateNodeWeight = 100
 	formerNodeWeight   = 25
@@ -80,7 +82,7 @@ func (r *objects) preferSeparateNodes(pod *corev1.Pod, member string) {
 	apart := cmp.Or(affinity.PodAntiAffinity, &corev1.PodAntiAffinity{})
 	affinity.PodAntiAffinity = apart
 	apart.PreferredDuringSchedulingIgnoredDuringExecution = append(apart.PreferredDuringSchedulingIgnoredDuringExecution,
-		byNode(separateNodeWeight, r.inPlaceOfMembers(pod.Labels[v1alpha1.LabelRestoreRole])))
+		byNode(separateNodeWeight, r.selectPeerWorkers(pod.Labels[v1alpha1.LabelRestoreRole])))
 }
 
 // mustRunBesideOtherPods reports whether the members have a required pod affinity.
@@ -89,7 +91,7 @@ func (r *objects) mustRunBesideOtherPods() bool {
 	return affinity != nil && affinity.PodAffinity != nil && len(affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0
 }
 
-// dataNode is where a member's data was read. Empty: nowhere.
+// dataNode returns the node on which a member's data was surveyed, or an empty string.
 func (r *objects) dataNode(member string) string {
 	if st := r.t.Status.Restore; st != nil {
 		if d := restore.DataOf(st.Data, member); d != nil {
@@ -99,7 +101,7 @@ func (r *objects) dataNode(member string) string {
 	return ""
 }
 
-// diskNode is the only node on which a member's volume can be used. Empty: there are others, or that is unknown.
+// diskNode returns the only node that can use a member's volume. It returns an empty string if the volume is not known to be local.
 func (r *objects) diskNode(member string) string {
 	if i := slices.IndexFunc(r.cluster.Members, func(m model.Member) bool { return m.Name == member }); i >= 0 {
 		return r.cluster.Members[i].Claim.Value.Node
@@ -107,19 +109,20 @@ func (r *objects) diskNode(member string) string {
 	return ""
 }
 
-// lostDisk is the node of a member's local volume if it can't be reached, and whether it is out of service for certain.
-func (r *objects) lostDisk(member string) (node string, fenced bool) {
+// findLostDiskNode returns the node of a member's local volume if that node is unreachable, and reports whether the node is certainly out of
+// service.
+func (r *objects) findLostDiskNode(member string) (node string, fenced bool) {
 	node = r.diskNode(member)
-	// A volume names its node by a label, which need not be its name: only a node that was found counts.
-	if lost, fenced := r.lost(node); lost && r.nodes[node] != nil {
+	// A volume names its node by a label, which may differ from the node's name. A node that was not found therefore proves nothing.
+	if lost, fenced := r.isNodeLost(node); lost && r.nodes[node] != nil {
 		return node, fenced
 	}
 	return "", false
 }
 
-// unreadable says why no other pod can mount a member's volumes now, so that the task does not wait for one.
-func (r *objects) unreadable(m *restore.Member) string {
-	if node, _ := r.lostDisk(m.Name); node != "" {
+// explainUnreadable says why no worker can currently mount a member's volumes, so that the task does not wait for a worker.
+func (r *objects) explainUnreadable(m *restore.Member) string {
+	if node, _ := r.findLostDiskNode(m.Name); node != "" {
 		return fmt.Sprintf("its volume is on node %s, which can't be reached", node)
 	}
 	return ""

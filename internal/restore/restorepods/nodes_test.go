@@ -30,8 +30,8 @@ func TestInPlaceOfMembers(t *testing.T) {
 	template.Spec.Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{
 		RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{LabelSelector: app("etcd")}, {LabelSelector: app("web")}},
 	}}
-	terms, spread := r.affinity(roleTrial).PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution, r.spread(roleTrial)
-	trials := r.inPlaceOfMembers(roleTrial)
+	terms, spread := r.affinity(roleTrial).PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution, r.spreadConstraints(roleTrial)
+	trials := r.selectPeerWorkers(roleTrial)
 	got := []*metav1.LabelSelector{terms[0].LabelSelector, terms[1].LabelSelector, spread[0].LabelSelector, spread[1].LabelSelector}
 	if d := cmp.Diff([]*metav1.LabelSelector{trials, app("web"), trials, app("web")}, got); d != "" {
 		t.Errorf("(-want +got):\n%s", d)

@@ -25,7 +25,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Roles of the pods and claims that restore a cluster.
+// These roles label the workers and the temporary PVCs.
 const (
 	roleSurvey = "survey"
 	roleCheck  = "check"
@@ -35,7 +35,7 @@ const (
 	roleVolume = "volume"
 )
 
-// objects is what exists of a cluster and its restore, as it was read.
+// objects contains the Kubernetes objects of a cluster and of its restore, as they were read.
 type objects struct {
 	set          *statefulset.Manifest
 	pods         []corev1.Pod
@@ -47,14 +47,14 @@ type objects struct {
 	nodes        map[string]*corev1.Node
 	nodesUnknown bool
 	agentImage   string
-	// members are those of the restored cluster, and surplus the other ordinals. neighbours are all pods of the namespace.
+	// members lists the members of the restored cluster, and surplus lists the other ordinals. neighbours lists all pods in the namespace.
 	members, surplus []string
 	neighbours       []corev1.Pod
 	// builder is set by newPod.
 	builder worker.Builder
 }
 
-// ReadRestore reads what exists of a cluster and of its restore.
+// ReadRestore reads the Kubernetes objects of a cluster and of its restore, and returns the facts that decisions need.
 func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restore.Objects, error) {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
@@ -76,7 +76,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 			o.Set.DeletesClaims = p.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 		}
 	}
-	reads, err := c.backupSet(ctx, r)
+	reads, err := c.readBackupSet(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 	if o.ArchiveRevision, err = c.volumes.ArchiveRevision(ctx, t.Spec.Config.Restore.ArchiveName); err != nil {
 		return nil, err
 	}
-	if o.Archive, o.OtherCluster, err = c.unusableArchive(ctx, r); err != nil {
+	if o.Archive, o.OtherCluster, err = c.explainUnusableArchive(ctx, r); err != nil {
 		return nil, err
 	}
 	var all []restore.Member
@@ -116,7 +116,7 @@ func (c *Client) readObjects(ctx context.Context, cluster *model.Cluster, t *v1a
 	if err != nil {
 		return nil, fmt.Errorf("listing the claims in namespace %s: %w", t.Namespace, err)
 	}
-	r.sortOut(pods.Items, claims.Items)
+	r.selectOwnObjects(pods.Items, claims.Items)
 	if len(r.workers) > 0 {
 		if r.warnings, err = c.api.Warnings(ctx, t.Namespace); err != nil {
 			return nil, err
@@ -125,7 +125,7 @@ func (c *Client) readObjects(ctx context.Context, cluster *model.Cluster, t *v1a
 	return r, c.readNodes(ctx, r)
 }
 
-// templates are those of the members' claims.
+// templates returns the templates of the members' PVCs.
 func (r *objects) templates() []corev1.PersistentVolumeClaim {
 	if r.set == nil {
 		return nil
@@ -133,7 +133,7 @@ func (r *objects) templates() []corev1.PersistentVolumeClaim {
 	return statefulset.ClaimTemplates(&r.set.Set)
 }
 
-// readClaim reads a claim again.
+// readClaim refreshes one PVC.
 func (c *Client) readClaim(ctx context.Context, r *objects, name string) error {
 	r.claims = slices.DeleteFunc(r.claims, func(p corev1.PersistentVolumeClaim) bool { return p.Name == name })
 	claim, err := c.api.Core.PersistentVolumeClaims(r.t.Namespace).Get(ctx, name, metav1.GetOptions{})
@@ -185,7 +185,7 @@ func (r *objects) claim(name string) *corev1.PersistentVolumeClaim {
 		return nil
 	}
 	if r.claims[i].Status.Phase == corev1.ClaimLost {
-		r.claims[i].Spec.VolumeName = "" // the claim still names it, but it no longer exists
+		r.claims[i].Spec.VolumeName = "" // The PVC still names a volume that no longer exists.
 	}
 	return &r.claims[i]
 }
@@ -198,7 +198,7 @@ func (r *objects) member(name string) restore.Member {
 		if r.set != nil {
 			m.Pod.Hooks = memberpods.StopHooks(pod, &r.set.Set)
 		}
-		m.Pod.Lost, m.Pod.Fenced = r.lost(pod.Spec.NodeName)
+		m.Pod.Lost, m.Pod.Fenced = r.isNodeLost(pod.Spec.NodeName)
 	}
 	for _, template := range r.templates() {
 		claim := restore.Claim{Name: model.ClaimName(template.Name, r.podName(name))}
@@ -228,14 +228,14 @@ func (r *objects) member(name string) restore.Member {
 			}
 		}
 	}
-	if node, fenced := r.lostDisk(name); !fenced {
+	if node, fenced := r.findLostDiskNode(name); !fenced {
 		m.UnfencedDisk = node
 	}
-	m.Unreadable = r.unreadable(&m)
+	m.Unreadable = r.explainUnreadable(&m)
 	return m
 }
 
-// newVolume is the volume for a claim: that of the claim that stands in for it, or the one that the task has recorded.
+// newVolume returns the new volume for a PVC. That is the recorded volume, or else the volume of the temporary PVC.
 func (r *objects) newVolume(member, claim string) string {
 	for _, m := range r.t.Status.Members {
 		for _, c := range m.Claims {
@@ -250,15 +250,15 @@ func (r *objects) newVolume(member, claim string) string {
 	return ""
 }
 
-// lost says whether a node can't be reached, and whether it is out of service for certain.
-func (r *objects) lost(name string) (lost, fenced bool) {
+// isNodeLost reports whether a node is unreachable, and whether the node is certainly out of service.
+func (r *objects) isNodeLost(name string) (lost, fenced bool) {
 	if name == "" || r.nodesUnknown {
 		return false, false
 	}
 	return safety.NodeLost(r.nodes[name])
 }
 
-// worker reads the state of a pod that does a part of the work.
+// worker returns the state of a worker's pod.
 func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Node: pod.Spec.NodeName, Ready: kubeclient.PodReady(pod)}
 	own := worker.StateOf(pod)
@@ -269,14 +269,14 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 		w.Message = own.LastExit.Message
 	}
 	w.Failures, w.Message = max(own.Restarts, own.InstallRestarts), cmp.Or(w.Message, own.Waiting)
-	readMade(&w, pod)
-	if pod.Status.Phase == corev1.PodFailed && pod.DeletionTimestamp == nil { // the kubelet has evicted or rejected it, and does not try again
+	addReport(&w, pod)
+	if pod.Status.Phase == corev1.PodFailed && pod.DeletionTimestamp == nil { // The kubelet has evicted or rejected the pod, and does not retry.
 		w.Failures, w.Message = restore.MaxFailures, cmp.Or(pod.Status.Message, w.Message, pod.Status.Reason)
 	}
 	if own.CannotStart != "" {
 		w.CannotStart, w.Failures, w.Message = true, restore.MaxFailures, own.CannotStart
 	}
-	w.Unschedulable = unschedulable(pod)
+	w.Unschedulable = isUnschedulable(pod)
 	if w.Message == "" && !w.Done && !w.Ready && !worker.Mounted(pod) {
 		var unbound *corev1.PersistentVolumeClaim
 		for _, v := range pod.Spec.Volumes {
@@ -292,9 +292,10 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	return w
 }
 
-// spareLabels mounts the claims of a reading pod read-only at the claim, if the member's own pod has them too. The kubelet would otherwise give the
-// files the reader's SELinux level, and lock the member out. Without such a pod the node may have to replay the file system's journal.
-func spareLabels(reader *corev1.Pod, member restore.Pod) {
+// protectSELinuxLabels marks a reader's PVCs as read-only if the member's own pod uses the PVCs too. Otherwise, the kubelet would give the files the
+// reader's SELinux level, which locks the member out. Without a member's pod, the PVCs stay writable, because the node may have to replay
+// the file system's journal.
+func protectSELinuxLabels(reader *corev1.Pod, member restore.Pod) {
 	for _, v := range reader.Spec.Volumes {
 		if v.PersistentVolumeClaim != nil && member.Node != "" && !member.Lost {
 			v.PersistentVolumeClaim.ReadOnly = true
@@ -302,7 +303,7 @@ func spareLabels(reader *corev1.Pod, member restore.Pod) {
 	}
 }
 
-// addSettings adds the directories, the peer URLs and the initial cluster state that their pods' settings declare to the members of a restore.
+// addSettings adds the directories, the peer URLs and the initial cluster state from each member's pod settings.
 func (c *Client) addSettings(ctx context.Context, set *statefulset.Manifest, members []restore.Member) error {
 	if set == nil {
 		return nil
@@ -319,7 +320,8 @@ func (c *Client) addSettings(ctx context.Context, set *statefulset.Manifest, mem
 	return err
 }
 
-// addRestarts adds the StatefulSet's owner to a restore and, until it stops the members, whether they could start on their new volumes.
+// addRestarts adds the StatefulSet's owner. Until the members are stopped, it also adds whether the members could start on their new
+// volumes.
 func (c *Client) addRestarts(ctx context.Context, r *objects, o *restore.Objects) error {
 	if r.set == nil {
 		return nil

@@ -22,10 +22,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// TryTransfer creates the pods that try what those with the new data will need. With a source it creates the one that the others connect to, on the node
-// where that member's new volume was tried. With that pod's address it creates the others, on their new volumes.
+// TryTransfer creates the workers of the trial. If source is set, it creates the listening worker on the node where that member's new
+// volume was tried. If the address of that worker is set instead, it creates the other workers on their new volumes.
 func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, source, address string) error {
-	r, err := c.prepared(ctx, cluster, t, restore.Job{})
+	r, err := c.prepareRebuild(ctx, cluster, t, restore.Job{})
 	if err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 		if source == "" {
 			work.Args = append(work.Args, "--peer="+net.JoinHostPort(address, strconv.Itoa(transferPort)))
 			err = c.createMaker(ctx, r, pod, m.Name)
-		} else { // another pod may have its volume
+		} else { // Do not mount the sender's new volume, which another worker may be using.
 			worker.RunOn(pod, cmp.Or(m.Maker.Node, m.Checker.Node, r.dataNode(m.Name)))
 			r.mountCertificate(pod)
 			err = c.createTransferPod(ctx, r, pod)
@@ -73,14 +73,15 @@ func (c *Client) EndTrial(ctx context.Context, cluster *model.Cluster, t *v1alph
 	return nil
 }
 
-// unschedulable reports whether no node fits a pod. One whose volumes are still being provisioned may fit.
-func unschedulable(pod *corev1.Pod) bool {
+// isUnschedulable reports whether no node fits a pod. It returns false while the pod's volumes are being provisioned.
+func isUnschedulable(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
 		return c.Type == corev1.PodScheduled && c.Reason == corev1.PodReasonUnschedulable && !strings.Contains(c.Message, "unbound immediate")
 	})
 }
 
-// addHolders adds what would keep the members' claims when they are deleted. Pods that are about to go don't count, and neither do those of restores.
+// addHolders adds the pods and finalizers that would block the deletion of the members' PVCs. Pods in their grace period and workers of
+// restores are ignored.
 func (r *objects) addHolders(members []restore.Member) {
 	pods := slices.DeleteFunc(slices.Clone(r.neighbours), func(p corev1.Pod) bool {
 		inGracePeriod := p.DeletionTimestamp != nil && time.Now().Before(p.DeletionTimestamp.Time)

@@ -16,14 +16,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// annotationResources, on a stand-in, has the resources of etcd in the member's pod, which is gone when its data is made.
+// annotationResources records the resources of the member's etcd container on a temporary PVC, because the member's pod is gone when the
+// new data is built.
 const annotationResources = "etcdmember.github.io/resources"
 
 func (r *objects) origin(member, claim string) safety.ClaimOrigin {
 	return volumes.ClaimOrigin(&r.set.Set, r.claims, r.podName(member), claim, r.cluster.ClaimIntent)
 }
 
-// createClaims creates the claims for the new data of all members. A quota that forbids one then does so before the members are stopped.
+// createClaims creates the temporary PVCs of all members. If a quota forbids a PVC, the task therefore fails before the members are
+// stopped.
 func (c *Client) createClaims(ctx context.Context, r *objects, source restore.Job) error {
 	for _, name := range r.members {
 		m, node := r.member(name), r.dataNode(name)
@@ -36,7 +38,7 @@ func (c *Client) createClaims(ctx context.Context, r *objects, source restore.Jo
 		for _, own := range m.Claims {
 			claim := volumes.NewStandIn(&r.set.Set, r.origin(m.Name, own.Name), restoreMeta(r.t, volumes.RestoreStandIn(r.t, own.Name), roleVolume, m.Name))
 			if resources := r.actualResources(m.Name); resources != nil {
-				text, _ := json.Marshal(resources) // quantities can't fail
+				text, _ := json.Marshal(resources) // Quantities cannot fail.
 				claim.Annotations[annotationResources] = string(text)
 			}
 			if err := c.volumes.CreateStandIn(ctx, claim, node); err != nil {
@@ -47,7 +49,8 @@ func (c *Client) createClaims(ctx context.Context, r *objects, source restore.Jo
 	return nil
 }
 
-// actualResources are those that etcd has or had in a member's pod. A VerticalPodAutoscaler does not change the template. Nil: unknown.
+// actualResources returns the resources that etcd has or had in a member's pod, or nil if they are unknown. They can differ from the
+// template, which a VerticalPodAutoscaler does not change.
 func (r *objects) actualResources(member string) *corev1.ResourceRequirements {
 	for _, template := range r.templates() {
 		var noted corev1.ResourceRequirements
@@ -64,8 +67,9 @@ func (r *objects) actualResources(member string) *corev1.ResourceRequirements {
 	return nil
 }
 
-// restoredClaim is a member's claim for its new volume. It is recorded in the task first, because what it follows from is deleted before it is created.
-func (c *Client) restoredClaim(ctx context.Context, r *objects, member, name string) (volumes.ClaimRecord, error) {
+// recordRestoredClaim returns a member's PVC for the new volume. The PVC is first recorded in the task, because the old and the temporary PVC are
+// deleted before the new PVC is created.
+func (c *Client) recordRestoredClaim(ctx context.Context, r *objects, member, name string) (volumes.ClaimRecord, error) {
 	records, err := c.volumes.ReadClaimRecords(ctx, r.t)
 	if record, ok := records[name]; err != nil || ok {
 		return record, err
@@ -99,7 +103,7 @@ func (c *Client) addVolumes(ctx context.Context, r *objects, o *restore.Objects)
 			if why != "" && m.Pod.Node != "" {
 				m.Unreadable = cmp.Or(m.Unreadable, why+", and its pod uses it: scale the StatefulSet to zero to have it read first")
 			}
-			if claim.New, err = c.restoredVolume(ctx, r, m.Name, claim.Name); err != nil {
+			if claim.New, err = c.readNewVolumeFacts(ctx, r, m.Name, claim.Name); err != nil {
 				return err
 			}
 		}
@@ -107,8 +111,8 @@ func (c *Client) addVolumes(ctx context.Context, r *objects, o *restore.Objects)
 	return nil
 }
 
-// restoredVolume has the facts about a new volume for the gate.
-func (c *Client) restoredVolume(ctx context.Context, r *objects, member, name string) (v safety.Volume, err error) {
+// readNewVolumeFacts reads the facts for the preconditions of a new volume.
+func (c *Client) readNewVolumeFacts(ctx context.Context, r *objects, member, name string) (v safety.Volume, err error) {
 	o := r.origin(member, name)
 	v = safety.Volume{Kind: safety.KindOf(o.Derive()), Workload: r.cluster.Key, Intent: r.cluster.ClaimIntent}
 	if stand := r.claim(volumes.RestoreStandIn(r.t, name)); stand != nil {
@@ -125,10 +129,10 @@ func (c *Client) restoredVolume(ctx context.Context, r *objects, member, name st
 	classes, err := c.volumes.ReadClasses(ctx, []string{v.Kind.StorageClass})
 	if class, exists := classes.Value[v.Kind.StorageClass]; exists || !classes.Known() {
 		v.Class = class
-		v.Class.Static = class.Static && class.Available.Known() // otherwise the trial shows whether there are volumes
+		v.Class.Static = class.Static && class.Available.Known() // If the available volumes are unknown, the trial decides.
 		return v, err
 	}
-	// Volumes that an administrator creates need no StorageClass of their name.
+	// Volumes that an administrator creates do not need a StorageClass object.
 	left, err := c.volumes.Available(ctx, v.Kind.StorageClass)
 	v.ClassMissing = left.Known() && left.Value == 0
 	return v, err

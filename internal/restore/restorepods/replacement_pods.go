@@ -10,15 +10,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// tryNextPods tries the pods and claims that the members get after the restore (safety rule 23).
+// tryNextPods tries the pods and PVCs that the members get after the restore (safety.RuleTryReplacementPod).
 func (c *Client) tryNextPods(ctx context.Context, r *objects, o *restore.Objects) (err error) {
 	if st := r.t.Status.Restore; st != nil && st.Replicas != nil {
-		return nil // they were stopped
+		return nil // The members are already stopped.
 	}
 	trial := &nextpod.Trial{API: c.api, Set: r.set, Pods: r.pods, Task: r.t.UID, PodsComeAndGo: r.t.Status.StartedAt != nil}
 	try := trial.Pod
 	if r.cluster.Key.Kind == model.KindEtcd && r.cluster.Wanted.Or(1) == 0 {
-		try = trial.Settings // it stays hibernated, and etcd-druid renews the template before a pod starts
+		try = trial.Settings // The cluster stays hibernated, and etcd-druid renews the template before a pod starts.
 	}
 	for i := range o.Members {
 		m := &o.Members[i]

@@ -22,8 +22,8 @@ import (
 
 const gatesPath = "/spec/template/spec/schedulingGates"
 
-// StopMembers scales a StatefulSet to zero. Its template gets a scheduling gate, so that no member starts if it is scaled up. First the members'
-// volumes are retained: their data must survive whatever happens to the claims. The task's guarded pods go on running until a later call.
+// StopMembers scales a StatefulSet to zero, and adds a scheduling gate so that no member starts after a scale-up. The members' volumes are
+// retained first, because the data must survive whatever happens to the PVCs. The task's guarded pods keep running until a later call.
 func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
@@ -43,7 +43,7 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 	}
 	later := ptr.Deref(t.Status.Workload, v1alpha1.TaskWorkload{}).GuardedPods
 	if len(later) > 0 {
-		_ = statefulset.AwaitGuard(ctx, c.api.Dynamic, t.Namespace, later[0], true) // without the policy, only a head start keeps the order
+		_ = statefulset.AwaitGuard(ctx, c.api.Dynamic, t.Namespace, later[0], true) // Without the admission policy, the empty members only get a head start.
 	}
 	// Empty members have nothing to save, and their start scripts often outlive SIGTERM.
 	empty := func(member string) bool {
@@ -63,7 +63,8 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 	return c.stopPods(ctx, r, func(member string) bool { return !empty(member) && !slices.Contains(later, r.podName(member)) }, nil)
 }
 
-// stopPods deletes the members' pods. With podManagementPolicy OrderedReady the StatefulSet's controller would wait until the others are ready.
+// stopPods deletes the chosen members' pods. Under podManagementPolicy OrderedReady, the StatefulSet controller would wait until the other
+// pods are ready.
 func (c *Client) stopPods(ctx context.Context, r *objects, chosen func(member string) bool, grace *int64) error {
 	for _, member := range r.all() {
 		pod := r.pod(r.podName(member))
@@ -78,8 +79,8 @@ func (c *Client) stopPods(ctx context.Context, r *objects, chosen func(member st
 	return nil
 }
 
-// StartMembers undoes StopMembers. At zero replicas the template with the gate has become the StatefulSet's current revision, from which a rolling
-// update creates some pods. So the gate goes first, and the replicas follow when the controller has dropped that revision.
+// StartMembers undoes StopMembers. At zero replicas, the template with the gate has become the StatefulSet's current revision, from which a
+// rolling update creates some pods. So the gate is removed first, and the replicas are set after the controller has dropped that revision.
 func (c *Client) StartMembers(ctx context.Context, cluster *model.Cluster, setUID string, replicas int) error {
 	const what = "starting the members"
 	var set *statefulset.Manifest
@@ -95,11 +96,11 @@ func (c *Client) StartMembers(ctx context.Context, cluster *model.Cluster, setUI
 		switch gates := set.Set.Spec.Template.Spec.SchedulingGates; {
 		case slices.Contains(gates, gate):
 			wasGated, operations = true, append(operations, removeGate(gates))
-		case createsFromTemplate(&set.Set):
+		case isTemplateCurrent(&set.Set):
 			return true, nil
 		case ptr.Deref(set.Set.Spec.Replicas, 1) == 0:
 			return false, nil
-		case !wasGated: // its members may serve by now
+		case !wasGated: // Do not scale in, because the members may already be serving.
 			return true, nil
 		}
 		return false, c.patchSet(ctx, set, kubeclient.JSONPatch(operations...), what)
@@ -120,8 +121,9 @@ func removeGate(gates []corev1.PodSchedulingGate) kubeclient.Operation {
 	return kubeclient.Op("replace", gatesPath, slices.DeleteFunc(slices.Clone(gates), func(g corev1.PodSchedulingGate) bool { return g == gate }))
 }
 
-// createsFromTemplate says that the StatefulSet's controller has no earlier revision to create pods from.
-func createsFromTemplate(set *appsv1.StatefulSet) bool {
+// isTemplateCurrent reports whether the StatefulSet controller creates all pods from the current template, and none from an earlier
+// revision.
+func isTemplateCurrent(set *appsv1.StatefulSet) bool {
 	updated := set.Status.ObservedGeneration >= set.Generation && set.Status.CurrentRevision == set.Status.UpdateRevision
 	return updated || set.Status.CurrentRevision == "" || set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType
 }

@@ -25,9 +25,9 @@ import (
 )
 
 const (
-	// transferPort is etcd's port for other members, which network policies allow between them.
+	// transferPort is etcd's peer port, which network policies allow between members.
 	transferPort = 2380
-	// The volumes and directories of the pods that restore a cluster.
+	// certificateVolume and certificateDir say where workers mount the certificate for the transfer.
 	certificateVolume, certificateDir = "etcdmember-certificate", "/certificate"
 )
 
@@ -41,7 +41,7 @@ func restoreMeta(t *v1alpha1.EtcdMemberTask, name, role, member string) metav1.O
 	}
 }
 
-// SurveyData creates a pod for each member that reads its data. Existing pods stay.
+// SurveyData creates a worker for each member that reads the member's data. Existing workers are kept.
 func (c *Client) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
@@ -52,7 +52,7 @@ func (c *Client) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1al
 		if err != nil {
 			return err
 		}
-		r.readBeside(pod, member)
+		r.mountBesideMember(pod, member)
 		if err := c.workers.Create(ctx, r.builder, pod); err != nil {
 			return err
 		}
@@ -60,18 +60,19 @@ func (c *Client) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1al
 	return nil
 }
 
-// readBeside mounts the volumes of a member that may have a pod.
-func (r *objects) readBeside(pod *corev1.Pod, member string) {
+// mountBesideMember mounts a member's old volumes in a worker while the member's own pod may still use the volumes.
+func (r *objects) mountBesideMember(pod *corev1.Pod, member string) {
 	r.mountOld(pod, member)
 	own := r.member(member).Pod
-	if spareLabels(pod, own); !own.Lost {
-		worker.RunOn(pod, own.Node) // most volumes can't be attached to a second node
+	if protectSELinuxLabels(pod, own); !own.Lost {
+		worker.RunOn(pod, own.Node) // Most volumes cannot be attached to a second node.
 	}
 }
 
-// CheckRebuild creates what the new data is made with, and a pod that tries the source's new volume and etcd's programs.
+// CheckRebuild creates the objects that building the new data requires, and a worker that tries the sender's new volume and etcd's
+// programs.
 func (c *Client) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
-	r, err := c.prepared(ctx, cluster, t, job)
+	r, err := c.prepareRebuild(ctx, cluster, t, job)
 	if err != nil {
 		return err
 	}
@@ -84,9 +85,9 @@ func (c *Client) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v1
 	return c.workers.Create(ctx, r.builder, pod)
 }
 
-// prepared reads a restore, and creates its claims, its certificate and its NetworkPolicy if they are missing. The source's job, if any, says where its
-// new volume must be.
-func (c *Client) prepared(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, source restore.Job) (*objects, error) {
+// prepareRebuild reads the objects of a restore, and creates any missing temporary PVCs, certificate and NetworkPolicy. The sender's job, if
+// given, determines the node of the sender's new volume.
+func (c *Client) prepareRebuild(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, source restore.Job) (*objects, error) {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
 		return nil, err
@@ -100,9 +101,9 @@ func (c *Client) prepared(ctx context.Context, cluster *model.Cluster, t *v1alph
 	return r, c.allowTransfer(ctx, r)
 }
 
-// RebuildSource creates the pod that makes the new data of the first member.
+// RebuildSource creates the worker that builds the sender's new data.
 func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
-	r, err := c.prepared(ctx, cluster, t, job)
+	r, err := c.prepareRebuild(ctx, cluster, t, job)
 	if err != nil {
 		return err
 	}
@@ -116,7 +117,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 	}
 	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, fmt.Sprintf("--address=:%d", transferPort))
 	if job.AddLog {
-		r.readBeside(pod, dataOwner(job))
+		r.mountBesideMember(pod, dataOwner(job))
 	}
 	switch {
 	case owner > 0:
@@ -124,7 +125,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 			return err
 		}
 	case job.Archive || job.Snapshot:
-		claim, err := c.archiveClaim(ctx, r)
+		claim, err := c.ensureSourceClaim(ctx, r)
 		if err != nil {
 			return err
 		}
@@ -142,21 +143,21 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 	return c.createMaker(ctx, r, pod, job.Member.Name)
 }
 
-// archiveClaim is the claim with what is restored, if that is no member's data.
-func (c *Client) archiveClaim(ctx context.Context, r *objects) (string, error) {
+// ensureSourceClaim returns the PVC that contains an external source.
+func (c *Client) ensureSourceClaim(ctx context.Context, r *objects) (string, error) {
 	switch from := r.t.Spec.Config.Restore; from.Source {
 	case v1alpha1.RestoreFromArchive:
-		return c.borrow(ctx, r, from.ArchiveName)
+		return c.claimArchive(ctx, r, from.ArchiveName)
 	case v1alpha1.RestoreFromClaim:
 		return from.ClaimName, nil
 	default:
-		return scratch(r.cluster, r.t), nil
+		return backupClaimName(r.cluster, r.t), nil
 	}
 }
 
-// RebuildTargets creates the pods that make the new data of the other members, from the database at the address.
+// RebuildTargets creates the workers that build the other members' new data from the database at the sender's address.
 func (c *Client) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error {
-	r, err := c.prepared(ctx, cluster, t, restore.Job{})
+	r, err := c.prepareRebuild(ctx, cluster, t, restore.Job{})
 	if err != nil {
 		return err
 	}
@@ -173,9 +174,9 @@ func (c *Client) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *
 	return nil
 }
 
-// createMaker creates the pod that makes a member's new data.
+// createMaker creates a worker on a member's new volumes.
 func (c *Client) createMaker(ctx context.Context, r *objects, pod *corev1.Pod, member string) error {
-	pod.Spec.TopologySpreadConstraints = r.spread(pod.Labels[v1alpha1.LabelRestoreRole])
+	pod.Spec.TopologySpreadConstraints = r.spreadConstraints(pod.Labels[v1alpha1.LabelRestoreRole])
 	r.mountNew(pod, member)
 	r.mountCertificate(pod)
 	preferred := pod.DeepCopy()
@@ -208,7 +209,7 @@ func (c *Client) createCertificate(ctx context.Context, t *v1alpha1.EtcdMemberTa
 	return nil
 }
 
-// dataOwner is the member whose old volumes a job reads.
+// dataOwner returns the member whose old volumes a job reads.
 func dataOwner(job restore.Job) string { return cmp.Or(job.FromMember, job.Member.Name) }
 
 // mountOld mounts the volumes that a member still has, each below the name of its template.
@@ -227,7 +228,7 @@ func (r *objects) mountNew(pod *corev1.Pod, member string) {
 	}
 }
 
-// newPod is a pod with the programs of the agent and of etcd, which runs as etcd does.
+// newPod returns a worker that contains the agent and etcd's programs, and that runs with the same identity as etcd.
 func (r *objects) newPod(member, role string, job *restore.Job) (*corev1.Pod, error) {
 	if r.set == nil {
 		return nil, fmt.Errorf("restoring %s: there is no StatefulSet", r.cluster.Key.Resource())

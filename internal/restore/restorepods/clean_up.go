@@ -1,0 +1,100 @@
+package restorepods
+
+import (
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// RemoveWorkers deletes the workers. If all is true, the remaining temporary PVCs are deleted too, with their volumes. The Secret is
+// garbage collected with the task, because deleting the Secret would require permission to delete any Secret.
+func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error {
+	r, err := c.readObjects(ctx, cluster, t)
+	if err == nil {
+		err = c.endTransfer(ctx, t)
+	}
+	if err != nil {
+		return err
+	}
+	for i := range r.workers {
+		if p := &r.workers[i]; p.DeletionTimestamp == nil {
+			options := metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}
+			if p.Labels[v1alpha1.LabelRestoreRole] == roleSurvey && r.worker(p).Done {
+				options.GracePeriodSeconds = new(int64) // The pod has only read and has ended, so do not wait for its kubelet.
+			}
+			if err := c.api.Core.Pods(p.Namespace).Delete(ctx, p.Name, options); err != nil && !apierrors.IsNotFound(err) {
+				return fmt.Errorf("deleting pod %s/%s: %w", p.Namespace, p.Name, err)
+			}
+		}
+	}
+	if !all {
+		return nil
+	}
+	for i := range r.claims {
+		if p := &r.claims[i]; p.Labels[v1alpha1.LabelRestoreOf] == string(t.UID) && p.DeletionTimestamp == nil {
+			if _, err := c.volumes.RetainShared(ctx, p); err != nil {
+				return err
+			}
+			if err := c.api.Core.PersistentVolumeClaims(p.Namespace).Delete(ctx, p.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}); err != nil && !apierrors.IsNotFound(err) {
+				return fmt.Errorf("deleting claim %s/%s: %w", p.Namespace, p.Name, err)
+			}
+		}
+	}
+	return nil
+}
+
+// ReleaseVolumes resets the reclaim policy of the new volumes to the policy of their StorageClass. Other volumes are not changed.
+func (c *Client) ReleaseVolumes(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
+	r, err := c.readObjects(ctx, cluster, t)
+	if err != nil || r.set == nil {
+		return err
+	}
+	policies := map[string]corev1.PersistentVolumeReclaimPolicy{}
+	for _, member := range r.members {
+		for _, template := range statefulset.ClaimTemplates(&r.set.Set) {
+			name := model.ClaimName(template.Name, r.podName(member))
+			claim := r.claim(name)
+			if claim == nil || claim.Spec.VolumeName == "" || claim.Spec.VolumeName != r.newVolume(member, name) || claim.Spec.StorageClassName == nil {
+				continue
+			}
+			class := *claim.Spec.StorageClassName
+			policy, known := policies[class]
+			if !known {
+				if policy, err = c.reclaimPolicy(ctx, class); err != nil {
+					return err
+				}
+				policies[class] = policy
+			}
+			if policy == corev1.PersistentVolumeReclaimDelete {
+				if _, err := c.volumes.SetReclaimPolicy(ctx, claim, policy); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// reclaimPolicy returns the reclaim policy of a StorageClass. It returns Retain if the name is empty or the class does not exist.
+func (c *Client) reclaimPolicy(ctx context.Context, class string) (corev1.PersistentVolumeReclaimPolicy, error) {
+	if class == "" {
+		return corev1.PersistentVolumeReclaimRetain, nil
+	}
+	found, err := c.api.Storage.StorageClasses().Get(ctx, class, metav1.GetOptions{})
+	switch {
+	case apierrors.IsNotFound(err):
+		return corev1.PersistentVolumeReclaimRetain, nil
+	case err != nil:
+		return "", fmt.Errorf("reading StorageClass %s: %w", class, err)
+	case found.ReclaimPolicy == nil:
+		return corev1.PersistentVolumeReclaimDelete, nil
+	}
+	return *found.ReclaimPolicy, nil
+}

@@ -1,0 +1,36 @@
+package restorepods
+
+import (
+	"cmp"
+	"encoding/json"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+)
+
+// These constants name the init container that copies a snapshot as its owner, and the destination of the copy.
+const (
+	fetchContainer        = "fetch-snapshot"
+	fetchVolume, fetchDir = "etcdmember-snapshot", "/fetched"
+)
+
+// addReport adds a worker's report to the worker's state. The sender's container exits once in order to report, which does not count as a
+// failure.
+func addReport(w *restore.Worker, pod *corev1.Pod) {
+	text := cmp.Or(w.Result, w.Message)
+	for _, c := range pod.Status.InitContainerStatuses {
+		if ended := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); c.Name == fetchContainer && ended != nil && ended.ExitCode != 0 {
+			text, w.Message, w.Failures = ended.Message, ended.Message, max(w.Failures, int(c.RestartCount))
+		}
+	}
+	switch made := &w.Made; {
+	case json.Unmarshal([]byte(text), made) != nil:
+	case made.Source:
+		w.Message, w.Failures = "", max(0, w.Failures-1)
+	case made.Final:
+		w.Message, w.NoRoom, w.Failures = made.Err, made.NoRoom, restore.MaxFailures
+	case made.Err != "":
+		w.Message = made.Err
+	}
+}
