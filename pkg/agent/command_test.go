@@ -50,7 +50,7 @@ func TestCommand(t *testing.T) {
 		"too fast":                   {append(good, "--poll-interval=1ms"), "main-0", "--poll-interval=1ms: want 500ms to 30s"},
 		"too slow":                   {append(good, "--timeout=1h"), "main-0", "--timeout=1h0m0s: want 100ms to 30s"},
 		"bad endpoint":               {append(good, "--endpoint=ftp://x"), "main-0", "want http://HOST:PORT"},
-		"certificate without key":    {append(good, "--endpoint=https://127.0.0.1:1", "--cert=/x"), "main-0", "both or neither"},
+		"certificate without key":    {append(good, "--endpoint=https://127.0.0.1:1", "--cert=/x"), "main-0", "both the certificate and the key, or neither"},
 		"no such CA":                 {append(good, "--endpoint=https://127.0.0.1:1", "--cacert=/does/not/exist"), "main-0", "/does/not/exist"},
 		"no such kubeconfig":         {append(good, "--kubeconfig=/does/not/exist"), "main-0", "access to the API server"},
 		"port in use or not allowed": {append(good, "--health-addr=192.0.2.1:1"), "main-0", "serving health and metrics at 192.0.2.1:1"},

@@ -134,7 +134,7 @@ func TestGatesDuringTask(t *testing.T) {
 		"denied meanwhile":      {copying, func(_ *roll.View, m *roll.Member) { m.Restart.Next = &model.NextPod{Denied: "quota"} }, "Wait, rule 23, NextPodFails", "HoldMember"},
 		"a right is missing": {copying, func(v *roll.View, m *roll.Member) {
 			v.Task.Created, m.Restart.Next = now, &model.NextPod{Unchecked: []string{"Secret s"}}
-		}, "evict the pod of main-1; not checked for the next pod: Secret s", "=> Wait"},
+		}, "evict the pod of main-1; not checked for the replacement pod: Secret s", "=> Wait"},
 		"cordoned meanwhile": {copying, func(_ *roll.View, m *roll.Member) { m.Restart.NoNodeForNew = "cordoned" }, "Wait, rule 15, Unschedulable", "HoldMember"},
 		"the node dies": {copying, func(_ *roll.View, m *roll.Member) { lastPass(m); m.Restart.NodeLost = true },
 			"keeps its current volumes: node a of main-1 is unreachable", "SwitchVolumes"},

@@ -254,10 +254,10 @@ func TestLook(t *testing.T) {
 
 		// Classes without a provisioner.
 		"a volume is left": {renew(rollVolumes("", "")), func(o *observed) { static(o, 10*gi) }, want{"proved": true, "novolume": ""}},
-		"all are smaller":  {renew(rollVolumes("", "")), func(o *observed) { static(o, 5*gi) }, want{"novolume": "StorageClass slow has no provisioner, and no available PersistentVolume of at least 10Gi: create one where the next member can run"}},
+		"all are smaller":  {renew(rollVolumes("", "")), func(o *observed) { static(o, 5*gi) }, want{"novolume": "StorageClass slow has no provisioner, and no available PersistentVolume of at least 10Gi. Create a PersistentVolume where the next member can run"}},
 		"volumes can't be listed": {renew(rollVolumes("", "")), func(o *observed) {
 			o.w.Classes.Value["slow"] = model.StorageClass{Name: "slow", Static: true}
-		}, want{"novolume": "StorageClass slow has no provisioner, and its available volumes are unknown: allow the controller to list persistentvolumes"}},
+		}, want{"novolume": "StorageClass slow has no provisioner, and the available volumes are unknown. Allow the controller to list persistentvolumes"}},
 
 		// The desired state of volumes.
 		"another class": {volumes, func(o *observed) {}, want{

@@ -147,7 +147,7 @@ func (r *run) follow(args []string, times int) output {
 		out = again("--from=member=e-0", "--allow-data-loss")
 	case out.code == refused && says("--allow-data-loss") && r.behind > 0:
 		out = again("--allow-data-loss")
-	case scaleAdvice.MatchString(out.stderr), out.code == refused && says("to zero to have it read"):
+	case scaleAdvice.MatchString(out.stderr), out.code == refused && says("read the data first, scale the StatefulSet to zero"):
 		r.plugin(r.ctx, "rollout", "abort", setRef, "--yes", "--timeout=3m")
 		r.outage = true
 		r.hibernate()

@@ -41,7 +41,7 @@ func (r *run) restoreFirstClaim() {
 func (r *run) restoreScaledDown() {
 	r.leaveLagging()
 	out := r.attempt([]string{"restore", setRef, "--yes", patiently})
-	if advice := fmt.Sprint("scale it back to ", r.Members); out.code != refused || !strings.Contains(out.stderr, advice) {
+	if advice := fmt.Sprint("Scale the cluster back to ", r.Members); out.code != refused || !strings.Contains(out.stderr, advice) {
 		r.fault(WrongResult, "exit code %d, want a refusal that says %q: %s", out.code, advice, out.lastLine())
 	}
 	r.wake()

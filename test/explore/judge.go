@@ -433,7 +433,7 @@ var (
 	fullDatabase = regexp.MustCompile(`NOSPACE`)
 	fullVolume   = regexp.MustCompile(`^DataVolumeFull |volume is full`)
 	corruptData  = regexp.MustCompile(`^\w+ e-0: .*(damaged|corrupt)`)
-	lostVolumes  = regexp.MustCompile(`^(ClusterSplit|StatefulSetWaits) |e-[1-9].*(lost its volume|data is gone|no data|without data|different clusters)`)
+	lostVolumes  = regexp.MustCompile(`^(ClusterSplit|StatefulSetWaits) |e-[1-9].*(volume was lost|data is (lost|missing)|without data|different cluster)`)
 )
 
 // judgeCause demands that the first finding names the damage that the scenario has done. Findings that only count voters name no cause.

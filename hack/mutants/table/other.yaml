@@ -339,8 +339,8 @@ mutants:
 - rule: 11
   description: restored data goes to the same directory for all members
   file: internal/task/executor/restore_actions.go
-  old: 'e.view.LayoutOf(job.Member.Name)'
-  new: 'e.view.LayoutOf(job.Members[0].Name)'
+  old: 'newcluster.LayoutOf(&e.view, job.Member.Name)'
+  new: 'newcluster.LayoutOf(&e.view, job.Members[0].Name)'
   tests:
   - {package: ./internal/task/executor, run: '^TestJobsOfEachMember$'}
 - rule: 12
@@ -395,7 +395,7 @@ mutants:
 - rule: 14
   description: a member without a valid volume is released
   file: internal/task/executor/roll_copy.go
-  old: ' || leftHeld(p.t)'
+  old: ' || isLeftHeld(p.t)'
   new: ''
   tests:
   - {package: ./internal/task/executor, run: '^TestJoin(TriedFirst|GivenUp)$'}
@@ -472,8 +472,8 @@ mutants:
 - rule: 17
   description: a restore continues all old volumes
   file: internal/task/executor/succession.go
-  old: '!restore.Continues(st.Restore, a.Member)'
-  new: 'false'
+  old: '!history.IsContinued(st.Restore, a.Member)'
+  new: 'false && !history.IsContinued(st.Restore, a.Member)'
   tests:
   - {package: ./internal/task/executor, run: '^TestSuccessorOfRestore$'}
 - rule: 17
@@ -521,8 +521,8 @@ mutants:
 - rule: 22
   description: the old volumes of a copy are pruned although the members were not compared
   file: internal/task/executor/succession.go
-  old: 'p.copies(m) && !skippedComparison(st)'
-  new: 'p.copies(m)'
+  old: 'p.isCopied(m) && !hasSkippedComparison(st)'
+  new: 'p.isCopied(m)'
   tests:
   - {package: ./internal/task/executor, run: '^TestWithoutComparison$'}
 - rule: 22
@@ -584,15 +584,15 @@ mutants:
 - rule: 24
   description: a client of a pod has no addressee
   file: internal/inspect/live/live.go
-  old: 'acts: true'
-  new: 'acts: false'
+  old: 'isBoundToIDs: true'
+  new: 'isBoundToIDs: false'
   tests:
   - {package: ./internal/inspect/live, run: '^TestClientsCheckID$'}
 - rule: 24
   description: a client of an endpoint has no addressee
   file: internal/inspect/live/usage.go
-  old: 'acts: true'
-  new: 'acts: false'
+  old: 'isBoundToIDs: true'
+  new: 'isBoundToIDs: false'
   tests:
   - {package: ./internal/inspect/live, run: '^TestClientsCheckID$'}
 - rule: 25

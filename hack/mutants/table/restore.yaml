@@ -46,7 +46,7 @@ mutants:
   description: a backup that could not be read counts as damaged
   file: internal/restore/loss/backup.go
   old: 'v.Backup.State == v1alpha1.RestoreDataUnknown:'
-  new: 'false:'
+  new: 'false && v.Backup.State == v1alpha1.RestoreDataUnknown:'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7

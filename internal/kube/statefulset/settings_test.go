@@ -68,7 +68,7 @@ func TestReadDataPlaces(t *testing.T) {
 	}}
 	for _, c := range []struct{ text, changed, want string }{
 		{"data-dir: /b", "2025", "map[main-0:{Ephemeral: Unknown:}]"},
-		{"data-dir: /var/lib/etcd", "2025", "Ephemeral:pod main-0 has its database in /var/lib/etcd, which is on none of its claims"},
+		{"data-dir: /var/lib/etcd", "2025", "Ephemeral:pod main-0 has its database in /var/lib/etcd, which is on none of its PVCs"},
 		{"data-dir: /b", "2026", "Unknown:ConfigMap settings was changed after etcd had started"},
 		{"", "", "map[]"},
 	} {

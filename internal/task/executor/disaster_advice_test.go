@@ -37,8 +37,8 @@ func (u *adviceFollower) run(command restoreCommand) outcome {
 
 var (
 	advisesMember   = regexp.MustCompile(`--from member=(main-\d)`)
-	advisesSnapshot = regexp.MustCompile(`(restore a (later )?snapshot|own) with --from`)
-	advisesScaling  = regexp.MustCompile(`scale it back to (\d)`)
+	advisesSnapshot = regexp.MustCompile(`(restore a (later )?snapshot|own data) with --from`)
+	advisesScaling  = regexp.MustCompile(`Scale the cluster back to (\d)`)
 )
 
 // advisedCommands returns the commands that a refusal offers.
@@ -63,7 +63,7 @@ func (d *disaster) startsQuorum(message string) bool {
 	replicas := d.replicas
 	if scaled := advisesScaling.FindStringSubmatch(message); scaled != nil {
 		replicas, _ = strconv.Atoi(scaled[1])
-	} else if !strings.Contains(message, "have their pods start") {
+	} else if !strings.Contains(message, "fix what prevents their pods from starting") {
 		return false
 	}
 	started := disaster{voters: d.voters[:min(replicas, len(d.voters))]}

@@ -237,7 +237,7 @@ func (s *sim) wantFreed(fails func(methods ...string) bool) {
 		keeps(r.Set.Gated, fails("StartMembers") || unplaced, "the members are stopped")
 		keeps(s.etcd.by != "", fails("Release", "StartMembers") || unplaced, "etcd-druid is still suspended")
 		keeps(slices.ContainsFunc(r.Members, func(m restore.Member) bool { return m.Pod.Held }), fails("PlaceVolumes"), release)
-		keeps(r.Left, fails("RemoveWorkers"), "pods and claims are left")
+		keeps(r.Left, fails("RemoveWorkers"), "pods and PVCs remain")
 		return
 	}
 	noVolume := s.join != nil && (s.members["main-1"].id != string(st.Members[0].OldID) || s.claims["data-main-1"] == nil) || s.recorded(roll.AddLearner)
@@ -291,7 +291,7 @@ func TestForcedRestoreCannotHold(t *testing.T) {
 		return effect()
 	}
 	s.force()
-	if s.finish(s.executor(), v1alpha1.TaskAborted); !s.restore.Set.Gated || len(s.violations) > 0 || !strings.Contains(s.left(), "only when each claim has its new volume") {
+	if s.finish(s.executor(), v1alpha1.TaskAborted); !s.restore.Set.Gated || len(s.violations) > 0 || !strings.Contains(s.left(), "only after every PVC is bound to its new volume") {
 		t.Errorf("%s\nviolations: %q", s.left(), s.violations)
 	}
 }
@@ -353,7 +353,7 @@ func TestRollNotVerified(t *testing.T) {
 		words  string
 	}{
 		"for a minute": {func(s *sim, e *Executor) { e.actuators = actuatorsOf(locked{s, roll.EvictPod, new(60)}) }, ""},
-		"for good":     {func(s *sim, e *Executor) { e.actuators = actuatorsOf(locked{s, roll.EvictPod, new(simLimit)}) }, "can't ask it: user name is empty"},
+		"for good":     {func(s *sim, e *Executor) { e.actuators = actuatorsOf(locked{s, roll.EvictPod, new(simLimit)}) }, "cannot query the member: user name is empty"},
 		"for hashes": {func(s *sim, _ *Executor) {
 			s.passUntil(s.at(roll.TransferLeader)) // the last member has begun
 			s.change = breakdowns["is denied"](s, "hash")

@@ -81,7 +81,7 @@ func (s *sim) runJoin() {
 	case !moved && (st.Phase == v1alpha1.TaskSucceeded || s.join.added > 0 || len(st.Archives) > 0):
 		t.Errorf("main-1 has its old volume; %d learners were added, and the task is %+v", s.join.added, st)
 	case !moved:
-	case !s.serving("main-1") && !strings.Contains(st.Message, "has its new volumes, and"), s.members["main-1"].id == id:
+	case !s.serving("main-1") && !strings.Contains(st.Message, "has its new volumes, but"), s.members["main-1"].id == id:
 		t.Errorf("main-1 is %+v, and had ID %s; the task says: %s", s.members["main-1"], id, st.Message)
 	case s.retained[now.volume] || now.class != cmp.Or(s.intent.StorageClass, "slow") || now.size != cmp.Or(s.intent.Size, 512*mega):
 		t.Errorf("the claim is %+v; retained: %v", now, s.retained)
@@ -172,11 +172,11 @@ func TestJoinTriedFirst(t *testing.T) {
 		"permission denied":      func(s *sim) { s.join.noRoot = true },
 		"policy is not in force": func(s *sim) { s.join.noPolicy = true },
 		"new volume is full":     func(s *sim) { s.copy.full = true },
-		"nor from those of main-2": func(s *sim) {
+		"or from the volumes of main-2": func(s *sim) {
 			delete(s.join.layouts, "main-1")
 			delete(s.join.layouts, "main-2")
 		},
-		"do not follow from those of main-0 (data/a) and main-2 (data/b)": func(s *sim) {
+		"cannot be derived from the directories of main-0 (data/a) and main-2 (data/b)": func(s *sim) {
 			s.join.layouts = map[string]model.DataLayout{"main-0": {Data: "data/a"}, "main-2": {Data: "data/b"}}
 		},
 	} {
@@ -196,7 +196,7 @@ func TestJoinGivenUp(t *testing.T) {
 	for want, stick := range map[string]func(s *sim){
 		"keeps its pod stopped": func(s *sim) { s.copy.full = s.join.added > 0 },
 		"the claim is denied":   func(s *sim) { s.copy.denied = true },
-		"has its new volumes, and is a learner": func(s *sim) {
+		"has its new volumes, but is a learner": func(s *sim) {
 			if c := s.claims["data-main-1"]; c != nil && s.join.added > 0 && s.data[c.volume].id == s.members["main-1"].id {
 				s.data[c.volume].copying = 5
 			}
@@ -234,7 +234,7 @@ func TestJoinNotLocatedAlone(t *testing.T) {
 
 // TestJoinLearnerRemoved: the task does not wait for a learner that an init container has removed, or has replaced by a voter.
 func TestJoinLearnerRemoved(t *testing.T) {
-	for advice, addsVoter := range map[string]bool{"main-1: run 'kubectl etcdmember replace": false, "delete its new claims": true} {
+	for advice, addsVoter := range map[string]bool{"main-1. To recover, run 'kubectl etcdmember replace": false, "delete the member's new PVCs": true} {
 		s := newJoinSim(t, corrupt)
 		s.onObserve = func(int) {
 			if m := memberBeingMoved(s.task); m != nil && m.Copy != nil && m.Copy.ReleasedAt != nil && s.members["main-1"].learner {
@@ -256,7 +256,7 @@ func TestJoinWhileFull(t *testing.T) {
 	s := newJoinSim(t, corrupt)
 	s.onObserve = func(int) { s.full = s.join.added > 0 }
 	s.runJoin()
-	if st := s.task.Status; st.Phase != v1alpha1.TaskSucceeded || !strings.Contains(st.Message, "NOSPACE still refuses writes") {
+	if st := s.task.Status; st.Phase != v1alpha1.TaskSucceeded || !strings.Contains(st.Message, "still refuses writes because of the alarm NOSPACE") {
 		t.Errorf("%s: %s", st.Phase, st.Message)
 	}
 }

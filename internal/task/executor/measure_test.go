@@ -67,7 +67,7 @@ func freed(s *sim, _ map[string]*simClaim) {
 
 // TestMeasurementEndsTask: without room, or without a result, the task fails before it stops a member, and leaves no pod.
 func TestMeasurementEndsTask(t *testing.T) {
-	for free, want := range map[int64]string{mega: "has 1Mi free", -1: "could not measure the free space on the volume of main-0: ImagePullBackOff; check the space yourself, and add --local"} {
+	for free, want := range map[int64]string{mega: "has 1Mi free", -1: "could not measure the free space on the volume of main-0: ImagePullBackOff. To continue, check the free space yourself, and add --local"} {
 		s := newSim(t, 3, v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{}})
 		withoutAgents(s)
 		s.free = free

@@ -31,7 +31,7 @@ var restoreObstacles = map[string]restoreObstacle{
 	},
 	"another pod uses a PVC": {
 		cause:  func(r *simRestore) { r.member("main-1").Claims[0].Holder = "pod backup" },
-		advice: "pod backup keeps claim data-main-1 from being replaced: remove it",
+		advice: "pod backup prevents PVC data-main-1 from being replaced, and must be removed",
 		follow: func(r *simRestore) { r.member("main-1").Claims[0].Holder = "" },
 	},
 	"a node is lost": {
@@ -40,7 +40,7 @@ var restoreObstacles = map[string]restoreObstacle{
 				m.Pod.Lost = true
 			}
 		},
-		advice: "taint it with node.kubernetes.io/out-of-service",
+		advice: "taint the node with node.kubernetes.io/out-of-service",
 		follow: func(r *simRestore) { r.member("main-1").Pod.Fenced = true },
 	},
 }

@@ -31,11 +31,11 @@ func TestRestoreIsProven(t *testing.T) {
 		reason, words string
 	}{
 		"all is well":     {func(*sim) {}, v1alpha1.TaskReasonSucceeded, "the cluster is restored"},
-		"another cluster": {answers(func(m *model.Member) { m.ClusterID.Value = "c1" }), v1alpha1.TaskReasonNotRestored, "main-1 is a member of cluster c1, and not of c2"},
-		"no data":         {answers(func(m *model.Member) { m.Revision.Value = 1 }), v1alpha1.TaskReasonNotRestored, "main-1 has revision 1, and not 1000001000"},
+		"another cluster": {answers(func(m *model.Member) { m.ClusterID.Value = "c1" }), v1alpha1.TaskReasonNotRestored, "main-1 is a member of cluster c1 instead of the restored cluster c2"},
+		"no data":         {answers(func(m *model.Member) { m.Revision.Value = 1 }), v1alpha1.TaskReasonNotRestored, "main-1 has revision 1, but the restored data has at least revision 1000001000"},
 		"a key is lost":   {func(s *sim) { s.restore.keys-- }, v1alpha1.TaskReasonDataDiffers, "has 19 keys, and the source had 20"},
 		"an alarm": {
-			answers(func(m *model.Member) { m.Live.Value.Alarms = []model.Alarm{{Type: "NOSPACE"}} }), v1alpha1.TaskReasonAlarm, "it has alarm NOSPACE",
+			answers(func(m *model.Member) { m.Live.Value.Alarms = []model.Alarm{{Type: "NOSPACE"}} }), v1alpha1.TaskReasonAlarm, "The data has alarm NOSPACE",
 		},
 		"no write is accepted": {denies("probeWrites"), v1alpha1.TaskReasonNotVerified, "write and delete a test key"},
 		"hashes are denied":    {denies("hash"), v1alpha1.TaskReasonNotVerified, errForGood.Error()},
@@ -49,7 +49,7 @@ func TestRestoreIsProven(t *testing.T) {
 		},
 		"a policy drops the packets": {answers(func(m *model.Member) {
 			m.Live.Value, m.PodState.Value.Etcd.State = model.Live{Err: "timed out", Endpoint: "e"}, "Running"
-		}), v1alpha1.TaskReasonNotVerified, "main-1 runs, but the controller can't ask it: timed out"},
+		}), v1alpha1.TaskReasonNotVerified, "main-1 is running, but the controller cannot query the member: timed out"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newRestoreSim(t)

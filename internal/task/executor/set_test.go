@@ -101,7 +101,7 @@ func TestStrategyChanged(t *testing.T) {
 	s.until("at a member", func() bool { return s.recorded(roll.EvictPod) })
 	s.set.strategy = "RollingUpdate"
 	s.run(simLimit)
-	if s.set.strategy != "RollingUpdate" && !strings.Contains(s.task.Status.Message, "the StatefulSet's updateStrategy stays OnDelete") {
+	if s.set.strategy != "RollingUpdate" && !strings.Contains(s.task.Status.Message, "StatefulSet's updateStrategy stays OnDelete") {
 		t.Errorf("the set is %s, and nobody is told: %s", s.set.strategy, s.task.Status.Message)
 	}
 }
