@@ -56,7 +56,7 @@ func (f *finder) dispute(ctx context.Context, voters []etcd.Member) error {
 	if len(votes) < 2 || votes[leaders] >= model.Quorum(len(voters)) {
 		return nil
 	}
-	return fmt.Errorf("the data of %s differ, and no majority agrees with the leader, so this member does not copy the leader's data. See '%s'",
+	return fmt.Errorf("the data of %s differs, and no majority agrees with the leader, so this member does not copy the leader's data. See '%s'",
 		strings.Join(names, ", "), advice.Plugin("explain HashesDiffer"))
 }
 

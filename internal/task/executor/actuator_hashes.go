@@ -35,7 +35,7 @@ func (h dataHashes) common() (hash, difference string) {
 	case len(differing) == 0:
 		return h.of[majority[0]], ""
 	case len(majority) == 0:
-		return "", fmt.Sprintf("at revision %d the data of %s differ, and no majority agrees", h.revision, plural.Enumerate(differing))
+		return "", fmt.Sprintf("at revision %d the data of %s differs, and no majority agrees", h.revision, plural.Enumerate(differing))
 	}
 	return "", fmt.Sprintf("at revision %d the data of %s differs from the data of %s", h.revision, plural.Enumerate(differing), plural.Enumerate(majority))
 }

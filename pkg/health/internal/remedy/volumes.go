@@ -57,7 +57,7 @@ func (adv *Advisor) UseFasterDisk(m model.Member) advice.Steps {
 	if class := m.Claim.Value.StorageClass; class != "" && adv.HasWorkload() {
 		return advice.Lead("unless something else loads the member's disk or CPU, storage class "+class+" is too slow. Move all volumes to a CLASS with a faster disk (SSD)", adv.Roll("roll-volumes", "--storage-class CLASS"))
 	}
-	return advice.Do("give the member a faster, dedicated disk (SSD) and enough CPU. A longer --heartbeat-interval and --election-timeout only ease the symptoms")
+	return advice.Do("give the member a faster disk (a dedicated SSD) and enough CPU. A longer --heartbeat-interval and --election-timeout only ease the symptoms")
 }
 
 // ExplainUnboundClaim says why a PVC gets no volume, and what to do.
