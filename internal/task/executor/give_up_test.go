@@ -184,7 +184,8 @@ func TestEveryTaskEnds(t *testing.T) {
 						t.Fatalf("the task is %s, and has not made the call: %s", s.task.Status.Phase, s.left())
 					}
 					if ended || s.passes(e, 8) {
-						return // The task has ended without --force, in a phase that depends on the step.
+						s.wantOwnEnd(want)
+						return
 					}
 					if how == "has no effect" {
 						s.violations = nil // so far the task has relied on calls that do what they report
@@ -209,6 +210,17 @@ func TestEveryTaskEnds(t *testing.T) {
 		if !walked[step] && !step.Records() && !slices.Contains(unwalked, step) {
 			t.Errorf("no task of this test takes step %s", step)
 		}
+	}
+}
+
+// wantOwnEnd checks a task that has ended without --force although a call has broken. The task must have reached the phase of an undisturbed
+// task, or must say why it has failed.
+func (s *sim) wantOwnEnd(undisturbed v1alpha1.TaskPhase) {
+	s.t.Helper()
+	st := s.task.Status
+	hasFailed := st.Phase == v1alpha1.TaskFailed || st.Phase == v1alpha1.TaskRejected
+	if isExplained := hasFailed && st.Reason != "" && st.Message != ""; st.Phase != undisturbed && !isExplained {
+		s.t.Errorf("the task is %s (%s: %s), want %s or a failure with a reason", st.Phase, st.Reason, st.Message, undisturbed)
 	}
 }
 
