@@ -40,7 +40,7 @@ func TestCures(t *testing.T) {
 		"manifest-is-not-an-outage":       {nil, []string{"restore", "cluster-reset"}},
 		"rke2-port-taken":                 {[]string{"on node server-2, stop the process that listens"}, []string{"another port", "cluster-reset", "mv ", "/etc/kubernetes/manifests"}},
 		"chart-on-slow-nfs":               {[]string{"class nfs-client", "roll-volumes sts/vec-etcd --storage-class"}, []string{"etcdmember replace", "restore"}},
-		"k3s-embedded":                    {[]string{"permanently gone", "kubectl delete node k3s-c"}, []string{"etcdctl", "kubeadm"}},
+		"k3s-embedded":                    {[]string{"permanently lost", "kubectl delete node k3s-c"}, []string{"etcdctl", "kubeadm"}},
 		"survivor-on-a-copy":              {[]string{"restore etcd/etcd-main"}, []string{"delete pvc", "etcdmember replace"}},
 		"full-and-killed":                 {[]string{`"livenessProbe":null`, "delete pod kv-etcd-0 kv-etcd-1 kv-etcd-2", "defrag sts/kv-etcd", "/livez"}, nil},
 		"volume-read-only":                {[]string{"delete pod dcs-1", "replace sts/dcs dcs-1"}, nil},

@@ -51,7 +51,7 @@ func TestCauses(t *testing.T) {
 			[]string{"container backup-restore, which prepares etcd's start, cannot start, because image registry.example/etcdbrctl:v0.44.0 cannot be used", "kubectl describe pod main-0 "},
 			[]string{"kubectl logs"}},
 		{"druid-silent", "etcd-main", druid, 1,
-			[]string{"3 of 3 voters ready", "DruidSilent: druid has not updated the status of the Etcd resource for 4h3m", "generation 4"},
+			[]string{"3 of 3 voters ready", "DruidSilent: druid has not updated the status of the Etcd resource for 4h3m", "Generation 4 of the Etcd resource is pending"},
 			[]string{"operation=reconcile", "OperationInProgress"}},
 		{"young-claim-of-three", "etcd-main", druid, 0,
 			[]string{"Healthy.", "NOTICE ClaimYoung: the PVC of etcd-main-1 was created 37m ago, but the cluster was created 190d ago", "Whether etcd has caught up with the other members is not verified"},

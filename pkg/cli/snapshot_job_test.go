@@ -82,7 +82,11 @@ func TestRestoreFrom(t *testing.T) {
 	} {
 		config, err := (&restoreFlags{from: from}).config(nil)
 		if want.Source == "" {
-			if err == nil || !strings.HasPrefix(err.Error(), "--from") || !strings.Contains(err.Error(), ": want") {
+			hint := ": want"
+			if from == "backups" || strings.HasPrefix(from, "file=") {
+				hint = "is not a snapshot file. Use a file, auto, backup"
+			}
+			if err == nil || !strings.HasPrefix(err.Error(), "--from") || !strings.Contains(err.Error(), hint) {
 				t.Errorf("%q: %v", from, err)
 			}
 			continue

@@ -100,7 +100,7 @@ func TestCaughtUp(t *testing.T) {
 // TestClaimsFilled: a claim that a task has filled is as old as its data.
 func TestClaimsFilled(t *testing.T) {
 	began := now.Add(-190 * 24 * time.Hour)
-	const survivor = "Warning: the PVC of etcd-main-1, etcd-main-2 was created"
+	const survivor = "Warning: the PVCs of etcd-main-1, etcd-main-2 were created"
 	for name, tc := range map[string]struct {
 		members int
 		since   time.Time

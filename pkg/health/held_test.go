@@ -57,7 +57,7 @@ func TestMissingController(t *testing.T) {
 		got := ""
 		for _, f := range Judge(withHeldPod(1, "Succeeded", func(*model.Member) {}), o).Findings {
 			if f.Code == TaskNotPickedUp && f.Severity == Warning && strings.Contains(f.Advice, o.ControllerCure) {
-				got, _, _ = strings.Cut(f.Message, ":")
+				got, _, _ = strings.Cut(f.Message, ". The task is ")
 			}
 		}
 		if got != want {

@@ -349,7 +349,7 @@ func unfit(in input) (bool, string) {
 		switch {
 		case len([]rune(line)) > width && !command && strings.Contains(text, " "):
 			return true, code + " is too wide: " + line
-		case advice > 3:
+		case advice > 4:
 			return true, code + " has long advice: \n" + narrow.String()
 		case strings.Contains(line, "…-"):
 			return true, code + " cuts a name: " + line

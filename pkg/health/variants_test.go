@@ -80,7 +80,7 @@ func TestVariants(t *testing.T) {
 			for _, m := range []*model.Member{&c.Members[1], &c.Members[2]} {
 				m.Claim.Value.Created, m.PodState.Value.Created = present.Add(-time.Minute), present.Add(-time.Minute)
 			}
-		}, "the PVC of routes-etcd-1, routes-etcd-2 was created 1m ago", "never formed"},
+		}, "the PVCs of routes-etcd-1, routes-etcd-2 were created 1m ago", "never formed"},
 		"scaled down to one": {"two-budgets", func(c *model.Cluster) {
 			c.LooseClaims, c.Members, c.Wanted.Value = []model.Claim{c.Members[1].Claim.Value, c.Members[2].Claim.Value}, c.Members[:1], 1
 			p := &c.Members[0].PodState.Value

@@ -1,7 +1,6 @@
 package printer
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -69,30 +68,26 @@ func writeAdvice(b *strings.Builder, text string, steps advice.Steps, width int)
 	writeSteps(b, numbered, width)
 }
 
-var sentenceEnd = regexp.MustCompile(`[;.] `)
+// uncutLines is the number of lines up to which advice is always printed in full.
+const uncutLines = 3
 
-// shortAdvice shortens advice that is longer than two lines. The advice is cut after the first step with commands. Advice without commands
-// is cut after the last sentence that fits. The result refers to the finding's page for the rest. Numbered procedures are never shortened.
+// shortAdvice cuts long advice after the first step with commands, and refers to the finding's page for the rest. Advice without commands
+// and numbered procedures are never cut. Advice is also printed in full if the cut would hide a prohibition.
 func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
-	fits := func(s advice.Steps) bool {
-		return strings.Count(wrap(nextPrefix, nextIndent, s.String(), lineWidth), "\n") <= 2
-	}
-	text, explain := steps.String(), advice.Plugin("explain", string(code))
 	first := slices.IndexFunc(steps, func(s advice.Step) bool { return len(s.Commands) > 0 })
-	switch {
-	case fits(steps), first == len(steps)-1, slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered }):
-		return steps
-	case first >= 0:
-		return steps[:first+1].Do("more steps follow", explain)
-	case len(findCommandSpans(text, nil)) > 0:
+	if first < 0 || first == len(steps)-1 {
 		return steps
 	}
-	for _, at := range slices.Backward(sentenceEnd.FindAllStringIndex(text, -1)) {
-		if short := advice.Do(text[:at[0]]).Do("then", explain); fits(short) {
-			return short
-		}
+	fits := strings.Count(wrap(nextPrefix, nextIndent, steps.String(), lineWidth), "\n") <= uncutLines
+	isNumbered := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
+	if fits || isNumbered || slices.ContainsFunc(steps[first+1:], hasProhibition) {
+		return steps
 	}
-	return steps
+	return steps[:first+1].Do("more steps follow", advice.Plugin("explain", string(code)))
+}
+
+func hasProhibition(s advice.Step) bool {
+	return strings.Contains(strings.ToLower(s.Text), "do not ")
 }
 
 // nextPrefix begins the first line of advice, and nextIndent begins the following lines.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
@@ -29,16 +30,36 @@ func TestWrap(t *testing.T) {
 
 // TestShortAdvice: a long procedure ends after whole steps, and never before its first command.
 func TestShortAdvice(t *testing.T) {
-	long := strings.Repeat("word ", 45)
+	long := strings.Repeat("word ", 70)
 	a, b := advice.Kubectl("a"), advice.Kubectl("b")
 	for want, steps := range map[string]advice.Steps{
 		"do this: kubectl " + long + "x": advice.Do("do this", advice.Kubectl(long+"x")),
 		"do this: kubectl a && kubectl b; more steps follow: kubectl etcdmember explain QuorumLost": advice.Do("do this", a, b).Do(long, b),
-		"wait; look; then: kubectl etcdmember explain QuorumLost":                                   advice.Do("wait; look").Do(long).Do("and much more"),
+		"do this: kubectl a; " + long[:250] + "x: kubectl b":                                        advice.Do("do this", a).Do(long[:250]+"x", b),
+		"wait; look; " + long + "x; and much more":                                                  advice.Do("wait; look").Do(long + "x").Do("and much more"),
 		"do this: kubectl a\n1. " + long:                                                            advice.Do("do this", a).Then(advice.Do(long).Numbered()),
 	} {
 		if got := shortAdvice(steps, "QuorumLost").String(); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
+
+// TestClosingProhibitionIsPrinted checks that long advice does not lose a prohibition at its end.
+func TestClosingProhibitionIsPrinted(t *testing.T) {
+	const prohibition = "Do not delete any other pod"
+	long := strings.Repeat("Wait for the member. ", 30)
+	for name, steps := range map[string]advice.Steps{
+		"without commands": advice.Do(long + prohibition),
+		"after a command":  advice.Do("read the log", advice.Kubectl("logs a")).Do(long + prohibition),
+	} {
+		report := health.Report{Findings: []health.Finding{{Code: health.PodNotRunning, Message: "etcd is not running", Advice: steps.String(), Steps: &steps}}}
+		var out strings.Builder
+		if err := WriteFindings(&out, []health.Report{report}, StatusOptions{}); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.HasSuffix(out.String(), prohibition+"\n") {
+			t.Errorf("%s: the prohibition is missing:\n%s", name, out.String())
 		}
 	}
 }

@@ -26,7 +26,7 @@ func TestCures(t *testing.T) {
 	for name, tc := range map[string]cureCase{
 		"memory": {chart, func(t *testing.T, c *cureRun) {
 			c.patchEtcd(t, before("dd if=/dev/zero of=/dev/null bs=120M count=1")+`,"resources":{"requests":{"memory":"64Mi"},"limits":{"memory":"100Mi"}}`)
-		}, []string{"runs out of memory"}},
+		}, []string{"ran out of memory (OOMKilled)"}},
 		"probe": {chart, func(t *testing.T, c *cureRun) {
 			c.patchEtcd(t, before("sleep 45")+`,"livenessProbe":{"initialDelaySeconds":1,"periodSeconds":3,"failureThreshold":2,"terminationGracePeriodSeconds":1}`)
 		}, []string{"the liveness probe fails", "startupProbe"}},

@@ -76,7 +76,7 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 	behind := e.Generation > e.ObservedGeneration
 	reconcile := advice.Do("reconcile when all members are healthy, because druid may restart members")
 	if !ck.IsAnyEtcdUnready() && !ck.Cluster.NoSet {
-		reconcile = advice.Do("reconcile one change at a time, because druid may restart members", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
+		reconcile = advice.Do("make only one change at a time, because druid may restart members. To reconcile", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
 	}
 	if e.SkipsSnapshot {
 		reconcile = advice.Lead("take a full snapshot first, because druid does not take one (annotation druid.gardener.cloud/skip-spec-update-snapshot). Then ", reconcile)
@@ -114,7 +114,7 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 	case behind:
 		// The Etcd does not say when its spec was changed. If druid reconciles only on request, waiting for days can
 		// be intended.
-		message := fmt.Sprintf("druid has not reconciled generation %d of the Etcd resource: generation %d is applied", e.Generation, e.ObservedGeneration)
+		message := fmt.Sprintf("druid has not reconciled generation %d of the Etcd resource: the last reconciled generation is %d", e.Generation, e.ObservedGeneration)
 		if !e.LastOperation.Time.IsZero() {
 			message += fmt.Sprintf(", and druid's last operation was %s ago", phrase.Age(ck.Now, e.LastOperation.Time))
 		}

@@ -60,7 +60,7 @@ func (ck *Checker) checkNewClaims() {
 		return
 	}
 	last := slices.MaxFunc(created, time.Time.Compare)
-	message := fmt.Sprintf("the PVC of %s was created %s ago, but the cluster was created %s ago", strings.Join(young, ", "), phrase.Age(ck.Now, last), phrase.Age(ck.Now, began))
+	message := fmt.Sprintf("%s created %s ago, but the cluster was created %s ago", describeClaims(young, "was", "were"), phrase.Age(ck.Now, last), phrase.Age(ck.Now, began))
 	b, backups := ck.Cluster.Backups.Get()
 	wanted := ck.Cluster.Wanted.Or(0)
 	switch copied := ck.WereReplacedOneByOne(created); {
@@ -143,8 +143,16 @@ func (ck *Checker) reportLostVolumes() {
 		}
 	}
 	if len(lost) > 0 && len(lost) < ck.Size() && len(ck.Cluster.MemberTasks) == 0 {
-		ck.reportCopiedData(lost, "the PVC of "+strings.Join(lost, ", ")+" has replaced an earlier PVC")
+		ck.reportCopiedData(lost, describeClaims(lost, "has replaced an earlier PVC", "have replaced earlier PVCs"))
 	}
+}
+
+// describeClaims names the members' PVCs, followed by the predicate for one PVC or for several PVCs.
+func describeClaims(members []string, one, several string) string {
+	if len(members) == 1 {
+		return "the PVC of " + members[0] + " " + one
+	}
+	return "the PVCs of " + strings.Join(members, ", ") + " " + several
 }
 
 // reportCopiedData reports members that get their data from the others. Only a linearizable read shows that a member has caught up. The

@@ -68,7 +68,7 @@ func (ck *Checker) checkInitialClusterState(s model.StatefulSet) {
 	})
 	isServing := ck.State.Len() >= s.Replicas && !ck.IsAnyMemberDown()
 	risk := fmt.Sprintf("if %d members lose their volumes, they can form an empty cluster that accepts writes", model.Quorum(s.Replicas))
-	const fix = "set --initial-cluster-state=existing in the template, which members with data ignore"
+	const fix = "set --initial-cluster-state=existing in the template (members with data ignore this flag)"
 	switch {
 	case s.Bootstraps && (isServing || isRestored):
 		ck.found.Add(finding.BootstrapsAgain, finding.Notice, "", "etcd starts with initial cluster state new: "+risk, ck.advisor.ChangeTemplate(fix))
@@ -107,11 +107,12 @@ func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
 	if !waitsForProbe || !quorumLacksPods {
 		return
 	}
-	cure := advice.Do("let the StatefulSet create all pods at once. The existing pods and PVCs are kept", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name).With("-o yaml").
-		Pipe(advice.Program("sed", "s/: OrderedReady/: Parallel/")).Pipe(advice.Kubectl("replace --force --cascade=orphan -f -")))
+	change := "let the StatefulSet create all pods at once. "
 	if s.Owner != "" {
-		cure = advice.Do(s.Owner + " manages the StatefulSet, and must not revert the following change").Then(cure)
+		change += s.Owner + " manages the StatefulSet, and must not revert this change. "
 	}
+	cure := advice.Do(change+"The existing pods and PVCs are kept", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name).With("-o yaml").
+		Pipe(advice.Program("sed", "s/: OrderedReady/: Parallel/")).Pipe(advice.Kubectl("replace --force --cascade=orphan -f -")))
 	if ck.diagnoser.IsQuorumDataLost() {
 		cure = advice.Lead("do not create the missing pods, because they have no data and can form an empty cluster. Restore the cluster instead", ck.advisor.Restore("plan restore", ""))
 	}

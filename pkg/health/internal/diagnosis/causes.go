@@ -41,7 +41,7 @@ func KnownCauses() []Cause {
 		// The container can't start, or is killed.
 		{
 			OutOfMemory, `^OOMKilled|runtime: out of memory|cannot allocate memory|container init was OOM-killed`,
-			"etcd runs out of memory (OOMKilled)", ByKubelet,
+			"etcd ran out of memory (OOMKilled)", ByKubelet,
 		},
 		{
 			BitnamiImageGone, `(?:docker\.io/|[" ])bitnami/((?:etcd|os-shell|bitnami-shell):[\w.-]+).*(?:not found|manifest unknown|can't be pulled)`,

@@ -28,7 +28,7 @@ func (ev *Evaluator) evaluateLease(m *state.Member) state.Vote {
 	case m.NoLease:
 		return ev.reportUnrenewedLease(finding.LeaseMissing, m, string(finding.LeaseMissing), but+"there is no Lease "+m.Name, ev.adviseOnMissingLease())
 	case !known:
-		return ev.reportUnrenewedLease(finding.LeaseMissing, m, "LeaseUnread", but+"the member's Lease was not read", advice.Do("grant permission to read Leases, or add the Leases to the files").Then(remedy.AskLive("You can also query etcd with --live")))
+		return ev.reportUnrenewedLease(finding.LeaseMissing, m, "LeaseUnread", but+"the Lease was not read", advice.Do("grant permission to read Leases, or add the Leases to the files").Then(remedy.AskLive("You can also query etcd with --live")))
 	case lease.IsZero():
 		return ev.reportUnrenewedLease(finding.LeaseExpired, m, "LeaseUnheld", but+"the member's Lease has no holder", logs)
 	case ev.FreshnessUnknown:

@@ -44,7 +44,7 @@ func (qc *Count) reportQuorum() {
 		if since := qc.LostSince(); !since.IsZero() {
 			lost = "quorum has been lost" + qc.DescribeDuration(since)
 		}
-		first := "first bring the members back with their own data. Restore only if too few members for a quorum still have data"
+		first := "first bring the members back with their own data. Restore only if the members that still have data are too few for a quorum"
 		if qc.diagnoser.IsQuorumDataLost() {
 			first = "too few members have usable data. Do not delete anything. Restore the cluster"
 		}

@@ -55,7 +55,7 @@ func (adv *Advisor) GrowVolume(m model.Member) advice.Steps {
 // UseFasterDisk returns the advice for a member that writes slowly. A new volume of the same StorageClass would be just as slow.
 func (adv *Advisor) UseFasterDisk(m model.Member) advice.Steps {
 	if class := m.Claim.Value.StorageClass; class != "" && adv.HasWorkload() {
-		return advice.Lead("unless something else loads the member's disk or CPU, storage class "+class+" is too slow. Move all volumes to a CLASS with a faster disk (SSD)", adv.Roll("roll-volumes", "--storage-class CLASS"))
+		return advice.Lead("unless something else loads the member's disk or CPU, storage class "+class+" is too slow. Move all volumes to a StorageClass with a faster disk (SSD)", adv.Roll("roll-volumes", "--storage-class CLASS"))
 	}
 	return advice.Do("give the member a faster disk (a dedicated SSD) and enough CPU. A longer --heartbeat-interval and --election-timeout only ease the symptoms")
 }

@@ -46,13 +46,27 @@ const (
 // Line returns the longest form that has at most room bytes, or else the shortest form.
 func (h Headline) Line(room int, leader string) string {
 	for form := fullCauses; ; form++ {
-		if line := h.writeForm(form, leader); form == onlyCode || len(line) <= room {
+		line, more := h.writeForm(form, leader)
+		if more > 0 && form < noCounts {
+			line = appendCount(line, more, room)
+		}
+		if form == onlyCode || len(line) <= room {
 			return line
 		}
 	}
 }
 
-func (h Headline) writeForm(form int, leader string) string {
+// appendCount adds the number of further findings to a line. The count is abbreviated if necessary, so that its wording does not displace a
+// fact.
+func appendCount(line string, more, room int) string {
+	if full := line + " (" + plural.Of(more, "more finding") + ")"; len(full) <= room {
+		return full
+	}
+	return fmt.Sprintf("%s (+%d more)", line, more)
+}
+
+// writeForm returns the line in a form, and the number of causes that the line omits.
+func (h Headline) writeForm(form int, leader string) (line string, more int) {
 	first, short := h.Voters, form >= fewNames
 	if short {
 		first = h.ShortVoters
@@ -94,14 +108,7 @@ func (h Headline) writeForm(form int, leader string) string {
 	default:
 		parts = append(parts, causes[0].text)
 	}
-	line := strings.Join(parts, "; ")
-	switch more := len(causes) - 1; {
-	case more > 0 && form < shortQuorum:
-		line += " (" + plural.Of(more, "more finding") + ")"
-	case more > 0 && form < noCounts:
-		line += fmt.Sprintf(" (+%d more)", more)
-	}
-	return line
+	return strings.Join(parts, "; "), max(0, len(causes)-1)
 }
 
 // describeCause returns the text of a finding for a form. Short forms cut off the details, which follow the first statement or are in brackets.
@@ -135,13 +142,15 @@ type causeGroup struct {
 const startsWithVerb = `^(?:has|is|does|raises|responds|reports|serves|cannot|could|may) `
 
 // needsSubject matches a text that is about one member, and could be mistaken for a statement about the cluster without the member's name.
-const needsSubject = `\bits?\b|^the |\bthe (?:member|pod|volume|data)\b|^etcd (?:cannot|does|has|runs) |` + startsWithVerb
+const needsSubject = `\bits?\b|^the |\bthe (?:member|pod|volume|data)\b|^etcd (?:cannot|does|has|ran|runs) |` + startsWithVerb
 
 // describe names the members, or counts them if there are more than most.
 func (c causeGroup) describe(most int) string {
 	switch n := len(c.members); {
 	case n == 0:
 		return c.text
+	case n > most && strings.HasPrefix(c.text, "has never "):
+		return fmt.Sprintf("%d members have %s", n, strings.TrimPrefix(c.text, "has "))
 	case n > most && phrase.Regexp(startsWithVerb).MatchString(c.text):
 		return fmt.Sprintf("each of %d members %s", n, c.text)
 	case n > most:
