@@ -76,7 +76,7 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 	behind := e.Generation > e.ObservedGeneration
 	reconcile := advice.Do("reconcile when all members are healthy, because druid may restart members")
 	if !ck.IsAnyEtcdUnready() && !ck.Cluster.NoSet {
-		reconcile = advice.Do("make only one change at a time, because druid may restart members. To reconcile", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
+		reconcile = advice.Do("reconcile one change at a time, because druid may restart members", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
 	}
 	if e.SkipsSnapshot {
 		reconcile = advice.Lead("take a full snapshot first, because druid does not take one (annotation druid.gardener.cloud/skip-spec-update-snapshot). Then ", reconcile)
