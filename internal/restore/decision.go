@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// Restores and rolls share one executor, so a restore expresses its decisions with the types of package roll. Act attaches the step's effects from
+// the table Steps, so that no caller can forget the effects that select the safety checks.
+
 // Act returns the decision to take a step. The member and the UID identify the step's object, and may be empty.
 func Act(name roll.Name, member, uid, message string, args ...any) *roll.Decision {
 	s := roll.Step{Name: name, Member: member, UID: uid, Message: fmt.Sprintf(message, args...), Effects: Steps[name]}

@@ -37,6 +37,7 @@ func Minor(text string) string { return minorVersion().FindString(text) }
 // MinorOfImage returns the minor version of etcd in an image's tag, or an empty string if the tag has no such version.
 func MinorOfImage(image string) string {
 	name, _, _ := strings.Cut(path.Base(image), "@")
+	// Other tags, such as those of etcd-druid's wrapper, have a version number that is not etcd's.
 	if _, tag, _ := strings.Cut(name, ":"); strings.HasPrefix(strings.TrimPrefix(tag, "v"), "3.") {
 		return Minor(tag)
 	}

@@ -8,6 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// Decisions do not read Kubernetes objects, so that every situation can be tested without a cluster. Package restorepods reduces the objects to the
+// facts in this file. These facts show whether a member may still be running, which volumes the member has, and how far the workers are.
+
 // Objects describes the Kubernetes objects of a cluster and of its restore.
 type Objects struct {
 	Set Set
@@ -23,7 +26,7 @@ type Objects struct {
 	// that the volume comes from another cluster.
 	Archive      string
 	OtherCluster bool
-	// Left is true if pods, Secrets or temporary PVCs of the restore exist.
+	// Left is true if workers or temporary PVCs of the restore exist.
 	Left bool
 }
 
@@ -112,7 +115,7 @@ func (c Claim) Placed() bool { return c.NewVolume != "" && c.Volume == c.NewVolu
 
 // Worker describes a short-lived pod of the task.
 type Worker struct {
-	// Ending is true if the pod is being deleted. The results of such a pod do not count.
+	// Ending is true if the pod is being deleted, and is set only for Member.Maker. The results of such a pod do not count.
 	Exists, Ending bool
 	// Done is true if the pod has succeeded, and Result is then its report. Ready is true if the pod is ready. For the sender, that means
 	// that the new data can be fetched at Address.

@@ -35,6 +35,7 @@ func (v *View) Phase() Phase {
 		return Failing
 	case IsTrue(v.Request.VerifyOnly):
 		return CheckingBackup
+	// After the point of no return, some members may already have their new volumes, so an aborted task continues.
 	case v.Desired == v1alpha1.DesiredAborted && !v.VolumesRecorded:
 		return Aborting
 	case !v.HasStoppedMembers() && !v.Started:

@@ -5,6 +5,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A restore advances in steps. Each step is recorded in the task's status before the step is taken, and can be repeated after a crash.
+
 // These steps exist only in restores. Steps also lists the steps that restores share with rolls.
 const (
 	// SurveyData creates workers that read the data of the members in the step's argument.
@@ -45,7 +47,7 @@ const (
 	PlaceVolumes roll.Name = "PlaceVolumes"
 	// StartMembers removes the scheduling gate, and sets the StatefulSet's replicas.
 	StartMembers roll.Name = "StartMembers"
-	// CleanUp deletes everything that the task has created for its own use.
+	// CleanUp deletes the task's workers, NetworkPolicy and temporary PVCs.
 	CleanUp roll.Name = "CleanUp"
 )
 

@@ -158,6 +158,7 @@ func (v *View) DesiredReplicas() int {
 }
 
 // WantsNoMembers reports whether the cluster's owner has scaled the cluster to zero, so that no member will respond.
+// With the gate, the task itself has set the zero replicas.
 func (v *View) WantsNoMembers() bool { return v.Hibernated || (v.Set.Replicas == 0 && !v.Set.Gated) }
 
 // IsFresh reports whether the cluster has never had data. A fresh cluster may receive another cluster's data, because nothing can be replaced by

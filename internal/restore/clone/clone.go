@@ -25,6 +25,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// With restore --into, a user rehearses a restore, copies a cluster, or brings back a deleted cluster. The target is often a copy of the source's
+// manifest. These checks keep a wrong name or an incomplete edit from replacing data, or from taking over the source's clients and backups.
+
 // Prepare checks that the named StatefulSet is new and is separate from the source cluster, and creates its EtcdMembers. The source cluster
 // may no longer exist. Equal names mean that the StatefulSet was recreated.
 func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
@@ -39,6 +42,7 @@ func Prepare(ctx context.Context, a *adopt.Adopter, name, source string) error {
 	if err != nil {
 		return err
 	}
+	// An EtcdMember keeps its cluster ID while the member is down, so this check also detects a used cluster that is scaled to zero.
 	for _, m := range members {
 		if id, _, _ := unstructured.NestedString(m.Object, "status", "clusterID"); id != "" {
 			return failure.Refusef("%s in namespace %s has had data: %s was a member of cluster %s. Restore into a new StatefulSet",
@@ -81,6 +85,7 @@ func checkServices(ctx context.Context, client dynamic.Interface, set, old *apps
 	for _, s := range list {
 		selector, _, _ := unstructured.NestedStringMap(s.Object, "spec", "selector")
 		selects := labels.SelectorFromSet(selector)
+		// A Service without a selector selects no pods, although an empty label selector would match all pods.
 		if len(selector) > 0 && selects.Matches(labels.Set(set.Spec.Template.Labels)) && selects.Matches(labels.Set(old.Spec.Template.Labels)) {
 			return failure.Refusef("Service %s selects the pods of both StatefulSets %s and %s, so clients could reach the wrong cluster. Give the pods of %s other labels",
 				s.GetName(), old.Name, set.Name, set.Name)
@@ -92,6 +97,7 @@ func checkServices(ctx context.Context, client dynamic.Interface, set, old *apps
 // CheckEmpty refuses if the task has found data in the new cluster. The error replaces a rejection for newer data, whose advice does not
 // apply here.
 func CheckEmpty(t *v1alpha1.EtcdMemberTask) error {
+	// Before the survey, there is nothing to check. A task that has ended for another reason reports its own result.
 	if t.Status.Restore == nil || (t.Status.Phase.Finished() && t.Status.Reason != v1alpha1.TaskReasonNewerData) {
 		return nil
 	}

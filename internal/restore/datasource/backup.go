@@ -10,7 +10,8 @@ import (
 // between the two. Reading the backup takes a full test restore, so the backup is read only if it could be the better source.
 
 // NeedsBackup reports whether the backup must be read before the source can be chosen. The second argument is the result of MemberData. Reading is
-// skipped if the sidecar has announced a revision that is not above the member's revision.
+// skipped if the sidecar's Leases announce a revision that intact member data can reach. Recoverable data is corrupt data of which all or a part
+// can be salvaged. The final revision of such data is uncertain, so the announced revision does not settle the choice.
 func NeedsBackup(v *restore.View, source *v1alpha1.RestoreData) bool {
 	if v.Request.Source == v1alpha1.RestoreFromBackup {
 		return true
@@ -20,6 +21,7 @@ func NeedsBackup(v *restore.View, source *v1alpha1.RestoreData) bool {
 }
 
 // IsBackup reports whether the backup is the source. After the members were stopped, only the recorded choice counts.
+// The user has confirmed that choice, so the second survey must not switch to the backup.
 func IsBackup(v *restore.View) bool {
 	switch {
 	case v.Request.Source == v1alpha1.RestoreFromBackup || v.FromBackup:
@@ -33,9 +35,11 @@ func IsBackup(v *restore.View) bool {
 
 // IsBackupBetter reports whether the backup is a better source than recoverable data. Only the lowest revision of recoverable data is certain.
 func IsBackupBetter(v *restore.View, d *v1alpha1.RestoreData) bool {
+	// Any key of inconsistent data may be missing or old, whatever its revision is.
 	if restore.IsTrue(d.Inconsistent) {
 		return true
 	}
+	// A WAL that is fully recoverable may have writes beyond the backup, unless the backup was taken after the WAL's last write.
 	younger := v.Backup.TakenAt != nil && d.WrittenAt != nil && d.WrittenAt.Before(v.Backup.TakenAt)
 	return v.Backup.Revision >= d.Revision && (d.Recovery == v1alpha1.RecoveryPartial || younger)
 }

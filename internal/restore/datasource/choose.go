@@ -25,10 +25,12 @@ func IsExternal(v *restore.View) bool {
 func MemberData(v *restore.View) *v1alpha1.RestoreData {
 	if v.Request.Member == "" {
 		for _, h := range history.Group(v.Data) {
+			// The best data of a history is unusable only if all its members have the alarm CORRUPT. The user must name such data.
 			if history.IsUsable(h[0]) {
 				return h[0]
 			}
 		}
+		// Prefer data that lacks only its last writes to newer data in which any key may be wrong.
 		consistent := func(d *v1alpha1.RestoreData) bool { return history.IsRecoverable(d) && !restore.IsTrue(d.Inconsistent) }
 		return cmp.Or(findNewestCorrupt(v, consistent), findNewestCorrupt(v, history.IsRecoverable))
 	}
@@ -50,9 +52,11 @@ func MemberData(v *restore.View) *v1alpha1.RestoreData {
 // nil if the snapshot is restored unchanged.
 func WALForSnapshot(v *restore.View) *v1alpha1.RestoreData {
 	snapshot := v.Request.Source == v1alpha1.RestoreFromFile || v.Request.Source == v1alpha1.RestoreFromClaim
+	// With --allow-data-loss, the user asks for the snapshot without the later writes.
 	if !snapshot || restore.IsTrue(v.Request.AllowDataLoss) {
 		return nil
 	}
+	// WrittenAt is set only if the member has a WAL.
 	return findNewestCorrupt(v, func(d *v1alpha1.RestoreData) bool { return d.Recovery != "" && d.WrittenAt != nil })
 }
 

@@ -31,6 +31,7 @@ func Identify(v *restore.View) (_ v1alpha1.RestoreIdentity, why string) {
 		return v1alpha1.IdentityUnknown, "the source may belong to ANOTHER cluster, because there are no member IDs to compare"
 	case slices.ContainsFunc(theirs, func(id string) bool { return slices.Contains(ours, id) }):
 		return v1alpha1.IdentitySame, "the source has member IDs of this cluster, although any cluster with the same peer URLs and token has the same IDs"
+	// A missing or truncated list of IDs may lack the one ID that both sides share.
 	case newest == nil || len(newest.KnownIDs) == 0 || max(len(newest.KnownIDs), len(theirs)) >= restore.MaxKnownIDs:
 		return v1alpha1.IdentityUnknown, fmt.Sprintf(unknown, "this cluster was restored, or all members were replaced, after the source was saved")
 	case history.MayHaveRestoreBetween(read.Revision, history.MaxRevision(newest)):

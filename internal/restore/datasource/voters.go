@@ -22,6 +22,8 @@ func NewestMemberList(v *restore.View) (newest *v1alpha1.RestoreData) {
 	for i := range v.Data {
 		switch d := &v.Data[i]; {
 		case len(d.Voters) == 0, restore.IsTrue(d.Superseded), slices.Contains(otherSide, d):
+		// Revisions decide if their ranges do not overlap, and otherwise the logs decide. With equal logs, the member that has applied more entries
+		// may have applied a later change of the members.
 		case newest == nil, d.Revision > history.MaxRevision(newest):
 			newest = d
 		case newest.Revision <= history.MaxRevision(d) && cmp.Or(history.CompareLogs(d, newest), cmp.Compare(history.AppliedIndex(d), history.AppliedIndex(newest))) > 0:

@@ -12,10 +12,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A user must be able to end a restore that is stuck. Simply ending the task would leave the members stopped and etcd-druid suspended. This file
+// returns as much of the cluster to its owner as is safe. After the point of no return, a member may start only on its new volumes.
+
 // Duties lists the cleanup of a restore that gives up, for example after a forced abort (safety.RuleEveryTaskEnds). A duty has a step to try, and a
 // text that tells the user what is left if the step fails. The executor tries the steps in order. The list does not depend on the members' responses.
 func Duties(v *restore.View) []roll.Duty {
 	var all []roll.Duty
+	// An etcd-druid that is not suspended could start the members during the cleanup.
 	if v.SuspensionLost {
 		all = append(all, roll.DutyOf(roll.SuspendAgain(), ""))
 	}
@@ -23,6 +27,7 @@ func Duties(v *restore.View) []roll.Duty {
 	switch {
 	case v.HasStoppedMembers() && !v.Set.Exists:
 		all = append(all, roll.Duty{Name: "StatefulSet", Left: "there is no StatefulSet. Create the StatefulSet with replicas: 0, and restore again"})
+		// etcd-druid would recreate the StatefulSet without the gate, while some PVCs may still have their old volumes.
 		mayStart = !v.VolumesRecorded
 	case v.VolumesRecorded:
 		all, mayStart = placeOrHoldMembers(v)
@@ -38,6 +43,7 @@ func Duties(v *restore.View) []roll.Duty {
 	if left := restart.ExplainStayingStopped(v); left != "" && v.Set.Replicas == 0 {
 		all = append(all, roll.Duty{Name: "replicas", Left: left})
 	}
+	// Pods that were created with the gate stay Pending after the gate is removed from the template. A held pod must stay stopped.
 	for _, m := range slices.Backward(v.Members) {
 		if v.HasStoppedMembers() && !v.Set.Gated && m.Pod.Gated && !m.Pod.Held {
 			all = append(all, roll.DutyOf(deleteGatedPod(&m), "the pod of %s has a scheduling gate, and cannot start. Delete the pod", m.Name))
@@ -68,6 +74,7 @@ func placeOrHoldMembers(v *restore.View) (all []roll.Duty, mayStart bool) {
 	if !v.Set.Gated && !v.Started && !v.AreVolumesPlaced() {
 		all = append(all, roll.DutyOf(stopAgain(v.Set.UID), "members might be running with their old data. Scale the StatefulSet to zero"))
 	}
+	// The workers use the temporary PVCs, and would block their deletion.
 	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Maker.Exists }) {
 		all = append(all, roll.DutyOf(restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have made the new data"), ""))
 	}
@@ -77,6 +84,8 @@ func placeOrHoldMembers(v *restore.View) (all []roll.Duty, mayStart bool) {
 			continue
 		}
 		lacks := roll.Duty{Name: m.Name, Left: m.Name + " " + describeMissingVolumes(&m)}
+		// The list is computed again after each step. A duty after a fallthrough therefore takes effect only if the step before that duty has
+		// failed.
 		switch {
 		case m.Pod.Held && m.HasNewVolumes(): // The StatefulSet controller has created the PVC for which the volume was reserved.
 			all = append(all, roll.DutyOf(restore.Act(roll.ReleaseMember, m.Name, "", "let %s start on its new volumes", m.Name), ""))

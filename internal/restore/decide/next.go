@@ -12,6 +12,7 @@ import (
 
 // Next returns the next step of a restore, a reason to wait, or the result.
 func Next(v *restore.View) roll.Decision {
+	// Someone has removed the task's annotations from the Etcd resource. That is repaired first, because etcd-druid could start the members.
 	if v.SuspensionLost {
 		return *roll.SuspendAgain()
 	}
@@ -46,6 +47,7 @@ func decidePhase(v *restore.View) *roll.Decision {
 		return d
 	}
 	phase := v.Phase()
+	// A failing task must report its recorded refusal. A check of the backup changes no member, so the requirements of a restore do not apply.
 	if phase != restore.Failing && phase != restore.CheckingBackup {
 		if d := precondition.CheckSupported(v); d != nil {
 			return d
@@ -78,6 +80,7 @@ func NextWithoutQuery(v *restore.View) *roll.Decision {
 		v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,
 	}
 	d := decidePhase(v)
+	// A member that responds may not need a survey worker. Without the responses, only wait for existing workers, and do not create any.
 	if d.Step.Name == restore.SurveyData || d.Reason == v1alpha1.TaskReasonSurveying {
 		return awaitReaders(v)
 	}

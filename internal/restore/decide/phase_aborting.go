@@ -8,15 +8,19 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// Until the point of no return, a restore has only read the old volumes. An abort can therefore undo the restore by starting the members again.
+
 // decideAborting starts the stopped members with their old data, and cleans up. A failing task takes the same steps, but only cleans up after the
 // point of no return.
 func decideAborting(v *restore.View) *roll.Decision {
 	if v.HasStoppedMembers() && v.Set.Gated && !v.VolumesRecorded {
+		// The members stay stopped if the cluster was already scaled to zero, or if members without data could form an empty cluster.
 		if ReplicasToStart(v) == 0 {
 			return restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate, and leave the members stopped")
 		}
 		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members with their old data")
 	}
+	// Under OrderedReady, the StatefulSet controller waits for the first pod, which may need the other pods to become ready.
 	if d := createBlockedPod(v); d != nil && !v.VolumesRecorded {
 		return d
 	}

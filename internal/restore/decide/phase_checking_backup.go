@@ -24,6 +24,7 @@ func decideCheckingBackup(v *restore.View) *roll.Decision {
 		return d
 	}
 	switch {
+	// The restored data is intact at this point. A message means that the data ends before the revision that the sidecar has announced.
 	case v.Backup.Message != "":
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonBackupUnusable,
 			"the backup can be restored up to revision %d, but %s", v.Backup.Revision, v.Backup.Message)

@@ -18,6 +18,7 @@ func decideFailing(v *restore.View) *roll.Decision {
 // may delete the workers that show the cause. The record moves the task to phase Failing.
 func RefusalToRecord(v *restore.View) *v1alpha1.RestoreRefusal {
 	d := decidePhase(v)
+	// A task that has not taken a step has nothing to clean up, and reports its refusal immediately.
 	if d.Kind != roll.Refuse || !v.Begun {
 		return v.Refused
 	}

@@ -11,6 +11,7 @@ import (
 
 // decidePlacing binds the PVCs of one member after another to the new volumes, and then starts all members.
 func decidePlacing(v *restore.View) *roll.Decision {
+	// The gate is lost if a tool replaces the StatefulSet. Members could then start on their old volumes.
 	if !v.Set.Gated {
 		if !v.AreVolumesPlaced() {
 			return stopAgain(v.Set.UID)
@@ -21,6 +22,7 @@ func decidePlacing(v *restore.View) *roll.Decision {
 	if d := precondition.WhilePlacing.Check(v); d != nil {
 		return d
 	}
+	// The workers use the temporary PVCs, which must be deleted before the new volumes can be bound again.
 	for _, m := range v.Members {
 		if m.Maker.Exists {
 			return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have made the new data")

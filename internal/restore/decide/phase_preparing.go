@@ -16,6 +16,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// Stopping the members can make an outage worse. This phase therefore tries everything that can be tried beforehand, so that a refusal leaves the
+// cluster unchanged.
+
 // decidePreparing decides while the members are unchanged. A refusal in this phase lists every precondition that is known to fail.
 func decidePreparing(v *restore.View) *roll.Decision {
 	next := prepareStop(v)
@@ -33,9 +36,11 @@ func prepareStop(v *restore.View) *roll.Decision {
 	if d := precondition.BeforeChoosing.Check(v); d != nil {
 		return d
 	}
+	// The task's first list of members is only a guess. Correct the list before any data is built, because the new data contains the list.
 	if newcluster.NeedsOtherMembers(v) {
 		return recordMembers(v)
 	}
+	// If a quorum still has intact data, starting those members keeps the cluster's IDs and revisions.
 	if restart.IsSufficient(v) {
 		return confirmAndRestart(v)
 	}
@@ -71,6 +76,7 @@ func confirmAndStop(v *restore.View) *roll.Decision {
 		return restore.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonFinishNotConfirmed, "%s. To stop all members and restore this data, run: %s",
 			statement.DescribeRestore(v), advice.Plugin("rollout finish").For(v.Cluster))
 	}
+	// etcd-druid would undo the changes to the StatefulSet, and start the members again.
 	if v.Druid && !v.Suspended {
 		return restore.Act(roll.SuspendDruid, "", "", "suspend etcd-druid's reconciliation of the cluster")
 	}

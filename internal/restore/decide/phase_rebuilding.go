@@ -18,6 +18,7 @@ func decideRebuilding(v *restore.View) *roll.Decision {
 	if v.Desired == v1alpha1.DesiredPaused {
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonPaused, "paused; the members are stopped")
 	}
+	// The gate is missing after a crash, or if a tool has replaced the StatefulSet. Members may have run meanwhile.
 	if !v.Set.Gated {
 		return cmp.Or(precondition.BeforeStoppingAgain.Check(v), stopAgain(v.Set.UID))
 	}
@@ -27,6 +28,7 @@ func decideRebuilding(v *restore.View) *roll.Decision {
 	if d := stopPods(v); d != nil {
 		return d
 	}
+	// An external source does not change when the members stop, so a second survey would only prolong the outage.
 	if datasource.IsExternal(v) {
 		return checkEmptyVolumesMeanwhile(v, buildData(v))
 	}
@@ -67,6 +69,7 @@ func buildData(v *restore.View) *roll.Decision {
 	switch {
 	case len(missing) > 0 && sender.Maker.Address != "": // The other volumes are provisioned while the sender works.
 		return restore.ActWithArgument(restore.RebuildTargets, sender.Maker.Address, "make the new data of %s", strings.Join(missing, ", "))
+	// The sender's worker keeps running to serve the data, so that worker becomes ready instead of done.
 	case !sender.Maker.Ready || len(missing) > 0:
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "%s", strings.TrimSuffix("making the new data of "+sender.Name+": "+sender.Maker.Message, ": "))
 	case len(waiting) > 0:
@@ -76,6 +79,7 @@ func buildData(v *restore.View) *roll.Decision {
 }
 
 // startSender creates the sender's worker. Workers that were copying from a previous sender are deleted first.
+// Those workers have the previous pod's IP address in their arguments, and could not reach the new sender.
 func startSender(v *restore.View, sender string) *roll.Decision {
 	switch {
 	case slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Maker.Exists }):

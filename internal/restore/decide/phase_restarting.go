@@ -29,6 +29,7 @@ func awaitRestart(v *restore.View) *roll.Decision {
 		return d
 	}
 	message := "the members serve again with their existing data, so nothing was restored, and " + statement.DescribeLoss(v.Statement)
+	// The task has waited only for the members that can serve. A member with unusable data still needs a repair.
 	for _, m := range v.Members {
 		if !v.Live[m.Name].Serves {
 			message += ". " + m.Name + " does not serve: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()

@@ -27,6 +27,8 @@ func decideVerifying(v *restore.View) *roll.Decision {
 			". The old volumes are kept" + statement.AdviseInitialState(v)
 		return cmp.Or(releaseCluster(v), &roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonSucceeded, Message: message})
 	}
+	// Check each member as soon as the member responds, because clients could write to a member with the wrong data while the task waits for the
+	// others.
 	if d := cmp.Or(verifyClusterAndRevision(v), awaitMembers(v)); d != nil {
 		return d
 	}
@@ -40,6 +42,7 @@ func decideVerifying(v *restore.View) *roll.Decision {
 		return restore.Act(roll.CompareHashes, "", "", "count the members' keys, and compare their data hashes at one revision")
 	case v.Unequal != "":
 		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataDiffers, "%s", v.Unequal)
+	// An alarm from the source survives the restore and blocks writes. Report the alarm before the test write fails.
 	case alarms != "":
 		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonAlarm,
 			"the data is restored%s", statement.DescribeAlarms(&v1alpha1.RestoreMade{Alarms: []string{alarms}}))
@@ -95,6 +98,7 @@ func reportSuccess(v *restore.View) *roll.Decision {
 	default:
 		backup = fmt.Sprintf(", but has no backup yet: run '%s'", advice.Plugin("snapshot").For(v.Cluster).With("--to backup"))
 	}
+	// Otherwise, a status command right after the restore would still show the old cluster.
 	if v.StatusLags && mayWait {
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "the cluster serves; waiting until etcd-druid's Leases and conditions show the new members")
 	}
@@ -115,12 +119,14 @@ func reportSuccess(v *restore.View) *roll.Decision {
 
 // ExplainUnverifiable says why the started members cannot be queried to verify the result. For an aborted task, a member that does not serve is also
 // a reason. It returns an empty string if the members can be queried, or may still be starting.
+// The executor uses the result to end a task that would otherwise wait forever.
 func ExplainUnverifiable(v *restore.View) string {
 	if !v.Started || v.Set.Gated || v.WantsNoMembers() {
 		return ""
 	}
 	for _, m := range v.Members {
 		l := v.Live[m.Name]
+		// A failed query is expected while a pod starts. If the pod is ready or the member serves, the problem is the controller's access.
 		outOfReach := (l.NotAsked && l.Ready) || (l.Serves && !l.Answers)
 		if l.Denied || outOfReach {
 			return m.Name + " is running, but the controller cannot query the member: " + l.Why

@@ -13,6 +13,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// Starting the members does not always bring them back. The StatefulSet controller may wait for a pod that needs a quorum, or the pod template may
+// be broken. This file waits for the members, and takes the steps that the StatefulSet controller does not take.
+
 // sidecarStartDelay is how long restored members of etcd-druid may normally take to respond.
 const sidecarStartDelay = 2 * time.Minute
 
@@ -38,6 +41,7 @@ func awaitServing(v *restore.View) *roll.Decision {
 		case l.Stuck != "":
 			return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "%s does not start: %s", m.Name, l.Stuck)
 		case first == nil:
+			// Explain the expected delay, because a connection error would look like a failed restore.
 			if v.Druid && !l.Answers && v.Now.Sub(v.LastStep) < sidecarStartDelay {
 				l.Why = "etcd-druid's sidecar first looks for a running cluster, which takes more than a minute"
 			}
@@ -49,10 +53,12 @@ func awaitServing(v *restore.View) *roll.Decision {
 
 // mustServe reports whether the task waits for a started member. A member with unusable data would never serve.
 func mustServe(v *restore.View, member string) bool {
+	// After a restore, every member has data. The agent and etcd-druid's sidecar also bring back a member without data.
 	if v.VolumesRecorded || v.CanMembersRejoin() {
 		return true
 	}
 	names, _ := restart.FindQuorum(v)
+	// If no quorum is known, wait for all members. Waiting for none would report success without any evidence.
 	return len(names) == 0 || slices.Contains(names, member)
 }
 
@@ -67,6 +73,7 @@ func isStuck(v *restore.View, m restore.Member) bool {
 func deleteOutdatedPod(v *restore.View) *roll.Decision {
 	for _, m := range slices.Backward(v.Members) {
 		live := v.Live[m.Name]
+		// A pod on an unreachable node would only stay Terminating, so no replacement pod would be created.
 		canBeDeleted := m.Pod.Exists && !m.Pod.Deleting && !m.Pod.Lost
 		if isStuck(v, m) && live.Outdated && !live.Ready && canBeDeleted {
 			return restore.Act(roll.DeletePod, m.Name, m.Pod.UID, "delete the pod of %s, which cannot start and has an outdated template", m.Name)

@@ -51,5 +51,6 @@ func seemsEmpty(v *restore.View, m *restore.Member) bool {
 	if d == nil || restore.IsTrue(d.Stopped) || !m.HasVolume() || m.Unreadable != "" {
 		return false
 	}
+	// An etcd without any write has revision 1. Unread or corrupt data may show no revision although the volume has writes.
 	return d.Revision <= 1 && d.State != v1alpha1.RestoreDataUnknown && d.State != v1alpha1.RestoreDataCorrupt
 }

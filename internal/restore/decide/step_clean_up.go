@@ -5,6 +5,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A finished task stays in the cluster as a record, so garbage collection does not remove its pods and PVCs. The task must delete them itself. The
+// task must also resume etcd-druid, which would otherwise never reconcile the cluster again.
+
 // releaseCluster returns the last steps of a restore, whether the restore has succeeded or not.
 func releaseCluster(v *restore.View) *roll.Decision {
 	switch {
@@ -16,7 +19,7 @@ func releaseCluster(v *restore.View) *roll.Decision {
 	return nil
 }
 
-// cleanUp returns the step that deletes the task's workers, Secrets and temporary PVCs.
+// cleanUp returns the step that deletes the task's workers, NetworkPolicy and temporary PVCs.
 func cleanUp() *roll.Decision {
 	return restore.Act(restore.CleanUp, "", "", "delete the task's temporary objects")
 }

@@ -24,6 +24,7 @@ func readBackup(v *restore.View) *roll.Decision {
 	}
 	switch r := v.BackupReader; {
 	case v.Backup != nil && r.Exists:
+		// The temporary volume stays, because the sender's worker mounts that volume if the backup becomes the source.
 		return restore.Act(restore.RemoveWorkers, "", "", "delete the pod that has read the backup")
 	case v.Backup != nil:
 		return precondition.AfterReadingBackup.Check(v)

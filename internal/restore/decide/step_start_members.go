@@ -15,9 +15,11 @@ import (
 // ReplicasToStart returns the number of replicas that step StartMembers sets.
 func ReplicasToStart(v *restore.View) int {
 	switch {
+	// Do not wake a hibernated cluster. Without restored data, also keep the user's own scale-in, and do not let empty members form a cluster.
 	case v.Hibernated, v.ScaledToZero && !v.VolumesRecorded, restart.ExplainStayingStopped(v) != "":
 		return 0
 	case !v.HasStoppedMembers():
+		// In phase Restarting, the task has not stopped the members, so no replicas are recorded.
 		return len(v.Members)
 	}
 	return v.StoppedReplicas
@@ -31,6 +33,7 @@ func completeStart(v *restore.View) *roll.Decision {
 	if v.HasStoppedMembers() && !v.Set.Gated {
 		// The StatefulSet controller creates the lowest ordinals from the previous revision, which has the gate. Delete the highest ordinal first.
 		for _, m := range slices.Backward(v.Members) {
+			// A held pod belongs to a member without its new volumes, which must stay stopped.
 			if m.Pod.Gated && !m.Pod.Held {
 				return deleteGatedPod(&m)
 			}

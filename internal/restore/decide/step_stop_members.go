@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A running member can still change its data, and blocks the deletion of its PVCs. A restore therefore continues only after every scheduled pod is
+// gone.
+
 // stopPods ends the pods of all members, beginning with the members that have no data.
 func stopPods(v *restore.View) (waits *roll.Decision) {
 	later := PodsToStopLater(v)
@@ -17,6 +20,8 @@ func stopPods(v *restore.View) (waits *roll.Decision) {
 		switch {
 		case !m.Pod.IsScheduled() || slices.Contains(later, m.NameOfPod()):
 		case m.Pod.Lost:
+			// No kubelet will confirm the deletion, so the pod is deleted by force. The preconditions of the phase have established that the member
+			// is fenced.
 			return restore.Act(restore.ForgetPod, m.Name, m.Pod.UID, "delete the pod of %s, whose node is out of service", m.Name)
 		case !m.Pod.Deleting:
 			return restore.Act(restore.StopMembers, "", v.Set.UID, "stop %s, which still runs", m.Name)

@@ -51,6 +51,7 @@ func surveyData(v *restore.View, stopped bool) *roll.Decision {
 	}
 	switch {
 	case complete:
+		// Delete the workers, so that the second survey does not take their results for its own.
 		if hasReaders(v) {
 			return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have read the data")
 		}

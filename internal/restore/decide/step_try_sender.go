@@ -47,6 +47,7 @@ func buildFromExternalSource(v *restore.View) *roll.Decision {
 	file := v.Request.Source == v1alpha1.RestoreFromFile
 	switch {
 	case sender.Maker.Ending:
+		// The next worker has the same pod name, and cannot be created yet.
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "the previous pod that read %s is terminating", datasource.Name(v))
 	case !sender.Maker.Exists && file:
 		return restore.Act(restore.RebuildSource, sender.Name, "", "create a pod that receives the snapshot file")
@@ -66,6 +67,7 @@ func handleWorkerFailure(member string, w restore.Worker) *roll.Decision {
 	case w.Failures < restore.MaxFailures:
 		return nil
 	case w.Made.Owner > 0:
+		// etcd's user may not read the snapshot, and the worker has reported who owns the file.
 		return restore.ActWithArgument(restore.ReadAsOwner, strconv.FormatInt(w.Made.Owner, 10), "read the snapshot as its owner, user %d", w.Made.Owner)
 	case w.NoRoom:
 		return restore.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoRoom, "the new data of %s can't be made: %s", member, w.Message)

@@ -18,6 +18,7 @@ func tryTransfer(v *restore.View) *roll.Decision {
 	if d := precondition.BeforeTryingTransfer.Check(v); d != nil {
 		return d
 	}
+	// A single member needs no transfer. Workers can be left if the controller crashed while it ended the trial.
 	if v.Tried || len(v.Members) == 1 {
 		if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Trial.Exists }) {
 			return endTrial()
@@ -28,6 +29,7 @@ func tryTransfer(v *restore.View) *roll.Decision {
 	var missing, waiting []string
 	for _, m := range v.Members {
 		switch w := m.Trial; {
+		// A worker retries the connection before it fails, so a second failure is enough evidence.
 		case w.Failures > 1:
 			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoTransfer, "the new data could not be sent to %s: %s", m.Name, w.Message)
 		case w.Unschedulable && v.Now.Sub(w.Created) > restore.TransientErrorTimeout:

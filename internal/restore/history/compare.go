@@ -59,6 +59,7 @@ func CompareHashes(a, b *v1alpha1.RestoreData) (revision int64, equal bool) {
 func IsContinued(r *v1alpha1.TaskRestore, member string) bool {
 	source, d := restore.DataOf(r.Data, r.Source), restore.DataOf(r.Data, member)
 	isIntact := func(d *v1alpha1.RestoreData) bool { return d != nil && d.State == v1alpha1.RestoreDataSound }
+	// A restore does not copy the keys of the v2 API, so the old volume has their only copy.
 	if restore.IsTrue(r.FromBackup) || !isIntact(source) || !isIntact(d) || restore.IsTrue(d.V2Keys) {
 		return false
 	}

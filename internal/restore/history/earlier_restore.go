@@ -25,9 +25,11 @@ func hasSuperseded(restored, old *v1alpha1.RestoreData) bool {
 		return slices.ContainsFunc(restored.Voters, func(v v1alpha1.RestoreVoter) bool { return v.Name == member })
 	}
 	leftBehind := slices.DeleteFunc(slices.Clone(old.Voters), func(v v1alpha1.RestoreVoter) bool { return lists(v.Name) })
+	// If the members that were left out have served or could form a quorum, they may have their own writes. That is a real split.
 	if restore.IsTrue(old.Served) || len(old.Voters) == 0 || len(leftBehind) >= model.Quorum(len(old.Voters)) {
 		return false
 	}
+	// A restore leaves three signs: a new cluster ID, a jump in the revision, and a member list without the old member.
 	return restored.ClusterID != old.ClusterID && MayHaveRestoreBetween(MaxRevision(old), restored.Revision) && lists(restored.Member) && !lists(old.Member)
 }
 

@@ -49,6 +49,7 @@ func IsSplit(data []v1alpha1.RestoreData) bool { return len(Group(data)) > 1 }
 // Contradicts reports whether raft cannot have produced a in the cluster that wrote b. The argument all is the readable data of all members.
 func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	switch {
+	// Origin is a checksum of the log's first request, which distinguishes two bootstraps with the same IDs.
 	case AreDifferent(a.ClusterID, b.ClusterID), AreDifferent(a.Origin, b.Origin), hasOverwritten(a, b):
 		return true
 	case restore.IsTrue(a.Served) && restore.IsTrue(b.Served):
@@ -56,6 +57,7 @@ func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	case !isComparable(a) || !isComparable(b):
 		return false
 	case AppliedIndex(a) >= AppliedIndex(b):
+		// In one history, applying entries never lowers the revision, and each entry adds at most one revision.
 		return a.Revision < b.Revision || model.Outruns(a.Revision-b.Revision, AppliedIndex(a)-AppliedIndex(b))
 	case !lacksAppliedEntry(a, b):
 		return false
@@ -64,6 +66,7 @@ func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	}
 	// A log that has lost its beginning cannot be compared with a new log. However, a quorum cannot lack an entry that b has applied.
 	voters := slices.DeleteFunc(slices.Clone(all), func(o *v1alpha1.RestoreData) bool {
+		// Count only members that may have started again: they serve, or their log still has its beginning while the log of b does not.
 		young := restore.IsTrue(o.Served) || (o.Origin != "" && b.Origin == "")
 		return !young || !lacksAppliedEntry(o, b) || AreDifferent(o.ClusterID, b.ClusterID) || !MayBeVoter(o, b.Voters)
 	})
@@ -80,6 +83,7 @@ func hasOverwritten(a, b *v1alpha1.RestoreData) bool {
 
 // lacksAppliedEntry reports whether the log of a ends before an entry that b has applied.
 func lacksAppliedEntry(a, b *v1alpha1.RestoreData) bool {
+	// A running member reports only its commit index. Without a quorum, the member's log may extend beyond that index.
 	return a.Index > 0 && a.Index < AppliedIndex(b) && (!IsFromLiveStatus(a) || restore.IsTrue(a.Served))
 }
 

@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// The survey describes a member's data either from its files or from the running member's status. The choice of the source, the count of a quorum
+// and the stated loss must interpret that record in the same way, so they share these definitions.
+
 // IsUsable reports whether the data counts toward a quorum, and may be restored without being named by the user.
 func IsUsable(d *v1alpha1.RestoreData) bool {
 	return (d.State == v1alpha1.RestoreDataSound || d.State == v1alpha1.RestoreDataInUse) && !restore.IsTrue(d.Superseded)

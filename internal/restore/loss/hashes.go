@@ -12,6 +12,7 @@ import (
 // findInHashes returns an omission for each voter whose keys or values differ from the source, unless a majority agrees with the source
 // (safety.RuleCompareData). Hashes are needed because a value can change on a disk while every page stays valid.
 func findInHashes(v *restore.View) []Omission {
+	// The survey has hashes only for the members' data, so an external source cannot be compared.
 	if datasource.IsExternal(v) {
 		return nil
 	}
@@ -36,6 +37,7 @@ func compareVoters(v *restore.View) (all []Omission, agree int) {
 		switch revision, equal := history.CompareHashes(source, d); {
 		case equal:
 			agree++
+		// Revision 0 means that the two members have no hash at a common revision. Such a voter neither agrees nor differs.
 		case revision > 0:
 			all = append(all, Omission{
 				What:   fmt.Sprintf("%s and %s have different keys or values at revision %d, so one of the two members is corrupt", source.Member, d.Member, revision),

@@ -9,6 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 )
 
+// Several kinds of evidence can point to the same lost writes. This file combines the evidence into one lower bound for the statement, and one
+// remedy for the refusal.
+
 // Omission describes data that the restored cluster will or may lack.
 type Omission struct {
 	// Writes is the number of writes that are certainly missing. It is 0 if the number is unknown.
@@ -44,6 +47,7 @@ func CountLostWrites(all []Omission) (writes int64) {
 // countMissingWrites returns the number of writes up to the given revision that the source certainly lacks.
 func countMissingWrites(v *restore.View, revision int64) int64 {
 	_, highest := datasource.Revisions(v)
+	// The count is unknown if the source was not read yet, or if an earlier restore has raised the revision without any writes.
 	if highest == 0 || history.MayHaveRestoreBetween(highest, revision) {
 		return 0
 	}

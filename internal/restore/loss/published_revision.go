@@ -18,6 +18,8 @@ func findInPublishedRevision(v *restore.View) []Omission {
 	missing := countMissingWrites(v, v.Published)
 	switch {
 	case history.IsSplit(v.Data): // The revision may belong to either side.
+	// The members have accepted writes since the task began to build the data. Those writes may still be on a volume, where a new survey would find
+	// them.
 	case v.NewestAtRebuild > 0 && v.Published > max(v.NewestAtRebuild, highest):
 		what := fmt.Sprintf("the cluster has reached revision %d, but had only revision %d when the data was read", v.Published, v.NewestAtRebuild)
 		return []Omission{{Writes: missing, What: what, Remedy: "run the command again"}}

@@ -26,6 +26,7 @@ func findOnVolumes(v *restore.View) (all []Omission) {
 	}
 	for i := range v.Data {
 		d := &v.Data[i]
+		// An earlier restore has already given up superseded data. The other sides of a split are reported above.
 		if restore.IsTrue(d.Superseded) || slices.Contains(slices.Concat(leftOut...), d) {
 			continue
 		}
@@ -53,6 +54,8 @@ func findInMember(v *restore.View, d *v1alpha1.RestoreData) Omission {
 		return Omission{
 			What: fmt.Sprintf("the data of %s may have had later writes than can be recovered", d.Member), Remedy: "restore a snapshot with --from",
 		}
+	// A separate cluster has its own writes even if its revision is lower. Revision 1 means that there are no writes. Higher revisions are handled
+	// below.
 	case !datasource.IsExternal(v) && isSplitFromSource(v, d) && history.MaxRevision(d) != 1 && history.MaxRevision(d) <= history.MaxRevision(datasource.MemberData(v)):
 		return Omission{What: d.Member + " has the data of a separate cluster, whose writes remain only on the old volumes"}
 	case isSource || !mayBeNewer(v, d):
@@ -96,6 +99,7 @@ func mayBeNewer(v *restore.View, d *v1alpha1.RestoreData) bool {
 		return true
 	case datasource.IsBackup(v):
 		if history.IsReadable(d) {
+			// Revision 0 means that a running etcd uses the data, and that the revision is unknown.
 			return d.Revision == 0 || history.MaxRevision(d) > highest
 		}
 		return history.IsRecoverable(d) && history.MaxRevision(d) > highest && !datasource.IsBackupBetter(v, d)

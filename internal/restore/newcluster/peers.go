@@ -36,6 +36,7 @@ func PeersForExternalSource(v *restore.View) []restore.Peer {
 	all := listPeers(v)
 	for i := range all {
 		switch {
+		// The settings are unreadable or ambiguous, so only the snapshot's member list can provide the URLs.
 		case !hasDistinctPeerURLs(v):
 		case v.IsFresh():
 			all[i].PeerURLs = v.Members[i].PeerURLs

@@ -23,6 +23,8 @@ func Size(v *restore.View) int {
 	for _, m := range v.Members {
 		size = max(size, replicaIndex(v, m.Name)+1)
 	}
+	// Once the task has begun to build data, keep the recorded members, which a snapshot may have added to. Changing the members deletes the worker
+	// that has read the snapshot, so the size would otherwise fall back to this list.
 	if d := datasource.NewestMemberList(v); d != nil && v.NewestAtRebuild == 0 {
 		size = ReplicasFor(v, d.Voters)
 	}

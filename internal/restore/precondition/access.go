@@ -8,11 +8,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A restore needs to query the members, to run workers, and to delete PVCs. These checks find out before the stop whether something prevents that.
+
 // checkAccess requires that the controller can query every running member. Otherwise, the member might be serving unnoticed, and the result could not
 // be verified.
 func checkAccess(v *restore.View) *roll.Decision {
 	for _, m := range v.All() {
 		l := v.Live[m.Name]
+		// etcd cannot check a password without a quorum, so that kind of denial is expected here. checkFenced handles members on unreachable nodes.
 		shutOut := l.NotAsked || (l.Denied && !l.LoginNeedsQuorum)
 		if !shutOut || !m.Pod.Exists || m.Pod.Lost {
 			continue

@@ -19,6 +19,7 @@ func AddOtherRefusals(v *restore.View, first *roll.Decision) *roll.Decision {
 		return first
 	}
 	hasQuorum := first.Reason == v1alpha1.TaskReasonQuorumHolds || first.Reason == v1alpha1.TaskReasonQuorumPossible
+	// If the cluster needs no restore, further refusals would only send the user to fix problems that do not matter.
 	needsNoRestore := hasQuorum && v.Request.Source == v1alpha1.RestoreFromSurvivor
 	if v.HasStoppedMembers() || v.Started || needsNoRestore {
 		return first
@@ -52,6 +53,7 @@ func listDataRefusals(v *restore.View) []*roll.Decision {
 		advised.Request.Member, advised.Request.AllowDataLoss = history.Group(v.Data)[0][0].Member, new(true)
 	}
 	all := []*roll.Decision{split}
+	// Do not report problems of a source or a size that the task might not use.
 	if !isChoiceFinal(&advised) {
 		return append(all, checkNoRemovingHook(&advised))
 	}

@@ -14,6 +14,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A restore must not stop members that cannot come back, or create volumes that cannot hold the data. Rolls have the same risks, so this file
+// passes the facts of a restore to the shared checks of package safety.
+
 // CheckEffects checks the preconditions of a step's effects, with the same checks of package safety that rolls use. Call CheckEffects only until the
 // members are stopped. From then on, only continuing brings the members back.
 func CheckEffects(v *restore.View, step roll.Step) *roll.Decision {
@@ -44,6 +47,8 @@ func listStopRefusals(v *restore.View) (all []*roll.Decision) {
 		m := &v.Members[i]
 		stop := safety.Stop{Member: m.Name, NoNode: m.Restart.NoNodeForNew, PodURL: findURLWithPodAddress(v, i)}
 		stop.Next = safety.Start{Pod: m.Restart.Next, Alone: len(v.Members) == 1}
+		// A preStop hook matters only if the task would trigger the hook. A terminating pod has already started its hook, and an unreachable node
+		// does not see the deletion.
 		if !m.Pod.Deleting && !m.Pod.Lost {
 			// A hook that only removes its member fails without a quorum. checkNoRemovingHook covers a side of a split that has a quorum.
 			stop.Hooks = model.StopHooks{Unknown: m.Pod.Hooks.Unknown, Set: m.Pod.Hooks.Set, Namespace: m.Pod.Hooks.Namespace}
@@ -59,6 +64,7 @@ func listStopRefusals(v *restore.View) (all []*roll.Decision) {
 
 // findURLWithPodAddress returns the peer URL with which a member would be restored, if that URL contains the address of the member's current pod.
 // Otherwise, it returns an empty string.
+// The replacement pod gets another address, so its peers could not reach the member. A single member has no peers.
 func findURLWithPodAddress(v *restore.View, member int) string {
 	source := datasource.MemberData(v)
 	if source == nil || len(v.Members) == 1 {

@@ -17,6 +17,7 @@ import (
 // checkFenced requires that no member may still be running on an unreachable node. A task that has already stopped the members waits for the fence.
 func checkFenced(v *restore.View) *roll.Decision {
 	for _, m := range v.All() {
+		// A pod that was deleted by force can still be running. The node of its local volume is then the only trace.
 		node := m.UnfencedDisk
 		if m.Pod.Exists && m.Pod.Lost && !m.Pod.Fenced {
 			node = m.Pod.Node
@@ -39,6 +40,7 @@ func checkFenced(v *restore.View) *roll.Decision {
 func checkFencedMembersSilent(v *restore.View) *roll.Decision {
 	for _, m := range v.All() {
 		fenced := m.Pod.Fenced || slices.Contains(v.Request.Fenced, m.Name)
+		// A denied request also proves that etcd is running.
 		if l := v.Live[m.Name]; (fenced && (l.Answers || l.Denied)) || slices.Contains(v.Unfenced, m.Name) {
 			stop := restore.Refuse
 			if v.VolumesRecorded {
@@ -54,6 +56,7 @@ func checkFencedMembersSilent(v *restore.View) *roll.Decision {
 func checkNoWritesSinceSurvey(v *restore.View) *roll.Decision {
 	// One side of a split is expected to serve until the task stops that side.
 	isServing := !history.IsSplit(v.Data) && slices.ContainsFunc(v.All(), func(m restore.Member) bool { return v.Live[m.Name].Serves })
+	// The survey after the stop is not repeated, so any write since that survey would be lost unnoticed.
 	isSurveyFinal := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return restore.IsTrue(d.Stopped) })
 	if isServing || isSurveyFinal {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNewerData,

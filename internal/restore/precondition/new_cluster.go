@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// The member list and the directories are fixed when the new data is built. A mistake would show only when the members start, which is after the
+// point of no return. These checks therefore refuse the restore instead of guessing.
+
 // checkSize requires a size that the task's status can list. The size must not change after the user was asked to confirm.
 func checkSize(v *restore.View) *roll.Decision {
 	size := newcluster.Size(v)

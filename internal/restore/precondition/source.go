@@ -11,6 +11,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// A restore replaces the data of all members, so a missing or mistaken source must end the task before the point of no return.
+
 // checkSourceExists requires that there is data to restore.
 func checkSourceExists(v *restore.View) *roll.Decision {
 	if datasource.Exists(v) {
@@ -26,6 +28,8 @@ func checkSourceExists(v *restore.View) *roll.Decision {
 
 // checkSameCluster refuses to replace the cluster's data with the data of another cluster. It also refuses an archived volume that cannot be used.
 func checkSameCluster(v *restore.View) *roll.Decision {
+	// v.Archive says why the archived volume is unusable. Another cluster's volume is accepted if this cluster has never had data, as with restore
+	// --into.
 	if v.Archive != "" && !(v.OtherCluster && v.IsFresh()) {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource, "%s", v.Archive)
 	}

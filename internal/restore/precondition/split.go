@@ -53,8 +53,11 @@ func mayBeSplit(v *restore.View) bool {
 	return slices.ContainsFunc(v.All(), func(m restore.Member) bool {
 		l := v.Live[m.Name]
 		if l.Serves {
+			// A member that was started with --force-new-cluster keeps the cluster ID, but has a shorter member list.
 			return history.AreDifferent(l.ClusterID, serving.ClusterID) || l.Listed != serving.Listed
 		}
+		// A member that is down should not be ahead of the serving members. If the user names such a member, its data is surveyed too, because
+		// members that started empty may have overtaken its revision.
 		return history.AreDifferent(l.ClusterID, serving.ClusterID) || l.Revision > serving.Revision || m.Name == v.Request.Member
 	})
 }

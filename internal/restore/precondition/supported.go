@@ -23,6 +23,7 @@ func CheckSupported(v *restore.View) *roll.Decision {
 }
 
 // checkArchiveMode requires that the old volumes are retained.
+// The API has other modes, but a restore does not implement them. The old volumes may have the only copy of writes that the source lacks.
 func checkArchiveMode(v *restore.View) *roll.Decision {
 	if v.Request.Archive.Mode != v1alpha1.ArchiveRetainVolume {
 		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
@@ -49,6 +50,7 @@ func checkMembersHaveClaims(v *restore.View) *roll.Decision {
 }
 
 // checkOrdinalCount requires that the task's status can list the data of every ordinal.
+// Skipping an ordinal could hide the newest data.
 func checkOrdinalCount(v *restore.View) *roll.Decision {
 	if len(v.All()) > restore.MaxMembers {
 		return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNotSupported,
@@ -59,6 +61,7 @@ func checkOrdinalCount(v *restore.View) *roll.Decision {
 }
 
 // checkClaimsSurviveScaleIn requires that the PVCs are kept when the StatefulSet is scaled to zero.
+// A restore stops the members in that way, so whenScaled: Delete would delete the PVCs that the restore needs to read.
 func checkClaimsSurviveScaleIn(v *restore.View) *roll.Decision {
 	if v.Set.DeletesClaims {
 		return toRefusal(safety.Stop{ClaimsDeleted: true}.Check())

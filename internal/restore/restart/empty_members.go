@@ -16,12 +16,14 @@ import (
 // ExplainStayingStopped says why a failed or aborted task must not start the members that it has stopped: the members without the data could form a
 // cluster. It returns an empty string if the members may start.
 func ExplainStayingStopped(v *restore.View) string {
+	// There is no such danger if all members get restored data, if the user had already scaled to zero, or if empty members never bootstrap.
 	if !v.HasStoppedMembers() || v.VolumesRecorded || v.ScaledToZero || v.CanMembersRejoin() {
 		return ""
 	}
 	var names, lagging []string
 	otherSide := slices.Concat(datasource.OtherHistories(v)...)
 	for _, m := range v.Members {
+		// The other side of a split also lacks the data. If that side was already serving, starting its members makes nothing worse.
 		if d := restore.DataOf(v.Data, m.Name); history.IsEmpty(d) || (slices.Contains(otherSide, d) && !restore.IsTrue(d.Served)) {
 			names = append(names, m.Name)
 		} else if history.IsUsable(d) && !restore.IsTrue(d.Served) && history.IsSurpassed(v.Data, d) {

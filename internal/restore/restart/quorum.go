@@ -21,6 +21,7 @@ func IsSufficient(v *restore.View) bool {
 	// Do not start the members instead of restoring a requested snapshot. The task would report success with other data, which may be empty.
 	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && (v.Set.Replicas == 0 || restore.IsTrue(v.Request.AllowDataLoss))
 	names, replicas := FindQuorum(v)
+	// Members whose hashes differ would serve different data, so they need a restore from one source.
 	if wantsSnapshot || len(names) == 0 || !history.IsUsable(datasource.MemberData(v)) || loss.IsDisputed(v) {
 		return false
 	}
@@ -28,6 +29,7 @@ func IsSufficient(v *restore.View) bool {
 	startsEmpty := slices.ContainsFunc(newcluster.MemberNames(v, replicas), func(name string) bool { return history.IsEmpty(restore.DataOf(v.Data, name)) })
 	// Under OrderedReady, a member without usable data never becomes ready, and blocks the pods with higher ordinals.
 	blocksOthers := v.Set.Ordered && slices.ContainsFunc(newcluster.MemberNames(v, len(names)), func(name string) bool { return !slices.Contains(names, name) })
+	// Neither risk justifies a restore if the StatefulSet already runs all members, or if the agent or etcd-druid lets members without data rejoin.
 	return v.Set.Replicas >= replicas || v.CanMembersRejoin() || (!startsEmpty && !blocksOthers)
 }
 

@@ -13,11 +13,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// An archived volume is an old volume that a task has retained. A user can restore its data with --from archive=VOLUME. A pod can mount a volume
+// only through a PVC, so this file checks the volume, and binds the volume to a temporary PVC.
+
 // explainUnusableArchive says why the requested archived volume cannot be restored. The text is empty if the volume is usable, is already in use
 // by the task, or was not requested. The result other is true if the only reason is that the data belongs to another cluster.
 func (c *Client) explainUnusableArchive(ctx context.Context, r *objects) (why string, other bool, err error) {
 	volume := r.t.Spec.Config.Restore.ArchiveName
 	stopBegun := r.t.Status.Restore != nil && r.t.Status.Restore.Replicas != nil
+	// The task's own PVC makes the volume Bound, so the checks below would reject a volume that they have already accepted.
 	if volume == "" || stopBegun || r.claim(kubeclient.RestoreName(r.t, volume, "archive")) != nil {
 		return "", false, nil
 	}
@@ -34,6 +38,7 @@ func (c *Client) explainUnusableArchive(ctx context.Context, r *objects) (why st
 	}
 	key := r.cluster.Key
 	switch ref := pv.Spec.ClaimRef; {
+	// Volumes have no namespace. Without this check, a user who may restore in one namespace could read the data of another namespace.
 	case ref == nil || ref.Namespace != key.Namespace:
 		return fmt.Sprintf("volume %s was not used in namespace %s", volume, key.Namespace), false, nil
 	case !isRetainedAndUnused(pv):
@@ -45,6 +50,7 @@ func (c *Client) explainUnusableArchive(ctx context.Context, r *objects) (why st
 }
 
 // isRetainedAndUnused reports whether a volume is retained, and is not used by any PVC.
+// Without the policy Retain, deleting the temporary PVC would delete the archive.
 func isRetainedAndUnused(pv *corev1.PersistentVolume) bool {
 	return (pv.Status.Phase == corev1.VolumeReleased || pv.Status.Phase == corev1.VolumeAvailable) && pv.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimRetain
 }
@@ -62,6 +68,7 @@ func (c *Client) claimArchive(ctx context.Context, r *objects, volume string) (c
 	if !isRetainedAndUnused(pv) {
 		return "", fmt.Errorf("volume %s is %s with reclaim policy %s. Only a retained volume that no PVC uses can be restored", volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy)
 	}
+	// A released volume still refers to its deleted PVC, and cannot be bound until that reference is changed.
 	if err := c.volumes.Reserve(ctx, pv, r.t.Namespace, name, ""); err != nil {
 		return "", err
 	}

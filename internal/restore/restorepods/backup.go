@@ -24,6 +24,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A backup of etcd-druid consists of a full snapshot and delta snapshots in a store, such as a bucket. The backup sidecar (etcd-backup-restore)
+// knows their format and has the store's credentials. This file therefore runs a copy of that sidecar to turn the backup into a data directory.
+
 // roleBackup is the role of the pod that reads the latest backup.
 const roleBackup = "backup"
 
@@ -66,6 +69,7 @@ func storeOf(set *appsv1.StatefulSet) string {
 	}
 	flag := etcd.ContainerOf(sidecar).Flag
 	container := flag("store-container")
+	// The store's container is its bucket, which the sidecar also accepts as an environment variable.
 	for _, v := range sidecar.Env {
 		if v.Name == "STORAGE_CONTAINER" {
 			container = cmp.Or(container, v.Value)
@@ -129,6 +133,8 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--keys")
 	worker.MountClaim(pod, templates[0].Name, claim.Name, worker.OldDir)
 	reads, data := newRestoringSidecar(sidecar, peer), pod.Spec.Volumes[len(pod.Spec.Volumes)-1].Name
+	// Keep the sidecar's mount paths, because its flags refer to them. The temporary PVC takes the place of the member's data volume. The other
+	// volumes provide credentials and configuration.
 	for _, mount := range sidecar.VolumeMounts {
 		if mount.Name == templates[0].Name {
 			mount.Name = data
@@ -145,7 +151,8 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 }
 
 // copyAccessLabels copies the members' labels to a pod, because network policies and cloud identities may grant access to the store by label.
-// Labels by which the StatefulSet, Services and PodDisruptionBudgets select pods are left out.
+// The StatefulSet's selector labels and all app.kubernetes.io labels are left out, so that Services and PodDisruptionBudgets do not treat the pod
+// as a member.
 func (r *objects) copyAccessLabels(pod *corev1.Pod) {
 	from := &r.set.Set.Spec.Template
 	for name, value := range from.Labels {
@@ -182,6 +189,7 @@ func newRestoringSidecar(from *corev1.Container, peer restore.Peer) corev1.Conta
 		// The log says why a backup cannot be restored.
 		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
 	}
+	// If the sidecar has no command, the image's entrypoint starts the program, and must not be overridden.
 	if len(from.Command) > 0 {
 		to.Command, to.Args = program, args
 	} else {
@@ -223,6 +231,7 @@ func parseFirstPeer(config string) (first restore.Peer) {
 	}
 	for _, entry := range strings.Split(known.InitialCluster, ",") {
 		name, url, ok := strings.Cut(strings.TrimSpace(entry), "=")
+		// A member with several peer URLs has one entry for each URL.
 		if ok && url != "" && (first.Name == "" || first.Name == name) {
 			first.Name, first.PeerURLs = name, append(first.PeerURLs, url)
 		}
@@ -243,9 +252,11 @@ func (r *objects) backupReader() restore.Worker {
 		w.Announced = model.Snapshot{Revision: revision, Time: time.Unix(at, 0)}
 	}
 	all := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
+	// The pod stays Pending while the sidecar works as an init container. Do not report that state as a problem.
 	if slices.ContainsFunc(all, func(s corev1.ContainerStatus) bool { return s.State.Running != nil }) {
 		w.Message = ""
 	}
+	// This pod is never restarted, so its first failure is the result.
 	if outcome := worker.OutcomeOf(pod); outcome.Ended && !outcome.Succeeded {
 		w.Done, w.Result, w.Message = true, "", worker.LastWords(outcome.Message)
 	}

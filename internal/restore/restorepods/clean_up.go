@@ -13,8 +13,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// RemoveWorkers deletes the workers. If all is true, the remaining temporary PVCs are deleted too, with their volumes. The Secret is
-// garbage collected with the task, because deleting the Secret would require permission to delete any Secret.
+// Workers keep volumes attached and block the deletion of PVCs, so a restore deletes its workers between steps, and not only at the end. This file
+// also deletes the temporary PVCs, and ends the retention that protected the new volumes while they moved between PVCs.
+
+// RemoveWorkers deletes the workers and their NetworkPolicy. If all is true, the remaining temporary PVCs are deleted too, with those volumes that
+// are not retained. The Secret is garbage collected with the task, because deleting the Secret would require permission to delete any Secret.
 func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err == nil {
@@ -39,6 +42,8 @@ func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v
 	}
 	for i := range r.claims {
 		if p := &r.claims[i]; p.Labels[v1alpha1.LabelRestoreOf] == string(t.UID) && p.DeletionTimestamp == nil {
+			// A provisioner may have given the new volume the same storage as another volume. Deleting the new volume would then delete the other
+			// volume's data.
 			if _, err := c.volumes.RetainShared(ctx, p); err != nil {
 				return err
 			}
@@ -61,6 +66,7 @@ func (c *Client) ReleaseVolumes(ctx context.Context, cluster *model.Cluster, t *
 		for _, template := range statefulset.ClaimTemplates(&r.set.Set) {
 			name := model.ClaimName(template.Name, r.podName(member))
 			claim := r.claim(name)
+			// Skip a PVC that did not get its new volume, because an old volume must stay retained.
 			if claim == nil || claim.Spec.VolumeName == "" || claim.Spec.VolumeName != r.newVolume(member, name) || claim.Spec.StorageClassName == nil {
 				continue
 			}
@@ -83,6 +89,7 @@ func (c *Client) ReleaseVolumes(ctx context.Context, cluster *model.Cluster, t *
 }
 
 // reclaimPolicy returns the reclaim policy of a StorageClass. It returns Retain if the name is empty or the class does not exist.
+// No class then says that the volume may be deleted.
 func (c *Client) reclaimPolicy(ctx context.Context, class string) (corev1.PersistentVolumeReclaimPolicy, error) {
 	if class == "" {
 		return corev1.PersistentVolumeReclaimRetain, nil

@@ -8,6 +8,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 )
 
+// Package decide only names the next step of a restore. The executor passes that step to a Client, which makes the API requests. A Client keeps no
+// progress between calls, so that a restarted controller can repeat any step.
+
 // Client carries out the steps of a restore.
 type Client struct {
 	api        *kubeclient.Clients

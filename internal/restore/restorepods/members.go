@@ -14,6 +14,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// After a disaster, the StatefulSet's replicas do not show which members have data, because users often scale a broken cluster in. This file
+// therefore finds pods and PVCs by their names. An ordinal that is not part of the restored cluster is a surplus member, which is surveyed and
+// stopped, but gets no new data.
+
 // selectOwnObjects selects the pods and PVCs of the task and of the StatefulSet from those of the namespace. Ordinals above the replicas are
 // included, because their PVCs may have newer data (safety.RuleStateLoss).
 func (r *objects) selectOwnObjects(pods []corev1.Pod, claims []corev1.PersistentVolumeClaim) {
@@ -62,5 +66,6 @@ func (r *objects) podName(member string) string {
 	if m := r.cluster.Member(member); m != nil && m.Pod != "" {
 		return m.Pod
 	}
+	// A surplus member may be missing from the observed cluster, so derive the pod's name from the ordinal.
 	return r.cluster.Key.Name + "-" + strings.TrimPrefix(member, newcluster.NamePrefix(member))
 }

@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 )
 
+// A service mesh such as Istio or Kuma injects its sidecar into workers too. This file keeps the mesh from blocking the transfer of the restored
+// data.
+
 // meshExclusions are the annotations that list the ports whose traffic does not go through a service mesh's sidecar.
 var meshExclusions = []string{
 	"traffic.sidecar.istio.io/excludeInboundPorts", "traffic.sidecar.istio.io/excludeOutboundPorts",

@@ -16,6 +16,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// The sender's worker sends the restored database to the other workers over the pod network. In a namespace that denies traffic by default, a
+// policy that selects only the members does not cover the workers. This file adds a temporary NetworkPolicy for that one connection.
+
 func transferPolicyName(t *v1alpha1.EtcdMemberTask) string {
 	return kubeclient.RestoreName(t, t.Name, "network")
 }
@@ -23,9 +26,11 @@ func transferPolicyName(t *v1alpha1.EtcdMemberTask) string {
 // allowTransfer lets the workers connect to each other if NetworkPolicies isolate them. A missing permission is ignored, because the user
 // may already have a suitable policy. The trial of the transfer shows whether the connection works.
 func (c *Client) allowTransfer(ctx context.Context, r *objects) error {
+	// A single member builds its own data, so nothing is transferred.
 	if len(r.members) < 2 {
 		return nil
 	}
+	// This pod is not created. Only its labels are needed, to find the policies that select the workers.
 	pod, err := r.newPod(r.members[0], roleSource, nil)
 	if err != nil {
 		return err
@@ -76,6 +81,7 @@ func transferPolicy(t *v1alpha1.EtcdMemberTask, pod labels.Set, others []network
 }
 
 // endTransfer undoes allowTransfer.
+// A refused request is ignored, because the permission is optional, and the policy is garbage collected with the task.
 func (c *Client) endTransfer(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
 	err := c.api.Network.NetworkPolicies(t.Namespace).Delete(ctx, transferPolicyName(t), metav1.DeleteOptions{})
 	if err != nil && !apierrors.IsNotFound(err) && !kubeclient.IsRefusal(err) {

@@ -15,6 +15,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A new volume is usually provisioned on the node or in the zone of the first pod that mounts the volume. That pod is a worker, so the workers
+// decide where the members can later run. This file applies the members' scheduling rules to the workers, and finds old volumes that are tied to a
+// lost node.
+
 // selectPeerWorkers returns a selector for the workers that run together with a worker of the given role. In scheduling rules, these workers
 // take the place of the members.
 func (r *objects) selectPeerWorkers(role string) *metav1.LabelSelector {
@@ -28,7 +32,7 @@ func (r *objects) selectPeerWorkers(role string) *metav1.LabelSelector {
 	}}
 }
 
-// affinity returns an affinity that schedules workers like the members: on the same nodes, and equally far apart.
+// affinity returns the members' node affinity and pod anti-affinity for a worker. The members' pod affinity is not copied.
 func (r *objects) affinity(role string) *corev1.Affinity {
 	from := r.set.Set.Spec.Template.Spec.Affinity.DeepCopy()
 	if from == nil {
@@ -36,6 +40,7 @@ func (r *objects) affinity(role string) *corev1.Affinity {
 	}
 	from.PodAffinity = nil
 	for _, term := range worker.Terms(from.PodAntiAffinity) {
+		// Workers must avoid each other instead of the members. Otherwise, no worker could run on a node that still has a member's pod.
 		if worker.SelectsMembers(&r.set.Set, term.LabelSelector) {
 			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.selectPeerWorkers(role), nil, nil
 		}

@@ -16,6 +16,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A StatefulSet finds a member's PVC by name, and the volume of a bound PVC cannot be changed. To place a new volume, a restore therefore deletes
+// the member's PVC and the temporary PVC, and creates the member's PVC again for the new volume. Both volumes are retained, so that they survive
+// the deletions.
+
 // RetainRestored retains the volumes with the new data, because their temporary PVCs are deleted together with the task.
 func (c *Client) RetainRestored(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	r, err := c.readObjects(ctx, cluster, t)
@@ -24,6 +28,7 @@ func (c *Client) RetainRestored(ctx context.Context, cluster *model.Cluster, t *
 	}
 	for i := range r.claims {
 		claim := &r.claims[i]
+		// Skip the PVCs of members that step RecordMembers has dropped. No member will use their volumes.
 		if claim.Labels[v1alpha1.LabelRestoreRole] == roleVolume && slices.Contains(r.members, claim.Labels[v1alpha1.LabelRestoreMember]) {
 			if err := c.volumes.RetainLeft(ctx, claim); err != nil {
 				return err
@@ -43,6 +48,7 @@ func (c *Client) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v1
 	if r.set == nil {
 		return fmt.Errorf("placing the restored data of %s: there is no StatefulSet %s/%s", member, t.Namespace, cluster.Key.Name)
 	}
+	// Kubernetes deletes and binds PVCs asynchronously. If the swap is not complete in time, the task repeats this step.
 	_, err = kubeclient.Settle(ctx, func() (bool, error) {
 		all := true
 		for _, template := range r.templates() {
@@ -76,9 +82,11 @@ func (c *Client) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v1
 	return err
 }
 
-// HoldUnplaced keeps a member stopped while the other members start. It adds a finalizer to the member's pod, and deletes the pod. The pod
-// must belong to the StatefulSet, because a foreign pod with that name would make the StatefulSet controller fail before it creates the
-// other pods.
+// HoldUnplaced keeps a member stopped while the other members start. That is needed only if the task gives up after the point of no return, and the
+// member's PVC cannot be replaced. The other members may then form a quorum, but this member must not run with the old cluster's data.
+// HoldUnplaced adds a finalizer to the member's pod, and deletes the pod. The terminating pod keeps its name, so no replacement pod is created. The
+// pod must belong to the StatefulSet, because a foreign pod with that name would make the StatefulSet controller fail before it creates the other
+// pods.
 func (c *Client) HoldUnplaced(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
@@ -89,6 +97,7 @@ func (c *Client) HoldUnplaced(ctx context.Context, cluster *model.Cluster, t *v1
 	case r.set == nil:
 		err = errors.New("there is no StatefulSet")
 	case pod == nil:
+		// At zero replicas, there is no pod to hold. Create a pod that can never be scheduled.
 		err = c.members.CreatePodOf(ctx, &r.set.Set, name, r.set.Set.Status.UpdateRevision, func(pod *unstructured.Unstructured) error {
 			pod.SetFinalizers([]string{v1alpha1.FinalizerHold})
 			return unstructured.SetNestedSlice(pod.Object, []any{map[string]any{"name": gate.Name}}, "spec", "schedulingGates")
@@ -96,6 +105,7 @@ func (c *Client) HoldUnplaced(ctx context.Context, cluster *model.Cluster, t *v1
 	case !slices.Contains(pod.Spec.SchedulingGates, gate):
 		err = errors.New("the pod was not stopped")
 	default:
+		// Someone has scaled the StatefulSet up, so a pod with the gate exists. This patch key adds the finalizer.
 		err = c.members.PatchFinalizer(ctx, pod, "finalizers")
 	}
 	if err == nil {
@@ -122,5 +132,6 @@ func (c *Client) ReleasePlaced(ctx context.Context, cluster *model.Cluster, t *v
 			return fmt.Errorf("pod %s/%s is not released, because PVC %s is not bound to volume %s", t.Namespace, pod.Name, claim.Name, claim.NewVolume)
 		}
 	}
+	// This patch key removes the finalizer. The pod then disappears, and the StatefulSet controller creates the replacement pod.
 	return c.members.PatchFinalizer(ctx, pod, "$deleteFromPrimitiveList/finalizers")
 }

@@ -25,7 +25,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// These roles label the workers and the temporary PVCs.
+// Package decide does no I/O, so this file reads the StatefulSet, pods, PVCs and nodes, and converts them to restore.Objects. The objects are read
+// again for each decision, because nodes can fail and other tools can change the StatefulSet during a restore.
+
+// These roles label the workers and the temporary PVCs. A survey worker reads old data. A check worker tries the sender's new volume, and trial
+// workers try the network. The source worker builds the new data, which the target workers fetch. The role volume marks the temporary PVC of a new
+// volume.
 const (
 	roleSurvey = "survey"
 	roleCheck  = "check"
@@ -117,6 +122,7 @@ func (c *Client) readObjects(ctx context.Context, cluster *model.Cluster, t *v1a
 		return nil, fmt.Errorf("listing the PVCs in namespace %s: %w", t.Namespace, err)
 	}
 	r.selectOwnObjects(pods.Items, claims.Items)
+	// Warning events are needed only to explain why a worker does not start.
 	if len(r.workers) > 0 {
 		if r.warnings, err = c.api.Warnings(ctx, t.Namespace); err != nil {
 			return nil, err
@@ -160,6 +166,7 @@ func (c *Client) readNodes(ctx context.Context, r *objects) error {
 		node, err := c.api.Core.Nodes().Get(ctx, name, metav1.GetOptions{})
 		switch {
 		case apierrors.IsNotFound(err):
+		// A deleted node is left out, and counts as fenced. A node that the controller may not read must not be mistaken for a deleted node.
 		case apierrors.IsForbidden(err):
 			r.nodesUnknown = true
 		case err != nil:
@@ -223,6 +230,7 @@ func (r *objects) member(name string) restore.Member {
 				m.Trial = r.worker(w)
 			}
 		default:
+			// The result of a terminating worker may be outdated. However, the pod still occupies its name and its volumes.
 			if m.Maker = r.worker(w); w.DeletionTimestamp != nil {
 				m.Maker = restore.Worker{Exists: true, Ending: true}
 			}
@@ -236,6 +244,7 @@ func (r *objects) member(name string) restore.Member {
 }
 
 // newVolume returns the new volume for a PVC. That is the recorded volume, or else the volume of the temporary PVC.
+// The record comes first, because the temporary PVC is deleted when the volume is placed.
 func (r *objects) newVolume(member, claim string) string {
 	for _, m := range r.t.Status.Members {
 		for _, c := range m.Claims {
@@ -251,6 +260,7 @@ func (r *objects) newVolume(member, claim string) string {
 }
 
 // isNodeLost reports whether a node is unreachable, and whether the node is certainly out of service.
+// Without permission to read nodes, no node is reported as unreachable.
 func (r *objects) isNodeLost(name string) (lost, fenced bool) {
 	if name == "" || r.nodesUnknown {
 		return false, false
@@ -273,10 +283,12 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	if pod.Status.Phase == corev1.PodFailed && pod.DeletionTimestamp == nil { // The kubelet has evicted or rejected the pod, and does not retry.
 		w.Failures, w.Message = restore.MaxFailures, cmp.Or(pod.Status.Message, w.Message, pod.Status.Reason)
 	}
+	// Waiting cannot help such a pod, so report that its attempts are used up.
 	if own.CannotStart != "" {
 		w.CannotStart, w.Failures, w.Message = true, restore.MaxFailures, own.CannotStart
 	}
 	w.Unschedulable = isUnschedulable(pod)
+	// A pod whose containers have not started has no message of its own. Look for the cause in its PVCs and in the events.
 	if w.Message == "" && !w.Done && !w.Ready && !worker.Mounted(pod) {
 		var unbound *corev1.PersistentVolumeClaim
 		for _, v := range pod.Spec.Volumes {
@@ -338,6 +350,7 @@ func (c *Client) addRestarts(ctx context.Context, r *objects, o *restore.Objects
 				fresh = append(fresh, claim.NewVolume)
 			}
 		}
+		// Whether a node fits both the pod and its new volumes can be checked only after those volumes are provisioned.
 		if m.Restart = reader.Addresses(m.PodName); len(fresh) > 0 {
 			var err error
 			if m.Restart, err = reader.Read(ctx, m.PodName, nil, fresh); err != nil {

@@ -10,6 +10,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A restore deletes every member's pod and PVCs. If an admission policy, a quota or a missing Secret then blocked the replacements, the cluster
+// would stay down. This file tries the replacements with dry runs while the task can still be refused. Package precondition evaluates the results.
+
 // tryNextPods tries the pods and PVCs that the members get after the restore (safety.RuleTryReplacementPod).
 func (c *Client) tryNextPods(ctx context.Context, r *objects, o *restore.Objects) (err error) {
 	if st := r.t.Status.Restore; st != nil && st.Replicas != nil {
@@ -28,6 +31,7 @@ func (c *Client) tryNextPods(ctx context.Context, r *objects, o *restore.Objects
 		m.Restart.Next.Unchecked = append(m.Restart.Next.Unchecked, safety.UncheckedRequests(m.Restart)...)
 		for _, own := range m.Claims {
 			standIn := r.claim(volumes.RestoreStandIn(r.t, own.Name))
+			// The member's next PVC names the new volume, so that PVC can be tried only after the volume is provisioned.
 			if standIn == nil || standIn.Spec.VolumeName == "" {
 				continue
 			}

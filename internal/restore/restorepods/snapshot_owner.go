@@ -11,6 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
+// Workers run as etcd's user, so that the members can use the new data. A snapshot on a PVC may have been saved by a job with another user ID. The
+// first worker then fails and reports the file's owner, and the task creates the worker again with the changes in this file.
+
 // mountAsOwner lets the sender's worker read a snapshot that only another user may read. The kubelet does not change file owners on most
 // shared volumes, so an init container copies the file as that user. The job must have the snapshot's path on the PVC.
 func mountAsOwner(pod *corev1.Pod, claim string, owner int64, job restore.Job) error {
@@ -30,6 +33,7 @@ func mountAsOwner(pod *corev1.Pod, claim string, owner int64, job restore.Job) e
 	source.PersistentVolumeClaim.ReadOnly = true
 	pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: restore.ArchiveDir, VolumeSource: source})
 	pod.Spec.InitContainers = append(pod.Spec.InitContainers, *fetch)
+	// The main container sees the copy in the directory where the PVC would otherwise be mounted.
 	worker.AddVolume(pod, fetchVolume, dir, true, corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}})
 	return nil
 }

@@ -20,10 +20,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// No member may run while a restore reads the final data and replaces the PVCs. Scaling to zero is not enough, because an operator or a GitOps tool
+// can scale the StatefulSet up again. The pod template therefore also gets a scheduling gate, which keeps new pods Pending.
+
 const gatesPath = "/spec/template/spec/schedulingGates"
 
 // StopMembers scales a StatefulSet to zero, and adds a scheduling gate so that no member starts after a scale-up. The members' volumes are
-// retained first, because the data must survive whatever happens to the PVCs. The task's guarded pods keep running until a later call.
+// retained first, because the data must survive whatever happens to the PVCs.
 func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
@@ -41,9 +44,13 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 			}
 		}
 	}
+	// Members without data must stop first. A running member with data rejects their bootstrap. Without that member, the empty members could form
+	// their own cluster and acknowledge writes. GuardedPods lists the pods with data while an empty member runs (decide.PodsToStopLater). An
+	// admission policy keeps the StatefulSet controller from deleting those pods, and a later call stops them.
 	later := ptr.Deref(t.Status.Workload, v1alpha1.TaskWorkload{}).GuardedPods
+	// The policy sees the list only after a short delay. A missing policy must not prevent the restore, so the error is ignored.
 	if len(later) > 0 {
-		_ = statefulset.AwaitGuard(ctx, c.api.Dynamic, t.Namespace, later[0], true) // Without the admission policy, the empty members only get a head start.
+		_ = statefulset.AwaitGuard(ctx, c.api.Dynamic, t.Namespace, later[0], true) // Without the policy, the empty members are still deleted first.
 	}
 	// Empty members have nothing to save, and their start scripts often outlive SIGTERM.
 	empty := func(member string) bool {
@@ -72,6 +79,7 @@ func (c *Client) stopPods(ctx context.Context, r *objects, chosen func(member st
 			continue
 		}
 		err := c.api.Core.Pods(pod.Namespace).Delete(ctx, pod.Name, metav1.DeleteOptions{GracePeriodSeconds: grace, Preconditions: &metav1.Preconditions{UID: &pod.UID}})
+		// A conflict means that the pod has another UID, so the intended pod is already gone.
 		if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) {
 			return fmt.Errorf("stopping pod %s/%s: %w", pod.Namespace, pod.Name, err)
 		}
@@ -99,10 +107,12 @@ func (c *Client) StartMembers(ctx context.Context, cluster *model.Cluster, setUI
 		case isTemplateCurrent(&set.Set):
 			return true, nil
 		case ptr.Deref(set.Set.Spec.Replicas, 1) == 0:
+			// The gate is removed. Wait until the StatefulSet controller has dropped the revision with the gate.
 			return false, nil
 		case !wasGated: // Do not scale in, because the members may already be serving.
 			return true, nil
 		}
+		// Remove the gate, or undo a scale-up that another tool has made since this call removed the gate.
 		return false, c.patchSet(ctx, set, kubeclient.JSONPatch(operations...), what)
 	})
 	if err == nil {
@@ -111,9 +121,11 @@ func (c *Client) StartMembers(ctx context.Context, cluster *model.Cluster, setUI
 	if err != nil {
 		return err
 	}
+	// Give up the field ownership, which would make the owner's next server-side apply conflict.
 	return c.sets.DisownReplicas(ctx, cluster.Key.Namespace, cluster.Key.Name)
 }
 
+// removeGate returns the operation that removes the task's gate, and keeps any gates of the user.
 func removeGate(gates []corev1.PodSchedulingGate) kubeclient.Operation {
 	if len(gates) == 1 {
 		return kubeclient.Operation{Op: "remove", Path: gatesPath}
@@ -125,6 +137,7 @@ func removeGate(gates []corev1.PodSchedulingGate) kubeclient.Operation {
 // revision.
 func isTemplateCurrent(set *appsv1.StatefulSet) bool {
 	updated := set.Status.ObservedGeneration >= set.Generation && set.Status.CurrentRevision == set.Status.UpdateRevision
+	// A new StatefulSet has no earlier revision. Under OnDelete, the controller always creates pods from the latest template.
 	return updated || set.Status.CurrentRevision == "" || set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType
 }
 

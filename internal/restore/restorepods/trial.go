@@ -22,6 +22,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The new data is transferred after all members have stopped. A blocked connection, a volume that cannot be provisioned, or a PVC that cannot be
+// deleted would then prolong the outage. This file finds those problems before the stop. In the trial, workers mount the new volumes and connect to
+// each other without sending data.
+
 // TryTransfer creates the workers of the trial. If source is set, it creates the listening worker on the node where that member's new
 // volume was tried. If the address of that worker is set instead, it creates the other workers on their new volumes.
 func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, source, address string) error {
@@ -76,12 +80,14 @@ func (c *Client) EndTrial(ctx context.Context, cluster *model.Cluster, t *v1alph
 // isUnschedulable reports whether no node fits a pod. It returns false while the pod's volumes are being provisioned.
 func isUnschedulable(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		// The scheduler also reports Unschedulable for a PVC with immediate binding that is not bound yet. Only the message shows the difference.
 		return c.Type == corev1.PodScheduled && c.Reason == corev1.PodReasonUnschedulable && !strings.Contains(c.Message, "unbound immediate")
 	})
 }
 
 // addHolders adds the pods and finalizers that would block the deletion of the members' PVCs. Pods in their grace period and workers of
 // restores are ignored.
+// Those pods go away without the user's help. Kubernetes also removes its own PVC protection finalizer automatically.
 func (r *objects) addHolders(members []restore.Member) {
 	pods := slices.DeleteFunc(slices.Clone(r.neighbours), func(p corev1.Pod) bool {
 		inGracePeriod := p.DeletionTimestamp != nil && time.Now().Before(p.DeletionTimestamp.Time)

@@ -16,10 +16,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A restore never writes to the old volumes, so each PVC of a member needs a second volume. That volume is provisioned for a temporary PVC (StandIn
+// in identifiers) with the settings of the member's PVC. This file creates those PVCs, and reads the facts that show whether the new volumes can
+// work.
+
 // annotationResources records the resources of the member's etcd container on a temporary PVC, because the member's pod is gone when the
 // new data is built.
 const annotationResources = "etcdmember.github.io/resources"
 
+// origin returns the objects from which a member's new PVC takes its settings, such as the old PVC and the template.
 func (r *objects) origin(member, claim string) safety.ClaimOrigin {
 	return volumes.ClaimOrigin(&r.set.Set, r.claims, r.podName(member), claim, r.cluster.ClaimIntent)
 }
@@ -29,6 +34,7 @@ func (r *objects) origin(member, claim string) safety.ClaimOrigin {
 func (c *Client) createClaims(ctx context.Context, r *objects, source restore.Job) error {
 	for _, name := range r.members {
 		m, node := r.member(name), r.dataNode(name)
+		// The sender's worker mounts the source's old volume and its own new volume, so one node must be able to mount both.
 		if name == source.Member.Name {
 			node = r.dataNode(dataOwner(source))
 		}
@@ -77,6 +83,7 @@ func (c *Client) recordRestoredClaim(ctx context.Context, r *objects, member, na
 	claim, stand := r.origin(member, name).Derive(), r.claim(volumes.RestoreStandIn(r.t, name))
 	claim.Annotations[v1alpha1.AnnotationRestoredBy] = r.t.Name
 	record := volumes.RecordOf(claim).ProvisionedFor(stand)
+	// The scheduling gate keeps the member stopped, so this PVC does not need the admission policy that guards PVCs during a roll.
 	record.Unguarded = true
 	if stand != nil {
 		_, err = c.volumes.ChangeClaimRecords(ctx, r.t, func(records volumes.ClaimRecords) { records[name] = record })
@@ -93,6 +100,8 @@ func (c *Client) addVolumes(ctx context.Context, r *objects, o *restore.Objects)
 		m := &o.Members[i]
 		for k := range m.Claims {
 			claim := &m.Claims[k]
+			// Some volumes, such as those with ReadWriteOncePod, cannot be mounted beside the member's pod. The survey must not wait for such a
+			// mount.
 			why, err := c.workers.ReadExclusive(ctx, r.claim(claim.Name))
 			if err != nil {
 				return err
@@ -115,6 +124,7 @@ func (c *Client) addVolumes(ctx context.Context, r *objects, o *restore.Objects)
 func (c *Client) readNewVolumeFacts(ctx context.Context, r *objects, member, name string) (v safety.Volume, err error) {
 	o := r.origin(member, name)
 	v = safety.Volume{Kind: safety.KindOf(o.Derive()), Workload: r.cluster.Key, Intent: r.cluster.ClaimIntent}
+	// Once the temporary PVC exists, check the actual volume instead of predicting the result from the StorageClass.
 	if stand := r.claim(volumes.RestoreStandIn(r.t, name)); stand != nil {
 		v.Kind = safety.KindOf(stand)
 		v.Shared, err = c.volumes.SharedByStandIn(ctx, stand)

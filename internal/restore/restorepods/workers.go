@@ -24,6 +24,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// The controller cannot mount volumes, so workers read the old data and build the new data. This file creates those pods. Workers are derived from
+// the members' pod template, so that they can read the members' files, and write files that the members can use.
+
 const (
 	// transferPort is etcd's peer port, which network policies allow between members.
 	transferPort = 2380
@@ -31,6 +34,8 @@ const (
 	certificateVolume, certificateDir = "etcdmember-certificate", "/certificate"
 )
 
+// restoreMeta returns the metadata of a temporary object. The labels let the task find the object again. The owner reference lets Kubernetes delete
+// the object with the task.
 func restoreMeta(t *v1alpha1.EtcdMemberTask, name, role, member string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{
 		Name: name, Namespace: t.Namespace, OwnerReferences: []metav1.OwnerReference{kubeclient.OwnerOf(t)},
@@ -81,6 +86,7 @@ func (c *Client) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v1
 		return err
 	}
 	r.mountNew(pod, job.Member.Name)
+	// Run on the node of the source's data, because the sender's worker must later mount the old and the new volume together.
 	worker.RunOn(pod, r.dataNode(dataOwner(job)))
 	return c.workers.Create(ctx, r.builder, pod)
 }
@@ -108,6 +114,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 		return err
 	}
 	asked, owner := job, ptr.Deref(t.Status.Restore, v1alpha1.TaskRestore{}).SnapshotOwner
+	// An init container copies the requested snapshot as the file's owner, and the worker reads that copy.
 	if owner > 0 {
 		job.Path = restore.FetchedFile
 	}
@@ -116,6 +123,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 		return err
 	}
 	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, fmt.Sprintf("--address=:%d", transferPort))
+	// A snapshot is read before the members stop, so the member's pod may still use the volume with the WAL.
 	if job.AddLog {
 		r.mountBesideMember(pod, dataOwner(job))
 	}
@@ -136,6 +144,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 	pod.Spec.Containers[0].Env = append(pod.Spec.Containers[0].Env, corev1.EnvVar{
 		Name: restore.PodUIDVariable, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.uid"}},
 	})
+	// The sender listens only when the new data can be fetched, so its readiness tells the task that the data is built.
 	pod.Spec.Containers[0].ReadinessProbe = &corev1.Probe{
 		ProbeHandler:  corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(transferPort)}},
 		PeriodSeconds: 1,
@@ -203,6 +212,7 @@ func (c *Client) createCertificate(ctx context.Context, t *v1alpha1.EtcdMemberTa
 		ObjectMeta: restoreMeta(t, kubeclient.RestoreName(t, t.Name, "certificate"), "certificate", ""), Type: corev1.SecretTypeTLS,
 		Data: map[string][]byte{transfer.CertFile: cert, transfer.KeyFile: key},
 	}
+	// Keep an existing Secret, because running workers already use its certificate.
 	if _, err := c.api.Core.Secrets(t.Namespace).Create(ctx, secret, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("creating Secret %s/%s for the transfer of the data; bind ClusterRole etcdmember-controller-restore to the controller: %w", t.Namespace, secret.Name, err)
 	}
@@ -246,11 +256,13 @@ func (r *objects) newPod(member, role string, job *restore.Job) (*corev1.Pod, er
 	pod.Spec.RestartPolicy, pod.Spec.Affinity = corev1.RestartPolicyOnFailure, r.affinity(role)
 	work := &pod.Spec.Containers[0]
 	work.Image = cmp.Or(r.t.Spec.Config.Restore.Image, runs.Image)
+	// Workers that build data run etcd's programs on the whole database, so these workers need a member's resources.
 	if role != roleSurvey && role != roleCheck && role != roleTrial {
 		work.Resources = *runs.Resources.DeepCopy()
 	}
 	if job != nil {
 		version := ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Version
+		// Another image could write a storage format that the members cannot read. The worker must then check the version of etcd's programs.
 		if work.Image = cmp.Or(r.t.Spec.Config.Restore.Image, restore.Image(runs.Image, version)); work.Image != runs.Image {
 			job.Version = cmp.Or(version, restore.MinorOfImage(runs.Image))
 		}

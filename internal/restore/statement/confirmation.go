@@ -12,6 +12,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
+// The confirmation is the user's last chance to notice a wrong source or an unexpected loss. The same facts appear as one message in the task's
+// status, and as separate notes in the plugin's prompt.
+
 // DescribeRestore returns everything that the user must know before confirming a restore. The most important facts come first, because a long message
 // is truncated.
 func DescribeRestore(v *restore.View) string {
@@ -37,6 +40,7 @@ func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 	}
 	_, identity := datasource.Identify(v)
 	facts := []string{describeSource(v), identity, DescribeSize(v, s), DescribeLoss(s)}
+	// Name only the first member with newer data. The table of the survey shows the others, and the message has a limited length.
 	namesNewer := false
 	for _, o := range loss.Find(v) {
 		if !o.IsNewerMember || !namesNewer {
@@ -55,6 +59,7 @@ func warnOfUnverifiedResult(v *restore.View) string {
 	if v.Hibernated {
 		return "the cluster stays hibernated, so the task does not verify the result"
 	}
+	// The revision of data in use can only come from the member's response, which proves that the controller has access.
 	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataInUse && d.Revision > 0 }) {
 		return ""
 	}

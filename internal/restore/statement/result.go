@@ -40,6 +40,7 @@ func DescribeReadiness(v *restore.View) string {
 // AdviseInitialState tells the user to keep members without data from starting a cluster. etcd rejects such a start only while a member with the same
 // IDs responds, and a restore has changed the IDs.
 func AdviseInitialState(v *restore.View) string {
+	// The agent and etcd-druid choose the state themselves. A single member has no cluster to join.
 	if v.CanMembersRejoin() || len(v.Members) == 1 {
 		return ""
 	}

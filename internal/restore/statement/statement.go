@@ -12,9 +12,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
+// The statement is stored as fields, so that scripts can check the source, the size and the loss before they confirm.
+
 // Build returns the statement according to the current facts. It returns the recorded statement, which may be nil, if there is no source or if the
 // outcome can no longer change.
 func Build(v *restore.View) *v1alpha1.RestoreStatement {
+	// Cleanup deletes the workers' reports, and restored members publish new revisions. A statement that was computed from those facts would be
+	// wrong.
 	decided := v.VolumesRecorded || v.Started || v.Refused != nil || v.Desired == v1alpha1.DesiredAborted
 	if decided || len(v.Data) == 0 || !datasource.Exists(v) {
 		return v.Statement
@@ -24,6 +28,7 @@ func Build(v *restore.View) *v1alpha1.RestoreStatement {
 	s.Identity, _ = datasource.Identify(v)
 	all := loss.Find(v)
 	switch missing := loss.CountLostWrites(all); {
+	// The loss stays unknown without a proof, because a lost volume may have had writes of which no trace is left.
 	case len(all) == 0 && loss.IsProvenComplete(v), restart.IsLossless(v):
 		s.Loss = v1alpha1.LossNone
 	case missing > 0:
