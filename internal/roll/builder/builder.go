@@ -18,6 +18,8 @@ import (
 // NewView combines what was observed of a cluster with what the task has recorded. A fact that no source has reported is unknown in the View.
 func NewView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time) view.View {
 	v := buildView(c, w, t, now, false)
+	// Whether to copy depends on the preconditions of the preferred method, and those need a View. The method in turn changes other facts, so the
+	// View is built a second time.
 	if shouldCopyInstead(procedure.NewState(&v), t) {
 		return buildView(c, w, t, now, true)
 	}
@@ -25,12 +27,15 @@ func NewView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, no
 }
 
 func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time, copies bool) view.View {
+	// -1 keeps an unknown number of replicas from being mistaken for hibernation.
 	hibernates, c := c.Wanted.Or(-1) == 0, withRunningReplicas(c, t)
 	v := view.View{Now: now, Key: c.Key, Wanted: c.Wanted.Or(0), Hibernated: c.Wanted.Or(-1) == 0, Task: readTask(t), External: ExplainExternal(c)}
 	v.Hibernating, v.LargestDB = hibernates && !v.Hibernated, estimate.LargestDatabase(c, t)
 	b := viewBuilder{State: &state.State{View: &v}, cluster: c, objects: w, task: t}
 	b.chooseVolumeMethod(copies)
 	b.chooseJoinMethod()
+	// A member that has lost its volume can start a cluster of its own. Such a split blocks tasks, so the task that replaces this member ignores
+	// the member's response.
 	alone := findAloneMember(c)
 	if alone != nil && v.Task.Type == view.Replace && slices.Contains(t.MemberNames(), alone.Name) {
 		b.cluster = dropResponse(c, alone.Name)
@@ -41,6 +46,7 @@ func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, 
 	b.markLostData()
 	b.markOriginalData()
 	if c.Unmanaged != "" {
+		// No workload states the desired size, as with static pods. etcd's member list is the best substitute.
 		v.Wanted = cmp.Or(v.Membership.Voters, len(v.Members))
 	}
 	b.addJoinState()

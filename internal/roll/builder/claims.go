@@ -28,6 +28,8 @@ func (b *viewBuilder) deriveTarget() target {
 	if r == nil {
 		return target{}
 	}
+	// The intent is the class and size that an annotation on the workload records if PVCs are meant to differ from their templates. The intent
+	// takes precedence over the templates, so that this task does not undo an earlier change.
 	intent := b.cluster.ClaimIntent
 	t := target{class: cmp.Or(r.StorageClassName, intent.StorageClass), attributes: cmp.Or(r.VolumeAttributesClassName, intent.AttributesClass), size: intent.Size}
 	if r.Size != nil {
@@ -100,6 +102,7 @@ func (t target) listDifferences(c model.Claim, data bool) []string {
 	if data && t.size > 0 && c.Requested != t.size {
 		wrong = append(wrong, fmt.Sprintf("the PVC requests %s, not %s", safety.Bytes(c.Requested), safety.Bytes(t.size)))
 	}
+	// During an expansion, the PVC requests the new size long before the volume has that size.
 	yetToGrow := c.Phase == "Bound" && c.Volume != "" && c.Capacity > 0 && c.Capacity < c.Requested
 	if data && t.size > 0 && yetToGrow {
 		wrong = append(wrong, fmt.Sprintf("the PVC has %s of the requested %s", safety.Bytes(c.Capacity), safety.Bytes(c.Requested)))
@@ -116,8 +119,10 @@ func (b *viewBuilder) classifyResize(c model.Claim, data bool, pod time.Time, ri
 	case c.ResizeFailed != "":
 		return view.ResizeFailed
 	case c.NeedsPod && b.Now.Sub(c.NeedsPodSince) >= onlineResizeTimeout && (c.NeedsPodSince.IsZero() || pod.Before(c.NeedsPodSince)):
+		// Only a pod that is older than the request needs a restart. A newer pod has mounted the expanded volume already.
 		return view.ResizeNeedsPod
 	case !data && !attributes:
+		// A PVC without the database, such as a PVC for the WAL, is not resized. Only its attributes class has yet to be requested.
 		return view.ResizeNone
 	case c.NeedsPod, c.Resizing, !data, want.size > 0 && c.Requested >= want.size && attributes:
 		return view.ResizeAsked

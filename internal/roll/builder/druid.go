@@ -25,6 +25,7 @@ func withRunningReplicas(c *model.Cluster, t *v1alpha1.EtcdMemberTask) *model.Cl
 	yetToHibernate := wanted == 0 && set.Replicas > 0
 	keptAsleep := wanted > 0 && set.Replicas == 0 && e.Suspended
 	lags := druid && exists && (yetToHibernate || keptAsleep)
+	// A task that has not begun has no member to finish, so that task follows the Etcd's spec.
 	if !lags || t.Status.StartedAt == nil {
 		return c
 	}
@@ -42,6 +43,7 @@ func (b *viewBuilder) addDruid(e model.Etcd) {
 	if kept := b.task.Status.Workload; kept != nil {
 		w.HadSuspended, w.HadUnprotected = slices.Contains(kept.Suspended, v1alpha1.AnnotationDruidSuspend), len(kept.Suspended) > 0
 	}
+	// An annotation names the task that has suspended etcd-druid. If that annotation was removed, the task's own record decides.
 	w.SuspendedByUs = (e.SuspendedBy != "" && e.SuspendedBy == string(b.task.UID)) || (e.SuspendedBy == "" && w.HadUnprotected)
 	r := b.task.Spec.Config.RollVolumes
 	w.CapacitySet = r == nil || r.Size == nil || b.Storage.KeepTemplate || e.StorageCapacity == b.deriveTarget().size
@@ -77,6 +79,7 @@ func (b *viewBuilder) describeDruidOperation(e model.Etcd) string {
 	case scales:
 		return fmt.Sprintf("etcd-druid is changing the number of members (%s): %s", scaling.Reason, strings.TrimSpace(scaling.Message))
 	case isFailingOnTemplates(e), b.mayUnblockDruid(op):
+		// Waiting would not end these failures, and the task may be the fix.
 	case op.State != "Succeeded" && op.State != "" && !b.isSuspendedRun(op) && !b.isAbandonedRun(e):
 		return fmt.Sprintf("etcd-druid's last operation (%s) is %s: %s", op.Type, op.State, strings.TrimSpace(op.Description))
 	case (b.Workload.SuspendedByUs && e.Suspended) || b.isRecorded(step.SetCapacity):
@@ -84,6 +87,7 @@ func (b *viewBuilder) describeDruidOperation(e model.Etcd) string {
 	case e.ReconcileAsked && !e.Suspended:
 		return "a reconciliation by etcd-druid was requested and has not started"
 	case e.ObservedGeneration < e.Generation:
+		// etcd-druid may apply the new spec at any time, and could then restart pods while the task has a member down.
 		return "the Etcd's spec was changed, and etcd-druid has not reconciled it yet"
 	}
 	return ""

@@ -29,6 +29,7 @@ func (b *viewBuilder) chooseJoinMethod() {
 	case i >= 0, b.objects.Keeper == "" && b.cluster.Key.Kind == model.KindStatefulSet:
 		s.Join = view.JoinByTask
 	case b.cluster.ClaimIntent != model.ClaimIntent{}, slices.ContainsFunc(b.listNewClaims(), func(c newClaim) bool { return b.describeLostSettings(c) != "" }):
+		// The keeper can add the member, but the templates would undo a recorded class or size, or another setting of the old PVC.
 		s.Join = view.JoinByKeeper
 	}
 }
@@ -42,6 +43,7 @@ func (b *viewBuilder) addJoinState() {
 		m := &b.Members[i]
 		m.Locator = b.objects.Locators[b.findObserved(m.Name).Pod]
 		if m.Task && m.Listed == view.NotListed {
+			// The member was removed earlier, so there is no entry from which its peer URLs could be read.
 			m.Join.PeerURLs = b.derivePeerURLs(m)
 		}
 		if r := b.findJoinRecord(m.Name); r != nil {
@@ -77,6 +79,7 @@ func readJoin(r *v1alpha1.TaskMemberStatus, steps []v1alpha1.TaskStep) view.Join
 		case step.DenyEvictions:
 			j.EvictionsDenied = s.DoneAt != nil
 		case step.RemoveMember, step.AddLearner:
+			// A recorded step counts even if it is not marked as done, because the request may have reached etcd before a crash.
 			j.Committed, j.Added = true, j.LastStep == step.AddLearner
 		case step.PrepareVolumes:
 			j.Learner = s.Object

@@ -17,12 +17,16 @@ func (b *viewBuilder) markLostData() {
 	for i := range b.Members {
 		m := &b.Members[i]
 		hasStartedBefore := m.Listed == view.Voter || !b.Membership.Known
+		// A member that has never started has had no data to lose. The member in progress gets a new PVC on purpose.
 		if m.Answers || m.Pod.Ready || !hasStartedBefore || m.Record.Phase == v1alpha1.TaskMemberInProgress {
 			continue
 		}
 		from := b.findObserved(m.Name)
 		crashes := m.Pod.Class == view.PodDead || from.PodState.Value.Etcd.Restarts > 0
+		// A late PVC was created after the cluster's first start. If the pod has served from that PVC, the member has received its data since then,
+		// and crashes for another reason.
 		if crashes && b.cluster.HasLateClaim(from) && hasNeverServed(from.PodState.Value, from.Claim.Value) {
+			// An empty volume is not full, so copying to a larger volume would not help.
 			m.LostData, m.OutOfRoom = true, false
 		}
 	}
@@ -57,6 +61,7 @@ func findAloneMember(c *model.Cluster) *model.Member {
 			othersServe = slices.ContainsFunc(side, func(m *model.Member) bool { return m.Live.Value.Serves })
 		}
 	}
+	// With more than two clusters, or without a serving group of members, it is unclear which side is the real cluster.
 	if len(sides) != 2 || !othersServe {
 		return nil
 	}
@@ -75,6 +80,7 @@ func dropResponse(c *model.Cluster, name string) *model.Cluster {
 
 // markAloneMember notes the member that has started a cluster of its own, if there is one.
 func (b *viewBuilder) markAloneMember(alone *model.Member) {
+	// A new etcd cluster starts at revision 1, so a higher revision means that a client has written.
 	const emptyRevision = 1
 	if alone != nil {
 		b.Membership.Alone = alone.Name

@@ -84,6 +84,7 @@ func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 		m.Answers, m.Votes, m.Serves, m.Why = true, !live.Learner, live.Serves, live.ServeErr
 		m.ID, m.StorageVersion, m.Downgrade = from.ID.Or(""), live.StorageVersion, live.Downgrade
 		m.DB, m.DBInUse = from.DBSize.Or(-1), from.DBSizeInUse.Or(-1)
+		// Only a member that serves linearizable reads is known to be up to date. The revision of any other member may just lag.
 		if live.Serves {
 			m.Revision, m.ActivePeers = from.Revision.Or(0), live.ActivePeers
 			m.Ahead = b.cluster.OutrunBy(from) != nil
@@ -114,6 +115,7 @@ func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 			m.Claims = append(m.Claims, b.buildClaim(claim, false, from.PodState.Value.Created))
 		}
 	}
+	// A replacement also repairs a member whose PVC was deleted, so the task must know which PVCs should exist.
 	if b.Task.Type == view.Replace && b.objects != nil && !m.ClaimsUnknown {
 		for _, t := range b.objects.ClaimTemplates {
 			if name := model.ClaimName(t.Name, from.Pod); member.FindClaim(&m, name) == nil {

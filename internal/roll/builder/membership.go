@@ -12,7 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// responses contains what the members report about their cluster.
+// responses contains what the members report about their cluster. Quorum is computed from etcd's member list, but a lagging or disconnected
+// member can return an old list. The responses are therefore compared before one is trusted.
 type responses struct {
 	// clusters lists the members by the cluster ID that they report.
 	clusters map[string][]string
@@ -79,6 +80,7 @@ func (b *viewBuilder) addMembership() {
 		b.matchEntries(list)
 	}
 	if len(a.leaders) > 1 {
+		// The voters disagree, as they can during an election. The leader stays unknown, which makes the task wait.
 		return
 	}
 	for i := range b.Members {
@@ -137,6 +139,7 @@ func (b *viewBuilder) matchEntries(entries []model.Listed) {
 		case members[match.Member].SourceCluster:
 			setEntry(m, e) // This voter is expected. etcd-druid removes the entry when the Etcd no longer specifies the member.
 		case !m.Wanted:
+			// A scale-in has left the entry behind. A voter counts towards the size of the quorum until its entry is removed.
 			*strangers = append(*strangers, cmp.Or(e.Name, e.ID))
 			setEntry(m, e)
 		case !match.Found(), m.Listed != view.NotListed:
@@ -154,6 +157,7 @@ func setEntry(m *view.Member, e model.Listed) {
 	if !m.Answers {
 		m.ID = e.ID
 	}
+	// etcd fills in the name and the client URLs when a member first starts.
 	switch started := e.Name != "" && len(e.ClientURLs) > 0; {
 	case e.Learner && started:
 		m.Listed = view.Learner

@@ -49,11 +49,13 @@ func (b *viewBuilder) collectOrigin(old model.Claim, t model.ClaimTemplate, data
 			o.Asked.Size = r.Size.Value()
 		}
 	} else {
+		// The PVC of a replaced member may be lost. The peers' PVCs then show which size the data needs.
 		for i := range b.cluster.Members {
 			o.Peers = max(o.Peers, readClaimSettings(findClaimOfTemplate(&b.cluster.Members[i], t.Name)).Size)
 		}
 	}
 	if !data {
+		// A requested size applies only to the PVC with the database, and not to a separate PVC for the WAL.
 		o.Asked.Size, o.Intent.Size = 0, 0
 	}
 	return o
@@ -78,6 +80,7 @@ func (b *viewBuilder) listNewClaims() (all []newClaim) {
 func (b *viewBuilder) describeLostSettings(c newClaim) string {
 	want, got := c.Derive(), safety.Origin{Asked: c.Asked, Intent: c.Intent, Template: c.Template}.Derive()
 	classes, read := b.objects.Classes.Get()
+	// A template without a class gets the default class, which may be the class of the old PVC.
 	byDefault := got.StorageClass == "" && (!read || classes[want.StorageClass].Default)
 	switch {
 	case want.Size != got.Size:
@@ -141,6 +144,7 @@ func (b *viewBuilder) collectVolumeFacts(c newClaim) safety.Volume {
 		v.OldClass = c.Old.StorageClass
 	}
 	if !rolls {
+		// replace has no flags for class and size, so a refusal advises an annotation on the workload instead.
 		v.Workload = b.cluster.Key
 	}
 	switch {
@@ -153,9 +157,11 @@ func (b *viewBuilder) collectVolumeFacts(c newClaim) safety.Volume {
 			v.Needed = model.CopyRoom(m.DBSize.Or(0))
 		}
 		if b.cluster.Backups.Known() {
+			// With backups, the volume must have three times the quota (gardener#11545).
 			v.Quota = m.DBSizeQuota.Or(0)
 		}
 	case c.data:
+		// A replaced member receives its data from a peer, so the peers' databases decide how much space is needed.
 		for i := range b.cluster.Members {
 			// A peer whose PVC is no larger proves that the data fits, however the driver rounds the size.
 			if peer := &b.cluster.Members[i]; peer != m && peer.Claim.Value.Requested > v.Kind.Size {

@@ -81,6 +81,8 @@ func (b *viewBuilder) addRestartFacts(m *view.Member, from *model.Member) {
 	found := func(s v1alpha1.TaskStep) bool {
 		return s.Member == m.Name && s.Object == step.DatabaseInUse
 	}
+	// A helper pod has found the database on the PVC, which settles what the settings left open. The question stays open while the finished helper
+	// pod exists, so that the step which deletes that pod is repeated.
 	if slices.ContainsFunc(b.task.Status.Steps, found) && m.Measurement.State != model.MeasurementDone {
 		m.Restart.Data.Unknown = ""
 	}
@@ -90,6 +92,7 @@ func (b *viewBuilder) addRestartFacts(m *view.Member, from *model.Member) {
 	crashes := m.Pod.Class == view.PodDead || (reportedFull && !m.Unknown)
 	down := m.Pod.Exists && !m.Pod.Pending && !m.Pod.Ready && !m.Answers
 	grows := b.Storage.Copy && from.Claim.Known() && b.deriveTarget().size > from.Claim.Value.Requested
+	// A member with a full volume cannot become healthy until the volume is larger. OutOfRoom lets the task copy that member anyway.
 	m.OutOfRoom = down && grows && (crashes || hasJustCrashed(from.PodState.Value.Etcd, b.Now))
 }
 

@@ -29,6 +29,8 @@ func (b *viewBuilder) addStorage() {
 	}
 	s, want := &b.Storage, b.deriveTarget()
 	s.Size, s.Intent, s.RecordedIntent = want.size, b.deriveIntent(want), b.cluster.ClaimIntent
+	// A rejoining member gets its PVCs from the StatefulSet. If the templates cannot provide the requested settings, the member would give up its
+	// data for a wrong volume.
 	rejoins := !s.Copy && !s.Expand && !b.AreMembersFinished()
 	if s.KeepTemplate && rejoins && (b.describeWrongTemplates() != "" || b.Workload.SizeDiffers) {
 		s.Immutable = cmp.Or(b.explainFixedTemplate(), "the claim templates must stay unchanged") + ", and a member that rejoins gets its PVCs from the " +
@@ -68,6 +70,7 @@ func (b *viewBuilder) addTestVolumes() {
 	s.CanaryLate = b.objects.Proof.Late
 	switch p := b.objects.Proof; {
 	case !p.Left:
+		// No test object exists, so the test is either over or has not begun.
 		// Without a provisioner, the test would use up a volume that a member needs, because a released volume binds no other PVC.
 		b.Task.Proved = removed || s.Static
 	case removed && p.Leaving:
@@ -86,7 +89,8 @@ func (b *viewBuilder) addTestVolumes() {
 // backupGrace is how old the last full snapshot may be beyond its schedule.
 const backupGrace = time.Hour
 
-// explainMissingBackup says why there is no recent backup. It returns an empty string if there is one, or if no backup store is configured.
+// explainMissingBackup says why there is no recent backup, which is required before members give up their data in a rejoin. It returns an
+// empty string if there is a recent backup, or if no backup store is configured.
 func (b *viewBuilder) explainMissingBackup() string {
 	backups, ok := b.cluster.Backups.Get()
 	if !ok {

@@ -42,6 +42,7 @@ var stepReaders = map[step.Name]func(*view.Task, v1alpha1.TaskStep){
 		t.GaveUp = view.Obstacle{Reason: s.Object, Message: s.Message}
 	},
 	step.TransferLeader: func(t *view.Task, s v1alpha1.TaskStep) {
+		// The user has named no new leader. Keep the first choice, or the task would move leadership again and again.
 		if t.Type == view.MoveLeader && t.MoveTo == "" {
 			t.MoveTo = s.Object
 		}
@@ -65,6 +66,7 @@ var stepReaders = map[step.Name]func(*view.Task, v1alpha1.TaskStep){
 }
 
 func readComparison(t *view.Task, s v1alpha1.TaskStep) {
+	// Only a comparison before a change is read from the steps. The final comparison is read from status.evidence.
 	if step.Name(s.Name) == step.CheckHashes || s.Object == v1alpha1.ComparisonBeforeChange {
 		t.Image.Compared = s.DoneAt != nil
 	}
@@ -128,6 +130,7 @@ func (b *viewBuilder) addCopyState(m *view.Member) {
 		}
 		r.LastStepAt = s.RecordedAt.Time
 		r.Discarded = r.Discarded || (step.Name(s.Name) == step.DiscardCopy && s.DoneAt != nil)
+		// The member may be down while the step is retried. A lasting failure therefore makes the procedure give up and release the member.
 		if i == len(status.Steps)-1 && s.DoneAt == nil && status.Reason == v1alpha1.TaskReasonStepFailed && b.Now.Sub(r.LastStepAt) > failingStepTimeout {
 			r.Failing = status.Message
 		}

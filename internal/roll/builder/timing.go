@@ -20,6 +20,7 @@ func (b *viewBuilder) addTiming(m *view.Member, from *model.Member) {
 	m.SingleMount = from.Claim.Value.SingleMount
 	provisioner := from.Claim.Value.Provisioner
 	if b.objects != nil {
+		// The estimate concerns the new volume, whose class may have another provisioner than the old volume.
 		class := cmp.Or(b.deriveTarget().class, from.Claim.Value.StorageClass)
 		provisioner = cmp.Or(b.objects.Classes.Value[class].Provisioner, provisioner)
 	}
@@ -51,6 +52,7 @@ func measureCopy(steps []v1alpha1.TaskStep, m *view.Member) (down, lastPass time
 		switch name, at := step.Name(s.Name), s.RecordedAt.Time; {
 		case s.Member != m.Name:
 		case name.Disrupts():
+			// If the member was stopped more than once, only the last stop counts.
 			stopped, requested, switched = at, time.Time{}, time.Time{}
 		case name == step.CompleteCopy && requested.IsZero():
 			requested = at

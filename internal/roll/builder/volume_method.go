@@ -29,6 +29,8 @@ func (b *viewBuilder) chooseVolumeMethod(copies bool) {
 	}
 	s.Copy = copies || r.Method == v1alpha1.RollByCopy
 	s.Expand = !s.Copy && r.Method == "" && b.canExpand(b.deriveTarget(), b.objects.Classes.Value)
+	// By default, the templates are kept if the PVCs already differ from them on purpose, or if an operator or a GitOps tool would revert the
+	// change.
 	s.KeepTemplate = b.explainFixedTemplate() != "" || ptr.Deref(r.KeepTemplate, b.cluster.ClaimIntent != model.ClaimIntent{} || b.objects.Owner.Name != "")
 }
 
@@ -67,6 +69,7 @@ func (b *viewBuilder) canExpand(want target, classes map[string]model.StorageCla
 		any = true
 		grows := claim.Requested < want.size
 		otherClass := want.class != "" && claim.StorageClass != want.class
+		// Kubernetes can neither shrink a volume nor change the StorageClass of a PVC.
 		if claim.Requested > want.size || otherClass || (grows && !classes[claim.StorageClass].Expandable) {
 			return false
 		}
@@ -93,6 +96,7 @@ func (b *viewBuilder) explainFixedTemplate() string {
 	case b.objects.SizePinned:
 		return "an admission webhook overwrites spec.storageCapacity of the Etcd"
 	case want.size == b.templateSize() && want.size != b.druidSize():
+		// The template has the requested size, but the Etcd does not. Whatever has reset the Etcd would do so again.
 		return "spec.storageCapacity of the Etcd was reverted"
 	case b.task.Spec.Config.RollVolumes.Size == nil && b.cluster.ClaimIntent.Size > 0:
 		return "the size of the PVCs intentionally differs from the size in the Etcd resource"

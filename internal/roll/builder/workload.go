@@ -40,6 +40,7 @@ func (b *viewBuilder) addWorkload() {
 	if kept != nil {
 		w.OldSetUID = string(kept.OldSetUID)
 	}
+	// These tasks stop pods, so they must not mistake an unread workload for one without PDBs or hooks.
 	rolls := b.Task.Type == view.RollPods || b.isVolumeTask() || b.Task.Type == view.Upgrade
 	if b.objects == nil {
 		w.Spare = -1
@@ -50,6 +51,7 @@ func (b *viewBuilder) addWorkload() {
 	}
 	w.Owner = b.objects.Owner
 	manifest := b.objects.Manifest
+	// The saved manifest only counts if it belongs to the StatefulSet that the task has recorded.
 	w.Kept = manifest != nil && !manifest.Stale && kept != nil && manifest.SetUID == string(kept.OldSetUID)
 	if kept != nil && b.hasSetOnDelete() {
 		held, own := w.Set == view.SetPresent && !w.RollingUpdate, kept.UpdateStrategy != "" && kept.UpdateStrategy != "OnDelete"
@@ -79,6 +81,7 @@ func (b *viewBuilder) addWorkload() {
 	if !b.Storage.KeepTemplate {
 		w.Wrong = b.describeWrongTemplates()
 	} else if w.SizeDiffers {
+		// etcd-druid fails to reconcile while the two sizes differ, so even a template that is to be kept needs the Etcd's size.
 		w.Wrong = fmt.Sprintf("the claim template requests %s, but the Etcd requests %s", safety.Bytes(b.templateSize()), safety.Bytes(b.druidSize()))
 	}
 	w.Right = w.Wrong == ""
@@ -162,6 +165,8 @@ func (b *viewBuilder) describeWrongTemplates() string {
 			wrong = append(wrong, fmt.Sprintf("claim template %s requests %s, not %s", t.Name, safety.Bytes(t.Size), safety.Bytes(want.size)))
 		}
 	}
+	// A rejoining member is not ready while it is a learner. Under OrderedReady, that member would keep other pods from being recreated. The other
+	// methods need no such change, because the task creates blocked pods itself (workload.CreateBlockedPod).
 	if !b.Workload.Parallel && b.Storage.Join != view.JoinByTask && !b.Storage.Copy && !b.Storage.Expand {
 		wrong = append(wrong, "podManagementPolicy is OrderedReady, not Parallel")
 	}
@@ -183,6 +188,7 @@ func (b *viewBuilder) describeSetOperation(set model.StatefulSet) string {
 	case set.ObservedGeneration < set.Generation:
 		return "the StatefulSet was changed, and its controller has not observed the change yet"
 	case b.Task.Type != view.RollPods && b.Task.Type != view.Replace && set.UpdateStrategy != "OnDelete" && b.HasOutdatedPod():
+		// RollPods refuses a rolling update in its own precondition. Replace does not wait, because the broken member may be what blocks the rollout.
 		return "the StatefulSet's controller is replacing pods, because its template was changed"
 	case set.Replicas != b.Wanted:
 		return fmt.Sprintf("the StatefulSet requests %d replicas, but the cluster should have %d members", set.Replicas, b.Wanted)

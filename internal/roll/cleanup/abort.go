@@ -17,6 +17,7 @@ func Abort(s *state.State) *decision.Decision {
 		return d
 	}
 	message, left := "the task was aborted, and finished members keep their changes", ""
+	// An aborted task waits only a limited time for its member. If the member is still down, the message must say what to do next.
 	if m, _ := s.FindMemberInProgress(); s.HasEffect(effect.CreatesEmptyClaims) {
 		left = describeUnfinishedJoin(s, m)
 	} else if m != nil && m.Record.Released && !member.IsHealthyVoter(m) && !s.IsHibernatedCopy() {
@@ -33,6 +34,7 @@ func Abort(s *state.State) *decision.Decision {
 
 // endForHibernation ends a task because the cluster is being hibernated.
 func endForHibernation(s *state.State, left string) *decision.Decision {
+	// All members are changed and verified, so the hibernation has cut nothing short.
 	if s.AreMembersFinished() && s.Task.Compared && s.Task.Unequal == "" {
 		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded,
 			Message: DescribeResult(s) + ". The cluster is being hibernated" + left}
@@ -49,8 +51,10 @@ func endForHibernation(s *state.State, left string) *decision.Decision {
 func describeUnfinishedJoin(s *state.State, m *view.Member) string {
 	switch {
 	case m == nil || !m.Join.Committed || member.IsHealthyVoter(m):
+		// Before the point of no return (Join.Committed), the member keeps its old volumes and needs no advice.
 		return ""
 	case m.Record.Released && repair.AdviseOnPod(s, m) != "":
+		// The pod itself cannot start, so replacing the member again would not help.
 		return ". " + m.Name + " has its new volumes, but " + s.ExplainUnhealthy(m) + ". " + repair.AdviseOnPod(s, m) +
 			". If the member does not vote once its pod runs, run " + repair.ReplaceCommand(s, m).Quoted()
 	case m.Record.Released:

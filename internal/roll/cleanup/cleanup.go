@@ -22,6 +22,8 @@ func NextStep(s *state.State) *decision.Decision {
 	if s.Workload.StrategyHeld {
 		return workload.RestoreStrategy(s)
 	}
+	// etcd-druid is resumed only after the StatefulSet is in order, because etcd-druid cannot change claim templates. The PDB is deleted last, so
+	// that the PDB protects the quorum during these waits.
 	if d := cmp.Or(awaitStoppedMember(s), workload.FollowEtcdSize(s), workload.ReleaseDruid(s)); d != nil {
 		return d
 	}
@@ -35,6 +37,7 @@ func NextStep(s *state.State) *decision.Decision {
 // down (rule 15).
 func awaitStoppedMember(s *state.State) *decision.Decision {
 	m, _ := s.FindMemberInProgress()
+	// A task that holds members can leave RollingUpdate in place, because an admission policy blocks rollouts until the task ends.
 	guards := s.CanHoldMembers() && s.Workload.RollingUpdate && s.Workload.Gone == "" && s.Wanted > 1
 	if !guards || m == nil || !member.IsPodReplaced(m) {
 		return nil
@@ -57,6 +60,7 @@ func describeEtcdSize(s *state.State) string {
 		return ". The Etcd resource and the StatefulSet's claim template have different sizes, so etcd-druid fails to reconcile. " +
 			"Run roll-volumes with --size and --keep-template"
 	case !w.YieldedAt.IsZero():
+		// The task has given the claim template the Etcd's size (step YieldTemplate), because something else overwrites that size.
 		return ". The Etcd resource does not keep the requested size, so only the PVCs have that size"
 	}
 	return ""

@@ -33,6 +33,7 @@ func DescribeResult(s *state.State) string {
 	}
 	switch {
 	case s.Task.Type == view.RollVolumes:
+		// A skipped member matched the request already, so these three types count all named members.
 		return count(named, "has", "have") + " the requested volumes"
 	case s.Task.Type == view.RollPods:
 		return count(named, "has", "have") + " the newest pod template"

@@ -20,6 +20,8 @@ func AwaitMember(m *view.Member, reason, message string, args ...any) *Decision 
 	if m.Restart.NodeLost {
 		message, args = message+", and %s", append(args, member.ExplainLostNode(m))
 	}
+	// The soak is the time for which a changed member must stay healthy without interruption. Without the reset, a member that keeps crashing
+	// could pass the soak.
 	if !m.Record.VotingSince.IsZero() {
 		return Act(step.Step{Name: step.RestartSoak, Member: m.Name}, message, args...)
 	}

@@ -25,6 +25,7 @@ func rejectWithoutAccess(s *state.State, d *decision.Decision) *decision.Decisio
 	if s.Task.Begun || s.Task.Created.IsZero() { // A plan uses the user's access, not the controller's.
 		return d
 	}
+	// Tried is a problem that the controller's dry runs have found, such as a missing permission.
 	o := s.Tried
 	if o == (view.Obstacle{}) && needsResponses(s, d) {
 		o = findAccessProblem(s)
@@ -42,6 +43,7 @@ func rejectWithoutAccess(s *state.State, d *decision.Decision) *decision.Decisio
 // member may be meant to repair that member.
 func needsResponses(s *state.State, d *decision.Decision) bool {
 	if d.Kind == decision.KindAct {
+		// An archive works on volumes only, and never queries etcd.
 		return !s.Membership.Known && s.Task.Type != view.Archive
 	}
 	return slices.Contains([]string{
@@ -53,6 +55,7 @@ func needsResponses(s *state.State, d *decision.Decision) bool {
 // findAccessProblem looks for a member whose pod is ready, but which the controller cannot reach. It returns the zero value if there is none.
 func findAccessProblem(s *state.State) view.Obstacle {
 	m := s.Find(func(m *view.Member) bool {
+		// A ready pod shows that etcd works, so the fault lies on the controller's side. A member that is to be replaced need not respond.
 		serves := m.Pod.Ready && !m.Pod.Terminating
 		toBeReplaced := m.Task && s.Task.Type == view.Replace
 		return m.Wanted && m.Unreached && serves && !toBeReplaced
@@ -75,6 +78,7 @@ func NoAccess(member, why string) view.Obstacle {
 func MayGiveUp(s *state.State, st step.Name) bool {
 	preparing := []step.Name{step.SuspendDruid, step.UnprotectDruid, step.CreateBudget, step.ProveStorage, step.KeepManifest, step.SetCapacity, step.TransferLeader, step.GrowLog}
 	untouched := !s.HasBegunAnyMember() && !s.Task.Image.Recorded && !s.Workload.Orphaned
+	// A measurement precedes the disruption of its member, so the task can end there even after earlier members.
 	return st == step.MeasureVolume || (slices.Contains(preparing, st) && untouched)
 }
 
@@ -82,6 +86,7 @@ func MayGiveUp(s *state.State, st step.Name) bool {
 // verify them, or has nothing to verify yet.
 func ExplainUnverifiable(v view.View) string {
 	s := procedure.NewState(&v)
+	// A pod that is unready or held explains a missing response, so nothing points to a lack of access.
 	if s.Procedure == nil || s.Find(func(m *view.Member) bool { return (m.Wanted && !m.Pod.Ready) || m.Copy.Pod.Held }) != nil {
 		return ""
 	}

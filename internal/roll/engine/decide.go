@@ -80,12 +80,14 @@ func chooseStep(s *state.State) *decision.Decision {
 	if o := s.Task.GaveUp; o.Reason != "" {
 		return decision.Refuse(safety.RuleTryFirst, o.Reason, "%s", o.Message)
 	}
+	// In a half-finished upgrade, a rolling update would upgrade the remaining members unchecked. That must not happen during a pause either.
 	if upgrade.NeedsOnDelete(s) {
 		return workload.SetOnDelete(s)
 	}
 	if d := deleteRedundantBudget(s); d != nil {
 		return d
 	}
+	// A rollback is how an upgrade aborts, so the rollback must continue.
 	if s.Task.Desired != v1alpha1.DesiredRun && !s.HasEffect(effect.RevertsImage) && !mustFinishFirst(s, m) {
 		return pauseOrAbort(s, m)
 	}
@@ -96,6 +98,7 @@ func chooseStep(s *state.State) *decision.Decision {
 	case s.Unread != "":
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved, "%s", s.Unread)
 	case s.Procedure.Effects() == effect.None:
+		// Archives and transfers of leadership begin no member, so they do not need the shared sequence.
 		return s.Procedure.Advance(s, nil)
 	case started:
 		if d := advanceMember(s, m); d.Kind != decision.KindWait || !workload.NeedsOnDelete(s) {
@@ -120,6 +123,7 @@ func continueTask(s *state.State, m *view.Member) *decision.Decision {
 	}
 	if d := precondition.Preflight(s); d != nil {
 		if s.Task.Begun {
+			// The cause has appeared during the task, and may go away. Failing would leave only some of the members changed.
 			return decision.AsWait(d)
 		}
 		return d

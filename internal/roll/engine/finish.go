@@ -25,6 +25,7 @@ import (
 // finishTask verifies the result, lets the procedure conclude, cleans up, and ends a task whose members are all done.
 func finishTask(s *state.State) *decision.Decision {
 	for i := range s.Members {
+		// A pending member that is not in the queue has the newest template, but is not skipped until it is healthy.
 		if m := &s.Members[i]; member.IsPending(m) {
 			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberPending, "%s %s", m.Name, s.ExplainUnhealthy(m))
 		}
@@ -69,6 +70,7 @@ func finishTask(s *state.State) *decision.Decision {
 	if w := &s.Workload; s.HasEffect(effect.AppliesTemplate) && w.RollingUpdate && !w.Druid {
 		done.Message += ". Set updateStrategy to OnDelete before you change the template again. Otherwise, the StatefulSet's controller replaces pods without checking etcd"
 	}
+	// NOSPACE stays raised until someone disarms the alarm, even if the task has given the members more space or a higher quota.
 	if s.IsFull() && s.Task.Type != view.Defragment {
 		done.Message += ". The cluster still refuses writes because of the alarm NOSPACE. Run " + advice.Plugin("defrag").For(s.Key).With("--disarm").Quoted()
 	}

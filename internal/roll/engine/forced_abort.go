@@ -49,12 +49,14 @@ func ListDuties(v view.View, cluster string) []Duty {
 	v.Task.Desired = v1alpha1.DesiredAborted
 	s := procedure.NewState(&v)
 	if s.Procedure == nil || s.Workload.Gone != "" {
+		// If the cluster is gone, members and a StatefulSet of the same name do not belong to this task.
 		return cleanUpOwnObjects(s)
 	}
 	var all []Duty
 	if s.IsRecreatingSet() {
 		all = append(all, recreateSet(s))
 	}
+	// Without the annotations, etcd-druid's webhook would deny the following steps.
 	if d := workload.RestoreDruidAnnotations(s); d != nil && s.Workload.SuspendedByUs {
 		all = append(all, DutyOf(d, ""))
 	}
@@ -82,6 +84,7 @@ func cleanUpMember(s *state.State, m *view.Member, cluster string) []Duty {
 	case len(c.Claims) == 0:
 		return []Duty{{Name: m.Name, Held: m.Name, Left: m.Name + " may be stopped, and its PVCs could not be read. Check which volumes the PVCs are bound to"}}
 	case c.Pod.Held || c.Guarded:
+		// A finalizer keeps the pod from being recreated, or an admission policy denies empty PVCs. Either could keep the member down.
 		return releaseHeldMember(s, m)
 	}
 	var all []Duty
@@ -104,6 +107,7 @@ func cleanUpReleasedMember(s *state.State, m *view.Member) *decision.Decision {
 	case !s.CanHoldMembers():
 		return nil
 	case s.HasEffect(effect.CreatesEmptyClaims) && m.Join.Committed && !m.Record.Released && !member.IsOnNewVolumes(m):
+		// The replacement has passed its point of no return, but the member never got its new volumes. Only the leftovers can be cleaned up.
 		if d := replacement.DiscardHelpers(m, true); d != nil {
 			return d
 		}
@@ -112,6 +116,7 @@ func cleanUpReleasedMember(s *state.State, m *view.Member) *decision.Decision {
 	if d := settleMember(s, m); d != nil || !s.HasEffect(effect.JoinsMember) || !m.Record.Released {
 		return d
 	}
+	// No keeper will promote a learner that the task has added, so try that before the task ends.
 	if d := replacement.AwaitVoter(s, m); d.Step.Name == step.PromoteLearner {
 		return d
 	}
@@ -124,12 +129,16 @@ func releaseHeldMember(s *state.State, m *view.Member) (all []Duty) {
 	needs := ""
 	switch r := &m.Record; {
 	case r.Released, s.HasEffect(effect.CreatesEmptyClaims) && !m.Join.Committed:
+		// The procedure's own step is right, because the member is already released, or its old volumes are still valid.
 	case s.HasEffect(effect.CopiesVolumes) && member.HasCurrentCopy(m) && member.IsOnNewVolumes(m):
+		// The copy is complete and bound. Releasing the member takes fewer steps than binding the old volumes again.
 		st = volumecopy.StartOnCopy(m)
 	case s.HasEffect(effect.CopiesVolumes):
+		// The procedure's own step returns the member to its old volumes.
 	case s.HasEffect(effect.JoinsMember) && m.Listed == view.Voter && m.ID == r.OldID && member.IsOnOldVolumes(m):
 		st = volumes.ReleaseOntoOld(m) // The removal from the member list has had no effect.
 	default:
+		// The old volumes may belong to a removed member ID. The member can only go forward, and only if the new volumes are ready.
 		if st = advanceMember(s, m); st.Step.Name != step.SwitchVolumes && st.Step.Name != step.StartOnCopy {
 			st, needs = replacement.DiscardHelpers(m, true), fmt.Sprintf("The member has no volume to start on, so run '%s' again", repair.ReplaceCommand(s, m))
 		}

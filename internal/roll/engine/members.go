@@ -23,12 +23,15 @@ func chooseNextMember(s *state.State) *decision.Decision {
 		if d := precondition.Check(s, effect.InspectsMember, m); d != nil {
 			return d
 		}
+		// An unhealthy member with the newest template is not skipped, because the template may be the cause.
 		if s.NeedsChange(m) || (s.HasEffect(effect.AppliesTemplate) && !member.IsHealthyVoter(m)) {
 			continue
 		}
 		return decision.Act(step.Step{Name: step.SkipMember, Member: m.Name}, "%s", s.Procedure.ExplainSkip(m))
 	}
 	queue := s.Queue()
+	// A template that may be faulty must not reach another healthy member. A member that is down already may get the template, because stopping
+	// that member takes nothing from the quorum.
 	if s.HasEffect(effect.AppliesTemplate) && (len(queue) == 0 || s.CanBecomeLeader(queue[0])) {
 		if d := precondition.Check(s, effect.SpreadsTemplate, nil); d != nil {
 			return d
@@ -43,6 +46,8 @@ func chooseNextMember(s *state.State) *decision.Decision {
 // beginMember makes m the member in progress, once the preconditions allow disrupting m.
 func beginMember(s *state.State, m *view.Member) *decision.Decision {
 	begin := decision.Act(step.Step{Name: step.BeginMember, Member: m.Name, UID: m.Pod.UID}, "begin with %s", m.Name)
+	// An expansion or a hibernated copy needs no quorum, and a larger volume may be what an unhealthy member needs. A member that is known to be
+	// missing from the member list still gets the usual checks.
 	if s.CanBeginAnyMember() && (m.Listed != view.NotListed || !s.Membership.Known) {
 		return begin
 	}

@@ -31,10 +31,12 @@ func mustFinishFirst(s *state.State, m *view.Member) bool {
 	// Other things that the task waits for may never happen, such as the promotion of another learner or the expansion of a volume.
 	switch d := advanceMember(s, m); d.Kind {
 	case decision.KindAct:
+		// Steps that only write the task's status are still taken, so that the member is recorded as done.
 		return d.Step.Name.Records()
 	case decision.KindWait:
 		return d.Reason == v1alpha1.TaskReasonSoaking
 	default:
+		// A refusal must reach the user, and would be hidden by the pause or the abort.
 		return true
 	}
 }

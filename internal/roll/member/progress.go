@@ -11,7 +11,8 @@ import (
 // IsPending reports whether the task names the member and has not begun to change the member.
 func IsPending(m *view.Member) bool { return m.Task && m.Record.Phase == v1alpha1.TaskMemberPending }
 
-// IsPodReplaced reports whether the pod from before the task is gone or terminating. A pod that cannot be read counts as replaced.
+// IsPodReplaced reports whether the pod from before the task is gone or terminating. A pod that cannot be read counts as replaced, so that the
+// task does not pause or end while the member may be down.
 func IsPodReplaced(m *view.Member) bool {
 	return m.Pod.Unknown || !m.Pod.Exists || m.Pod.Terminating || m.Pod.UID != m.Record.OldPod
 }
@@ -21,6 +22,7 @@ func IsHeldAndStopped(m *view.Member) bool { return m.Copy.Pod.Held && m.Copy.Po
 
 // HasCurrentCopy reports whether the last pass of the copy was completed after the member had stopped, and the member has not run since.
 func HasCurrentCopy(m *view.Member) bool {
+	// Completed is the UID of the stopped pod for which the last pass was made. Any later pod may have written to the old volumes.
 	return IsHeldAndStopped(m) && m.Copy.Copier.Completed == m.Copy.Pod.UID
 }
 

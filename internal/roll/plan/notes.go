@@ -92,6 +92,7 @@ func noteReplacementPods(s *state.State) []string {
 	for i := range s.Members {
 		if m := &s.Members[i]; m.Restart.Next != nil && (s.NeedsChange(m) || s.WillChangeImage()) {
 			changes, unchecked = append(changes, m.Restart.Next.Changes...), append(unchecked, m.Restart.Next.Unchecked...)
+			// ChecksHashes means that etcd asks its peers for their hashes when it starts. A single member has no peers.
 			if m.Restart.Next.ChecksHashes && s.Wanted > 1 {
 				scanned = max(scanned, m.DB)
 			}
@@ -156,6 +157,7 @@ func noteOwner(s *state.State) string {
 
 // noteSharedNode warns if the copies may tie the quorum to one node. Each copy is made on the node of its member.
 func noteSharedNode(s *state.State) string {
+	// A cluster with fewer than 3 members does not survive the loss of any member, so spreading the members would not help.
 	if !s.Storage.Copy || s.Wanted < 3 {
 		return ""
 	}

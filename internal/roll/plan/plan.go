@@ -39,11 +39,13 @@ func Simulate(v view.View) (steps []step.Step, end decision.Decision) {
 		d := engine.DecideForPlan(v, isNew)
 		switch {
 		case d.Kind == decision.KindAct, d.Kind == decision.KindWait && d.Step.Name == step.AwaitFinish:
+			// An upgrade's wait for the user's confirmation is shown as a step, so that the plan also shows what follows.
 			d.Step.Takes = estimateStep(s, d.Step)
 			steps = append(steps, d.Step)
 			simulations[d.Step.Name](s, s.Member(d.Step.Member), d.Step)
 			v.Task.Begun = v.Task.Begun || d.Kind == decision.KindAct
 		case d.Kind == decision.KindWait && simulateWait(s, d):
+			// The awaited event was simulated, so decide again.
 		case d.Kind == decision.KindWait && d.NeedsPerson && isNew && !mayCure:
 			return nil, *repair.RefuseHopeless(&d)
 		default:

@@ -27,16 +27,19 @@ func simulateRetainCopy(_ *state.State, m *view.Member, _ step.Step) {
 func simulateHold(_ *state.State, m *view.Member, st step.Step) {
 	m.Copy.Pod = model.HeldPod{UID: st.UID, Held: true}
 	if st.UID == "" {
+		// The member has no pod, so the task creates a placeholder that occupies the pod's name.
 		m.Copy.Pod = model.HeldPod{UID: view.NewUID, Held: true, Placeholder: true, Ended: true}
 	}
 	m.Copy.Guarded, m.Copy.GuardConfirmed = true, true
 }
 
 func simulateCompleteCopy(_ *state.State, m *view.Member, st step.Step) {
+	// The copying pod identifies the last pass by the UID of the member's stopped pod.
 	m.Copy.Copier.Requested, m.Copy.Copier.Completed = st.UID, st.UID
 }
 
 func simulateBind(s *state.State, m *view.Member, st step.Step) {
+	// In a replacement, binding the new volumes is past the point of no return. A copy can still be reverted.
 	m.Join.Committed, m.Join.Switching = s.Storage.Join != "", s.Storage.Join != ""
 	for i := range m.Copy.Claims {
 		c := &m.Copy.Claims[i].Claim

@@ -14,6 +14,7 @@ func simulateLocate(s *state.State, _ *view.Member, st step.Step) {
 }
 
 func simulatePrepare(s *state.State, m *view.Member, st step.Step) {
+	// PrepareVolumes is taken twice. Without a learner's ID, the step creates and tests the volumes. With an ID, the step writes that ID.
 	if st.UID == "" {
 		simulateStartCopy(s, m, st)
 		st.UID = model.JoinTestToken
@@ -45,6 +46,7 @@ func simulatePromote(s *state.State, m *view.Member, _ step.Step) {
 // these events.
 func simulateJoinWait(s *state.State, m *view.Member) bool {
 	if !m.Record.Released {
+		// A pod on a lost node does not end, because no kubelet confirms the termination.
 		ends := m.Copy.Pod.Deleting && !m.Pod.Lost
 		m.Pod, m.Copy.Pod, m.Answers = view.Pod{}, model.HeldPod{}, false
 		return ends
@@ -52,6 +54,7 @@ func simulateJoinWait(s *state.State, m *view.Member) bool {
 	m.Claims, m.Join.Learner = nil, "" // simulateReturn creates the new PVCs.
 	simulateReturn(s, m)
 	if m.Join.Added {
+		// simulateReturn has made the member a voter. A learner that the task has added still needs the step PromoteLearner.
 		s.Membership.Learners++
 		s.Membership.Voters--
 		m.Listed, m.Votes, m.Serves = view.Learner, false, false

@@ -55,6 +55,7 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 		w := &s.Workload
 		w.Set, w.SetUID = view.SetPresent, view.NewUID
 		w.Right, w.Wrong, w.Parallel, w.Seen, w.SizeDiffers = true, "", true, true, false
+		// The new StatefulSet has OnDelete, so a former RollingUpdate must be restored later.
 		w.StrategyHeld, w.RollingUpdate = w.RollingUpdate, false
 	},
 	step.HoldStrategy: func(s *state.State, _ *view.Member, _ step.Step) {
@@ -183,6 +184,7 @@ func simulateNoBudget(s *state.State, _ *view.Member, _ step.Step) {
 
 // simulateStop simulates an eviction or a deletion of the member's pod.
 func simulateStop(_ *state.State, m *view.Member, _ step.Step) {
+	// A held member stays down during the next steps, whose preconditions require that the member no longer responds.
 	m.Answers = m.Answers && !m.Copy.Pod.Held
 	m.Pod.Terminating, m.Pod.Ready = true, false
 	m.Copy.Pod.Deleting, m.Copy.Pod.Ended = true, true

@@ -35,6 +35,7 @@ func simulateWait(s *state.State, d decision.Decision) bool {
 		s.Now = s.Now.Add(s.Task.Soak)
 	default:
 		m, err := s.FindMemberInProgress()
+		// A wait that cites a safety rule is a failed precondition, and not ordinary progress. A plan cannot assume that its cause goes away.
 		if err != nil || m == nil || d.Rule != safety.RuleNone || !willWaitEnd(s, d.Reason, m) {
 			return false
 		}
@@ -70,6 +71,7 @@ func simulateReturn(s *state.State, m *view.Member) {
 		simulateRecovery(s, m)
 	}
 	if !m.Pod.Exists || m.Pod.Terminating {
+		// The StatefulSet creates a new pod. PVCs that were being deleted disappear with the old pod, and are created again below.
 		m.Pod = view.Pod{Exists: true, UID: view.NewUID}
 		var claims []view.Claim
 		for _, c := range m.Claims {
@@ -92,6 +94,7 @@ func simulateReturn(s *state.State, m *view.Member) {
 		c.Bound, c.Right, c.Wrong, c.Resize = true, true, "", view.ResizeDone
 	}
 	if s.HasEffect(effect.ReplacesData) && lost {
+		// A member with an empty volume joins under a new ID, which the precondition MemberVotesAgain checks.
 		m.ID = view.NewUID
 	}
 	if m.Listed == view.Learner || m.Listed == view.UnstartedLearner {
@@ -112,6 +115,7 @@ func simulateRecovery(s *state.State, m *view.Member) {
 	if m.OutOfRoom = false; s.Membership.Known {
 		return
 	}
+	// The member list was unknown for lack of a quorum. Assume that all desired members are voters, and that this member leads.
 	s.Membership = view.Membership{Known: true, Voters: s.Wanted, Leader: m.Name}
 	for i := range s.Members {
 		if o := &s.Members[i]; o.Wanted {

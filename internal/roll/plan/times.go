@@ -31,6 +31,7 @@ func estimateStep(s *state.State, st step.Step) time.Duration {
 	case step.CreateSet:
 		return estimate.RecreateSet
 	case step.CompactRevision:
+		// The task first waits until the noted revision is old enough.
 		return *cmp.Or(s.Task.Compact, new(time.Duration)) + estimate.Compaction(s.LargestDB)
 	}
 	if m := s.Member(st.Member); m != nil {
@@ -57,6 +58,7 @@ func estimateMemberStep(s *state.State, st step.Name, m *view.Member) time.Durat
 	case step.BeginSoak:
 		return estimateReturn(s, m, member)
 	case step.FinishMember:
+		// A member that was not restarted, as after a defragmentation, has no soak.
 		if !m.Record.VotingSince.IsZero() {
 			return s.Task.Soak
 		}

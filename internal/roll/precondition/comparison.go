@@ -24,9 +24,11 @@ const maxComparisonAge = 10 * time.Minute
 
 // ensureDataIsComparedFirst compares the hashes before storage and the StatefulSet are prepared, so that a refusal leaves both unchanged (rule 13).
 func ensureDataIsComparedFirst(s *state.State, _ *view.Member) *decision.Decision {
+	// This early comparison is made only once, before the first change. ensureLeaderHasMajorityData covers each later member.
 	if !s.HasEffect(effect.ReplacesData) || s.HasBegunAnyMember() || s.Workload.Orphaned || s.Find(func(m *view.Member) bool { return m.Record.Comparison != nil }) != nil {
 		return nil
 	}
+	// If the member cannot begin, a later check reports the cause, and the comparison would be wasted.
 	if m := s.FindCurrentOrNext(); m != nil && Check(s, effect.BeginsMember, m) == nil {
 		return compareBeforeDiscard(m)
 	}
@@ -42,8 +44,11 @@ func ensureLeaderHasMajorityData(s *state.State, m *view.Member) *decision.Decis
 		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers,
 			"%s has revisions that other members lack, so its data is not discarded. See '%s'", m.Name, advice.Plugin("explain RevisionsDiffer"))
 	case c == nil, m.Serves && s.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:
+		// An old comparison is only repeated while the member serves, because a stopped member cannot report a hash.
 		return compareBeforeDiscard(m)
 	case len(c.Majority) == 0, leader == nil, leader == m, slices.Contains(c.Majority, leader.Name):
+		// No transfer is needed here. checkDataMayBeDiscarded handles a missing majority. Other rows wait for a leader, and move leadership away from
+		// m.
 		return nil
 	case leader.Serves && !slices.Contains(c.Differing, leader.Name):
 		return compareBeforeDiscard(m) // The leader was down during the comparison.
@@ -61,16 +66,19 @@ func compareBeforeDiscard(m *view.Member) *decision.Decision {
 	return decision.Act(step.CompareBefore(m.Name), "compare the members' data hashes before the data of %s is discarded", m.Name)
 }
 
-// ensureDataIsComparedBeforeStop compares the hashes once, before the first healthy member is stopped.
+// ensureDataIsComparedBeforeStop compares the hashes once, before the first healthy member is stopped. The comparison is skipped with fewer
+// than two healthy voters, or if the database is full and the task does not copy volumes.
 func ensureDataIsComparedBeforeStop(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case !member.IsHealthyVoter(m), s.CountHealthyVoters() < 2:
+		// Stopping a member that is down already adds no risk, and a comparison needs two members.
 	case s.IsFull() && !s.HasEffect(effect.CopiesVolumes): // No member could be replaced until the database is freed.
 	case s.Task.Unequal != "":
 		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers, "%s, and the leader's data may overwrite the data of a member that "+
 			"is stopped. See '%s'",
 			s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
 	case !s.Task.Image.Compared:
+		// Despite its name, Image.Compared records this comparison for every type of task.
 		return decision.Act(step.CompareBefore(""), "compare the members' data hashes before a member is stopped")
 	}
 	return nil
@@ -90,6 +98,7 @@ func checkDataMayBeDiscarded(s *state.State, m *view.Member) *decision.Decision 
 	}
 	o := discard.Check()
 	if o != nil && inProgress && s.HasEffect(effect.CreatesEmptyClaims) {
+		// A plain refusal would leave the hold and the new volumes behind. AbandonReplacement makes the procedure clean up first.
 		return decision.AbandonReplacement(m, o.Message)
 	}
 	return toRefusal(o)

@@ -41,6 +41,8 @@ func checkDataCanBeCopied(s *state.State, m *view.Member) *decision.Decision {
 
 // checkRestartFitsDowntime refuses a --max-downtime that the member's restart alone would exceed, before anything is copied.
 func checkRestartFitsDowntime(s *state.State, m *view.Member) *decision.Decision {
+	// The limit only concerns downtime that the task causes, so a member that is down or hibernated is exempt. Once the task has begun,
+	// checkCopyFitsDowntime applies the limit with measured times.
 	limit, limited := s.Task.MaxDowntime, !s.Task.Begun && !s.Hibernated && member.IsHealthyVoter(m) && s.NeedsChange(m)
 	figures := s.EstimateFor(m)
 	least := figures.RestartOnCopy().Round(time.Second)

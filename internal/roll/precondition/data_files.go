@@ -36,6 +36,7 @@ func ensureDataIsOnClaim(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMeasuring,
 			"a pod is looking for the database of %s on its PVC%s", m.Name, advice.Prefixed(": ", p.Message))
 	}
+	// The data was not found, so Data.Unknown is set and the check fails. A task that has prepared new volumes must clean those up first.
 	o := stop.Check()
 	if s.CanHoldMembers() && m.Record.Phase == v1alpha1.TaskMemberInProgress {
 		return decision.AbandonCopy(m, o.Message)
@@ -63,6 +64,7 @@ func ensureFilesExist(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Act(step.Step{Name: step.CheckFiles, Member: m.Name},
 			"check with a short-lived pod, if one can run, that the files of %s were not deleted", m.Name)
 	case p.State == model.MeasurementNone, p.State == model.MeasurementLeaving:
+		// The API server has denied the helper pod, or the check is over.
 		return nil
 	case p.FilesMissing:
 		return decision.GiveUp(view.Obstacle{Reason: v1alpha1.TaskReasonFilesMissing,

@@ -20,8 +20,10 @@ func checkBudgetProtectsQuorum(s *state.State, _ *view.Member) *decision.Decisio
 	w := &s.Workload
 	switch {
 	case w.Set == view.SetUnknown || s.Wanted < 3:
+		// Another row reports an unread StatefulSet. With fewer than 3 members, no PDB could both allow an eviction and protect the quorum.
 		return nil
 	case len(w.Budgets) == 0:
+		// ensureBudgetExists creates a PDB.
 		return nil
 	case len(w.Budgets) > 1:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonTwoDisruptionBudgets,
@@ -34,6 +36,7 @@ func checkBudgetProtectsQuorum(s *state.State, _ *view.Member) *decision.Decisio
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonDisruptionBudgetTooTight,
 			"PodDisruptionBudget %s never allows an eviction. Set maxUnavailable: 1", s.Workload.Budgets[0])
 	case w.Spare > s.FaultTolerance() && w.BudgetUser != "":
+		// Another selected pod, such as the pod of a Job, counts as available. The PDB may be strict enough once that pod has finished.
 		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonOtherOperation,
 			"PodDisruptionBudget %s also selects pod %s, and so allows %d evictions at once. The task waits until that pod has finished",
 			s.Workload.Budgets[0], s.Workload.BudgetUser, s.Workload.Spare)

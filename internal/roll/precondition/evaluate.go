@@ -68,6 +68,7 @@ func Preflight(s *state.State) *decision.Decision {
 	for _, failure := range ListFailures(s, s.Procedure.Effects(), nil) {
 		switch d := failure.Decision; {
 		case first == nil, first.Kind == decision.KindWait && d.Kind == decision.KindRefuse:
+			// A refusal takes precedence, so that the user does not wait for a task that is refused afterwards.
 			first = d
 		case first.Kind == decision.KindRefuse && d.Kind == decision.KindRefuse && d.Reason != first.Reason:
 			first.Message += ". In addition, " + d.Message

@@ -14,6 +14,7 @@ import (
 func checkNodeIsFenced(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case m.Pod.Lost && m.Answers:
+		// A response proves that etcd still runs, whatever the taint or --fenced says.
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNotFenced,
 			"the kubelet of node %s is unreachable, but %s still responds. Power the node off first", m.Pod.Node, m.Name)
 	case m.Pod.Lost && !m.Pod.Fenced && !s.Task.Fenced:

@@ -44,6 +44,7 @@ func ensureFreeSpaceIsKnown(s *state.State, m *view.Member) *decision.Decision {
 		end.Argument = strconv.FormatInt(p.Free, 10)
 		return decision.Act(end, "delete the pod that has measured %s of free space on the volume of %s", safety.Bytes(p.Free), m.Name)
 	case p.State == model.MeasurementDone:
+		// The result is too old or has no figure. Deleting the pod without a result allows a new measurement.
 		return decision.Act(end, "delete the pod that has measured the volume of %s", m.Name)
 	case !unknown:
 		return nil
@@ -72,6 +73,7 @@ func ensureMeasuredSpaceSuffices(s *state.State, m *view.Member) *decision.Decis
 	if d := ensureFreeSpaceIsKnown(s, m); d != nil {
 		return d
 	}
+	// A compaction reduces the size in use, so the needed space is only known afterwards.
 	if isFreeSpaceFinal(s, m) && !s.WillCompact() && s.IsWorthDefragmenting(m) && m.Free < member.SpaceToDefragment(m.DBInUse) {
 		return refuseTooLittleSpace(s, m)
 	}

@@ -47,6 +47,7 @@ func deriveEffects(s *state.State, chosen step.Step, m *view.Member) (effects ef
 	}
 	declared, beginsMember := chosen.Effects, chosen.Name == step.BeginMember
 	add(effect.StopsMember, declared.Has(safety.StopsMember) || (beginsMember && s.HasEffect(effect.RestartsPods)))
+	// Past its point of no return, a member needs its new volume, and a failed check would only keep the member down.
 	add(effect.MakesVolume, declared.Has(safety.MakesVolume) && (m == nil || !s.IsPastPointOfNoReturn(m)))
 	add(effect.DeletesSet, declared.Has(safety.DeletesSet))
 	add(effect.ChangesPods, declared.Has(safety.ChangesPods))

@@ -25,6 +25,7 @@ func checkImagesAreAvailable(s *state.State, d *decision.Decision) *decision.Dec
 	for _, m := range listMembersForTrial(s, d.Step) {
 		switch trial := m.Restart.Images; {
 		case trial.Failure != "" && s.Task.Begun:
+			// The task waits instead of failing, because the member still runs and the image can be fixed.
 			return decision.AsWait(decision.Refuse(safety.RuleTryReplacementPod, v1alpha1.TaskReasonNextPodFails,
 				"%s keeps running, because its replacement pod could not start: %s. %s. The task then continues automatically", m.Name, trial.Failure, adviseOnImage(s)))
 		case trial.Failure != "":
@@ -96,6 +97,7 @@ func adviseOnImage(s *state.State) string {
 	case s.Workload.Druid:
 		return "Correct the image in the Etcd or in etcd-druid, or " + repair.MakeImageAvailable
 	case s.Workload.RollingUpdate && !s.Task.Begun:
+		// Under RollingUpdate, correcting the template would make the StatefulSet's controller replace pods without checking etcd.
 		return "Either " + repair.MakeImageAvailable + ", or set updateStrategy to OnDelete and correct the image or its pull secret in the pod template"
 	}
 	return "Correct the image or its pull secret in the pod template, or " + repair.MakeImageAvailable

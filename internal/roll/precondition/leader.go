@@ -19,8 +19,10 @@ import (
 func checkMemberCanBegin(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case s.NeedsHealthyMember() && !member.IsHealthyVoter(m) && !m.OutOfRoom:
+		// A member that crashes on a full volume (OutOfRoom) is exempt, because only the copy can make that member healthy.
 		return awaitHealthy(m)
 	case hasLeadershipToMove(s, m) && findLastingLeader(s, m) == nil && !s.IsAboutToLoseData(m):
+		// A leader whose PVC is being deleted is exempt. That PVC blocks all other members, so none of them could be done first.
 		return awaitLeaderCandidate(m)
 	}
 	return nil

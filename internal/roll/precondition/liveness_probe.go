@@ -15,6 +15,7 @@ import (
 // checkLivenessProbeWaits requires that the kubelet does not restart a member during its defragmentation. The member does not respond to its liveness
 // probe during that time.
 func checkLivenessProbeWaits(s *state.State, m *view.Member) *decision.Decision {
+	// The patience is how long the probe may fail before the kubelet restarts etcd. It is 0 if there is no probe.
 	patience := s.Workload.LivenessPatience
 	if willDefragment(s, m) && patience != 0 && member.EstimateDefragmentation(m) > patience {
 		return decision.Refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonLivenessProbe,

@@ -30,6 +30,7 @@ func checkMemberVotesAgain(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonSameID,
 			"%s has a new volume but its old member ID %s, so the member was not added to the cluster again", m.Name, m.ID)
 	case s.Membership.Learners > 0:
+		// A learner shows that a membership change is unfinished, so the next member must not begin.
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonLearnerPresent, "the cluster has a learner")
 	}
 	return nil
@@ -59,6 +60,7 @@ func checkDataWasKept(s *state.State, m *view.Member) *decision.Decision {
 // checkMemberVotesAgain covers the cluster ID.
 func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decision {
 	before := s.Task.Baseline
+	// There is no baseline if the cluster had no quorum when the task began. Only a restart can bring back other data or another version.
 	if before == nil || !s.HasEffect(effect.RestartsPods) {
 		return nil
 	}
@@ -74,6 +76,7 @@ func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decis
 				"came back. Run '%s'", o.Name, m.Name, advice.Plugin("doctor").For(s.Key).With("--live"))
 		}
 	}
+	// An image tag such as latest can upgrade etcd unnoticed. Once all members have the new minor version, there is no way back.
 	if was := findExpectedVersion(s, m); was != "" && etcdversion.MinorNumber(m.Version) > etcdversion.MinorNumber(was) && !s.HasEffect(effect.ChangesImage) {
 		return decision.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonWrongVersion,
 			"%s has come back with etcd %s instead of %s. While another member has the old version, set the old image in the pod template again and roll the "+
@@ -136,6 +139,7 @@ func checkMemberReachesPeers(s *state.State, m *view.Member) *decision.Decision 
 		return a.Name != s.Membership.Leader && a.ActivePeers != nil && !slices.Contains(a.ActivePeers, b.ID)
 	}
 	other := s.Find(func(o *view.Member) bool { return o != m && misses(m, o) && misses(o, m) })
+	// The fix needs a person, so this wait must not block an abort.
 	if other == nil || s.Task.Desired == v1alpha1.DesiredAborted {
 		return nil
 	}

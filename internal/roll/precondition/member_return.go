@@ -43,6 +43,7 @@ func checkMemberCanReturn(s *state.State, m *view.Member) *decision.Decision {
 func collectStopFacts(s *state.State, m *view.Member) safety.Stop {
 	stop, keepsData := safety.Stop{Member: m.Name}, !s.HasEffect(effect.ReplacesData)
 	down := s.IsHibernatedCopy() || m.Copy.Pod.Deleting || member.IsHeldAndStopped(m)
+	// The replacement pod is not checked once the task has the member down, because a failure would delay the member's release.
 	if heldDown := m.Copy.Pod.Deleting || member.IsHeldAndStopped(m) || (m.Copy.Guarded && !m.Pod.Exists); !heldDown {
 		stop.Next = collectStartFacts(s, m)
 	}
@@ -53,14 +54,17 @@ func collectStopFacts(s *state.State, m *view.Member) safety.Stop {
 	if keepsData && m.Pod.Exists {
 		stop.NoClaim = member.IsRunningWithoutClaim(m)
 		// If the member is down while the cluster serves, the other members have all its data.
+		// A rollback is exempt, because its pods are not created from the current template.
 		if (m.Answers || !s.Membership.Known) && !isAboutToRollBack(s) {
 			stop.Data = m.Restart.Data
 		}
 	}
 	// A keeper adds the member again with the URLs of its new pod.
+	// A peer URL with the pod's IP address becomes invalid with the pod, which matters only if the member has peers.
 	if s.Wanted > 1 && (keepsData || s.HasEffect(effect.JoinsMember)) && !hasStableAddresses(s) {
 		stop.PodURL, _ = safety.AddressURL(m.Join.PeerURLs)
 	}
+	// Only a running member needs a node that fits. A member that is down loses nothing if its replacement pod stays pending.
 	if m.Answers {
 		stop.NoNode = m.Restart.NoNodeForNew
 		if keepsData { // This includes a copy, which may have to return to the old volumes.
@@ -87,6 +91,7 @@ func collectStartFacts(s *state.State, m *view.Member) safety.Start {
 	}
 	start := safety.Start{Pod: m.Restart.Next, Alone: s.Wanted == 1 && s.Membership.Voters <= 1, Serves: m.Serves, DBSize: m.DB, Quota: m.Quota, Cluster: s.Key}
 	start.FixedPeerURL = !start.Alone && s.Workload.Keeper == ""
+	// Only an upgrade checks the requirements of a new minor version, so other tasks must not change that version.
 	if !s.HasEffect(effect.ChangesImage) {
 		start.Version = findVersionChange(s, m)
 		start.Downgrade = etcdversion.MinorNumber(start.Version.To) < etcdversion.MinorNumber(start.Version.From) && start.Pod.Image.From != ""

@@ -22,12 +22,13 @@ func checkMemberIsObserved(s *state.State, m *view.Member) *decision.Decision {
 	case m.ClaimsUnknown:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the PVCs of %s could not be read", m.Name)
 	case s.HasEffect(effect.Defragments) && member.IsHealthyVoter(m) && (m.DB < 0 || m.DBInUse < 0):
+		// Without both sizes, the task can tell neither whether to skip the member nor how much free space is needed.
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonSizeNotKnown, "the size in use of the database of %s is unknown", m.Name)
 	}
 	return nil
 }
 
-// checkMembersRespond requires that a listed member responds.
+// checkMembersRespond requires that a listed member responds. Compacting and disarming alarms need a response from every member.
 func checkMembersRespond(_ *state.State, m *view.Member) *decision.Decision {
 	if m.Listed != view.NotListed && !m.Answers {
 		return awaitHealthy(m)
@@ -41,6 +42,7 @@ func awaitHealthy(m *view.Member) *decision.Decision {
 
 // checkDataIsNotLost refuses a new task that would wait forever for a member that has lost its data.
 func checkDataIsNotLost(s *state.State, m *view.Member) *decision.Decision {
+	// A task that replaces data is itself the repair. For any other new task, AddAdvice turns the wait below into a refusal.
 	if s.Task.Begun || s.HasEffect(effect.ReplacesData) || !repair.WillStayWithoutData(s, m) || !s.NeedsChange(m) {
 		return nil
 	}

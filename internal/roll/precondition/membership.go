@@ -24,9 +24,11 @@ func checkNotScaling(s *state.State, _ *view.Member) *decision.Decision {
 	return nil
 }
 
-// checkMembersAreRequested requires that the workload requests all members of the task.
+// checkMembersAreRequested requires that the workload requests all members of the task. After a scale-in, nothing would recreate the pod of a
+// member that the task stops.
 func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision {
 	if s.IsHibernatedCopy() {
+		// A hibernated cluster requests no members, but its PVCs can still be copied.
 		return nil
 	}
 	if s.Wanted == 0 {
@@ -49,6 +51,8 @@ func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision
 
 // checkClusterIsNotSplit refuses a new task that would stop pods while a member belongs to another cluster.
 func checkClusterIsNotSplit(s *state.State, _ *view.Member) *decision.Decision {
+	// A running task, or a task that stops no pods, is left to checkMembershipIsStable. For any other task, AddAdvice turns the wait below into a
+	// refusal.
 	if s.Membership.Split == "" || s.Task.Begun || !s.HasEffect(effect.RestartsPods) {
 		return nil
 	}
@@ -70,6 +74,7 @@ func checkMembershipIsStable(s *state.State, _ *view.Member) *decision.Decision 
 	case s.Operation != "":
 		return awaitOtherOperation(s)
 	case len(s.Membership.Strangers) > 0:
+		// A voter without a pod raises the size of the quorum and cannot vote. Its removal would be a second change of the membership.
 		next := "After a scale-in, wait until they are removed"
 		if s.HasReallyBegun() {
 			next = "After a scale-in, abort the task, because the controller does not remove members while a task runs"
@@ -108,6 +113,7 @@ func checkOtherMembersAreStable(s *state.State, m *view.Member) *decision.Decisi
 	case m.Wanted && (member.HasUnboundClaim(m) || noClaim):
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonVolumeNotBound, "%s has no volume, and so no data", m.Name)
 	case s.HasEffect(effect.ReplacesData) && m.Wanted && !member.IsHealthyVoter(m) && member.HasFreshClaim(m):
+		// Two members must never be without data at the same time, even if a large cluster would keep its quorum.
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonNewVolume,
 			"%s has a new volume and may not have copied its data yet. The member %s", m.Name, member.ExplainUnhealthy(m))
 	case len(s.ListBlockingAlarms(m)) > 0:
@@ -144,6 +150,7 @@ func checkMemberIsRemovable(s *state.State, m *view.Member) *decision.Decision {
 	case err != nil:
 		return awaitQuorumWithout(s, m)
 	case s.Membership.Leader == "":
+		// etcd cannot commit a change of the member list without a leader.
 		return decision.AwaitLeader()
 	}
 	return nil

@@ -49,6 +49,7 @@ func checkOthersHaveQuorum(s *state.State, _ *view.Member) *decision.Decision {
 			"no other member has a copy of the data of %s. If the member does not start, restore the cluster (%s)",
 			m.Name, advice.Plugin("restore").For(s.Key))
 	case s.Wanted == 2 && member.IsHealthyVoter(m):
+		// An unhealthy second member may be a learner or unlisted, so that the first member has quorum alone. The next cases decide that.
 		return refuseTwoMembers()
 	case !s.Membership.Known:
 		return decision.Refuse(safety.RuleKeepQuorum, v1alpha1.TaskReasonQuorumAtRisk,
@@ -91,6 +92,7 @@ func checkQuorumWithoutMember(s *state.State, m *view.Member) *decision.Decision
 	case s.IsNeededForQuorum(m):
 		return awaitQuorumWithout(s, m)
 	case s.Membership.Leader == "":
+		// m might be the leader, and stopping the leader without a transfer would interrupt writes.
 		return decision.AwaitLeader()
 	}
 	return nil

@@ -70,10 +70,14 @@ func checkSetIsDeletedOnce(s *state.State, _ *view.Member) *decision.Decision {
 	w := &s.Workload
 	switch {
 	case w.Set != view.SetPresent || w.Right:
+		// There is nothing to delete, or the StatefulSet already has the settings that the task needs (Right).
 		return nil
 	case w.SetUID != w.OldSetUID && (w.Orphaned || w.OldSetUID != ""):
+		// The StatefulSet was recreated during the task, and has the wrong settings nevertheless.
 		return refuseSetRecreated(s)
 	case !w.Orphaned && s.HasEffect(effect.ReplacesData) && s.HasBegunAnyMember() && w.YieldedAt.IsZero():
+		// Members only begin with the right settings, so something else has changed those since. After YieldTemplate, the task itself wants other
+		// settings.
 		return refuseSetRecreated(s)
 	}
 	return nil
@@ -91,6 +95,7 @@ func refuseSetRecreated(s *state.State) *decision.Decision {
 func ensurePodsOutliveSet(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case m.Task && m.Pod.Exists && m.Pod.Lost:
+		// A pod on a lost node never finishes terminating, so the wait below would not end.
 		return ForceDeleteIfFenced(s, m)
 	case m.Wanted && (!m.Pod.Exists || m.Pod.Terminating):
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonPodMissing,

@@ -19,18 +19,24 @@
 //     is due, such as recreating the StatefulSet, suspending etcd-druid again, setting OnDelete, releasing a held member or deleting a redundant
 //     PDB. The controller's access was checked before the task's first step.
 //  2. Unless the member is past its point of no return: DataMayBeDiscarded, ReplacementIsNeeded, NotScaling, MembersAreRequested, the Preflight
-//     rows (EnoughMembers to OwnerAllowsTask) that match the procedure's method Effects, and DataIsComparedFirst. A task that prepares the
+//     rows (EnoughMembers to OwnerAllowsTask) for the effects that Procedure.Effects returns, and DataIsComparedFirst. A task that prepares the
 //     StatefulSet first also checks SetIsDeletedOnce.
 //  3. Earlier, when the member began: MemberCanBegin, UpdatedPodsAreHealthy if the task applies a pod template, and DataIsComparedBeforeStop for
 //     a copy or a roll of pods. An expansion skips these rows. An upgrade has also passed the rows from DataIsEqual to HealthyForUpgrade.
 //  4. MemberIsObserved, and the procedure's own rows. A copy has CopyFitsDowntime and ReadyForLastPass. An expansion has RestartIsAllowed and
 //     BudgetAllowsRestart. A rejoin has StorageIsNotShared. An upgrade has FinishIsConfirmed.
+//     Outside the table, a copy requires that the node is not lost, the copy is in sync, all volumes are retained, the pod is held, and the
+//     admission policy is confirmed. A rejoin retains the volumes. A replacement that creates the PVCs also tests the new volumes, holds the pod,
+//     and denies other evictions if its learner would count as ready.
 //  5. In restart.RemovePod, for effect.EvictsPod: PodWillBeRecreated, MembershipIsStable, OtherMembersAreStable, ClaimsAreFree,
 //     QuorumWithoutMember, MemberCanRejoin and MemberIsNotLeader.
+//     A pod that is not ready is deleted instead, so no PDB applies. A single member's pod is also deleted if downtime is allowed and its PDB
+//     never allows an eviction.
 //  6. In Guard: MemberCanReturn, DataIsOnClaim, FilesExist, BudgetExists and ImagesAreAvailable. A task that replaces data also checks
 //     LeaderHasMajorityData until the point of no return. MemberCanReturn calls safety.Stop, which covers missing PVCs, ephemeral data, preStop
 //     hooks, IP addresses in peer URLs, a node that fits, and the settings and the admission of the replacement pod.
-//  7. The executor records the step, observes the cluster, and decides again. It then evicts the pod by UID, and the API server enforces the PDB.
+//  7. The executor records the step, and checks that the record was stored. The executor observes the cluster, decides again, and checks that the
+//     task still has the cluster's lock. It then evicts the pod by UID, and the API server enforces the PDB.
 package precondition
 
 import (

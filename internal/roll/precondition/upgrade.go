@@ -34,8 +34,10 @@ func checkNoMemberIsLeftBehind(s *state.State, m *view.Member) *decision.Decisio
 func checkTemplateCanChange(s *state.State, _ *view.Member) *decision.Decision {
 	switch {
 	case s.Workload.Set != view.SetPresent:
+		// The row OnlyTaskReplacesPods reports a missing StatefulSet.
 		return nil
 	case s.Workload.Template.Repository != "":
+		// An image runs with access to etcd's data and keys, so choosing an arbitrary image needs a permission of its own.
 		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonOtherRepository,
 			"the image is not from repository %s. Using another repository requires the verb anyImage on etcdmembertasks, which ClusterRole etcdmember-operator grants",
 			s.Workload.Template.Repository)
@@ -68,6 +70,7 @@ func checkUpgradePathExists(s *state.State, m *view.Member) *decision.Decision {
 func checkVersionDistance(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case !m.Wanted || !m.Answers:
+		// The row HealthyForUpgrade waits for a member that does not respond.
 		return nil
 	case m.Version == "":
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonVersionNotKnown, "%s does not report its version", m.Name)
@@ -91,6 +94,7 @@ func checkReadyForVersion(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion,
 			"%s runs etcd %s. Upgrade to %s or a newer patch release before you upgrade to %s", m.Name, m.Version, etcdversion.OldestPatchBefore(to), to)
 	case etcdversion.MinorNumber(m.Version) >= 6 && !s.Task.Image.Recorded && !etcdversion.IsSameMinor(m.StorageVersion, m.Version):
+		// etcd reports a storage version since 3.6.
 		return decision.Wait(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonVersionsMixed,
 			"%s runs etcd %s, but its storage version is %s, so the upgrade to %s is not complete",
 			m.Name, m.Version, cmp.Or(m.StorageVersion, "unknown"), safety.Minor(m.Version))
@@ -146,12 +150,14 @@ func checkHealthyForUpgrade(s *state.State, m *view.Member) *decision.Decision {
 func checkFinishIsConfirmed(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case s.HasEffect(effect.RevertsImage) || s.Task.Finish || etcdversion.IsSameMinor(m.Version, s.Task.Image.Version):
+		// A rollback and a change of the patch release do not raise the cluster version.
 		return nil
 	case s.Find(func(o *view.Member) bool { return o.Name != m.Name && s.MayRunOldImage(o) }) == nil:
 		d := decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonFinishNotConfirmed,
 			"%s is the last member with etcd %s. After this member is upgraded or its pod restarts, there is no way back to the old image. "+
 				"Test the cluster, then run '%s', or go back with 'rollout abort'",
 			m.Name, cmp.Or(m.Version, "of the old version"), advice.Plugin("rollout finish").For(s.Key))
+		// The step lets a plan show this wait and continue after it.
 		d.Step = step.Step{Name: step.AwaitFinish, Member: m.Name, Message: "wait until you confirm with 'rollout finish', because after the last member " +
 			"there is no way back to the old image"}
 		return d

@@ -58,6 +58,7 @@ func checkVersionsAreNotMixed(s *state.State, m *view.Member) *decision.Decision
 
 // checkMemberCanRejoin waits if another member is down and the version of etcd would therefore refuse to add m again.
 func checkMemberCanRejoin(s *state.State, m *view.Member) *decision.Decision {
+	// Past its point of no return, m has given up its data already, so waiting would protect nothing.
 	if s.HasEffect(effect.ReplacesData) && !s.IsPastPointOfNoReturn(m) && findOtherDown(s, m) != nil && s.Find(member.NeedsAllVotersToAdd) != nil {
 		down, old := findOtherDown(s, m), s.Find(member.NeedsAllVotersToAdd)
 		return decision.Wait(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion,

@@ -14,10 +14,12 @@ import (
 // cluster again, and backups must be recent (rules 4 and 7).
 func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 	claimless := s.Find(func(m *view.Member) bool { return member.IsPending(m) && member.IsRunningWithoutClaim(m) })
+	// A StorageClass without a provisioner has a fixed supply of volumes. An empty supply only matters if a member has yet to take a volume.
 	takesVolume := s.HasEffect(effect.ReplacesData)
 	if s.HasEffect(effect.CopiesVolumes | effect.CreatesEmptyClaims) {
 		takesVolume = s.IsBeforeNextMember() // A member that has begun already has its volume.
 	}
+	// The copying pod mounts the old and the new volumes on the member's node, so the new StorageClass must allow that node.
 	excluded := s.Find(func(m *view.Member) bool {
 		return s.HasEffect(effect.CopiesVolumes) && member.IsPending(m) && m.Unmountable != "" && s.NeedsChange(m)
 	})
@@ -42,6 +44,7 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 	case s.Storage.NoVolume != "" && takesVolume:
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoVolume, "%s", s.Storage.NoVolume)
 	case !s.HasEffect(effect.ReplacesData):
+		// The remaining cases only concern members that start without their data.
 		return nil
 	case s.Workload.Keeper == "" && !s.HasEffect(effect.JoinsMember):
 		if s.Workload.Druid {

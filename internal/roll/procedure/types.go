@@ -109,6 +109,7 @@ func DescribeMethod(s *state.State) string {
 	case s.Hibernated:
 		return "the cluster stays hibernated, so the copies are compared with the old volumes, and no member is queried"
 	case s.Wanted == 1 && len(s.Members) > 0:
+		// The downtime of a single member is an outage of the cluster, so the plan explains how long that outage lasts.
 		return volumecopy.DescribeDowntime(s, &s.Members[0])
 	}
 	return ""

@@ -20,6 +20,8 @@ func AdviseRestore(s *state.State) string {
 // adviseReplacement advises replacing a member. The format of the cause takes the member's name.
 func adviseReplacement(s *state.State, m *view.Member, cause string) (safety.Repair, string) {
 	text := fmt.Sprintf(cause, m.Name) + ". Run " + ReplaceCommand(s, m).Quoted()
+	// A task that has not begun is refused, so the user repairs first and then repeats the command. A running task must end, because the repair
+	// needs the cluster's lock.
 	if !s.HasReallyBegun() {
 		text += " first"
 	}

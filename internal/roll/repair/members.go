@@ -49,6 +49,7 @@ func adviseOnMembers(s *state.State) (safety.Repair, string) {
 		return adviseReplacement(s, m, "%s loses its data when its pod ends")
 	}
 	template := ""
+	// The task may have just restarted this member, so the pod template is a likely cause.
 	if m.Record.Phase == v1alpha1.TaskMemberInProgress {
 		template = " If the pod template is wrong, correct the template, and the task continues automatically."
 	}
@@ -68,6 +69,7 @@ func AdviseOnPod(s *state.State, m *view.Member) string {
 		return "Replacing the member does not help, because its new pod has the same template. Correct what " +
 			advice.Kubectl("describe pod").With(m.Name).In(s.Key.Namespace).Quoted() + " reports" + recreate
 	case m.Pod.Pending && m.Pod.Node == "" && !member.HasUnboundClaim(m):
+		// The pod has its volumes, but the scheduler finds no node.
 		return "Add or free a node that fits the pod, or correct the requests and the placement in the pod template" + recreate +
 			". Only if the node or zone of its volume is lost, run " + ReplaceCommand(s, m).Quoted()
 	}
@@ -83,8 +85,10 @@ func isBroken(s *state.State, m *view.Member) bool {
 	isDeletedByTask := s.HasEffect(effect.ReplacesData) && m.Task
 	switch {
 	case !m.Wanted, member.IsHealthyVoter(m), m.Pod.Unknown, m.Pod.Terminating, isCatchingUp:
+		// These members need no repair, are in a temporary state, or cannot be evaluated.
 		return false
 	case member.HasTerminatingClaim(m):
+		// The deletion of a PVC cannot be undone, and stays pending as long as the pod exists.
 		return m.Pod.Exists && !isDeletedByTask
 	case WillStayWithoutData(s, m):
 		return true

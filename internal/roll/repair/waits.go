@@ -14,6 +14,7 @@ import (
 
 // AddAdvice adds the repair to a wait that needs a person. It returns other decisions unchanged.
 func AddAdvice(s *state.State, d *decision.Decision) *decision.Decision {
+	// An aborted task is about to end, so advice on how to continue would mislead.
 	if d.Kind != decision.KindWait || s.Task.Desired == v1alpha1.DesiredAborted {
 		return d
 	}
@@ -24,6 +25,7 @@ func AddAdvice(s *state.State, d *decision.Decision) *decision.Decision {
 	case d.Reason == v1alpha1.TaskReasonAlarm:
 		d.Repair, text = adviseOnAlarm(s)
 	case class == safety.WaitForMembers:
+		// Such a wait is normal while members restart, and only needs a person if a member is broken.
 		if d.Repair, text = adviseOnMembers(s); text == "" {
 			return d
 		}
@@ -31,6 +33,7 @@ func AddAdvice(s *state.State, d *decision.Decision) *decision.Decision {
 		return d
 	}
 	d.NeedsPerson, d.Message = true, d.Message+advice.Prefixed(". ", text)
+	// Begun includes steps that a plan has simulated. plan.Simulate decides itself whether to refuse after such steps.
 	if !s.Task.Begun {
 		return RefuseHopeless(d)
 	}
@@ -44,6 +47,7 @@ func RefuseHopeless(d *decision.Decision) *decision.Decision {
 }
 
 func adviseOnSplit(s *state.State) (safety.Repair, string) {
+	// Replacing a member is only advised if no client has written to its cluster. Otherwise a person must choose a side.
 	if m := s.Member(s.Membership.Alone); m != nil && !m.MayHaveOwnWrites {
 		return adviseReplacement(s, m, "%s has started an empty cluster of its own")
 	}
@@ -59,6 +63,7 @@ func adviseOnAlarm(s *state.State) (safety.Repair, string) {
 		return safety.Repair{}, "For the repair, run " + doctorCommand(s)
 	}
 	defrag := advice.Plugin("defrag").For(s.Key).With("--compact --disarm").Quoted()
+	// A running task has the cluster's lock, which defrag needs. Steps that a plan has only simulated need no abort.
 	if s.HasReallyBegun() {
 		return safety.Repair{}, "The cluster refuses writes. Abort the task, run " + defrag + ", and repeat the command"
 	}

@@ -27,12 +27,14 @@ func RemovePod(s *state.State, m *view.Member) *decision.Decision {
 	if m.Pod.Ready {
 		return decision.Act(step.Step{Name: step.EvictPod, Member: m.Name, UID: m.Pod.UID}, "evict the pod of %s", m.Name)
 	}
+	// The PDB does not count an unready pod as available, but could still refuse its eviction and so block the repair.
 	return decision.Act(step.Step{Name: step.DeletePod, Member: m.Name, UID: m.Pod.UID}, "delete the pod of %s, which is not ready", m.Name)
 }
 
 // isEvictionImpossible reports whether a single member may be stopped, but its PDBs would never allow the eviction (rule 9).
 func isEvictionImpossible(s *state.State) bool {
 	w := &s.Workload
+	// The API server refuses every eviction of a pod that two PDBs select.
 	refused := len(w.Budgets) > 1 || (len(w.Budgets) == 1 && w.Spare == 0)
 	return s.Wanted == 1 && s.Task.AllowDowntime && refused
 }
@@ -67,7 +69,10 @@ const StuckAfter = 30 * time.Second
 // It returns nil if the pod is to stay.
 func applyCorrectedTemplate(s *state.State, m *view.Member) *decision.Decision {
 	isNewButOutdated := m.Pod.Exists && m.Pod.UID != m.Record.OldPod && !m.Pod.Current
+	// An upgrade handles template changes itself. Below a partition, or before the controller has seen the change, the pod would come back with
+	// the same template.
 	getsNewestTemplate := s.HasEffect(effect.RestartsPods) && !s.HasEffect(effect.ChangesImage) && s.Workload.Seen && !s.Workload.Partitioned
+	// A terminating PVC would disappear with the pod, and a pod on a lost node would not end.
 	canBeDeleted := !m.Pod.Terminating && !member.HasTerminatingClaim(m) && !m.Restart.NodeLost
 	if !isNewButOutdated || !getsNewestTemplate || !canBeDeleted || member.IsHealthyVoter(m) {
 		return nil

@@ -18,6 +18,7 @@ func (s *State) EstimateFor(m *view.Member) estimate.Member {
 		Sidecar:  s.Workload.Keeper == string(model.KeeperBackupSidecar),
 		LastPass: time.Duration(m.Copy.Copier.Progress.Value.LastPassMilliseconds) * time.Millisecond,
 	}
+	// Once the copy has begun, the real volumes show what could only be predicted before.
 	for _, c := range m.Copy.Claims {
 		member.SingleMount = member.SingleMount || c.Claim.Exclusive
 		member.Attachable = member.Attachable || c.StandIn.Attached

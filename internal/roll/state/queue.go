@@ -70,6 +70,7 @@ func (s *State) rank(m *view.Member) int {
 	case m.Name == s.Membership.Leader && !s.IsAboutToLoseData(m):
 		return orderLeader
 	case s.NeedsHealthyMember() && !member.IsHealthyVoter(m) && !m.OutOfRoom:
+		// A copy or a defragmentation has to wait for this member, so the healthy followers come first.
 		return orderUnableToWork
 	case member.IsHealthyWithoutAlarm(m):
 		return orderFollower

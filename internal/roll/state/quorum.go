@@ -63,6 +63,7 @@ func (s *State) CanBecomeLeader(m *view.Member) bool {
 }
 
 // ListBlockingAlarms returns the member's alarms that block the task. NOSPACE only blocks a task that is about to discard a member's data.
+// Other tasks may be the fix, such as a defragmentation or a restart with a higher quota.
 func (s *State) ListBlockingAlarms(m *view.Member) []string {
 	return slices.DeleteFunc(slices.Clone(m.Alarms), func(a string) bool { return a == view.AlarmNoSpace && !s.willDiscardData() })
 }

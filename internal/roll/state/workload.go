@@ -17,6 +17,7 @@ func (s *State) HasWorkLeft() bool {
 	}
 	return slices.ContainsFunc(s.Members, func(m view.Member) bool {
 		inProgress := m.Task && m.Record.Phase == v1alpha1.TaskMemberInProgress
+		// PVCs that could not be read may still need the change.
 		return inProgress || (s.IsAwaitingTurn(&m) && (m.ClaimsUnknown || s.NeedsChange(&m)))
 	})
 }

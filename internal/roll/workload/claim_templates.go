@@ -22,11 +22,14 @@ func Prepare(s *state.State) *decision.Decision {
 	}
 	takeFromDruid := suspendDruid
 	if s.Storage.KeepTemplate && w.Right && !s.HasEffect(effect.ReplacesData) { // The StatefulSet does not change.
+		// etcd-druid then has nothing to undo, and only its webhook would deny the changes to the PVCs.
 		takeFromDruid = UnprotectDruid
 	}
 	if d := takeFromDruid(s); d != nil {
 		return d
 	}
+	// A rejoining member gives up its old volume before the new one exists. Copies and expansions need no test, because the member keeps its
+	// volume if they fail.
 	if s.HasEffect(effect.ReplacesData) && !s.Task.Proved {
 		return testStorage(s)
 	}
@@ -59,6 +62,7 @@ func prepareSet(s *state.State) *decision.Decision {
 	case w.Set == view.SetDeleting:
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonSetDeleting, "the StatefulSet is being deleted")
 	case w.Set == view.SetAbsent:
+		// The engine recreates the StatefulSet earlier if the manifest is intact, so this case means that the manifest is not.
 		return decision.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonManifestLost,
 			"this task deleted the StatefulSet, and the saved manifest is missing or was changed. Restore the StatefulSet or the saved manifest")
 	case !w.Right:
@@ -84,8 +88,10 @@ func orphanSet(s *state.State) *decision.Decision {
 	case w.StrategyHeld:
 		return RestoreStrategy(s) // The saved manifest must have the original strategy.
 	case w.Druid && !w.CapacitySet && w.SizePinned && !s.HasEffect(effect.ReplacesData):
+		// The Etcd would not keep the new size. A copy or an expansion can change the PVCs alone, but a rejoin depends on the templates.
 		return yieldTemplate("an admission webhook overwrites spec.storageCapacity of the Etcd")
 	case w.Druid && !w.CapacitySet:
+		// The Etcd needs the size of the new template, or etcd-druid would fail to reconcile after the task.
 		return decision.Act(step.Step{Name: step.SetCapacity}, "set spec.storageCapacity of the Etcd")
 	case !w.Kept || w.OldSetUID == "":
 		return decision.Act(step.Step{Name: step.KeepManifest, UID: w.SetUID}, "save the StatefulSet's manifest")

@@ -41,6 +41,7 @@ func RestoreDruidAnnotations(s *state.State) *decision.Decision {
 	switch w := &s.Workload; {
 	case !w.Druid || w.Suspended:
 	case w.HadSuspended || w.StrategyHeld:
+		// While the task has set OnDelete (StrategyHeld), etcd-druid must be suspended, or etcd-druid would revert the strategy.
 		return SuspendAgain()
 	case w.HadUnprotected && !w.Unprotected:
 		return decision.Act(step.Step{Name: step.UnprotectDruid}, "turn off etcd-druid's protection again, because the annotation was removed from the Etcd")
@@ -77,11 +78,14 @@ func FollowEtcdSize(s *state.State) *decision.Decision {
 	switch {
 	case !w.SizeDiffers || w.Set != view.SetPresent:
 	case !w.YieldedAt.IsZero() && aborted: // Unless the task is aborted, the procedure prepares the StatefulSet.
+		// An aborted task must be able to end, so it waits only for a limited time and ignores a refusal.
 		if d := Prepare(s); d != nil && (d.Kind == decision.KindAct || (d.Kind == decision.KindWait && s.Now.Sub(w.YieldedAt) < state.ReturnTimeout)) {
 			return d
 		}
 	case s.Storage.KeepTemplate || !w.Right:
+		// The task has not given the template its own size, so there is nothing to undo.
 	case aborted && s.WasSetRecreated(), !aborted && s.AreMembersFinished() && s.Task.Unequal == "":
+		// The template is only changed when no further member will get a PVC from it.
 		if s.Now.Sub(w.RecreatedAt) < recreateAfter {
 			return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonAdopting,
 				"the Etcd's size was reverted, and the StatefulSet is too new to be recreated with that size")

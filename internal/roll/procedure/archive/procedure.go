@@ -79,6 +79,8 @@ func keepClaim(s *state.State, m *view.Member, c *view.Claim) *decision.Decision
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot, c.Kept:
 		return nil
 	case m.Pod.Exists && !s.Task.ForAction:
+		// A retained volume does not preserve the current data while etcd writes to it. The action Archive of an EtcdMember is exempt, because that
+		// action only promises that the volume outlives its PVC.
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonMemberRuns, "%s is running, so the data on its volume is still changing%s", m.Name, adviseSnapshotFile(s))
 	}
 	return decision.Act(step.Step{Name: step.KeepVolume, Member: m.Name, Claim: c.Name, UID: c.UID},

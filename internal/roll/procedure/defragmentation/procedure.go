@@ -57,10 +57,12 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	case m.Record.NotDefragmented != "":
 		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonNotDefragmented, "%s could not defragment its database: %s", m.Name, m.Record.NotDefragmented)
 	case m.Record.Defragmented > 0 && !member.IsHealthyVoter(m):
+		// A member does not respond while it defragments, so this wait is ordinary progress.
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonDefragmenting, "%s is defragmenting, and %s", m.Name, s.ExplainUnhealthy(m))
 	case !member.IsHealthyVoter(m):
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, s.ExplainUnhealthy(m))
 	case !s.IsWorthDefragmenting(m):
+		// Success is read from the size of the database, because the response to the request is lost if the controller restarts.
 		return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "the database of %s has %s", m.Name, describeDatabase(m))
 	case m.Record.Defragmented > 1:
 		// Retry only once, in case the controller crashed before it sent the request. Any other cause would recur, and each attempt blocks the member.
@@ -70,6 +72,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	if d := precondition.Check(s, effect.DefragmentsMember, m); d != nil {
 		return d
 	}
+	// DBInUse is 0 only in a plan, which cannot know what a compaction leaves.
 	if m.DBInUse == 0 {
 		return decision.Act(step.Step{Name: step.DefragmentMember, Member: m.Name, UID: m.ID},
 			"defragment the database of %s: %s before compaction", m.Name, safety.Bytes(m.DB))
@@ -98,6 +101,7 @@ func (Procedure) Conclude(s *state.State) *decision.Decision {
 	for i := range s.Members {
 		switch m := &s.Members[i]; {
 		case m.Listed == view.NotListed:
+			// A member outside the member list cannot raise the alarm again.
 		case m.Quota <= 0 || m.DB < 0:
 			return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonQuotaNotKnown, "the database size or quota of %s is unknown, so the alarm stays", m.Name)
 		case member.IsNearQuota(m, m.DB):

@@ -36,6 +36,7 @@ func (Procedure) NeedsChange(_ *state.State, m *view.Member) bool {
 // Advance returns the member's next step.
 func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	if member.HasTerminatingClaim(m) {
+		// The PVC disappears when the pod ends, so a restart could lose the member's data.
 		return decision.Wait(safety.RuleRetainData, v1alpha1.TaskReasonClaimTerminating, "something other than this task is deleting a PVC of %s", m.Name)
 	}
 	for _, c := range m.Claims {
@@ -52,6 +53,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 		}
 	}
 	if m.Pod.UID == m.Record.OldPod {
+		// The member was not restarted, so the task need not verify its return.
 		return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "the volumes of %s are expanded", m.Name)
 	}
 	return restart.FinishMember(s, m)
@@ -60,6 +62,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 // restartForFileSystem replaces the member's pod, so that the kubelet grows the file system.
 func restartForFileSystem(s *state.State, m *view.Member) *decision.Decision {
 	if d := precondition.Check(s, effect.RestartsForResize, m); d != nil {
+		// The volume is expanded already. The task waits instead of failing, and continues if the user restarts the pod or fixes the cause.
 		return decision.AsWait(d)
 	}
 	return restart.RemovePod(s, m)

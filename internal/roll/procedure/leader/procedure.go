@@ -25,6 +25,7 @@ func (Procedure) NeedsChange(*state.State, *view.Member) bool { return false }
 
 // Advance transfers leadership, and ends the task once the chosen member leads.
 func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
+	// If the user has named no member, MoveTo is empty until the first transfer is recorded, and then names the target of that transfer.
 	to := s.Task.MoveTo
 	if to != "" && s.Membership.Known && s.Membership.Leader == to {
 		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: to + " is the leader"}

@@ -37,6 +37,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
 	case m.Pod.UID == m.Record.OldPod:
+		// The replacement pod has the same name, so only the UID shows that the member has not restarted yet.
 		return restart.RemovePod(s, m)
 	}
 	return restart.FinishMember(s, m)

@@ -58,6 +58,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 		c := intact[0]
 		return decision.Act(step.Step{Name: step.DeleteClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "delete PVC %s of %s%s", c.Name, m.Name, mentionVolume(c))
 	case m.Pod.Exists && m.Pod.Lost:
+		// The kubelet of a lost node cannot end the pod, and the pod would keep the old PVCs from being deleted.
 		return precondition.ForceDeleteIfFenced(s, m)
 	case len(terminating) > 0 && m.Pod.Exists && !m.Pod.Terminating:
 		// A PVC stays as long as a pod uses it. That is the old pod, or a replacement pod that was created too early.
@@ -65,6 +66,8 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	case len(terminating) > 0:
 		return decision.AwaitMember(m, v1alpha1.TaskReasonClaimTerminating, "PVC %s of %s is terminating", terminating[0].Name, m.Name)
 	case podLacksClaim && m.Pod.Pending && m.Pod.Age > restart.StuckAfter:
+		// The pod was created while the old PVC still existed. The StatefulSet's controller creates the missing PVC together with the next pod
+		// (kubernetes#89910).
 		return decision.Act(step.Step{Name: step.DeletePod, Member: m.Name, UID: m.Pod.UID},
 			"delete the pod of %s, which is waiting for a PVC that is not being created", m.Name)
 	case podLacksClaim && !m.Pod.Pending && m.Pod.UID == m.Record.OldPod:

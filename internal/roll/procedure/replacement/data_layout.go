@@ -27,6 +27,7 @@ const ownVolumeTimeout = time.Minute
 // locateData returns the next step until the member's directories are known. It prefers volumes to settings, because volumes also show who owns the
 // files. It reads the member's own volumes, or else the volumes of two peers.
 func locateData(s *state.State, m *view.Member) *decision.Decision {
+	// A keeper starts the member on empty volumes, so the task writes no files and needs no directories.
 	if !s.HasEffect(effect.JoinsMember) || m.Join.Located {
 		return nil
 	}
@@ -37,11 +38,13 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 	case mustLocateAlone(s, m):
 		return locateAlone(s, m)
 	case slices.ContainsFunc(peers, func(o *view.Member) bool { return o.Locator.Exists }):
+		// The task has already turned to the peers, so the member's own volumes are not tried again.
 	case !own.Exists && canMountVolumes(m):
 		return startLocator(m, m)
 	case own.Exists && !own.Ended && s.Now.Sub(m.Record.LastStepAt) < ownVolumeTimeout:
 		return awaitLocator(m)
 	}
+	// A path can contain the member's name. Comparing two peers shows which parts of a path differ between members.
 	if len(peers) < 2 {
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPreparingJoin,
 			"the directories of %s can't be read from its volumes, and fewer than two other members are healthy", m.Name)
@@ -77,6 +80,7 @@ func locateAlone(s *state.State, m *view.Member) *decision.Decision {
 	hasVolumes := len(m.Missing) == 0 && !member.HasUnboundClaim(m) && !member.HasTerminatingClaim(m)
 	switch {
 	case plain, own.Ended, !hasVolumes, m.Pod.Lost:
+		// The settings suffice, or the volumes cannot be read, so no locator is started.
 	case !member.IsHeldAndStopped(m):
 		return nil
 	case !own.Exists:

@@ -71,10 +71,12 @@ func (whileHeld) Advance(s *state.State, m *view.Member) *decision.Decision {
 func testNewVolumes(s *state.State, m *view.Member) *decision.Decision {
 	c, unbound := &m.Copy, isTemporaryClaimMissing(m)
 	missing := slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return c.StandIn.UID == "" })
+	// A task that has changed the member list has passed the test earlier. The helper pod's result then concerns the learner's ID instead.
 	tested := (s.HasEffect(effect.JoinsMember) && m.Join.Committed) || c.Copier.Completed != ""
 	needsPod := c.Copier.UID == "" || c.Copier.Stale
 	switch {
 	case isSwitchUnderway(m), !unbound && tested:
+		// The switch deletes the temporary PVCs (StandIn), which must not be created again.
 		return nil
 	case missing || needsPod || (c.Copier.Completed != "" && unbound):
 		return decision.Act(step.Step{Name: step.PrepareVolumes, Member: m.Name}, "create new volumes for %s where its pod can run, and test them", m.Name)
@@ -108,20 +110,24 @@ func stopAndHold(s *state.State, m *view.Member) *decision.Decision {
 	c := &m.Copy
 	switch {
 	case workload.NeedsOnDelete(s):
+		// A rolling update must not stop a second member while this member is down.
 		return workload.SetOnDelete(s)
 	case needsEvictionGuard(s) && !m.Join.EvictionsDenied:
 		return decision.Act(step.Step{Name: step.DenyEvictions, Member: m.Name},
 			"deny evictions of the other members until %s votes, because a learner would count as ready", m.Name)
 	case member.IsHeldAndStopped(m) && c.GuardConfirmed:
+		// GuardConfirmed means that an admission policy keeps the StatefulSet from creating an empty PVC during the switch.
 		return nil
 	case m.Pod.Lost && !c.Pod.Held:
 		return precondition.ForceDeleteIfFenced(s, m)
 	case m.Pod.Lost && c.Pod.Deleting && !c.Pod.Ended:
+		// etcd may still run on the node, so the member's volumes and ID must not be replaced yet.
 		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonPodTerminating,
 			"node %s was lost while the pod of %s was stopping. Power the node off, and add the taint node.kubernetes.io/out-of-service", m.Pod.Node, m.Name)
 	case c.Pod.Deleting && !member.IsHeldAndStopped(m):
 		return decision.AwaitTermination(m)
 	case !c.Pod.Held || !c.GuardConfirmed:
+		// The preconditions of the eviction are checked first, so that a member which cannot be stopped is not held.
 		return cmp.Or(precondition.Check(s, effect.EvictsPod, m), decision.Act(step.Step{Name: step.HoldMember, Member: m.Name, UID: c.Pod.UID},
 			"make sure that %s stays down after its pod has stopped", m.Name))
 	}

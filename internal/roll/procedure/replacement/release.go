@@ -36,10 +36,12 @@ func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
 	case m.Join.Committed && shouldGiveUp(s, m):
 		return leaveHeld(s, m)
 	case m.Join.Committed:
+		// Past the point of no return, the old volumes are no longer valid, so Advance must finish the member.
 		return nil
 	case member.IsHeldAndStopped(m) && s.IsNeededForQuorum(m) && s.Now.Sub(r.LastStepAt) > quorumTimeout:
 		return volumes.ReleaseOntoOld(m) // The member is still listed, and may restore the quorum.
 	case s.Task.Desired != v1alpha1.DesiredRun || r.Failure != "":
+		// A paused, aborted or failed task must not keep a member down that can still run on its old volumes.
 		if c.Pod.Held || c.Guarded {
 			return volumes.ReleaseOntoOld(m)
 		}
@@ -49,6 +51,7 @@ func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
 		}
 	}
 	if !aborted && r.Failure == "" {
+		// A running or paused task keeps the new volumes, so that the task can continue.
 		return nil
 	}
 	if d := cmp.Or(DiscardHelpers(m, true), volumes.ResetReclaimPolicy(m)); d != nil || r.Failure == "" {
@@ -74,6 +77,7 @@ func explainFailure(s *state.State, m *view.Member) string {
 
 // shouldGiveUp reports whether an aborted task has waited long enough for the member.
 func shouldGiveUp(s *state.State, m *view.Member) bool {
+	// Nothing else would promote the task's learner, so the task tries that once before it gives up.
 	awaitsPromotion := m.Listed == view.Learner && m.Answers && m.Join.LastStep != step.PromoteLearner
 	promotable := awaitsPromotion && s.HasEffect(effect.JoinsMember) && precondition.Check(s, effect.ChangesHarmlessly, m) == nil
 	abortedUnhealthy := s.Task.Desired == v1alpha1.DesiredAborted && !member.IsHealthyVoter(m)

@@ -37,6 +37,7 @@ func Choose(s *state.State) state.Procedure {
 	case s.Workload.Druid:
 		return managedByDruid{}
 	case s.Task.Desired == v1alpha1.DesiredAborted && s.Task.Image.Recorded && (s.Task.Image.Undone || s.HasMemberWithOldImage()):
+		// A rollback is only possible while a member has the old image. A rollback that has begun (Undone) is always continued.
 		return rollback{}
 	default:
 		return forward{}
@@ -55,11 +56,15 @@ func (forward) NeedsChange(_ *state.State, m *view.Member) bool { return !m.Pod.
 // Prepare returns the next step until the StatefulSet has the new image.
 func (forward) Prepare(s *state.State) *decision.Decision {
 	i, t := &s.Task.Image, s.Workload.Template
+	// Foreign means that something else has changed another part of the template since the task saved the manifest.
 	changed := t.State == model.TemplateNew && !t.Foreign
 	switch {
 	case changed && (i.Recorded || !s.HasOutdatedPod()):
+		// The task has set the image, or all pods had that image before the task.
 		return awaitTemplate(s)
 	case i.Recorded && (i.Changed || t.State != model.TemplateOld || t.Foreign):
+		// Continuing would spread an unchecked template. A ChangeImage that was recorded but not carried out does not match this case, and is repeated
+		// below.
 		return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonTemplateChanged,
 			"something else changed the StatefulSet's pod template during the upgrade. Undo that change, or abort the task")
 	}
@@ -75,11 +80,13 @@ func (forward) Prepare(s *state.State) *decision.Decision {
 			"that each member writes a snapshot of the membership to disk. This is needed because etcd %s cannot read the log of 3.5",
 			entries, safety.Minor(i.Version)))
 	case changed:
+		// The template had the new image before the task, so only the pods are left to replace.
 		return awaitTemplate(s)
 	case !t.Saved || t.Foreign || s.Workload.OldSetUID == "":
 		return precondition.AllowHarmless(s, step.Step{Name: step.KeepManifest, UID: s.Workload.SetUID},
 			"save the StatefulSet's manifest, to which an aborted upgrade returns")
 	case s.Workload.RollingUpdate:
+		// Otherwise the StatefulSet's controller would replace the pods as soon as the image changes.
 		return workload.SetOnDelete(s)
 	}
 	return precondition.AllowHarmless(s, step.Step{Name: step.ChangeImage, UID: s.Workload.SetUID},
@@ -124,6 +131,7 @@ func (forward) Advance(s *state.State, m *view.Member) *decision.Decision {
 				"set the old image and flags in the StatefulSet, and run %s", m.Name, advice.Prefixed(": ", m.Pod.Message),
 			advice.Plugin("rollout abort").For(s.Key).With("--force").Quoted(), advice.Kubectl("delete pod").With(m.Name).In(s.Key.Namespace).Quoted())
 	case member.IsHealthyVoter(m) && !s.HasEffect(effect.RevertsImage) && m.Version != s.Task.Image.Version:
+		// The preconditions were checked for the expected version, so an image with another version must not reach more members.
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWrongVersion,
 			"%s runs etcd %s with the new image, but %s was expected. Abort the task, and correct --image or --version",
 			m.Name, cmp.Or(m.Version, "of an unknown version"), s.Task.Image.Version)
@@ -137,6 +145,7 @@ func (forward) IsPastPointOfNoReturn(_ *state.State, m *view.Member) bool {
 
 // Conclude verifies that etcd itself considers the upgrade complete.
 func (forward) Conclude(s *state.State) *decision.Decision {
+	// A task that has changed neither the template nor a member has nothing to verify.
 	if i := &s.Task.Image; i.Proven || (!i.Recorded && !s.HasMemberInPhase(v1alpha1.TaskMemberDone)) {
 		return nil
 	}

@@ -29,6 +29,7 @@ func (rollback) Prepare(s *state.State) *decision.Decision {
 	if d := awaitTemplate(s); d != nil {
 		return d
 	}
+	// A pod that could not be read may have the new image, so the rollback must not end yet.
 	for i := range s.Members {
 		if d := precondition.Check(s, effect.InspectsMember, &s.Members[i]); d != nil {
 			return d

@@ -27,12 +27,14 @@ import (
 func explainFailure(s *state.State, m *view.Member) string {
 	switch c := &m.Copy.Copier; {
 	case m.Restart.NodeLost && m.Copy.Pod.Held && !member.HasCurrentCopy(m):
+		// The copying pod runs on the member's node, so the last pass cannot be completed.
 		return member.ExplainLostNode(m)
 	case isInLastPass(m) && s.Now.Sub(m.Record.LastStepAt) > lastPassTimeout(s, m):
 		return fmt.Sprintf("the last pass on node %s has not ended within %s. Check that node and its disks", c.Node, lastPassTimeout(s, m))
 	case m.Record.Failing != "":
 		return m.Record.Failing
 	case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):
+		// Final means that another attempt would fail in the same way.
 		return c.Failure
 	case c.Pending != "" && s.Now.Sub(m.Record.LastStepAt) > volumes.HelperStartTimeout:
 		return fmt.Sprintf("the copying pod has not started within %s: %s. The pod must mount the old and new volumes on node %s%s",
@@ -91,6 +93,7 @@ func returnToOldVolumes(s *state.State, m *view.Member) *decision.Decision {
 	if d := volumes.ResetReclaimPolicy(m); d != nil {
 		return d
 	}
+	// If the member was stopped, the task waits a limited time for its return. A lost node or a full volume makes that wait pointless.
 	restarted := m.Pod.UID != r.OldPod || m.Pod.Terminating
 	canReturn := m.Wanted && !m.Restart.NodeLost && !m.OutOfRoom
 	switch {

@@ -5,7 +5,7 @@
 //  1. StartCopy creates the new volumes under temporary PVCs, and a pod that copies while the member runs.
 //  2. RetainCopy sets the old and the new volumes to Retain.
 //  3. HoldMember puts a finalizer on the member's pod, so that no replacement pod can start.
-//  4. EvictPod stops the member.
+//  4. EvictPod stops the member. A pod that is not ready is deleted instead.
 //  5. CompleteCopy runs the last pass, which copies the remaining changes and checks the copy.
 //  6. SwitchVolumes binds the member's PVCs to the new volumes.
 //  7. StartOnCopy releases the member. This is the point of no return.
@@ -70,6 +70,7 @@ func (Procedure) Prepare(s *state.State) *decision.Decision {
 	if d := workload.UnprotectDruid(s); d != nil && !s.AreMembersFinished() {
 		return d
 	}
+	// Right is true if the claim templates already match the request. OldSetUID is set once the manifest is saved.
 	if w := &s.Workload; !w.Right && w.OldSetUID == "" {
 		return precondition.AllowHarmless(s, step.Step{Name: step.KeepManifest, UID: w.SetUID},
 			"save the StatefulSet's manifest, and test the new claim templates with a dry run")
@@ -93,6 +94,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name},
 			"create a placeholder for the pod of %s, so that the member stays down if the cluster wakes up", m.Name)
 	case !c.Pod.Held || !c.GuardConfirmed || c.Pod.UID != m.Pod.UID:
+		// The guard is an admission policy that keeps the StatefulSet from creating an empty PVC while the PVCs are switched.
 		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name, UID: m.Pod.UID},
 			"make sure that %s stays down after its pod has stopped%s", m.Name, mentionDowntime(s.EstimateDowntime(m)))
 	}
@@ -109,8 +111,10 @@ func copyWhileRunning(s *state.State, m *view.Member) *decision.Decision {
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
 	case c.Copier.UID == "" || c.Copier.Stale:
+		// A stale copying pod must be recreated, for example because it was evicted or is not on the member's node.
 		return decision.Act(step.Step{Name: step.StartCopy, Member: m.Name}, "create new volumes for %s, and copy its data to them%s", m.Name, mentionRunning(s))
 	case !c.Copier.InSync || slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return !c.StandIn.Bound }):
+		// Stopping the member before the copy has caught up would lengthen the downtime. StandIn is the temporary PVC of a new volume.
 		return awaitCopy(m)
 	}
 	return retainCopy(m)
@@ -149,10 +153,12 @@ func (Procedure) Settle(s *state.State, m *view.Member) *decision.Decision {
 	}
 	switch {
 	case member.IsHeldAndStopped(m):
+		// A stopped member is finished even during a pause, because pausing would keep the member down.
 		return switchVolumes(s, m)
 	case c.Pod.Held && c.Pod.Deleting:
 		return decision.AwaitTermination(m)
 	case (c.Pod.Held || c.Guarded) && s.Task.Desired == v1alpha1.DesiredPaused:
+		// The member has not been stopped. With the hold in place, a drain during the pause would keep the member down.
 		return volumes.ReleaseOntoOld(m)
 	}
 	return nil
@@ -177,6 +183,7 @@ func switchVolumes(s *state.State, m *view.Member) *decision.Decision {
 	if d := retainCopy(m); d != nil {
 		return d
 	}
+	// A last pass is requested for the UID of the stopped pod, so that a pass for an earlier pod never counts.
 	if c.Copier.Stale || c.Copier.Requested != c.Pod.UID {
 		st.Name = step.CompleteCopy
 		return decision.Act(st, "copy what %s has written since the previous pass, and check the copy", m.Name)

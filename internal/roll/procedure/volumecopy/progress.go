@@ -24,6 +24,7 @@ func awaitCopy(m *view.Member) *decision.Decision {
 	case c.Pending != "":
 		state = c.Pending
 	case p.Refused != "":
+		// The copying pod says why the requested last pass has not been made yet.
 		state = p.Refused
 	case c.Requested != "":
 		state = "the member is stopped, and the last changes are being written"

@@ -8,31 +8,33 @@ import (
 // A copy switches a member's PVCs one by one, and can be interrupted at any point. This model tracks which volumes really have all writes, so
 // that tests notice if a member could start on an empty or stale volume. The model has two PVCs to cover a partial switch.
 
-// Volume is which volume a claim has.
+// Volume identifies the volume to which a PVC is bound.
 type Volume int8
 
-// The volumes of a claim that is copied.
+// These are the possible volumes of a PVC during a copy.
 const (
 	Old Volume = iota
 	New
-	// None: the claim does not exist.
+	// None means that the PVC does not exist. The StatefulSet would create an empty PVC for the next pod.
 	None
 )
 
-// Copy is what is true of a member with two claims whose volumes are copied.
+// Copy is the true state of a member with two PVCs whose volumes are copied.
 type Copy struct {
 	Claims [2]Volume
-	// Stale says, for each claim and its Old and New volume, that the volume lacks something that the member has written.
+	// Stale is true for a volume that lacks some of the member's writes. The indexes are the PVC, and then Old or New.
 	Stale [2][2]bool
-	// Runs says that a container of the member runs. Held says that its pod can't be replaced, and Guarded that no empty claim can be created.
+	// Runs is true if a container of the member runs. Held is true if a finalizer prevents a replacement pod. Guarded is true if an admission
+	// policy prevents the creation of an empty PVC.
 	Runs, Held, Guarded bool
-	// Retained says that all four volumes outlive their claims. Copier says that the copying pod or its claims exist.
+	// Retained is true if all four volumes outlive their PVCs. Copier is true if the copying pod or its PVCs exist.
 	Retained, Copier bool
-	// Released says that the task has recorded its point of no return.
+	// Released is true if the task has recorded the point of no return, after which the member may have written to the new volumes.
 	Released bool
 }
 
-// JudgeStart says which rule is broken if the member starts now. Nil: none.
+// JudgeStart returns the rule that is broken if the member starts now, or nil if the start is safe. A member that starts without some of its
+// writes has forgotten entries that it has acknowledged to the leader.
 func (c Copy) JudgeStart() error {
 	for i, v := range c.Claims {
 		switch {
@@ -47,7 +49,8 @@ func (c Copy) JudgeStart() error {
 	return nil
 }
 
-// JudgeStop says which rule is broken if the task stops the member now.
+// JudgeStop returns the rule that is broken if the task stops the member now. Without the hold and the guard, the member could restart in the
+// middle of the switch.
 func (c Copy) JudgeStop() error {
 	if !c.Held || !c.Guarded || !c.Copier {
 		return errors.New("rule 13: the member is stopped before the copy, the hold and the guard are in place")
@@ -55,7 +58,7 @@ func (c Copy) JudgeStop() error {
 	return nil
 }
 
-// JudgeUnbind says which rule is broken if the task deletes claim i now, to bind it to another volume.
+// JudgeUnbind returns the rule that is broken if the task deletes PVC i now, to bind the PVC to another volume.
 func (c Copy) JudgeUnbind(i int, to Volume) error {
 	switch {
 	case !c.Retained:
@@ -68,7 +71,7 @@ func (c Copy) JudgeUnbind(i int, to Volume) error {
 	return nil
 }
 
-// JudgeEnd says which rule is broken if the task is done with the member now.
+// JudgeEnd returns the rule that is broken if the task finishes the member now. Even a failed task must leave the member able to start.
 func (c Copy) JudgeEnd(succeeded bool) error {
 	switch {
 	case c.Held || c.Guarded || c.Copier:

@@ -5,48 +5,49 @@ package oracle
 
 import "fmt"
 
-// Cluster is what is true of a cluster at the moment of a step.
+// Cluster is the true state of a cluster at the moment of a step.
 type Cluster struct {
-	// Clear says that nothing hides the cluster and nobody else works on it: the membership is known, is one, has no strangers,
-	// no other operation is under way, and what was to be read was read.
+	// Clear is true if the cluster was read completely and no other operation is in progress. The member list is known and has no unknown members,
+	// and the cluster is not split.
 	Clear bool
-	// Leader is the name of the leader. Empty: nobody leads, or it is not known who.
+	// Leader is the name of the leader. The name is empty if there is no leader, or if the leader is unknown.
 	Leader string
-	// Set says that there is a StatefulSet, which makes pods and claims again.
+	// Set is true if a StatefulSet exists to recreate pods and PVCs.
 	Set bool
-	// Stop says that the task is paused or aborted.
+	// Stop is true if the task is paused or aborted.
 	Stop bool
-	// Replaces says that the task replaces volumes.
+	// Replaces is true if the task gives members empty volumes.
 	Replaces bool
-	// Downtime says that a single member may be stopped.
+	// Downtime is true if the user allows stopping a single member.
 	Downtime bool
 	Members  []Member
 }
 
-// Member is what is true of a member.
+// Member is the true state of a member.
 type Member struct {
 	Name string
-	// Votes says that the membership has it as a voter, started or not; Learner that it has it as none; neither: it has not got it.
+	// Votes is true if the member is listed as a voter, even if the member has never started. Learner is true if the member is listed as a
+	// learner. Both are false if the member is not listed.
 	Votes, Learner bool
-	// Unstarted says that it has never been started.
+	// Unstarted is true if the member has never started.
 	Unstarted bool
-	// CaughtUp says that it has answered a linearizable read, and that its vote is known by its own word.
+	// CaughtUp is true if the member has responded to a linearizable read, and has reported its own role.
 	CaughtUp bool
-	// Data says that it has all data that it ever had, or has got it back.
+	// Data is true if the member has kept its data, or has received the data again.
 	Data bool
-	// Alarmed says that it raises an alarm that the task is not there to cure.
+	// Alarmed is true if the member has an alarm that the task is not meant to fix.
 	Alarmed bool
-	// Hidden says that its pod or its claims could not be read.
+	// Hidden is true if the member's pod or PVCs could not be read.
 	Hidden bool
-	// Runs says that its pod may run etcd. Ready is the pod's, PodUID its UID.
+	// Runs is true if etcd may be running in the pod. Ready is true if the pod is ready, and Leaving is true if the pod is terminating.
 	Runs, Ready, Leaving bool
 	PodUID               string
-	// ClaimUID is that of its claim, OldClaimUID of the claim from before the task. Deleting says that somebody has deleted it, and
-	// Safe that it has no volume, or one that is retained.
+	// ClaimUID identifies the current PVC, and OldClaimUID identifies the PVC from before the task. Deleting is true if the PVC is being deleted.
+	// Safe is true if the PVC has no volume, or has a retained volume.
 	ClaimUID, OldClaimUID string
 	Deleting, Safe        bool
-	// InTask says that the task names it, Begun that it is the member that the task is at, Past that it is past its point of
-	// no return, Done that the task is done with it, and Due that it is not as wanted.
+	// InTask is true if the task names the member. Begun is true if the member is in progress, and Past is true after its point of no return. Done
+	// is true if the task has finished the member. Due is true if the member differs from the request.
 	InTask, Begun, Past, Done, Due bool
 }
 
@@ -54,16 +55,16 @@ type Member struct {
 type Verb int
 
 const (
-	// Nothing: it harms nobody.
+	// Nothing stands for any step that disrupts no member.
 	Nothing Verb = iota
 	DeleteClaim
 	Evict
 	DeletePod
 	Defragment
 	Transfer
-	// Begin: the member is the next one.
+	// Begin makes the member the member in progress.
 	Begin
-	// End: the task is over, whether it succeeded or failed.
+	// End ends the task, with success or failure.
 	End
 )
 
@@ -74,12 +75,12 @@ type Step struct {
 	UID        string
 }
 
-// healthy is what counts for a quorum.
+// healthy reports whether the member counts for the quorum.
 func healthy(m Member) bool {
 	return m.Votes && !m.Learner && !m.Unstarted && m.CaughtUp && m.Runs && !m.Leaving && !m.Deleting && !m.Hidden
 }
 
-// Judge says which rule a step breaks. Nil: none.
+// Judge returns the rule that a step breaks. It returns nil if the step is safe.
 func Judge(c Cluster, s Step) error {
 	switch s.Verb {
 	case Nothing:
@@ -206,6 +207,8 @@ func (c *Cluster) transfer(s Step) error {
 	case to.InTask && to.Due && !to.Done && !from.Past:
 		return fmt.Errorf("rule 3: %s is still to be rolled", to.Name)
 	case to.InTask && to.Due && !to.Done:
+		// The old leader is past its point of no return and has to stop. A member that will be stopped later may take over, but only if there is no
+		// better candidate.
 		for _, o := range c.Members {
 			if o.Name != from.Name && healthy(o) && !o.Alarmed && (o.Done || !o.InTask || !o.Due) {
 				return fmt.Errorf("rule 3: %s is still to be rolled, and %s is not", to.Name, o.Name)

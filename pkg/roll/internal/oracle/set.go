@@ -5,41 +5,42 @@ import "fmt"
 // A task recreates the StatefulSet while its pods keep running, because claim templates are immutable. This model lets tests notice a step
 // that could lose the StatefulSet, leave a member without a pod, or let a rolling update stop a second member.
 
-// Set is what is true of what runs the pods at the moment of a step, where the set is made anew under its pods.
+// Set is the true state of the StatefulSet at the moment of a step.
 type Set struct {
-	// Exists says that there is a StatefulSet, Gone that there is none, Leaving that it is being deleted. None of them: it can't be read.
+	// Exists is true if there is a StatefulSet, and Gone is true if there is none. Leaving is true if the StatefulSet is being deleted. All three
+	// are false if the StatefulSet could not be read.
 	Exists, Gone, Leaving bool
-	// UID is its UID, OldUID the recorded one of the set whose manifest is kept.
+	// UID identifies the current StatefulSet. OldUID identifies the StatefulSet whose manifest the task has saved.
 	UID, OldUID string
-	// Recorded says that its deletion is, and Kept that its manifest is kept.
+	// Recorded is true if the task has recorded the deletion of the StatefulSet. Kept is true if the manifest is saved.
 	Recorded, Kept bool
-	// AsWanted says that its claim templates and pod management are, Held that its update strategy is not its own for now, and Rolling
-	// that its controller replaces pods as soon as somebody changes their template.
+	// AsWanted is true if the claim templates and podManagementPolicy match the request. Held is true if the task has overridden the update
+	// strategy. Rolling is true if the StatefulSet's controller replaces pods as soon as their template changes.
 	AsWanted, Held, Rolling bool
-	// AllPods says that each member has a pod, Owned that the set owns them all, Current that all are of its template, and Well that every
-	// member votes.
+	// AllPods is true if each member has a pod. Owned is true if the StatefulSet has adopted all pods. Current is true if all pods have the newest
+	// template. Well is true if every member votes.
 	AllPods, Owned, Current, Well bool
-	// Alone says that nobody else is at work on the cluster or its objects, Full that whoever would make the set again would make
-	// it with all its pods.
+	// Alone is true if nothing else is changing the cluster or its objects. Full is true if an operator that recreated the StatefulSet would
+	// request all replicas. etcd-druid takes that number from the Etcd's status.
 	Alone, Full bool
-	// Proved says that the storage is, or need not be. Leftovers says that something of the task's is left on other objects.
+	// Proved is true if the storage was tested, or needs no test. Leftovers is true if the task has temporary changes left on other objects.
 	Proved, Leftovers bool
-	// Stop says that the task is paused or aborted, Begun that it has recorded a step, Past that a member is past its point of no return,
-	// and Replaces that members lose their data then.
+	// Stop is true if the task is paused or aborted. Begun is true if the task has recorded a step. Past is true if a member is past its point of
+	// no return. Replaces is true if members give up their data at that point.
 	Stop, Begun, Past, Replaces bool
 }
 
-// SetVerb is what a step does to the set, or needs of it.
+// SetVerb is a kind of step that changes the StatefulSet or depends on the StatefulSet.
 type SetVerb int
 
 const (
-	// Orphan deletes the set without its pods.
+	// Orphan deletes the StatefulSet without its pods.
 	Orphan SetVerb = iota
-	// Create makes it again.
+	// Create recreates the StatefulSet.
 	Create
-	// Restore gives it its update strategy back.
+	// Restore restores the original update strategy.
 	Restore
-	// Take takes a member's first claim away.
+	// Take deletes the first PVC of a member.
 	Take
 	// Remove removes a pod.
 	Remove
@@ -51,7 +52,7 @@ const (
 	Finish
 )
 
-// JudgeSet says which rule a step breaks. uid is that of the set that it is meant for.
+// JudgeSet returns the rule that a step breaks, or nil if the step is safe. uid identifies the StatefulSet that the step is meant to change.
 func JudgeSet(s Set, v SetVerb, uid string) error {
 	broken := func(rule int, bad bool, why string) error {
 		if bad {
@@ -112,6 +113,7 @@ func JudgeSet(s Set, v SetVerb, uid string) error {
 			broken(2, s.Replaces && s.Rolling, "a member is begun while the set's own controller may replace other pods"),
 		)
 	case Idle:
+		// Even waiting is wrong in this state. The task must set OnDelete first.
 		return broken(2, s.Past && s.Replaces && s.Exists && !s.Leaving && s.Rolling, "a member has no data, and the set's own controller may replace others")
 	default:
 		return first(
