@@ -315,6 +315,13 @@ mutants:
   new: ''
   tests:
   - {package: ./internal/restore/decide, run: '^TestPodsMakeTwoClusters$'}
+- rule: 11
+  description: a restore that gives up forgets to suspend etcd-druid again
+  file: internal/restore/decide/forced_abort.go
+  old: 'all = append(all, placing...)'
+  new: 'all = placing'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestForcedAbortSuspendsDruidFirst$'}
 - rule: 12
   description: a restored member may be of another cluster
   file: internal/restore/decide/phase_verifying.go

@@ -260,7 +260,10 @@ func TestRestoreStarted(t *testing.T) {
 	}
 	steps, d := w.run(t)
 	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed, "start the members as they are", "SurveyData", "RecordSurvey", "RemoveWorkers")
-	w.Confirmed = true
+	w.Confirmed, w.Desired = true, v1alpha1.DesiredPaused
+	steps, d = w.run(t)
+	want(t, steps, d, roll.Wait, v1alpha1.TaskReasonPaused, "paused")
+	w.Desired = v1alpha1.DesiredRun
 	steps, d = w.run(t)
 	want(t, steps, d, roll.Done, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers")
 }

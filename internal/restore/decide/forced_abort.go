@@ -30,7 +30,9 @@ func Duties(v *restore.View) []roll.Duty {
 		// etcd-druid would recreate the StatefulSet without the gate, while some PVCs may still have their old volumes.
 		mayStart = !v.VolumesRecorded
 	case v.VolumesRecorded:
-		all, mayStart = placeOrHoldMembers(v)
+		var placing []roll.Duty
+		placing, mayStart = placeOrHoldMembers(v)
+		all = append(all, placing...)
 	}
 	if v.HasStoppedMembers() && (v.Set.Gated || isStartInterrupted(v)) {
 		start := roll.DutyOf(restore.Act(restore.StartMembers, "", v.Set.UID, "start the members"), "the members are stopped. Remove the scheduling gate %s "+

@@ -91,6 +91,9 @@ func confirmAndRestart(v *restore.View) *roll.Decision {
 	if d := precondition.BeforeRestart.Check(v); d != nil {
 		return d
 	}
+	if v.Desired == v1alpha1.DesiredPaused {
+		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonPaused, "paused")
+	}
 	if v.Confirmed {
 		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members: %s", restart.DescribeQuorum(v))
 	}
