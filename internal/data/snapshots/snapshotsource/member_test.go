@@ -40,7 +40,7 @@ func TestChooseMember(t *testing.T) {
 		"all are corrupt":   {[]model.Member{member("m0", "a", "c", corrupt("a", "b")), member("m1", "b", "c")}, "", "", "specify that member with --member"},
 		"any may be":        {[]model.Member{member("m0", "a", "c", corrupt("")), member("m1", "b", "c")}, "", "", "specify that member with --member"},
 		"two clusters":      {[]model.Member{member("m0", "a", "c"), member("m0", "a", "d")}, "", "", "different clusters"},
-		"nobody answers":    {nil, "", "", "no member of sts/main answers"},
+		"nobody answers":    {nil, "", "", "no member of sts/main responds"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := model.Cluster{Key: model.Key{Kind: model.KindStatefulSet, Namespace: "default", Name: "main"}, Members: tc.members}
