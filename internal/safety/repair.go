@@ -73,3 +73,8 @@ func hasOneQuorum(c *model.Cluster) bool {
 func isServingWithoutAlarm(m *model.Member) bool {
 	return m != nil && m.Live.Value.Serves && len(m.Alarms.Value) == 0 && m.Claim.Value.Deleting.IsZero()
 }
+
+// HasBegun reports whether a task has left the phase Pending.
+func HasBegun(t model.MemberTask) bool {
+	return t.Phase != "" && t.Phase != string(v1alpha1.TaskPending)
+}

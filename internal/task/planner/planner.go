@@ -156,8 +156,7 @@ func withoutEndingTasks(c *model.Cluster, t *v1alpha1.EtcdMemberTask) (_ *model.
 
 // MayEndForRestore reports whether a task that has begun would give way to a restore if no member served.
 func MayEndForRestore(other model.MemberTask) bool {
-	hasBegun := other.Phase != "" && other.Phase != string(v1alpha1.TaskPending)
-	return hasBegun && safety.MayGiveWay(other)
+	return safety.HasBegun(other) && safety.MayGiveWay(other)
 }
 
 // OtherTask returns a refusal if another task on the cluster has not finished. Otherwise it returns nil.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
@@ -29,7 +30,7 @@ func (ck *Checker) checkTasks() {
 		switch {
 		case ck.IsControllerDown(t):
 			severity, brief := finding.Warning, ck.ControllerDown+", so task/"+t.Name+" cannot continue"
-			if !facts.HasBegun(t) {
+			if !safety.HasBegun(t) {
 				severity = finding.Notice
 			}
 			ck.found.Add(finding.TaskNotPickedUp, severity, "", brief+". The task is "+cmp.Or(t.Phase, "new")+describeTaskProgress(t), advice.Do(ck.Route.Message(ck.ControllerCure)))

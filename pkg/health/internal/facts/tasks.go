@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -12,11 +13,8 @@ import (
 // members and replaces PVCs on purpose, which must not be mistaken for a failure.
 
 // HasTaskBegun reports whether a task may be giving members new PVCs on purpose.
-func (fs *Facts) HasTaskBegun() bool { return slices.ContainsFunc(fs.Cluster.MemberTasks, HasBegun) }
-
-// HasBegun reports whether a task has left the phase Pending.
-func HasBegun(t model.MemberTask) bool {
-	return t.Phase != "" && t.Phase != string(v1alpha1.TaskPending)
+func (fs *Facts) HasTaskBegun() bool {
+	return slices.ContainsFunc(fs.Cluster.MemberTasks, safety.HasBegun)
 }
 
 // IsHeld reports whether a task has put its finalizer on the member's pod, so that no replacement pod starts while the volumes change.
@@ -30,7 +28,7 @@ func IsHeldDown(m model.Member) bool {
 // FindActiveTask returns the task that has begun. A cluster has at most one such task.
 func (fs *Facts) FindActiveTask() (model.MemberTask, bool) {
 	for _, t := range fs.Cluster.MemberTasks {
-		if HasBegun(t) {
+		if safety.HasBegun(t) {
 			return t, true
 		}
 	}
