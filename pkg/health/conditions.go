@@ -40,6 +40,7 @@ func ClusterConditions(c model.Cluster, now time.Time) []metav1.Condition {
 	p := newPipeline(c, Options{Now: now})
 	p.run()
 	for _, f := range p.findings {
+		// Each side of a split can look healthy, so counting votes would wrongly report a ready cluster.
 		if f.Code == finding.ClusterSplit || f.Code == finding.DuplicateMemberID {
 			return both(metav1.ConditionFalse, v1alpha1.ClusterReasonSplit, f.Message)
 		}
@@ -72,6 +73,7 @@ func ClusterConditions(c model.Cluster, now time.Time) []metav1.Condition {
 	case up >= quorum:
 		ready.Status, ready.Reason = metav1.ConditionTrue, v1alpha1.ClusterReasonQuorate
 	case up+unknown+p.state.CountLeaderless(now) >= quorum:
+		// Members that are electing a leader may serve again in seconds, so an election is not reported as a lost quorum.
 		ready.Status, ready.Reason = metav1.ConditionUnknown, v1alpha1.ClusterReasonMembersUnknown
 	default:
 		ready.Status, ready.Reason = metav1.ConditionFalse, v1alpha1.ClusterReasonQuorumLost

@@ -26,6 +26,7 @@ func convertForDrain(r *Report) drain.Cluster {
 		m := &r.Members[i]
 		c.Members[i] = state.Member{Member: &m.Member, Health: m.Health, Message: m.Message, Vote: m.vote, IsListed: m.isListed}
 	}
+	// An evicted pod can come back with the new template, so a failing rollout matters for a drain.
 	if i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Code == RolloutFails }); i >= 0 {
 		c.IsRolloutFailing, c.RolloutAdvice = true, r.Findings[i].Advice
 	}

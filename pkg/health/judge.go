@@ -87,6 +87,7 @@ func (p *pipeline) evaluateMember(observed *model.Member) {
 			p.state.Apply(result.Effects)
 			m.Apply(result.Effects)
 		}
+		// etcd-druid stops this member on purpose during a scale-in, so the stop is not reported as a failure.
 		if m.Vote != state.VoteUp && p.facts.IsLeaving(*observed) {
 			m.MarkLeaving()
 			found = revise.KeepDamage(found)

@@ -52,6 +52,7 @@ func (ck *Checker) checkAlarmList() {
 			known[id] = m.Name
 		}
 	}
+	// Every member returns the same cluster-wide list, so report each alarm only once.
 	told := map[model.Alarm]bool{}
 	for _, m := range ck.State.Members() {
 		for _, a := range m.Live.Value.Alarms {
@@ -60,6 +61,7 @@ func (ck *Checker) checkAlarmList() {
 			}
 			told[a] = true
 			name, is := known[a.MemberID]
+			// CORRUPT means that the data differs, so the alarm is critical even if it names no current member.
 			if a.Type == "CORRUPT" && !slices.Contains(ck.alarmsOf(name), a.Type) {
 				ck.effects.IsCorrupt = true
 				who := "member " + a.MemberID + ", which is no longer in the member list"

@@ -38,6 +38,7 @@ func (ck *Checker) checkBackups() {
 	}
 	unreadable("full", b.Full)
 	unreadable("delta", b.Delta)
+	// The input files do not show when they were saved, so the age of a snapshot cannot be measured.
 	if ck.FreshnessUnknown {
 		return
 	}
@@ -92,10 +93,12 @@ func (ck *Checker) checkSnapshotSchedule() {
 			advice.Do("", ck.advisor.Kubectl("patch cronjob", s.CronJob, "-p", `{"spec":{"suspend":false}}`)))
 		return
 	}
+	// A Job needs time to start and to save the snapshot, so a run that has just become due is not late.
 	if s.Due.IsZero() || ck.Now.Sub(s.Due) <= max(backupStart, time.Duration(float64(s.Interval)*backupLate)) {
 		return
 	}
 	see := advice.Do("read the logs of the CronJob's pods", ck.advisor.Kubectl("logs -l", v1alpha1.LabelComponent+"="+v1alpha1.ComponentSnapshot, "--prefix"))
+	// Without a known destination, the CronJob may be the user's own, and its pods may lack the plugin's label.
 	if remedy.LocateSnapshots(s) == "" {
 		see = advice.Do("find the CronJob's last pod, and read that pod's log", ck.advisor.Kubectl("get jobs,pods").Pipe(advice.Program("grep", s.CronJob)))
 	}

@@ -36,6 +36,7 @@ type expiry struct {
 func (ck *Checker) checkCertificates() {
 	var found []expiry
 	for _, m := range ck.State.Members() {
+		// A member that etcd-druid is removing needs no renewal.
 		if !ck.IsLeaving(*m.Member) {
 			found = append(found, ck.findOwnExpiring(m)...)
 		}
@@ -45,6 +46,7 @@ func (ck *Checker) checkCertificates() {
 	for _, f := range found {
 		ck.found.Add(finding.CertificateExpires, f.Severity, f.Subject, f.Message, f.Steps)
 		ck.found.SetBrief(f.Finding.Brief)
+		// An expired certificate can be the cause of the members' failures, so it is listed before those failures.
 		if ck.Now.After(f.first) {
 			ck.found.Last().Rank = finding.RankObserved
 		}

@@ -61,6 +61,7 @@ func (ck *Checker) checkDatabase(m state.Member) {
 		case n == 1:
 			next = advice.Lead("no other member has the data, so ", ck.advisor.RestoreSingleMember(*m.Member, "plan restore"))
 		case n > 1 && n-len(corrupt) < model.Quorum(n) && ck.HasWorkload():
+			// A replaced member needs a quorum from which to copy the data. Without one, a replacement would only discard a copy.
 			next = advice.Lead("too few members have intact data for a quorum. Do not delete anything. See what can be restored", ck.advisor.Restore("plan restore", ""))
 		}
 		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "data is corrupt: "+cmp.Or(c.Message, "no details were published"), next)
@@ -71,6 +72,7 @@ func (ck *Checker) checkDatabase(m state.Member) {
 		message := fmt.Sprintf("the database fills %d%% of the quota. At 100%%, etcd refuses writes", phrase.Percent(size, quota))
 		if used, ok := m.DBSizeInUse.Get(); ok {
 			message += fmt.Sprintf(". Of the database, %d%% is in use", phrase.Percent(used, size))
+			// A defragmentation writes a second copy of the data in use before it frees any space.
 			if v := m.Volume.Value; v.AvailableKnown && v.Available < used {
 				message += ". The volume has too little free space to defragment"
 			}

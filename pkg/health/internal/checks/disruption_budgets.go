@@ -17,10 +17,12 @@ import (
 func (ck *Checker) checkDisruptionBudgets() {
 	var blocked *state.Member
 	for _, m := range ck.State.Members() {
+		// One finding covers the cluster. Prefer a member on a cordoned node, where a drain may already hang.
 		if facts.IsNeverEvictable(*m.Member) && (blocked == nil || m.Node.Value.Leaving) {
 			blocked = new(m)
 		}
 	}
+	// A drain does not evict static pods, so their PDB blocks nothing.
 	if blocked == nil || ck.Cluster.Unmanaged == model.StaticPods {
 		return
 	}
@@ -45,6 +47,7 @@ func (ck *Checker) checkDisruptionBudgets() {
 	case ck.Size() < 3:
 		next = advice.Do("the cluster has no member to spare. Add members, or delete the pod on the cordoned node manually when downtime is acceptable")
 	case ck.Cluster.Key.Kind == model.KindEtcd || ck.Cluster.Set.Value.Owner != "":
+		// The operator would revert a patch of the PDB.
 		next = advice.Do("allow one disruption in the settings of the operator that manages the PDB")
 	}
 	if n.Leaving {

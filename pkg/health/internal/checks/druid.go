@@ -40,6 +40,7 @@ func (ck *Checker) checkDruid() {
 	}
 	switch state := e.LastOperation.State; {
 	case silent:
+		// The last operation is outdated, and must not be shown as work in progress.
 	case state == "Processing", state == "Requeue":
 		ck.found.Add(finding.OperationInProgress, finding.Notice, "", fmt.Sprintf("druid's operation %s is %s: %s", e.LastOperation.Type, e.LastOperation.State, strings.TrimSpace(e.LastOperation.Description)), nil)
 	}
@@ -75,6 +76,7 @@ func (ck *Checker) isDruidSilent(e model.Etcd) bool {
 func (ck *Checker) checkReconciliation(e model.Etcd) {
 	behind := e.Generation > e.ObservedGeneration
 	reconcile := advice.Do("reconcile when all members are healthy, because druid may restart members")
+	// Offer the command only if it is safe. A restart could cost quorum, and a missing StatefulSet could return with too few replicas.
 	if !ck.IsAnyEtcdUnready() && !ck.Cluster.NoSet {
 		reconcile = advice.Do("make only one change at a time, because druid may restart members. To reconcile", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
 	}
@@ -125,6 +127,7 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 // checkStatusMembers reports a status.members of the wrong length. etcd-druid would recreate a missing StatefulSet with that many replicas.
 func (ck *Checker) checkStatusMembers(e model.Etcd) {
 	n, wantedKnown := ck.Cluster.Wanted.Get()
+	// An Etcd resource that is hibernated or has never been reconciled is not expected to list members.
 	if !wantedKnown || n <= 0 || e.ObservedGeneration <= 0 || e.StatusMembers == n {
 		return
 	}
@@ -213,6 +216,7 @@ func (ck *Checker) reportScaling(e model.Etcd) {
 func (ck *Checker) checkLeases() {
 	for _, m := range ck.State.Members() {
 		lease, known := m.Lease.Get()
+		// Only the member's own response proves that the Lease is wrong. Package members reports a Lease on which the health depends.
 		if ck.Cluster.Key.Kind != model.KindEtcd || m.Basis != model.SourceLive || m.Vote != state.VoteUp {
 			continue
 		}

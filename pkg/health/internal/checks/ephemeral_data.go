@@ -17,6 +17,7 @@ import (
 // reportUnclaimedData reports members whose data is not on a PVC. The severity depends on how near the loss of that data is.
 func (ck *Checker) reportUnclaimedData(members []string) {
 	list := strings.Join(members, ", ")
+	// The data may be on a volume that outlives the pod, such as a hostPath.
 	if !ck.HasEphemeralData() {
 		ck.found.Add(finding.DataWithoutClaim, finding.Notice, "", "no PVC holds the data of "+list+". The data is lost with the pod, unless it is on the node's own disk",
 			advice.Do("keep each pod on its node, and save snapshots until the data is on a PVC", ck.advisor.SaveAnySnapshot()))
@@ -40,6 +41,7 @@ func (ck *Checker) reportUnclaimedData(members []string) {
 		ck.found.Add(finding.DataWithoutClaim, finding.Notice, "", message+". No member has ever been ready, so there is nothing to lose yet", advice.Do("put the data on a PVC before clients use the cluster"))
 		return
 	}
+	// All members are ready, so the loss is only a risk. The risk is urgent if a pod may soon be evicted.
 	if !ck.State.HasMember(func(m state.Member) bool { return !m.IsReady() }) {
 		save := advice.Do(keep+" until the data is on a PVC. First save a snapshot", ck.advisor.SaveAnySnapshot())
 		switch threat := ck.describeEvictionThreat(); {
@@ -54,6 +56,7 @@ func (ck *Checker) reportUnclaimedData(members []string) {
 		}
 		return
 	}
+	// A member is down. The usual reaction is to delete pods, which here destroys the remaining copies, so the finding is critical.
 	left := slices.DeleteFunc(slices.Clone(ck.Cluster.Members), ck.diagnoser.IsDataGone)
 	switch len(left) {
 	case 0:
@@ -94,12 +97,14 @@ func (ck *Checker) findTotalLoss() (when time.Time, how string) {
 	const together = 10 * time.Second
 	p := ck.State.At(0).PodState.Value
 	restartedLately := p.Etcd.Last.Time.Sub(p.Created) > facts.SettlingTime && ck.Now.Sub(p.Etcd.Last.Time) < facts.NewClaimReportedFor
+	// Without any volume, even a restart of the container loses the data, and a single member has no peer to copy from.
 	if ck.State.Len() == 1 && p.NoVolume && facts.HasBeenReady(p) && restartedLately {
 		return p.Etcd.Last.Time, "the container restarted"
 	}
 	var first, last time.Time
 	for _, m := range ck.State.Members() {
 		created := m.PodState.Value.Created
+		// One original pod, or one member with a lasting volume, may have kept the data. A loss long ago is no longer reported.
 		if created.Sub(ck.CreationTime()) <= facts.ReplacedClaimGap || ck.Now.Sub(created) > facts.NewClaimReportedFor || ck.CreationTime().IsZero() || !facts.IsEphemeral(m.PodState.Value) {
 			return time.Time{}, ""
 		}

@@ -64,6 +64,7 @@ func (ck *Checker) reportMissingHash(m model.Member) {
 		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, l.HashErr, ck.advisor.ReplaceDiffering("save a snapshot of every other member. "+
 			"Then replace this member while the other members have quorum", m))
 	case l.Serves, l.Denied:
+		// The user requested a comparison, so the cluster must not be called Healthy while this member's data is unchecked.
 		ck.found.Add(finding.HashesNotCompared, finding.Warning, m.Name, "the keys were not compared: "+l.HashErr, nil)
 	default:
 		// Another finding says why the member does not serve, and that cause should lead the report.
@@ -97,6 +98,7 @@ func (ck *Checker) reportDifference(p hashPoint, by map[uint32][]string) {
 		next = ck.advisor.ReplaceDiffering(keep+". The majority's data is most likely right. Then replace the members that differ, one at a time, while the "+
 			"other members have quorum", differing[0])
 		// A difference proves that the empty members did not get the older data, however long ago they started.
+		// The majority is then not the reference, and replacing the differing member would discard the original data.
 		empty := ck.Cluster.EmptyMajority()
 		if i := slices.IndexFunc(differing, func(m model.Member) bool { return slices.Contains(empty.Older, m.Name) }); i >= 0 {
 			subject = "the data of " + plural.Enumerate(names) + " differs from the data of a majority that started empty"
@@ -114,6 +116,7 @@ func (ck *Checker) reportDifference(p hashPoint, by map[uint32][]string) {
 // checkRecordedComparisons reports the differences that earlier comparisons have proven. A comparison by --hash is newer, and takes
 // precedence.
 func (ck *Checker) checkRecordedComparisons() {
+	// A hibernated cluster serves no data, and has no quorum for the replacement that the finding advises.
 	if ck.Cluster.Wanted.Or(1) == 0 {
 		return
 	}

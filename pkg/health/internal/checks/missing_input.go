@@ -33,6 +33,7 @@ func (ck *Checker) checkEtcdFiles() {
 	}
 	unknown = append(unknown, "the state of nodes and disks", "or what has happened since")
 	next := strings.Join(add, ", ")
+	// Only the first command in the list names the program.
 	if !strings.Contains(next, "etcdctl") {
 		next = strings.Replace(next, "'", "'etcdctl ", 1)
 	}

@@ -32,9 +32,11 @@ func (ck *Checker) checkNewClaims() {
 	restored := map[string][]string{} // The keys are the names of tasks.
 	for _, m := range ck.State.Members() {
 		c, known := m.Claim.Get()
+		// A pod that a scale-up has added has a young PVC without having lost anything.
 		if !known || c.Created.IsZero() || ck.diagnoser.IsScaledOut(*m.Member) {
 			continue
 		}
+		// A restore creates new PVCs on purpose, and these PVCs did not start empty.
 		if c.RestoredBy != "" && ck.Now.Sub(ck.DataSince(c)) < facts.NewClaimReportedFor {
 			restored[c.RestoredBy] = append(restored[c.RestoredBy], m.Name)
 			continue
@@ -63,6 +65,7 @@ func (ck *Checker) checkNewClaims() {
 	message := fmt.Sprintf("%s created %s ago, but the cluster was created %s ago", describeClaims(young, "was", "were"), phrase.Age(ck.Now, last), phrase.Age(ck.Now, began))
 	b, backups := ck.Cluster.Backups.Get()
 	wanted := ck.Cluster.Wanted.Or(0)
+	// The first three cases apply if some member may have kept the data. In the others, every PVC is new, and only a backup can help.
 	switch copied := ck.WereReplacedOneByOne(created); {
 	case !copied && len(old) > 0 && !oldServes && len(young) >= model.Quorum(wanted):
 		// Members that start together without data can form a new cluster.
@@ -72,16 +75,20 @@ func (ck *Checker) checkNewClaims() {
 		ck.found.SetBrief("only " + kept + " has data from before " + phrase.Age(ck.Now, last) + " ago")
 		ck.found.Last().Rank = finding.RankUnexplained
 	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted):
+		// An older member serves. However, a write needs only a quorum, so the latest writes may have been only on the lost volumes.
 		kept := strings.Join(old, ", ")
 		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". A quorum started without data at the same time, and only "+kept+" can have kept the data", advice.Do("compare the data with what clients expect. Writes that "+kept+" had not received are lost"))
 		ck.found.SetBrief("a quorum started without data " + phrase.Age(ck.Now, last) + " ago")
 	case copied || len(old) > 0 || len(young) < wanted:
+		// A member with data, or with a PVC of unknown age, was there to copy from.
 		ck.reportCopiedData(young, message)
 	case backups && !b.Full.Time.IsZero():
+		// etcd-druid's sidecar can restore its backup automatically, so the loss may be small.
 		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". etcd started without data. If the last backup was restored, later writes are lost", advice.Do("compare the data with what clients expect, and "+
 			"look for the old volume", remedy.ListReleasedVolumes()))
 		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago")
 	case !ck.Cluster.Schedule.Value.Last.IsZero() && remedy.LocateSnapshots(ck.Cluster.Schedule.Value) == "":
+		// The CronJob now saves the empty cluster, and may delete the good snapshots. Their location is unknown, so no restore is offered.
 		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+". etcd started without data. CronJob "+ck.Cluster.Schedule.Value.CronJob+" may have an older snapshot",
 			advice.Do("stop the clients that write to the cluster. Suspend that CronJob so that the older snapshots are kept. Look for the old volume", remedy.ListReleasedVolumes()))
 		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago")
@@ -142,6 +149,7 @@ func (ck *Checker) reportLostVolumes() {
 			lost = append(lost, m.Name)
 		}
 	}
+	// The message says that the data comes from other members, so one member must be left. A running task replaces PVCs on purpose.
 	if len(lost) > 0 && len(lost) < ck.Size() && len(ck.Cluster.MemberTasks) == 0 {
 		ck.reportCopiedData(lost, describeClaims(lost, "has replaced an earlier PVC", "have replaced earlier PVCs"))
 	}
@@ -160,6 +168,7 @@ func describeClaims(members []string, one, several string) string {
 func (ck *Checker) reportCopiedData(young []string, message string) {
 	unverified := ck.State.HasMember(func(m state.Member) bool {
 		published := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
+		// A status from before the PVC was created describes the old volume.
 		publishedOnClaim := published && m.Published.Value.After(m.Claim.Value.Created)
 		read := m.Basis == model.SourceLive || publishedOnClaim
 		return slices.Contains(young, m.Name) && (!read || m.Health != state.Healthy)

@@ -12,14 +12,18 @@ import (
 // The kubelets then restart all members again and again, which frees no space.
 func (ck *Checker) checkProbes() {
 	liveness, startup := ck.Cluster.Set.Value.Template.Liveness, ck.Cluster.Set.Value.Template.Startup
+	// During a rollout, the pods can have other probes than the template. The worst probe counts.
 	for _, m := range ck.State.Members() {
 		etcd := m.PodState.Value.Etcd
 		liveness, startup = pickWorseProbe(liveness, etcd.Liveness), pickWorseProbe(startup, etcd.Startup)
 	}
 	change := ck.advisor.ChangeTemplate(remedy.AlarmProofProbe)
+	// Only kubeadm leaves the manifest for the user to edit.
 	if d := ck.Distribution(); d != nil && d != distribution.Kubeadm {
 		change = advice.Do("keep the database well below the quota. " + d.Name + " generates this probe, and reverts any edit")
 	}
+	// The alarm must be cleared before the probe is corrected, because changing the template replaces pods during the outage. If the probe
+	// already kills members, a defragmentation cannot finish, and SuspendProbes has the procedure instead.
 	first := ck.advisor.SuspendProbes()
 	later := func() advice.Steps {
 		if first != nil {

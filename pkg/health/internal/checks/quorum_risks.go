@@ -13,22 +13,27 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// A cluster that serves can be one ordinary event away from an outage. These checks find such risks.
+// A cluster that serves can be one ordinary event away from an outage. These checks find such risks: too few members, a quorum on
+// one node or in one zone, and a node that is failing or cordoned. Two other hidden risks of serving members are reported here too. Some
+// versions of etcd lose writes in a crash, and a wrong node clock makes Leases and certificates look expired.
 
-// checkQuorumRisks reports what would make the next failure fatal. It reports nothing if quorum is lost, the cluster is split, or only
+// checkQuorumRisks reports all of these risks. It reports nothing if quorum is lost, the cluster is split, or only
 // endpoints are known.
 func (ck *Checker) checkQuorumRisks() {
+	// During an outage, future risks would distract from the repair. Endpoints show neither nodes nor a desired size.
 	if ck.State.Quorum().State == state.QuorumIsLost || ck.State.IsSplit() || ck.Cluster.Unmanaged == model.ByEndpoints {
 		return
 	}
 	ck.checkPlacement()
 	ck.checkUnsafeVersion()
+	// If the cluster has joined a source cluster for a migration, that cluster's members vote too, so there are more than two voters.
 	if n := ck.Cluster.Wanted.Or(0); n == 2 && ck.State.Len() == 2 && ck.CountSourceMembers() == 0 {
 		ck.found.Add(finding.QuorumAtRisk, finding.Notice, "", "a cluster of two members cannot tolerate a failure: quorum is lost when either member stops", advice.Do("add a third member. Do not restart either member until then"))
 	}
 	ready := ck.State.CountReady()
 	for _, m := range ck.State.Members() {
 		n := m.Node.Value
+		// A member that is down has a finding of its own.
 		if !m.IsReady() {
 			continue
 		}
@@ -36,14 +41,17 @@ func (ck *Checker) checkQuorumRisks() {
 			ck.found.Add(finding.QuorumAtRisk, finding.Warning, m.Name, state+": the member may be stopped at any moment", next)
 			ck.found.SetBrief(state)
 		}
+		// A finding about the member's Lease or heartbeat may already name the clock.
 		if n.ClockAhead != 0 && !ck.earlier.HasFinding(func(f finding.Finding) bool {
 			return f.Subject == m.Name && (f.IsAboutClock || f.Code == finding.HeartbeatInFuture)
 		}) {
 			ck.found.Add(finding.HeartbeatInFuture, finding.Notice, m.Name, facts.ClocksDiffer+facts.DescribeClock(n), advice.Do(remedy.SetClock(n)))
 		}
+		// A drain stops neither static pods nor etcd outside of pods. For ephemeral data, DataWithoutClaim reports the drain.
 		evictable := ck.Cluster.Unmanaged != model.StaticPods && ck.Cluster.Unmanaged != model.NotInPods
 		if n.Leaving && evictable && ready <= ck.State.Quorum().Needed && !ck.HasEphemeralData() {
 			message := "node " + n.Name + " has been cordoned" + ck.DescribeDuration(n.LeavingSince) + ": a drain would stop the cluster, which has no member to spare"
+			// Waiting can help a cluster of several voters. A single member never has a spare, so its downtime is only a notice.
 			if ck.State.Quorum().Voters > 1 {
 				ck.found.Add(finding.QuorumAtRisk, finding.Warning, m.Name, message, advice.Do("do not force any eviction. Stop the drain until all members serve", advice.Kubectl("uncordon", n.Name)))
 			} else {
@@ -86,6 +94,7 @@ func (ck *Checker) checkPlacement() {
 			nodes[node], zones[m.Node.Value.Zone] = append(nodes[node], m.Name), append(zones[m.Node.Value.Zone], m.Name)
 		}
 	}
+	// One or two voters tolerate no failure wherever they run, so spreading them would not help.
 	fatal := func(members []string) bool { return voters > 2 && voters-len(members) < model.Quorum(voters) }
 	spread := func(over string) advice.Steps {
 		if ck.Cluster.Key.Kind == model.KindEtcd {

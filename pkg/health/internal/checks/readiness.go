@@ -62,8 +62,10 @@ func (ck *Checker) findUnreadyContainer(m state.Member) model.Container {
 	p := m.PodState.Value
 	switch {
 	case p.Ready != "False" || !p.Deleting.IsZero() || ck.DescribeLostNode(*m.Member) != "":
+		// A pod that is terminating or on a lost node is unready for a reason that another finding reports.
 		return model.Container{}
 	case p.Etcd.Ready:
+		// Other is a container beside etcd, such as a sidecar. One unready container makes the whole pod unready.
 		return p.Other
 	case m.Health == state.Healthy && p.Etcd.State == "Running" && ck.Now.Sub(facts.Later(p.ReadySince, p.Etcd.Since)) > facts.StartGrace:
 		return p.Etcd // The member has responded, so the probe is wrong.

@@ -19,6 +19,8 @@ func (ck *Checker) checkRestarts() {
 		pod := m.PodState.Value
 		for _, c := range m.Restarted {
 			since, memory := ck.Now.Sub(cmp.Or(c.Last.Time, c.Since)), c.Last.Reason == facts.OOMKilled
+			// A few restarts are soon forgotten. OOM kills and many restarts tend to recur, and are reported for a week. A container that
+			// is not ready is failing now, which other findings report.
 			minor := !memory && c.Restarts < facts.ManyRestarts
 			if !c.Ready || since > 7*facts.RestartReportedFor || (minor && since > facts.RestartReportedFor) {
 				continue
@@ -47,6 +49,7 @@ func (ck *Checker) checkRestarts() {
 					next = ck.advisor.Fix(d)
 				}
 			}
+			// A warning makes the cluster Degraded, so restarts that have stopped are only a notice.
 			if recentOOMKill := memory && since < facts.RestartReportedFor; goesOn || recentOOMKill {
 				ck.found.Add(finding.ContainerRestarts, finding.Warning, m.Name, message, next)
 			} else {

@@ -30,6 +30,7 @@ const (
 func (ck *Checker) checkRestorations() {
 	for _, m := range ck.State.Members() {
 		r := m.Restoration
+		// No restoration was published. The member's IDs can still reveal one.
 		if r == nil {
 			ck.checkSidecarRestoration(*m.Member)
 			continue
@@ -41,6 +42,7 @@ func (ck *Checker) checkRestorations() {
 		case m.Claim.Value.RestoredBy != "" && m.Claim.Value.Created.After(r.Start): // A task has replaced that data since.
 		case r.WritesMayBeLost && r.Reason != v1alpha1.ReasonRestoredByTask:
 			ck.reportLostWrites(*m.Member, ck.Now.Sub(r.Start) < lossWarned, "the member's data was replaced "+when+": "+cmp.Or(r.Message, "writes may be lost"), when)
+			// A restoration without a type used neither a snapshot nor the leader. A proven loss is then critical.
 			if f := ck.found.Last(); f.Severity == finding.Warning && r.Type == "" && advice.WritesLost(r) {
 				f.Severity, f.Brief = finding.Critical, "has lost data: the data was replaced "+when
 			}
@@ -88,6 +90,7 @@ func (ck *Checker) reportLostWrites(m model.Member, recent bool, message, when s
 		ck.found.Add(finding.DataRestored, finding.Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless you have already done so"))
 		return
 	}
+	// A member that is down may have the only copy of the earlier data. Protecting that copy comes before all other advice.
 	for _, other := range ck.State.Members() {
 		if keep := ck.advisor.KeepOnlyCopy(*other.Member); keep != nil && !other.IsReady() {
 			next = keep

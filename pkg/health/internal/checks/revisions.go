@@ -20,6 +20,7 @@ import (
 // (etcd-io/etcd#13766). During writes, the index and the revision in one response can be from different moments, so only idle members prove
 // a difference.
 func (ck *Checker) checkRevisions() {
+	// Each raft entry creates at most one revision. A lead in revisions that lag cannot explain therefore proves different data.
 	ahead, behind := ck.Cluster.Diverged()
 	if ahead == nil {
 		ahead, behind = ck.findPublishedDivergence()
@@ -31,6 +32,7 @@ func (ck *Checker) checkRevisions() {
 			ck.advisor.SaveSnapshot(*ahead)).Do("then see", advice.Plugin("explain RevisionsDiffer")))
 		return
 	}
+	// A smaller difference shows only between members of the same cluster that are at the same applied index.
 	type point struct {
 		cluster string
 		applied int64

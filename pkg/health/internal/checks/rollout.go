@@ -21,10 +21,12 @@ import (
 // checkRollout reports an update of the template that has not reached all pods.
 func (ck *Checker) checkRollout(s model.StatefulSet) {
 	next, failing := ck.locateRollout(s)
+	// Only RollingUpdate spreads a broken template to the next member automatically.
 	if next >= 0 && failing >= 0 && s.UpdateStrategy == "RollingUpdate" {
 		ck.reportFailingRollout(s, ck.State.At(next), ck.State.At(failing))
 		return
 	}
+	// A task replaces pods at its own pace, so a partition or OnDelete counts as a stopped rollout only if there is no task.
 	atPartition := next < 0 && s.Partition > 0 && s.UpdateStrategy == "RollingUpdate"
 	switch old, hangs := ck.ListOutdatedPods(); {
 	case hangs != "" && (s.PodManagement == "OrderedReady" || s.UpdateStrategy == "OnDelete"):
@@ -54,6 +56,7 @@ func (ck *Checker) reportPartition(s model.StatefulSet, old []string) {
 	if s.Owner != "" {
 		cure = advice.Do("find out why " + s.Owner + ", which manages the StatefulSet, does not continue the rollout")
 	}
+	// A partition can be a deliberate canary. etcd supports mixed minor versions only during an upgrade, so a day of that is a warning.
 	if mixed == "" || ck.Now.Sub(ck.updatedSince()) < 24*time.Hour {
 		ck.found.Add(finding.RolloutPending, finding.Notice, "", message, cure)
 		return
@@ -127,6 +130,7 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Me
 	}
 	switch needed := model.Quorum(ck.Cluster.Wanted.Or(0)); {
 	case bad.PodState.Value.Etcd.Probed, !facts.HasRun(bad.PodState.Value.Etcd):
+		// The failing pod cannot appear ready by accident, so the rollout does not advance.
 		ck.found.Add(finding.RolloutFails, finding.Warning, "", message+fmt.Sprintf(". The rollout waits until that pod is ready, and then replaces %s", after.Name), cure)
 	case left >= needed:
 		ck.found.Add(finding.RolloutFails, finding.Warning, "", message+fmt.Sprintf(". The rollout continues with %s, because the container has no readiness probe", after.Name), cure)
@@ -158,6 +162,7 @@ func describeImage(c model.Container) string {
 // stopRollout returns the advice to stop the update before the next pod, and to undo the update.
 func (ck *Checker) stopRollout(s model.StatefulSet, next string, bad model.Member) advice.Steps {
 	undo, failing := ck.undoRollout(s, bad), bad.Pod
+	// The operator would revert a partition that the user sets.
 	if ck.Cluster.Key.Kind == model.KindEtcd || s.Owner != "" {
 		return undo.Do("Do not restart any other member")
 	}

@@ -32,6 +32,7 @@ func (ck *Checker) checkStatefulSet() {
 	if !known {
 		return
 	}
+	// While etcd-druid scales the cluster, the two sizes are expected to differ.
 	if _, scales := ck.Cluster.Etcd.Value.Scaling(); ck.Cluster.Key.Kind == model.KindEtcd && wantedKnown && s.Replicas != n && !scales {
 		severity := finding.Notice
 		if s.Replicas < n {
@@ -59,6 +60,8 @@ func (ck *Checker) checkStatefulSet() {
 // not serve yet may still need the state "new" for its first start. A restored cluster does not, and is at greater risk. etcd refuses to
 // bootstrap a member ID that the cluster already knows, but a restore changes the IDs.
 func (ck *Checker) checkInitialClusterState(s model.StatefulSet) {
+	// etcd-druid chooses the state itself. A single member has no cluster to join, and with ephemeral data, only the state "new" lets the
+	// cluster start again after all pods were replaced.
 	if ck.Cluster.Key.Kind != model.KindStatefulSet || s.Replicas < 2 || ck.HasEphemeralData() {
 		return
 	}
@@ -73,6 +76,7 @@ func (ck *Checker) checkInitialClusterState(s model.StatefulSet) {
 	case s.Bootstraps && (isServing || isRestored):
 		ck.found.Add(finding.BootstrapsAgain, finding.Notice, "", "etcd starts with initial cluster state new: "+risk, ck.advisor.ChangeTemplate(fix))
 	case s.InitialStateUnknown && isJustRestored && !ck.HasMember(ck.CanRejoinAutomatically):
+		// A ConfigMap or a script may set the state. That cannot be verified, so the notice appears only for a while after a restore.
 		ck.found.Add(finding.BootstrapsAgain, finding.Notice, "", "the cluster was restored, and the template does not show etcd's initial cluster state: with the state new, "+risk,
 			advice.Lead("check the ConfigMaps and the start script. Unless they choose the state existing, ", ck.advisor.ChangeTemplate(fix)))
 	}
@@ -96,12 +100,14 @@ func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
 		case !known, pod.Phase == "Succeeded", pod.Phase == "Failed":
 			missing = append(missing, m.Name)
 		case pod.Ready != "True" && waitsFor == "" && len(missing) == 0:
+			// The StatefulSet controller waits at the first unready pod, and creates no pod with a higher ordinal.
 			waitsFor, blocker = m.Name, pod
 			alive++
 		default:
 			alive++
 		}
 	}
+	// The deadlock needs a running etcd with a readiness probe. A crashing container has another cause, which more pods would not fix.
 	waitsForProbe := waitsFor != "" && blocker.Etcd.State == "Running" && blocker.Etcd.Probed
 	quorumLacksPods := len(missing) > 0 && ck.Cluster.PodsRead && alive < model.Quorum(ck.Cluster.Wanted.Or(0))
 	if !waitsForProbe || !quorumLacksPods {
@@ -111,6 +117,7 @@ func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
 	if s.Owner != "" {
 		change += s.Owner + " manages the StatefulSet, and must not revert this change. "
 	}
+	// podManagementPolicy is immutable, so the StatefulSet must be recreated without its pods.
 	cure := advice.Do(change+"The existing pods and PVCs are kept", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name).With("-o yaml").
 		Pipe(advice.Program("sed", "s/: OrderedReady/: Parallel/")).Pipe(advice.Kubectl("replace --force --cascade=orphan -f -")))
 	if ck.diagnoser.IsQuorumDataLost() {

@@ -30,15 +30,18 @@ func (ck *Checker) checkTasks() {
 		switch {
 		case ck.IsControllerDown(t):
 			severity, brief := finding.Warning, ck.ControllerDown+", so task/"+t.Name+" cannot continue"
+			// A task that has not begun cannot have left a member down.
 			if !safety.HasBegun(t) {
 				severity = finding.Notice
 			}
 			ck.found.Add(finding.TaskNotPickedUp, severity, "", brief+". The task is "+cmp.Or(t.Phase, "new")+describeTaskProgress(t), advice.Do(ck.Route.Message(ck.ControllerCure)))
 			ck.found.SetBrief(brief)
 		case ck.IsTaskUnwatched(t):
+			// A controller samples the cluster regularly for a started task. Watched is the time of the last sample.
 			ck.found.Add(finding.TaskNotPickedUp, finding.Warning, "", fmt.Sprintf("no controller has updated %s for %s. The task is %s%s", name, phrase.Age(ck.Now, t.Watched), t.Phase, describeTaskProgress(t)), advice.Do(left))
 			ck.found.SetBrief(fmt.Sprintf("no controller has updated EtcdMemberTask %s for %s", t.Name, phrase.Age(ck.Now, t.Watched)))
 		case t.Phase != "" && !t.Unseen.IsZero() && !ck.FreshnessUnknown && ck.Now.Sub(t.Unseen) > facts.PickedUpWithin:
+			// The user has changed the task, for example to abort it, and must not assume that the change is in effect.
 			severity := finding.Warning
 			if t.Watched.IsZero() {
 				severity = finding.Notice // There is no sign that the task has begun.
@@ -71,6 +74,7 @@ func describeTaskProgress(t model.MemberTask) string {
 	if t.Step != "" {
 		text = " at " + t.Step
 	}
+	// A leadership transfer does not go through the members one by one.
 	if t.Phase != "" && t.Type != "moveLeader" {
 		text += fmt.Sprintf(", %d of %d members done", t.Done, t.Members)
 	}

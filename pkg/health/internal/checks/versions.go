@@ -19,6 +19,7 @@ import (
 func (ck *Checker) checkMixedSettings() {
 	versions, tls := map[string][]string{}, map[bool][]string{}
 	for _, m := range ck.State.Members() {
+		// The values of such a member may be from before the change.
 		if m.Vote == state.VoteUnknown {
 			continue
 		}
@@ -48,6 +49,7 @@ func (ck *Checker) checkMixedSettings() {
 
 // checkPeerTLS compares the specified, the configured and the running peer TLS setting.
 func (ck *Checker) checkPeerTLS() {
+	// A change passes from the spec to the member's configuration, and takes effect only when etcd restarts. Either step can be missing.
 	wanted, wantedKnown := ck.Cluster.PeerTLSWanted.Get()
 	word := map[bool]string{true: "on", false: "off"}
 	for _, m := range ck.State.Members() {
@@ -75,6 +77,7 @@ func (ck *Checker) checkPeerTLS() {
 
 // checkOwnVersions names the agents and the controller that were built for an older schema than this program.
 func (ck *Checker) checkOwnVersions() {
+	// Schema 0 means that the version is unknown.
 	old := func(schema int) bool { return schema > 0 && schema < v1alpha1.SchemaVersion }
 	var agents []string
 	controller := old(ck.Cluster.ControllerSchema)

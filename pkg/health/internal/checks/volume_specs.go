@@ -109,6 +109,8 @@ func (ck *Checker) checkQuotaFits() {
 func (ck *Checker) checkUnusedClaims() {
 	var scaledAway, earlier []string
 	for _, c := range ck.Cluster.LooseClaims {
+		// A PVC is named TEMPLATE-POD. If that pod is still a member, the volumeClaimTemplate was renamed. Otherwise the pod was scaled
+		// away.
 		if ck.HasMember(func(m model.Member) bool { return strings.HasSuffix(c.Name, "-"+m.Pod) }) {
 			earlier = append(earlier, c.Name)
 		} else {

@@ -97,12 +97,15 @@ func (ck *Checker) checkClaim(m state.Member, c model.Claim) {
 	}
 	switch unused := m.NoPod || m.IsUnscheduled(); {
 	case !c.Deleting.IsZero() && c.Finalizer != "" && unused:
+		// No running pod uses the PVC, and the member cannot get a new PVC until the old one is gone.
 		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s has been Terminating%s: only finalizer %s blocks the deletion", c.Name, ck.DescribeDuration(c.Deleting), c.Finalizer), ck.advisor.ReleaseClaim(c))
 	case !c.Deleting.IsZero():
 		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s is being deleted: the member's data will be lost when the pod ends", c.Name), keep)
 	case c.ResizeFailed != "" && len(ck.Cluster.MemberTasks) == 0:
+		// A running task handles its own resize, so this case and the next apply only without a task.
 		ck.found.Add(finding.VolumeNotAsWanted, finding.Notice, m.Name, "PVC "+c.Name+" cannot be changed as requested: "+phrase.OneLine(c.ResizeFailed), advice.Do("keep the PVC, and fix the error that the storage driver reports", ck.advisor.Kubectl("describe pvc", c.Name)))
 	case c.NeedsPod && ck.Now.Sub(c.NeedsPodSince) > facts.SettlingTime && len(ck.Cluster.MemberTasks) == 0:
+		// Most drivers grow a mounted file system after a short delay, so a restart is advised only if the condition persists.
 		ck.found.Add(finding.VolumeNotAsWanted, finding.Notice, m.Name, fmt.Sprintf("PVC %s has waited%s to grow from %s to %s (FileSystemResizePending). "+
 			"The resize needs a new pod", c.Name, ck.DescribeDuration(c.NeedsPodSince), phrase.Quantity(c.Capacity), phrase.Quantity(c.Requested)), ck.advisor.DeletePod(*m.Member))
 	case c.Phase == "Lost":

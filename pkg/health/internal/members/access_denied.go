@@ -61,6 +61,7 @@ func (ev *Evaluator) evaluateUnobserved(m *state.Member) state.Vote {
 	if denial := secretDenied.FindStringSubmatch(message); denial != nil {
 		message, next = "the controller lacks permission to get Secret "+denial[1]+", which is needed to query etcd", ev.grantSecrets(denial[1], denial[2])
 	}
+	// etcd is ready on a working node, and has not denied access. The network between the controller and the pod is the remaining suspect.
 	if m.PodState.Value.Etcd.Ready && !facts.IsObserverDenied(*m.Member) && !advice.NoPodsRequested(*m.Member) && ev.DescribeLostNode(*m.Member) == "" {
 		next = advice.Do("let " + ev.ControllerName() + " reach the client port of the pods. Check the network policies")
 	}

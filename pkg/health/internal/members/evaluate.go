@@ -36,6 +36,7 @@ func (ev *Evaluator) Evaluate(observed *model.Member) (state.Member, []finding.F
 	m := state.Member{Member: observed}
 	switch {
 	case m.SourceCluster:
+		// During a migration, this cluster's members join another etcd cluster. That cluster's pods cannot be read from here.
 		m.SetHealth(state.NotJudged, reasonSourceCluster, "belongs to the source cluster, which this cluster has joined")
 	case ev.Cluster.Unmanaged == model.NotInPods:
 		m.Vote = ev.evaluateNode(&m)
@@ -72,6 +73,7 @@ func (ev *Evaluator) evaluateBestSource(m *state.Member) {
 	if m.Live.Known() {
 		m.Basis = model.SourceLive
 		m.Vote = ev.evaluateResponse(m)
+		// The role is from an older source, and could contradict the roles that the other members have just reported.
 		if m.Live.Value.NotAsked {
 			m.Role = ""
 		}

@@ -18,11 +18,19 @@ import (
 
 // A state such as CrashLoopBackOff does not tell the user what to do. This file adds the cause and its fix to the finding about a member
 // that is down. A cause can also settle a vote that the pod alone leaves unknown.
+//
+// Only concludeFromCause changes the vote:
+//   - VoteNone, if the member was never added to the cluster, or was removed from a cluster that still serves.
+//   - VoteUp, if etcd can return the diagnosed error only while it has a quorum.
+//   - VoteDown, if the vote of an unready member was unknown, and the cause shows that the member cannot serve.
+//
+// The last two apply only to a member that was not queried, because a query is better evidence than a log.
 
 // explainByDiagnosis adds the diagnosed cause to a member's failure finding. A known cause also replaces the advice with the fix. For a
 // member that serves, it reports the warnings in the log instead.
 func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 	p, known := m.PodState.Get()
+	// If the pod is terminating, has ended or has lost its node, that is the cause. Errors in the log would only mislead.
 	if !known || !p.Deleting.IsZero() || facts.HasPodEnded(p) || ev.DescribeLostNode(*m.Member) != "" {
 		return
 	}
@@ -44,6 +52,7 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 	if p.Etcd.State == "Running" && (agentReports || m.Reason == "JustStarted") && d.Weight() < diagnosis.WeightRootCause {
 		return // The finding already says more precisely what the member is waiting for.
 	}
+	// No message names a cause. However, fewer members serve than the desired size would need, so the member list must have shrunk.
 	if d.Name == "" && ev.diagnoser.IsRemovalImplied(*m.Member) {
 		running, is := ev.diagnoser.SelectRunning(), "the member is"
 		if len(running) > 1 {
@@ -52,6 +61,7 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 		d.Cause = diagnosis.Cause{Name: diagnosis.MemberRemoved, Meaning: is + " no longer in the member list (or " + phrase.JoinNames(running) + " could not serve alone)", Traits: diagnosis.Unusable}
 	}
 	c := d.Container
+	// Some charts remove the member in a preStop hook (LeavesOnStop). A removed member then exits with code 0 after each start.
 	keepsExitingCleanly := c.State != "Running" && c.Restarts > 1 && c.Last.ExitCode == 0
 	if d.Weight() == diagnosis.WeightNone && c.LeavesOnStop && keepsExitingCleanly && ev.CanServeWithout(*m.Member) {
 		d.Cause = diagnosis.Cause{Name: diagnosis.ProbablyRemoved, Meaning: "the preStop hook has probably removed the member from the cluster"}
@@ -65,6 +75,7 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 		}
 		ev.concludeFromCause(m, f, d)
 	case d.Quote.Level >= model.LogError && d.Container.State != "Running":
+		// The cause is unknown, but etcd's own error makes a more useful headline than CrashLoopBackOff.
 		f.Brief = d.Container.Name + " crashes: " + phrase.OneLine(d.Quote.Text)
 	}
 	if m.Health != state.Healthy {
@@ -79,6 +90,8 @@ func (ev *Evaluator) isStuckForKnownCause(m *state.Member, f finding.Finding) bo
 		return false
 	}
 	d := ev.diagnoser.Diagnose(*m.Member)
+	// The controller observes from outside the pod, and cannot tell why a start is stuck. A member that is joining logs harmless errors, so
+	// only a root cause counts for such a member.
 	observerOnly := m.Basis == model.SourceObserver && (f.Code == finding.MemberNotStarted || d.Weight() == diagnosis.WeightRootCause)
 	return d.Name == diagnosis.VolumeLost || (observerOnly && d.Name != "")
 }
@@ -86,6 +99,7 @@ func (ev *Evaluator) isStuckForKnownCause(m *state.Member, f finding.Finding) bo
 // describeNodeEvent continues a message with the node's warning from the time when the container ended. It returns an empty string if the
 // container's own messages explain enough.
 func (ev *Evaluator) describeNodeEvent(d diagnosis.Diagnosis) string {
+	// Memory and volume errors can originate in the node, so the node's event is useful even though the cause is known.
 	if d.Weight() >= diagnosis.WeightFatal && d.Name != diagnosis.OutOfMemory && !strings.HasPrefix(d.Name, "Volume") {
 		return ""
 	}
@@ -99,12 +113,15 @@ func (ev *Evaluator) describeNodeEvent(d diagnosis.Diagnosis) string {
 
 // concludeFromCause applies what a known cause implies for the member's vote, for the finding and for the cluster.
 func (ev *Evaluator) concludeFromCause(m *state.Member, f *finding.Finding, d diagnosis.Diagnosis) {
+	// A probe with wrong credentials keeps a working member unready. userChecked means that etcd itself has rejected the credentials.
 	loginFails := (d.Name == diagnosis.WrongPassword || d.Name == diagnosis.NoUser) && d.Quote.Level < model.LogFatal
 	userChecked := loginFails && (strings.Contains(d.Quote.Text, "invalid authentication was requested") || strings.Contains(d.Quote.Text, " probe failed"))
 	switch {
 	case d.Name == diagnosis.ScaledOut, d.Name == diagnosis.MemberRemoved && ev.IsQuorumProvenWithout(*m.Member):
+		// The pod is not in the member list, so counting it would overstate the quorum. A removal is trusted only if another member serves.
 		m.Vote = state.VoteNone
 	case d.Name == diagnosis.DatabaseFull && d.Container.State == "Running" && !m.Live.Known():
+		// The alarm NOSPACE fails the probe of a running member. The real problem is that the whole cluster refuses writes.
 		f.Code, f.Severity, f.Brief = finding.AlarmRaised, finding.Critical, "alarm NOSPACE stops all writes"
 		m.Reason = v1alpha1.ReadyReasonAlarm
 		// etcdctl lists alarms only after a linearizable read, and etcd applies only requests that a quorum has received.
@@ -114,8 +131,12 @@ func (ev *Evaluator) concludeFromCause(m *state.Member, f *finding.Finding, d di
 	case userChecked && m.Vote == state.VoteUnknown && !m.Live.Known():
 		m.Vote = state.VoteUp // etcd checks a user only after a linearizable read.
 	case d.Name == diagnosis.DataDiffers && d.Quote.Level < model.LogFatal && !m.Live.Known():
+		// The error did not stop etcd, so clients may read differing data. A member that exits with this error serves nothing.
 		ev.state.IsCorrupt = true
 	case m.Vote == state.VoteUnknown && m.Reason == reasonNotReady && !d.Container.Ready && !m.Live.Known():
+		// A failing probe alone proves nothing, because an alarm or a faulty probe looks the same. The member is down if its data is
+		// unusable or its error is fatal, or if it has sought a leader for longer than an election takes. A symptom, such as an unreachable
+		// peer, is enough only if too few members run for a quorum.
 		p := m.PodState.Value
 		leaderless := p.ReadsWhenReady && facts.IsSeekingLeader(*m.Member) && ev.Now.Sub(p.ReadySince) > state.LongestElection
 		if fatal := d.Has(diagnosis.Unusable) || d.Quote.Level == model.LogFatal; fatal || leaderless || (d.Has(diagnosis.Symptom) && !ev.diagnoser.IsQuorumRunning()) {

@@ -23,6 +23,7 @@ func (ev *Evaluator) MeasureLag() []finding.Finding {
 			continue
 		}
 		m.Lag = model.Known(max(0, last-applied), model.SourceLive, m.RaftAppliedIndex.Time)
+		// A learner is expected to be behind, and no write waits for a learner.
 		if m.Lag.Value > SnapshotCatchUp && m.Vote != state.VoteNone {
 			ev.found.Add(finding.MemberLagging, finding.Warning, m.Name, fmt.Sprintf("is %d raft entries behind. A leader keeps fewer entries, so the member "+
 				"may need a snapshot of the whole database", m.Lag.Value), advice.Do("wait until the member has caught up. Do not restart any other member until then"))

@@ -35,10 +35,12 @@ func (ev *Evaluator) evaluateLease(m *state.Member) state.Vote {
 		return ev.reportUnknown(finding.LeaseExpired, m, "FreshnessUnknown", "the age of the member's Lease is unknown: the files have no other current "+
 			"timestamp. Set the time with --now", nil)
 	case lease.Sub(ev.Now) > facts.StaleAfter:
+		// The true age is unknown. A member that has died must not look healthy until the time in its Lease is reached.
 		ev.reportUnknown(finding.LeaseExpired, m, string(finding.LeaseExpired), fmt.Sprintf("the member's Lease is %s in the future, because clocks differ", phrase.Duration(lease.Sub(ev.Now)))+facts.DescribeClock(m.Node.Value), advice.Do(remedy.SetClock(m.Node.Value)))
 		ev.found.Last().IsAboutClock = true
 		return state.VoteUnknown
 	case ev.Now.Sub(lease) > facts.LeaseStaleAfter && ev.Now.Add(m.Node.Value.ClockAhead).Sub(lease) <= facts.LeaseStaleAfter:
+		// The Lease is current by the node's own clock, which is slow. The member therefore counts as healthy.
 		ev.found.Add(finding.LeaseExpired, finding.Warning, m.Name, "the member's Lease looks "+phrase.Age(ev.Now, lease)+" old, because "+facts.ClocksDiffer+facts.DescribeClock(m.Node.Value), advice.Do(remedy.SetClock(m.Node.Value)))
 		ev.found.Last().IsAboutClock = true
 	case ev.Now.Sub(lease) > facts.LeaseStaleAfter:
@@ -64,6 +66,8 @@ func (ev *Evaluator) reportUnrenewedLease(code finding.Code, m *state.Member, re
 	sidecarRuns := other.Name == "" || other.State == "Running"
 	recent := !m.Lease.Value.IsZero() && ev.Now.Sub(m.Lease.Value) <= podCatchesUpWithin
 	podUnreliable := m.Address != "" || ev.FreshnessUnknown || node == "False" || node == "Unknown"
+	// The ready pod is no proof if its status may be outdated, or if the probe has not yet had time to fail. A stopped sidecar explains the
+	// Lease at once. An externally managed member, which has an Address, has no pod at all.
 	if podUnreliable || (recent && sidecarRuns) {
 		ev.reportUnknown(code, m, reason, message, next)
 	} else {

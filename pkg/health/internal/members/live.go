@@ -21,11 +21,13 @@ import (
 // evaluateResponse evaluates a member by its response to --live or --endpoints. If the member could not be queried, other sources decide.
 func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 	l := m.Live.Value
+	// A saved 'etcdctl endpoint status' has no read. Having a leader counts instead, because a leader without a quorum steps down.
 	l.Serves = l.Serves || ev.IsFollowingLeader(*m.Member)
 	switch {
 	case l.Denied:
 		return ev.evaluateDenied(m)
 	case l.NoCredentials && ev.Cluster.Unmanaged == "" && !ev.hasInvalidClientCertificate(l):
+		// A workload's pods and statuses still allow a verdict. An invalid certificate is handled below, because the user must renew it.
 		return ev.evaluateWithoutCredentials(m)
 	case l.Serves && l.Err != "":
 		// Only a voter responds to a linearizable read. The status request was not permitted, or timed out.
@@ -41,6 +43,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "access denied, so the member's health is unknown: "+l.Err, advice.Do(next))
 		return state.VoteUnknown
 	case l.NotAsked && ev.Cluster.Unmanaged == model.ByEndpoints:
+		// NotAsked means that the query failed on the client's side, which proves nothing about the member.
 		m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be queried: "+l.Err)
 		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, m.Message, nil)
 		if m.PodState.Source == model.SourceLog {
@@ -60,6 +63,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 		// Nothing runs in the pod that could respond or log. The kubelet knows why.
 		return ev.evaluatePod(m)
 	case l.Err != "" && ev.isHeldByAction(*m.Member):
+		// etcd is stopped on purpose, and the agent's status leads to the advice that releases the member.
 		return ev.evaluateFreshStatus(m)
 	case l.Err != "":
 		message := "does not respond: " + l.Err
@@ -91,6 +95,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 	case l.Learner:
 		return ev.reportLearner(m)
 	case l.Serves && slices.ContainsFunc(m.Alarms.Value, func(a string) bool { return a != "" }):
+		// The member still votes. Package checks adds the finding about the alarm.
 		m.SetHealth(state.Unhealthy, v1alpha1.ReadyReasonAlarm, "raises alarm "+strings.Join(m.Alarms.Value, " and "))
 		return state.VoteUp
 	case l.Serves:
@@ -98,6 +103,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 		return state.VoteUp
 	default:
 		reason, message := "NotServing", "responds, but a linearizable read fails: "+l.ServeErr
+		// Saved output of etcdctl may not name the leader at all, so in files only the error proves that there is none.
 		if l.Leader == "" && (!ev.IsFromEtcdFiles() || strings.Contains(l.ServeErr, "no leader")) {
 			reason, message = "NoLeader", "has no leader, and cannot serve requests: "+l.ServeErr
 		}

@@ -17,6 +17,7 @@ import (
 
 // evaluateLog evaluates a member of which only a log file is known, by how that log ends. A log never proves that the member serves.
 func (ev *Evaluator) evaluateLog(m *state.Member) state.Vote {
+	// There is no real pod. Package etcdfiles derives PodState from the log.
 	p, logged := m.PodState.Get()
 	if !logged {
 		m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "the member appears only in the log of another member")
@@ -30,6 +31,7 @@ func (ev *Evaluator) evaluateLog(m *state.Member) state.Vote {
 	case facts.IsSeekingLeader(*m.Member):
 		return ev.reportDown(finding.MemberNotServing, m, "NoLeader", "etcd has no leader at the end of the log", advice.Do(others))
 	}
+	// The log has a serious error, but no exit. etcd may have recovered after the log ends, so the vote stays unknown.
 	if d := ev.diagnoser.Diagnose(*m.Member); !p.Etcd.Ready && d.Name != "" && !d.Has(diagnosis.Survivable) {
 		return ev.reportUnknown(finding.MemberNotServing, m, "NoProgress", "nothing shows that etcd has served since", advice.Do(others))
 	}
@@ -54,6 +56,7 @@ func quoteMissedPeer(m model.Member) string {
 			case e.Repeats+1 >= diagnosis.OftenLogged && phrase.Regexp(`failed to reach the peer|prober detected unhealthy|health check for peer`).MatchString(e.Text):
 				last = e
 			case e.Time.Sub(last.Time) > repeatedWithin, phrase.Regexp(`became active|removed (?:remote peer|member)`).MatchString(e.Text):
+				// The log continues without the message, or a peer has returned or was removed, so the problem is over.
 				last = model.LogEntry{}
 			}
 		}

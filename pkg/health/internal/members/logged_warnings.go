@@ -21,6 +21,7 @@ import (
 // reportLoggedWarning reports the worst known problem that a serving member has logged recently.
 func (ev *Evaluator) reportLoggedWarning(m *state.Member) {
 	d := ev.diagnoser.Diagnose(*m.Member)
+	// Diagnose looks for the cause of a failure. This member serves, so choose again among the causes that a member can survive.
 	d.Cause = diagnosis.Cause{}
 	severity, found := ev.findWorstWarning(&d)
 	if !found {
@@ -48,6 +49,7 @@ func (ev *Evaluator) reportLoggedWarning(m *state.Member) {
 		}
 		ev.found.Add(finding.ClusterSplit, finding.Critical, m.Name, message, ev.advisor.Fix(d))
 	case rejects && d.Name == diagnosis.CertificateExpired:
+		// The expired certificate belongs to the other side, so renewing this member's certificate would not help.
 		ev.found.Add(finding.EtcdComplains, finding.Warning, m.Name, message, advice.Do("renew the certificate of the client or peer that is rejected"+ev.advisor.DescribeRenewal(d)))
 	default:
 		ev.found.Add(finding.EtcdComplains, severity, m.Name, message, ev.advisor.Fix(d))
@@ -82,6 +84,7 @@ func findLoggedClusterID(m model.Member) (id string) {
 // findWorstWarning sets d to the worst known cause in the log of a serving member. A problem that has stopped, or that affects only some
 // client, is a notice.
 func (ev *Evaluator) findWorstWarning(d *diagnosis.Diagnosis) (severity finding.Severity, found bool) {
+	// A grave clue becomes a warning, and a minor clue becomes a notice. A case without a statement drops the clue as noise.
 	var grave, minor []diagnosis.Clue
 	survives := func(c diagnosis.Cause) bool { return c.Traits&diagnosis.Survivable != 0 }
 	for _, c := range ev.diagnoser.CollectClues(d) {
@@ -89,6 +92,7 @@ func (ev *Evaluator) findWorstWarning(d *diagnosis.Diagnosis) (severity finding.
 		if c.From != diagnosis.FromLog || !one.Match([]diagnosis.Clue{c}, survives) {
 			continue
 		}
+		// Any client, such as a port scanner, can cause a rejected connection. The rejected side is likely a peer only if a member is down.
 		stranger := strings.Contains(c.Text, "rejected connection") && one.Name != diagnosis.CertificateExpired
 		// etcd's HTTP gateway connects to etcd with the server certificate, which need not be valid for clients. gRPC clients do not use
 		// the gateway.
@@ -98,10 +102,13 @@ func (ev *Evaluator) findWorstWarning(d *diagnosis.Diagnosis) (severity finding.
 		case alarm != "":
 			return finding.Warning, d.Match([]diagnosis.Clue{c}, survives)
 		case phrase.Regexp(diagnosis.SlowSyncPattern).MatchString(c.Text) && c.Took*time.Duration(c.Repeats+1) >= diagnosis.StalledWrite:
+			// The slow syncs add up to a stall, however few they are.
 			grave = append(grave, c)
 		case one.Name == diagnosis.SlowDisk && c.Took >= diagnosis.StalledWrite:
+			// One very slow request is worth a notice, but can be due to an expensive request instead of the disk.
 			minor = append(minor, c)
 		case (one.Has(diagnosis.Symptom) || stranger) && c.Repeats+1 < diagnosis.OftenLogged:
+			// Healthy members log a few such lines, for example while a peer restarts.
 		case strings.Contains(c.Text, "does not match any of DNSNames") && ev.HasOnlyLogs() && !stopped && c.Repeats+1 >= 3*diagnosis.OftenLogged:
 			grave = append(grave, c) // The error continues to the end of the log, and nothing shows that the peer serves.
 		case strings.Contains(c.Text, "does not match any of DNSNames") && !ev.diagnoser.IsAnyOtherDown(d.Member):
@@ -111,6 +118,7 @@ func (ev *Evaluator) findWorstWarning(d *diagnosis.Diagnosis) (severity finding.
 		case c.Rejected.ByRemote && ev.HasOnlyLogs() && !d.Container.Ready:
 			grave = append(grave, c) // Nothing shows that only clients refuse the certificate.
 		case one.Name == diagnosis.SlowDisk && c.Repeats+1 < diagnosis.FloodLogged:
+			// Every busy cluster has some slow requests.
 		case one.Name == diagnosis.SlowDisk, one.Name == diagnosis.ClientWithoutCertificate, stopped, ownGateway, stranger && !ev.diagnoser.IsAnyOtherDown(d.Member):
 			minor = append(minor, c)
 		default:
@@ -126,6 +134,7 @@ func (ev *Evaluator) findWorstWarning(d *diagnosis.Diagnosis) (severity finding.
 // reportWorstLine quotes the worst line of a log file that has led to no other finding.
 func (ev *Evaluator) reportWorstLine(m *state.Member, d diagnosis.Diagnosis) {
 	reported := slices.ContainsFunc(ev.found.Findings, func(f finding.Finding) bool { return f.Subject == m.Name })
+	// A user who passes a log file expects an answer about that file. For a serving pod, an unknown line would only be noise.
 	if m.PodState.Source != model.SourceLog || reported {
 		return
 	}

@@ -35,6 +35,7 @@ func (ev *Evaluator) evaluateOnLostNode(m *state.Member) (v state.Vote) {
 // explainByLostNode reports the lost node of a member that was evaluated by a missing response or by its published status.
 func (ev *Evaluator) explainByLostNode(m *state.Member) {
 	lost := ev.DescribeLostNode(*m.Member)
+	// A pod that is not running, or that a task keeps down, has its own explanation. A member that responds has outlived its kubelet.
 	named := m.PodState.Value.Phase != "Running" || facts.IsHeldDown(*m.Member)
 	if lost == "" || named || m.Vote == state.VoteUp || facts.HasResponded(*m.Member) {
 		return
@@ -56,6 +57,7 @@ func (ev *Evaluator) explainByLostNode(m *state.Member) {
 func (ev *Evaluator) evaluateNode(m *state.Member) state.Vote {
 	n := m.Node.Value
 	m.Basis = model.SourceNode
+	// Voter is the node condition in which k3s and RKE2 report their member. The condition is outdated if the node has stopped reporting.
 	const gone = "bring the machine back. Do not restart any other server"
 	switch {
 	case n.Ready == "Unknown":

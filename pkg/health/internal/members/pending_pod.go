@@ -41,6 +41,7 @@ func (ev *Evaluator) ExplainPendingPods(findings []finding.Finding) {
 			f.Brief, f.Steps, m.Message, m.IsExplained = o.cause, ev.advisor.KeepPossible(o.next), f.Message, true
 		} else if state, next := ev.advisor.ExplainNodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
 			f.Message += "; " + state
+			// A fatal error or an ended pod has more specific advice than the node's condition.
 			if ev.diagnoser.Diagnose(*m.Member).Weight() < diagnosis.WeightFatal && !facts.HasPodEnded(pod) {
 				f.Brief, f.Steps, m.IsExplained = state, next, true
 			}
@@ -62,11 +63,13 @@ func (ev *Evaluator) findBlocker(m model.Member) blocker {
 	if pod.Trouble.Reason == "FailedScheduling" {
 		said = cmp.Or(said, pod.Trouble.Message)
 	}
+	// The rest of the message says why preemption does not help, and its reasons must not be matched below.
 	said, _, _ = strings.Cut(said, " preemption:")
 	if !claim.Deleting.IsZero() && claim.Finalizer != "" {
 		return blocker{"finalizer " + claim.Finalizer + " blocks the deletion of the old PVC", claim.Name + " has been Terminating" + ev.DescribeDuration(claim.Deleting), ev.advisor.ReleaseClaim(claim)}
 	}
 	for _, c := range append([]model.Claim{claim}, m.OtherClaims...) {
+		// With WaitForFirstConsumer, a PVC is Pending because its pod is. Blame the PVC only if an event or the scheduler does.
 		if c.Phase == "Pending" && (c.Trouble.Reason != "" || strings.Contains(said, "unbound") || strings.Contains(said, "volumes to bind")) {
 			why, next := ev.advisor.ExplainUnboundClaim(c)
 			return blocker{"PVC " + c.Name + " is not bound", why, next}
@@ -88,6 +91,7 @@ func (ev *Evaluator) findBlocker(m model.Member) blocker {
 	if claim.NoNode {
 		return blocker{} // The finding says so already.
 	}
+	// VolumeNodes can use the member's volume. These nodes are the cause only if none of them accepts the pod.
 	if len(m.VolumeNodes) > 0 && !slices.ContainsFunc(m.VolumeNodes, func(n model.Node) bool { state, _ := ev.explainClosedNode(n, said); return state == "" }) {
 		state, next := ev.explainClosedNode(m.VolumeNodes[0], said)
 		if claim.Node != "" && m.VolumeNodes[0].OutOfService {
@@ -189,6 +193,7 @@ func (ev *Evaluator) findBlockerOnNode(m model.Member) blocker {
 		return blocker{"the volume is still attached to node " + other.Name, "that node has not reported" + ev.DescribeDuration(other.Since),
 			advice.Do("keep the PVC. If machine "+other.Name+" is certainly off, let Kubernetes detach the volume", remedy.TaintOutOfService(other.Name))}
 	case strings.Contains(attach, "Multi-Attach") && ev.IsDeployment():
+		// A Deployment's rolling update keeps the old pod until the new pod is ready, so the volume is never released.
 		return blocker{"the old pod still uses the volume", attach, ev.advisor.UseRecreateStrategy()}
 	case strings.Contains(attach, "Multi-Attach"), other.Name != "" && attach != "":
 		return blocker{"the volume is still attached to " + cmp.Or(advice.Prefixed("node ", other.Name), "another node"), attach,

@@ -25,6 +25,7 @@ func (ev *Evaluator) evaluatePod(m *state.Member) state.Vote {
 	agentless := pod.NoAgent && m.Published.Source != model.SourceAgent
 	switch {
 	case m.Address != "":
+		// The member is externally managed, and has a Lease but no pod.
 		m.Basis = model.SourceMemberLease
 		return ev.evaluateLease(m)
 	case m.NoPod:
@@ -51,6 +52,8 @@ func (ev *Evaluator) evaluatePod(m *state.Member) state.Vote {
 	case ev.Cluster.Key.Kind == model.KindEtcd:
 		return ev.evaluateLease(m)
 	case pod.ReadsWhenReady && (!m.HasEtcdMember || facts.IsObserverBlind(*m.Member) || agentless):
+		// The probe needs a quorum, so a ready pod proves that the member serves. If an agent should publish and is silent, the node may be
+		// cut off, and the pod's readiness may be outdated too.
 		m.SetHealth(state.Healthy, "", "")
 		return state.VoteUp
 	case ev.Cluster.Unmanaged == model.StaticPods && m.Node.Value.Voter.Status == "True" && m.Node.Value.Ready == "True":
@@ -60,6 +63,7 @@ func (ev *Evaluator) evaluatePod(m *state.Member) state.Vote {
 		m.SetHealth(state.Healthy, "", "") // kube-apiserver is ready only while its etcd responds.
 		return state.VoteUp
 	case ev.HasStoredNodeLease() && !facts.IsSeekingLeader(*m.Member):
+		// This etcd stores the Kubernetes cluster's own objects, so a renewed node Lease is a committed write.
 		m.SetHealth(state.Healthy, "", "")
 		ev.found.Add(finding.NotProven, finding.Notice, m.Name, "etcd runs, and the nodes renew their Leases. That proves a quorum, but not that each member serves", remedy.AskLive("query etcd with --live"))
 		return state.VoteUp
@@ -81,6 +85,7 @@ func (ev *Evaluator) evaluateUnreadyPod(m *state.Member) state.Vote {
 		return ev.reportUnknown(finding.MemberNotServing, m, "JustStarted", fmt.Sprintf("etcd started %s ago and is not ready yet: the readiness probe may not have run", phrase.Age(ev.Now, etcd.Since)), advice.Do("check again in a minute").Then(remedy.AskLive(", or query etcd now with --live")))
 	}
 	message := "etcd runs, but has not been ready" + ev.DescribeDuration(facts.Later(pod.ReadySince, etcd.Since))
+	// A probe fails several times before the pod becomes unready. Events from much earlier belong to another failure.
 	if t := pod.Trouble; t.Reason == "Unhealthy" && t.Last.After(pod.ReadySince.Add(-time.Minute)) {
 		message += ": " + phrase.OneLine(pod.Trouble.Message)
 	}
@@ -127,6 +132,7 @@ func (ev *Evaluator) reportMissingPod(m *state.Member) state.Vote {
 	} else if why != "" {
 		brief = "the API server refuses the pod"
 	}
+	// The earlier pod is the one to repair, so this finding needs no advice.
 	if first := ev.FindAwaitedPredecessor(*m.Member); why == "" && first != "" {
 		message += ": the StatefulSet creates the pod when " + first + " is ready (podManagementPolicy OrderedReady)"
 		next = nil
@@ -144,6 +150,7 @@ func (ev *Evaluator) reportCrash(m *state.Member) state.Vote {
 	etcd := m.PodState.Value.Etcd
 	reason := cmp.Or(etcd.Reason, "ContainerNotRunning")
 	next := advice.Do("read the log of the container's last run", ev.advisor.ReadLogs(m.Pod, etcd.Name, "-p"))
+	// A container that has never run has no log.
 	if !facts.HasRun(etcd) {
 		next = advice.Do("find out why", ev.advisor.Kubectl("describe pod", m.Pod))
 	}
@@ -236,6 +243,7 @@ func (ev *Evaluator) evaluateTerminatingPod(m *state.Member) state.Vote {
 	case overdue:
 		m.SetHealth(state.Unhealthy, string(finding.PodTerminating), since+": the kubelet of node "+cmp.Or(pod.Node, "none")+" has not stopped the pod")
 		next := advice.Do("do not restart any other member. Find out why the pod does not stop", ev.advisor.Kubectl("describe pod", m.Pod))
+		// The node was not read, and a lost node is the usual reason why a pod does not stop.
 		if !m.Node.Known() {
 			next = advice.Do("check node " + pod.Node).Then(ev.advisor.FreeFromNode(*m.Member))
 		}

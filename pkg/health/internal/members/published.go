@@ -21,6 +21,7 @@ import (
 func (ev *Evaluator) evaluatePublished(m *state.Member) state.Vote {
 	isFresh, why, message := ev.checkFreshness(*m.Member)
 	podRead, leaseRead := m.PodState.Known() || m.NoPod, m.Lease.Known() || m.NoLease
+	// seen is true if there is any source besides the published status.
 	seen := m.Address != "" || podRead || leaseRead || m.EtcdStatus.Known()
 	podKnowsMore := func() bool {
 		return facts.IsObserverDenied(*m.Member) || (facts.IsObserverBlind(*m.Member) && ev.isPodConclusive(*m))
@@ -37,6 +38,7 @@ func (ev *Evaluator) evaluatePublished(m *state.Member) state.Vote {
 		}
 		return v
 	case isFresh && m.PodState.Known() && podKnowsMore():
+		// The controller cannot query the member. That is a problem of access, and must not count as a failure of the member.
 		return ev.evaluateUnobserved(m)
 	case isFresh && !m.PodState.Value.Deleting.IsZero():
 		m.Basis = m.Published.Source
@@ -52,6 +54,7 @@ func (ev *Evaluator) evaluatePublished(m *state.Member) state.Vote {
 		m.Basis = m.Published.Source
 		return ev.evaluateFreshStatus(m)
 	case seen && ev.isHibernated(*m.Member):
+		// Nothing runs in a hibernated cluster, so the missing heartbeat is no problem.
 		m.SetHealth(state.Stopped, "Hibernated", "the desired number of members is 0, and this member has no pod")
 		return state.VoteUnknown
 	case facts.IsAwaitingObserver(*m.Member):
@@ -108,6 +111,7 @@ func (ev *Evaluator) hasEndedSincePublished(m model.Member) bool {
 func (ev *Evaluator) checkFreshness(m model.Member) (fresh bool, reason finding.Code, message string) {
 	beat, known := m.Heartbeat.Get()
 	stale, last := facts.StaleAfter, "last heartbeat"
+	// The controller has no heartbeat Lease, and rewrites an unchanged status only rarely, so its status may be older.
 	if m.Heartbeat.Source == model.SourceObserver {
 		stale, last = facts.StaleAfter+facts.ObserverRefresh+m.SamplingInterval, "last status from the controller"
 	}

@@ -49,6 +49,7 @@ func (cp *Comparer) CompareIdentities() []finding.Finding {
 
 // InferMembership reports what logs, nodes and flags suggest about the member list: members without pods, or pods that form no cluster.
 func (cp *Comparer) InferMembership() []finding.Finding {
+	// The logs name the missing members, so the weaker guesses from nodes and flags are not needed.
 	if cp.reportGonePeers() {
 		return cp.found.Take()
 	}

@@ -28,6 +28,7 @@ func (cp *Comparer) findLeader() {
 		return cmp.Or(cmp.Compare(b.RaftTerm.Or(0), a.RaftTerm.Or(0)), b.Lease.Value.Compare(a.Lease.Value))
 	}
 	slices.SortStableFunc(leaders, compare)
+	// Each clone leads its own cluster, which ClusterSplit reports. Logs and saved output need not include the leader.
 	if cp.hasClones || (cp.IsFromEtcdFiles() && len(leaders) == 0) {
 		return
 	}
@@ -36,11 +37,13 @@ func (cp *Comparer) findLeader() {
 	}
 	switch len(leaders) {
 	case 0:
+		// The leader may be in the source cluster, so it is normal that no member here leads.
 		if cp.CountSourceMembers() > 0 {
 			cp.state.Leader = cp.findSourceLeader()
 			return
 		}
 		// Pods alone never show a leader, but etcd-druid's Leases do.
+		// mute is true if no source could show a role, so that a missing leader means nothing.
 		mute := cp.Cluster.Key.Kind != model.KindEtcd && !slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
 			showsRole := m.Basis != model.SourcePod && m.Basis != model.SourceNode && m.Basis != ""
 			return m.HasEtcdMember || showsRole
@@ -62,6 +65,8 @@ func (cp *Comparer) findLeader() {
 			}
 		}
 	default:
+		// Without IDs or a member list, two leaders are the only sign of a split. Otherwise split.go decides, and one role is merely
+		// outdated.
 		if cp.IsFromEtcdFiles() && !cp.state.IsMemberListKnown && !cp.state.IsSplit {
 			cp.state.IsSplit = true // Only etcdctl's JSON output has cluster IDs.
 			cp.found.Add(finding.ClusterSplit, finding.Critical, "", leaders[0].Name+" and "+leaders[1].Name+" are both leaders: they are separate clusters, "+
@@ -76,7 +81,7 @@ func (cp *Comparer) findLeader() {
 		}
 		for _, m := range leaders {
 			if m.Name != cp.state.Leader && m.Basis == model.SourcePod {
-				m.Role = "" // The other Lease is newer.
+				m.Role = "" // Another member has won, or no leader could be chosen.
 			}
 		}
 	}

@@ -27,6 +27,7 @@ func (cp *Comparer) compareMemberList() {
 	}
 	from := cp.state.Members[reference]
 	cp.compareLists(from)
+	// In a split, no list is the reference. Matching would report the other side as removed, and advise discarding its data.
 	if cp.reportDisjointLists() {
 		return
 	}
@@ -74,6 +75,7 @@ func (cp *Comparer) reportUnlisted(m *state.Member, from state.Member) {
 	answers := m.Live.Known() && m.Live.Value.Err == ""
 	switch {
 	case m.Health == state.Missing:
+		// MembersMissing reports this member.
 	case m.SourceCluster:
 		m.Message = "belongs to the source cluster, and is not in the member list"
 	case cp.IsLeaving(*m.Member):
@@ -115,6 +117,7 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 	}
 	switch {
 	case entry.Name == "":
+		// An entry gets its name only when the member first starts.
 		m.Reason, m.Message = "Unstarted", "is in the member list, but has never started"
 		m.Health = state.Unhealthy
 		effect := "the entry counts for the quorum like a member that is down"
@@ -146,6 +149,7 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 		}
 	}
 	for _, raw := range entry.PeerURLs {
+		// A loopback URL, which is etcd's default, is harmless for a single member and for members on one machine.
 		if len(cp.state.Members) > 1 && isLoopback(raw) && !cp.isOneMachine {
 			cp.found.Add(finding.PeerURLUnexpected, finding.Warning, m.Name, fmt.Sprintf("the peer URL is %s, which other members cannot reach", raw), advice.Do("update the member's peer URL. "+
 				"Until then, no other member can join"))
@@ -177,6 +181,7 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 		m.Vote, m.Role = state.VoteNone, string(v1alpha1.SubStateLearner)
 		harm = ", and can prevent another learner from joining"
 	case cp.Cluster.PodsRead:
+		// The missing pod proves that the member is down only if the pods were read.
 		m.Vote = state.VoteDown
 	}
 	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name, fmt.Sprintf("%s lists the member with ID %s, but %s. "+

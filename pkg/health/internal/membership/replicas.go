@@ -19,11 +19,13 @@ import (
 // wrong members.
 func (cp *Comparer) compareReplicas() {
 	n, known := cp.Cluster.Wanted.Get()
+	// There is no workload whose replicas could be compared.
 	if cp.Cluster.Unmanaged != "" {
 		cp.state.MayHaveMoreVoters = !cp.diagnoser.AreAllPodsKnown() && !known
 		return
 	}
 	if !known {
+		// The members count as complete only if their flags name as many peers. A first member names only itself, which proves nothing.
 		cp.state.MayHaveMoreVoters = len(cp.state.Members) < 2 || cp.diagnoser.CountNamedPeers() != len(cp.state.Members)
 		if len(cp.state.Members) > 0 {
 			cp.found.Add(finding.WantedMembersUnsure, finding.Warning, "", fmt.Sprintf("the desired number of members is unknown, so there may be more than the %d found", len(cp.state.Members)), advice.Do("grant permission to read the StatefulSet or Etcd "+
@@ -31,9 +33,12 @@ func (cp *Comparer) compareReplicas() {
 		}
 		return
 	}
+	// The cluster is hibernated, so its remaining objects are not surplus.
 	if n == 0 {
 		return
 	}
+	// have holds the desired members that were found, and adopted holds those with an EtcdMember. A cluster need not use EtcdMembers, so a
+	// missing EtcdMember matters only if other members have one, or if there is nothing else to read.
 	surplus, have, adopted := 0, map[string]bool{}, map[string]bool{}
 	for i := range cp.state.Members {
 		m := &cp.state.Members[i]
@@ -74,6 +79,7 @@ func (cp *Comparer) compareReplicas() {
 	} else if len(adopted) > 0 && len(adopted) < n && !unread {
 		cp.found.Add(finding.EtcdMembersMissing, finding.Notice, "", fmt.Sprintf("%d of %d desired members have an EtcdMember", len(adopted), n), adopt)
 	}
+	// Surplus members are expected while etcd-druid removes them.
 	if surplus > 0 && !cp.IsScaling(model.ScalingIn) {
 		if len(adopted) > 0 {
 			cp.found.Add(finding.MembersSurplus, finding.Warning, "", fmt.Sprintf("EtcdMembers beyond the desired members: %d", surplus), advice.Do("if these members are permanently gone, first "+

@@ -56,6 +56,7 @@ func (cp *Comparer) compareIDs() {
 // adviseOnSplit returns the advice for a split. The advice must not favour the majority, which may have started empty.
 func (cp *Comparer) adviseOnSplit() advice.Steps {
 	const next = "do not change anything until you know which cluster has the data. There is no automatic repair"
+	// The commands below need a workload whose data is on PVCs.
 	if !cp.HasWorkload() || cp.HasMember(facts.HasDataOffClaim) {
 		return advice.Do(next)
 	}
@@ -177,6 +178,7 @@ func (cp *Comparer) reportDisjointLists() bool {
 // reportSecondCluster reports members with newer volumes that serve, if a log shows that a member which fails belongs to another cluster.
 func (cp *Comparer) reportSecondCluster() {
 	for _, m := range cp.state.Members {
+		// Logs are the last resort. compareIDs has already handled a member whose cluster ID is known.
 		if cp.state.IsSplit || !m.PodState.Known() || m.PodState.Value.Etcd.Ready || m.ClusterID.Known() {
 			continue
 		}
@@ -191,6 +193,7 @@ func (cp *Comparer) reportSecondCluster() {
 
 // reportIndependentMembers reports pods that each start a cluster of their own. Such pods do not vote for each other.
 func (cp *Comparer) reportIndependentMembers() {
+	// The flags prove nothing if a member lists peers that were added later, or if the agent supplies the peers at the start.
 	if len(cp.state.Members) < 2 || slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
 		return !m.PodState.Value.Alone || len(m.Live.Value.List) > 1 || m.Published.Source == model.SourceAgent
 	}) {
@@ -213,6 +216,7 @@ func (cp *Comparer) reportIndependentMembers() {
 			advice.Do("do not delete any pod. Save a snapshot of each member, and then form one cluster (--initial-cluster) from the snapshot with the right "+
 				"data. To save a snapshot", cp.advisor.SaveSnapshot(*cp.state.Members[slices.IndexFunc(cp.state.Members, serves)].Member)))
 		cp.found.SetBrief(plural.Of(len(serving), "independent single member") + ", each with separate data")
+		// These findings are consequences of the same mistake, and their advice assumes that there once was one cluster.
 		cp.found.Last().Supersedes = []finding.Code{
 			finding.ClusterSplit, finding.DuplicateMemberID, finding.SeveralLeaders, finding.NotProven, finding.NotInMembership, finding.MembershipDiffers,
 		}

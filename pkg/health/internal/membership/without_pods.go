@@ -45,6 +45,7 @@ func (cp *Comparer) reportGonePeers() bool {
 		next := advice.Lead(remove, cp.advisor.RunOnMembers("remove-member", id)).That(advice.DiscardsData)
 		switch {
 		case len(cp.state.Members) < model.Quorum(len(cp.state.Members)+len(gone)):
+			// Removing a member needs a quorum too.
 			next = advice.Lead("bring the member back, because the other members are too few for a quorum. Query the other members", cp.advisor.RunOnMembers("doctor", "--live"))
 		case cp.IsOnHosts():
 			next = advice.Lead(remove, cp.advisor.DescribeHosts().Remove(manual.Member{ID: id, Address: host}))
@@ -82,6 +83,7 @@ func (cp *Comparer) reportControlPlaneGaps() {
 	for _, name := range newest.PodState.Value.PeerNames() {
 		if !slices.Contains(gone, name) && !slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
 			host, _, _ := strings.Cut(m.PodState.Value.Node, ".")
+			// Distributions name a member after its node, sometimes with a suffix. A pod whose node is unknown could be any member.
 			namedAfterNode := host != "" && strings.HasPrefix(name, host)
 			return namedAfterNode || m.Name == name || m.PodState.Value.Node == ""
 		}) {

@@ -53,9 +53,11 @@ func (qc *Count) countVotes() {
 	} else {
 		qc.countWithoutList()
 	}
+	// No member serves during an election, but enough responding voters can end the election at any moment.
 	if n := qc.state.CountLeaderless(qc.Now); qc.state.Quorum.State == state.QuorumIsLost && n > 0 && n >= qc.state.Quorum.Needed {
 		qc.state.Quorum.State, qc.Electing = state.QuorumIsUnknown, n
 	}
+	// If this etcd stores the Kubernetes cluster's own objects, a renewed node Lease is a committed write, which proves a quorum.
 	if q := &qc.state.Quorum; q.State == state.QuorumIsUnknown && q.Healthy+q.Unknown >= q.Needed && qc.HasStoredNodeLease() {
 		q.State = state.QuorumHeld
 	}
@@ -72,6 +74,7 @@ func (qc *Count) countVotes() {
 // members that have started and all members but the learners.
 func (qc *Count) countWithoutList() {
 	q := &qc.state.Quorum
+	// surely is the lower bound, and q.Voters is the upper bound. Quorum is lost only if even the smallest cluster would lack votes.
 	surely := 0
 	for i := range qc.state.Members {
 		m := &qc.state.Members[i]
@@ -80,6 +83,7 @@ func (qc *Count) countWithoutList() {
 		}
 		q.Voters++
 		if m.SourceCluster {
+			// While etcd-druid removes the source cluster's members, this member may already be gone.
 			if !qc.IsScaling(model.BootstrapMembersRemoval) {
 				surely++
 			}
@@ -167,6 +171,7 @@ func (qc *Count) hasBeenVoter(m model.Member) bool {
 	case qc.isLostVoter(m):
 		return true
 	case statePublished || qc.Cluster.Key.Kind == model.KindEtcd:
+		// A status or a Lease would show that the member had joined, so the weaker signs below do not count.
 		return false
 	}
 	// The pod was ready once, which needed a read from a quorum.
@@ -175,6 +180,7 @@ func (qc *Count) hasBeenVoter(m model.Member) bool {
 		return true
 	}
 	// The PVCs of a bootstrap are created together.
+	// A PVC that is as old as a long-running cluster therefore belongs to a founding member, which was a voter from the start.
 	c, began := m.Claim.Value, qc.CreationTime()
 	awaitsPod := m.NoPod || p.Phase == "Pending"
 	return awaitsPod && c.Phase == "Bound" && qc.DataSince(c).Sub(began) < facts.ReplacedClaimGap && qc.Now.Sub(qc.DataSince(c)) > facts.ReplacedClaimGap
@@ -187,6 +193,7 @@ func (qc *Count) decideWithSourceCluster(sources, least int) {
 	own := q.Voters - sources
 	switch {
 	case q.Healthy > 0 && (q.Unknown == 0 || qc.state.IsMemberListKnown || q.Healthy >= model.Quorum(own)):
+		// Without the member list, a status can lag behind. A healthy minority beside unknown members is then not enough.
 		q.State = state.QuorumHeld
 	case q.Healthy+q.Unknown+sources < least && !qc.state.MayHaveMoreVoters:
 		q.State = state.QuorumIsLost

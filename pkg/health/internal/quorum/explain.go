@@ -30,6 +30,7 @@ func (qc *Count) Explain() []finding.Finding {
 func (qc *Count) reportQuorum() {
 	switch {
 	case len(qc.state.Members) == 0, qc.HasOnlyLogs() && qc.state.Quorum.State == state.QuorumIsUnknown:
+		// Nothing here could show a quorum, so "may be lost" would be a false alarm.
 	case qc.UnknownReason.Code != "":
 		qc.found.Add(qc.UnknownReason.Code, qc.UnknownReason.Severity, "", qc.UnknownReason.Message, qc.UnknownReason.Steps)
 	case qc.IsNew && qc.state.Quorum.State == state.QuorumIsLost:
@@ -51,6 +52,7 @@ func (qc *Count) reportQuorum() {
 		next := advice.Lead(first, qc.advisor.Restore("plan restore", ""))
 		switch {
 		case qc.Size() > 1 && qc.diagnoser.AreAllVolumesNew():
+			// No member has data left to restore from, so only a backup helps.
 			next = qc.advisor.RestoreBackup("plan restore")
 		case qc.CanComeBack():
 			next = advice.Do("keep all volumes, and bring the members back with their own data (see the findings below)")
@@ -85,6 +87,7 @@ func (qc *Count) askUnknown() advice.Steps {
 	if qc.Cluster.Unmanaged == model.NotInPods {
 		return advice.Do("do not restart any server until you know whether the unknown members serve")
 	}
+	// If every unknown member is unready for a known cause, fixing that cause helps more than another query.
 	if unknown := qc.SelectMembers(func(m model.Member) bool { return slices.Contains(qc.unknownMembers, m.Name) }); len(unknown) > 0 &&
 		!slices.ContainsFunc(unknown, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready || qc.diagnoser.Diagnose(m).Name == "" }) {
 		return advice.Do("keep all volumes, and fix what keeps the members unready (see the findings below)").Then(remedy.AskLive("Add --live to query the members"))
@@ -96,12 +99,15 @@ func (qc *Count) askUnknown() advice.Steps {
 // CanComeBack reports whether enough members for a quorum run, or are down only for known causes that leave the data intact. Advice must
 // not suggest a restore then.
 func (qc *Count) CanComeBack() bool {
+	// explained counts the members that a known fix brings back, and sound counts those that run. Unless one member is explained, the
+	// outage has no known fix. Members whose data is lost, new or out of reach count as neither.
 	explained, sound := 0, 0
 	for _, m := range qc.state.Members {
 		d := qc.diagnoser.Diagnose(*m.Member)
 		sparesData := d.Name != "" && !d.Has(diagnosis.Unusable|diagnosis.Symptom) && !strings.HasPrefix(d.Name, "Volume") && d.Name != diagnosis.RestoreFails
 		// If all members run and cannot reach each other, only the network is broken.
 		cutOff := d.IsAboutPeers() && qc.HasWorkload() && qc.Size() > 1 && !qc.HasMember(qc.diagnoser.IsStopped)
+		// Other volume errors may have damaged the data, but a full volume only needs more space.
 		known := m.IsExplained || sparesData || cutOff || d.Name == diagnosis.VolumeFull
 		switch {
 		case qc.diagnoser.HasNoData(*m.Member):
@@ -142,6 +148,7 @@ func (qc *Count) LostSince() time.Time {
 		}
 	}
 	slices.SortFunc(since, time.Time.Compare)
+	// The cluster tolerates spare failures, so the next failure is the one that cost the quorum.
 	if spare := qc.state.Quorum.Voters - qc.state.Quorum.Needed; spare >= 0 && spare < len(since) {
 		return since[spare]
 	}

@@ -19,6 +19,7 @@ func (qc *Count) hasNeverFormed() bool {
 	began := qc.CreationTime()
 	startKnown := !began.IsZero() && len(qc.state.Members) > 0 && qc.Cluster.Unmanaged == ""
 	membersElsewhere := qc.CountSourceMembers() > 0 || len(qc.Cluster.External) > 0
+	// Members elsewhere may have data that these pods do not show, and a task may have recreated the objects of an older cluster.
 	if !startKnown || qc.IsAnyServing || membersElsewhere || len(qc.Cluster.MemberTasks) > 0 {
 		return false
 	}
@@ -37,10 +38,13 @@ func (qc *Count) hasNeverServed(m model.Member, began time.Time) bool {
 	first := func(t time.Time) bool { return !t.IsZero() && t.Sub(began) < facts.SettlingTime }
 	switch {
 	case m.LeaseRole.Known(), m.Revision.Value > 1, m.LostRevision > 0, m.ID.Known() && m.ID.Source != model.SourceLive, claim.RestoredBy != "", claim.FilledBy != "":
+		// Each of these is a trace of earlier service or of supplied data. An empty etcd is at revision 1.
 		return false
 	case claim.Phase == "Pending":
+		// An original PVC that was never bound has never held data.
 		return first(claim.Created)
 	case !hasPod:
+		// A PVC without a pod may hold data, unless the young StatefulSet has failed to create pods from the start.
 		neverCreated := first(qc.Cluster.Set.Value.Trouble.First) && qc.Now.Sub(began) < 24*time.Hour
 		return qc.Cluster.PodsRead && (!claimed || neverCreated)
 	case !first(pod.Created), claimed && !first(claim.Created), !claimed && !m.Unclaimed:
@@ -54,6 +58,7 @@ func (qc *Count) hasNeverServed(m model.Member, began time.Time) bool {
 		return pod.Etcd.State != "Running" && pod.Etcd.Restarts >= facts.ManyRestarts+int(qc.Now.Sub(pod.Created)/(330*time.Second))
 	}
 	// Condition Ready has not changed since the kubelet first reported it.
+	// The kubelet normally does so within seconds. A slightly later report is accepted only after the time that a cluster needs to form.
 	unready := pod.ReadySince.Sub(pod.Created)
 	overdue := !facts.HasBeenReady(pod) && qc.Now.Sub(began) > facts.FormingTime
 	return pod.Ready == "False" && !pod.ReadySince.IsZero() && (unready < 5*time.Second || overdue)

@@ -31,6 +31,8 @@ func (qc *Count) detectScaleDown() {
 	}) {
 		had++
 	}
+	// The PVCs also remain after a correct scale-down. Blame the scaling only if every member has run, and is unready without another
+	// cause.
 	if n >= model.Quorum(had) || slices.ContainsFunc(qc.state.Members, func(m state.Member) bool {
 		d := qc.diagnoser.Diagnose(*m.Member)
 		otherCause := m.IsExplained || (d.Weight() >= diagnosis.WeightFatal && !d.Has(diagnosis.Symptom))
@@ -45,6 +47,7 @@ func (qc *Count) detectScaleDown() {
 		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, but has PVCs of %d members. "+
 			"Unless the stopped members were removed from the member list, %d are needed for a quorum", n, had, model.Quorum(had)),
 	}
+	// An unready pod proves the loss only if its probe needs a quorum.
 	if !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
 		qc.state.Quorum.State = state.QuorumIsLost
 	}

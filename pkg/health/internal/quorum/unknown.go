@@ -46,6 +46,7 @@ func (qc *Count) detectUnknownReason() {
 		d.Brief, d.Message = "not checked", "quorum was not checked: only a learner was queried, and a learner does not serve reads or the member list"
 		d.Steps = advice.Do("add the URL of another member to --endpoints")
 	case qc.state.Quorum.State == state.QuorumIsLost:
+		// The cases above can make a working cluster look lost. The cases below must not hide a proven loss.
 		return
 	case qc.HasOnlyLogs(), all(isUnobserved):
 		d.Brief, d.Message = "not checked", "quorum was not checked: there is no response or status from any member, and no sign of an outage"
@@ -63,13 +64,16 @@ func (qc *Count) detectUnknownReason() {
 func (qc *Count) isStarting(m state.Member) bool {
 	p, hasPod := m.PodState.Get()
 	grows := qc.IsScaling(model.ScalingOut) || (qc.Cluster.Set.Known() && qc.Cluster.Set.Value.Replicas < qc.Size())
+	// A missing pod is normal only for a member that is still to be added. A role in the Lease shows that the member has run before.
 	if !hasPod {
 		return grows && !m.LeaseRole.Known()
 	}
 	if m.IsReady() {
 		return qc.HasNewPod(*m.Member)
 	}
+	// When etcd-druid grows a cluster, the members after the first join on new PVCs. Such a PVC is no sign of lost data.
 	joins := qc.Cluster.Key.Kind == model.KindEtcd && qc.Size() > 1 && !m.ID.Known() && m.Name != qc.state.Members[0].Name
+	// With these reasons, the agent keeps etcd stopped until somebody acts, so waiting does not help.
 	waitsFor := []string{v1alpha1.ReasonHeld, v1alpha1.ReasonNoPermit, v1alpha1.ReasonVolumeMismatch}
 	switch {
 	case !qc.HasNewPod(*m.Member), !p.Deleting.IsZero(), facts.HasPodEnded(p), qc.DescribeLostNode(*m.Member) != "":
@@ -77,8 +81,10 @@ func (qc *Count) isStarting(m state.Member) bool {
 	case facts.HasExited(p.Etcd), facts.HasExited(p.Init), facts.HasExited(p.Other), p.Stuck() != "", qc.diagnoser.Diagnose(*m.Member).Weight() >= diagnosis.WeightFatal:
 		return false
 	case m.IsExplained && (!qc.IsNew || m.Claim.Value.Phase != "Pending"), slices.Contains(waitsFor, m.Reason), facts.HasRestorationFailed(*m.Member):
+		// A known blocker rules out a normal start, except that a new cluster's volumes take time to provision.
 		return false
 	case qc.diagnoser.IsDataGone(*m.Member), qc.IsClaimYoung(m.Claim.Value) && !joins && !facts.WasClaimUsedBefore(*m.Member):
+		// A new pod that has lost its data is a failure, which "starting" would hide.
 		return false
 	}
 	if p.Etcd.Ready { // The member has served, unless the published status lags behind.

@@ -39,6 +39,7 @@ func (c *Cluster) CountLeaderless(now time.Time) int {
 	n := 0
 	for _, m := range c.Members {
 		waits, since := m.Reason == v1alpha1.ReadyReasonNoLeader || m.Reason == v1alpha1.ReadyReasonReadFailed, m.Ready.Value.Since
+		// A response does not say how long reads have failed, so the pod's readiness gives the time. An unknown time may be an election.
 		if m.Live.Known() {
 			waits, since = m.Live.Value.Err == "" || m.Live.Value.Denied, time.Time{}
 			if p := m.PodState.Value; p.Ready == "False" {

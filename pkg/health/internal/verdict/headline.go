@@ -83,6 +83,7 @@ func (h Headline) writeForm(form int, leader string) (line string, more int) {
 	}
 	var parts []string
 	if first != "" {
+		// A leader beside "no quorum" or "starting" would suggest that the cluster serves.
 		if leader != "" && h.ShortQuorum == "" && form < noLeader {
 			first += ", leader " + leader
 		}
@@ -120,6 +121,7 @@ func describeCause(f finding.Finding, form int) string {
 	case form >= codesOfCauses:
 		return string(f.Code)
 	}
+	// Without this rewrite, the cut below would reduce "container NAME: cause" to the container's name.
 	if container, rest, ok := strings.Cut(text, ": "); ok && strings.HasPrefix(container, "container ") && strings.Count(container, " ") == 1 {
 		text = "in " + strings.TrimPrefix(container, "container ") + " " + rest
 	}
@@ -192,6 +194,7 @@ func (sm *summarizer) buildHeadline(causes []finding.Finding) Headline {
 	case sm.Cluster.Unmanaged == model.NotInPods:
 		what = "etcd nodes"
 	case sm.isListDenied(), sm.IsFromEtcdFiles() && !sm.State.IsMemberListKnown() && !sm.HasOnlyLogs():
+		// Without the member list, there may be more voters than were counted.
 		what = "endpoints"
 	case sources > 0:
 		what = "own voters"

@@ -16,6 +16,7 @@ import (
 
 // writeMessage returns Report.Message, which has the voters, the quorum, the leader and up to three causes.
 func (sm *summarizer) writeMessage(causes []finding.Finding) string {
+	// The first part ends with words such as "quorum 2", which the cases below continue.
 	parts := []string{sm.describeVoters()}
 	ready, unproven := sm.count.IsOnlyUnproven()
 	switch {
@@ -114,6 +115,7 @@ func (sm *summarizer) describeMissingAccess() string {
 	case sm.isListDenied():
 		return "etcd denies access, so the member list is unknown"
 	case sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.Denied && !m.Live.Value.LoginUnanswered }):
+		// A login that got no response is not a denial of access.
 		return "etcd denies access"
 	case sm.Cluster.Unmanaged == "" && sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.NoCredentials }):
 		return "etcd was not queried, because --live has no client certificate"

@@ -34,6 +34,7 @@ func (sm *summarizer) selectCauses() []finding.Finding {
 	var causes []finding.Finding
 	for _, f := range sm.findings {
 		countsVoters := f.Code == finding.QuorumLost || f.Code == finding.QuorumUnknown || f.Code == finding.NoLeaderKnown
+		// If the quorum is merely unproven, the count of voters already says so, and NotProven would repeat that for each member.
 		if f.Severity != finding.Notice && (!unproven || f.Code != finding.NotProven) && !countsVoters {
 			causes = append(causes, f)
 		}
@@ -86,6 +87,7 @@ func decideVerdict(fs *facts.Facts, findings []finding.Finding) (Verdict, findin
 	case worst.Severity != finding.Notice:
 		return Degraded, worst.Code
 	case fs.HasOnlyStatus():
+		// The output of 'etcdctl endpoint status' omits members that are down, so it cannot prove that all members are healthy.
 		return Unknown, finding.NotProven
 	default:
 		return Healthy, ""
