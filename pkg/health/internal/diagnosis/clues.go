@@ -61,13 +61,15 @@ func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
 	add := func(from string, level model.LogLevel, text string) {
 		all = append(all, Clue{LogEntry: model.LogEntry{Level: level, Text: logs.Quote(text)}, From: from, isFromKubelet: !strings.Contains(text, " probe failed")})
 	}
-	// The last run counts, unless the container has been running for a long time since.
+	// The last run counts, unless the container has been running for a long time since. A container that keeps restarting can be ready
+	// between its failures, so its last run counts for an hour.
 	sinceExit := dg.Now.Sub(c.Last.Time)
 	flaps := c.Ready && c.Restarts >= OftenLogged && sinceExit < time.Hour
 	ended := !c.Last.Time.IsZero() && (c.State != "Running" || sinceExit < IncidentWindow || flaps)
 	if ended && c.Last.Reason == facts.OOMKilled {
 		add(fromState, model.LogFatal, facts.OOMKilled)
 	}
+	// A container that cannot start has no log, so the kubelet's reason, such as ImagePullBackOff or CreateContainerConfigError, is the clue.
 	switch {
 	case strings.Contains(c.Reason, "Image"):
 		add(fromState, model.LogFatal, "image "+c.Image+" can't be pulled")
@@ -98,10 +100,12 @@ func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
 		otherContainer := e.Container != "" && e.Container != c.Name
 		ofEarlierRun := dg.Now.Sub(e.Last) > IncidentWindow && e.Last.Before(c.Last.Time.Add(-IncidentWindow))
 		stale := c.Last.Time.IsZero() && dg.Now.Sub(e.Last) > 2*IncidentWindow
+		// A BackOff event only says that the kubelet delays the next attempt, and does not say why the container fails.
 		if otherContainer || ofEarlierRun || stale || e.Reason == "BackOff" {
 			continue
 		}
 		if probe := phrase.Regexp(probeKillPattern).FindStringSubmatch(e.Message); probe != nil {
+			// Exit codes from 128 mean a signal. A lower code means that the process has exited with its own error.
 			if ownError := c.Last.ExitCode != 0 && c.Last.ExitCode < 128; !ended || ownError {
 				continue // The last run has ended for another reason.
 			}
@@ -110,6 +114,7 @@ func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
 		events = append(events, e)
 	}
 	for _, e := range events { // This needs a second pass, because a probe's output comes before the event about the kill.
+		// A ready container has overcome its warning events, unless they explain why the last run was ended.
 		if endedWithSandbox := e.Reason == "SandboxChanged" && ended; !c.Ready || d.KilledBy != "" || endedWithSandbox {
 			add(fromEvent, model.LogWarning, e.Message)
 			all[len(all)-1].Time = e.Last
@@ -129,6 +134,7 @@ func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
 func inferKillingProbe(m model.Member, c model.Container) string {
 	const grace = 45 * time.Second // etcd may ignore the signal until the grace period ends.
 	probe := "liveness"
+	// StartupProbe is a suggested probe. A container that already has a startup probe gets no suggestion.
 	if c.StartupProbe == "" {
 		probe = "startup"
 	}
@@ -145,6 +151,7 @@ func inferKillingProbe(m model.Member, c model.Container) string {
 			return strings.ToLower(name)
 		}
 	}
+	// Without any event, only the timing remains. One run can end near the limit by chance, so repeated restarts are required.
 	lasted := c.Last.Time.Sub(c.Last.Started)
 	endedAtLimit := c.StartLimit > 0 && lasted > c.StartLimit*2/3 && lasted < c.StartLimit+grace
 	if endedAtLimit && c.Restarts > 1 && c.Last.ExitCode != 0 {
@@ -155,6 +162,7 @@ func inferKillingProbe(m model.Member, c model.Container) string {
 
 // incidentStart returns the time before which the messages of a running container are unrelated to the current incident.
 func (dg *Diagnoser) incidentStart(m model.Member, c model.Container) time.Time {
+	// The cause was logged when the pod became unready, which can be long ago. Later messages may show only the consequences.
 	if p := m.PodState.Value; !c.Ready && p.Ready == "False" && !p.ReadySince.IsZero() {
 		return p.ReadySince.Add(-IncidentWindow)
 	}

@@ -15,13 +15,16 @@ import (
 func (dg *Diagnoser) HasNoData(m model.Member) bool {
 	switch {
 	case facts.IsProbablyReady(m), m.Live.Value.Serves, dg.IsScaledOut(m):
+		// A pod that was never added as a member is not a voter, so its empty volume does not count against the quorum.
 		return false
 	case m.Claim.Value.Phase == "Lost":
 		return true
 	case m.NoClaim:
+		// A running pod still has its volume mounted. A member that has never served may just be waiting for its first PVC.
 		return m.PodState.Value.Phase != "Running" && (m.LeaseRole.Known() || dg.HasServedWith(m.Name))
 	}
 	d := dg.Diagnose(m)
+	// A removed member cannot serve, but its files are intact.
 	if d.Has(Unusable) && d.Name != MemberRemoved {
 		return true
 	}
@@ -65,12 +68,15 @@ func (dg *Diagnoser) IsDataGone(m model.Member) bool {
 	if pod.Etcd.Ready && dg.DescribeLostNode(m) == "" {
 		return false
 	}
+	// The files of a removed member are intact. On an emptyDir, however, the files do not survive the replacement of the pod.
 	if d := dg.Diagnose(m); !pod.Etcd.Ready && d.Has(Unusable) && (d.Name != MemberRemoved || pod.EmptyDir) {
 		return true
 	}
 	if c, claimed := m.Claim.Get(); claimed {
 		return c.NoNode || c.Phase == "Lost"
 	}
+	// Without a PVC, the data can end with the pod. A pod that is missing or new long after the cluster's creation has had a predecessor,
+	// whose data is gone. If the new pod has been ready, the member has got data again.
 	began := dg.CreationTime()
 	young := func(t time.Time) bool { return !began.IsZero() && t.Sub(began) > facts.ReplacedClaimGap }
 	switch {

@@ -19,6 +19,7 @@ func (d Diagnosis) DescribeEvidence(message string) string {
 		from = "the log of container " + d.Container.Name
 	}
 	switch {
+	// A message without a known cause may be unrelated to the failure, so the wording below does not present a mere warning as the reason.
 	case d.Quote.From == fromState || strings.Contains(message, d.Quote.Text):
 	case d.Name == "" && d.Quote.isFinal && d.hasExitedWithError() && d.Quote.Level < model.LogError:
 		text += fmt.Sprintf("; %s ends with: %s", from, d.Quote.Text)
@@ -29,6 +30,7 @@ func (d Diagnosis) DescribeEvidence(message string) string {
 	default:
 		text += fmt.Sprintf("; %s says: %s", from, d.Quote.Text)
 	}
+	// The unread log may contain a better explanation, unless a fatal error or a root cause is known already.
 	if d.unread != "" && d.Weight() < WeightFatal {
 		text += "; the log could not be read: " + d.unread
 	}

@@ -62,15 +62,18 @@ func (dg *Diagnoser) Diagnose(m model.Member) Diagnosis {
 	var d Diagnosis
 	switch {
 	case p.Init.Name != "" && p.Etcd.State != "Running" && p.Init.Reason != "PodInitializing":
+		// etcd cannot start before the init container has finished. PodInitializing means that the init container has not started either.
 		d = dg.DiagnoseContainer(m, p.Init)
 	case dg.Cluster.Key.Kind == model.KindEtcd:
 		// etcd-druid's sidecar prepares etcd's start, and etcd's own log only says that etcd is waiting.
 		sidecar := p.Other
+		// The sidecar usually keeps running while it logs an error, so its log is examined even if the pod shows no failing container.
 		if sidecar.Name == "" {
 			sidecar = model.Container{Name: "backup-restore", State: "Running", Ready: p.Etcd.Ready}
 		}
 		d = dg.DiagnoseContainer(m, p.Etcd)
 		other := dg.DiagnoseContainer(m, sidecar)
+		// If both containers are down, the sidecar is blamed only for a known cause or a weightier clue.
 		sidecarFails := sidecar.State != "Running" && (p.Etcd.State == "Running" || other.Name != "")
 		if sidecarFails || other.Weight() > d.Weight() {
 			d = other
@@ -78,6 +81,7 @@ func (dg *Diagnoser) Diagnose(m model.Member) Diagnosis {
 	default:
 		d = dg.DiagnoseContainer(m, p.Etcd)
 	}
+	// A member that was removed and added again has a new ID. Its old data still has the removed ID, but the member counts for the quorum.
 	if d.Name == MemberRemoved && dg.isStillListed(m) {
 		d.Name, d.Meaning = DataLost, "etcd starts with an old member ID, which differs from the ID in the member list"
 	}
@@ -158,10 +162,13 @@ func (dg *Diagnoser) canExplain(d Diagnosis, c Cause) bool {
 		cutShort := dg.IsFromEtcdFiles() && facts.HasLogged(d.Member, func(e model.LogEntry) bool { return e.ShortRuns > 0 })
 		return cutShort || (d.Container.Restarts > 1 && d.Container.Last.ExitCode%128 != 9)
 	case ClientWithoutCertificate:
+		// A rejected client does not keep the member from serving.
 		return false
 	case NoQuorum:
+		// A ready member has found a leader since it logged the election.
 		return !d.Container.Ready
 	case PeersUnreachable, NamesUnresolved: // Every member logs these about a peer that is down.
+		// If a probe kills this member while a quorum serves and another peer is down, the messages may be about that peer only.
 		return !d.Container.Ready && (d.KilledBy == "" || !dg.CanServeWithout(d.Member) || !dg.IsAnyOtherDown(d.Member))
 	default:
 		return true

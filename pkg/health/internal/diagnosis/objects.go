@@ -16,16 +16,21 @@ import (
 // correctByObjects corrects a diagnosis from logs by the member's PVC and flags.
 func (dg *Diagnoser) correctByObjects(d Diagnosis) Diagnosis {
 	switch {
+	// These causes explain only a pod of a StatefulSet that fails. Any other member keeps the diagnosis from its log.
 	case !dg.HasWorkload() || facts.IsProbablyReady(d.Member):
 	case findPathOffVolume(d) != "":
+		// The error is about another file system, so advice to grow or repair the data volume would not help.
 		d.Detail = findPathOffVolume(d)
 		d.Cause = Cause{Name: PathNotOnVolume, Meaning: "etcd cannot write to " + d.Detail + ", which is not on the data volume"}
 	case dg.isRecreatedEmpty(d):
+		// The sidecar has logged the error, but the finding is about etcd's data.
 		d.Container = d.Member.PodState.Value.Etcd
 		d.Cause = Cause{Name: RecreatedEmpty, Meaning: "member data is missing, and the sidecar waits to rejoin the backed-up cluster, which no longer exists", Traits: Unusable}
 	case dg.wasNeverAdded(d):
 		d.Cause = Cause{Name: ScaledOut, Meaning: "never added to the cluster (the StatefulSet was only scaled up)", Traits: InObjects}
 	case dg.hasLostVolume(d):
+		// A refused join shows that the member has started without data. Other messages, such as a missing leader, are only consequences, and
+		// are not quoted as evidence.
 		if d.Name != JoinRefused {
 			d.Quote = Clue{}
 		}
@@ -51,6 +56,7 @@ func findPathOffVolume(d Diagnosis) string {
 // isRecreatedEmpty reports whether an Etcd was created again on the backups of an earlier one. A sidecar that finds backups tries to rejoin, and
 // never starts a cluster.
 func (dg *Diagnoser) isRecreatedEmpty(d Diagnosis) bool {
+	// A Lease, a ready pod or a used PVC shows that this cluster has run before. A task can also explain empty members.
 	hasJoined := func(m model.Member) bool {
 		return m.LeaseRole.Known() || !m.Lease.Value.IsZero() || m.PodState.Value.Etcd.Ready || facts.WasClaimUsedBefore(m)
 	}
@@ -63,29 +69,38 @@ func (dg *Diagnoser) wasNeverAdded(d Diagnosis) bool {
 	ordinal, _ := model.Ordinal(dg.Cluster.Key.Name, m.Pod)
 	beyond := ordinal-dg.Cluster.FirstOrdinal >= max(len(peers), 1) && !slices.Contains(peers, m.Name)
 	switch {
+	// The agent and the sidecar add a new member themselves, and a member in the member list has been added already.
 	case !beyond || dg.CanRejoinAutomatically(m) || dg.isStillListed(m):
 		return false
 	case d.Name == InitialCluster: // etcd checks that flag only if there is no data.
+		// If the pod spec does not show the flag's value, etcd must report that its name is missing while the other members serve.
 		return len(peers) > 0 || (dg.IsQuorumProvenWithout(m) && strings.Contains(d.Quote.Text, "couldn't find local name"))
 	}
+	// No fatal error explains the failure. An exit on an empty PVC, of a pod that the flag omits, is then enough evidence.
 	return len(peers) > 0 && d.Weight() < WeightFatal && facts.HasExited(d.Container) && dg.HasEmptyClaim(m)
 }
 
-// hasLostVolume reports whether a member cannot start because its PVC is new. While the others serve, many pods add their member again
-// automatically.
+// hasLostVolume reports whether a member cannot start because its PVC is new. The fix is a replacement or a restore, so a new PVC alone is
+// not enough evidence.
 func (dg *Diagnoser) hasLostVolume(d Diagnosis) bool {
 	m := d.Member
 	keepsData := func(o model.Member) bool { return o.Claim.Known() && dg.HasNewerData(m, o) }
 	switch {
 	case dg.HasTaskBegun(), m.PodState.Value.Phase != "Running", len(dg.SelectOthers(m, keepsData)) == 0 && !m.HasServedBeforeClaim():
+		// A task creates PVCs on purpose, and a pod that does not run fails for another reason. If no member has older data and this member has
+		// not served before, the PVC may be the member's first.
 		return false
 	case d.Name == JoinRefused: // A start script adds only a member that has no data.
 		return dg.WasMember(m) || strings.Contains(d.Quote.Text, "Peer URLs already exists")
 	case d.Weight() >= WeightFatal, !dg.HasEmptyClaim(m), !dg.WasMember(m):
+		// A fatal error or a known root cause is the better explanation. A pod that was never a member had no data to lose.
 		return false
 	case dg.CanServeWithout(m):
+		// While a quorum serves, the agent or etcd-druid's sidecar adds an empty member again. Without them, report the volume only if the
+		// container has exited and no known cause explains the exit.
 		return d.Name == "" && facts.HasExited(d.Container) && !dg.CanRejoinAutomatically(m)
 	}
+	// Without a quorum, every member fails. The lost volumes are the cause only if too few members still have data.
 	left := len(dg.SelectOthers(m, func(o model.Member) bool { return !dg.HasEmptyClaim(o) }))
 	// A single member has no other source of data than its backup, which its sidecar restores.
 	return dg.Size() > 1 && left < model.Quorum(dg.Size())
@@ -96,6 +111,7 @@ func (dg *Diagnoser) WasMember(m model.Member) bool {
 	return m.HasServedBeforeClaim() || m.LeaseRole.Known() || len(dg.SelectOthers(m, func(o model.Member) bool {
 		p := o.PodState.Value
 		listed := slices.ContainsFunc(o.Live.Value.List, func(l model.Listed) bool { return l.Name == m.Name })
+		// A pod that is older than the PVC shows who the members were before the PVC was created.
 		return listed || (p.Created.Before(m.Claim.Value.Created) && slices.Contains(p.PeerNames(), m.Name))
 	})) > 0
 }

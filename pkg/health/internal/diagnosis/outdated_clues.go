@@ -49,6 +49,7 @@ func (dg *Diagnoser) isDisarmedSince(alarm string, c Clue) bool {
 		return true
 	}
 	return slices.ContainsFunc(dg.Cluster.Members, func(o model.Member) bool {
+		// A serving member's current list of alarms decides. Otherwise a later log message must say that the alarm was disarmed.
 		if o.Alarms.Source == model.SourceLive && o.Live.Value.Serves {
 			return !slices.ContainsFunc(o.Live.Value.Alarms, func(a model.Alarm) bool { return a.Type == alarm })
 		}
@@ -77,13 +78,16 @@ var startCauses = []string{
 // dropOutdatedEntries returns the entries of a container's log, without the errors from which etcd has recovered.
 func dropOutdatedEntries(m model.Member, c model.Container, log model.Log) (left []model.LogEntry) {
 	p := m.PodState.Value
+	// The signs of recovery below are etcd's, and say nothing about other containers.
 	if c.Name != p.Etcd.Name || len(log.Entries) == 0 {
 		return log.Entries
 	}
 	runs := c.State == "Running" && !log.Previous
+	// A change of readiness long after the container's start shows that etcd has got past its start.
 	wasReady := c.Probed && !c.Since.IsZero() && p.ReadySince.Sub(c.Since) > facts.StartGrace
 	started, end := runs && (facts.HasResponded(m) || wasReady), log.Entries[len(log.Entries)-1].Time
 	servedLater := false
+	// Read from the newest entry, so that started and servedLater say what etcd has achieved after each message.
 	for _, e := range slices.Backward(log.Entries) {
 		overcome := started && e.Level > model.LogInfo && (runs || e.Level < model.LogFatal)
 		// Peers connect every few seconds, so a certificate that is still wrong is still logged.

@@ -116,5 +116,6 @@ func ListMissedPeers(m model.Member) (missed []model.LogEntry) {
 			missed = append(missed, logs.MissedPeers(l.Entries)...)
 		}
 	}
+	// A few failed attempts are normal while a peer restarts.
 	return slices.DeleteFunc(missed, func(e model.LogEntry) bool { return e.Repeats+1 < OftenLogged })
 }

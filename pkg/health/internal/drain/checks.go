@@ -38,6 +38,7 @@ func (c *clusterDrain) evaluateMember(m *state.Member) Member {
 func (c *clusterDrain) evaluateWaitingMember(m *state.Member) Member {
 	r := Reason{CodeVolume, Yes, "the member is down, and volume " + m.Claim.Value.Volume + " can only be used on this node. " +
 		"The member cannot start until the node is back", ""}
+	// The drain stops nothing, but keeps the member from returning. That matters only if the cluster needs the member for a quorum.
 	switch c.Quorum.State {
 	case state.QuorumIsLost:
 		r.Answer, r.Advice = No, "first bring the member back, because the cluster has no quorum. See "+advice.Plugin("doctor").For(c.Key).Via(c.Route).String()
@@ -116,6 +117,7 @@ func (c *clusterDrain) renderAdvice(text string, command advice.Command) string 
 // the remaining members that are not known to serve.
 func (c *clusterDrain) countRemaining(down []*state.Member) (healthy, unknown int, others string) {
 	var why []string
+	// If etcd's member list is known, a pod that is not in the list has no vote.
 	known := slices.ContainsFunc(c.Members, func(m state.Member) bool { return m.IsListed })
 	for i := range c.Members {
 		m := &c.Members[i]
@@ -123,6 +125,7 @@ func (c *clusterDrain) countRemaining(down []*state.Member) (healthy, unknown in
 		case slices.Contains(down, m), known && !m.IsListed:
 			continue
 		case m.SourceCluster:
+			// A member of the source cluster, which this cluster has joined, votes but is managed elsewhere. Its health is not certain.
 			unknown++
 			continue
 		case m.Vote == state.VoteUp:
@@ -147,6 +150,7 @@ func (c *clusterDrain) canEvictOneByOne() bool {
 		healthy, _, _ := c.countRemaining([]*state.Member{m})
 		budgets := m.Budgets.Value
 		oneAtATime := len(budgets) == 1 && budgets[0].Allowed <= 1
+		// A member whose volume is tied to this node never becomes ready elsewhere, so the drain would hang at the next member.
 		canMove := m.Claim.Value.Node == "" && wasVolumeRead(m) && c.Unmanaged != model.StaticPods
 		if healthy < c.Quorum.Needed || !oneAtATime || !canMove {
 			return false
@@ -155,6 +159,7 @@ func (c *clusterDrain) canEvictOneByOne() bool {
 	return true
 }
 
+// wasVolumeRead reports whether the PersistentVolume was read. Every volume has a reclaim policy, and a PVC does not show that policy.
 func wasVolumeRead(m *state.Member) bool { return m.Claim.Known() && m.Claim.Value.ReclaimPolicy != "" }
 
 func joinNames(members []*state.Member) string {
@@ -171,6 +176,7 @@ func (c *clusterDrain) checkChanges(*state.Member) *Reason {
 		return &Reason{CodeChangeInProgress, No, what, next}
 	}
 	for _, t := range c.MemberTasks {
+		// Moving the leadership stops no member, and a paused task does not begin with another member.
 		if t.Type != "moveLeader" && t.Phase != "Paused" {
 			does := " is changing the members"
 			if t.Reason == v1alpha1.TaskReasonQueued {
@@ -189,6 +195,7 @@ func (c *clusterDrain) checkChanges(*state.Member) *Reason {
 		pod := m.PodState.Value
 		ordinal, ours := model.Ordinal(c.Key.Name, m.Pod)
 		outdated := set.UpdateRevision != "" && pod.RevisionHash != "" && pod.RevisionHash != set.UpdateRevision
+		// A rolling update leaves the pods below the partition alone, so those pods can be outdated while nothing restarts.
 		if set.UpdateStrategy == "RollingUpdate" && outdated && ours && ordinal >= set.Partition {
 			if c.IsRolloutFailing {
 				return wait("a failing rolling update is replacing the pods", c.RolloutAdvice)
@@ -213,6 +220,7 @@ func (c *clusterDrain) checkBudget(m *state.Member) *Reason {
 		return &Reason{CodeBudget, Yes, "no PodDisruptionBudget protects the other members. Do not drain another node until this member is back", ""}
 	case len(budgets) > 1:
 		return &Reason{CodeBudget, No, fmt.Sprintf("PodDisruptionBudgets %s and %s both select the pod, so the API server refuses every eviction", budgets[0].Name, budgets[1].Name), "keep only one of the PodDisruptionBudgets that select the pod"}
+	// Unready means that the PDB allows the eviction of an unready pod even if no disruption is left.
 	case budgets[0].Allowed > 0, budgets[0].Unready && pod.Ready != "True":
 		return nil
 	}

@@ -86,10 +86,12 @@ func Evaluate(node string, clusters []Cluster, offline bool, unread ...string) R
 		for j := range c.Members {
 			switch m := &c.Members[j]; {
 			case m.SourceCluster, m.Address != "":
+				// A drain does not evict members that are managed externally, or by the source cluster that this cluster has joined.
 			case m.Claim.Value.Node == node && (m.NoPod || facts.HasPodEnded(m.PodState.Value) || m.IsUnscheduled()):
 				d.Members = append(d.Members, c.evaluateWaitingMember(m))
 			case m.NoPod:
 			case !m.PodState.Known():
+				// A member whose pod was not read may run on this node, unless the member is known not to run at all.
 				if m.Health != state.Missing && m.Health != state.Stopped {
 					lost = append(lost, m.Name)
 				}

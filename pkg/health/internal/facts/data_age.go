@@ -65,6 +65,7 @@ func (fs *Facts) DataSince(c model.Claim) time.Time {
 	case c.FilledBy == "":
 		return c.Created
 	case c.DataSince.IsZero():
+		// The task has not recorded the age of its source, so the data is assumed to be the original data.
 		return fs.CreationTime()
 	}
 	return c.DataSince
@@ -98,16 +99,20 @@ func (fs *Facts) HasNewerData(m, other model.Member) bool {
 // FindNewcomers returns the other ready members if all of them may have started without the data of m. Otherwise it returns nil.
 func (fs *Facts) FindNewcomers(m model.Member) []model.Member {
 	ready := fs.SelectOthers(m, func(o model.Member) bool { return o.PodState.Value.Etcd.Ready })
+	// Data on a node that no longer exists cannot be protected, and data of unknown age cannot be compared.
 	if len(ready) == 0 || fs.memberDataSince(m).IsZero() || m.Claim.Value.NoNode {
 		return nil
 	}
 	var created []time.Time
 	for _, o := range ready {
+		// One ready member with equally old data can have passed that data on. Restored data is newer on purpose.
 		if !fs.HasNewerData(o, m) || o.Claim.Value.RestoredBy != "" {
 			return nil
 		}
 		created = append(created, fs.memberDataSince(o))
 	}
+	// New PVCs are also the result of ordinary replacements. They are suspicious only if the members belong to different clusters, or if all
+	// PVCs are recent and may have been lost together.
 	lately := !slices.ContainsFunc(created, func(t time.Time) bool {
 		return t.Sub(fs.memberDataSince(m)) <= ReplacedClaimGap || fs.Now.Sub(t) > NewClaimReportedFor
 	})
@@ -122,6 +127,7 @@ func (fs *Facts) FindNewcomers(m model.Member) []model.Member {
 // WasClaimUsedBefore reports whether the member's PVC is older than the pod, or was filled by a task.
 func WasClaimUsedBefore(m model.Member) bool {
 	c := m.Claim.Value
+	// A StatefulSet creates a missing PVC just before the pod. A PVC that is over a minute older has belonged to an earlier pod.
 	return c.FilledBy+c.RestoredBy != "" || m.PodState.Value.Created.Sub(c.Created) > time.Minute
 }
 

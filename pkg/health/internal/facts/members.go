@@ -63,6 +63,7 @@ func (fs *Facts) IsAnyEtcdUnready() bool {
 func (fs *Facts) IsAnyMemberDown() bool {
 	return fs.IsAnyEtcdUnready() || fs.State.HasMember(func(m state.Member) bool { return !m.IsReady() }) ||
 		slices.ContainsFunc(fs.Cluster.Members, func(m model.Member) bool {
+			// A member that is unready only because of an alarm still runs and votes.
 			return m.Ready.Value.Status == "False" && m.Ready.Value.Reason != v1alpha1.ReadyReasonAlarm
 		})
 }
@@ -72,6 +73,8 @@ func (fs *Facts) HasProvenQuorum(m model.Member) bool {
 	if m.Live.Known() && !m.Live.Value.NotAsked {
 		return m.Live.Value.Serves || fs.IsFollowingLeader(m)
 	}
+	// Without a query, readiness is proof only if a linearizable read is behind it, as with etcd-druid's probe and the agent. On a lost node,
+	// the readiness is outdated.
 	p := m.PodState.Value
 	probeReads := p.ReadsWhenReady || fs.Cluster.Key.Kind == model.KindEtcd
 	agentHasRead := !p.NoAgent && m.Ready.Value.Status == "True"
@@ -86,6 +89,7 @@ func (fs *Facts) IsQuorumProvenWithout(m model.Member) bool {
 // CanServeWithout reports whether the other members serve, or are ready and enough for a quorum.
 func (fs *Facts) CanServeWithout(m model.Member) bool {
 	ready := fs.SelectOthers(m, func(o model.Member) bool {
+		// For a member that was queried, the response counts instead of the readiness.
 		return o.PodState.Value.Etcd.Ready && !o.Live.Known() && fs.DescribeLostNode(o) == ""
 	})
 	return fs.IsQuorumProvenWithout(m) || len(ready) >= model.Quorum(fs.Size())
@@ -139,6 +143,7 @@ func (fs *Facts) CanRespond(m model.Member) bool {
 		return (l.Err == "" || l.Serves) && !l.Learner
 	}
 	if fs.Cluster.Unmanaged == model.NotInPods {
+		// There is no pod to look at. k3s and RKE2 report the state of their member in a condition of the node.
 		return m.Node.Value.Ready == "True" && m.Node.Value.Voter.Status != "False"
 	}
 	return m.PodState.Value.Etcd.State == "Running" && fs.DescribeLostNode(m) == ""
@@ -174,6 +179,7 @@ func IsInOtherCluster(m, other model.Member) bool {
 	if m.ClusterID.Source != model.SourceLive || other.ClusterID.Source != model.SourceLive {
 		return false
 	}
+	// A member that has forced a new cluster keeps the cluster ID. Only its member list, which has shrunk to one entry, shows the split.
 	isAlone := m.Live.Value.Serves && len(m.Live.Value.List) == 1 && len(other.Live.Value.List) > 1
 	return m.ClusterID.Value != other.ClusterID.Value || isAlone
 }
@@ -189,6 +195,7 @@ func (fs *Facts) HasStoredNodeLease() bool {
 		return false
 	}
 	return !slices.ContainsFunc(fs.Cluster.Members, func(m model.Member) bool {
+		// A query of the members is better evidence than the Lease.
 		asked := m.Live.Known() && !m.Live.Value.NotAsked
 		return asked || (m.PodState.Value.Ready == "False" && m.PodState.Value.ReadySince.After(at))
 	})

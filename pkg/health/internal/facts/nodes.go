@@ -26,6 +26,7 @@ func (fs *Facts) DescribeLostNode(m model.Member) string {
 // IsMarkedNodeLost reports whether the pod shows that its node no longer reports. Kubernetes marks such a pod as unready, but the
 // containers keep their state.
 func IsMarkedNodeLost(p model.Pod) bool {
+	// A readiness gate also makes a pod unready while its containers are ready, but says nothing about the node.
 	markedUnready := p.Ready == "False" && p.ContainersReady == "True" && p.ReadyReason != "ReadinessGatesNotReady"
 	return p.Reason == "NodeLost" || markedUnready
 }
@@ -33,6 +34,7 @@ func IsMarkedNodeLost(p model.Pod) bool {
 // IsNodeCertainlyOff reports whether the member's node was deleted, or has the out-of-service taint. A node that merely does not report may
 // be cut off, and members may still serve there.
 func IsNodeCertainlyOff(m model.Member) bool {
+	// Deleting a Node object does not stop the machine, so a pod that still counts as ready may be running.
 	nodeDeleted := m.NoNode && m.PodState.Value.Ready != "True"
 	return m.Node.Value.OutOfService || nodeDeleted
 }

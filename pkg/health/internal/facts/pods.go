@@ -50,8 +50,9 @@ func HasExited(c model.Container) bool { return c.Restarts > 0 || !c.Last.Time.I
 // HasPodEnded reports whether a pod is in a final phase.
 func HasPodEnded(p model.Pod) bool { return p.Phase == "Succeeded" || p.Phase == "Failed" }
 
-// HasBeenReady reports whether a pod has ever been ready. A pod begins unready, so the condition Ready keeps the pod's creation time until
-// then.
+// HasBeenReady reports whether the condition Ready last changed more than a minute after the pod's creation. A pod begins unready, so such
+// a change shows that the pod is or was ready. False proves nothing: the result is also false for a pod that became ready within its first
+// minute, if the condition has not changed after that minute.
 func HasBeenReady(p model.Pod) bool {
 	// The margin allows for the time until the kubelet first reports the condition.
 	return !p.ReadySince.IsZero() && p.ReadySince.Sub(p.Created) > time.Minute
@@ -71,6 +72,7 @@ func (fs *Facts) HasNewPod(m model.Member) bool {
 // HasRemovalHook reports whether stopping a member's pod runs a hook that removes the member.
 func HasRemovalHook(m model.Member) bool {
 	p := m.PodState.Value
+	// The kubelet runs no preStop hook for a pod that is unscheduled or has ended. For a terminating pod, the hook has been started already.
 	return p.Etcd.LeavesOnStop && p.Node != "" && !HasPodEnded(p) && p.Deleting.IsZero()
 }
 

@@ -56,6 +56,7 @@ func (fs *Facts) IsTaskUnwatched(t model.MemberTask) bool {
 
 // IsControllerDown reports whether the installed controller does not run, and there is no sign of another one.
 func (fs *Facts) IsControllerDown(t model.MemberTask) bool {
+	// A recent sample shows that some controller works on the task. A new task has not had the time to get a sample.
 	return fs.ControllerDown != "" && fs.Now.Sub(Later(t.Watched, t.Created)) > PickedUpWithin
 }
 

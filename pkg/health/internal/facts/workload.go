@@ -33,6 +33,7 @@ func (fs *Facts) Distribution() *distribution.Distribution {
 	if !fs.IsOnHosts() || d != nil {
 		return d
 	}
+	// The objects do not name the distribution, as with --endpoints. Each distribution has its own paths for certificates and data.
 	paths := fs.Connection.CA
 	for _, m := range fs.Cluster.Members {
 		paths += " " + m.PodState.Value.Host.Cert + " " + m.PodState.Value.Host.DataDir

@@ -19,6 +19,7 @@ func Duration(d time.Duration) string {
 	const day = 24 * time.Hour
 	switch {
 	case d >= 2*day:
+		// Days are rounded down. The extra minute keeps a duration that is a few seconds short of 30 days from being shown as 29d.
 		return fmt.Sprintf("%dd", (d+time.Minute)/day)
 	case d >= 10*time.Minute:
 		d = d.Round(time.Minute)

@@ -23,12 +23,15 @@ func (adv *Advisor) RunOnMembers(verb, flags string) advice.Steps {
 func (adv *Advisor) BuildMemberCommand(verb, flags string) (where string, command advice.Command) {
 	r := adv.Route
 	others, live := strings.CutPrefix(flags, "--live")
+	// Pods are reached by port forwarding. For static pods, that is advised only if it has just worked, because the API server depends on
+	// them.
 	if forwarded := r.Endpoints == "" && adv.IsAnyServing && adv.Cluster.Unmanaged == model.StaticPods; forwarded || !adv.IsOnHosts() {
 		if command = adv.PluginOnCluster(verb, flags).With(r.Members); live {
 			command = command.That(advice.AsksMembers)
 		}
 		return "", command
 	}
+	// A command with --endpoints always queries the members, so --live is left out.
 	command = advice.Plugin(verb)
 	if r.Endpoints == "" {
 		where, command = ", as root on a node whose member runs", command.OnNode()
@@ -70,6 +73,7 @@ func (adv *Advisor) CompareMembers() advice.Steps {
 // SaveSnapshot returns the command that saves a member's data. The command needs no quorum.
 func (adv *Advisor) SaveSnapshot(m model.Member) advice.Command {
 	name := m.Name
+	// Without the API server, the command knows the member only by its name in etcd, which can differ from the pod's name.
 	if adv.IsOnHosts() && !adv.IsAnyServing {
 		name = cmp.Or(adv.DescribeHost(m).Name, name)
 	}

@@ -74,6 +74,7 @@ func (adv *Advisor) resumeDruid(same string) advice.Steps {
 	case adv.Cluster.Etcd.Value.Suspended:
 		return advice.Do("when all members are healthy, set " + same + " in the Etcd resource")
 	}
+	// 'kubectl annotate' removes an annotation that is given as KEY-.
 	undo := strings.ReplaceAll(SuspendAnnotation+" "+unprotectAnnotation, "=", "-")
 	return advice.Do("when all members are healthy, set "+same+" in the Etcd resource, and resume etcd-druid", adv.AnnotateEtcd(undo+" "+ReconcileAnnotation))
 }

@@ -25,6 +25,7 @@ func (adv *Advisor) changeOutsideSet(d diagnosis.Diagnosis, change string) advic
 	case adv.IsOnHosts():
 		return advice.Do(change + ". Make the change on " + phrase.NameNode(d.Member) + ", in " + adv.locateHostSettings())
 	case p.EmptyDir && facts.HasBeenReady(p) && !adv.isAnyOtherReady(d) && !adv.diagnoser.IsDataGone(d.Member):
+		// This pod has served and no other member is ready, so the emptyDir may hold the last copy of the data.
 		return advice.Do(change + ". Before you make the change, copy the pod's emptyDir on node " + p.Node + ", because replacing the pod deletes the data")
 	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
 		return advice.Do(change + ". Make the change where pod " + d.Member.Pod + " is defined. Do not restart any other pod")
@@ -51,13 +52,16 @@ func (adv *Advisor) editPods(d diagnosis.Diagnosis, change string) advice.Steps 
 	set, name := adv.Cluster.Set.Value, adv.Cluster.Key.Name
 	switch revision := d.Member.PodState.Value.RevisionHash; {
 	case revision != "" && set.UpdateRevision != "" && revision != set.UpdateRevision:
+		// The pod is older than the template. The user may have made the change already, because a rollout can hang on an unready pod.
 		return advice.Do(change+". If the template already has this change, delete only the failing pods", adv.deleteAlike(d))
 	case set.CurrentRevision != set.UpdateRevision && adv.isAnyOtherReady(d) && !adv.HasOldTemplateSameImage(d.Member):
+		// A rollout has reached this pod while another member is still ready, so the new template is the likely cause.
 		return advice.Do(change+". Do not delete any other pod").Do("To roll back", adv.UndoSet(), adv.deleteAlike(d))
 	case adv.isAnyOtherReady(d) && !adv.setOnDelete().IsZero():
 		return advice.Do(change+". Before you make the change, set updateStrategy to OnDelete, so that healthy members do not restart. "+
 			"Afterwards, delete only the failing pods", adv.deleteAlike(d))
 	default:
+		// No healthy member can be restarted: either none is ready, or the strategy is OnDelete.
 		return advice.Do(change, adv.Kubectl("edit statefulset", name), adv.deleteAlike(d))
 	}
 }

@@ -29,6 +29,7 @@ func (adv *Advisor) useLegacyImage(d diagnosis.Diagnosis) advice.Steps {
 
 // raiseMemory is the fix for a container that runs out of memory.
 func (adv *Advisor) raiseMemory(d diagnosis.Diagnosis) advice.Steps {
+	// The real need is unknown, so the advice doubles the limit. Without a limit, 2Gi is only a starting point.
 	c, more := d.Container, "2Gi"
 	if c.MemoryLimit > 0 {
 		more = phrase.Quantity(2 * c.MemoryLimit)
@@ -37,6 +38,7 @@ func (adv *Advisor) raiseMemory(d diagnosis.Diagnosis) advice.Steps {
 	case c.Name == d.Member.PodState.Value.Etcd.Name && (c.MemoryLimit > 0 || adv.Cluster.Unmanaged == ""):
 		return adv.raiseMemoryOfOne(d.Member)
 	case adv.Cluster.Key.Kind == model.KindEtcd:
+		// etcd's own container was handled above, so this is the backup sidecar.
 		patch := fmt.Sprintf(`{"spec":{"backup":{"resources":{"limits":{"memory":%q}}}}}`, more)
 		return advice.Do("give the container more memory in spec.backup.resources", adv.Kubectl("patch etcd", adv.Cluster.Key.Name).With("--type merge -p", patch), adv.AnnotateEtcd(ReconcileAnnotation))
 	case c.MemoryLimit == 0:
@@ -51,6 +53,7 @@ const brokenProbePattern = `(?i)not found|no such file|permission denied|statusc
 
 // relaxProbe is the fix for a container that is killed by a probe, and whose log shows no reason for the failure.
 func (adv *Advisor) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
+	// A probe that needs a quorum fails while the other members are down. The probe is then not at fault.
 	if next := adv.describeWaitForOthers(d); next != "" {
 		return advice.Do(next)
 	}
@@ -65,13 +68,17 @@ func (adv *Advisor) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
 	killedAfterStart := !c.Last.Started.IsZero() && c.Last.Time.Sub(c.Last.Started) > 2*c.StartLimit+diagnosis.IncidentWindow/5
 	switch {
 	case d.Detail == "startup":
+		// At the default period of 10 s, 360 failures allow one hour.
 		change, fields = "give the container more time to start", `"startupProbe":{"failureThreshold":360}`
 	case c.StartupProbe == "" || killedAfterStart:
+		// StartupProbe is the startup probe to suggest, and is empty if there is none to add.
 		change, fields = "find out what stalls the container (disk, CPU), and relax the liveness probe", `"livenessProbe":{"failureThreshold":30,"timeoutSeconds":15}`
 	}
 	return adv.changeOutsideSet(d, change).Or(advice.Lead(change, adv.patchContainer(d, fields)))
 }
 
+// investigateStops is the fix for an etcd that is repeatedly shut down by a signal. If the kubelet and containerd use different cgroup
+// drivers, the kubelet keeps recreating the pods of the node.
 func (adv *Advisor) investigateStops(d diagnosis.Diagnosis) advice.Steps {
 	return advice.Do("etcd and the data are intact. Read the kubelet's log on " + phrase.NameNode(d.Member) + ", which says whether a probe has failed. If other pods restart too, give kubelet and containerd the same cgroup driver (SystemdCgroup = true)")
 }

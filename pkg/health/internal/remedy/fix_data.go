@@ -15,6 +15,7 @@ import (
 // These are the fixes for a member whose data is unusable, or does not belong to the cluster. They may discard data, so each depends on the
 // state of the other members.
 
+// compareHashes is the fix for members that disagree about their data. The member that reports the difference may have the correct data.
 func (adv *Advisor) compareHashes(d diagnosis.Diagnosis) advice.Steps {
 	if d.Quote.Level == model.LogFatal && adv.CanServeWithout(d.Member) {
 		return adv.rejoinMember(d) // etcd has compared this member's data with the others already.
@@ -29,6 +30,7 @@ func (adv *Advisor) provideNewData(d diagnosis.Diagnosis) advice.Steps {
 	left := adv.SelectOthers(m, func(o model.Member) bool {
 		return !adv.diagnoser.IsDataGone(o) && !adv.diagnoser.HasNoData(o) && !adv.diagnoser.Diagnose(o).Has(diagnosis.Unusable)
 	})
+	// A removed member no longer counts for the quorum.
 	voters := adv.Size() - len(adv.SelectMembers(func(o model.Member) bool { return adv.diagnoser.Diagnose(o).Name == diagnosis.MemberRemoved }))
 	switch {
 	case adv.CanServeWithout(m):
@@ -38,14 +40,17 @@ func (adv *Advisor) provideNewData(d diagnosis.Diagnosis) advice.Steps {
 	case adv.Size() == 1 && adv.IsOnHosts():
 		return adv.restoreHost(m)
 	case adv.Size() == 1 && d.Name != diagnosis.DataDamaged:
+		// The data of the only member is not damaged. The member fails because it expects a cluster to join, so a restore is not needed.
 		return adv.editPods(d, "keep the volume. For a single member, name only that member in --initial-cluster, and set --initial-cluster-state to new")
 	case len(left) > 0 && len(left) >= model.Quorum(voters):
+		// Enough members still have data. Bringing them back loses nothing, while a restore can lose writes.
 		return advice.Do("keep all volumes, and first bring back " + phrase.JoinNames(left) + ". Do not replace this member until the other members serve requests")
 	case adv.IsOnHosts():
 		return adv.RegainQuorum()
 	case adv.HasEphemeralData() && adv.RebuildCluster() != nil:
 		return adv.RebuildCluster()
 	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
+		// A restore task needs a StatefulSet.
 		return advice.Do("the remaining data is not enough to restore quorum. Keep a copy of each member's data. " +
 			"Start a new cluster from the newest intact copy, or from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	case adv.Size() == 1:
@@ -67,9 +72,11 @@ func (adv *Advisor) rejoinMember(d diagnosis.Diagnosis) advice.Steps {
 	case adv.IsOnHosts():
 		return advice.Lead(futile, adv.rejoinHost(m))
 	}
+	// Members with the same fault share one piece of advice, except those that may have the only copy or that a task would refuse.
 	broken := slices.DeleteFunc(adv.diagnoser.SelectAlike(d), func(o model.Member) bool { return adv.KeepOnlyCopy(o) != nil || adv.explainReplaceRefusal(o) != "" })
 	switch refused := adv.explainReplaceRefusal(m) != ""; {
 	case facts.HasRemovalHook(m) && !refused && adv.changeOutsideSet(d, "") == nil:
+		// The replace task refuses a pod whose hook changes the member list. The StatefulSet can be patched here, so the hook is removed first.
 		hook := "turn off the preStop hook that removes members"
 		if p.Etcd.Bitnami {
 			hook += " (chart value removeMemberOnContainerTermination)"
@@ -78,6 +85,7 @@ func (adv *Advisor) rejoinMember(d diagnosis.Diagnosis) advice.Steps {
 		first := strings.Join(append(adv.listReplacePrerequisites(m), hook), ", ")
 		return advice.Lead(futile+first+", and replace the member", adv.appendReplacements(adv.patchContainer(d, `"lifecycle":null`), broken))
 	case refused, facts.HasRemovalHook(m), len(broken) == 0, adv.Cluster.Key.Kind == model.KindEtcd:
+		// Advise on this member only. In particular, the manual steps of Replace cover one member.
 		broken = []model.Member{m}
 	}
 	return advice.Lead(futile+"replace the member", adv.Replace(broken...))
@@ -91,10 +99,13 @@ func (adv *Advisor) fixSplit(d diagnosis.Diagnosis) advice.Steps {
 	case !m.PodState.Value.Etcd.Ready && adv.CanServeWithout(m):
 		return adv.rejoinMember(d)
 	default:
+		// If both sides may serve, clients may have written to both. The user must choose, unless one member is clearly the newcomer.
 		return adv.ReplaceLoneMember().Or(advice.Do("do not delete anything until you know which cluster has the real data. Then replace the members of the other cluster").Then(adv.CompareMembers()))
 	}
 }
 
+// clearMemberList is the fix for a refused join. etcd refuses a new member while another member is down, or while an old entry has the same
+// peer URL or is still a learner. Changing the member list needs a quorum.
 func (adv *Advisor) clearMemberList(d diagnosis.Diagnosis) advice.Steps {
 	if !adv.CanServeWithout(d.Member) {
 		return advice.Do(cmp.Or(adv.describeWaitForOthers(d), "first bring the other members back; keep all volumes"))
@@ -106,6 +117,8 @@ func (adv *Advisor) clearMemberList(d diagnosis.Diagnosis) advice.Steps {
 func (adv *Advisor) fixNothingToJoin(d diagnosis.Diagnosis) advice.Steps {
 	switch all := len(adv.diagnoser.SelectAlike(d)) >= adv.Size(); {
 	case all && !adv.IsOnHosts() && !slices.ContainsFunc(adv.Cluster.Members, func(m model.Member) bool { return facts.HasBeenReady(m.PodState.Value) }):
+		// All members wait to join each other, and none is known to have served. This happens if a cluster is installed with the state
+		// "existing".
 		setting := "--initial-cluster-state=new"
 		if d.Container.Bitnami {
 			setting = "chart value initialClusterState=new (ETCD_INITIAL_CLUSTER_STATE)"
@@ -121,6 +134,7 @@ func (adv *Advisor) fixNothingToJoin(d diagnosis.Diagnosis) advice.Steps {
 	}
 }
 
+// fixFailedRestore is the fix for a sidecar that cannot restore the backup. While the other members serve, the backup is not needed.
 func (adv *Advisor) fixFailedRestore(d diagnosis.Diagnosis) advice.Steps {
 	if adv.CanServeWithout(d.Member) {
 		return adv.rejoinMember(d)

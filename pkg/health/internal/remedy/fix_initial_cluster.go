@@ -27,14 +27,17 @@ func (adv *Advisor) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 		ordinal, _ := model.Ordinal(adv.Cluster.Key.Name, m.Pod)
 		keep = max(keep, ordinal-adv.Cluster.FirstOrdinal+1)
 	}
+	// Also keep every member that --initial-cluster names. If the flag is unknown, keep all pods below the first failing pod.
 	lowest, _ := model.Ordinal(adv.Cluster.Key.Name, adv.diagnoser.SelectAlike(d)[0].Pod)
 	keep = max(keep, cmp.Or(len(d.Member.PodState.Value.PeerNames()), lowest-adv.Cluster.FirstOrdinal))
 	switch owner := adv.Cluster.Set.Value.Owner; {
 	case keep >= adv.Size() || adv.Cluster.NoSet:
+		// Scaling back removes the highest ordinals. That is not possible if the last pod must be kept, or if the StatefulSet is gone.
 		return adv.fixInitialClusterEntry(d)
 	case owner != "":
 		return advice.Do(fmt.Sprintf("%s. Go back to %d replicas in %s, and follow that operator's documentation to add members", warning, keep, owner))
 	case adv.HasEphemeralData():
+		// Adding members needs a new template, and replacing the pods would lose their data.
 		return advice.Do(warning+". Scale back", adv.Scale(keep))
 	}
 	next := model.PodName(adv.Cluster.Key.Name, adv.Cluster.FirstOrdinal+keep)
@@ -52,12 +55,14 @@ func (adv *Advisor) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 func mayHaveData(m model.Member, scaled time.Time) bool {
 	p := m.PodState.Value
 	older := m.Claim.Value.Phase == "Bound" && m.Claim.Value.Created.Before(scaled.Add(-time.Minute))
+	// Without a readiness probe, every running container is ready, so readiness does not show that the member has served.
 	return older || (p.Etcd.Probed && (p.Etcd.Ready || facts.HasBeenReady(p)))
 }
 
 // fixInitialClusterEntry is the fix for a member without data whose name or peer URL does not match --initial-cluster.
 func (adv *Advisor) fixInitialClusterEntry(d diagnosis.Diagnosis) advice.Steps {
 	change := "make --name and --initial-advertise-peer-urls match the member's entry in --initial-cluster, with a host that resolves"
+	// If all pods fail in this way, none has data, and there is no cluster to join. On hosts, there may be members that were not observed.
 	if adv.IsOnHosts() || len(adv.diagnoser.SelectAlike(d)) < adv.Size() {
 		change += ". If a cluster already exists, add the member to that cluster ('etcdctl member add') and set --initial-cluster-state to existing"
 	}
@@ -67,7 +72,9 @@ func (adv *Advisor) fixInitialClusterEntry(d diagnosis.Diagnosis) advice.Steps {
 // PreventSecondCluster puts a step before a fix if the fix would start enough empty pods to form a cluster of their own.
 func (adv *Advisor) PreventSecondCluster(d diagnosis.Diagnosis, cure advice.Steps) advice.Steps {
 	empty := adv.SelectMembers(adv.HasEmptyClaim)
+	// Bootstraps means that a pod without data starts a new cluster. If all PVCs are empty, there is no first cluster to protect.
 	canForm := adv.Cluster.Set.Value.Bootstraps && len(empty) >= model.Quorum(adv.Size()) && len(empty) < adv.Size()
+	// The fixes for unusable data, lost volumes and scaled-up pods already say how an empty member gets its data.
 	if !canForm || !adv.HasEmptyClaim(d.Member) || d.Has(diagnosis.Unusable|diagnosis.InObjects) {
 		return cure
 	}

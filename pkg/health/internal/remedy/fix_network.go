@@ -21,6 +21,8 @@ func fixCertificates(change string) fix {
 	return func(adv *Advisor, d diagnosis.Diagnosis) advice.Steps {
 		r := d.Quote.Rejected
 		allServe := d.Container.Ready && d.KilledBy == "" && !adv.diagnoser.IsAnyOtherDown(d.Member) && !adv.IsFromEtcdFiles()
+		// If all members serve, they accept each other's certificates, so the rejected connection is a client's. Expiry is an exception,
+		// because established connections between members outlast their certificates.
 		if allServe && r.From != "" && d.Name != diagnosis.CertificateExpired {
 			return adv.fixClient(d)
 		}
@@ -58,6 +60,7 @@ func (adv *Advisor) DescribeRenewal(d diagnosis.Diagnosis) string {
 		if adv.Cluster.Access.ServerSecret != "" && adv.Size() > 1 {
 			where += " and in the Secret for peers"
 		}
+		// etcd reloads certificates, but reads the CA only at the start. A restart is not suggested if it would lose data or remove the member.
 		if d.Name == diagnosis.CertificateExpired && !adv.HasEphemeralData() && !adv.HasMember(facts.HasRemovalHook) {
 			where += ". If the CA changes, also restart the pods, one at a time"
 		}
@@ -92,10 +95,12 @@ func fixConnectivity(otherwise string) fix {
 // to become ready.
 func (adv *Advisor) publishNames(d diagnosis.Diagnosis) advice.Steps {
 	const dns = "check the cluster's DNS and domain, and "
+	// Detail is set only if Bitnami's start script has complained about the Service. That can also happen if unready pods are published.
 	if adv.Cluster.Access.PublishesUnready && d.Detail == "" {
 		return fixConnectivity(dns+"that the peer URLs name Service "+adv.Cluster.Access.Service+", which publishes unready pods already. "+
 			"Also check that the Service's selector matches the pods")(adv, d)
 	}
+	// The patch is offered only for a plain StatefulSet, because etcd-druid manages its own Service.
 	if service := adv.Cluster.Access.Service; service != "" && adv.Cluster.Key.Kind == model.KindStatefulSet && adv.describeWaitForOthers(d) == "" {
 		change, fields := dns+"let the headless Service publish pods that are not ready", ""
 		if d.Detail != "" { // Bitnami's script counts the addresses.
@@ -110,12 +115,15 @@ func (adv *Advisor) publishNames(d diagnosis.Diagnosis) advice.Steps {
 // members run.
 func (adv *Advisor) describeWaitForOthers(d diagnosis.Diagnosis) string {
 	down := adv.SelectOthers(d.Member, func(o model.Member) bool {
+		// Members that fail for the same cause do not count as down. Otherwise each would be told to wait for the others, and none would be
+		// fixed.
 		return adv.HasEmptyClaim(o) || adv.diagnoser.HasNoData(o) || (adv.diagnoser.IsStopped(o) && adv.diagnoser.Diagnose(o).Name != d.Name)
 	})
 	if len(down) == 0 || adv.Size()-len(down) >= model.Quorum(adv.Size()) || adv.IsQuorumProvenWithout(d.Member) {
 		return ""
 	}
 	const leave = "do not change this member or its data. The member is only waiting for a quorum"
+	// A member without data cannot simply be brought back. Its own finding has the advice.
 	down = slices.DeleteFunc(down, func(o model.Member) bool { return adv.HasEmptyClaim(o) || adv.diagnoser.HasNoData(o) })
 	if len(down) == 0 || adv.diagnoser.IsQuorumDataLost() {
 		return leave

@@ -24,6 +24,7 @@ func (adv *Advisor) DescribeHost(m model.Member) manual.Member {
 	if adv.Cluster.Unmanaged == model.StaticPods {
 		h.Pod = m.Pod
 	}
+	// A member that does not serve can have an outdated member list.
 	list := l.List
 	if !l.Serves {
 		list = adv.MemberList()
@@ -35,6 +36,7 @@ func (adv *Advisor) DescribeHost(m model.Member) manual.Member {
 			h.PeerURLs = strings.Join(list[i].PeerURLs, ",")
 		}
 	}
+	// Without known peer URLs, the member may be in the list without having been recognized.
 	h.Removed = i < 0 && list != nil && h.PeerURLs != ""
 	if adv.Cluster.Unmanaged == model.ByEndpoints {
 		h.ClientURLs = cmp.Or(l.Endpoint, h.ClientURLs)
@@ -57,11 +59,13 @@ func (adv *Advisor) DescribeHosts() manual.Cluster {
 	for _, m := range adv.Cluster.Members {
 		h := adv.DescribeHost(m)
 		c.Members = append(c.Members, h)
+		// The plugin finds a distribution's certificates at their usual paths. Only other paths need flags.
 		if found := c.Distribution != nil && h.CA == c.Distribution.CA; !found && c.Flags == "" {
 			c.Flags = manual.TLSFlags(h.CA, h.Cert, h.Key)
 		}
 	}
 	usesTLS := slices.ContainsFunc(c.Members, func(m manual.Member) bool { return strings.HasPrefix(m.ClientURLs, "https:") })
+	// If the paths are unknown, the commands get placeholders for the user to fill in.
 	if usesTLS && adv.Connection.Endpoints == "" && c.Distribution == nil {
 		c.Flags = cmp.Or(c.Flags, manual.TLSFlags("CA_FILE", "CERT_FILE", "KEY_FILE"))
 		c.EtcdctlFlags = c.Flags
@@ -80,6 +84,7 @@ const inOrder = "Follow these steps in order, and stop if a command fails"
 func (adv *Advisor) rejoinHost(m model.Member) advice.Steps {
 	c, h := adv.DescribeHosts(), adv.DescribeHost(m)
 	for i, o := range adv.Cluster.Members {
+		// Without a member list, only the log shows that a member was removed already, and must not be removed again.
 		if adv.MemberList() == nil && adv.diagnoser.Diagnose(o).Name == diagnosis.MemberRemoved {
 			c.Members[i].Removed = true
 		}
@@ -94,6 +99,7 @@ func (adv *Advisor) rejoinHost(m model.Member) advice.Steps {
 // removal needs.
 func (adv *Advisor) RemoveHost(m model.Member) advice.Steps {
 	serving := adv.SelectOthers(m, func(o model.Member) bool { return adv.DescribeHost(o).Serves })
+	// Responses are better evidence than readiness. If one member proves the quorum, members that could not be queried are assumed to serve.
 	if adv.MemberList() != nil {
 		serving = adv.SelectOthers(m, func(o model.Member) bool { return adv.IsAnyServing && (o.Live.Value.Serves || o.Live.Value.NotAsked) })
 	}
@@ -111,6 +117,7 @@ func (adv *Advisor) restoreHost(m model.Member) advice.Steps {
 	first := "no other member has the data. Do not delete anything. Restore a snapshot. "
 	switch {
 	case len(m.PodState.Value.PeerNames()) > 1 || adv.diagnoser.Diagnose(m).Name != diagnosis.DataDamaged:
+		// The flags name peers, or the error is about membership. A cluster may then run elsewhere, and a restore would create a second one.
 		return advice.Lead("keep the member's data, and "+others+". If no other member serves, see 'explain QuorumLost'. Only if the other members serve, ", adv.rejoinHost(m))
 	case (adv.Offline || m.PodState.Source == model.SourceLog) && !m.PodState.Value.Alone:
 		first = "do not delete anything. The first member's flags never name members that joined later, so restore a snapshot only if you know that there " +
@@ -141,12 +148,15 @@ func (adv *Advisor) RegainQuorum() advice.Steps {
 	case len(sound) == 0:
 		return advice.Lead("no member has intact data. Do not delete anything. Restore a snapshot. "+inOrder, repairs.Restore(adv.DescribeHost(members[0])))
 	case len(members) == 1 && !adv.mayLackPeers(members[0]):
+		// A single member with intact data waits for no other member, so forcing a new cluster would not help.
 		return advice.Do("keep the member's data, and follow the findings below to make the member serve again")
 	}
 	next := "bring the other members back with their own data, which loses nothing. Only if too many members are permanently lost, force a new cluster from "
 	if len(sound) < model.Quorum(len(members)) {
 		next = "too few members have data to restore quorum, so force a new cluster from "
 	}
+	// Prefer the members that still run, unless only one member has data. Name a member only if there is no choice or all raft indexes are
+	// known, because a member that lags would lose writes.
 	left := slices.DeleteFunc(slices.Clone(sound), func(m model.Member) bool { return !adv.CanRespond(m) && len(sound) > 1 })
 	from, name := manual.Member{}, "the remaining member (if several remain, choose the member whose log shows the highest raft term and index)"
 	ranked := len(left) == 1 || !slices.ContainsFunc(left, func(m model.Member) bool { return !m.RaftIndex.Known() })
@@ -225,6 +235,7 @@ func (adv *Advisor) DescribeHostRenewal() string {
 // PromoteLearner returns the advice for a member that does not vote yet. etcd never promotes a learner automatically.
 func (adv *Advisor) PromoteLearner(m model.Member) advice.Steps {
 	d := adv.Distribution()
+	// Operators, tasks, the agent and distributions promote their own learners. kubeadm does so only while 'kubeadm join' runs.
 	managed := (d != nil && d != distribution.Kubeadm) || adv.Cluster.Set.Value.Owner != "" || len(adv.Cluster.MemberTasks) > 0
 	if managed || adv.CanRejoinAutomatically(m) || m.Published.Source == model.SourceAgent || adv.Cluster.Unmanaged == model.NotInPods {
 		return advice.Do("wait until the learner has caught up and is promoted. Do not restart any other member until then")

@@ -12,8 +12,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// This file has the advice for members whose histories may differ, where the usual fix could destroy the wrong data. There are three cases.
+//
 // Members that start together without data can form a second, empty cluster, and serve. The member that fails then has the only copy of the
-// original data. The usual fix would overwrite that copy, so the advice in this file takes precedence.
+// original data, and must not be replaced (KeepOnlyCopy).
+//
+// A disconnected member can have writes that the others lack, and can lose them when it is reconnected (keepLaterWrites, saveNewest).
+//
+// One member can start a cluster of its own while a quorum still has the original data. Only in this case is it clear which side to discard
+// (ReplaceLoneMember).
 
 // KeepOnlyCopy returns the advice that takes the place of new data for a member that may have the only copy. It returns nil for other members.
 func (adv *Advisor) KeepOnlyCopy(m model.Member) advice.Steps {
@@ -21,6 +28,8 @@ func (adv *Advisor) KeepOnlyCopy(m model.Member) advice.Steps {
 	for _, o := range adv.FindNewcomers(m) {
 		younger = append(younger, o.Name)
 	}
+	// FindNewcomers requires that all other ready members are new. An empty quorum is also dangerous if a second old member is ready. Data on
+	// a node that no longer exists cannot be kept.
 	if majority := adv.RecentEmptyMajority(); slices.Contains(majority.Older, m.Name) && !m.Claim.Value.NoNode && adv.CanServeWithout(m) {
 		younger = majority.Empty
 	}
@@ -38,6 +47,7 @@ func (adv *Advisor) KeepDataOf(m model.Member, younger []string) advice.Steps {
 		save = advice.Do("save the data of "+m.Name+" now, before the other members overwrite it", adv.SaveSnapshot(m))
 	}
 	restorable := adv.HasWorkload() && !adv.Cluster.NoSet && !adv.HasMember(facts.HasDataOffClaim)
+	// A restore task needs a StatefulSet with all data on PVCs, and an intact source.
 	if !restorable || adv.diagnoser.Diagnose(m).Name == diagnosis.DataDamaged {
 		return keep.Then(save).Then(adv.CompareMembers())
 	}
@@ -66,6 +76,7 @@ func (adv *Advisor) keepLaterWrites(m model.Member) advice.Steps {
 func (adv *Advisor) saveNewest() advice.Steps {
 	empty := adv.SelectMembers(func(m model.Member) bool { return adv.HasEmptyClaim(m) && !adv.CanRejoinAutomatically(m) })
 	kept := adv.SelectMembers(func(m model.Member) bool { return !adv.HasEmptyClaim(m) })
+	// With only one copy left, no member with older data can win. If a quorum serves, the election has taken place already.
 	if len(empty) == 0 || len(kept) < 2 || adv.IsQuorumProven() {
 		return nil
 	}
@@ -110,7 +121,10 @@ func (adv *Advisor) ReplaceLoneMember() advice.Steps {
 	if adv.explainReplaceRefusal(m) == "" && !facts.HasRemovalHook(m) {
 		return advice.Lead(situation, numberSteps(save.Then(advice.Lead("replace only "+m.Name, adv.Replace(m)))))
 	}
+	// The replace task would refuse this member, so the user gets the manual steps.
 	byHand := adv.rejoinPodByHand(m).That(advice.DiscardsData)
+	// The manual steps begin with a snapshot of any ready member. Drop that step, because the lone member's snapshot is saved to the same
+	// file.
 	if !adv.SaveAnySnapshot().IsZero() {
 		byHand = byHand[1:] // That step would save any member's data.
 	}

@@ -64,6 +64,7 @@ func (adv *Advisor) RaiseMemoryOfAll(m model.Member, c model.Container) advice.S
 	case adv.Cluster.Set.Value.Owner != "":
 		return adv.ChangeTemplate(change + " in " + adv.Cluster.Set.Value.Owner)
 	case !adv.Cluster.Set.Known() && !adv.IsDeployment(), adv.HasEphemeralData():
+		// Give no command if the workload is unknown, or if running the command now would replace pods with ephemeral data.
 		return adv.ChangeTemplate(change)
 	}
 	kind := "statefulset"

@@ -23,8 +23,10 @@ func (adv *Advisor) DescribeSpaceAlarm(m model.Member) (message string, next adv
 	limit := facts.QuotaWarning * float64(m.DBSizeQuota.Value)
 	switch known = known && m.DBSizeQuota.Known(); {
 	case known && float64(m.DBSize.Value) < limit:
+		// The file has shrunk already, but etcd never disarms the alarm automatically.
 		return message + fmt.Sprintf("; there is space again: %d%% of the quota is in use", phrase.Percent(used, m.DBSizeQuota.Value)), advice.Lead("disarm the alarm", adv.Defragment("--disarm", nil))
 	case known && float64(used) < limit:
+		// The file is large, but has enough free pages for a defragmentation to succeed.
 		return message, advice.Lead("free space and disarm the alarm", adv.Defragment("--compact --disarm", nil))
 	case known:
 		message += fmt.Sprintf("; %d%% of the quota is in use", phrase.Percent(used, m.DBSizeQuota.Value))
@@ -48,11 +50,13 @@ func (adv *Advisor) ShowUsage(m model.Member) advice.Steps {
 func (adv *Advisor) defragByHand(compacts bool) advice.Steps {
 	c, serving := adv.DescribeHosts(), 0
 	for i, m := range adv.Cluster.Members {
+		// If no member is known to respond, include all members, so that the procedure is not empty.
 		c.Members[i].Serves = adv.CanRespond(m) || m.Live.Value.NotAsked || !adv.HasMember(adv.CanRespond)
 		if c.Members[i].Serves {
 			serving++
 		}
 	}
+	// A member blocks while it defragments. The second argument says whether the other members have a quorum meanwhile.
 	return c.Defragment(compacts, serving > model.Quorum(adv.CountVoters()))
 }
 
@@ -64,6 +68,7 @@ func (adv *Advisor) estimateDefragSpace() string {
 	for _, m := range adv.Cluster.Members {
 		most = max(most, cmp.Or(m.DBSize.Value, m.DBSizeQuota.Value, facts.DefaultQuota))
 	}
+	// Add a quarter as a safety margin, and round up generously to whole MiB.
 	return phrase.Quantity((most*5/4/mebi + 2) * mebi)
 }
 
@@ -81,12 +86,15 @@ func (adv *Advisor) RaiseQuota() string {
 
 // fixFullDatabase is the fix for a database that has reached its quota.
 func (adv *Advisor) fixFullDatabase(d diagnosis.Diagnosis) advice.Steps {
+	// etcd exits without being killed, so the member cannot be compacted or defragmented until it starts with a higher quota.
 	if d.Container.State != "Running" && d.KilledBy == "" {
 		return adv.raiseQuotaOfOne(d.Member)
 	}
 	return adv.SuspendProbes().Or(adv.endAlarm(d))
 }
 
+// endAlarm returns the advice that frees space on running members. If the log shows that a defragmentation has freed nothing, the advice
+// also offers a higher quota. That needs new pods, and is therefore not offered for ephemeral data.
 func (adv *Advisor) endAlarm(d diagnosis.Diagnosis) advice.Steps {
 	if facts.HasLogged(d.Member, func(e model.LogEntry) bool { return e.FreedNothing }) && !adv.HasEphemeralData() {
 		raise := adv.RaiseQuota()
@@ -121,6 +129,7 @@ func (adv *Advisor) SuspendProbes() advice.Steps {
 	if adv.Cluster.Set.Value.PodManagement == "OrderedReady" { // Otherwise only the first pod comes back.
 		fields += `,"readinessProbe":null`
 	}
+	// The procedure deletes the pods, and such a hook would remove each member whose pod stops.
 	if d.Container.LeavesOnStop {
 		change, fields = change+", and the preStop hook that removes members", fields+`,"lifecycle":null`
 	}

@@ -48,14 +48,17 @@ func (adv *Advisor) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 		last = "Move aside the broken member's files on any PVC or on the node. Then start the member without data:"
 	}
 	for _, c := range append([]model.Claim{m.Claim.Value}, m.OtherClaims...) {
+		// Retain the old volume, so that the data can be recovered if the wrong member was replaced.
 		if c.Volume != "" && c.Phase != "Lost" {
 			commands = append(commands, RetainVolume(c.Volume))
 		}
 		if c.Name != "" {
+			// The PVC remains until the pod is deleted by the last command, so waiting would hang.
 			commands = append(commands, adv.Kubectl("delete pvc", c.Name, "--wait=false"))
 		}
 	}
 	commands = append(commands, adv.deletePods(m))
+	// A pod on an unreachable node stays terminating until the node is declared to be off.
 	if adv.DescribeLostNode(m) != "" && !m.NoNode {
 		steps = append(steps, manual.Do("Only if you are certain that the member's machine is off, mark the node as out of service:", TaintOutOfService(m.PodState.Value.Node)))
 	}
@@ -111,6 +114,7 @@ func (adv *Advisor) FreeFromNode(m model.Member) advice.Steps {
 
 // DeleteEndedPod returns the advice to recreate a pod that has ended. Such a pod runs nothing, so the deletion needs no quorum.
 func (adv *Advisor) DeleteEndedPod(m model.Member) advice.Steps {
+	// ownPod means that the pod belongs to neither a StatefulSet nor a Deployment. Only an operator that owns the pod can recreate it.
 	ownPod := adv.Cluster.Unmanaged == model.OwnPods && !adv.IsDeployment()
 	switch {
 	case ownPod && facts.IsEphemeral(m.PodState.Value) && adv.RebuildCluster() != nil:
@@ -123,6 +127,8 @@ func (adv *Advisor) DeleteEndedPod(m model.Member) advice.Steps {
 	case facts.IsEphemeral(m.PodState.Value):
 		return advice.Lead("the member's data was on an emptyDir, and is lost. ", adv.ReplaceLostMember(m))
 	case m.NoClaim, !m.Claim.Value.Deleting.IsZero():
+		// The PVC is deleted, so the replacement pod would start without data. Unlike the default case, that needs the quorum of the other
+		// members.
 		return adv.DeletePod(m)
 	default:
 		return advice.Do("do not delete any running pod. Delete only this terminated pod, which is then recreated with the same data", adv.ChangePod("delete pod", m.Pod))

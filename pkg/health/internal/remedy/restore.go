@@ -14,8 +14,10 @@ import (
 func (adv *Advisor) RestoreSingleMember(m model.Member, verb string) advice.Steps {
 	switch r := m.Restoration; {
 	case adv.Cluster.Key.Kind != model.KindEtcd:
+		// Only etcd-druid's clusters have a backup store. For other clusters, the user supplies a snapshot file.
 		return advice.Lead("keep the PVC, and restore a snapshot", adv.Restore(verb, "--from file="+adv.Cluster.Key.Name+".db"))
 	case r != nil && r.Status == string(v1alpha1.OutcomeFailed):
+		// The sidecar has failed on this backup already, so another restore would probably fail too.
 		return advice.Lead("keep the volume and the bucket. Restoring the backup has failed"+phrase.InBrackets("", phrase.OneLine(r.Message))+", so find out how much of the backup is intact", adv.startTask(nil, "backup verify", ""))
 	}
 	return advice.Lead("restore the backup", adv.Restore(verb, "--from backup"))
@@ -35,6 +37,7 @@ func (adv *Advisor) RebuildCluster() advice.Steps {
 	case len(left) == 0 && adv.diagnoser.AreAllPodsKnown():
 		return advice.Do("All members have lost their data. Restore a backup to a new cluster")
 	case !adv.Cluster.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted), adv.IsQuorumProven():
+		// Do not advise a restore if members may be unobserved, the cluster is hibernated, or a quorum has data or serves.
 		return nil
 	case len(left) == 0:
 		return advice.Do("All members have lost their data. Restore a backup to a new cluster")
@@ -42,6 +45,7 @@ func (adv *Advisor) RebuildCluster() advice.Steps {
 	if !adv.HasEphemeralData() {
 		return advice.Lead("Too few members have data for a quorum, so restore the newest data that is left", adv.Restore("restore", ""))
 	}
+	// A restore task stops the pods, which would delete the last ephemeral copy of the data.
 	return advice.Do("Do not delete or restart any pod. Quorum cannot return, because data remains only on "+phrase.JoinNames(left)+". Save that data, and then start a new cluster "+
 		"from the file (etcdutl snapshot restore). To save the data", adv.SaveSnapshot(left[0]))
 }

@@ -12,6 +12,7 @@ import (
 // raiseMemoryOfOne returns the advice for a member that is down because etcd ran out of memory.
 func (adv *Advisor) raiseMemoryOfOne(m model.Member) advice.Steps {
 	c := m.PodState.Value.Etcd
+	// The real need is unknown, so the advice doubles the limit. Without a limit, 2Gi is only a starting point.
 	more := "2Gi"
 	if c.MemoryLimit > 0 {
 		more = phrase.Quantity(2 * c.MemoryLimit)
@@ -48,6 +49,7 @@ func (adv *Advisor) raiseQuotaOfOne(m model.Member) advice.Steps {
 	case adv.isSingleDruidMember():
 		return advice.Do("first raise spec.etcd.quota in the Etcd resource, so that etcd can start, and have etcd-druid apply the change", adv.AnnotateEtcd(ReconcileAnnotation)).Then(free)
 	case adv.Cluster.Key.Kind == model.KindEtcd:
+		// A change of the Etcd resource would restart all members. A change of the ConfigMap affects only the pod that is restarted.
 		return advice.Do("first raise quota-backend-bytes for this member alone, so that etcd can start", adv.suspendDruid(), adv.Kubectl("edit configmap", adv.Cluster.Key.Name+"-config"), adv.deletePods(m)).
 			Then(advice.Lead(then, adv.Defragment("--compact --disarm", adv.resumeDruid("spec.etcd.quota to the same quota"))))
 	case several && adv.Cluster.Set.Value.Owner != "":

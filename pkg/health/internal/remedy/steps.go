@@ -31,6 +31,7 @@ func (adv *Advisor) KeepPossible(steps advice.Steps) (left advice.Steps) {
 	asked := adv.HasMember(func(m model.Member) bool { return m.Live.Known() })
 	for _, s := range steps {
 		s.Text = adv.AdaptText(s.Text)
+		// A step that queries members without a command is the hint to add --live, which is useless if the members were just queried.
 		justDone := asked && len(s.Commands) == 0
 		switch {
 		case numbered: // A numbered procedure was written for this cluster.
@@ -39,6 +40,7 @@ func (adv *Advisor) KeepPossible(steps advice.Steps) (left advice.Steps) {
 		case s.Effect&advice.UsesAPIServer == 0 || !byEndpoints:
 			left = append(left, s)
 		case s.Effect&advice.ReadsLog != 0 && !adv.Offline:
+			// The remaining steps need the API server, and are dropped. Only 'kubectl logs' has a substitute on the node.
 			left = left.Do("read etcd's log on the member's node with 'crictl logs' or 'journalctl -u etcd'")
 		}
 	}

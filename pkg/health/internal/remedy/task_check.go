@@ -43,6 +43,7 @@ func (adv *Advisor) checkReplacement(broken model.Member) failedPreconditions {
 	v := adv.buildTaskView(view.Replace)
 	for i := range v.Members {
 		m := &v.Members[i]
+		// The task covers only the broken member, which is assumed not to respond.
 		if m.Task = m.Name == broken.Name; m.Task || !m.Answers {
 			m.Answers, m.Version = false, "" // The task learns versions only from members that respond.
 		}
@@ -81,6 +82,8 @@ func (adv *Advisor) buildTaskView(typ view.Type) *view.View {
 	return v
 }
 
+// buildMemberView describes a member whose turn has not begun. A node that was deleted or is out of service counts as fenced, which means
+// that the member certainly no longer runs there.
 func (adv *Advisor) buildMemberView(from model.Member) view.Member {
 	m := view.Member{
 		Name: from.Name, Wanted: true, Task: true, Record: view.Record{Phase: v1alpha1.TaskMemberPending},

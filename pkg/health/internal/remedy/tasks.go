@@ -100,6 +100,8 @@ func (adv *Advisor) Restore(verb, flags string) advice.Steps {
 	if adv.Cluster.NoSet {
 		first = append(first, "create the StatefulSet again, with replicas: 0")
 	}
+	// A restore does not overwrite a serving cluster. The user must stop the members, and accept the loss of the writes that the source
+	// lacks.
 	if strings.Contains(flags, "--from") && adv.CanServe() {
 		first = append(first, adv.describeScaleToZero())
 		flags += " --allow-data-loss"
@@ -150,6 +152,7 @@ func (adv *Advisor) Replace(members ...model.Member) advice.Steps {
 		return advice.Lead(". The replace command cannot be used, because "+why+". Do not delete any other pod. Follow these steps instead", adv.rejoinPodByHand(m).That(advice.DiscardsData))
 	}
 	first, flags := adv.listReplacePrerequisites(m), ""
+	// The member may still run on its unreachable node. With --fenced, the user confirms that it does not.
 	if failed.has(v1alpha1.TaskReasonNotFenced) {
 		first, flags = append(first, "make sure that the machine is off"), " --fenced"
 	}
@@ -173,6 +176,8 @@ func (adv *Advisor) explainDefragRefusal(failed failedPreconditions) string {
 		return "two members have no quorum while one defragments"
 	case failed.has(v1alpha1.TaskReasonKnownBadVersion):
 		return "this version of etcd can corrupt a member that is killed meanwhile (save a snapshot first, and upgrade afterwards)"
+	// On some distributions, the plugin usually cannot reach all members. A member that has served a query shows that the user has found a
+	// way.
 	case d != nil && d.CA == "" && !adv.IsAnyServing:
 		return d.Name + " does not expose the certificates"
 	case d == distribution.K0s && !adv.IsAnyServing:
@@ -204,6 +209,7 @@ func (adv *Advisor) Defragment(flags string, after advice.Steps) advice.Steps {
 			dir = cmp.Or(m.PodState.Value.Host.DataDir, dir)
 		}
 		then := "Then"
+		// Older versions of etcd do not report their quota, so the user must supply the value.
 		if adv.HasMember(func(m model.Member) bool { return m.Live.Value.Serves && !m.DBSizeQuota.Known() }) {
 			then, flags = "Then, with etcd's --quota-backend-bytes as QUOTA (by default 2Gi)", flags+" --quota QUOTA"
 		}
@@ -218,6 +224,7 @@ func (adv *Advisor) Defragment(flags string, after advice.Steps) advice.Steps {
 		return advice.Lead(describePrerequisites(first), adv.RunOnMembers("defrag", flags+" --local --free-space "+room)).Then(after)
 	case refused == "":
 		return advice.Lead(describePrerequisites(adv.listTaskPrerequisites()), adv.RunOnMembers("defrag", flags)).Then(after)
+	// The remaining cases are pods for which the command would be refused, so the user runs etcdctl.
 	case compacts:
 		steps = advice.Steps{
 			manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, advice.Etcdctl("compact REVISION")),

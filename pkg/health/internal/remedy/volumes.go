@@ -33,6 +33,7 @@ func (adv *Advisor) GrowVolume(m model.Member) advice.Steps {
 		flags += " --allow-downtime" // The StorageClass may be unable to expand a volume that is in use.
 	}
 	grow := adv.startTask(adv.listTaskPrerequisites(), "roll-volumes", flags)
+	// A volume that is tied to a node and has no CSI handle is a directory or disk of that node, which no driver can expand.
 	localVolume := c.Node != "" && c.Handle == ""
 	switch {
 	case m.Address != "":
@@ -47,6 +48,7 @@ func (adv *Advisor) GrowVolume(m model.Member) advice.Steps {
 	case localVolume:
 		return advice.Do("free space on the disk of node " + c.Node + ", or grow that disk: Kubernetes can't grow local volume " + c.Volume)
 	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
+		// A task needs a StatefulSet, so the user expands the PVC directly.
 		return advice.Do("grow the member's volume", adv.Kubectl("patch pvc", cmp.Or(c.Name, "CLAIM"), "-p", `{"spec":{"resources":{"requests":{"storage":"`+size+`"}}}}`))
 	}
 	return advice.Lead("grow the volumes", grow)
@@ -69,6 +71,7 @@ func (adv *Advisor) ExplainUnboundClaim(c model.Claim) (why string, next advice.
 	case strings.Contains(said, "storageclass") && strings.Contains(said, "not found"):
 		return said, advice.Do("create storage class "+c.StorageClass+". Alternatively, name an existing class in the volumeClaimTemplate, and delete this "+
 			"PVC, which has no data. To list the classes", advice.Kubectl("get storageclass"))
+	// ExternalProvisioning is normal for a new PVC. If the wait lasts, the driver is missing or failing.
 	case c.Trouble.Reason == "ExternalProvisioning" && adv.Now.Sub(c.Created) < facts.FormingTime:
 		return said, advice.Do("wait a few minutes for the volume to be provisioned")
 	case c.Trouble.Reason == "ExternalProvisioning":

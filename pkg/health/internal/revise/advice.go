@@ -28,6 +28,7 @@ func (rv *reviser) protectOriginalData() {
 			continue
 		}
 		keep := rv.advisor.KeepOnlyCopy(*m)
+		// In a split cluster, a member may be discarded only if a serving quorum has older data.
 		if keep == nil && rv.state.IsSplit && !rv.advisor.IsNewerThanServingQuorum(*m) {
 			keep = rv.advisor.ReplaceLoneMember().Or(advice.Do("do not replace " + m.Name + " until you know which cluster has the real data"))
 		}

@@ -24,6 +24,7 @@ func (rv *reviser) adviseOnHosts() {
 	if !rv.IsOnHosts() || len(rv.Cluster.Members) == 0 {
 		return
 	}
+	// If enough pods are ready and only the proof of a quorum is missing, the API server probably works.
 	_, enoughReady := rv.count.IsOnlyUnproven()
 	noAPIServer := rv.Cluster.Unmanaged == model.StaticPods && rv.state.Quorum.State != state.QuorumHeld && !enoughReady
 	for i := range rv.findings {
@@ -45,6 +46,7 @@ func (rv *reviser) adviseOnHosts() {
 		case f.Code == finding.ClusterSplit:
 			next = rv.advisor.ReuniteHosts()
 		case f.Code == finding.QuorumLost && !rv.count.IsNew && !rv.count.CanComeBack():
+			// Forcing is not offered for a cluster that has never formed, or whose members can come back with their data.
 			next = rv.advisor.RegainQuorum()
 		case f.Code == finding.QuorumUnknown && f.Severity == finding.Critical && rv.isNothingServing():
 			next = advice.Lead("check on each machine whether the member serves requests. Continue only if no member does. In that case, ", rv.advisor.RegainQuorum())
@@ -54,8 +56,10 @@ func (rv *reviser) adviseOnHosts() {
 			read := cmp.Or(rv.advisor.DescribeHosts().ReadLog(rv.advisor.DescribeHost(m)), "crictl logs $(crictl ps -a -q --name '^etcd$' | head -1) 2>&1")
 			next = advice.Lead("the API server needs etcd's quorum, so read the log as root on the member's node, for example with 'crictl logs'", advice.Steps{manual.Do("Let doctor evaluate the log:", advice.Program(read).Pipe(advice.Plugin("doctor -f -").OnNode()))})
 		case f.Code == finding.MemberNotServing && rv.mayBeLastSurvivor(m):
+			// The logs of a minority cannot prove that quorum is lost, so the member's own finding must offer the recovery.
 			next = advice.Lead("the member's peers do not respond, so check their machines and the network; ", rv.advisor.RegainQuorum())
 		case silent:
+			// The member does not respond, and has no pod that could show why.
 			next = advice.Lead(rv.advisor.ReadHostLog(m), rv.advisor.RemoveHost(m))
 		case f.Code == finding.NodeLost && rv.Cluster.Unmanaged == model.NotInPods:
 			next = next.Then(rv.advisor.RemoveHost(m))
@@ -68,6 +72,7 @@ func (rv *reviser) adviseOnHosts() {
 
 // askOnHosts says how to learn about the quorum without an API server.
 func (rv *reviser) askOnHosts() advice.Steps {
+	// The state of every voter is known, so a query would add nothing.
 	if rv.state.Quorum.Unknown == 0 {
 		return advice.Do("keep all data, and resolve what keeps the members from serving, as the findings below say")
 	}
@@ -97,6 +102,7 @@ func (rv *reviser) describeFirstRepair() string {
 	}
 	full := func(m model.Member) bool {
 		v := m.Volume.Value
+		// A disk with less than 1% free explains the outage only if the member on that disk is down.
 		return v.AvailableKnown && v.Available < v.Capacity/100 && !rv.CanRespond(m)
 	}
 	switch {
@@ -116,6 +122,7 @@ func (rv *reviser) mayBeLastSurvivor(m model.Member) bool {
 	}
 	others := rv.SelectOthers(m, func(o model.Member) bool { return len(o.Logs) > 0 })
 	minority := len(others) == 0 || len(others)+1 < model.Quorum(rv.Size())
+	// If another member's log does not end without a leader, a quorum may exist, and this member may only be cut off.
 	someLed := slices.ContainsFunc(others, func(o model.Member) bool { return !facts.IsSeekingLeader(o) })
 	return minority && !someLed && rv.diagnoser.Diagnose(m).IsAboutPeers() && len(diagnosis.ListMissedPeers(m)) > 0
 }

@@ -50,6 +50,7 @@ func (rv *reviser) deriveRank(f finding.Finding) finding.Rank {
 	d := rv.diagnoser.Diagnose(*m.Member)
 	// A volume that is nearly full explains less than a fatal error does.
 	full := f.Code == finding.DataVolumeFull && d.Weight() < diagnosis.WeightFatal
+	// The pod cannot be scheduled because the only node that can use the volume is gone.
 	stranded := m.Claim.Value.NoNode && m.IsUnscheduled()
 	switch namesCause := f.Cause != "" || f.IsMemberFailure(); {
 	case slices.Contains(observedCauses, f.Code), full, namesCause && (m.IsExplained || d.Has(diagnosis.InObjects) || stranded):
@@ -57,8 +58,10 @@ func (rv *reviser) deriveRank(f finding.Finding) finding.Rank {
 	case namesCause && d.Weight() >= diagnosis.WeightFatal:
 		return finding.RankLogged
 	case m.NoPod && rv.FindAwaitedPredecessor(*m.Member) != "":
+		// Under OrderedReady, this pod is missing only because an earlier pod is not ready.
 		return finding.RankConsequence
 	case rv.diagnoser.IsStopped(*m.Member), f.Code == finding.MemberNotStarted, f.Code == finding.MemberNotVoting, m.Reason == string(finding.PublisherGone), m.IsSilent() && !d.IsAboutPeers():
+		// The member itself is down for an unknown reason. That is nearer to the cause than a running member that only lacks its peers.
 		return finding.RankUnexplained
 	}
 	return finding.RankConsequence

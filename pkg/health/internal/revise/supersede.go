@@ -43,6 +43,7 @@ func (rv *reviser) dropIfNeverFormed() {
 	}
 	rv.dropCodes(finding.NoLeaderKnown, finding.BackupMissing, finding.BackupStale, finding.BackupUnknown,
 		finding.StatusMembersShort, finding.DataWithoutClaim, finding.ClaimYoung)
+	// As a notice, this finding is only about a possible alarm, which would distract from why the cluster does not form.
 	rv.findings = slices.DeleteFunc(rv.findings, func(f finding.Finding) bool {
 		return f.Code == finding.ProbeFailsOnAlarm && f.Severity == finding.Notice
 	})
@@ -67,5 +68,6 @@ func (rv *reviser) dropWhileHibernated() {
 	rv.findings = slices.DeleteFunc(rv.findings, func(f finding.Finding) bool { return !slices.Contains(keptWhileHibernated, f.Code) })
 }
 
-// keptWhileHibernated are the findings that still matter when no member runs.
+// keptWhileHibernated are the findings that still matter when no member runs. Tasks also work on a hibernated cluster, and unreadable
+// objects make the report incomplete.
 var keptWhileHibernated = []finding.Code{finding.Unreadable, finding.TaskStalled, finding.TaskNotPickedUp, finding.TaskInProgress}

@@ -14,7 +14,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// A task stops members on purpose. These revisions name the task as the cause, and override advice that would work against the task.
+// A task stops members on purpose. These revisions name the task as the cause, and override advice that would work against the task. A task
+// holds a pod with a finalizer, so that no replacement pod starts while the volumes change.
 
 // attributeToHolds replaces the first warning about each member that a task holds down with a finding that names the hold. It also updates
 // the member's row.
@@ -36,6 +37,7 @@ func (rv *reviser) attributeToHolds() {
 		}
 		found := finding.Finding{Code: code, Severity: finding.Warning, Subject: m.Name, Message: brief + details, Brief: brief, Rank: finding.RankStoppedByTask}
 		at := slices.IndexFunc(rv.findings, func(f finding.Finding) bool { return f.Subject == m.Name && f.Severity == finding.Warning })
+		// If the member still votes, its warning is about something other than being down, and must stay.
 		if at < 0 || m.Vote == state.VoteUp {
 			rv.findings = append(rv.findings, found)
 			continue
@@ -54,6 +56,7 @@ func (rv *reviser) adviseOnHolds() {
 		}
 		for k := range rv.findings {
 			f := &rv.findings[k]
+			// Holding the only member also causes the finding about the quorum, whose usual advice would treat a planned stop as an outage.
 			onlyVoter := rv.Size() == 1 && (f.Code == finding.QuorumLost || f.Code == finding.QuorumUnknown)
 			if caused := facts.IsHeldDown(*m) && (f.Subject == m.Name || onlyVoter); caused || f.Steps.ChangePod(m.Pod) {
 				f.Steps = rv.adviseWhileHeld(*m)
@@ -69,6 +72,7 @@ func (rv *reviser) adviseWhileHeld(m model.Member) advice.Steps {
 	case !found:
 		return advice.Do(leave+"The status of the task that has ended says how to release the member", rv.advisor.Plugin("rollout status", rv.Cluster.Key.Argument()))
 	case rv.DescribeLostNode(m) != "" && !facts.IsNodeCertainlyOff(m):
+		// The task cannot continue while etcd may still write to the volume on the unreachable node.
 		node := m.PodState.Value.Node
 		return advice.Do(leave+"Repair node "+node+". Only if you are certain that the machine is off, mark the node as out of service", remedy.TaintOutOfService(node))
 	case rv.IsControllerDown(t):
@@ -91,10 +95,12 @@ func (rv *reviser) attributeToTask() {
 		f := &rv.findings[i]
 		switch gone := f.Code == finding.PodMissing || f.Code == finding.PodTerminating; {
 		case f.Code == finding.TaskInProgress && rv.isRestoring():
+			// As a warning with this rank, the restore is listed before the warnings about the members that it has stopped.
 			f.Severity, f.Rank, f.Brief = finding.Warning, finding.RankStoppedByTask, "task/"+t.Name+" is restoring the cluster"
 			return
 		case gone && f.Subject != "" && slices.Contains(strings.Fields(t.Step), f.Subject):
 			f.Message, f.Brief = f.Message+"; task/"+t.Name+" has stopped the member", "task/"+t.Name+" has stopped the member"
+			// Keep the advice if the pod may not return without help: the task has stalled, or the StatefulSet reports an error.
 			if t.Stalled == "" && rv.Cluster.Set.Value.Trouble.Reason == "" && f.Code == finding.PodMissing {
 				f.Steps = nil // The task's own finding has the advice.
 			}
@@ -102,6 +108,7 @@ func (rv *reviser) attributeToTask() {
 	}
 }
 
+// isRestoring reports whether a restore explains why the cluster is down. While a quorum serves, failures have other causes.
 func (rv *reviser) isRestoring() bool {
 	t, _ := rv.FindActiveTask()
 	return t.Type == "restore" && rv.state.Quorum.State != state.QuorumHeld
@@ -115,6 +122,7 @@ func (rv *reviser) adviseOnRestore() {
 	t, _ := rv.FindActiveTask()
 	for i, f := range rv.findings {
 		stopped := slices.Contains([]finding.Code{finding.QuorumLost, finding.QuorumUnknown, finding.PodMissing, finding.MembersMissing, finding.ReplicasDiffer}, f.Code)
+		// A lost node can block the restore too, so the user still needs the advice about the node.
 		interferes := f.Code != finding.NodeLost && f.Steps.Has(advice.DiscardsData|advice.StartsCluster)
 		if stopped || interferes {
 			rv.findings[i].Steps = advice.Do("do not change anything. The restore stops the members, and starts them again. To follow the restore", rv.advisor.Plugin("rollout status", "task/"+t.Name))
