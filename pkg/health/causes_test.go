@@ -221,6 +221,9 @@ func TestEvidence(t *testing.T) {
 			byPods(1, endsWith(0, 2, "flag provided but not defined: -v2"), pod(0, func(p *model.Pod) { p.EmptyDir = true })), Unhealthy, "Before you make the change, copy the pod's emptyDir", "kubectl delete",
 		},
 		"two new volumes, and the old one is damaged": {byPods(3, endsWith(0, 2, damaged), claim(1, young), claim(2, young)), Degraded, "main-0 has the real data", "etcdmember replace"},
+		"out of memory without a limit": {
+			byPods(3, endsWith(0, 137, ""), pod(0, func(p *model.Pod) { p.Etcd.Last.Reason, p.Etcd.MemoryLimit = "OOMKilled", 0 })), Degraded, "is short of memory", "--limits",
+		},
 		"a version that can corrupt data": {
 			byPods(3, pod(1, func(p *model.Pod) { p.Etcd.Image = "bitnami/etcd:3.5.2-debian-10-r0" })), Healthy, "main-1 runs etcd 3.5.0 to 3.5.2", "main-0",
 		},

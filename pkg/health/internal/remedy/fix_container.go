@@ -34,11 +34,10 @@ func (adv *Advisor) raiseMemory(d diagnosis.Diagnosis) advice.Steps {
 	if c.MemoryLimit > 0 {
 		more = phrase.Quantity(2 * c.MemoryLimit)
 	}
-	switch {
-	case c.Name == d.Member.PodState.Value.Etcd.Name && (c.MemoryLimit > 0 || adv.Cluster.Unmanaged == ""):
+	switch isEtcd := c.Name == d.Member.PodState.Value.Etcd.Name; {
+	case isEtcd && c.MemoryLimit > 0: // Adding a limit to an etcd that has none could only get etcd killed sooner.
 		return adv.raiseMemoryOfOne(d.Member)
-	case adv.Cluster.Key.Kind == model.KindEtcd:
-		// etcd's own container was handled above, so this is the backup sidecar.
+	case !isEtcd && adv.Cluster.Key.Kind == model.KindEtcd: // This is the backup sidecar.
 		patch := fmt.Sprintf(`{"spec":{"backup":{"resources":{"limits":{"memory":%q}}}}}`, more)
 		return advice.Do("give the container more memory in spec.backup.resources", adv.Kubectl("patch etcd", adv.Cluster.Key.Name).With("--type merge -p", patch), adv.AnnotateEtcd(ReconcileAnnotation))
 	case c.MemoryLimit == 0:

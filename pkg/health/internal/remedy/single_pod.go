@@ -9,14 +9,10 @@ import (
 // Some members need more memory or a higher quota to start. Kubernetes may apply a new template to healthy members first, which can cost
 // the quorum. This advice therefore suspends whatever replaces the pods, changes the template, and deletes only the pod that is down.
 
-// raiseMemoryOfOne returns the advice for a member that is down because etcd ran out of memory.
+// raiseMemoryOfOne returns the advice for a member that is down because etcd has reached its memory limit.
 func (adv *Advisor) raiseMemoryOfOne(m model.Member) advice.Steps {
 	c := m.PodState.Value.Etcd
-	// The real need is unknown, so the advice doubles the limit. Without a limit, 2Gi is only a starting point.
-	more := "2Gi"
-	if c.MemoryLimit > 0 {
-		more = phrase.Quantity(2 * c.MemoryLimit)
-	}
+	more := phrase.Quantity(2 * c.MemoryLimit) // The real need is unknown, so the advice doubles the limit.
 	change := adv.Kubectl("set resources statefulset", adv.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+more)
 	switch {
 	case adv.IsOnHosts():
