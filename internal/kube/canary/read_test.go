@@ -13,7 +13,7 @@ func TestCanaryLeaving(t *testing.T) {
 	gone := metav1.ObjectMeta{Name: "x", DeletionTimestamp: &now}
 	claims := []corev1.PersistentVolumeClaim{{ObjectMeta: gone}}
 	pods := []corev1.Pod{{ObjectMeta: gone, Spec: corev1.PodSpec{NodeName: "n"}}}
-	if got := describeTerminating(claims, pods); got != "pod x on node n, claim x" {
+	if got := describeTerminating(claims, pods); got != "pod x on node n, PVC x" {
 		t.Errorf("it says %q", got)
 	}
 	pods[0].DeletionTimestamp = nil

@@ -45,7 +45,7 @@ func (r *rollingCluster) verify(t *testing.T, volume string, s *etcdclient.Statu
 	before := e2e.MustGet[*corev1.PersistentVolume](t)(volumes.Get(t.Context(), volume, metav1.GetOptions{}))
 	run := r.plugin(t, "archive", "verify", volume)
 	t.Logf("archive verify:\n%s%s", run.Stderr, run.Stdout)
-	run.Contains(t, 0, "sound", "Keys:         1\n", s.MemberID.String(), s.ClusterID.String(), "main-0, main-1, main-2")
+	run.Contains(t, 0, "intact", "Keys:         1\n", s.MemberID.String(), s.ClusterID.String(), "main-0, main-1, main-2")
 	after := e2e.MustGet[*corev1.PersistentVolume](t)(volumes.Get(t.Context(), volume, metav1.GetOptions{}))
 	if d := cmp.Diff(before, after); d != "" {
 		t.Errorf("the volume was changed (-before +after):\n%s", d)
