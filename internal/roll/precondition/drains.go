@@ -31,7 +31,7 @@ func checkBudgetProtectsQuorum(s *state.State, _ *view.Member) *decision.Decisio
 			strings.Join(s.Workload.Budgets, " and "))
 	case w.Spare < 0:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonDisruptionBudgetNotKnown,
-			"the number of evictions that PodDisruptionBudget %s allows is unknown", s.Workload.Budgets[0])
+			"the number of evictions that PodDisruptionBudget %s allows is unknown. Set maxUnavailable: 1", s.Workload.Budgets[0])
 	case w.Spare == 0:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonDisruptionBudgetTooTight,
 			"PodDisruptionBudget %s never allows an eviction. Set maxUnavailable: 1", s.Workload.Budgets[0])

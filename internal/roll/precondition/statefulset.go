@@ -20,7 +20,7 @@ func checkOnlyTaskReplacesPods(s *state.State, _ *view.Member) *decision.Decisio
 	case w.Set == view.SetUnknown:
 		return refuseSetUnread()
 	case w.Set != view.SetPresent:
-		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to create new pods")
+		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to create new pods. Recreate the StatefulSet")
 	case w.RollingUpdate && s.HasOutdatedPod():
 		return decision.Refuse(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonRollingUpdate,
 			"the StatefulSet's updateStrategy is RollingUpdate, so its controller replaces pods without checking etcd. "+
@@ -50,7 +50,7 @@ func checkSetCanBeRecreated(s *state.State, _ *view.Member) *decision.Decision {
 }
 
 func refuseSetUnread() *decision.Decision {
-	return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWorkloadNotRead, "the StatefulSet could not be read")
+	return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWorkloadNotRead, "the StatefulSet could not be read. Check the permission to read StatefulSets")
 }
 
 // checkPodWillBeRecreated requires that a StatefulSet exists to recreate the pod (rules 5 and 7).

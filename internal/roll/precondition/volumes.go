@@ -38,7 +38,7 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 	case objection.Reason != "":
 		return toRefusal(&objection)
 	case s.Storage.ClassMissing != "":
-		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonStorageClassMissing, "StorageClass %s does not exist", s.Storage.ClassMissing)
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonStorageClassMissing, "StorageClass %s does not exist. Create the StorageClass, or correct the name", s.Storage.ClassMissing)
 	case s.Storage.TooSmall != "":
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonTooSmall, "%s", s.Storage.TooSmall)
 	case s.Storage.NoVolume != "" && takesVolume:
@@ -54,7 +54,7 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 		}
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoKeeper,
 			"nothing would add a member to the cluster again after the member lost its data. To roll volumes, use --method copy. "+
-				"Alternatively, run etcd with the agent (etcdmember-agent run) or with etcd-druid's backup sidecar")
+				"Alternatively, run etcd with the agent (etcdmember-agent run) or with etcd-druid's backup sidecar. Both add a member again when its volume is empty")
 	case s.Storage.NoBackup != "":
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonBackupNotFresh, "%s", s.Storage.NoBackup)
 	}

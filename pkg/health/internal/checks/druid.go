@@ -99,7 +99,7 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 				said = "the Etcd resource has storageCapacity " + wanted + ", but the StatefulSet's volumeClaimTemplate, which cannot be changed, has " + has
 				next = ck.advisor.AlignSizes(e)
 			case last.ClaimTemplatesRefused():
-				next = advice.Do("the volumeClaimTemplate of a StatefulSet cannot be changed. Undo that change in the Etcd resource, or roll the volumes")
+				next = advice.Do("the volumeClaimTemplate of a StatefulSet cannot be changed. Undo that change in the Etcd resource, or roll the volumes with the roll-volumes command")
 			}
 			message += fmt.Sprintf(": %s: %s", last.Code, phrase.OneLine(said))
 		}

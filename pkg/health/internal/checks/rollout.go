@@ -168,9 +168,9 @@ func (ck *Checker) stopRollout(s model.StatefulSet, next string, bad model.Membe
 	}
 	ordinal, _ := model.Ordinal(ck.Cluster.Key.Name, next)
 	if ck.HasOldTemplateSameImage(bad) {
-		return advice.Do("do not delete any other pod. Stop the rollout with a partition, and lower the partition later", ck.advisor.SetPartition(ordinal+1)).Then(undo)
+		return advice.Do("do not delete any other pod. Stop the rollout with a partition, and lower the partition later, when the template is fixed", ck.advisor.SetPartition(ordinal+1)).Then(undo)
 	}
-	return advice.Do("do not delete any other pod. Stop the rollout with a partition (lower the partition later), undo the rollout, and recreate pod "+failing,
+	return advice.Do("do not delete any other pod. Stop the rollout with a partition (lower the partition later, when that pod serves), undo the rollout, and recreate pod "+failing,
 		slices.Insert(ck.listUndoCommands(failing), 0, ck.advisor.SetPartition(ordinal+1))...)
 }
 

@@ -93,7 +93,7 @@ func (ck *Checker) checkMemberClaims(m state.Member) {
 func (ck *Checker) checkClaim(m state.Member, c model.Claim) {
 	keep := advice.Do("the member is about to lose its data. Do not restart any other member")
 	if c.Volume != "" {
-		keep = keep.Do("Keep the volume", remedy.RetainVolume(c.Volume))
+		keep = keep.Do("Keep the volume and its data (the PVC is still deleted)", remedy.RetainVolume(c.Volume))
 	}
 	switch unused := m.NoPod || m.IsUnscheduled(); {
 	case !c.Deleting.IsZero() && c.Finalizer != "" && unused:
