@@ -29,7 +29,7 @@ func checkStoreExists(v *restore.View) *roll.Decision {
 		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoStore,
 			"there is no StatefulSet %s that has etcd-druid's backup sidecar and a backup store. Specify another source with --from", of)
 	}
-	return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoStore, "no container of the StatefulSet is a backup sidecar of etcd-druid with a store")
+	return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoStore, "no container of the StatefulSet is a backup sidecar of etcd-druid with a store. Specify another source with --from")
 }
 
 // checkRequestedStoreExists requires a store if the user has requested the backup. The sidecar may be removed after the backup was read.

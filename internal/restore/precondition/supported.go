@@ -44,7 +44,7 @@ func checkStatefulSetExists(v *restore.View) *roll.Decision {
 // checkMembersHaveClaims requires that every member keeps its data on a PVC.
 func checkMembersHaveClaims(v *restore.View) *roll.Decision {
 	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return len(m.Claims) == 0 }) {
-		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoClaims, "the members have no PVCs, so their data would be lost with their pods")
+		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoClaims, "the members have no PVCs, so their data would be lost with their pods. Do not delete any pod. Restore into a new StatefulSet that has PVCs")
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func DescribeLoss(s *v1alpha1.RestoreStatement) string {
 	case s != nil && s.Loss == v1alpha1.LossAtLeast:
 		return "the loss is at least " + plural.Of(s.LostWrites, "write")
 	}
-	return "whether later writes are lost is unknown"
+	return "whether later writes are lost is unknown (writes made after the restored data was saved)"
 }
 
 // DescribeSize says how many voters come back, and warns of what a manifest with the former number would do.

@@ -35,7 +35,7 @@ func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision
 		if s.Workload.Set == view.SetAbsent && !s.Workload.Druid {
 			return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet. Recreate the StatefulSet")
 		}
-		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotRunning, "the desired number of members is unknown or zero")
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotRunning, "the desired number of members is unknown or zero. Check the replicas of the StatefulSet or Etcd resource")
 	}
 	for _, m := range s.Members {
 		if m.Task && !m.Wanted {

@@ -25,7 +25,7 @@ import (
 // version.
 func checkNoMemberIsLeftBehind(s *state.State, m *view.Member) *decision.Decision {
 	if m.Wanted && !m.Task && !s.Task.Image.Recorded {
-		return decision.Refuse(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonNotAMember, "an upgrade must include all members, but the task does not name %s", m.Name)
+		return decision.Refuse(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonNotAMember, "an upgrade must include all members, but the task does not name %s. Create a task that names every member", m.Name)
 	}
 	return nil
 }
@@ -58,7 +58,7 @@ func checkUpgradePathExists(s *state.State, m *view.Member) *decision.Decision {
 			"the image's tag does not show the version of etcd. Specify the version with --version")
 	case !etcdversion.IsKnownTarget(s.Task.Image.Version):
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonNotSupported,
-			"this version of kubectl-etcdmember does not know how to upgrade to etcd %s", safety.Minor(s.Task.Image.Version))
+			"this version of kubectl-etcdmember does not know how to upgrade to etcd %s. Check for a newer release of kubectl-etcdmember", safety.Minor(s.Task.Image.Version))
 	case safety.KnownBad(s.Task.Image.Version) != "":
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion,
 			"do not upgrade to etcd %s: %s", s.Task.Image.Version, safety.KnownBad(s.Task.Image.Version))
@@ -76,7 +76,7 @@ func checkVersionDistance(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonVersionNotKnown, "%s does not report its version", m.Name)
 	case countMinorsBehind(s, m) < 0:
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonWrongVersion,
-			"%s runs etcd %s, and the task cannot downgrade to %s", m.Name, m.Version, s.Task.Image.Version)
+			"%s runs etcd %s, and the task cannot downgrade to %s. Specify a newer image", m.Name, m.Version, s.Task.Image.Version)
 	case countMinorsBehind(s, m) > 1:
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonWrongVersion,
 			"%s runs etcd %s, and an upgrade cannot skip a minor version. Upgrade to 3.%d first", m.Name, m.Version, etcdversion.MinorNumber(m.Version)+1)

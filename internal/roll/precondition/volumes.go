@@ -30,7 +30,7 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 	switch {
 	case claimless != nil:
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoClaims,
-			"%s has no PersistentVolumeClaim to replace. Either the PVC is missing, or etcd's data directory is not on a PVC", claimless.Name)
+			"%s has no PersistentVolumeClaim to replace. Either the PVC is missing, or etcd's data directory is not on a PVC. Do not delete the pod until you know where its data is", claimless.Name)
 	case s.Storage.Unsupported != "":
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s", s.Storage.Unsupported)
 	case s.Storage.Immutable != "":

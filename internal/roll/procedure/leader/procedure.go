@@ -34,7 +34,7 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 		return decision.Refuse(safety.RuleLeaderLast, v1alpha1.TaskReasonSingleMember, "the only member is always the leader")
 	}
 	if to != "" && s.Member(to) == nil {
-		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotAMember, "%s is not a member of the cluster", to)
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotAMember, "%s is not a member of the cluster. Check the name of the new leader", to)
 	}
 	if d := precondition.Check(s, effect.ChangesHarmlessly, nil); d != nil {
 		return d

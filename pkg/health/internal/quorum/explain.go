@@ -45,7 +45,7 @@ func (qc *Count) reportQuorum() {
 		if since := qc.LostSince(); !since.IsZero() {
 			lost = "quorum has been lost" + qc.DescribeDuration(since)
 		}
-		first := "first bring the members back with their own data. Restore only if the members that still have data are too few for a quorum"
+		first := "first bring the members back with their own data (see the other findings). Restore only if the members that still have data are too few for a quorum"
 		if qc.diagnoser.IsQuorumDataLost() {
 			first = "too few members have usable data. Do not delete anything. Restore the cluster"
 		}
