@@ -66,6 +66,7 @@ func mayBeSplit(v *restore.View) bool {
 func checkNoRemovingHook(v *restore.View) *roll.Decision {
 	source := datasource.MemberData(v)
 	for _, m := range v.All() {
+		// Members that served together during the survey have a quorum.
 		if d := restore.DataOf(v.Data, m.Name); source != nil && d != nil && m.Pod.Hooks.Removing != "" && history.HaveServedTogether(d, source) {
 			return restore.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonPreStopHook,
 				"stopping the pod of %s would run %s, which removes the member from its cluster. That cluster has a quorum. "+

@@ -74,5 +74,6 @@ func warnOfBlockedOwner(v *restore.View) string {
 	if !v.Druid {
 		return ""
 	}
+	// In Gardener, a shoot's reconciliation waits while etcd-druid is suspended, and fails after 5 minutes.
 	return "etcd-druid will be suspended, and will not protect the cluster's objects during the restore. With little data, the restore takes about 3 minutes. " + roll.ShootWaits
 }

@@ -48,7 +48,8 @@ func (b *viewBuilder) deriveTarget() target {
 	return t
 }
 
-// deriveTargetFor returns the desired state of one PVC with a database. A PVC that was resized by hand keeps its size.
+// deriveTargetFor returns the desired state of one PVC. A PVC that was resized by hand keeps its size. The size is ignored for a PVC
+// without the database.
 func (b *viewBuilder) deriveTargetFor(c model.Claim) target {
 	t := b.deriveTarget()
 	if b.objects != nil && len(b.objects.ClaimTemplates) > 0 {
@@ -77,6 +78,7 @@ func (b *viewBuilder) buildClaim(from model.Claim, data bool, pod time.Time) vie
 	if from.Finalizer != "" {
 		c.Held = cmp.Or(c.Held, "finalizer "+from.Finalizer)
 	}
+	// Right is true if the PVC matches the request. Wrong lists the differences, or says why a resize has failed.
 	c.Right = b.Task.Type == view.Replace // A replacement requests no other settings.
 	if b.Task.Type == view.RollVolumes {
 		want := b.deriveTargetFor(from)

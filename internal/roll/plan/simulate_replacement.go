@@ -10,11 +10,13 @@ import (
 // These functions simulate a replacement in which the task creates the member's PVCs.
 
 func simulateLocate(s *state.State, _ *view.Member, st step.Step) {
+	// Argument names the member whose data layout is read, which may be a peer of the member that is replaced.
 	s.Member(st.Argument).Locator = model.Locator{Exists: true, Ended: true, Found: true}
 }
 
 func simulatePrepare(s *state.State, m *view.Member, st step.Step) {
 	// PrepareVolumes is taken twice. Without a learner's ID, the step creates and tests the volumes. With an ID, the step writes that ID.
+	// In this step, UID carries the learner's etcd member ID.
 	if st.UID == "" {
 		simulateStartCopy(s, m, st)
 		st.UID = model.JoinTestToken
@@ -48,6 +50,7 @@ func simulateJoinWait(s *state.State, m *view.Member) bool {
 	if !m.Record.Released {
 		// A pod on a lost node does not end, because no kubelet confirms the termination.
 		ends := m.Copy.Pod.Deleting && !m.Pod.Lost
+		// The pod is cleared in both cases. If the result is false, the simulation ends at this wait.
 		m.Pod, m.Copy.Pod, m.Answers = view.Pod{}, model.HeldPod{}, false
 		return ends
 	}

@@ -58,8 +58,9 @@ func ListFailures(s *state.State, effects effect.Set, m *view.Member) (failures 
 	return failures
 }
 
-// Preflight checks the effects that the procedure declares. It reports all refusals together, because each fix may restart the pods. It returns nil if
-// all rows pass.
+// Preflight checks the effects that the procedure declares. A failed row for effect.SelectsMembers is returned alone. Other refusals are
+// reported together, because each fix may restart the pods. A refusal that repeats the first refusal's reason is omitted. Preflight returns
+// nil if all rows pass.
 func Preflight(s *state.State) *decision.Decision {
 	if d := Check(s, effect.SelectsMembers, nil); d != nil {
 		return d

@@ -22,7 +22,9 @@
 //     rows (EnoughMembers to OwnerAllowsTask) for the effects that Procedure.Effects returns, and DataIsComparedFirst. A task that prepares the
 //     StatefulSet first also checks SetIsDeletedOnce.
 //  3. Earlier, when the member began: MemberCanBegin, UpdatedPodsAreHealthy if the task applies a pod template, and DataIsComparedBeforeStop for
-//     a copy or a roll of pods. An expansion skips these rows. An upgrade has also passed the rows from DataIsEqual to HealthyForUpgrade.
+//     a copy or a roll of pods. UpdatedPodsAreHealthy is skipped if the next member cannot become leader. An expansion or a hibernated copy
+//     checks the rows for effect.BeginsMember only if the member is known to be missing from the member list. An upgrade has also passed
+//     the rows from DataIsEqual to HealthyForUpgrade.
 //  4. MemberIsObserved, and the procedure's own rows. A copy has CopyFitsDowntime and ReadyForLastPass. An expansion has RestartIsAllowed and
 //     BudgetAllowsRestart. A rejoin has StorageIsNotShared. An upgrade has FinishIsConfirmed.
 //     Outside the table, a copy requires that the node is not lost, the copy is in sync, all volumes are retained, the pod is held, and the
@@ -30,6 +32,7 @@
 //     and denies other evictions if its learner would count as ready.
 //  5. In restart.RemovePod, for effect.EvictsPod: PodWillBeRecreated, MembershipIsStable, OtherMembersAreStable, ClaimsAreFree,
 //     QuorumWithoutMember, MemberCanRejoin and MemberIsNotLeader.
+//     MemberCanRejoin checks that etcd's version can add the member again. MemberCanReturn, below, concerns the replacement pod.
 //     A pod that is not ready is deleted instead, so no PDB applies. A single member's pod is also deleted if downtime is allowed and its PDB
 //     never allows an eviction.
 //  6. In Guard: MemberCanReturn, DataIsOnClaim, FilesExist, BudgetExists and ImagesAreAvailable. A task that replaces data also checks

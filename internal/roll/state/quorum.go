@@ -47,6 +47,7 @@ func (s *State) IsNeededForQuorum(m *view.Member) bool {
 }
 
 // FaultTolerance returns how many of the desired members can be down while the others still form a quorum.
+// The result describes the configured size, regardless of the member list and health. Use IsNeededForQuorum before stopping a member.
 func (s *State) FaultTolerance() int { return s.Wanted - model.Quorum(s.Wanted) }
 
 // ExplainUnhealthy says why a member is not healthy. Unlike member.ExplainUnhealthy, it takes into account that the member list may be unknown.

@@ -27,7 +27,8 @@ func (s *State) IsRecreatingSet() bool {
 	return s.Workload.Orphaned && s.Workload.Set != view.SetPresent
 }
 
-// WasSetRecreated reports whether the task has deleted the StatefulSet and created it again.
+// WasSetRecreated reports whether the task has deleted the StatefulSet, and the original object is gone. The result is true after the
+// recreation, and also while the StatefulSet is still missing. IsRecreatingSet distinguishes the two cases.
 func (s *State) WasSetRecreated() bool {
 	return s.Workload.Orphaned && s.Workload.SetUID != s.Workload.OldSetUID
 }

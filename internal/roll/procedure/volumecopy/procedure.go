@@ -1,6 +1,6 @@
 // Package volumecopy gives each member new volumes with a copy of its old volumes. The member keeps its ID.
 //
-// Prepare saves the StatefulSet's manifest. Then each member goes through these steps:
+// Prepare turns off etcd-druid's protection, and saves the StatefulSet's manifest. Then each member goes through these steps:
 //
 //  1. StartCopy creates the new volumes under temporary PVCs, and a pod that copies while the member runs.
 //  2. RetainCopy sets the old and the new volumes to Retain.
@@ -95,6 +95,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 			"create a placeholder for the pod of %s, so that the member stays down if the cluster wakes up", m.Name)
 	case !c.Pod.Held || !c.GuardConfirmed || c.Pod.UID != m.Pod.UID:
 		// The guard is an admission policy that keeps the StatefulSet from creating an empty PVC while the PVCs are switched.
+		// This guard is unrelated to precondition.Guard.
 		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name, UID: m.Pod.UID},
 			"make sure that %s stays down after its pod has stopped%s", m.Name, mentionDowntime(s.EstimateDowntime(m)))
 	}

@@ -8,9 +8,10 @@
 //
 // # Adding a finding
 //
-//  1. Declare the code in internal/finding/codes.go, with its name as its value. Add the public name to pkg/health/codes.go.
+//  1. Declare the code in pkg/health/internal/finding/codes.go, with its name as its value. Add the public name to pkg/health/codes.go.
 //  2. Call ck.found.Add(code, severity, subject, message, advice.Do("...")) in the file that fits. The subject is a member's name, or
 //     empty for the cluster. checkInitialClusterState in statefulset.go is an example.
+//     Read the facts from ck.Cluster. For example, ck.Cluster.Wanted.Or(0) is the desired size, or 0 if the size is unknown.
 //  3. List a new check in checks.go, under AfterQuorum if the check reads the quorum.
 //  4. Write the page, the row in the index and a test, as shown below. Then run 'go test ./pkg/health'.
 //
@@ -26,7 +27,7 @@
 //	## What to do
 //	## When it can be wrong
 //
-// The row in docs/findings/README.md has the same position as the code in internal/finding/codes.go, and lists the worst severity first:
+// The row in docs/findings/README.md has the same position as the code in pkg/health/internal/finding/codes.go, and lists the worst severity first:
 //
 //	| [MyCode](MyCode.md) | Warning, Notice | what the finding means |
 //

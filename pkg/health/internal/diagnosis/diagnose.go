@@ -109,8 +109,9 @@ func (d Diagnosis) Weight() Weight {
 	}
 }
 
-// DiagnoseContainer weighs the clues of one container. A fatal message decides. Without one, a known cause wins over an unknown error, and
-// an unknown error that ends the container wins over a symptom.
+// DiagnoseContainer weighs the clues of one container. A fatal message with a known cause or symptom decides, but other clues can explain
+// NothingToJoin or an unknown fatal message. Without a fatal message, a known cause wins over an unknown error, and an unknown error that
+// ends the container wins over a symptom.
 func (dg *Diagnoser) DiagnoseContainer(m model.Member, c model.Container) Diagnosis {
 	d := Diagnosis{Member: m, Container: c}
 	clues := dg.CollectClues(&d)
@@ -122,12 +123,14 @@ func (dg *Diagnoser) DiagnoseContainer(m model.Member, c model.Container) Diagno
 	}
 	fatal, errs := at(model.LogFatal), at(model.LogError)
 	isCause := func(c Cause) bool { return c.Traits&Symptom == 0 }
+	// Match stores the cause in d, so an empty case accepts the match.
 	switch {
 	case d.Match(fatal, isCause):
 		if d.Name == NothingToJoin { // The earlier warnings can say why.
 			d.Match(clues, isCause)
 		}
 	case d.Match(fatal, func(c Cause) bool { return !isCause(c) }):
+		// A fatal symptom says why the run ended, so causes in less severe messages are ignored.
 	case len(fatal) > 0:
 		// An earlier warning can explain a crash, unless members survive that cause.
 		if !d.Match(clues, func(c Cause) bool { return c.Traits&(Symptom|Survivable|LoggedAsInfo) == 0 }) {
@@ -177,6 +180,7 @@ func (dg *Diagnoser) canExplain(d Diagnosis, c Cause) bool {
 
 // Match sets d to the first allowed cause that any clue matches, and reports whether there is one. It quotes the most severe matching clue.
 // Of equally severe clues, it quotes the first for unusable data, and otherwise the last.
+// Later errors about unusable data can be consequences of the first error.
 func (d *Diagnosis) Match(clues []Clue, allowed func(Cause) bool) bool {
 	if len(clues) == 0 {
 		return false

@@ -96,6 +96,7 @@ func dropOutdatedEntries(m model.Member, c model.Container, log model.Log) (left
 		case overcome && isStartFailure(e.Text):
 		case servedLater && e.Level == model.LogError && !hasKnownCause(e.Text):
 		case ceased && e.Peer.ID+e.Rejected.From != "" && strings.Contains(e.Text, "certificate"):
+			// The concatenation is not empty if the message names a peer or the source of a rejected connection.
 		default:
 			left = append(left, e)
 		}

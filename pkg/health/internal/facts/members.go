@@ -69,6 +69,7 @@ func (fs *Facts) IsAnyMemberDown() bool {
 }
 
 // HasProvenQuorum reports whether a member is known to respond to linearizable reads, which need a quorum.
+// In saved etcdctl output, a voter that responded without an error also counts (see IsFollowingLeader).
 func (fs *Facts) HasProvenQuorum(m model.Member) bool {
 	if m.Live.Known() && !m.Live.Value.NotAsked {
 		return m.Live.Value.Serves || fs.IsFollowingLeader(m)
@@ -82,11 +83,13 @@ func (fs *Facts) HasProvenQuorum(m model.Member) bool {
 }
 
 // IsQuorumProvenWithout reports whether a member other than m is known to serve.
+// The quorum may include m. Do not use this function to decide whether a serving member can be stopped.
 func (fs *Facts) IsQuorumProvenWithout(m model.Member) bool {
 	return len(fs.SelectOthers(m, fs.HasProvenQuorum)) > 0
 }
 
-// CanServeWithout reports whether the other members serve, or are ready and enough for a quorum.
+// CanServeWithout reports whether a member other than m is known to serve, or enough other members for a quorum are ready. The quorum may
+// include m. Do not use this function to decide whether a serving member can be stopped.
 func (fs *Facts) CanServeWithout(m model.Member) bool {
 	ready := fs.SelectOthers(m, func(o model.Member) bool {
 		// For a member that was queried, the response counts instead of the readiness.
@@ -174,7 +177,8 @@ func (fs *Facts) HasInvalidCertificate(m model.Member) bool {
 	return slices.ContainsFunc(m.Live.Value.Certificates, func(c model.Certificate) bool { return fs.Now.After(c.NotAfter) || fs.Now.Before(c.NotBefore) })
 }
 
-// IsInOtherCluster reports whether two members have responded with different cluster IDs, or whether m serves without listing the other member.
+// IsInOtherCluster reports whether two members have responded with different cluster IDs, or whether m serves with a member list of one
+// entry while the other member lists several.
 func IsInOtherCluster(m, other model.Member) bool {
 	if m.ClusterID.Source != model.SourceLive || other.ClusterID.Source != model.SourceLive {
 		return false

@@ -7,6 +7,7 @@ import (
 
 // These functions interpret the status that the agent or the controller has published in an EtcdMember. The controller queries members over
 // the network, and may lack access to a healthy member. Such a status must not count as a failure of the member.
+// The controller is called the observer when it publishes a member's status.
 
 // IsObserverDenied reports whether the controller has published only that access to the member was denied.
 func IsObserverDenied(m model.Member) bool {

@@ -45,6 +45,7 @@ func (qc *Count) hasNeverServed(m model.Member, began time.Time) bool {
 		return first(claim.Created)
 	case !hasPod:
 		// A PVC without a pod may hold data, unless the young StatefulSet has failed to create pods from the start.
+		// The age limit is a precaution. The older the StatefulSet is, the less an early failure says about whether a pod ran later.
 		neverCreated := first(qc.Cluster.Set.Value.Trouble.First) && qc.Now.Sub(began) < 24*time.Hour
 		return qc.Cluster.PodsRead && (!claimed || neverCreated)
 	case !first(pod.Created), claimed && !first(claim.Created), !claimed && !m.Unclaimed:

@@ -11,6 +11,7 @@ import (
 // cluster must start again from the remaining data or from a backup.
 
 // RestoreSingleMember continues a sentence with the restore of a single member whose data is unusable.
+// The verb is the restore command, or the command that plans the restore.
 func (adv *Advisor) RestoreSingleMember(m model.Member, verb string) advice.Steps {
 	switch r := m.Restoration; {
 	case adv.Cluster.Key.Kind != model.KindEtcd:
@@ -23,7 +24,8 @@ func (adv *Advisor) RestoreSingleMember(m model.Member, verb string) advice.Step
 	return advice.Lead("restore the backup", adv.Restore(verb, "--from backup"))
 }
 
-// RebuildCluster returns the advice for a cluster that has lost too much data for a quorum. It returns nil if a quorum can come back.
+// RebuildCluster returns the advice for a cluster that has lost too much data for a quorum. Unless all data is known to be lost, it returns
+// nil if a quorum has data or serves, the pods were not read, or the cluster is hibernated.
 func (adv *Advisor) RebuildCluster() advice.Steps {
 	members := adv.Cluster.Members
 	wanted := adv.Cluster.Wanted.Or(len(members))
@@ -35,6 +37,7 @@ func (adv *Advisor) RebuildCluster() advice.Steps {
 	}
 	switch {
 	case len(left) == 0 && adv.diagnoser.AreAllPodsKnown():
+		// If all pods are known, a total loss counts even while a quorum serves, because that quorum does not have the original data.
 		return advice.Do("All members have lost their data. Restore a backup to a new cluster")
 	case !adv.Cluster.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted), adv.IsQuorumProven():
 		// Do not advise a restore if members may be unobserved, the cluster is hibernated, or a quorum has data or serves.
@@ -51,6 +54,7 @@ func (adv *Advisor) RebuildCluster() advice.Steps {
 }
 
 // PreferRebuild returns the advice of RebuildCluster if too much ephemeral data is lost, and otherwise the given advice.
+// The given advice may replace a pod, which could delete the last ephemeral copy. Data on a PVC outlives the pod.
 func (adv *Advisor) PreferRebuild(next advice.Steps) advice.Steps {
 	if rebuild := adv.RebuildCluster(); rebuild != nil && adv.HasEphemeralData() {
 		return rebuild

@@ -17,13 +17,14 @@ const (
 
 // Quorum counts the voters of a cluster. Without the member list, their number is not exact. Voters is then the largest number that the
 // facts allow, or the smallest if a member has just responded to a read that needs a quorum.
+// The largest number avoids claiming an unproven quorum. The smallest number avoids contradicting a quorum that a read has proven.
 type Quorum struct {
 	State QuorumState
 	// Voters is the number of voters and possible voters.
 	Voters int
 	// Healthy is the number of voters that serve.
 	Healthy int
-	// Unknown is the number of unknown members.
+	// Unknown is the number of members whose vote is unknown.
 	Unknown int
 	// Needed is the quorum of Voters.
 	Needed int
