@@ -37,7 +37,7 @@ func (adv *Advisor) RebuildCluster() advice.Steps {
 	}
 	switch {
 	case len(left) == 0 && adv.diagnoser.AreAllPodsKnown():
-		// If all pods are known, a total loss counts even while a quorum serves, because that quorum does not have the original data.
+		// If all pods are known, no unobserved member can have data. The exceptions in the next case therefore do not apply.
 		return advice.Do("All members have lost their data. Restore a backup to a new cluster")
 	case !adv.Cluster.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted), adv.IsQuorumProven():
 		// Do not advise a restore if members may be unobserved, the cluster is hibernated, or a quorum has data or serves.
