@@ -64,7 +64,7 @@ func TestSplitHealed(t *testing.T) {
 	w.Request.Member, w.Request.AllowDataLoss = "main-2", new(true)
 	_, d = w.run(t)
 	want(t, nil, d, roll.Wait, v1alpha1.TaskReasonFinishNotConfirmed,
-		"is unknown; all writes to the separate cluster of main-0, main-1 (revision 378, still accepting writes) would be left out")
+		"is unknown (writes made after the restored data was saved); all writes to the separate cluster of main-0, main-1 (revision 378, still accepting writes) would be left out")
 	w.Confirmed = true
 	w.until(t, restore.StopMembers)
 	w.Set.Gated = false

@@ -15,7 +15,7 @@
 //  3. List a new check in checks.go, under AfterQuorum if the check reads the quorum.
 //  4. Write the page, the row in the index and a test, as shown below. Then run 'go test ./pkg/health'.
 //
-// The page docs/findings/MyCode.md names every possible severity in bold. Each of these sections needs text. Only a section
+// The page in docs/findings is named after the code, and gives every possible severity in bold. Each of these sections needs text. Only a section
 // "Public issues" may follow.
 //
 //	# MyCode
@@ -29,7 +29,7 @@
 //
 // The row in docs/findings/README.md has the same position as the code in pkg/health/internal/finding/codes.go, and lists the worst severity first:
 //
-//	| [MyCode](MyCode.md) | Warning, Notice | what the finding means |
+//	| [MyCode](FILE OF THE PAGE) | Warning, Notice | what the finding means |
 //
 // The test belongs in pkg/health, for example beside TestBootstrapsAgain in workload_test.go. cluster(n, changes...) builds n healthy
 // members with published statuses, and asked builds members that were queried. findingsOf returns "Severity subject: message | advice".
