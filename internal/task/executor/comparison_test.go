@@ -137,7 +137,7 @@ func TestAbortEndsComparison(t *testing.T) {
 func TestDifferenceNamesMember(t *testing.T) {
 	for want, hashes := range map[string]dataHashes{
 		"": {of: map[string]string{"a": "1"}},
-		"at revision 7 the data of b differs from the data of a and c":     {of: map[string]string{"a": "1", "b": "2", "c": "1"}},
+		"at revision 7 the data of b differs from the data of a and c":      {of: map[string]string{"a": "1", "b": "2", "c": "1"}},
 		"at revision 7 the data of a and b differs, and no majority agrees": {of: map[string]string{"a": "1", "b": "2"}},
 		"a is damaged": {of: map[string]string{"a": "damaged:a"}, damage: "a is damaged"},
 	} {

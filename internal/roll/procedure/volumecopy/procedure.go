@@ -155,7 +155,7 @@ func (Procedure) Settle(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case member.IsHeldAndStopped(m):
 		// A stopped member is finished even during a pause, because pausing would keep the member down.
-		return switchVolumes(s, m)
+		return switchVolumes(m)
 	case c.Pod.Held && c.Pod.Deleting:
 		return decision.AwaitTermination(m)
 	case (c.Pod.Held || c.Guarded) && s.Task.Desired == v1alpha1.DesiredPaused:
@@ -166,7 +166,7 @@ func (Procedure) Settle(s *state.State, m *view.Member) *decision.Decision {
 }
 
 // switchVolumes completes the copy of a stopped member, and binds the member's PVCs to the new volumes.
-func switchVolumes(s *state.State, m *view.Member) *decision.Decision {
+func switchVolumes(m *view.Member) *decision.Decision {
 	c := &m.Copy
 	st := step.Step{Member: m.Name, UID: c.Pod.UID}
 	switch {
