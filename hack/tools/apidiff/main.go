@@ -177,12 +177,14 @@ func compare(before, now map[string]*types.Package) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
+		// A type that was also renamed is compared under its old name. Add all old names first, because the types refer to each other.
 		for _, m := range moved {
-			// A type that was also renamed is compared under its old name.
 			home := found[m.home]
 			home.Scope().Insert(types.NewTypeName(token.NoPos, home, m.name, home.Scope().Lookup(m.newName).Type()))
+		}
+		for _, m := range moved {
 			about := regexp.MustCompile(`^` + regexp.QuoteMeta(short(m.old.Path())) + `\.\(?\*?` + m.name + `\b`)
-			for _, change := range moved.incompatible(m.old, home) {
+			for _, change := range moved.incompatible(m.old, found[m.home]) {
 				if about.MatchString(change) {
 					changes = append(changes, change)
 				}
