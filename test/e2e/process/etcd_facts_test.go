@@ -82,7 +82,7 @@ func TestStartedWithoutQuorum(t *testing.T) {
 	e2e.Eventually(t, e2e.Settled, func() error {
 		a := c.status()
 		for _, row := range a.Members {
-			if strings.Contains(row.Message, "After a start, etcd responds only once there is a quorum") {
+			if strings.Contains(row.Message, "After a start, etcd does not respond until there is a quorum") {
 				return nil
 			}
 		}
