@@ -165,8 +165,8 @@ type histogram []struct{ bound, count float64 }
 // histogram returns the buckets of a metric in the order of the page.
 func (p metricsPage) histogram(name string) (h histogram) {
 	for _, s := range p[name+"_bucket"] {
-		if bound, err := strconv.ParseFloat(s.labels["le"], 64); err == nil && len(s.labels) == 1 {
-			h = append(h, struct{ bound, count float64 }{bound, s.value})
+		if bound, err := strconv.ParseFloat(s.Labels["le"], 64); err == nil && len(s.Labels) == 1 {
+			h = append(h, struct{ bound, count float64 }{bound, s.Value})
 		}
 	}
 	return h

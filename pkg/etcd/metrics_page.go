@@ -1,60 +1,31 @@
 package etcd
 
 import (
-	"bytes"
 	"io"
 	"maps"
 
-	"github.com/prometheus/common/expfmt"
-	"github.com/prometheus/common/model"
+	"github.com/etcdmember/kubectl-etcdmember/internal/promtext"
 )
 
-// metricsPage has the samples of a member's metrics by name. The name includes any suffix, such as _bucket or _count.
-type metricsPage map[string][]sample
-
-type sample struct {
-	labels labels
-	value  float64
-}
+// metricsPage has the samples of a member's metrics.
+type metricsPage promtext.Page
 
 type labels map[string]string
 
-// parseMetrics parses the text format of Prometheus. One malformed sample makes the whole page invalid.
 func parseMetrics(body io.Reader) (metricsPage, error) {
 	text, err := io.ReadAll(body)
 	if err != nil {
 		return nil, err
 	}
-	// Without the TYPE comments, the parser returns counters, gauges and the parts of histograms alike, as untyped samples.
-	var samples bytes.Buffer
-	for line := range bytes.Lines(text) {
-		if !bytes.HasPrefix(bytes.TrimSpace(line), []byte("#")) {
-			samples.Write(line)
-		}
-	}
-	parser := expfmt.NewTextParser(model.UTF8Validation)
-	families, err := parser.TextToMetricFamilies(&samples)
-	if err != nil {
-		return nil, err
-	}
-	page := metricsPage{}
-	for name, family := range families {
-		for _, metric := range family.GetMetric() {
-			s := sample{labels: labels{}, value: metric.GetUntyped().GetValue()}
-			for _, label := range metric.GetLabel() {
-				s.labels[label.GetName()] = label.GetValue()
-			}
-			page[name] = append(page[name], s)
-		}
-	}
-	return page, nil
+	page, err := promtext.Parse(text)
+	return metricsPage(page), err
 }
 
 // find returns the value of the sample that has exactly the wanted labels.
 func (p metricsPage) find(name string, wanted labels) (value float64, isFound bool) {
 	for _, s := range p[name] {
-		if maps.Equal(s.labels, wanted) {
-			return s.value, true
+		if maps.Equal(s.Labels, wanted) {
+			return s.Value, true
 		}
 	}
 	return 0, false

@@ -14,14 +14,14 @@ func (c *Client) ActivePeers(ctx context.Context) (ids []string, err error) {
 		return nil, err
 	}
 	for _, s := range page[activePeersMetric] {
-		id := s.labels["Remote"]
+		id := s.Labels["Remote"]
 		if _, err := ParseID(id); err != nil {
 			continue
 		}
 		if ids == nil {
 			ids = []string{}
 		}
-		if isAmount(s.value) {
+		if isAmount(s.Value) {
 			ids = append(ids, id)
 		}
 	}

@@ -5,12 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+	"github.com/etcdmember/kubectl-etcdmember/internal/promtext"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -26,41 +25,45 @@ type Sidecar struct {
 	Snapshots int64
 }
 
-var endpointLabel = regexp.MustCompile(`endpoint="([^"]*)"`)
-
 // ParseSidecar reads the sidecar's metrics, in the text format of Prometheus.
 func ParseSidecar(text string) (*Sidecar, error) {
-	s, own := &Sidecar{}, false
-	for line := range strings.Lines(text) {
-		series, number, _ := strings.Cut(strings.TrimSpace(line), " ")
-		name, labels, _ := strings.Cut(series, "{")
-		value, err := strconv.ParseFloat(number, 64)
-		if err != nil || !(value >= 0 && value < 1<<37) { // rejects NaN, and times too large for JSON
-			continue
-		}
-		n, succeeded := int64(value), strings.Contains(labels, `succeeded="true"`)
-		own = own || strings.HasPrefix(name, "etcdbr_")
-		switch name {
-		case "process_start_time_seconds":
-			s.Started = time.Unix(n, 0)
-		case "etcdbr_snapshot_latest_timestamp":
-			s.Snapshots += n
-		case "etcdbr_restoration_duration_seconds_count":
-			if succeeded && strings.Contains(labels, `"single_node"`) {
-				s.FromBackup += n
-			} else if succeeded {
-				s.FromLeader += n
-			}
-		case "etcdbr_defragmentation_duration_seconds_count":
-			if endpoint := endpointLabel.FindStringSubmatch(labels); endpoint != nil && !succeeded && n > 0 {
-				s.failedAt(endpoint[1], n)
+	page, err := promtext.Parse([]byte(text))
+	if err != nil {
+		return nil, err
+	}
+	s, isSidecar := &Sidecar{}, false
+	for name, samples := range page {
+		isSidecar = isSidecar || strings.HasPrefix(name, "etcdbr_")
+		for _, sample := range samples {
+			if sample.Value >= 0 && sample.Value < 1<<37 { // This excludes NaN, and times that are too large for JSON.
+				s.addSample(name, sample.Labels, int64(sample.Value))
 			}
 		}
 	}
-	if !own || s.Started.IsZero() {
+	if !isSidecar || s.Started.IsZero() {
 		return nil, errors.New("the metrics do not come from etcd-backup-restore, or lack process_start_time_seconds")
 	}
 	return s, nil
+}
+
+func (s *Sidecar) addSample(name string, labels map[string]string, n int64) {
+	succeeded := labels["succeeded"] == "true"
+	switch name {
+	case "process_start_time_seconds":
+		s.Started = time.Unix(n, 0)
+	case "etcdbr_snapshot_latest_timestamp":
+		s.Snapshots += n
+	case "etcdbr_restoration_duration_seconds_count":
+		if succeeded && labels["restore"] == "single_node" {
+			s.FromBackup += n
+		} else if succeeded {
+			s.FromLeader += n
+		}
+	case "etcdbr_defragmentation_duration_seconds_count":
+		if endpoint, ok := labels["endpoint"]; ok && !succeeded && n > 0 {
+			s.failedAt(endpoint, n)
+		}
+	}
 }
 
 // failedAt counts failed defragmentations for the pod of a client URL.
