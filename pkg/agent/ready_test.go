@@ -102,7 +102,7 @@ func TestMessageSaysSinceWhen(t *testing.T) {
 	r.consider(answers(t0.Add(time.Minute), lifecycle.Follower))
 	r.consider(frozen(t0.Add(2 * time.Minute)))
 	r.consider(frozen(t0.Add(2 * time.Minute)))
-	if got, want := r.message(t0), "asking etcd at https://127.0.0.1:2379 for its status: no answer in time; all other fields are as of 2026-12-01T06:01:00Z"; got != want {
+	if got, want := r.message(t0), "querying etcd at https://127.0.0.1:2379 for its status: the request timed out; all other fields are as of 2026-12-01T06:01:00Z"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }

@@ -259,7 +259,7 @@ func TestTimeout(t *testing.T) {
 	if took := time.Since(begun); !IsNotAnswering(err) || took > time.Second || took < 200*time.Millisecond {
 		t.Errorf("%v after %s: want no answer after 200 ms", err, took)
 	}
-	if got := err.Error(); !strings.HasSuffix(got, "for its status: no answer in time") {
+	if got := err.Error(); !strings.HasSuffix(got, "for its status: the request timed out") {
 		t.Errorf("error is %q", got)
 	}
 	if n := s.calls.Load(); n != 1 {
@@ -285,7 +285,7 @@ func TestNothingListens(t *testing.T) {
 	if !IsNotAnswering(err) || time.Since(begun) > time.Second {
 		t.Errorf("%v after %s", err, time.Since(begun))
 	}
-	if got, want := err.Error(), "asking etcd at http://"+address+" for its status: dial tcp "+address+": connect: connection refused"; got != want {
+	if got, want := err.Error(), "querying etcd at http://"+address+" for its status: dial tcp "+address+": connect: connection refused"; got != want {
 		t.Errorf("error is %q: want %q", got, want)
 	}
 	if listener, err = net.Listen("tcp", address); err != nil {

@@ -25,7 +25,7 @@ type CallError struct {
 
 // Error says what was requested from which endpoint, and why it failed.
 func (e *CallError) Error() string {
-	return fmt.Sprintf("asking etcd at %s for %s: %s", e.Endpoint, e.Op, describeError(e.Err))
+	return fmt.Sprintf("querying etcd at %s for %s: %s", e.Endpoint, e.Op, describeError(e.Err))
 }
 
 // Unwrap gives errors.Is and errors.As the cause.
@@ -41,7 +41,7 @@ func describeError(err error) string {
 		return err.Error()
 	}
 	if st.Code() == codes.DeadlineExceeded {
-		return "no answer in time"
+		return "the request timed out"
 	}
 	message := st.Message()
 	if quoted, ok := strings.CutPrefix(message, "connection error: desc = "); ok {

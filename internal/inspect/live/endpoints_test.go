@@ -67,14 +67,14 @@ func TestEndpoints(t *testing.T) {
 	for name, tc := range map[string]struct {
 		urls, want, problems []string
 	}{
-		"all": {urls: []string{"n1", "n2", "n3"}, want: []string{"cp-1 a0 serves", "cp-2 a1 serves", "cp-3 a2 no answer in time"}},
-		"one": {urls: []string{"n1"}, want: []string{"cp-1 a0 serves", "cp-2 a1 serves", "cp-3 a2 no answer in time"}},
+		"all": {urls: []string{"n1", "n2", "n3"}, want: []string{"cp-1 a0 serves", "cp-2 a1 serves", "cp-3 a2 the request timed out"}},
+		"one": {urls: []string{"n1"}, want: []string{"cp-1 a0 serves", "cp-2 a1 serves", "cp-3 a2 the request timed out"}},
 		"one twice, and a wrong one": {
-			urls: []string{"alias", "n1", "typo"}, want: []string{"cp-1 a0 serves", "cp-2 a1 serves", "cp-3 a2 no answer in time"},
+			urls: []string{"alias", "n1", "typo"}, want: []string{"cp-1 a0 serves", "cp-2 a1 serves", "cp-3 a2 the request timed out"},
 			problems: []string{"http://typo:2379: no member advertises this URL, and no member responds there: dial tcp: lookup typo: no such host: check the host name"},
 		},
-		"by elimination":    {urls: []string{"lost2", "silent"}, want: []string{"cp-1 a0 serves", "cp-2 a1 no answer in time"}},
-		"none that answers": {urls: []string{"silent", "typo"}, want: []string{"silent:2379  no answer in time", "typo:2379  not asked: dial tcp: lookup typo: no such host: check the host name"}},
+		"by elimination":    {urls: []string{"lost2", "silent"}, want: []string{"cp-1 a0 serves", "cp-2 a1 the request timed out"}},
+		"none that answers": {urls: []string{"silent", "typo"}, want: []string{"silent:2379  the request timed out", "typo:2379  not asked: dial tcp: lookup typo: no such host: check the host name"}},
 		"members that can't be found": {urls: []string{"lost"}, want: []string{
 			"a3 a3 not asked: the member has never started", "cp-1 a0 serves", `cp-2 a1 not asked: the member advertises only ["http://localhost:2379" "http://0.0.0.0:2379"], which cannot be used from here. Add a reachable URL to --endpoints`,
 			"cp-5 a4 not asked: http://alias:2379 leads to member a0 from here. Add a URL that reaches the intended member to --endpoints", "cp-6 a5 not asked: dial tcp: lookup gone: no such host: check the host name",
@@ -100,8 +100,8 @@ func TestEndpoints(t *testing.T) {
 					text = "serves"
 				case live.NotAsked:
 					text = "not asked: " + live.Err
-				case strings.HasSuffix(live.Err, "no answer in time") && live.Reached:
-					text = "no answer in time"
+				case strings.HasSuffix(live.Err, "the request timed out") && live.Reached:
+					text = "the request timed out"
 				}
 				got = append(got, fmt.Sprintf("%s %s %s", m.Name, m.ID.Value, text))
 			}

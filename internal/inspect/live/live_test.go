@@ -109,10 +109,10 @@ func TestLiveOneTimeout(t *testing.T) {
 	}
 	for i, want := range []model.Live{
 		{Reached: true, Serves: true},
-		{Reached: true, Err: "asking etcd at http://hangs:2379 for its status: no answer in time", ServeErr: "asking etcd at http://hangs:2379 for a linearizable read: no answer in time"},
-		{Reached: true, Err: "asking etcd at http://frozen:2379 for its status: no answer in time", ServeErr: "asking etcd at http://frozen:2379 for a linearizable read: no answer in time"},
+		{Reached: true, Err: "querying etcd at http://hangs:2379 for its status: the request timed out", ServeErr: "querying etcd at http://hangs:2379 for a linearizable read: the request timed out"},
+		{Reached: true, Err: "querying etcd at http://frozen:2379 for its status: the request timed out", ServeErr: "querying etcd at http://frozen:2379 for a linearizable read: the request timed out"},
 		{NotAsked: true, Err: "opening a port-forward to pod ns/unopened: not done within 2s"},
-		{Reached: true, ServeErr: "asking etcd at http://quorumless:2379 for a linearizable read: no answer in time"},
+		{Reached: true, ServeErr: "querying etcd at http://quorumless:2379 for a linearizable read: the request timed out"},
 		{NotAsked: true, Err: "the port-forward to pod ns/unacknowledged was not opened in time"},
 	} {
 		m := c.Members[i]

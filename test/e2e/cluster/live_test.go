@@ -184,7 +184,7 @@ func TestLive(t *testing.T) {
 		pod := c.follower(t)
 		f := c.lab.Freeze(t, c.Namespace, pod, lab.EtcdContainer)
 		a := c.becomes(t, wanted{verdict: "Degraded", code: 1, member: pod, health: "Unhealthy", reason: "NotAnswering", found: []string{"MemberNotServing"}, healthy: 2, silent: true})
-		if a.Leader == "" || !strings.Contains(a.Member(pod).Message, "no answer in time") {
+		if a.Leader == "" || !strings.Contains(a.Member(pod).Message, "the request timed out") {
 			t.Errorf("%+v", a)
 		}
 		f.Heal(t)
