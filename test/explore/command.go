@@ -95,11 +95,8 @@ func (r *run) lastTask() task {
 	return slices.MaxFunc(tasks, func(a, b task) int { return a.Metadata.CreationTimestamp.Compare(b.Metadata.CreationTimestamp.Time) })
 }
 
-// The advice that the scenario's user follows.
-var (
-	scaleAdvice = regexp.MustCompile(`scale the cluster to 0, and run`)
-	pauseAdvice = regexp.MustCompile(`kubectl (annotate [^']*owner-paused=[\w-]+)`)
-)
+// pauseAdvice matches the command that declares an owner paused.
+var pauseAdvice = regexp.MustCompile(`kubectl (annotate [^']*owner-paused=[\w-]+)`)
 
 // command runs the step's command, follows any advice, checks the exit code, and reports whether the command succeeded.
 func (r *run) command(args ...string) bool {
@@ -147,7 +144,7 @@ func (r *run) follow(args []string, times int) output {
 		out = again("--from=member=e-0", "--allow-data-loss")
 	case out.code == refused && says("--allow-data-loss") && r.behind > 0:
 		out = again("--allow-data-loss")
-	case scaleAdvice.MatchString(out.stderr), out.code == refused && says("read the data first, scale the StatefulSet to zero"):
+	case out.code == refused && says("read the data first, scale the StatefulSet to zero"):
 		r.plugin(r.ctx, "rollout", "abort", setRef, "--yes", "--timeout=3m")
 		r.outage = true
 		r.hibernate()
@@ -280,7 +277,7 @@ func (w *watch) goesOn() bool {
 	}
 	idle := w.writer.witness.Ran(w.progressed, time.Now())
 	switch {
-	case w.found(QuorumLost), scaleAdvice.MatchString(w.task.Status.Message):
+	case w.found(QuorumLost):
 		return false
 	case w.undo != nil:
 		w.judgeObstacle(idle)
