@@ -35,7 +35,8 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 	if r.set == nil || r.set.SetUID != setUID {
 		return fmt.Errorf("stopping the members of %s: StatefulSet %s/%s (UID %s) is gone, or has another UID", cluster.Key.Resource(), t.Namespace, cluster.Key.Name, setUID)
 	}
-	for _, member := range r.members {
+	// Surplus members keep their PVCs, but may have writes that the source lacks. Users delete those PVCs before they scale up again.
+	for _, member := range r.all() {
 		for _, template := range statefulset.ClaimTemplates(&r.set.Set) {
 			if claim := r.claim(model.ClaimName(template.Name, r.podName(member))); claim != nil {
 				if err := c.volumes.RetainLeft(ctx, claim); err != nil {
