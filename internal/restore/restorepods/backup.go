@@ -140,7 +140,10 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 			mount.Name = data
 		} else if i := slices.IndexFunc(from.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name }); i >= 0 {
 			mount.ReadOnly = true
-			pod.Spec.Volumes = append(pod.Spec.Volumes, *from.Spec.Volumes[i].DeepCopy())
+			// A volume can have several mounts, for example with subPath, but a pod must list the volume only once.
+			if !slices.ContainsFunc(reads.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == mount.Name }) {
+				pod.Spec.Volumes = append(pod.Spec.Volumes, *from.Spec.Volumes[i].DeepCopy())
+			}
 		} else {
 			continue // Skip the member's other PVCs.
 		}

@@ -1,14 +1,20 @@
 package restorepods
 
 import (
+	"io"
+	"net/http"
+	"path"
 	"slices"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/test/kubetest"
 )
 
 // TestReadingSidecar: of the sidecar's arguments only those remain that say where the backup is and where its data belongs, and no other subcommand than restore.
@@ -95,5 +101,35 @@ func TestSameStore(t *testing.T) {
 	}
 	if SameStore(set("a"), set("a")) {
 		t.Error("StatefulSets without a store have the same one")
+	}
+}
+
+func TestReadBackupWithVolumeMountedTwice(t *testing.T) {
+	set := aManifest(t, kubetest.EtcdSet).Set
+	spec := &set.Spec.Template.Spec
+	spec.Volumes = []corev1.Volume{{Name: "store"}}
+	spec.Containers[0].Args = []string{"server", "--storage-provider=S3"}
+	spec.Containers[0].VolumeMounts = []corev1.VolumeMount{{Name: "store", MountPath: "/key", SubPath: "key"}, {Name: "store", MountPath: "/ca", SubPath: "ca"}}
+	pod := &corev1.Pod{}
+	clients := kubetest.Answering(t, func(r *http.Request) any {
+		switch name := path.Base(r.URL.Path); {
+		case name == "main":
+			return set
+		case name == "pods" && r.Method == http.MethodPost:
+			body, _ := io.ReadAll(r.Body)
+			if _, _, err := scheme.Codecs.UniversalDeserializer().Decode(body, nil, pod); err != nil {
+				t.Error(err)
+			}
+		}
+		return struct{}{}
+	})
+	task := &v1alpha1.EtcdMemberTask{}
+	task.Namespace, task.UID, task.Spec.Config.Restore = "ns", "task", &v1alpha1.Restore{}
+	if err := New(clients, "agent").ReadBackup(t.Context(), &model.Cluster{Key: model.Key{Name: "main"}}, task, model.Snapshot{}); err != nil {
+		t.Fatal(err)
+	}
+	stores := slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name != "store" })
+	if mounts := pod.Spec.InitContainers[len(pod.Spec.InitContainers)-1].VolumeMounts; len(stores) != 1 || len(mounts) != 2 {
+		t.Errorf("the pod has %d volumes with %d mounts, want 1 volume with 2 mounts", len(stores), len(mounts))
 	}
 }
