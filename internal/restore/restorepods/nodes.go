@@ -32,7 +32,7 @@ func (r *objects) selectPeerWorkers(role string) *metav1.LabelSelector {
 	}}
 }
 
-// affinity returns the members' node affinity and pod anti-affinity for a worker. The members' pod affinity is not copied.
+// affinity returns the members' node affinity and pod anti-affinity for a worker. For the pod affinity, see requirePodAffinity.
 func (r *objects) affinity(role string) *corev1.Affinity {
 	from := r.set.Set.Spec.Template.Spec.Affinity.DeepCopy()
 	if from == nil {
@@ -78,9 +78,8 @@ func (r *objects) preferSeparateNodes(pod *corev1.Pod, member string) {
 	affinity := cmp.Or(pod.Spec.Affinity, &corev1.Affinity{})
 	pod.Spec.Affinity = affinity
 	memberPod := &metav1.LabelSelector{MatchLabels: map[string]string{appsv1.StatefulSetPodNameLabel: r.podName(member)}}
-	affinity.PodAffinity = &corev1.PodAffinity{
-		PreferredDuringSchedulingIgnoredDuringExecution: []corev1.WeightedPodAffinityTerm{byNode(formerNodeWeight, memberPod)},
-	}
+	affinity.PodAffinity = cmp.Or(affinity.PodAffinity, &corev1.PodAffinity{})
+	affinity.PodAffinity.PreferredDuringSchedulingIgnoredDuringExecution = []corev1.WeightedPodAffinityTerm{byNode(formerNodeWeight, memberPod)}
 	if r.mustRunBesideOtherPods() {
 		return // A member might not be able to run on a separate node.
 	}
@@ -88,6 +87,22 @@ func (r *objects) preferSeparateNodes(pod *corev1.Pod, member string) {
 	affinity.PodAntiAffinity = apart
 	apart.PreferredDuringSchedulingIgnoredDuringExecution = append(apart.PreferredDuringSchedulingIgnoredDuringExecution,
 		byNode(separateNodeWeight, r.selectPeerWorkers(pod.Labels[v1alpha1.LabelRestoreRole])))
+}
+
+// requirePodAffinity gives the members' required pod affinity to a worker of the trial, because that worker decides where a new volume is created.
+// If no node fits, the restore is refused before the stop. Later workers follow their volumes, and must not wait for other pods while the members
+// are down.
+func (r *objects) requirePodAffinity(pod *corev1.Pod) {
+	if pod.Labels[v1alpha1.LabelRestoreRole] != roleTrial || !r.mustRunBesideOtherPods() {
+		return
+	}
+	terms := slices.Clone(r.set.Set.Spec.Template.Spec.Affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution)
+	for i := range terms {
+		if term := &terms[i]; worker.SelectsMembers(&r.set.Set, term.LabelSelector) {
+			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.selectPeerWorkers(roleTrial), nil, nil
+		}
+	}
+	pod.Spec.Affinity.PodAffinity = &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: terms}
 }
 
 // mustRunBesideOtherPods reports whether the members have a required pod affinity.

@@ -130,3 +130,20 @@ func TestNewVolumesStayOnSeparateNodes(t *testing.T) {
 		}
 	}
 }
+
+// TestNewVolumesFollowPodAffinity has members that must run beside each other, and beside another application.
+func TestNewVolumesFollowPodAffinity(t *testing.T) {
+	affinity := &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{
+		{LabelSelector: metav1.SetAsLabelSelector(labels.Set{"app": "etcd"})}, {LabelSelector: metav1.SetAsLabelSelector(labels.Set{"app": "web"})},
+	}}}
+	r := &objects{t: &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{UID: "task"}}}
+	for role, want := range map[string][]string{roleTrial: {metav1.FormatLabelSelector(r.selectPeerWorkers(roleTrial)), "app=web"}, roleTarget: nil} {
+		var got []string
+		for _, term := range createdPods(t, role, affinity, false)[1].Spec.Affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution {
+			got = append(got, metav1.FormatLabelSelector(term.LabelSelector))
+		}
+		if d := cmp.Diff(want, got); d != "" {
+			t.Errorf("%s (-want +got):\n%s", role, d)
+		}
+	}
+}

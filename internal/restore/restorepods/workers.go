@@ -188,6 +188,7 @@ func (c *Client) createMaker(ctx context.Context, r *objects, pod *corev1.Pod, m
 	pod.Spec.TopologySpreadConstraints = r.spreadConstraints(pod.Labels[v1alpha1.LabelRestoreRole])
 	r.mountNew(pod, member)
 	r.mountCertificate(pod)
+	r.requirePodAffinity(pod)
 	preferred := pod.DeepCopy()
 	r.preferSeparateNodes(preferred, member)
 	if err := c.createTransferPod(ctx, r, preferred); !kubeclient.IsDenied(err) {
