@@ -27,7 +27,7 @@ func decideCheckingBackup(v *restore.View) *roll.Decision {
 	// The restored data is intact at this point. A message means that the data ends before the revision that the sidecar has announced.
 	case v.Backup.Message != "":
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonBackupUnusable,
-			"the backup can be restored up to revision %d, but %s", v.Backup.Revision, v.Backup.Message)
+			"the backup can be restored up to revision %d, but %s. %s", v.Backup.Revision, v.Backup.Message, statement.AdviseOnUnusableBackup(v))
 	case v.Left:
 		return cleanUp()
 	}

@@ -70,7 +70,7 @@ func recordMembers(v *restore.View) *roll.Decision {
 // confirmAndStop waits for the user's confirmation, and then returns the steps that lead to phase Rebuilding.
 func confirmAndStop(v *restore.View) *roll.Decision {
 	if v.Desired == v1alpha1.DesiredPaused {
-		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonPaused, "paused")
+		return awaitResume(v, "paused before any member was changed")
 	}
 	if !v.Confirmed {
 		return restore.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonFinishNotConfirmed, "%s. To stop all members and restore this data, run: %s",
@@ -92,11 +92,16 @@ func confirmAndRestart(v *restore.View) *roll.Decision {
 		return d
 	}
 	if v.Desired == v1alpha1.DesiredPaused {
-		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonPaused, "paused")
+		return awaitResume(v, "paused before any member was changed")
 	}
 	if v.Confirmed {
 		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members: %s", restart.DescribeQuorum(v))
 	}
 	return restore.Wait(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonFinishNotConfirmed, "%s. To start the members as they are, run: %s",
 		statement.DescribeRestore(v), advice.Plugin("rollout finish").For(v.Cluster))
+}
+
+// awaitResume returns the decision of a paused task. The state tells the user whether the members are stopped.
+func awaitResume(v *restore.View, state string) *roll.Decision {
+	return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonPaused, "%s. To continue the restore, run %s", state, advice.Plugin("rollout resume").For(v.Cluster).Quoted())
 }

@@ -16,7 +16,7 @@ import (
 // decideRebuilding waits until all members have stopped, and then builds the new data. The old volumes are only read.
 func decideRebuilding(v *restore.View) *roll.Decision {
 	if v.Desired == v1alpha1.DesiredPaused {
-		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonPaused, "paused; the members are stopped")
+		return awaitResume(v, "paused; the members are stopped")
 	}
 	// The gate is missing after a crash, or if a tool has replaced the StatefulSet. Members may have run meanwhile.
 	if !v.Set.Gated {

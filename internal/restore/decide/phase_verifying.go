@@ -34,14 +34,18 @@ func decideVerifying(v *restore.View) *roll.Decision {
 	}
 	for _, m := range v.Members {
 		if l := v.Live[m.Name]; !l.Answers {
-			return restore.Wait(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotObserved, "%s serves, but does not report its cluster and revision: %s", m.Name, l.Why)
+			return restore.Wait(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotObserved,
+				"%s serves, but does not report its cluster and revision: %s. The task queries the member again automatically", m.Name, l.Why)
 		}
 	}
 	switch alarms := findAlarms(v); {
 	case !v.Compared:
 		return restore.Act(roll.CompareHashes, "", "", "count the members' keys, and compare their data hashes at one revision")
 	case v.Unequal != "":
-		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataDiffers, "%s", v.Unequal)
+		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataDiffers,
+			"%s. The restored members are running, but their data may be wrong. Stop the clients, and do not delete any volume. "+
+				"To restore again, %s, and specify a snapshot or an old volume with --from. To list the old volumes, run %s",
+			v.Unequal, statement.AdviseManualStop(v), advice.Plugin("archive list").In(v.Cluster.Namespace).Quoted())
 	// An alarm from the source survives the restore and blocks writes. Report the alarm before the test write fails.
 	case alarms != "":
 		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonAlarm,

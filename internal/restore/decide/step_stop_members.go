@@ -26,7 +26,7 @@ func stopPods(v *restore.View) (waits *roll.Decision) {
 		case !m.Pod.Deleting:
 			return restore.Act(restore.StopMembers, "", v.Set.UID, "stop %s, which still runs", m.Name)
 		case waits == nil:
-			waits = restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStopping, "the pod of %s is stopping", m.Name)
+			waits = restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStopping, "the pod of %s is stopping. The task continues when the pod is gone", m.Name)
 		}
 	}
 	return waits

@@ -70,7 +70,10 @@ func handleWorkerFailure(member string, w restore.Worker) *roll.Decision {
 		// etcd's user may not read the snapshot, and the worker has reported who owns the file.
 		return restore.ActWithArgument(restore.ReadAsOwner, strconv.FormatInt(w.Made.Owner, 10), "read the snapshot as its owner, user %d", w.Made.Owner)
 	case w.NoRoom:
-		return restore.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoRoom, "the new data of %s can't be made: %s", member, w.Message)
+		return restore.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoRoom,
+			"cannot build the restored data for %s: %s. Then run the command again. The members keep their old data", member, w.Message)
 	}
-	return restore.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonStepFailed, "the new data of %s can't be made: %s", member, w.Message)
+	return restore.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonStepFailed,
+		"cannot build the restored data for %s: %s. The members keep their old data. "+
+			"Fix the cause and run the command again, or specify another source with --from", member, w.Message)
 }

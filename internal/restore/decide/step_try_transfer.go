@@ -31,11 +31,13 @@ func tryTransfer(v *restore.View) *roll.Decision {
 		switch w := m.Trial; {
 		// A worker retries the connection before it fails, so a second failure is enough evidence.
 		case w.Failures > 1:
-			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoTransfer, "the new data could not be sent to %s: %s. Check that TCP port 2380 is allowed between the pods of the restore", m.Name, w.Message)
+			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoTransfer,
+				"the new data could not be sent to %s: %s. Check that TCP port 2380 is allowed between the pods of the restore, "+
+					"which have the label %s=%s. Then run the command again", m.Name, w.Message, v1alpha1.LabelComponent, v1alpha1.ComponentRestore)
 		case w.Unschedulable && v.Now.Sub(w.Created) > restore.TransientErrorTimeout:
 			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonUnschedulable,
 				"%s could not run with a new volume: %s. Add a node, or relax the affinity and the spread constraints "+
-					"of the pod template", m.Name, w.Message)
+					"of the pod template. Then run the command again", m.Name, w.Message)
 		case !w.Exists:
 			missing = append(missing, m.Name)
 		case !w.Ready:

@@ -21,7 +21,8 @@ func checkAccess(v *restore.View) *roll.Decision {
 			continue
 		}
 		if v.Now.Sub(v.LastProgress) < restore.TransientErrorTimeout {
-			return restore.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved, "cannot query %s to find out whether the member is serving: %s", m.Name, l.Why)
+			return restore.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved,
+				"cannot query %s to find out whether the member is serving: %s. The task keeps trying for up to a minute", m.Name, l.Why)
 		}
 		return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoAccess,
 			"the controller cannot query %s: %s. Give the controller access, and check that no NetworkPolicy blocks the connection. "+
@@ -51,9 +52,9 @@ func checkWorkersCanStart(v *restore.View) *roll.Decision {
 func checkClaimsReplaceable(v *restore.View) *roll.Decision {
 	for _, m := range v.Members {
 		if holder := m.DescribeClaimHolder(); holder != "" && v.HasStoppedMembers() {
-			return restore.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonClaimInUse, "%s", holder)
+			return restore.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonClaimInUse, "%s. Do not delete the PVC. The task continues after the removal", holder)
 		} else if holder != "" {
-			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonClaimInUse, "%s", holder)
+			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonClaimInUse, "%s. Do not delete the PVC. Run the command again after the removal", holder)
 		}
 	}
 	return nil

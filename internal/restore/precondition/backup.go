@@ -3,6 +3,7 @@ package precondition
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -59,5 +60,6 @@ func checkRequestedBackupIntact(v *restore.View) *roll.Decision {
 	if !isRequested || v.Backup.State == v1alpha1.RestoreDataSound {
 		return nil
 	}
-	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonBackupUnusable, "the backup can't be restored: %s", v.Backup.Message)
+	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonBackupUnusable, "the backup can't be restored: %s. %s",
+		v.Backup.Message, statement.AdviseOnUnusableBackup(v))
 }

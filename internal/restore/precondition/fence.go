@@ -23,13 +23,13 @@ func checkFenced(v *restore.View) *roll.Decision {
 			node = m.Pod.Node
 		}
 		if node != "" && !slices.Contains(v.Request.Fenced, m.Name) {
-			stop := restore.Refuse
+			stop, next := restore.Refuse, " or pass --fenced "+m.Name+", and run the command again"
 			if v.HasStoppedMembers() {
-				stop = restore.Wait
+				stop, next = restore.Wait, ". The task then continues automatically"
 			}
 			return stop(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNotFenced,
-				"node %s is unreachable, so %s might still be running there. Power off the node. Then taint the node with %s or pass --fenced %s",
-				node, m.Name, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", m.Name)
+				"node %s is unreachable, so %s might still be running there. Power off the node. Then taint the node with %s%s",
+				node, m.Name, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", next)
 		}
 	}
 	return nil

@@ -43,7 +43,8 @@ func checkPeerURLs(v *restore.View) *roll.Decision {
 	source := datasource.MemberData(v)
 	if _, ok := newcluster.Peers(v, source); !ok {
 		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
-			"the peer URLs of the members cannot be derived from the member list in the data of %s", source.Member)
+			"the peer URLs of the members cannot be derived from the member list in the data of %s. "+
+				"Set etcd's --initial-advertise-peer-urls in the pod template, and run the command again", source.Member)
 	}
 	return nil
 }

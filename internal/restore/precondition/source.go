@@ -3,6 +3,7 @@ package precondition
 import (
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
@@ -31,7 +32,8 @@ func checkSameCluster(v *restore.View) *roll.Decision {
 	// v.Archive says why the archived volume is unusable. Another cluster's volume is accepted if this cluster has never had data, as with restore
 	// --into.
 	if v.Archive != "" && !(v.OtherCluster && v.IsFresh()) {
-		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource, "%s", v.Archive)
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource, "%s. To list the volumes for --from archive=VOLUME, run %s",
+			v.Archive, advice.Plugin("archive list").In(v.Cluster.Namespace).Quoted())
 	}
 	if identity, why := datasource.Identify(v); identity == v1alpha1.IdentityOther {
 		return restore.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonNoSource,
@@ -47,5 +49,5 @@ func checkSnapshotFileExists(v *restore.View) *roll.Decision {
 	if v.Request.Source != v1alpha1.RestoreFromFile || datasource.Sender(v).Maker.Exists {
 		return nil
 	}
-	return restore.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonNoSource, "the pod with the snapshot is gone: create the task again")
+	return restore.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonNoSource, "the pod with the snapshot is gone. Run the command again to upload the snapshot file again")
 }

@@ -27,7 +27,7 @@ func CheckSupported(v *restore.View) *roll.Decision {
 func checkArchiveMode(v *restore.View) *roll.Decision {
 	if v.Request.Archive.Mode != v1alpha1.ArchiveRetainVolume {
 		return restore.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
-			"a restore supports only archive mode %s, which keeps the old volumes", v1alpha1.ArchiveRetainVolume)
+			"a restore supports only archive mode %s, which keeps the old volumes. Create the task again with that mode", v1alpha1.ArchiveRetainVolume)
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
@@ -74,6 +75,20 @@ func DescribeBackup(v *restore.View) string {
 		text += ", with all writes until " + restore.FormatTime(t.Time)
 	}
 	return text
+}
+
+// AdviseOnUnusableBackup says what to do about a backup that is unreadable, damaged or incomplete. The backup must have been read.
+func AdviseOnUnusableBackup(v *restore.View) string {
+	text := "No member was changed. "
+	if v.Backup.State == v1alpha1.RestoreDataUnknown {
+		text += "If the cause is not in the backup itself, such as an unreachable store, fix the cause and run the command again. "
+	}
+	if !restore.IsTrue(v.Request.VerifyOnly) || v.Request.BackupOf != "" {
+		return text + "To use other data, specify another source with --from"
+	}
+	// A new snapshot of a cluster that has started empty would not help.
+	return text + "If the cluster has a quorum and the correct data, take a new full snapshot with " +
+		advice.Plugin("snapshot").For(v.Cluster).With("--to backup").Quoted()
 }
 
 // MentionBackup gives the state of a backup that is not the source, for comparison with the members' data.

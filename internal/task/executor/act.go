@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -103,7 +104,8 @@ func (p *pass) recheckStep(ctx context.Context, do action, step roll.Step, repea
 	if !repeated {
 		p.t.Status.Steps = p.t.Status.Steps[:len(p.t.Status.Steps)-1]
 	}
-	return false, p.save(ctx, v1alpha1.TaskRunning, p.t.Status.Step, v1alpha1.TaskReasonLookedAgain, "the cluster changed after "+step.String()+" was decided")
+	return false, p.save(ctx, v1alpha1.TaskRunning, p.t.Status.Step, v1alpha1.TaskReasonLookedAgain,
+		"the cluster changed after "+step.String()+" was decided. The task checks the cluster again, and no action is needed")
 }
 
 // execute carries out a recorded step.
@@ -158,13 +160,25 @@ func (p *pass) recordStepFailure(ctx context.Context, step roll.Step, err error)
 	if isVerification(step) {
 		p.updateUnverified(fmt.Sprintf("%s: %v", step.Message, err))
 	}
-	if e := p.save(ctx, v1alpha1.TaskWaiting, step.String(), reason, fmt.Sprintf("%s: %v", step.Message, err)); e != nil {
+	message := fmt.Sprintf("could not %s: %v", step.Message, err)
+	switch {
+	case reason == v1alpha1.TaskReasonEvictionRefused:
+		message = strings.TrimSuffix(message, ".") + ". Do not delete the pod. The task retries until the eviction is allowed"
+	case !errors.As(err, &defragmentationError{}): // A failed defragmentation has its own advice.
+		message = withRetryAdvice(message)
+	}
+	if e := p.save(ctx, v1alpha1.TaskWaiting, step.String(), reason, message); e != nil {
 		return 0, errors.Join(err, e)
 	}
 	if reason == v1alpha1.TaskReasonEvictionRefused {
 		return pollInterval, nil
 	}
 	return 2 * pollInterval, fmt.Errorf("step %s: %w", step, err)
+}
+
+// withRetryAdvice completes the message of an error that does not end the task.
+func withRetryAdvice(message string) string {
+	return strings.TrimSuffix(message, ".") + ". The task retries automatically. If the error persists, fix its cause"
 }
 
 // keepLock renews the cluster's lock until stop is called, because the lock could expire during a long step.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/lock"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -22,13 +23,15 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 	}
 	switch notAfter := task.NotAfter(t); {
 	case !p.supported:
-		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonNotSupported, "this version of the controller does not support tasks of this type")
+		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonNotSupported, "this version of the controller does not support tasks of this type. "+
+			"Upgrade the controller with %s or with the Helm chart, and create the task again", advice.Plugin("install").Quoted())
 	case t.Spec.Desired == v1alpha1.DesiredAborted:
 		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted before the task started")
 	case gaveWayMessage(t) != "":
 		return end(v1alpha1.TaskAborted, v1alpha1.TaskReasonGaveWay, "%s", gaveWayMessage(t))
 	case !notAfter.IsZero() && p.now().After(notAfter):
-		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonExpired, "the task has not started by %s, which is the deadline in spec.notAfter", notAfter.UTC().Format(time.RFC3339))
+		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonExpired, "the task has not started by %s, which is the deadline in spec.notAfter. "+
+			"Nothing was changed. Run the command again if you still need the task", notAfter.UTC().Format(time.RFC3339))
 	}
 	if p.queue != nil {
 		if admitted, err := p.queue.Admits(ctx, t); err != nil {
@@ -60,7 +63,7 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 			return idleInterval, true, nil // Do not write the status. The other executor may be running this same task.
 		}
 		return idleInterval, true, p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonExecutorBusy, "another controller or plugin command holds the "+
-			"cluster's lock, and may still be running")
+			"cluster's lock, and may still be running. The task continues automatically when the lock is released or has expired")
 	case err != nil:
 		return 0, false, err
 	case other != nil:
@@ -78,11 +81,13 @@ func checkNamed(t *v1alpha1.EtcdMemberTask, named v1alpha1.TaskMember, m *v1alph
 		return v1alpha1.TaskReasonMemberMissing, fmt.Sprintf("there is no EtcdMember %s. Adopt the cluster, and create the task again", named.Name)
 	case string(m.UID) != string(named.UID):
 		return v1alpha1.TaskReasonMemberReplaced, fmt.Sprintf("EtcdMember %s has UID %s, but the task was created for UID %s. "+
-			"A task that is restored from a backup does not run again", named.Name, m.UID, named.UID)
+			"A task that is restored from a backup does not run again. Create a new task if you still need the change", named.Name, m.UID, named.UID)
 	case m.Spec.ClusterRef != t.Spec.ClusterRef:
-		return v1alpha1.TaskReasonOtherCluster, fmt.Sprintf("EtcdMember %s belongs to %s %s", named.Name, m.Spec.ClusterRef.Kind, m.Spec.ClusterRef.Name)
+		return v1alpha1.TaskReasonOtherCluster, fmt.Sprintf("EtcdMember %s belongs to %s %s. "+
+			"Create the task again, and name only members of the task's own cluster", named.Name, m.Spec.ClusterRef.Kind, m.Spec.ClusterRef.Name)
 	case m.DeletionTimestamp != nil:
-		return v1alpha1.TaskReasonMemberDeleted, fmt.Sprintf("EtcdMember %s is being deleted", named.Name)
+		return v1alpha1.TaskReasonMemberDeleted, fmt.Sprintf("EtcdMember %s is being deleted. "+
+			"When the EtcdMember is gone, run the command again", named.Name)
 	}
 	return "", ""
 }

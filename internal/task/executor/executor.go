@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/declarations"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/lock"
@@ -147,7 +148,7 @@ func (e *Executor) Reconcile(ctx context.Context, namespace, name string) (time.
 	}
 	// Show the error in the task. Trying again at once would fail again.
 	p.t.Status = *p.stored.Status.DeepCopy()
-	return idleInterval, errors.Join(err, p.save(ctx, waitingPhase(t), t.Status.Step, v1alpha1.TaskReasonCantGoOn, err.Error()))
+	return idleInterval, errors.Join(err, p.save(ctx, waitingPhase(t), t.Status.Step, v1alpha1.TaskReasonCantGoOn, withRetryAdvice(err.Error())))
 }
 
 // reconcile admits or locks the task, observes its cluster, decides and acts.
@@ -178,7 +179,7 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 	} else if other != nil {
 		// The lock was changed by hand. Two tasks must never work on one cluster.
 		return idleInterval, p.save(ctx, v1alpha1.TaskWaiting, t.Status.Step, v1alpha1.TaskReasonLockLost, fmt.Sprintf("the cluster's lock belongs to task %s. "+
-			"Abort one of the two tasks with --force", other.Name))
+			"Abort one of the two tasks with --force. To abort this task, run %s", other.Name, advice.Plugin("rollout abort --force").ForTask(t.Namespace, t.Name).Quoted()))
 	}
 	if err := p.recordForcedAbort(ctx); err != nil {
 		return 0, err
@@ -191,7 +192,7 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 		return p.endUnobserved(ctx, err)
 	case errors.As(err, &observeError{}):
 		// Do nothing without a complete observation (safety rule 7).
-		return idleInterval, errors.Join(err, p.save(ctx, waitingPhase(t), t.Status.Step, v1alpha1.TaskReasonNotObserved, err.Error()))
+		return idleInterval, errors.Join(err, p.save(ctx, waitingPhase(t), t.Status.Step, v1alpha1.TaskReasonNotObserved, withRetryAdvice(err.Error())))
 	case err != nil:
 		return 0, err
 	}
@@ -215,6 +216,9 @@ func (p *pass) carryOut(ctx context.Context, d roll.Decision) (time.Duration, er
 	p.markDone(d)
 	switch d.Kind {
 	case roll.Refuse, roll.Done:
+		if d.Reason == v1alpha1.TaskReasonDenied { // The message is usually an error from Kubernetes, which has no advice.
+			d.Message += ". Fix the permission, quota, policy or image that this message names, and run the command again"
+		}
 		if d.Kind == roll.Refuse && t.Status.StartedAt == nil {
 			return p.end(ctx, v1alpha1.TaskRejected, d.Reason, messageWithRule(d))
 		}

@@ -112,7 +112,8 @@ func (p *pass) lastDecision() roll.Decision {
 		return roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonGaveWay, Message: message}
 	}
 	if c := meta.FindStatusCondition(p.t.Status.Conditions, v1alpha1.ConditionVerified); c != nil && c.Status == metav1.ConditionFalse && !isForced(p.t) {
-		return roll.Decision{Kind: roll.Refuse, Rule: safety.RuleVerifyFromOutside, Reason: v1alpha1.TaskReasonNotVerified, Message: "the result could not be verified: " + c.Message}
+		message := "the result could not be verified: " + c.Message + ". Check the cluster with 'doctor --live --hash'"
+		return roll.Decision{Kind: roll.Refuse, Rule: safety.RuleVerifyFromOutside, Reason: v1alpha1.TaskReasonNotVerified, Message: message}
 	}
 	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonForced, "the task has ended without querying the members to verify the result")
 	return roll.Decision{Kind: roll.Done, Reason: v1alpha1.TaskReasonForced, Message: "aborted by force; finished members keep their changes"}

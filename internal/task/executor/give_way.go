@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -21,6 +22,7 @@ import (
 func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration, error) {
 	t := p.t
 	refusal := fmt.Sprintf("task %s is not finished on %s %s, and a cluster runs only one task at a time", name, t.Spec.ClusterRef.Kind, t.Spec.ClusterRef.Name)
+	refusal += ". Run the command again when that task has ended. To follow that task, run " + advice.Plugin("rollout status").ForTask(t.Namespace, name).Quoted()
 	r := repair.Of(t)
 	if r.Type == "" {
 		return p.end(ctx, v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, refusal)

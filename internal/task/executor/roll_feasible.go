@@ -40,7 +40,8 @@ func obstacleOf(err error) roll.Obstacle {
 	case errors.Is(err, etcd.ErrNoRaftSnapshot):
 		return roll.Obstacle{Reason: v1alpha1.TaskReasonSnapshotCountNotKnown, Message: err.Error()}
 	case etcd.IsPermissionDenied(err):
-		return roll.Obstacle{Reason: v1alpha1.TaskReasonNoAccess, Message: "the controller needs an etcd user with the role root: " + err.Error()}
+		return roll.Obstacle{Reason: v1alpha1.TaskReasonNoAccess, Message: "the controller needs an etcd user with the role root: " + err.Error() +
+			". Give the controller the certificate or password of such a user"}
 	}
 	return roll.Obstacle{}
 }

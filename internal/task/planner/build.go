@@ -95,7 +95,8 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 		return nil, err
 	}
 	if !c.Wanted.Known() {
-		return nil, fmt.Errorf("can't plan a task for %s in namespace %s: the desired number of members is unknown", c.Key.Argument(), c.Key.Namespace)
+		return nil, fmt.Errorf("can't plan a task for %s in namespace %s: the desired number of members is unknown. "+
+			"Check that the StatefulSet or Etcd resource exists, and that you have permission to read it", c.Key.Argument(), c.Key.Namespace)
 	}
 	for _, name := range r.Members {
 		if !slices.ContainsFunc(members, func(m v1alpha1.TaskMember) bool { return m.Name == name }) {
@@ -122,7 +123,8 @@ func (r Request) newTask(c *model.Cluster, members []v1alpha1.TaskMember) (*v1al
 }
 
 func refuseHibernated(c *model.Cluster) error {
-	return failure.Refusef("%s in namespace %s is hibernated (spec.replicas is 0) and has no members", c.Key.Argument(), c.Key.Namespace)
+	return failure.Refusef("%s in namespace %s is hibernated (spec.replicas is 0) and has no members. "+
+		"Run the command again when the cluster is running", c.Key.Argument(), c.Key.Namespace)
 }
 
 // existingMembers returns the members that have an EtcdMember, even if the cluster is scaled to zero.
