@@ -128,3 +128,13 @@ func TestDataOnEmptyDir(t *testing.T) {
 		})
 	}
 }
+
+// During a rolling update, a new pod can rejoin and then lose quorum within its first minute. Its emptyDir has the data.
+func TestBrieflyReadyPodHasData(t *testing.T) {
+	for unreadyAfter, isGone := range map[time.Duration]bool{time.Second: true, 40 * time.Second: false} {
+		c := onEmptyDirs(3, pod(0, replaced(9*time.Minute)), pod(1, replaced(9*time.Minute)), pod(2, noQuorum),
+			pod(2, func(p *model.Pod) { p.Created = p.ReadySince.Add(-unreadyAfter) }))
+		next := advisorFor(c, Options{Now: now}).RebuildCluster().String()
+		check(t, next, strings.Contains(next, "All members have lost their data"), isGone)
+	}
+}

@@ -87,5 +87,5 @@ func (dg *Diagnoser) IsDataGone(m model.Member) bool {
 	case m.NoNode, pod.Phase == "Succeeded", pod.Phase == "Failed":
 		return true
 	}
-	return !pod.Etcd.Ready && !facts.HasBeenReady(pod) && young(pod.Created)
+	return !pod.Etcd.Ready && !facts.MayHaveBeenReady(pod) && young(pod.Created)
 }

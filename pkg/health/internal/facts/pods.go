@@ -58,6 +58,13 @@ func HasBeenReady(p model.Pod) bool {
 	return !p.ReadySince.IsZero() && p.ReadySince.Sub(p.Created) > time.Minute
 }
 
+// MayHaveBeenReady is like HasBeenReady, but also reports a pod whose readiness probe may have passed within the first minute. Use this
+// function where a wrong "no" would give up the pod's data.
+func MayHaveBeenReady(p model.Pod) bool {
+	wasProbed := p.Etcd.Probed && HasRun(p.Etcd) && !p.ReadySince.IsZero()
+	return HasBeenReady(p) || (wasProbed && !WasNeverReady(p))
+}
+
 // WasNeverReady reports whether a pod's condition Ready has been False since the kubelet first reported it.
 func WasNeverReady(p model.Pod) bool {
 	return p.Ready == "False" && !p.ReadySince.IsZero() && p.ReadySince.Sub(p.Created) < 5*time.Second

@@ -24,8 +24,8 @@ func (adv *Advisor) changeOutsideSet(d diagnosis.Diagnosis, change string) advic
 	switch owner, p := adv.Cluster.Set.Value.Owner, d.Member.PodState.Value; {
 	case adv.IsOnHosts():
 		return advice.Do(change + ". Make the change on " + phrase.NameNode(d.Member) + ", in " + adv.locateHostSettings())
-	case p.EmptyDir && facts.HasBeenReady(p) && !adv.isAnyOtherReady(d) && !adv.diagnoser.IsDataGone(d.Member):
-		// This pod has served and no other member is ready, so the emptyDir may hold the last copy of the data.
+	case p.EmptyDir && facts.MayHaveBeenReady(p) && !adv.isAnyOtherReady(d) && !adv.diagnoser.IsDataGone(d.Member):
+		// This pod may have served and no other member is ready, so the emptyDir may hold the last copy of the data.
 		return advice.Do(change + ". Before you make the change, copy the pod's emptyDir on node " + p.Node + ", because replacing the pod deletes the data")
 	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
 		return advice.Do(change + ". Make the change where pod " + d.Member.Pod + " is defined. Do not restart any other pod")
