@@ -248,3 +248,14 @@ func TestEvidence(t *testing.T) {
 		})
 	}
 }
+
+// An earlier failure of etcd's hash check is no reason to replace a member that serves.
+func TestHashFailureOfServingMember(t *testing.T) {
+	for _, serves := range []bool{false, true} {
+		c := byPods(3, endsWith(0, 1, `{"level":"fatal","msg":"checkInitialHashKV failed"}`))
+		d := causeOf(c)
+		d.Member.PodState.Value.Etcd.Ready = serves
+		next := advisorFor(c, Options{Now: now}).Fix(d).String()
+		check(t, next, strings.Contains(next, "replace sts/main main-0"), !serves)
+	}
+}

@@ -17,7 +17,9 @@ import (
 
 // compareHashes is the fix for members that disagree about their data. The member that reports the difference may have the correct data.
 func (adv *Advisor) compareHashes(d diagnosis.Diagnosis) advice.Steps {
-	if d.Quote.Level == model.LogFatal && adv.CanServeWithout(d.Member) {
+	// A member that serves has passed etcd's check since the fatal message, and the quorum may depend on that member.
+	serves := d.Member.Live.Value.Serves || facts.IsProbablyReady(d.Member)
+	if d.Quote.Level == model.LogFatal && !serves && adv.CanServeWithout(d.Member) {
 		return adv.rejoinMember(d) // etcd has compared this member's data with the others already.
 	}
 	return advice.Lead("compare the hashes before you replace a member or disarm the alarm", adv.RunOnMembers("doctor", "--hash"))
