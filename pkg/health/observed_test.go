@@ -122,3 +122,11 @@ func TestObservedFirst(t *testing.T) {
 		})
 	}
 }
+
+// Deleting several pods at once would let their preStop hooks remove several members.
+func TestRemountWithRemovalHook(t *testing.T) {
+	const ioError = `{"level":"fatal","msg":"failed to save Raft hard state and entries","error":"input/output error"}`
+	c := byPods(5, endsWith(0, 1, ioError), endsWith(1, 1, ioError), all(func(m *model.Member) { m.PodState.Value.Etcd.LeavesOnStop = true }))
+	next := findingOf(c, PodNotRunning).Advice
+	check(t, next, strings.Contains(next, "the preStop hook can remove the member") && strings.Contains(next, "delete pod main-0 -n"), true)
+}

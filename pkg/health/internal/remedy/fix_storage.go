@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 )
 
@@ -38,6 +39,10 @@ func (adv *Advisor) remountVolume(d diagnosis.Diagnosis) advice.Steps {
 	if adv.CanServeWithout(d.Member) && adv.Size() > 2 && !d.Container.LeavesOnStop && adv.KeepOnlyCopy(d.Member) == nil {
 		return advice.Lead(check, numberSteps(advice.Do("delete the pod to mount the volume again. A restart of the container is not enough", adv.deletePods(d.Member)).
 			Then(advice.Lead("only if that does not help, give the member a new volume", adv.Replace(d.Member)))))
+	}
+	if facts.HasRemovalHook(d.Member) {
+		return advice.Do(check+". Do not delete the PVC. Only a new pod remounts the volume, but the preStop hook can remove the member. "+
+			"Delete only this pod, then run doctor again", adv.deletePods(d.Member))
 	}
 	return advice.Do(check+". Do not delete the PVC. After the repair, delete the failing pods to mount their volumes again", adv.deleteAlike(d))
 }
