@@ -33,3 +33,10 @@ func TestUnstarted(t *testing.T) {
 		check(t, "quorum", fmt.Sprintf("%s %d/%d %d", r.Quorum.State, r.Quorum.Healthy, r.Quorum.Voters, r.Quorum.Needed), test.quorum)
 	}
 }
+
+// Only the list of a serving member proves that another member was removed.
+func TestUnlistedWithoutQuorum(t *testing.T) {
+	c := asked(3, all(cutOff), live(2, func(l *model.Live) { l.List = nil }), lists(func(l []model.Listed) []model.Listed { return l[:2] }))
+	next := findingOf(c, NotInMembership).Advice
+	check(t, next, strings.HasPrefix(next, "keep the member's data"), true)
+}

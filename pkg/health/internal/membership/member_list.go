@@ -80,6 +80,10 @@ func (cp *Comparer) reportUnlisted(m *state.Member, from state.Member) {
 		m.Message = "belongs to the source cluster, and is not in the member list"
 	case cp.IsLeaving(*m.Member):
 		m.MarkLeaving()
+	case answers && !from.Live.Value.Serves:
+		// A member that does not serve may have missed the join, and the unlisted member may then have the newest data.
+		cp.found.Add(finding.NotInMembership, finding.Warning, m.Name, fmt.Sprintf("responds with ID %s, which %s does not list: the member was removed, or that list is outdated", m.ID.Or("unknown"), from.Name),
+			advice.Do("keep the member's data. Only a serving member has a reliable member list, so run doctor again when the cluster has quorum"))
 	case m.Live.Value.Serves || answers:
 		cp.found.Add(finding.NotInMembership, finding.Warning, m.Name, fmt.Sprintf("responds with ID %s, which %s does not list: the member was removed", m.ID.Or("unknown"), from.Name), advice.Do("a removed member cannot rejoin with the old data. "+
 			"Replace the member's volume while the other members have quorum").That(advice.DiscardsData))
