@@ -26,6 +26,9 @@ func convertForDrain(r *Report) drain.Cluster {
 		m := &r.Members[i]
 		c.Members[i] = state.Member{Member: &m.Member, Health: m.Health, Message: m.Message, Vote: m.vote, IsListed: m.isListed}
 	}
+	// The quorum already counts the desired members that are missing, and all entries of a known member list.
+	isCounted := slices.ContainsFunc(c.Members, func(m state.Member) bool { return m.IsListed || m.Health == state.Missing })
+	c.MayHaveUncountedVoters = !isCounted && slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Code == MembersMissing && f.Severity == Warning })
 	// An evicted pod can come back with the new template, so a failing rollout matters for a drain.
 	if i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Code == RolloutFails }); i >= 0 {
 		c.IsRolloutFailing, c.RolloutAdvice = true, r.Findings[i].Advice

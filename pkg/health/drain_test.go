@@ -59,7 +59,12 @@ func TestDrain(t *testing.T) {
 		"a local volume":                    {cluster(3, onNodes, at(0, boundToNode)), DrainYes, "Quorum VolumeOnNode", "volume pv-main-0 can only be used on this node"},
 		"a local volume of its log":         {cluster(3, onNodes, at(0, func(m *model.Member) { m.OtherClaims = []model.Claim{{Volume: "wal", Node: "n0"}} })), DrainYes, "Quorum VolumeOnNode", "volume wal "},
 		"a local volume of an ended pod":    {cluster(3, onNodes, at(0, boundToNode), pod(0, failed)), DrainYes, "VolumeOnNode", "cannot start until the node is back"},
-		"the same, and quorum is lost": {cluster(3, onNodes, at(0, boundToNode), at(0, notServing("NotAnswering")), pod(0, failed), at(1, notServing("NotAnswering"))),
+		"two, and the size is unknown": {cluster(3, onNodes, at(1, here), func(c *model.Cluster) { c.Wanted = model.Fact[int]{} }),
+			DrainUnknown, "Quorum Quorum", "there may be more"},
+		"a control-plane node without a pod": {cluster(3, onNodes, func(c *model.Cluster) {
+			c.Unmanaged, c.Wanted, c.PodlessNodes = model.StaticPods, model.Fact[int]{}, []string{"n3"}
+		}), DrainUnknown, "Quorum", "a voter without a pod"},
+		"a local volume of an ended pod, and quorum is lost": {cluster(3, onNodes, at(0, boundToNode), at(0, notServing("NotAnswering")), pod(0, failed), at(1, notServing("NotAnswering"))),
 			DrainNo, "VolumeOnNode", "first bring the member back, because the cluster has no quorum"},
 		"a number that was not read": {cluster(3, onNodes, func(c *model.Cluster) { c.Wanted = model.Fact[int]{} }), DrainUnknown, "Quorum", "there may be more"},
 		"a volume that was not read": {cluster(3, onNodes, at(0, func(m *model.Member) { m.Claim.Value.ReclaimPolicy = "" })), DrainYes, "Quorum VolumeOnNode", "the member's volume was not read"},

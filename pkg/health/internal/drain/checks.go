@@ -82,13 +82,18 @@ func (c *clusterDrain) checkQuorum(*state.Member) *Reason {
 	}
 	healthy, unknown, others := c.countRemaining(c.onNode)
 	text := fmt.Sprintf("%d of %d voters stay healthy, quorum %d", healthy, q.Voters, q.Needed)
+	oneByOne := len(c.onNode) > 1 && c.canEvictOneByOne()
+	keepsQuorum := healthy >= q.Needed || oneByOne
 	switch {
-	case healthy >= q.Needed && c.Unmanaged == "" && !c.Wanted.Known():
+	case keepsQuorum && c.Unmanaged == "" && !c.Wanted.Known():
 		return &Reason{CodeQuorum, Unknown, text + ". The desired number of members is unknown, so there may be more members than were found", "grant permission to read the StatefulSet or Etcd " +
 			"resource, or add that object to the files"}
+	case keepsQuorum && c.MayHaveUncountedVoters:
+		return &Reason{CodeQuorum, Unknown, text + ". The member list may also have a voter without a pod, so a quorum may need more members",
+			"do not drain the node yet. Run this check against the cluster with --live, which reads the member list"}
 	case healthy >= q.Needed:
 		return &Reason{CodeQuorum, Yes, text, ""}
-	case len(c.onNode) > 1 && c.canEvictOneByOne():
+	case oneByOne:
 		return &Reason{CodeQuorum, Yes, joinNames(c.onNode) + " are evicted one at a time, each after the previous member is ready on another node", ""}
 	case healthy+unknown >= q.Needed:
 		next := "add --live to find out whether the other members serve requests"

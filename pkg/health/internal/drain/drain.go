@@ -22,6 +22,8 @@ type Cluster struct {
 	// IsRolloutFailing is true if the report has the finding RolloutFails. RolloutAdvice is the advice of that finding.
 	IsRolloutFailing bool
 	RolloutAdvice    string
+	// MayHaveUncountedVoters is true if logs, flags or nodes suggest a voter that is not in Members, and the member list was not read.
+	MayHaveUncountedVoters bool
 }
 
 // Answer says whether a node may be drained now.
