@@ -82,10 +82,27 @@ func (ck *Checker) checkAlarmList() {
 			case !is:
 				ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", fmt.Sprintf("alarm %s is raised for member %s, which is no longer in the member list", a.Type, a.MemberID), advice.Do("if no other alarm is raised, run 'etcdctl alarm "+
 					"disarm'. That command disarms all alarms of all members"))
+			case a.Type == "NOSPACE" && !slices.Contains(ck.alarmsOf(name), a.Type):
+				ck.reportSpaceAlarmOf(name)
 			case !slices.Contains(ck.alarmsOf(name), a.Type):
 				ck.found.Add(finding.AlarmRaised, finding.Warning, name, fmt.Sprintf("raises alarm %s, as %s reports", a.Type, m.Name), nil)
 			}
 		}
+	}
+}
+
+// reportSpaceAlarmOf reports an alarm NOSPACE that only other members list. The alarm stops all writes, even while its member is down.
+func (ck *Checker) reportSpaceAlarmOf(name string) {
+	for _, m := range ck.State.Members() {
+		if m.Name != name {
+			continue
+		}
+		message, next := ck.advisor.DescribeSpaceAlarm(*m.Member)
+		if m.Vote != state.VoteUp {
+			// Defragmenting another member now could cost the quorum.
+			next = advice.Do("first bring " + name + " back (see the other findings). Then run doctor again for the steps that free space and disarm the alarm")
+		}
+		ck.found.Add(finding.AlarmRaised, finding.Critical, name, message, next)
 	}
 }
 
