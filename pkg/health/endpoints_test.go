@@ -39,6 +39,9 @@ func TestByEndpoints(t *testing.T) {
 			cluster: direct(at(2, func(m *model.Member) { m.Live.Value = model.Live{NotAsked: true, Err: "no such host"} })),
 			verdict: Degraded, reason: MemberNotAsked, quorum: "Held 2/3 2", health: "HH?", leader: "etcd-main-0", codes: "MemberNotAsked",
 		},
+		"a version that can lose writes": {
+			cluster: direct(all(func(m *model.Member) { m.Version.Value = "3.5.1" })), verdict: Healthy, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0", codes: "QuorumAtRisk",
+		},
 		"all on one machine": {
 			cluster: direct(peers("https://127.0.0.1:1", "https://127.0.0.1:2", "https://localhost:3")), verdict: Healthy, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0",
 		},

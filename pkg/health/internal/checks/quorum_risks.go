@@ -17,11 +17,15 @@ import (
 // one node or in one zone, and a node that is failing or cordoned. Two other hidden risks of serving members are reported here too. Some
 // versions of etcd lose writes in a crash, and a wrong node clock makes Leases and certificates look expired.
 
-// checkQuorumRisks reports all of these risks. It reports nothing if quorum is lost, the cluster is split, or only
-// endpoints are known.
+// checkQuorumRisks reports all of these risks. It reports nothing if quorum is lost or the cluster is split.
 func (ck *Checker) checkQuorumRisks() {
-	// During an outage, future risks would distract from the repair. Endpoints show neither nodes nor a desired size.
-	if ck.State.Quorum().State == state.QuorumIsLost || ck.State.IsSplit() || ck.Cluster.Unmanaged == model.ByEndpoints {
+	// During an outage, future risks would distract from the repair.
+	if ck.State.Quorum().State == state.QuorumIsLost || ck.State.IsSplit() {
+		return
+	}
+	// Endpoints show the version, but neither nodes nor a desired size.
+	if ck.Cluster.Unmanaged == model.ByEndpoints {
+		ck.checkUnsafeVersion()
 		return
 	}
 	ck.checkPlacement()
