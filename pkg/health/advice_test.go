@@ -98,6 +98,8 @@ func TestRolloutThatHangs(t *testing.T) {
 
 // TestRolloutOnDelete: where nobody replaces pods by itself, waiting for it is no advice.
 func TestRolloutOnDelete(t *testing.T) {
+	const waitForRollout = "wait while the rollout updates these pods, and do not restart anything else until all pods have revision r1. " +
+		"This notice then disappears. Run doctor again in a few minutes"
 	for _, tc := range []struct {
 		strategy string
 		kind     model.Kind
@@ -105,9 +107,9 @@ func TestRolloutOnDelete(t *testing.T) {
 		advice   string
 	}{
 		{"OnDelete", model.KindStatefulSet, nil, "replace the pods one at a time: kubectl etcdmember roll-pods sts/main -n default"},
-		{"OnDelete", model.KindStatefulSet, []model.MemberTask{{Name: "t", Phase: "Running"}}, "do not restart anything else until all pods have revision r1"},
-		{"OnDelete", model.KindEtcd, nil, "do not restart anything else until all pods have revision r1"},
-		{"RollingUpdate", model.KindStatefulSet, nil, "do not restart anything else until all pods have revision r1"},
+		{"OnDelete", model.KindStatefulSet, []model.MemberTask{{Name: "t", Phase: "Running"}}, waitForRollout},
+		{"OnDelete", model.KindEtcd, nil, waitForRollout},
+		{"RollingUpdate", model.KindStatefulSet, nil, waitForRollout},
 	} {
 		r := Judge(cluster(3, func(c *model.Cluster) {
 			c.Key.Kind, c.MemberTasks = tc.kind, tc.tasks

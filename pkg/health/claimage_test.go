@@ -80,8 +80,8 @@ func TestCaughtUp(t *testing.T) {
 	}{
 		"pod and Lease":             {druid(3, renewed), false, unverified, ask},
 		"pod and Lease in files":    {druid(3, renewed), true, unverified, ""},
-		"it answers a read":         {asked(3, renewed), false, verified, ""},
-		"its agent's read works":    {cluster(3, renewed), false, verified, ""},
+		"it answers a read":         {asked(3, renewed), false, verified, "no action is needed"},
+		"its agent's read works":    {cluster(3, renewed), false, verified, "no action is needed"},
 		"its agent's read fails":    {cluster(3, renewed, at(1, notServing("ReadFailed"))), false, unverified, ask},
 		"a read of the old volume":  {cluster(3, renewed, claim(1, func(c *model.Claim) { c.Created = now })), false, unverified, ask},
 		"a read of another cluster": {asked(3, renewed, at(1, func(m *model.Member) { m.ClusterID.Value = "c2" })), false, "etcd started without data", ""},

@@ -110,7 +110,7 @@ func TestObservedFirst(t *testing.T) {
 		"only a learner is asked": {asked(1, learns(0), atEndpoints), "not checked", "another member", "force"},
 		"a rollout fails": {
 			byPods(3, endsWith(2, 2, badFlag), pod(1, func(p *model.Pod) { p.RevisionHash = "a" }), pod(2, func(p *model.Pod) { p.RevisionHash = "b" }),
-				func(c *model.Cluster) { c.Set.Value.CurrentRevision, c.Set.Value.UpdateRevision = "a", "b" }), "does not recognize a flag", "Do not undo the rollout more than once", "partition",
+				func(c *model.Cluster) { c.Set.Value.CurrentRevision, c.Set.Value.UpdateRevision = "a", "b" }), "does not recognize a flag", "Run them only once", "partition",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

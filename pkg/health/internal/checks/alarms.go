@@ -80,7 +80,7 @@ func (ck *Checker) checkAlarmList() {
 				ck.found.Add(finding.AlarmRaised, finding.Warning, "", "alarm "+a.Type+" is raised and names no member (etcd-io/etcd#14849)", advice.Do("add --hash to compare the hashes of all members "+
 					"before you replace any member"))
 			case !is:
-				ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", fmt.Sprintf("alarm %s is raised for member %s, which is no longer in the member list", a.Type, a.MemberID), advice.Do("if no other alarm is raised, run 'etcdctl alarm "+
+				ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", fmt.Sprintf("alarm %s is raised for member %s, which is no longer in the member list", a.Type, a.MemberID), advice.Do("the alarm still affects the whole cluster. If no other alarm is raised, run 'etcdctl alarm "+
 					"disarm'. That command disarms all alarms of all members"))
 			case a.Type == "NOSPACE" && !slices.Contains(ck.alarmsOf(name), a.Type):
 				ck.reportSpaceAlarmOf(name)

@@ -33,7 +33,8 @@ func (ck *Checker) checkBackups() {
 	}
 	unreadable := func(what string, s model.Snapshot) {
 		if s.Unreadable != "" {
-			ck.found.Add(finding.BackupUnknown, finding.Warning, "", fmt.Sprintf("the time of the last %s snapshot is unknown: %s", what, s.Unreadable), nil)
+			ck.found.Add(finding.BackupUnknown, finding.Warning, "", fmt.Sprintf("the time of the last %s snapshot is unknown: %s", what, s.Unreadable),
+				advice.Do("the backups may be intact. Check in the log of the leader's container backup-restore that snapshots are taken"))
 		}
 	}
 	unreadable("full", b.Full)
@@ -90,7 +91,7 @@ func (ck *Checker) checkSnapshotSchedule() {
 	}
 	if s.Suspended {
 		ck.found.Add(finding.BackupStale, finding.Warning, "", fmt.Sprintf("CronJob %s is suspended and saves no snapshots: %s", s.CronJob, last),
-			advice.Do("", ck.advisor.Kubectl("patch cronjob", s.CronJob, "-p", `{"spec":{"suspend":false}}`)))
+			advice.Do("unless the suspension is intended, resume the CronJob", ck.advisor.Kubectl("patch cronjob", s.CronJob, "-p", `{"spec":{"suspend":false}}`)))
 		return
 	}
 	// A Job needs time to start and to save the snapshot, so a run that has just become due is not late.

@@ -24,7 +24,8 @@ func (ck *Checker) checkDruid() {
 		return
 	}
 	if !e.Deleting.IsZero() {
-		ck.found.Add(finding.OperationInProgress, finding.Notice, "", "the Etcd resource is being deleted", nil)
+		ck.found.Add(finding.OperationInProgress, finding.Notice, "", "the Etcd resource is being deleted",
+			advice.Do("if the deletion is not intended, save a snapshot now, while members still run"))
 	}
 	ck.reportScaling(e)
 	silent := ck.isDruidSilent(e)
@@ -42,10 +43,12 @@ func (ck *Checker) checkDruid() {
 	case silent:
 		// The last operation is outdated, and must not be shown as work in progress.
 	case state == "Processing", state == "Requeue":
-		ck.found.Add(finding.OperationInProgress, finding.Notice, "", fmt.Sprintf("druid's operation %s is %s: %s", e.LastOperation.Type, e.LastOperation.State, strings.TrimSpace(e.LastOperation.Description)), nil)
+		ck.found.Add(finding.OperationInProgress, finding.Notice, "", fmt.Sprintf("druid's operation %s is %s: %s", e.LastOperation.Type, e.LastOperation.State, strings.TrimSpace(e.LastOperation.Description)),
+			advice.Do("druid continues automatically. Unless another finding needs a repair, wait until druid has finished"))
 	}
 	for _, t := range ck.Cluster.Tasks {
-		ck.found.Add(finding.OperationInProgress, finding.Notice, "", fmt.Sprintf("EtcdOpsTask %s (%s) is not finished", t.Name, t.Type), nil)
+		ck.found.Add(finding.OperationInProgress, finding.Notice, "", fmt.Sprintf("EtcdOpsTask %s (%s) is not finished", t.Name, t.Type),
+			advice.Do("unless another finding needs a repair, wait until the EtcdOpsTask has finished"))
 	}
 	if e.ProtectionDisabled {
 		ck.found.Add(finding.ProtectionDisabled, finding.Notice, "", "druid's webhook does not protect the objects that druid manages (annotation druid.gardener.cloud/disable-etcd-component-protection)", advice.Do(cmp.Or(ck.adviseOnTaskAnnotation(e), "remove the annotation when the work is done")))
@@ -110,7 +113,8 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 		if behind {
 			message += fmt.Sprintf(": generation %d is pending, and %d is applied", e.Generation, e.ObservedGeneration)
 		}
-		ck.found.Add(finding.ReconcileSuspended, finding.Notice, "", message, advice.Do(ck.adviseOnTaskAnnotation(e)))
+		ck.found.Add(finding.ReconcileSuspended, finding.Notice, "", message, advice.Do(cmp.Or(ck.adviseOnTaskAnnotation(e),
+			"find out who set the annotation. Do not remove it until their work is done, the StatefulSet exists and all members are healthy")))
 	case behind && e.ObservedGeneration == 0 && e.LastOperation.State == "":
 		ck.found.Add(finding.SpecNotReconciled, finding.Warning, "", "druid has not reconciled the Etcd resource yet: the resource has no status", advice.Lead("check that etcd-druid runs, then ", reconcile))
 	case behind:
@@ -154,7 +158,7 @@ func (ck *Checker) checkDruidConditions() {
 	if ck.isDruidSilent(e) {
 		return // The conditions are as old as etcd-druid's last update.
 	}
-	lag := "druid's conditions can be a minute old, and count members by their Leases"
+	lag := "druid's conditions can be a minute old, and count members by their Leases. Rely on this report instead. This notice needs no action"
 	if c, ok := e.Condition("Ready"); ok && c.Status == "True" && ck.State.Quorum().State == state.QuorumIsLost {
 		ck.found.Add(finding.DruidDisagrees, finding.Notice, "", fmt.Sprintf("druid's condition Ready is still True (%s)", c.Reason), advice.Do(lag))
 	}

@@ -65,10 +65,12 @@ func (ck *Checker) reportMissingHash(m model.Member) {
 			"Then replace this member while the other members have quorum", m))
 	case l.Serves, l.Denied:
 		// The user requested a comparison, so the cluster must not be called Healthy while this member's data is unchecked.
-		ck.found.Add(finding.HashesNotCompared, finding.Warning, m.Name, "the keys were not compared: "+l.HashErr, nil)
+		ck.found.Add(finding.HashesNotCompared, finding.Warning, m.Name, "the keys were not compared: "+l.HashErr,
+			advice.Do("this does not mean that the data differs. Resolve that error, and run this command again"))
 	default:
 		// Another finding says why the member does not serve, and that cause should lead the report.
-		ck.found.Add(finding.HashesNotCompared, finding.Notice, m.Name, "the keys were not compared: "+l.HashErr, nil)
+		ck.found.Add(finding.HashesNotCompared, finding.Notice, m.Name, "the keys were not compared: "+l.HashErr,
+			advice.Do("this does not mean that the data differs. Resolve that error, and run this command again"))
 	}
 }
 

@@ -48,6 +48,7 @@ func hasFailedQuery(m model.Member) bool {
 // checkUnreadable reports what could not be read.
 func (ck *Checker) checkUnreadable() {
 	for _, p := range ck.Cluster.Problems {
-		ck.found.Add(finding.Unreadable, finding.Notice, "", fmt.Sprintf("%s: %v", p.Subject, p.Err), nil)
+		ck.found.Add(finding.Unreadable, finding.Notice, "", fmt.Sprintf("%s: %v", p.Subject, p.Err),
+			advice.Do("this report may be incomplete. Resolve that error, and run this command again"))
 	}
 }

@@ -179,6 +179,7 @@ func (ck *Checker) reportCopiedData(young []string, message string) {
 	case unverified:
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+". Whether etcd has caught up with the other members is not verified", remedy.AskLive("check with --live that the member has caught up"))
 	default:
-		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+", and has caught up with the others", nil)
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+", and has caught up with the others",
+			advice.Do("no action is needed"))
 	}
 }

@@ -29,7 +29,7 @@ func (ck *Checker) checkRestarts() {
 			if c.Last.Time.IsZero() {
 				message = "container " + c.Name + " runs now, but has restarted " + plural.Of(c.Restarts, "time")
 			}
-			brief, next := "container "+c.Name+" keeps restarting", advice.Do("read the log of the container's last run", ck.advisor.ReadLogs(m.Pod, c.Name, "-p"))
+			brief, next := "container "+c.Name+" keeps restarting", advice.Do("if you did not expect this, read the log of the container's last run", ck.advisor.ReadLogs(m.Pod, c.Name, "-p"))
 			// The diagnosis reads the last run only if that run has just ended, so diagnose as of that time.
 			then := *ck.Facts
 			then.Now = cmp.Or(c.Last.Time, ck.Now)

@@ -42,9 +42,12 @@ func (ck *Checker) checkRollout(s model.StatefulSet) {
 	case len(old) > 0 && s.UpdateStrategy == "OnDelete" && ck.Cluster.Key.Kind == model.KindStatefulSet && len(ck.Cluster.MemberTasks) == 0:
 		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+". Update strategy OnDelete does not replace these pods"+ck.describeMixedImages(), ck.advisor.GuardRestart(advice.Lead("replace the pods one at a time", ck.advisor.Roll("roll-pods", ""))))
 	case len(old) > 0:
-		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", "), advice.Do("do not restart anything else until all pods have revision "+s.UpdateRevision))
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", "),
+			advice.Do("wait while the rollout updates these pods, and do not restart anything else until all pods have revision "+s.UpdateRevision+
+				". This notice then disappears. Run doctor again in a few minutes"))
 	case s.Generation > s.ObservedGeneration && s.ObservedGeneration > 0:
-		ck.found.Add(finding.RolloutPending, finding.Notice, "", "the StatefulSet was changed, and the StatefulSet controller has not processed the change yet", nil)
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "the StatefulSet was changed, and the StatefulSet controller has not processed the change yet",
+			advice.Do("check again in a minute. If this notice stays, check that kube-controller-manager runs"))
 	}
 }
 
@@ -170,7 +173,7 @@ func (ck *Checker) stopRollout(s model.StatefulSet, next string, bad model.Membe
 	if ck.HasOldTemplateSameImage(bad) {
 		return advice.Do("do not delete any other pod. Stop the rollout with a partition, and lower the partition later, when the template is fixed", ck.advisor.SetPartition(ordinal+1)).Then(undo)
 	}
-	return advice.Do("do not delete any other pod. Stop the rollout with a partition (lower the partition later, when that pod serves), undo the rollout, and recreate pod "+failing,
+	return advice.Do("do not delete any other pod. Stop the rollout with a partition (lower the partition later, when all members serve), undo the rollout, and recreate pod "+failing,
 		slices.Insert(ck.listUndoCommands(failing), 0, ck.advisor.SetPartition(ordinal+1))...)
 }
 

@@ -40,7 +40,7 @@ func (ck *Checker) checkStatefulSet() {
 		}
 		next := advice.Do("wait for druid to reconcile. If nothing happens, check druid's last operation", ck.advisor.Kubectl("get etcd", ck.Cluster.Key.Name, "-o", "yaml"))
 		if e := ck.Cluster.Etcd.Value; e.Suspended {
-			next = advice.Do("druid does not change anything while reconciliation is suspended")
+			next = advice.Do("druid does not change anything while reconciliation is suspended. See finding ReconcileSuspended")
 			if i := slices.IndexFunc(ck.Cluster.MemberTasks, func(t model.MemberTask) bool { return t.UID == e.SuspendedBy }); i >= 0 {
 				next = advice.Do("task/" + ck.Cluster.MemberTasks[i].Name + " has suspended druid. Let the task finish, or abort the task")
 			}

@@ -22,7 +22,7 @@ func (ev *Evaluator) evaluateDenied(m *state.Member) state.Vote {
 	case l.Learner:
 		return ev.reportLearner(m)
 	case !l.Serves:
-		v := ev.reportDown(finding.MemberNotServing, m, "NotServing", "responds, but a linearizable read fails: "+l.ServeErr, nil)
+		v := ev.reportDown(finding.MemberNotServing, m, "NotServing", "responds, but a linearizable read fails: "+l.ServeErr, advice.Do(fixReads))
 		ev.found.SetBrief(servesNoReads)
 		return v
 	case etcd.Name != "" && !etcd.Ready:

@@ -32,7 +32,8 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 	case l.Serves && l.Err != "":
 		// Only a voter responds to a linearizable read. The status request was not permitted, or timed out.
 		m.SetHealth(state.Healthy, "", "")
-		ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "serves, but the member's status could not be read: "+l.Err, nil)
+		ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "serves, but the member's status could not be read: "+l.Err,
+			advice.Do("check again. If the error is about permissions, query etcd as a user with the role root"))
 		return state.VoteUp
 	case l.Refused && l.Err != "":
 		m.SetHealth(state.Unknown, "PermissionDenied", "access denied: "+l.Err)
@@ -45,7 +46,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 	case l.NotAsked && ev.Cluster.Unmanaged == model.ByEndpoints:
 		// NotAsked means that the query failed on the client's side, which proves nothing about the member.
 		m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be queried: "+l.Err)
-		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, m.Message, nil)
+		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, m.Message, advice.Do(fixQuery))
 		if m.PodState.Source == model.SourceLog {
 			ev.evaluateLog(m) // The log can be old, so it does not decide the vote.
 		}
@@ -57,7 +58,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 			m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be queried: "+l.Err)
 			v = state.VoteUnknown
 		}
-		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "could not be queried: "+l.Err, nil)
+		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "could not be queried: "+l.Err, advice.Do(fixQuery))
 		return v
 	case l.Err != "" && m.PodState.Value.Phase == "Pending":
 		// Nothing runs in the pod that could respond or log. The kubelet knows why.
@@ -108,7 +109,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 			reason, message = "NoLeader", "has no leader, and cannot serve requests: "+l.ServeErr
 		}
 		m.SetHealth(state.Unhealthy, reason, message)
-		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, message, nil)
+		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, message, advice.Do(fixReads))
 		if reason == "NotServing" {
 			ev.found.SetBrief(servesNoReads)
 		}
@@ -117,6 +118,12 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 }
 
 const servesNoReads = "does not serve reads"
+
+// fixQuery is the advice for a query that has failed on the client's side.
+const fixQuery = "fix that error, and run this command again. The failed query does not show whether the member is healthy"
+
+// fixReads is the advice for a member that responds, but cannot serve a linearizable read.
+const fixReads = "the member needs a quorum to serve. Check that the other members run, and that this member reaches their peer URLs"
 
 // reportLearner reports a member that is a learner, and so has no vote.
 func (ev *Evaluator) reportLearner(m *state.Member) state.Vote {

@@ -203,7 +203,7 @@ func (ev *Evaluator) reportPendingPod(m *state.Member) state.Vote {
 	if c := m.Claim.Value; c.Node != "" && pod.Node == "" {
 		message += "; the volume can only be used on node " + c.Node
 	}
-	v := ev.reportDown(finding.PodNotRunning, m, reason, "the pod has been Pending"+ev.DescribeDuration(pod.Created)+phrase.InBrackets(reason, message)+ev.describeClaimTrouble(*m.Member), advice.Do("", describe))
+	v := ev.reportDown(finding.PodNotRunning, m, reason, "the pod has been Pending"+ev.DescribeDuration(pod.Created)+phrase.InBrackets(reason, message)+ev.describeClaimTrouble(*m.Member), advice.Do("read the pod's events to find out why", describe))
 	ev.found.SetBrief("the pod is Pending (" + reason + ")")
 	return v
 }

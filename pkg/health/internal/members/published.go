@@ -142,9 +142,10 @@ func (ev *Evaluator) checkFreshness(m model.Member) (fresh bool, reason finding.
 // reportMissingPublisher reports a member without a current publisher. The finding is only a notice if another source shows that the member
 // serves.
 func (ev *Evaluator) reportMissingPublisher(m model.Member, why finding.Code, message string, v state.Vote) {
-	next := advice.Do("check the member's pod and agent", ev.advisor.Kubectl("get pod", m.Pod))
+	next := advice.Do("the agent in the pod may have stopped reporting, even if etcd is healthy. "+
+		"Check that the pod runs, then read the agent's log", ev.advisor.Kubectl("get pod", m.Pod))
 	if m.Heartbeat.Source == model.SourceObserver {
-		next = ev.advisor.CheckController()
+		next = advice.Lead("the published status may be outdated, although etcd may be healthy. To find out why, ", ev.advisor.CheckController())
 	}
 	if m.NoHeartbeat {
 		next = advice.Do("create the Lease", ev.advisor.Plugin("adopt", ev.Cluster.Key.Argument()))
@@ -198,7 +199,8 @@ func (ev *Evaluator) evaluateFreshStatus(m *state.Member) state.Vote {
 		return state.VoteDown
 	case !known || ready.Status == "Unknown":
 		m.SetHealth(state.Unknown, reason, said)
-		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, "the member's health is unknown: "+said, nil)
+		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, "the member's health is unknown: "+said,
+			advice.Do("check again in a minute. If this finding stays, read etcd's log"))
 		return state.VoteUnknown
 	case published == v1alpha1.StateStarted && m.SubState.Or("") == string(v1alpha1.SubStateLearner):
 		// DEP-04 puts learners in the state Starting, but this combination is also unambiguous.

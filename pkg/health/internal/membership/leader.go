@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
@@ -49,13 +50,14 @@ func (cp *Comparer) findLeader() {
 			return m.HasEtcdMember || showsRole
 		})
 		if n, known := cp.Cluster.Wanted.Get(); len(cp.state.Members) > 0 && (!known || n > 0) && !mute {
-			severity := finding.Warning
+			severity, next := finding.Warning, advice.Do("follow the other findings first. The members elect a leader automatically when a majority of them run and reach each other")
 			if slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
 				return (m.Basis == model.SourcePod || m.Live.Value.Denied) && m.Vote == state.VoteUp
 			}) {
 				severity = finding.Notice // etcd serves, so there is a leader. Leases lag by up to 10 s, and a denied status shows no role.
+				next = advice.Do("this notice needs no action. A member is ready, so there is probably a leader whose role has not been reported").Then(remedy.AskLive("Add --live to see the leader"))
 			}
-			cp.found.Add(finding.NoLeaderKnown, severity, "", "no healthy member reports itself as leader", nil)
+			cp.found.Add(finding.NoLeaderKnown, severity, "", "no healthy member reports itself as leader", next)
 		}
 	case 1:
 		cp.state.Leader = leaders[0].Name
@@ -72,7 +74,8 @@ func (cp *Comparer) findLeader() {
 			cp.found.Add(finding.ClusterSplit, finding.Critical, "", leaders[0].Name+" and "+leaders[1].Name+" are both leaders: they are separate clusters, "+
 				"unless the files are from different times", cp.adviseOnSplit())
 		} else if terms := leaders[0].RaftTerm.Known() && leaders[1].RaftTerm.Known(); terms {
-			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", fmt.Sprintf("%s and %s both report themselves as leader, in terms %d and %d", leaders[0].Name, leaders[1].Name, leaders[0].RaftTerm.Value, leaders[1].RaftTerm.Value), nil)
+			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", fmt.Sprintf("%s and %s both report themselves as leader, in terms %d and %d", leaders[0].Name, leaders[1].Name, leaders[0].RaftTerm.Value, leaders[1].RaftTerm.Value),
+				advice.Do("check again in a minute, because this is normal just after an election. If this notice stays, follow the other findings"))
 		} else {
 			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", fmt.Sprintf("the Leases of %s and %s both have role Leader, renewed %s and %s ago", leaders[0].Name, leaders[1].Name, phrase.Age(cp.Now, leaders[0].Lease.Value), phrase.Age(cp.Now, leaders[1].Lease.Value)), remedy.AskLive("find the leader with --live"))
 		}

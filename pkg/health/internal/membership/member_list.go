@@ -155,7 +155,7 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 	for _, raw := range entry.PeerURLs {
 		// A loopback URL, which is etcd's default, is harmless for a single member and for members on one machine.
 		if len(cp.state.Members) > 1 && isLoopback(raw) && !cp.isOneMachine {
-			cp.found.Add(finding.PeerURLUnexpected, finding.Warning, m.Name, fmt.Sprintf("the peer URL is %s, which other members cannot reach", raw), advice.Do("update the member's peer URL. "+
+			cp.found.Add(finding.PeerURLUnexpected, finding.Warning, m.Name, fmt.Sprintf("the peer URL is %s, which other members cannot reach", raw), advice.Do("update the member's peer URL ('etcdctl member update'). "+
 				"Until then, no other member can join"))
 		}
 	}
@@ -204,7 +204,7 @@ func (cp *Comparer) compareLists(reference state.Member) {
 		}
 	}
 	if len(differ) > 0 {
-		cp.found.Add(finding.MembershipDiffers, finding.Warning, "", fmt.Sprintf("%s and %s report different member lists", reference.Name, strings.Join(differ, ", ")), advice.Lead("compare the member lists", cp.advisor.RunOnMembers("status", "--live -o json")))
+		cp.found.Add(finding.MembershipDiffers, finding.Warning, "", fmt.Sprintf("%s and %s report different member lists", reference.Name, strings.Join(differ, ", ")), advice.Lead("check again in a few seconds, because a member may be joining or leaving. If this finding stays, compare the member lists", cp.advisor.RunOnMembers("status", "--live -o json")))
 	}
 }
 
@@ -219,7 +219,8 @@ func (cp *Comparer) reportBlockedJoins() {
 	}
 	for _, m := range cp.state.Members {
 		if blocker != "" && !m.IsListed && m.Name != blocker && m.Reason == string(finding.MemberNotJoined) {
-			cp.found.Add(finding.LearnerBlocks, finding.Notice, m.Name, "can't join until "+blocker+" is a voter: etcd allows one learner at a time", nil)
+			cp.found.Add(finding.LearnerBlocks, finding.Notice, m.Name, "can't join until "+blocker+" is a voter: etcd allows one learner at a time",
+				advice.Do("wait until "+blocker+" is promoted. If that does not happen, follow the findings about "+blocker))
 		}
 	}
 }

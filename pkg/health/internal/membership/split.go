@@ -38,7 +38,7 @@ func (cp *Comparer) compareIDs() {
 	if len(clusters) > 1 {
 		var parts []string
 		for _, id := range phrase.SortedKeys(clusters) {
-			parts = append(parts, fmt.Sprintf("%s: %s", id, strings.Join(clusters[id], ", ")))
+			parts = append(parts, fmt.Sprintf("cluster ID %s: %s", id, strings.Join(clusters[id], ", ")))
 		}
 		cp.state.IsSplit, cp.hasSeveralClusters = true, true
 		cp.markMinority(clusters)

@@ -60,7 +60,7 @@ func (qc *Count) reportQuorum() {
 		qc.found.Add(finding.QuorumLost, finding.Critical, "", fmt.Sprintf("%s: %d of %d voters healthy, %d needed", lost, qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed), qc.advisor.PreferRebuild(next))
 	case qc.Electing > 0 && !qc.state.IsSplit:
 		qc.found.Add(finding.NoLeaderKnown, finding.Critical, "", fmt.Sprintf("there is no leader now: %d of %d voters respond, and none of them reaches a leader", qc.Electing, qc.state.Quorum.Voters), advice.Do("check again in a few seconds, because the members "+
-			"may be electing a leader. If there is still no leader, the members cannot reach each other at their peer URLs"))
+			"may be electing a leader. If there is still no leader, the members cannot reach each other at their peer URLs. In that case, check the network and the peer certificates"))
 		qc.found.Last().Supersedes = []finding.Code{finding.NoLeaderKnown} // This finding says more than the earlier one.
 	case qc.state.Quorum.State == state.QuorumIsUnknown && !qc.state.IsSplit:
 		if _, unproven := qc.IsOnlyUnproven(); unproven {

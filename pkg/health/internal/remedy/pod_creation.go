@@ -64,7 +64,7 @@ func (adv *Advisor) ExplainMissingPod() (why string, next advice.Steps) {
 		next = advice.Do(refusals[i][1])
 	}
 	if quota := FindExceededQuota(t.Message); quota != "" {
-		next = advice.Do("raise the quota or delete what is not needed", adv.Kubectl("describe resourcequota", quota))
+		next = advice.Do("raise the quota or delete what is not needed. The StatefulSet then creates the pod automatically. To see the usage", adv.Kubectl("describe resourcequota", quota))
 	}
 	return fmt.Sprintf(": the StatefulSet has been unable to create the pod%s: %s", adv.DescribeDuration(t.First), extractRefusal(t.Message)), next
 }

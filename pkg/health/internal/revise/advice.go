@@ -51,7 +51,7 @@ func (rv *reviser) keepFirstUndo() {
 		case first == nil:
 			first = f
 		case f.Steps.String() != first.Steps.String(): // Identical advice is printed only once.
-			f.Steps = f.Steps[:at].Do("Do not undo the rollout more than once. Use the command in finding " + string(first.Code))
+			f.Steps = f.Steps[:at].Do("To roll back instead, run the commands of finding " + string(first.Code) + " above. Run them only once, because a second undo brings the broken template back")
 		}
 	}
 }
