@@ -19,8 +19,8 @@ func TestAlarmOfCrashedMember(t *testing.T) {
 func TestSpaceAlarmListedByAnotherMember(t *testing.T) {
 	listed := live(0, func(l *model.Live) { l.Alarms = []model.Alarm{{MemberID: "a2", Type: "NOSPACE"}} })
 	for want, c := range map[string]model.Cluster{
-		"--compact --disarm":           asked(3, listed),
-		"first bring etcd-main-2 back": asked(3, listed, at(2, silent(true))),
+		"defrag etcd/etcd-main --disarm": asked(3, listed),
+		"first bring etcd-main-2 back":   asked(3, listed, at(2, silent(true))),
 	} {
 		f := findingOf(c, AlarmRaised)
 		check(t, "severity", f.Severity, Critical)
