@@ -32,7 +32,8 @@ func (s Stop) Check() *Objection {
 	const persist = "save a snapshot, put etcd's directories on a PVC in the pod template, and restore the snapshot"
 	switch h, next := s.Hooks, s.Next.check(s.Member); {
 	case s.NoClaim:
-		return newObjection(RuleRetainData, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim, so its data would be lost with the pod", s.Member)
+		return newObjection(RuleRetainData, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim, so its data would be lost with the pod. "+
+			"Do not delete the pod. To keep the data, %s", s.Member, persist)
 	case s.Data.Ephemeral != "":
 		return newObjection(RuleMemberComesBack, v1alpha1.TaskReasonNoClaims,
 			"%s could start without its data: %s. Correct that, or %s", s.Member, s.Data.Ephemeral, persist)

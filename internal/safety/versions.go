@@ -11,7 +11,7 @@ var knownBad = []struct{ from, before, why string }{
 	{"v3.5.0", "v3.5.20", "promotions of learners are not persisted before 3.5.20 (etcd#19557), which would prevent a later upgrade of the cluster. " +
 		"First upgrade to 3.5.26 or newer"},
 	{"v3.5.20", "v3.5.26", "members that are removed on a version before 3.5.26 come back after an upgrade (etcd#20995). First upgrade to 3.5.26 or newer"},
-	{"v3.6.0", "v3.6.4", "before 3.6.4, a member may fail to start while replaying the promotion of a learner (etcd#20387). Upgrade etcd first"},
+	{"v3.6.0", "v3.6.4", "before 3.6.4, a member may fail to start while replaying the promotion of a learner (etcd#20387). Upgrade etcd first, to 3.6.4 or newer"},
 }
 
 // KnownBad says why volumes must not be rolled with a version of etcd (RuleAvoidBadVersions). It returns an empty string if no defect is
@@ -39,7 +39,7 @@ func HarmsOnlyUpgrades(version string) bool {
 func BadDefragmentation(version string) string {
 	v := "v" + version
 	if version != "" && semver.IsValid(v) && semver.Compare(v, "v3.5.0") >= 0 && semver.Compare(v, "v3.5.6") < 0 {
-		return "before 3.5.6, a member that is killed during defragmentation can apply requests twice (etcd#14733). Upgrade etcd first"
+		return "before 3.5.6, a member that is killed during defragmentation can apply requests twice (etcd#14733). Upgrade etcd first, to 3.5.26 or newer"
 	}
 	return ""
 }

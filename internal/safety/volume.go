@@ -212,7 +212,8 @@ func (v Volume) Check() *Objection {
 		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonSharedStorage, "volumes %s of %s are the same storage, so deleting one deletes both. "+
 			"Use a StorageClass whose paths contain the volume's name%s", v.Shared, v.Member, otherClass)
 	case v.ClassMissing:
-		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonStorageClassMissing, "StorageClass %s does not exist%s", class, otherClass)
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonStorageClassMissing, "StorageClass %s does not exist%s",
+			class, cmp.Or(otherClass, ". Create the StorageClass, or correct the name"))
 	case v.NoAttributesClasses:
 		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonNotSupported,
 			"this Kubernetes cluster has no VolumeAttributesClasses, which need version 1.34 or their "+
@@ -229,7 +230,8 @@ func (v Volume) Check() *Objection {
 	if why := v.explainTooSmall(); why != "" {
 		const gi = 1 << 30
 		enough := (max(v.Used, v.Needed)*5/4/gi + 1) * gi
-		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonTooSmall, "%s%s", why, v.adviseOtherVolumes(model.ClaimIntent{Size: enough}))
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonTooSmall, "%s%s", why,
+			cmp.Or(v.adviseOtherVolumes(model.ClaimIntent{Size: enough}), ". Request a larger size"))
 	}
 	return v.checkStaticVolumeAvailable()
 }

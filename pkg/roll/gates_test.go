@@ -94,7 +94,7 @@ func TestGates(t *testing.T) {
 		"NOSPACE, pods":           {pods, full, done, "Alarm"},
 		"NOSPACE, rejoin":         {rollVolumes("fast", ""), full, "Refuse, rule 26, Alarm", "DeleteClaim"},
 		"NOSPACE, begun":          {rollVolumes("fast", ""), func(o *observed) { full(o); o.t.Status.StartedAt = &metav1.Time{Time: now} }, "Abort the task, run", "DeleteClaim"},
-		"old etcd, member down":   {replace, oldEtcd(1), "1 of 3 members is replaced. etcd 3.5.25", "Refuse"},
+		"old etcd, member down":   {replace, oldEtcd(1), "has rejoined the cluster on new volumes, with a copy of the leader's data. etcd 3.5.25", "Refuse"},
 		"old etcd, member sound":  {replace, oldEtcd(), "replaced only if its data differs", "Refuse"},
 		"a quorum on one node":    {copying(""), all(func(m *model.Member) { m.PodState.Value.Node = "a" }), "main-0 and main-1 run on node a", "Refuse"},
 	} {

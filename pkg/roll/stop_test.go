@@ -9,10 +9,11 @@ import (
 
 // TestWhereItStops: a task that is to pause says where it stands, and one that must not stop yet says when it will (rule 6).
 func TestWhereItStops(t *testing.T) {
+	const resume = ". Resume or abort the task. To resume, run 'kubectl etcdmember rollout resume sts/main -n ns'"
 	for _, c := range []struct{ name, shape, kind, reason, message string }{
-		{"before anything", "task rollVolumes renew paused", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-1. Resume or abort the task"},
-		{"before the next member", "task rollVolumes renew paused proved\nmember main-1 done", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-2. Resume or abort the task"},
-		{"before a point of no return", "task rollVolumes renew paused proved\nmember main-1 begun", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before the point of no return of main-1. Resume or abort the task"},
+		{"before anything", "task rollVolumes renew paused", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-1" + resume},
+		{"before the next member", "task rollVolumes renew paused proved\nmember main-1 done", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before main-2" + resume},
+		{"before a point of no return", "task rollVolumes renew paused proved\nmember main-1 begun", "Wait", v1alpha1.TaskReasonPaused, "the task is paused before the point of no return of main-1" + resume},
 		{"past it", "task rollVolumes renew paused proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
 			"the StatefulSet has not recreated the pod of main-1 yet. The task pauses after main-1 is a healthy voter again"},
 		{"past it, to be aborted", "task rollVolumes renew aborted proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,

@@ -1,6 +1,7 @@
 package cleanup
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -13,16 +14,16 @@ func TestDescribeResult(t *testing.T) {
 		typ                   view.Type
 		total, named, changed int
 	}{
-		"3 of 3 members have the requested volumes":          {view.RollVolumes, 3, 3, 0},
-		"1 of 3 members has the newest pod template":         {view.RollPods, 3, 1, 1},
-		"1 of 1 member runs the requested image":             {view.Upgrade, 1, 1, 1},
-		"1 of 3 members is replaced":                         {view.Replace, 3, 1, 1},
-		"2 of 3 members are defragmented":                    {view.Defragment, 3, 3, 2},
-		"none of the selected members needs defragmentation": {view.Defragment, 3, 3, 0},
+		"e-0, e-1 and e-2 have the requested volumes":                                   {view.RollVolumes, 3, 3, 0},
+		"e-0 has the newest pod template":                                               {view.RollPods, 3, 1, 1},
+		"e-0 runs the requested image":                                                  {view.Upgrade, 1, 1, 1},
+		"e-0 has rejoined the cluster on new volumes, with a copy of the leader's data": {view.Replace, 3, 1, 1},
+		"e-0 and e-1 have been defragmented":                                            {view.Defragment, 3, 3, 2},
+		"none of the selected members needs defragmentation":                            {view.Defragment, 3, 3, 0},
 	} {
 		v := view.View{Task: view.Task{Type: c.typ}}
 		for i := range c.total {
-			m := view.Member{Wanted: true, Task: i < c.named}
+			m := view.Member{Name: "e-" + strconv.Itoa(i), Wanted: true, Task: i < c.named}
 			if i < c.changed {
 				m.Record.Phase = v1alpha1.TaskMemberDone
 			}

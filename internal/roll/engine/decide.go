@@ -29,7 +29,8 @@ func DecideForPlan(v view.View, isPlanned bool) decision.Decision {
 	s := procedure.NewState(&v)
 	s.IsPlanned = isPlanned
 	if s.Procedure == nil {
-		return *decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "this version cannot carry out tasks of type %q", v.Task.Type)
+		return *decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "this version cannot carry out tasks of type %q. "+
+			"Check that the controller is as new as the plugin", v.Task.Type)
 	}
 	if s.EndsForHibernation = v.Task.Desired != v1alpha1.DesiredAborted && mustEndForHibernation(s); s.EndsForHibernation {
 		v.Task.Desired = v1alpha1.DesiredAborted
@@ -39,7 +40,7 @@ func DecideForPlan(v view.View, isPlanned bool) decision.Decision {
 		d = rejectWithoutAccess(s, workload.CreateBlockedPod(s, d))
 	}
 	if d = repair.AddAdvice(s, d); d.Kind == decision.KindWait && d.Reason != v1alpha1.TaskReasonPaused {
-		d.Message += describeDelayedStop(s)
+		d.Message += repair.DescribeNextStep(s, d) + describeDelayedStop(s)
 	}
 	if d.Kind == decision.KindRefuse && v.Task.Begun {
 		// A task cleans up before it fails.
@@ -62,7 +63,8 @@ func chooseStep(s *state.State) *decision.Decision {
 		if s.Task.Desired == v1alpha1.DesiredAborted {
 			return cleanup.Abort(s)
 		}
-		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClusterGone, "%s", gone)
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClusterGone,
+			"%s. The task cannot continue, and any old volumes that the task has retained are kept", gone)
 	}
 	if s.External != "" {
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonExternallyManaged, "%s", s.External)

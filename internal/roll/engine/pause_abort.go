@@ -3,6 +3,7 @@ package engine
 import (
 	"fmt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
@@ -53,7 +54,8 @@ func pauseOrAbort(s *state.State, m *view.Member) *decision.Decision {
 	if s.IsHalfUpgraded() {
 		held += ". A pod that restarts gets the new image"
 	}
-	return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonPaused, "the task is paused%s%s. Resume or abort the task", describePosition(s, m), held)
+	return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonPaused, "the task is paused%s%s. Resume or abort the task. To resume, run '%s'",
+		describePosition(s, m), held, advice.Plugin("rollout resume").For(s.Key))
 }
 
 // describePosition says where a paused task stands, as the end of a clause.

@@ -31,10 +31,10 @@ func checkBudgetProtectsQuorum(s *state.State, _ *view.Member) *decision.Decisio
 			strings.Join(s.Workload.Budgets, " and "))
 	case w.Spare < 0:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonDisruptionBudgetNotKnown,
-			"the number of evictions that PodDisruptionBudget %s allows is unknown. Set maxUnavailable: 1", s.Workload.Budgets[0])
+			"the number of evictions that PodDisruptionBudget %s allows is unknown. Set maxUnavailable: 1 in that PDB", s.Workload.Budgets[0])
 	case w.Spare == 0:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonDisruptionBudgetTooTight,
-			"PodDisruptionBudget %s never allows an eviction. Set maxUnavailable: 1", s.Workload.Budgets[0])
+			"PodDisruptionBudget %s never allows an eviction. Set maxUnavailable: 1 in that PDB", s.Workload.Budgets[0])
 	case w.Spare > s.FaultTolerance() && w.BudgetUser != "":
 		// Another selected pod, such as the pod of a Job, counts as available. The PDB may be strict enough once that pod has finished.
 		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonOtherOperation,
@@ -42,7 +42,7 @@ func checkBudgetProtectsQuorum(s *state.State, _ *view.Member) *decision.Decisio
 			s.Workload.Budgets[0], s.Workload.BudgetUser, s.Workload.Spare)
 	case w.Spare > s.FaultTolerance():
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonDisruptionBudgetTooLoose,
-			"PodDisruptionBudget %s allows %d evictions at once, but a cluster of %d members keeps its quorum with at most %d down. Set maxUnavailable: 1",
+			"PodDisruptionBudget %s allows %d evictions at once, but a cluster of %d members keeps its quorum with at most %d down. Set maxUnavailable: 1 in that PDB",
 			s.Workload.Budgets[0], s.Workload.Spare, s.Wanted, s.FaultTolerance())
 	}
 	return nil

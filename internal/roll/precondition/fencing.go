@@ -16,7 +16,8 @@ func checkNodeIsFenced(s *state.State, m *view.Member) *decision.Decision {
 	case m.Pod.Lost && m.Answers:
 		// A response proves that etcd still runs, whatever the taint or --fenced says.
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNotFenced,
-			"the kubelet of node %s is unreachable, but %s still responds. Power the node off first", m.Pod.Node, m.Name)
+			"the kubelet of node %s is unreachable, but %s still responds. Power the node off first. "+
+				"Then add the taint node.kubernetes.io/out-of-service=nodeshutdown:NoExecute to the node", m.Pod.Node, m.Name)
 	case m.Pod.Lost && !m.Pod.Fenced && !s.Task.Fenced:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNotFenced,
 			"node %s is unreachable, so %s may still be running there. Power the node off. "+

@@ -117,12 +117,13 @@ func refuseUnmeasurable(s *state.State, m *view.Member) *decision.Decision {
 }
 
 func refuseTooLittleSpace(s *state.State, m *view.Member) *decision.Decision {
-	cure := "Enlarge the volume with 'roll-volumes --size'"
+	cure := "Enlarge the volume with " + advice.Plugin("roll-volumes").For(s.Key).With("--size SIZE").Quoted()
 	if s.Local {
 		cure = "Free up space on the volume, or correct --free-space"
 	}
 	return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoRoom,
-		"the volume of %s has %s free, and defragmentation needs %s for a copy of the data. %s",
+		"the volume of %s has %s free, and defragmentation needs %s for a copy of the data. %s. "+
+			"The member can then be defragmented",
 		m.Name, safety.Bytes(m.Free), formatWholeMiB(member.SpaceToDefragment(m.DBInUse)), cure)
 }
 

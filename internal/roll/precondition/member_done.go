@@ -28,7 +28,8 @@ func checkMemberVotesAgain(s *state.State, m *view.Member) *decision.Decision {
 		return awaitEndOfSplit(s)
 	case s.HasEffect(effect.ReplacesData) && m.Record.OldID != "" && m.ID == m.Record.OldID:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonSameID,
-			"%s has a new volume but its old member ID %s, so the member was not added to the cluster again", m.Name, m.ID)
+			"%s has a new volume but its old member ID %s, so the member was not added to the cluster again. "+
+				"For the cause, read the log of the member's agent or backup sidecar", m.Name, m.ID)
 	case s.Membership.Learners > 0:
 		// A learner shows that a membership change is unfinished, so the next member must not begin.
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonLearnerPresent, "the cluster has a learner")
@@ -42,8 +43,9 @@ func checkDataWasKept(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case s.HasEffect(effect.AppliesTemplate) && m.Revision < m.Record.Revision:
 		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
-			"%s has revision %d in its new pod, but had %d before. Stop the clients, check that etcd's data directory is on the member's PVC, and restore a snapshot",
-			m.Name, m.Revision, m.Record.Revision)
+			"%s has revision %d in its new pod, but had %d before. Stop the clients, check that etcd's data directory is on the member's PVC, and restore a snapshot. "+
+				"Before you restore, run '%s' to see whether other members still have the data",
+			m.Name, m.Revision, m.Record.Revision, advice.Plugin("doctor").For(s.Key).With("--live"))
 	case !s.HasEffect(effect.CopiesVolumes):
 		return nil
 	case m.Record.OldID != "" && m.ID != m.Record.OldID:

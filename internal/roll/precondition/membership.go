@@ -33,7 +33,7 @@ func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision
 	}
 	if s.Wanted == 0 {
 		if s.Workload.Set == view.SetAbsent && !s.Workload.Druid {
-			return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet. Recreate the StatefulSet")
+			return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet. Recreate the StatefulSet from your manifest")
 		}
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotRunning, "the desired number of members is unknown or zero. Check the replicas of the StatefulSet or Etcd resource")
 	}
@@ -42,6 +42,8 @@ func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision
 			d := decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotAMember, "the workload does not request member %s", m.Name)
 			if s.Task.Begun {
 				d.Message += " any more. Abort the task, or scale out again"
+			} else {
+				d.Message += ". Name only members that are among the replicas of the StatefulSet or Etcd resource"
 			}
 			return d
 		}
@@ -135,7 +137,8 @@ func checkPeerURLsAreKnown(s *state.State, m *view.Member) *decision.Decision {
 		return nil
 	case len(m.Join.PeerURLs) == 0:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPeerURLsUnknown,
-			"%s is not in the member list, and its peer URLs cannot be derived from the other members' URLs. Add the member with '%s', and run the command again",
+			"%s is not in the member list, and its peer URLs cannot be derived from the other members' URLs. Add the member with '%s', and run the command again. "+
+				"For URL, use the member's --initial-advertise-peer-urls",
 			m.Name, advice.Etcdctl("member add", m.Name).With("--learner --peer-urls URL"))
 	}
 	return nil

@@ -69,6 +69,10 @@ func adviseOnOthers(s *state.State, m *view.Member) string {
 	if repair.IsQuorumDataLost(s) {
 		return ". " + repair.AdviseRestore(s)
 	}
+	if s.CountHealthyWithout(m) == 1 && s.Membership.Voters == 2 {
+		// The only other voter is healthy, so there is no other member to bring back.
+		return ". A cluster of 2 voters needs both for a quorum. For the repair, run " + advice.Plugin("doctor").For(s.Key).With("--live").Quoted()
+	}
 	return ". Bring the other members back first (" + advice.Plugin("doctor").For(s.Key).With("--live").String() + "), or restore the cluster if their data is lost"
 }
 
@@ -131,7 +135,9 @@ func needsNoQuorum(s *state.State) bool {
 func checkRestartIsAllowed(s *state.State, _ *view.Member) *decision.Decision {
 	if s.Wanted == 1 && !s.Task.AllowDowntime {
 		return decision.Wait(safety.RuleProtectSingleMember, v1alpha1.TaskReasonSingleMember,
-			"the volume is expanded, but its file system grows only when the pod restarts. The cluster has only one member, so restart the pod when downtime is acceptable")
+			"the volume is expanded, but its file system grows only when the pod restarts. "+
+				"The cluster has only one member, so restart the pod when downtime is acceptable. "+
+				"The task then continues automatically")
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ package archive
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
@@ -61,7 +62,7 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 	if next != nil {
 		return next
 	}
-	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: "the data is kept until you delete the archive. " +
+	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: describeResult(s) + ". " +
 		"To list the archives, run " +
 		advice.Plugin("archive list").In(s.Key.Namespace).Quoted()}
 }
@@ -70,7 +71,8 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 func keepClaim(s *state.State, m *view.Member, c *view.Claim) *decision.Decision {
 	switch {
 	case !c.Bound:
-		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonVolumeNotBound, "PVC %s of %s has no volume, so there is no data to archive", c.Name, m.Name)
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonVolumeNotBound, "PVC %s of %s has no volume, so there is no data to archive. "+
+			"Archive only the members that have volumes", c.Name, m.Name)
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotNone:
 		return decision.Act(step.Step{Name: step.SnapshotClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "take a VolumeSnapshot of PVC %s of %s", c.Name, m.Name)
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotPending:
@@ -93,3 +95,18 @@ func adviseSnapshotFile(s *state.State) string {
 
 // IsPastPointOfNoReturn is always false.
 func (Procedure) IsPastPointOfNoReturn(*state.State, *view.Member) bool { return false }
+
+// describeResult names the archived members, and says in which form their data is kept.
+func describeResult(s *state.State) string {
+	var names []string
+	for i := range s.Members {
+		if m := &s.Members[i]; m.Task {
+			names = append(names, m.Name)
+		}
+	}
+	form := "retained PersistentVolumes"
+	if s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot {
+		form = "VolumeSnapshots"
+	}
+	return "the volumes of " + plural.Enumerate(names) + " are archived as " + form + ", and the data is kept until you delete the archive"
+}

@@ -55,7 +55,9 @@ func (Procedure) Prepare(s *state.State) *decision.Decision {
 func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case m.Record.NotDefragmented != "":
-		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonNotDefragmented, "%s could not defragment its database: %s", m.Name, m.Record.NotDefragmented)
+		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonNotDefragmented, "%s could not defragment its database: %s. "+
+			"Read the member's log, and check the free space on its volume. If etcd has left member/snap/db.tmp.* in the data directory, delete those files. "+
+			"Then run the command again", m.Name, m.Record.NotDefragmented)
 	case m.Record.Defragmented > 0 && !member.IsHealthyVoter(m):
 		// A member does not respond while it defragments, so this wait is ordinary progress.
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonDefragmenting, "%s is defragmenting, and %s", m.Name, s.ExplainUnhealthy(m))
@@ -67,7 +69,8 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	case m.Record.Defragmented > 1:
 		// Retry only once, in case the controller crashed before it sent the request. Any other cause would recur, and each attempt blocks the member.
 		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonNotDefragmented, "the database of %s still has %s after two attempts. "+
-			"Read the member's log. If etcd has left member/snap/db.tmp.* in the data directory, delete those files", m.Name, describeDatabase(m))
+			"Read the member's log. If etcd has left member/snap/db.tmp.* in the data directory, delete those files. "+
+			"Then run the command again", m.Name, describeDatabase(m))
 	}
 	if d := precondition.Check(s, effect.DefragmentsMember, m); d != nil {
 		return d
@@ -106,7 +109,8 @@ func (Procedure) Conclude(s *state.State) *decision.Decision {
 			return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonQuotaNotKnown, "the database size or quota of %s is unknown, so the alarm stays", m.Name)
 		case member.IsNearQuota(m, m.DB):
 			return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonLiveKeys,
-				"the database of %s has %s with a quota of %s, so the alarm would be raised again. Raise the quota", m.Name, safety.Bytes(m.DB), safety.Bytes(m.Quota))
+				"the database of %s has %s with a quota of %s, so the alarm would be raised again. Raise the quota "+
+					"(etcd's --quota-backend-bytes), and run the command again", m.Name, safety.Bytes(m.DB), safety.Bytes(m.Quota))
 		}
 	}
 	return decision.Act(step.Step{Name: step.DisarmAlarms}, "disarm the alarm NOSPACE")

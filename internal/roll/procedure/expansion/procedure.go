@@ -45,7 +45,8 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 		case c.Resize == view.ResizeNone:
 			return decision.Act(step.Step{Name: step.GrowClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "expand PVC %s of %s", c.Name, m.Name)
 		case c.Resize == view.ResizeFailed:
-			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizeFailed, "the storage driver could not expand PVC %s of %s: %s", c.Name, m.Name, c.Wrong)
+			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizeFailed, "the storage driver could not expand PVC %s of %s: %s. "+
+				"Fix the cause that the PVC's Events show, and the task continues automatically", c.Name, m.Name, c.Wrong)
 		case c.Resize == view.ResizeNeedsPod && m.Pod.Exists && !m.Pod.Terminating: // This may be a replacement pod that predates the expansion.
 			return restartForFileSystem(s, m)
 		default:

@@ -31,7 +31,8 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: to + " is the leader"}
 	}
 	if s.Wanted == 1 && !s.Task.Begun {
-		return decision.Refuse(safety.RuleLeaderLast, v1alpha1.TaskReasonSingleMember, "the only member is always the leader")
+		return decision.Refuse(safety.RuleLeaderLast, v1alpha1.TaskReasonSingleMember, "the only member is always the leader. "+
+			"No action is needed")
 	}
 	if to != "" && s.Member(to) == nil {
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotAMember, "%s is not a member of the cluster. Check the name of the new leader", to)

@@ -81,7 +81,9 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	}
 	for _, c := range m.Claims {
 		if !c.Bound {
-			return decision.AwaitMember(m, v1alpha1.TaskReasonVolumeNotBound, "PVC %s of %s has no volume yet%s", c.Name, m.Name, advice.Prefixed(": ", m.Pod.Message))
+			return decision.AwaitMember(m, v1alpha1.TaskReasonVolumeNotBound, "PVC %s of %s has no volume yet%s. "+
+				"The task continues automatically when the PVC is bound. If the PVC stays Pending, run '%s'",
+				c.Name, m.Name, advice.Prefixed(": ", m.Pod.Message), advice.Kubectl("describe pvc", c.Name).In(s.Key.Namespace))
 		}
 	}
 	return restart.FinishMember(s, m)

@@ -47,7 +47,8 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 	// A path can contain the member's name. Comparing two peers shows which parts of a path differ between members.
 	if len(peers) < 2 {
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPreparingJoin,
-			"the directories of %s can't be read from its volumes, and fewer than two other members are healthy", m.Name)
+			"the directories of %s can't be read from its volumes, and fewer than two other members are healthy. "+
+				"Bring the other members back, and the task continues automatically", m.Name)
 	}
 	for _, o := range peers {
 		if !o.Locator.Exists {

@@ -58,7 +58,8 @@ func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
 		return d
 	}
 	return decision.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonJoinNotPrepared,
-		"%s was not replaced, and keeps its volumes and its entry in the member list: %s", m.Name, r.Failure)
+		"%s was not replaced, and keeps its volumes and its entry in the member list: %s. "+
+			"After you have fixed the cause, run the command again", m.Name, r.Failure)
 }
 
 // explainFailure says why a member that is before its point of no return cannot be replaced. It returns an empty string if the replacement may still

@@ -101,7 +101,8 @@ func returnToOldVolumes(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Wait(safety.RuleRecordSteps, v1alpha1.TaskReasonRejoining, "the task ends when %s is back. The member %s", m.Name, s.ExplainUnhealthy(m))
 	case r.Failure != "":
 		return decision.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonCopyFailed,
-			"the volumes of %s could not be copied, so the member keeps its current volumes: %s", m.Name, r.Failure)
+			"the volumes of %s could not be copied, so the member keeps its current volumes: %s. "+
+				"After you have fixed the cause, run the command again", m.Name, r.Failure)
 	}
 	return nil
 }
