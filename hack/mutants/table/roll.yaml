@@ -971,7 +971,7 @@ mutants:
 - rule: 12
   description: a member may have lost its data with its pod
   file: internal/roll/precondition/member_done.go
-  old: 'case s.HasEffect(effect.AppliesTemplate) && m.Revision < m.Record.Revision:'
+  old: 'case s.HasEffect(effect.AppliesTemplate|effect.ExpandsVolumes) && m.Revision < m.Record.Revision:'
   new: 'case false:'
   tests:
   - {package: ./internal/task/executor, run: '^TestDataLostWithPod$'}

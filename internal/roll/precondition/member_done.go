@@ -41,7 +41,7 @@ func checkMemberVotesAgain(s *state.State, m *view.Member) *decision.Decision {
 // because a start script kept the data outside the volume.
 func checkDataWasKept(s *state.State, m *view.Member) *decision.Decision {
 	switch {
-	case s.HasEffect(effect.AppliesTemplate) && m.Revision < m.Record.Revision:
+	case s.HasEffect(effect.AppliesTemplate|effect.ExpandsVolumes) && m.Revision < m.Record.Revision:
 		return decision.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataNotKept,
 			"%s has revision %d in its new pod, but had %d before. Stop the clients, check that etcd's data directory is on the member's PVC, and restore a snapshot. "+
 				"Before you restore, run '%s' to see whether other members still have the data",
@@ -63,7 +63,8 @@ func checkDataWasKept(s *state.State, m *view.Member) *decision.Decision {
 func checkClusterMatchesBaseline(s *state.State, m *view.Member) *decision.Decision {
 	before := s.Task.Baseline
 	// There is no baseline if the cluster had no quorum when the task began. Only a restart can bring back other data or another version.
-	if before == nil || !s.HasEffect(effect.RestartsPods) {
+	// An expansion reaches this check only if the member was restarted.
+	if before == nil || !s.HasEffect(effect.RestartsPods|effect.ExpandsVolumes) {
 		return nil
 	}
 	if s.Revision < before.Revision {
