@@ -35,3 +35,15 @@ func TestExpansionVerifiesRestartedMember(t *testing.T) {
 		}
 	}
 }
+
+func TestExpansionWaitsForRestartedMember(t *testing.T) {
+	for member, want := range map[string]string{
+		"down":            string(roll.FinishMember),
+		"pod=stopping":    v1alpha1.TaskReasonRejoining,
+		"pod=new unready": v1alpha1.TaskReasonRejoining,
+	} {
+		if d := roll.Decide(shapeExpanded(t, member)); d.Reason != want {
+			t.Errorf("%s: got %s (%s), want %s", member, d.Reason, d.Message, want)
+		}
+	}
+}

@@ -53,7 +53,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizing, "PVC %s of %s is being expanded", c.Name, m.Name)
 		}
 	}
-	if m.Pod.UID == m.Record.OldPod {
+	if m.Pod.UID == m.Record.OldPod && !m.Pod.Terminating {
 		// The member was not restarted, so the task need not verify its return.
 		return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "the volumes of %s are expanded", m.Name)
 	}
