@@ -186,3 +186,14 @@ func TestRefusalsAreSeparateSentences(t *testing.T) {
 		t.Errorf("got %+v, want a refusal with %q", d, want)
 	}
 }
+
+// TestPlanKeepsNoSpace checks that a plan does not promise that a restart clears the alarm.
+func TestPlanKeepsNoSpace(t *testing.T) {
+	v, err := shape("task rollPods\nmember main-1 alarm=NOSPACE")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, end := roll.Plan(v); end.Kind != roll.Done || !strings.Contains(end.Message, "still refuses writes") {
+		t.Errorf("got %s (%s), want a result that mentions the alarm", end.Kind, end.Message)
+	}
+}

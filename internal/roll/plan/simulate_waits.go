@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"slices"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
@@ -95,7 +97,7 @@ func simulateReturn(s *state.State, m *view.Member) {
 	}
 	if s.HasEffect(effect.ReplacesData) && lost {
 		// A member with an empty volume joins under a new ID, which the precondition MemberVotesAgain checks.
-		m.ID = view.NewUID
+		m.ID, m.Alarms = view.NewUID, nil
 	}
 	if m.Listed == view.Learner || m.Listed == view.UnstartedLearner {
 		s.Membership.Learners--
@@ -107,7 +109,9 @@ func simulateReturn(s *state.State, m *view.Member) {
 		m.Version = s.Task.Image.Version
 	}
 	m.LostData, m.MayHaveOwnWrites = false, false
-	m.Listed, m.Answers, m.Votes, m.Serves, m.Unknown, m.Why, m.Alarms = view.Voter, true, true, true, false, "", nil
+	m.Listed, m.Answers, m.Votes, m.Serves, m.Unknown, m.Why = view.Voter, true, true, true, false, ""
+	// etcd stores NOSPACE in the database, so that alarm outlasts a restart.
+	m.Alarms = slices.DeleteFunc(slices.Clone(m.Alarms), func(a string) bool { return a != view.AlarmNoSpace })
 }
 
 // simulateRecovery simulates the start of a member whose volume was full. Members that only lacked a quorum serve again.
