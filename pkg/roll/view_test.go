@@ -307,11 +307,11 @@ func TestLook(t *testing.T) {
 		"OrderedReady":            {bigger, func(o *observed) { o.w.ClaimTemplates[0].Size = 20 * gi; o.c.Set.Value.PodManagement = "OrderedReady" }, want{"right": false, "wrong": "podManagementPolicy is OrderedReady, not Parallel"}},
 		"used is more": {rollVolumes("fast", "5Gi"), func(o *observed) {
 			o.c.Members[1].Volume = told(model.Volume{Capacity: 10 * gi, Available: 4 * gi, AvailableKnown: true})
-		}, want{"small": "main-1 uses 6Gi, and the new volumes would have 5Gi", "main-1.free": 4 * gi}},
+		}, want{"small": "main-1 uses 6Gi, and the new volumes would have 5Gi. Request a larger size", "main-1.free": 4 * gi}},
 		"used is not known":    {rollVolumes("fast", "5Gi"), func(o *observed) { o.c.Members[1].Volume = told(model.Volume{Capacity: 10 * gi}) }, want{"small": "", "main-1.free": int64(-1)}},
-		"the database is more": {rollVolumes("fast", "5Gi"), func(o *observed) { o.c.Members[1].DBSize = live(6 * gi) }, want{"small": "main-1 uses 6Gi, and the new volumes would have 5Gi"}},
+		"the database is more": {rollVolumes("fast", "5Gi"), func(o *observed) { o.c.Members[1].DBSize = live(6 * gi) }, want{"small": "main-1 uses 6Gi, and the new volumes would have 5Gi. Request a larger size"}},
 		"a quota with backups": {rollVolumes("fast", "20Gi"), func(o *observed) { o.c.Members[1].DBSizeQuota = live(8 * gi); backup(o, now) }, want{
-			"small": "with backups a volume must have 3 times the database quota (gardener#11545): 3 times 8Gi is more than 20Gi"}},
+			"small": "with backups a volume must have 3 times the database quota (gardener#11545): 3 times 8Gi is more than 20Gi. Request a larger size"}},
 		"a quota with backups that fits": {rollVolumes("fast", "24Gi"), func(o *observed) { o.c.Members[1].DBSizeQuota = live(8 * gi); backup(o, now) }, want{"small": ""}},
 		"a quota without backups":        {rollVolumes("fast", "20Gi"), func(o *observed) { o.c.Members[1].DBSizeQuota = live(8 * gi) }, want{"small": ""}},
 		"a claim was grown by hand": {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Requested = 15 * gi }, want{
@@ -559,7 +559,9 @@ func TestDruidScales(t *testing.T) {
 			o.t.Spec.Members = o.t.Spec.Members[:1]
 			o.druid(model.Etcd{Conditions: []model.Condition{{Type: "ScaleOperationComplete", Status: "False", Reason: model.ScalingIn, Message: "Removing member main-2"}}})
 			d := roll.Decide(roll.NewView(o.c, o.w, o.t, now))
-			if want := "etcd-druid is changing the number of members (ScalingIn): Removing member main-2"; d.Kind != roll.Wait || d.Reason != v1alpha1.TaskReasonOtherOperation || d.Message != want {
+			const want = "etcd-druid is changing the number of members (ScalingIn): Removing member main-2. The task continues automatically " +
+				"when that operation has finished. If the wait does not end, run 'kubectl etcdmember doctor etcd/main -n ns --live'"
+			if d.Kind != roll.Wait || d.Reason != v1alpha1.TaskReasonOtherOperation || d.Message != want {
 				t.Errorf("%+v", d)
 			}
 			o.c.Etcd.Value.Conditions[0].Status = "True"

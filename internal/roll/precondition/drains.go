@@ -38,7 +38,7 @@ func checkBudgetProtectsQuorum(s *state.State, _ *view.Member) *decision.Decisio
 	case w.Spare > s.FaultTolerance() && w.BudgetUser != "":
 		// Another selected pod, such as the pod of a Job, counts as available. The PDB may be strict enough once that pod has finished.
 		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonOtherOperation,
-			"PodDisruptionBudget %s also selects pod %s, and so allows %d evictions at once. The task waits until that pod has finished",
+			"PodDisruptionBudget %s also selects pod %s, and so allows %d evictions at once while that pod runs",
 			s.Workload.Budgets[0], s.Workload.BudgetUser, s.Workload.Spare)
 	case w.Spare > s.FaultTolerance():
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonDisruptionBudgetTooLoose,
