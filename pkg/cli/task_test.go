@@ -55,7 +55,7 @@ func TestNewTask(t *testing.T) {
 		{2, "", ""},
 		{2, "main-0 main-1", ""},
 		{2, "main-0 main-2", "main-2 is not a desired member of sts/main in namespace ns. Either the member was removed by scaling in"},
-		{-1, "main-0", "can't plan a task for sts/main in namespace ns: the desired number of members is unknown"},
+		{-1, "main-0", "can't plan a task for sts/main in namespace ns: the desired number of members is unknown. Check that the StatefulSet or Etcd resource exists, and that you have permission to read it"},
 		{2, "--progress-deadline=0", "spec.progressDeadline is 0s, but must be at least 10s"},
 	} {
 		c.Wanted = model.Fact[int]{}

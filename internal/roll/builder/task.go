@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -132,7 +133,7 @@ func (b *viewBuilder) addCopyState(m *view.Member) {
 		r.Discarded = r.Discarded || (step.Name(s.Name) == step.DiscardCopy && s.DoneAt != nil)
 		// The member may be down while the step is retried. A lasting failure therefore makes the procedure give up and release the member.
 		if i == len(status.Steps)-1 && s.DoneAt == nil && status.Reason == v1alpha1.TaskReasonStepFailed && b.Now.Sub(r.LastStepAt) > failingStepTimeout {
-			r.Failing = status.Message
+			r.Failing = advice.WithoutRetryAdvice(status.Message)
 		}
 	}
 }

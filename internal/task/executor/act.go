@@ -178,7 +178,7 @@ func (p *pass) recordStepFailure(ctx context.Context, step roll.Step, err error)
 
 // withRetryAdvice completes the message of an error that does not end the task.
 func withRetryAdvice(message string) string {
-	return strings.TrimSuffix(message, ".") + ". The task retries automatically. If the error persists, fix its cause"
+	return strings.TrimSuffix(message, ".") + advice.TaskRetries
 }
 
 // keepLock renews the cluster's lock until stop is called, because the lock could expire during a long step.

@@ -114,7 +114,7 @@ func TestRollRefused(t *testing.T) {
 			}
 			return nil
 		})
-		if want := "task " + runs.Name + " is not finished on StatefulSet main, and a cluster runs only one task at a time"; other.Status.Reason != v1alpha1.TaskReasonOtherTask || other.Status.Message != want || other.Status.StartedAt != nil {
+		if want := "task " + runs.Name + " is not finished on StatefulSet main, and a cluster runs only one task at a time. Run the command again when that task has ended. To follow that task, run 'kubectl etcdmember rollout status task/" + runs.Name + " -n " + runs.Namespace + "'"; other.Status.Reason != v1alpha1.TaskReasonOtherTask || other.Status.Message != want || other.Status.StartedAt != nil {
 			t.Errorf("the other is %s: %s; want OtherTask: %s", other.Status.Reason, other.Status.Message, want)
 		}
 		// A third person is told the same.
