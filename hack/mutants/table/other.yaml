@@ -541,7 +541,7 @@ mutants:
   - {package: ./internal/kube/nextpod, run: '^TestTryImages$'}
 - rule: 23
   description: the stop frees enough of any quota
-  file: internal/kube/nextpod/quota.go
+  file: internal/kube/kubeclient/quota.go
   old: 'total.Cmp(q.limited[name]) > 0'
   new: 'false'
   tests:

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
@@ -71,8 +72,8 @@ func TestQuota(t *testing.T) {
 			freed[name], want = resource.MustParse(fmt.Sprint(own, unit)), want && others+requested <= limit
 		}
 		text := "exceeded quota: q, requested: " + strings.Join(lists[0], ",") + ", used: " + strings.Join(lists[1], ",") + ", limited: " + strings.Join(lists[2], ",")
-		q, ok := exceededQuota(apierrors.NewForbidden(corev1.Resource("pods"), "main-0", errors.New(text)))
-		if got := q.canFitWithout([]corev1.ResourceList{freed}); !ok || got != want {
+		q, ok := kubeclient.ExceededQuota(apierrors.NewForbidden(corev1.Resource("pods"), "main-0", errors.New(text)))
+		if got := q.CanFitWithout([]corev1.ResourceList{freed}); !ok || got != want {
 			t.Fatalf("%s, without %v: parsed %t, fits %t, want %t", text, freed, ok, got, want)
 		}
 	}

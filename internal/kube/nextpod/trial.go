@@ -66,7 +66,7 @@ func (t *Trial) admitPod(ctx context.Context, next *model.NextPod, name string) 
 		return err
 	}
 	err = t.dryRunCreate(ctx, "pods", pod)
-	if q, ok := exceededQuota(err); ok && (t.PodsComeAndGo || q.canFitWithout(t.freedByStop(name))) {
+	if q, ok := kubeclient.ExceededQuota(err); ok && (t.PodsComeAndGo || q.CanFitWithout(t.freedByStop(name))) {
 		return nil
 	}
 	return t.recordDryRun(next, "pods", err)
@@ -94,7 +94,7 @@ func (t *Trial) Claim(ctx context.Context, next *model.NextPod, name string, ori
 	}
 	claim.Name, claim.OwnerReferences = name, nil // Owner references may require a permission on the owner.
 	err := t.dryRunCreate(ctx, "persistentvolumeclaims", claim)
-	if q, ok := exceededQuota(err); ok && q.canFitWithout([]corev1.ResourceList{claimUsage(origin.Old), claimUsage(standIn)}) {
+	if q, ok := kubeclient.ExceededQuota(err); ok && q.CanFitWithout([]corev1.ResourceList{claimUsage(origin.Old), claimUsage(standIn)}) {
 		return nil
 	}
 	if err := t.recordDryRun(next, "persistentvolumeclaims", err); err != nil {

@@ -163,9 +163,17 @@ func (c *Client) dryRun(ctx context.Context, m *Manifest, cluster *model.Cluster
 	if _, err := c.api.Dynamic.Resource(Resource).Namespace(namespace).Create(ctx, wanted, options); err != nil {
 		return fmt.Errorf("StatefulSet %s/%s can't be created as the task requests: %w", namespace, name, err)
 	}
-	for _, template := range claims {
+	for i, template := range claims {
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: kubeclient.Shorten(name, "-dry-run-"+template.Name)}, Spec: template.Spec}
 		made, err := c.api.Core.PersistentVolumeClaims(namespace).Create(ctx, claim, options)
+		if quota, exceeded := kubeclient.ExceededQuota(err); exceeded && isOnlyExpanding(t) {
+			// An expansion creates no PVC, so only the growth has to fit. Only the PVCs of the first template grow.
+			if shortfall := quota.StorageShortfall(totalGrowth(cluster, t, claim.Spec.Resources.Requests.Storage().Value())); i == 0 && shortfall > 0 {
+				return kubeclient.Refuse(fmt.Errorf("the expanded PVCs of StatefulSet %s/%s would exceed the storage limit of ResourceQuota %s by %s",
+					namespace, name, quota.Name, resource.NewQuantity(shortfall, resource.BinarySI)))
+			}
+			continue
+		}
 		if err != nil {
 			return fmt.Errorf("the PVCs for template %s of StatefulSet %s/%s cannot be created as the task requests: %w", template.Name, namespace, name, err)
 		}
@@ -175,6 +183,23 @@ func (c *Client) dryRun(ctx context.Context, m *Manifest, cluster *model.Cluster
 		}
 	}
 	return nil
+}
+
+// isOnlyExpanding reports whether the task changes only the size of existing PVCs. A task that requests a VolumeAttributesClass is excluded,
+// because only a successful dry run shows whether the API server keeps that field.
+func isOnlyExpanding(t *v1alpha1.EtcdMemberTask) bool {
+	w, r := t.Status.Workload, t.Spec.Config.RollVolumes
+	return w != nil && w.Method == v1alpha1.VolumesExpanded && r != nil && r.VolumeAttributesClassName == ""
+}
+
+// totalGrowth returns how many bytes are added if the data PVC of each of the task's members is expanded to size.
+func totalGrowth(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, size int64) (growth int64) {
+	for _, named := range t.Spec.Members {
+		if m := cluster.Member(named.Name); m != nil {
+			growth += max(size-m.Claim.Value.Requested, 0)
+		}
+	}
+	return growth
 }
 
 // OrphanSet deletes a StatefulSet but keeps the pods. It does nothing if the StatefulSet is gone, has another UID or is already being

@@ -2,12 +2,15 @@ package statefulset
 
 import (
 	"encoding/json"
+	"errors"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
@@ -114,6 +117,58 @@ func TestDroppedAttributesClass(t *testing.T) {
 			err = New(c).DryRunSet(t.Context(), cluster, kubetest.RollVolumes(v1alpha1.RollVolumes{VolumeAttributesClassName: "gold"}))
 			if knows && err != nil || !knows && (err == nil || !strings.Contains(err.Error(), "feature gate")) {
 				t.Error(err)
+			}
+		})
+	}
+}
+
+// TestExpansionUnderQuota expands two PVCs from 3Gi to 4Gi, under quotas that do not allow another PVC.
+func TestExpansionUnderQuota(t *testing.T) {
+	const storage = "requested: requests.storage=4Gi, used: requests.storage=6Gi, limited: requests.storage="
+	for name, c := range map[string]struct {
+		denial, want string
+		copies       bool
+	}{
+		"the growth fits exactly":  {denial: storage + "8Gi"},
+		"only one PVC could grow":  {denial: storage + "7Gi", want: "ResourceQuota q by 1Gi"},
+		"a limit for the class":    {denial: strings.ReplaceAll(storage, "requests.", "slow.storageclass.storage.k8s.io/requests.") + "7Gi", want: "by 1Gi"},
+		"a limit for the number":   {denial: "requested: persistentvolumeclaims=1, used: persistentvolumeclaims=2, limited: persistentvolumeclaims=2"},
+		"a copy needs another PVC": {denial: storage + "8Gi", want: "exceeded quota", copies: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				w.Header().Set("Content-Type", "application/json")
+				var response any = kubetest.Parse(t, kubetest.EtcdSet).Object
+				if strings.HasSuffix(r.URL.Path, "/persistentvolumeclaims") {
+					status := apierrors.NewForbidden(corev1.Resource("persistentvolumeclaims"), "a", errors.New("exceeded quota: q, "+c.denial)).Status()
+					status.APIVersion, status.Kind = "v1", "Status"
+					response = status
+					w.WriteHeader(http.StatusForbidden)
+				}
+				if err := json.NewEncoder(w).Encode(response); err != nil {
+					t.Error(err)
+				}
+			}))
+			defer server.Close()
+			api, err := kubeclient.New(&rest.Config{Host: server.URL, ContentConfig: rest.ContentConfig{ContentType: "application/json"}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			cluster := &model.Cluster{Key: model.Key{Namespace: "ns", Name: "main"}, Members: []model.Member{{Name: "main-1"}, {Name: "main-2"}}}
+			for i := range cluster.Members {
+				cluster.Members[i].Claim.Value.Requested = 3 << 30
+			}
+			task := kubetest.RollVolumes(v1alpha1.RollVolumes{Size: kubetest.Quantity("4Gi")})
+			task.Spec.Members = []v1alpha1.TaskMember{{Name: "main-1"}, {Name: "main-2"}}
+			task.Status.Workload = &v1alpha1.TaskWorkload{Method: v1alpha1.VolumesExpanded}
+			if c.copies {
+				task.Status.Workload.Method = v1alpha1.VolumesCopied
+			}
+			switch err := New(api).DryRunSet(t.Context(), cluster, task); {
+			case c.want == "" && err != nil:
+				t.Errorf("got %v, want no error", err)
+			case c.want != "" && (!kubeclient.IsRefusal(err) || !strings.Contains(err.Error(), c.want)):
+				t.Errorf("got %v, want a refusal with %q", err, c.want)
 			}
 		})
 	}
