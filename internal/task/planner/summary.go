@@ -211,6 +211,14 @@ func (s *summary) disrupted() (names []string) {
 	return names
 }
 
+// isAnyVoterDisrupted reports whether the plan may disrupt a member that counts for quorum. Learners and removed members do not count.
+func (s *summary) isAnyVoterDisrupted() bool {
+	disrupted := s.disrupted()
+	return !s.view.Membership.Known || slices.ContainsFunc(s.view.Members, func(m roll.Member) bool {
+		return (m.Listed == roll.Voter || m.Listed == roll.Unstarted) && slices.Contains(disrupted, m.Name)
+	})
+}
+
 func (s *summary) downtime() string {
 	voters := s.view.Membership.Voters
 	switch {
@@ -218,6 +226,8 @@ func (s *summary) downtime() string {
 		return ""
 	case len(s.disrupted()) == 0:
 		return "none"
+	case !s.isAnyVoterDisrupted():
+		return "none: no voting member is stopped"
 	case voters < 3 && s.has(roll.DefragmentMember):
 		return "the cluster does not respond while a database is rewritten, for about " + estimate.Format(s.outage())
 	case voters < 3:
@@ -242,7 +252,7 @@ func (s *summary) blockedClients() string {
 
 // outage estimates the cluster's total downtime. It returns 0 if the other members keep quorum while one member is down.
 func (s *summary) outage() (total time.Duration) {
-	if s.view.Hibernated || s.view.Membership.Voters >= 3 {
+	if s.view.Hibernated || s.view.Membership.Voters >= 3 || !s.isAnyVoterDisrupted() {
 		return 0
 	}
 	disrupted := s.disrupted()

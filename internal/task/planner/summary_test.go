@@ -45,6 +45,21 @@ func TestSummaryOfDowntime(t *testing.T) {
 	}
 }
 
+func TestOnlyVotersCauseDowntime(t *testing.T) {
+	for listed, want := range map[roll.Listing]bool{roll.Voter: true, roll.Learner: false, roll.NotListed: false} {
+		v := &roll.View{
+			Membership: roll.Membership{Known: true, Voters: 2},
+			Members:    []roll.Member{{Name: "main-0", Listed: listed}, {Name: "main-1", Listed: roll.Voter}},
+		}
+		steps := []roll.Step{{Name: roll.EvictPod, Member: "main-0"}, {Name: roll.BeginSoak, Member: "main-0", Takes: time.Second}}
+		p := document.NewTaskPlan(&v1alpha1.EtcdMemberTask{}, steps, roll.Decision{Kind: roll.Done}, time.Time{})
+		s := &summary{plan: &p, view: v}
+		if strings.Contains(s.downtime(), "is down") != want || (s.outage() > 0) != want {
+			t.Errorf("listed as %q: got %q and an outage of %s, want downtime: %t", listed, s.downtime(), s.outage(), want)
+		}
+	}
+}
+
 func TestSummaryWithoutChangedVolumes(t *testing.T) {
 	request := &v1alpha1.EtcdMemberTask{}
 	request.Spec.Config.RollVolumes = &v1alpha1.RollVolumes{}
