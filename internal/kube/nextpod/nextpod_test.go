@@ -58,6 +58,29 @@ func TestSettings(t *testing.T) {
 	}
 }
 
+func TestChangedResources(t *testing.T) {
+	spec := func(memory string) corev1.PodSpec {
+		c := corev1.Container{Name: "etcd", Image: "etcd", Command: []string{"etcd", "--data-dir=/d"}}
+		if memory != "" {
+			c.Resources.Limits = corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)}
+		}
+		return corev1.PodSpec{Containers: []corev1.Container{c}}
+	}
+	for _, c := range []struct{ from, to, want string }{
+		{"1Gi", "8Mi", "memory limit 1Gi -> 8Mi"},
+		{"", "8Mi", "memory limit (unset) -> 8Mi"},
+		{"1Gi", "1073741824", ""},
+		{"1Gi", "", ""},
+	} {
+		trial := Trial{Set: &statefulset.Manifest{}, Pods: []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: spec(c.from)}}}
+		trial.Set.Set.Spec.Template.Spec, trial.Set.Set.Status.UpdateRevision = spec(c.to), "newer"
+		next, err := trial.Settings(t.Context(), "main-0")
+		if got := strings.Join(next.Changes, "; "); err != nil || got != c.want {
+			t.Errorf("from %q to %q: got %q (%v), want %q", c.from, c.to, got, err, c.want)
+		}
+	}
+}
+
 // TestQuota: whatever units a denial has, a request fits exactly if each resource is within its limit without what is freed.
 func TestQuota(t *testing.T) {
 	random := seeds.Rand(t)

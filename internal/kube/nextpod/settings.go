@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -32,13 +33,13 @@ func (t *Trial) Settings(ctx context.Context, name string) (*model.NextPod, erro
 	}
 	next.Image.To, next.ChecksHashes = container.Image, flags.ChecksHashesAtStart()
 	if i := slices.IndexFunc(t.Pods, func(p corev1.Pod) bool { return p.Name == name }); i >= 0 {
-		t.compare(next, &t.Pods[i], flags)
+		t.compare(next, &t.Pods[i], container, flags)
 	}
 	return next, t.files.Failure
 }
 
 // compare adds the differences from the running pod.
-func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, flags podspec.Flags) {
+func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, container *corev1.Container, flags podspec.Flags) {
 	var rewritten []string
 	running := t.files.Running(&t.Set.Set, pod, func(name string) {
 		rewritten = append(rewritten, "ConfigMap "+name+", which was written since etcd started")
@@ -68,7 +69,24 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, flags podspec.Flag
 			next.Name = model.Difference{From: had[name], To: flags[name]}
 		}
 	}
+	from, to := running.Container.Resources, container.Resources
+	next.Changes = slices.Concat(next.Changes, compareResources("limit", from.Limits, to.Limits), compareResources("request", from.Requests, to.Requests))
 	comparePorts(next, had, flags)
+}
+
+// compareResources describes the limits or requests that the template adds or changes. An amount that only the running pod has is left out,
+// because that amount may be a default that the replacement pod gets too.
+func compareResources(kind string, running, template corev1.ResourceList) (changes []string) {
+	for _, name := range slices.Sorted(maps.Keys(template)) {
+		to := template[name]
+		switch from, ok := running[name]; {
+		case !ok:
+			changes = append(changes, fmt.Sprintf("%s %s (unset) -> %s", name, kind, &to))
+		case from.Cmp(to) != 0:
+			changes = append(changes, fmt.Sprintf("%s %s %s -> %s", name, kind, &from, &to))
+		}
+	}
+	return changes
 }
 
 // quotaOf returns etcd's quota in bytes. It returns 0 if the quota is unknown or disabled.
