@@ -61,9 +61,9 @@ func TestLook(t *testing.T) {
 		"one knows no leader":        {pods, func(o *observed) { o.c.Members[1].Live.Value.Leader = "" }, want{"leader": ""}},
 		"the leader is nobody known": {pods, func(o *observed) { leadBy(o, "ff") }, want{"leader": ""}},
 		"split": {pods, func(o *observed) { o.c.Members[2].ClusterID = live("c2") }, want{
-			"split": "main-0, main-1 in c1; main-2 in c2"}},
+			"split": "main-0, main-1 with cluster ID c1; main-2 with cluster ID c2"}},
 		"another cluster than the task was begun on": {pods, func(o *observed) { o.t.Status.ClusterID = "c0" }, want{
-			"split": "main-0, main-1, main-2 in c1, but the task began on c0"}},
+			"split": "main-0, main-1, main-2 with cluster ID c1, but the task began on cluster ID c0"}},
 		"the cluster that the task was begun on":                 {pods, func(o *observed) { o.t.Status.ClusterID = "c1" }, want{"split": ""}},
 		"a cluster ID that somebody published is nobody's proof": {pods, func(o *observed) { o.c.Members[2].ClusterID = told("c2") }, want{"split": ""}},
 		"a stranger by ID": {pods, func(o *observed) {

@@ -95,13 +95,13 @@ func (b *viewBuilder) addMembership() {
 func describeSplit(clusters map[string][]string, began string) string {
 	var parts []string
 	for _, id := range slices.Sorted(maps.Keys(clusters)) {
-		parts = append(parts, strings.Join(clusters[id], ", ")+" in "+id)
+		parts = append(parts, strings.Join(clusters[id], ", ")+" with cluster ID "+id)
 	}
 	switch {
 	case len(clusters) > 1:
 		return strings.Join(parts, "; ")
 	case len(clusters) == 1 && began != "" && clusters[began] == nil:
-		return parts[0] + ", but the task began on " + began
+		return parts[0] + ", but the task began on cluster ID " + began
 	}
 	return ""
 }

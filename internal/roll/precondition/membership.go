@@ -39,11 +39,11 @@ func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision
 	}
 	for _, m := range s.Members {
 		if m.Task && !m.Wanted {
-			d := decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotAMember, "the workload does not request member %s", m.Name)
+			d := decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotAMember, "%s is not among the replicas of the StatefulSet or Etcd resource", m.Name)
 			if s.Task.Begun {
 				d.Message += " any more. Abort the task, or scale out again"
 			} else {
-				d.Message += ". Name only members that are among the replicas of the StatefulSet or Etcd resource"
+				d.Message += ". Check the member's name and spec.replicas, and run the command again with the name of a current replica"
 			}
 			return d
 		}

@@ -53,8 +53,10 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 					"cluster. Try again when the Leases have holders, some seconds after the members have started. To roll volumes, you can also use --method copy")
 		}
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoKeeper,
-			"nothing would add a member to the cluster again after the member lost its data. To roll volumes, use --method copy. "+
-				"Alternatively, run etcd with the agent (etcdmember-agent run) or with etcd-druid's backup sidecar. Both add a member again when its volume is empty")
+			"nothing would add a member back to the cluster after this task has given the member an empty volume, "+
+				"because the pods run neither etcdmember-agent nor etcd-druid's backup sidecar. "+
+				"For roll-volumes, use --method copy, which keeps each member's data. "+
+				"Otherwise, start etcd through the agent (etcdmember-agent run) in the pod template, and run the command again")
 	case s.Storage.NoBackup != "":
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonBackupNotFresh, "%s", s.Storage.NoBackup)
 	}
