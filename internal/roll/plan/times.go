@@ -53,7 +53,8 @@ func estimateMemberStep(s *state.State, st step.Name, m *view.Member) time.Durat
 	case step.GrowClaim:
 		return member.Expansion()
 	case step.DefragmentMember:
-		// A plan cannot know what a compaction leaves. Half of the database is within a factor of two for most results.
+		// DBInUse is 0 after a simulated compaction, because a plan cannot know what the compaction leaves.
+		// Half of the database is within a factor of two for most results.
 		return estimate.Defragmentation(cmp.Or(m.DBInUse, m.DB/2), m.MemoryLimit)
 	case step.BeginSoak:
 		return estimateReturn(s, m, member)

@@ -31,6 +31,8 @@ func checkNodeIsFenced(s *state.State, m *view.Member) *decision.Decision {
 // otherwise, and the StatefulSet creates no replacement until then.
 func ForceDeleteIfFenced(s *state.State, m *view.Member) *decision.Decision {
 	if d := Check(s, effect.ForceDeletesPod, m); d != nil {
+		// The same check refuses a new task (NodeIsFenced). Here the task is under way, and a refusal could leave the member half replaced.
+		// The task waits instead, and continues when the node is fenced or comes back.
 		return decision.AsWait(d)
 	}
 	return decision.Act(step.Step{Name: step.ForceDeletePod, Member: m.Name, UID: m.Pod.UID},

@@ -42,6 +42,7 @@ type Member struct {
 	// Each is empty if unknown.
 	Version, StorageVersion, Downgrade string
 	// DB is the size of the database, DBInUse is the part in use, and Free is the free space on the volume. Each is in bytes, or -1 if unknown.
+	// A real database always has pages in use. A plan sets DBInUse to 0 to mean "compacted to a size that cannot be predicted".
 	DB, DBInUse, Free int64
 	// MemoryLimit is the limit of the etcd container in bytes. It is 0 if there is no limit, or if the limit is unknown.
 	MemoryLimit int64

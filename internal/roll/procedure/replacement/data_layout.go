@@ -19,13 +19,18 @@ import (
 )
 
 // The task finds out where a member expects its files, so that it can write to the same directories on the new volumes (rule 13). A locator is a
-// helper pod that reads the directories on a member's volumes.
+// helper pod that reads the directories on a member's volumes. There are three strategies:
+//
+//  1. Own volumes: a locator mounts the member's volumes beside the member's pod.
+//  2. Peers: if the member's volumes cannot be read, locators mount the volumes of two healthy members.
+//  3. Alone: if only one pod at a time can mount a volume, neither of these works. The task uses etcd's settings, or stops the member so that
+//     the locator is the only pod on the member's volumes.
 
 // ownVolumeTimeout is how long a locator may take on the member's own volumes. Those volumes may be the broken part.
 const ownVolumeTimeout = time.Minute
 
 // locateData returns the next step until the member's directories are known. It prefers volumes to settings, because volumes also show who owns the
-// files. It reads the member's own volumes, or else the volumes of two peers.
+// files. It reads the member's own volumes, or else the volumes of two peers. It returns nil if the next phase may run.
 func locateData(s *state.State, m *view.Member) *decision.Decision {
 	// A keeper starts the member on empty volumes, so the task writes no files and needs no directories.
 	if !s.HasEffect(effect.JoinsMember) || m.Join.Located {
@@ -66,21 +71,26 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 	return recordLayout(s, m, peers[0])
 }
 
-// mustLocateAlone reports whether no locator can mount volumes while their member runs. Only in that case do new volumes exist before the directories
-// are known. So new volumes are evidence of a failed mount after the locator is gone.
+// mustLocateAlone reports whether only one pod at a time can mount a volume. Locator.Exclusive says so, based on the PVC, its volume or a
+// locator's failure. A failure is forgotten when the locator's pod is gone, so a temporary PVC (StandIn) also counts. The other two strategies
+// record the directories before any temporary PVC is created, so such a PVC shows that an earlier pass has chosen this strategy.
 func mustLocateAlone(s *state.State, m *view.Member) bool {
 	return s.Find(func(o *view.Member) bool { return o.Locator.Exclusive }) != nil ||
 		slices.ContainsFunc(m.Copy.Claims, func(c model.CopiedClaim) bool { return c.StandIn.UID != "" })
 }
 
 // locateAlone uses settings that nothing can override, or else reads the member's volumes after the member has stopped. The member is still listed
-// then, and is released if the reading fails. It returns nil if the later phases must stop the member first.
+// then, and is released if the reading fails.
+//
+// It returns nil while the member still has to be stopped, although the directories are unknown. Advance then runs the next phases, which create
+// the new volumes and stop the member. Every pass begins with locateData, so the locator starts before the member list is changed.
 func locateAlone(s *state.State, m *view.Member) *decision.Decision {
 	own := m.Locator
-	plain := own.Declared.Certain && !own.Declared.Annotated // No script runs etcd as another user.
+	// Without a start script, nothing can change the directories or run etcd as another user.
+	startsEtcdDirectly := own.Declared.Certain && !own.Declared.Annotated
 	hasVolumes := len(m.Missing) == 0 && !member.HasUnboundClaim(m) && !member.HasTerminatingClaim(m)
 	switch {
-	case plain, own.Ended, !hasVolumes, m.Pod.Lost:
+	case startsEtcdDirectly, own.Ended, !hasVolumes, m.Pod.Lost:
 		// The settings suffice, or the volumes cannot be read, so no locator is started.
 	case !member.IsHeldAndStopped(m):
 		return nil
