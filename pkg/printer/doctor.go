@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
@@ -93,7 +94,9 @@ func groupFindings(r health.Report, apart bool) []group {
 	var groups []group
 	at := map[string]int{}
 	for _, f := range r.Findings {
-		key := fmt.Sprint(f.Severity, f.Code, varyingDetails.ReplaceAllString(anyMember.Replace(f.Message), "N"))
+		// A group shows only its first advice. Advice to discard data must not appear to cover a member whose data must be kept.
+		discards := f.Steps != nil && f.Steps.Has(advice.DiscardsData)
+		key := fmt.Sprint(f.Severity, f.Code, discards, varyingDetails.ReplaceAllString(anyMember.Replace(f.Message), "N"))
 		i, again := at[key]
 		ofAnotherSubject := again && f.Subject != "" && groups[i].Subject != "" && groups[i].Subject != f.Subject
 		if apart || !ofAnotherSubject {

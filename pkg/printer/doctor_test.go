@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -36,5 +37,13 @@ func TestTimelineHasFailedRestoration(t *testing.T) {
 	got := Timeline([]health.Report{{Members: []health.MemberReport{{Member: m}}}})
 	if len(got) != 1 || got[0].Reason != "RestorationFailed" || got[0].Message != "unexpected EOF" {
 		t.Errorf("the timeline is %+v", got)
+	}
+}
+
+func TestAdviceToKeepDataIsNotFolded(t *testing.T) {
+	discard, keep := advice.Do("replace a").That(advice.DiscardsData), advice.Do("do not replace b")
+	r := health.Report{Findings: []health.Finding{{Subject: "a", Steps: &discard}, {Subject: "b", Steps: &keep}}}
+	if got := groupFindings(r, false); len(got) != 2 {
+		t.Errorf("got %+v, want two groups", got)
 	}
 }

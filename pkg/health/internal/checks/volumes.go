@@ -9,7 +9,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -91,16 +90,15 @@ func (ck *Checker) checkMemberClaims(m state.Member) {
 
 // checkClaim reports the state of one PVC. The PVC of a WAL counts like the PVC of the database, because a member needs both.
 func (ck *Checker) checkClaim(m state.Member, c model.Claim) {
-	keep := advice.Do("the member is about to lose its data. Do not restart any other member")
-	if c.Volume != "" {
-		keep = keep.Do("Keep the volume and its data (the PVC is still deleted)", remedy.RetainVolume(c.Volume))
-	}
 	switch unused := m.NoPod || m.IsUnscheduled(); {
 	case !c.Deleting.IsZero() && c.Finalizer != "" && unused:
 		// No running pod uses the PVC, and the member cannot get a new PVC until the old one is gone.
 		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s has been Terminating%s: only finalizer %s blocks the deletion", c.Name, ck.DescribeDuration(c.Deleting), c.Finalizer), ck.advisor.ReleaseClaim(c))
 	case !c.Deleting.IsZero():
-		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s is being deleted: the member's data will be lost when the pod ends", c.Name), keep)
+		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s is being deleted: the member's data will be lost when the pod ends", c.Name), ck.advisor.KeepEndangeredVolumes())
+		if ck.IsQuorumOnTerminatingClaims() {
+			ck.found.Last().Rank = finding.RankObserved
+		}
 	case c.ResizeFailed != "" && len(ck.Cluster.MemberTasks) == 0:
 		// A running task handles its own resize, so this case and the next apply only without a task.
 		ck.found.Add(finding.VolumeNotAsWanted, finding.Notice, m.Name, "PVC "+c.Name+" cannot be changed as requested: "+phrase.OneLine(c.ResizeFailed), advice.Do("keep the PVC, and fix the error that the storage driver reports", ck.advisor.Kubectl("describe pvc", c.Name)))

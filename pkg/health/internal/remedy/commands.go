@@ -61,9 +61,9 @@ func (adv *Advisor) Scale(replicas int) advice.Command {
 	return adv.Kubectl("scale statefulset", adv.Cluster.Key.Name, fmt.Sprint("--replicas=", replicas))
 }
 
-// RetainVolume returns the command that keeps a volume when its PVC is deleted.
-func RetainVolume(volume string) advice.Command {
-	return advice.Kubectl("patch pv", volume).With("-p", `{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)
+// RetainVolume returns the command that keeps volumes when their PVCs are deleted.
+func RetainVolume(volumes ...string) advice.Command {
+	return advice.Kubectl("patch pv", volumes...).With("-p", `{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)
 }
 
 // TaintOutOfService returns the command that declares a node to be off.

@@ -22,6 +22,8 @@ func (adv *Advisor) ChangeTemplate(change string, commands ...advice.Command) ad
 	switch {
 	case adv.HasEphemeralData():
 		return advice.Do("do not change any pod while the data is on an emptyDir. After you have moved the data to a PVC, "+change, commands...)
+	case adv.IsQuorumOnTerminatingClaims():
+		return advice.Do("do not change any pod while PVCs are being deleted. After that repair, " + change)
 	case adv.IsAnyMemberDown():
 		change = "when all members are back, " + change
 	}

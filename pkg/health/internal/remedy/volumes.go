@@ -13,6 +13,22 @@ import (
 // The repair of a full, slow or unbound volume depends on the kind of storage. For example, a task can grow a provisioned volume, but not a
 // node's own disk. Several findings share this advice.
 
+// KeepEndangeredVolumes returns the advice for a PVC that is being deleted. The command covers the volumes of all such PVCs, because doctor
+// prints the advice of similar findings only once.
+func (adv *Advisor) KeepEndangeredVolumes() advice.Steps {
+	volumes := adv.ListEndangeredVolumes()
+	warning := advice.Do("the member is about to lose its data. Do not restart any other member")
+	switch {
+	case len(volumes) == 0:
+		return warning
+	case adv.IsQuorumOnTerminatingClaims():
+		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then bind them to new PVCs as 'explain ClaimTerminating' describes", RetainVolume(volumes...))
+	case len(volumes) > 1:
+		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then follow 'explain ClaimTerminating'", RetainVolume(volumes...))
+	}
+	return warning.Do("Keep the volume and its data (the PVC is still deleted)", RetainVolume(volumes...))
+}
+
 // ReleaseClaim returns the advice for a deleted PVC that only a finalizer keeps.
 func (adv *Advisor) ReleaseClaim(c model.Claim) advice.Steps {
 	return advice.Do("check or restart the controller of finalizer "+c.Finalizer+". Do not restart any other member. Only if that controller is "+

@@ -38,6 +38,20 @@ func (rv *reviser) protectOriginalData() {
 	}
 }
 
+// protectTerminatingClaims postpones other repairs while the end of a pod would delete data that the quorum needs. The commands of notices
+// are postponed too, because they are not urgent, and many of them roll the pods.
+func (rv *reviser) protectTerminatingClaims() {
+	if !rv.IsQuorumOnTerminatingClaims() {
+		return
+	}
+	for i, f := range rv.findings {
+		canWait := f.Severity == finding.Notice && f.Steps.Has(advice.UsesAPIServer)
+		if canWait || f.Steps.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster) {
+			rv.findings[i].Steps = advice.Do("do not delete or restart any pod. First follow finding ClaimTerminating")
+		}
+	}
+}
+
 // keepFirstUndo keeps the command that undoes a rollout only in the first finding. A second undo would bring the broken template back.
 func (rv *reviser) keepFirstUndo() {
 	undoes := func(s advice.Step) bool {

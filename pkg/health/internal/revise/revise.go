@@ -54,6 +54,7 @@ func (rv *reviser) overrideAdvice() {
 	rv.suspendProbesFirst()
 	rv.keepFirstUndo()
 	rv.protectOriginalData()
+	rv.protectTerminatingClaims()
 	rv.adviseOnRestore()
 	rv.adviseOnHolds()
 	rv.adviseOnHosts()

@@ -1,0 +1,34 @@
+package facts
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A deleted PVC remains only while its pod exists. One command can delete the PVCs of all members, so advice must consider them together.
+
+func listTerminatingClaims(m model.Member) []model.Claim {
+	return slices.DeleteFunc(append([]model.Claim{m.Claim.Value}, m.OtherClaims...), func(c model.Claim) bool { return c.Deleting.IsZero() })
+}
+
+// ListEndangeredVolumes returns the names of the members' volumes whose PVCs are being deleted.
+func (fs *Facts) ListEndangeredVolumes() (volumes []string) {
+	for _, m := range fs.Cluster.Members {
+		for _, c := range listTerminatingClaims(m) {
+			if c.Volume != "" {
+				volumes = append(volumes, c.Volume)
+			}
+		}
+	}
+	return volumes
+}
+
+// IsQuorumOnTerminatingClaims reports whether the quorum depends on running pods whose PVCs are being deleted. No member can be replaced then.
+func (fs *Facts) IsQuorumOnTerminatingClaims() bool {
+	n := len(fs.SelectMembers(func(m model.Member) bool {
+		runs := m.PodState.Value.Phase == "Running" && m.PodState.Value.Deleting.IsZero()
+		return runs && !fs.IsLeaving(m) && len(listTerminatingClaims(m)) > 0
+	}))
+	return n > 0 && fs.Size()-n < model.Quorum(fs.Size())
+}
