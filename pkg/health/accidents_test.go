@@ -20,3 +20,14 @@ func TestAllClaimsTerminating(t *testing.T) {
 	}))
 	wantAdvice(t, Judge(c, Options{Now: now}), "roll-pods", "do not delete or restart any pod", "explain ClaimTerminating", "patch pv pv-0 pv-1 pv-2 ")
 }
+
+func TestUpdatedPodBetweenCrashes(t *testing.T) {
+	c := druid(3, plain(""), updatedOnDelete, pod(1, func(p *model.Pod) {
+		p.RevisionHash, p.Ready, p.ContainersReady, p.ReadySince = "r2", "False", "False", now.Add(-time.Minute)
+		p.Etcd.Ready, p.Etcd.Restarts, p.Etcd.Since = false, 9, now.Add(-3*time.Second)
+		p.Etcd.Last = model.Termination{ExitCode: 137, Reason: "OOMKilled", Time: now.Add(-5 * time.Second)}
+	}))
+	if got := findingOf(c, RolloutPending).Advice; !strings.HasPrefix(got, "do not replace any other pod") || !strings.Contains(got, "undo") {
+		t.Errorf("the advice is %q, want to undo the rollout", got)
+	}
+}

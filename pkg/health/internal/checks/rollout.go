@@ -152,7 +152,14 @@ func (ck *Checker) isPodFailing(p model.Pod) bool {
 	}
 	initStuck := p.Init.Name != "" && stuck(p.Init)
 	staysUnready := p.Ready == "False" && !p.ReadySince.IsZero() && ck.Now.Sub(facts.Later(p.ReadySince, p.Created)) > updateFailsAfter
-	return p.Deleting.IsZero() && (stuck(p.Etcd) || initStuck || staysUnready)
+	etcdFails := stuck(p.Etcd) || ck.isBetweenCrashes(p.Etcd)
+	return p.Deleting.IsZero() && (etcdFails || initStuck || staysUnready)
+}
+
+// isBetweenCrashes reports whether a container has just started again after repeated failures, and has not passed a readiness probe.
+func (ck *Checker) isBetweenCrashes(c model.Container) bool {
+	hasRecovered := c.Ready && c.Probed
+	return c.Restarts > 1 && c.Last.ExitCode != 0 && ck.Now.Sub(c.Since) < facts.StartGrace && !hasRecovered
 }
 
 func describeImage(c model.Container) string {
