@@ -31,3 +31,15 @@ func TestUpdatedPodBetweenCrashes(t *testing.T) {
 		t.Errorf("the advice is %q, want to undo the rollout", got)
 	}
 }
+
+func TestScaledDownWithKnownMembers(t *testing.T) {
+	stopped := func(m *model.Member) {
+		*m = model.Member{Name: m.Name, Pod: m.Pod, Claim: m.Claim, HasEtcdMember: true, NoPod: true}
+		m.Live = by(model.SourceLive, model.Live{NotAsked: true, Err: "the member has no pod"})
+	}
+	c := asked(3, plain(""), at(0, cutOff), pod(0, wasReady("Running")), at(1, stopped), at(2, stopped), func(c *model.Cluster) {
+		c.Key.Name, c.Wanted.Value, c.Set.Value.Replicas = "etcd-main", 1, 1
+		c.LooseClaims = []model.Claim{{Name: "data-etcd-main-3"}}
+	})
+	wantAdvice(t, Judge(c, Options{Now: now}), "--prune", "scale statefulset etcd-main --replicas=3")
+}

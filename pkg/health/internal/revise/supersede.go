@@ -49,12 +49,13 @@ func (rv *reviser) dropIfNeverFormed() {
 	})
 }
 
-// attributeToScaleDown makes a scale-down below the quorum the first finding. The remaining members need no repair, and the unused PVCs must not be deleted.
+// attributeToScaleDown makes a scale-down below the quorum the first finding. The remaining members need no repair, the stopped
+// members must not be removed, and their PVCs must not be deleted.
 func (rv *reviser) attributeToScaleDown() {
 	if rv.count.ScaledDown == nil {
 		return
 	}
-	rv.dropCodes(finding.ClaimWithoutMember)
+	rv.dropCodes(finding.ClaimWithoutMember, finding.MembersSurplus, finding.PodMissing)
 	for i, f := range rv.findings {
 		if f.IsMemberFailure() {
 			rv.findings[i].Steps = nil
