@@ -43,3 +43,10 @@ func TestScaledDownWithKnownMembers(t *testing.T) {
 	})
 	wantAdvice(t, Judge(c, Options{Now: now}), "--prune", "scale statefulset etcd-main --replicas=3")
 }
+
+func TestOrphanedPods(t *testing.T) {
+	c := asked(3, plain(""), func(c *model.Cluster) {
+		c.Set, c.Wanted, c.NoSet = model.Fact[model.StatefulSet]{}, model.Fact[int]{}, true
+	})
+	wantAdvice(t, Judge(c, Options{Now: now}), "grant permission", "Apply the StatefulSet's manifest again")
+}

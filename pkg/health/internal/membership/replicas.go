@@ -28,8 +28,7 @@ func (cp *Comparer) compareReplicas() {
 		// The members count as complete only if their flags name as many peers. A first member names only itself, which proves nothing.
 		cp.state.MayHaveMoreVoters = len(cp.state.Members) < 2 || cp.diagnoser.CountNamedPeers() != len(cp.state.Members)
 		if len(cp.state.Members) > 0 {
-			cp.found.Add(finding.WantedMembersUnsure, finding.Warning, "", fmt.Sprintf("the desired number of members is unknown, so there may be more than the %d found", len(cp.state.Members)), advice.Do("grant permission to read the StatefulSet or Etcd "+
-				"resource, or add that object to the files"))
+			cp.reportUnknownSize()
 		}
 		return
 	}
@@ -89,6 +88,23 @@ func (cp *Comparer) compareReplicas() {
 				"still in the member list"))
 		}
 	}
+}
+
+// reportUnknownSize reports members whose StatefulSet or Etcd resource was deleted, or could not be read.
+func (cp *Comparer) reportUnknownSize() {
+	next := "grant permission to read the StatefulSet or Etcd resource, or add that object to the files"
+	isSetDeleted := cp.Cluster.NoSet && cp.Cluster.Key.Kind == model.KindStatefulSet
+	switch {
+	case cp.Cluster.NoEtcd:
+		next = "the Etcd resource does not exist. Do not delete any pod or PVC. If the resource was deleted by mistake, apply its manifest again"
+	case isSetDeleted && len(cp.Cluster.MemberTasks) > 0:
+		next = "the StatefulSet does not exist, and a task may be recreating it. Do not delete any pod. Check task/" + cp.Cluster.MemberTasks[0].Name
+	case isSetDeleted && cp.HasMember(func(m model.Member) bool { return m.PodState.Known() }):
+		cp.found.Add(finding.StatefulSetMissing, finding.Warning, "", "there is no StatefulSet "+cp.Cluster.Key.Name+": a pod that ends is not recreated",
+			advice.Do("do not delete or restart any pod. Apply the StatefulSet's manifest again, with the same replicas and pod template. The new StatefulSet adopts the pods"))
+		return
+	}
+	cp.found.Add(finding.WantedMembersUnsure, finding.Warning, "", fmt.Sprintf("the desired number of members is unknown, so there may be more than the %d found", len(cp.state.Members)), advice.Do(next))
 }
 
 // addMissingMembers adds a row for each missing member, since a gap in a table is easily overlooked.
