@@ -50,3 +50,16 @@ func TestOrphanedPods(t *testing.T) {
 	})
 	wantAdvice(t, Judge(c, Options{Now: now}), "grant permission", "Apply the StatefulSet's manifest again")
 }
+
+func TestFrozenMemberIsNotCutOff(t *testing.T) {
+	for age, isCutOff := range map[time.Duration]bool{3 * time.Second: true, 40 * time.Second: false} {
+		c := asked(3, plain(""), pod(2, wasReady("Running")), at(2, silent(true)), at(2, func(m *model.Member) {
+			m.Logs = []model.Log{{Container: m.PodState.Value.Etcd.Name, Entries: []model.LogEntry{
+				{Level: model.LogWarning, Time: now.Add(-age), Text: "failed to dial a0 on stream MsgApp v2 (dial tcp 10.0.0.1:2380: i/o timeout)"},
+			}}}
+		}))
+		if got := findingOf(c, MemberNotServing).Message; strings.Contains(got, "cannot reach the peers") != isCutOff {
+			t.Errorf("with a log entry that is %s old, the message is %q", age, got)
+		}
+	}
+}

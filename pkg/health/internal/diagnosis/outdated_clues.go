@@ -3,6 +3,7 @@ package diagnosis
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
@@ -18,6 +19,8 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 	switch alarm, _ := logs.Alarm(c.Text); {
 	case alarm != "":
 		return dg.isDisarmedSince(alarm, c)
+	case dg.hasFallenSilentSince(m, c) && matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum):
+		return true
 	case strings.Contains(c.Text, "rejected connection") && !strings.Contains(c.Text, "expired"):
 		// The message is harmless if a serving member also logs it.
 		return !m.PodState.Value.Etcd.Ready && some(func(o model.Member) bool {
@@ -39,6 +42,18 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 		}) && !hasKnownCause(c.Text)
 	}
 	return false
+}
+
+// peerErrorsRepeatWithin is how soon a member that is still cut off logs that again. etcd reports an unreachable peer every five seconds.
+const peerErrorsRepeatWithin = 20 * time.Second
+
+// hasFallenSilentSince reports whether a running member does not respond while others serve, and has stopped repeating a message of its
+// current run. Such a member may hang, and its log then ends with whatever happened earlier.
+func (dg *Diagnoser) hasFallenSilentSince(m model.Member, c Clue) bool {
+	l, etcd := m.Live.Value, m.PodState.Value.Etcd
+	isSilent := l.Reached && l.Err != "" && !l.Serves
+	hasCeased := etcd.State == "Running" && c.Time.After(etcd.Since) && dg.Now.Sub(c.Time) > peerErrorsRepeatWithin
+	return isSilent && hasCeased && dg.IsAnyServing && !dg.Offline
 }
 
 // isDisarmedSince reports whether an alarm has ended since a message. Alarms apply to the whole cluster, so any member can tell.
@@ -93,7 +108,7 @@ func dropOutdatedEntries(m model.Member, c model.Container, log model.Log) (left
 		// Peers connect every few seconds, so a certificate that is still wrong is still logged.
 		ceased := runs && !c.Ready && !e.Time.IsZero() && end.Sub(e.Time) > 2*StillLoggedWithin
 		switch {
-		case overcome && isStartFailure(e.Text):
+		case overcome && matchesAnyCause(e.Text, startCauses...):
 		case servedLater && e.Level == model.LogError && !hasKnownCause(e.Text):
 		case ceased && e.Peer.ID+e.Rejected.From != "" && strings.Contains(e.Text, "certificate"):
 			// The concatenation is not empty if the message names a peer or the source of a rejected connection.
@@ -111,8 +126,8 @@ func hasKnownCause(message string) bool {
 	return slices.ContainsFunc(KnownCauses(), func(c Cause) bool { return phrase.Regexp(c.pattern).MatchString(message) })
 }
 
-func isStartFailure(message string) bool {
+func matchesAnyCause(message string, names ...string) bool {
 	return slices.ContainsFunc(KnownCauses(), func(c Cause) bool {
-		return slices.Contains(startCauses, c.Name) && phrase.Regexp(c.pattern).MatchString(message)
+		return slices.Contains(names, c.Name) && phrase.Regexp(c.pattern).MatchString(message)
 	})
 }

@@ -104,6 +104,9 @@ func (ev *Evaluator) describeNodeEvent(d diagnosis.Diagnosis) string {
 		return ""
 	}
 	for _, e := range slices.Backward(d.Member.NodeEvents) {
+		if e.Reason == "CgroupV1" {
+			continue // This deprecation warning does not explain a failure.
+		}
 		if at := cmp.Or(d.Container.Last.Time, ev.Now); e.Last.After(at.Add(-diagnosis.IncidentWindow)) && e.First.Before(at.Add(diagnosis.IncidentWindow)) {
 			return "; the node reports " + e.Reason + ": " + e.Message
 		}
