@@ -42,6 +42,9 @@ func TestScaledDownWithKnownMembers(t *testing.T) {
 		c.LooseClaims = []model.Claim{{Name: "data-etcd-main-3"}}
 	})
 	wantAdvice(t, Judge(c, Options{Now: now}), "--prune", "scale statefulset etcd-main --replicas=3")
+	if got := findingOf(c, MemberNotAsked).Advice; got != "" {
+		t.Errorf("the advice for querying a member without a pod is %q, want none", got)
+	}
 }
 
 func TestOrphanedPods(t *testing.T) {

@@ -58,7 +58,11 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 			m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be queried: "+l.Err)
 			v = state.VoteUnknown
 		}
-		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "could not be queried: "+l.Err, advice.Do(fixQuery))
+		next := advice.Do(fixQuery)
+		if m.NoPod {
+			next = nil // The query is not at fault, and another finding explains the missing pod.
+		}
+		ev.found.Add(finding.MemberNotAsked, finding.Warning, m.Name, "could not be queried: "+l.Err, next)
 		return v
 	case l.Err != "" && m.PodState.Value.Phase == "Pending":
 		// Nothing runs in the pod that could respond or log. The kubelet knows why.

@@ -68,7 +68,8 @@ func (ev *Evaluator) evaluatePod(m *state.Member) state.Vote {
 		ev.found.Add(finding.NotProven, finding.Notice, m.Name, "etcd runs, and the nodes renew their Leases. That proves a quorum, but not that each member serves", remedy.AskLive("query etcd with --live"))
 		return state.VoteUp
 	}
-	return ev.reportUnknown(finding.NotProven, m, state.ReasonNotProven, "the container is ready, which proves only what the readiness probe checks", remedy.AskLive("query etcd with --live"))
+	next := ev.advisor.KeepPossible(remedy.AskLive("query etcd with --live")).Or(advice.Do("to find out whether the member serves, run 'etcdctl endpoint health' against the member"))
+	return ev.reportUnknown(finding.NotProven, m, state.ReasonNotProven, "the container is ready, which proves only what the readiness probe checks", next)
 }
 
 // evaluateUnreadyPod evaluates a member whose etcd runs and is not ready.

@@ -25,7 +25,7 @@ func (adv *Advisor) ChangeTemplate(change string, commands ...advice.Command) ad
 	case adv.IsQuorumOnTerminatingClaims():
 		return advice.Do("do not change any pod while PVCs are being deleted. After that repair, " + change)
 	case adv.IsAnyMemberDown():
-		change = "when all members are back, " + change
+		change = "after every member is healthy again, " + change
 	}
 	if adv.IsOnHosts() {
 		change += ", on one machine after the other, in " + adv.locateHostSettings()
