@@ -9,6 +9,14 @@ import (
 
 // This file has the advice for a cluster in which too few members have data for a quorum. Replacing a member needs a quorum, so such a
 // cluster must start again from the remaining data or from a backup.
+//
+//   - RestoreSingleMember applies if the cluster has one member, and that member's data is unusable.
+//   - RestoreBackup applies if the caller has found that all volumes are new, so that only a backup has data.
+//   - RebuildCluster applies if the caller does not know how much data is left. It returns nil if no restore is called for.
+//   - PreferRebuild guards other advice in an outage, which could delete the last data on an emptyDir.
+//
+// A "new cluster" is an etcd cluster that starts from a snapshot with a new member list. The old members cannot join with their old data.
+// For members on hosts, see host_recovery.go.
 
 // RestoreSingleMember continues a sentence with the restore of a single member whose data is unusable.
 // The verb is the restore command, or the command that plans the restore.
@@ -42,7 +50,10 @@ func (adv *Advisor) RebuildCluster() advice.Steps {
 	case !adv.Cluster.PodsRead, wanted == 0, len(left) >= model.Quorum(wanted), adv.IsQuorumProven():
 		// Do not advise a restore if members may be unobserved, the cluster is hibernated, or a quorum has data or serves.
 		return nil
+	case len(left) == 0 && (!adv.Cluster.Wanted.Known() || len(members) < wanted):
+		return advice.Do("The members that were found have lost their data. Look for other members and their volumes. Only if there are none, restore a backup to a new cluster")
 	case len(left) == 0:
+		// As many members were found as the workload specifies.
 		return advice.Do("All members have lost their data. Restore a backup to a new cluster")
 	}
 	if !adv.HasEphemeralData() {

@@ -1,0 +1,56 @@
+package remedy
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// This file has the advice to change the member list by hand. Every such change needs a quorum.
+
+const inOrder = "Follow these steps in order, and stop if a command fails"
+
+// rejoinHost returns the procedure that gives a member the data of the serving members.
+func (adv *Advisor) rejoinHost(m model.Member) advice.Steps {
+	c, h := adv.DescribeHosts(), adv.DescribeHost(m)
+	for i, o := range adv.Cluster.Members {
+		// Without a member list, only the log shows that a member was removed already, and must not be removed again.
+		if adv.MemberList() == nil && adv.diagnoser.Diagnose(o).Name == diagnosis.MemberRemoved {
+			c.Members[i].Removed = true
+		}
+		if o.Name == m.Name {
+			h = c.Members[i]
+		}
+	}
+	return advice.Lead("let this member rejoin with the data of the other members. Do not restart any other member. "+inOrder, c.Rejoin(h))
+}
+
+// RemoveHost continues a sentence with how to remove a member whose machine does not come back. It returns nil without a quorum, which the
+// removal needs.
+func (adv *Advisor) RemoveHost(m model.Member) advice.Steps {
+	serving := adv.SelectOthers(m, func(o model.Member) bool { return adv.DescribeHost(o).Serves })
+	// Responses are better evidence than readiness. If one member proves the quorum, members that could not be queried are assumed to serve.
+	if adv.MemberList() != nil {
+		serving = adv.SelectOthers(m, func(o model.Member) bool { return adv.IsAnyServing && (o.Live.Value.Serves || o.Live.Value.NotAsked) })
+	}
+	if len(serving) < model.Quorum(adv.CountVoters()) {
+		return nil
+	}
+	return advice.Lead(". Only if the machine is permanently lost, remove its member before you add another member", adv.DescribeHosts().Remove(adv.DescribeHost(m)))
+}
+
+// PromoteLearner returns the advice for a member that does not vote yet. etcd never promotes a learner automatically.
+func (adv *Advisor) PromoteLearner(m model.Member) advice.Steps {
+	d := adv.Distribution()
+	// Operators, tasks, the agent and distributions promote their own learners. kubeadm does so only while 'kubeadm join' runs.
+	managed := (d != nil && d != distribution.Kubeadm) || adv.Cluster.Set.Value.Owner != "" || len(adv.Cluster.MemberTasks) > 0
+	if managed || adv.CanRejoinAutomatically(m) || m.Published.Source == model.SourceAgent || adv.Cluster.Unmanaged == model.NotInPods {
+		return advice.Do("wait until the learner has caught up and is promoted. Do not restart any other member until then")
+	}
+	const text = "do not restart any other member. Unless a join is still running, the learner will not be promoted automatically"
+	if adv.IsOnHosts() {
+		return advice.Lead(text, adv.DescribeHosts().Promote(adv.DescribeHost(m)))
+	}
+	return advice.Do(text+". Promote the learner through a voter, which refuses until the learner has caught up", advice.Etcdctl("member promote", m.ID.Or("ID")))
+}
