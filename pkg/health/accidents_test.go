@@ -21,6 +21,11 @@ func TestAllClaimsTerminating(t *testing.T) {
 	wantAdvice(t, Judge(c, Options{Now: now}), "roll-pods", "do not delete or restart any pod", "explain ClaimTerminating", "patch pv pv-0 pv-1 pv-2 ")
 }
 
+func TestClaimOfLastMemberTerminating(t *testing.T) {
+	c := druid(3, pod(1, wasReady("Pending")), pod(2, wasReady("Pending")), claim(0, func(c *model.Claim) { c.Deleting = now }))
+	wantAdvice(t, Judge(c, Options{Now: now}), "etcdmember restore", "do not delete or restart any pod", "patch pv pv-etcd-main-0 ")
+}
+
 func TestUpdatedPodBetweenCrashes(t *testing.T) {
 	c := druid(3, plain(""), updatedOnDelete, pod(1, func(p *model.Pod) {
 		p.RevisionHash, p.Ready, p.ContainersReady, p.ReadySince = "r2", "False", "False", now.Add(-time.Minute)

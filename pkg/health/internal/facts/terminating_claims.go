@@ -26,9 +26,13 @@ func (fs *Facts) ListEndangeredVolumes() (volumes []string) {
 
 // IsQuorumOnTerminatingClaims reports whether the quorum depends on running pods whose PVCs are being deleted. No member can be replaced then.
 func (fs *Facts) IsQuorumOnTerminatingClaims() bool {
-	n := len(fs.SelectMembers(func(m model.Member) bool {
+	isEndangered := func(m model.Member) bool {
 		runs := m.PodState.Value.Phase == "Running" && m.PodState.Value.Deleting.IsZero()
 		return runs && !fs.IsLeaving(m) && len(listTerminatingClaims(m)) > 0
-	}))
-	return n > 0 && fs.Size()-n < model.Quorum(fs.Size())
+	}
+	unreliable := fs.SelectMembers(func(m model.Member) bool {
+		isDown := m.NoPod || (m.PodState.Known() && !IsProbablyReady(m))
+		return isDown || isEndangered(m)
+	})
+	return fs.HasMember(isEndangered) && fs.Size()-len(unreliable) < model.Quorum(fs.Size())
 }
