@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -96,6 +97,25 @@ func backupClaimName(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) string 
 	return kubeclient.RestoreName(t, cluster.Key.Name, "scratch")
 }
 
+// createBackupClaim creates the temporary PVC to which the backup is restored. The PVC gets the settings of the first member's PVC, because the
+// claim template keeps its old size and StorageClass after the volumes were enlarged or moved.
+func (c *Client) createBackupClaim(ctx context.Context, r *objects) (*corev1.PersistentVolumeClaim, error) {
+	// The PVCs are listed again, because the backup can belong to another cluster than the task's.
+	client := c.api.Core.PersistentVolumeClaims(r.t.Namespace)
+	claims, err := client.List(ctx, metav1.ListOptions{})
+	if err != nil {
+		return nil, fmt.Errorf("listing the PVCs in namespace %s: %w", r.t.Namespace, err)
+	}
+	set := &r.set.Set
+	pod := fmt.Sprintf("%s-%d", set.Name, cmp.Or(set.Spec.Ordinals, &appsv1.StatefulSetOrdinals{}).Start)
+	origin := volumes.ClaimOrigin(set, claims.Items, pod, model.ClaimName(r.templates()[0].Name, pod), r.cluster.ClaimIntent)
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(r.t, backupClaimName(r.cluster, r.t), "scratch", ""), Spec: origin.Derive().Spec}
+	if _, err := client.Create(ctx, claim, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
+		return nil, fmt.Errorf("creating PVC %s/%s for the restored backup: %w", r.t.Namespace, claim.Name, err)
+	}
+	return claim, nil
+}
+
 // ReadBackup creates a pod in which the cluster's own backup sidecar restores the latest backup to a new volume. The agent then checks the
 // data. The sidecar keeps its credentials and volumes, so every kind of store that the sidecar supports works. Nothing is written to the
 // store.
@@ -121,9 +141,9 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 	if err != nil {
 		return err
 	}
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: restoreMeta(t, backupClaimName(cluster, t), "scratch", ""), Spec: *templates[0].Spec.DeepCopy()}
-	if _, err := c.api.Core.PersistentVolumeClaims(t.Namespace).Create(ctx, claim, kubeclient.CreateOptions()); err != nil && !apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("creating PVC %s/%s for the restored backup: %w", t.Namespace, claim.Name, err)
+	claim, err := c.createBackupClaim(ctx, r)
+	if err != nil {
+		return err
 	}
 	pod.Name, pod.Labels[v1alpha1.LabelRestoreRole] = kubeclient.RestoreName(t, cluster.Key.Name, roleBackup), roleBackup
 	pod.Annotations[annotationAnnounced] = fmt.Sprint(announced.Revision, announced.Time.Unix())

@@ -9,6 +9,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -131,5 +132,35 @@ func TestReadBackupWithVolumeMountedTwice(t *testing.T) {
 	stores := slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name != "store" })
 	if mounts := pod.Spec.InitContainers[len(pod.Spec.InitContainers)-1].VolumeMounts; len(stores) != 1 || len(mounts) != 2 {
 		t.Errorf("the pod has %d volumes with %d mounts, want 1 volume with 2 mounts", len(stores), len(mounts))
+	}
+}
+
+func TestReadBackupAfterVolumesWereChanged(t *testing.T) {
+	set := aManifest(t, kubetest.EtcdSet).Set
+	set.Spec.Template.Spec.Containers[0].Args = []string{"server", "--storage-provider=S3"}
+	var current, created corev1.PersistentVolumeClaim
+	current.Name, current.Spec.StorageClassName = "db-main-1", new("fast")
+	current.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("20Gi")}
+	clients := kubetest.Answering(t, func(r *http.Request) any {
+		switch name := path.Base(r.URL.Path); {
+		case name == "main":
+			return set
+		case name == "persistentvolumeclaims" && r.Method == http.MethodGet:
+			return corev1.PersistentVolumeClaimList{Items: []corev1.PersistentVolumeClaim{current}}
+		case name == "persistentvolumeclaims":
+			body, _ := io.ReadAll(r.Body)
+			if _, _, err := scheme.Codecs.UniversalDeserializer().Decode(body, nil, &created); err != nil {
+				t.Error(err)
+			}
+		}
+		return struct{}{}
+	})
+	task := &v1alpha1.EtcdMemberTask{}
+	task.Namespace, task.UID, task.Spec.Config.Restore = "ns", "task", &v1alpha1.Restore{}
+	if err := New(clients, "agent").ReadBackup(t.Context(), &model.Cluster{Key: model.Key{Name: "main"}}, task, model.Snapshot{}); err != nil {
+		t.Fatal(err)
+	}
+	if got := *created.Spec.StorageClassName + " " + created.Spec.Resources.Requests.Storage().String(); got != "fast 20Gi" {
+		t.Errorf("the temporary PVC requests %s, want fast 20Gi", got)
 	}
 }
