@@ -222,6 +222,9 @@ func TestRestoreRefused(t *testing.T) {
 	}{
 		{name: "a quorum holds", world: lost(), change: func(w *world) { w.Live["main-2"] = restore.Live{Answers: true, Serves: true} },
 			kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "main-2 serves"},
+		{name: "a quorum holds, and the snapshot is not checked", world: lost(), change: func(w *world) {
+			w.Live["main-2"], w.Request.Source = restore.Live{Answers: true, Serves: true}, v1alpha1.RestoreFromFile
+		}, kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "--from SNAPSHOT'. Only if the source is intact, scale"},
 		{name: "a member could not be asked", world: lost(), change: func(w *world) { w.Live["main-2"] = restore.Live{NotAsked: true, Why: "no right"} },
 			kind: roll.Wait, reason: v1alpha1.TaskReasonNotObserved, words: "no right"},
 		{name: "a member may run on a lost node", world: lost(), change: func(w *world) { w.Members[1].Pod.Lost = true },

@@ -33,10 +33,24 @@ func checkQuorumLost(v *restore.View) *roll.Decision {
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. You can still replace the cluster's data with %s, for example if the cluster has started empty. "+
-				"To do so, %s, and run the command again with --allow-data-loss", v.All()[i].Name, datasource.Name(v), statement.AdviseManualStop(v))
+				"That source has not been checked yet, so first check it with %s. Only if the source is intact, %s, and run the command again with --allow-data-loss",
+			v.All()[i].Name, datasource.Name(v), sourceCheckCommand(v).Quoted(), statement.AdviseManualStop(v))
 	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with '%s'%s",
 		v.All()[i].Name, advice.Plugin("replace MEMBER").In(v.Cluster.Namespace), adviseComparingData(v))
+}
+
+// sourceCheckCommand returns a command that checks the requested source while the cluster keeps serving.
+func sourceCheckCommand(v *restore.View) advice.Command {
+	verify := advice.Plugin("backup verify").For(v.Cluster)
+	switch v.Request.Source {
+	case v1alpha1.RestoreFromArchive:
+		return advice.Plugin("archive verify", v.Request.ArchiveName).In(v.Cluster.Namespace)
+	case v1alpha1.RestoreFromBackup:
+		return verify
+	default: // The task does not know where the user has stored a snapshot file.
+		return verify.With("--from SNAPSHOT")
+	}
 }
 
 // adviseComparingData tells the user how to rule out that a member which does not serve has the only copy of the data. Revisions do not show that,
