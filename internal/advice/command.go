@@ -169,3 +169,8 @@ func Quote(word string) string {
 func quoted(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
+
+// RetainVolumes returns the command that keeps volumes when their PVCs are deleted.
+func RetainVolumes(volumes ...string) Command {
+	return Kubectl("patch pv", volumes...).With("-p", `{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)
+}

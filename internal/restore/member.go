@@ -19,6 +19,16 @@ func (m *Member) HasVolume() bool {
 	return slices.ContainsFunc(m.Claims, func(c Claim) bool { return c.Volume != "" })
 }
 
+// TerminatingVolumes returns the volumes of the member's PVCs that are being deleted.
+func (m *Member) TerminatingVolumes() (volumes []string) {
+	for _, c := range m.Claims {
+		if c.Terminating && c.Volume != "" {
+			volumes = append(volumes, c.Volume)
+		}
+	}
+	return volumes
+}
+
 // HasNewVolumes reports whether all PVCs of the member are bound to the new volumes.
 func (m *Member) HasNewVolumes() bool {
 	return !slices.ContainsFunc(m.Claims, func(c Claim) bool { return !c.Placed() })

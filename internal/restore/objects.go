@@ -108,6 +108,8 @@ type Claim struct {
 	New safety.Volume
 	// Holder names another pod or a finalizer that would block the deletion of the PVC, and is otherwise empty.
 	Holder string
+	// Terminating is true if the PVC is being deleted. No new pod can mount the PVC, and the PVC disappears when the member's pod ends.
+	Terminating bool
 }
 
 // Placed reports whether the PVC is bound to its new volume.

@@ -1,6 +1,13 @@
 # Mutants of restores, ordered by safety rule. The type mutant in ../table.go describes the fields.
 mutants:
 - rule: 4
+  description: a source whose PVC is terminating is stopped
+  file: internal/restore/precondition/source.go
+  old: 'len(m.TerminatingVolumes()) > 0'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestRestoreRefused$'}
+- rule: 4
   description: the kept side of a split removes its members
   file: internal/restore/precondition/split.go
   old: 'm.Pod.Hooks.Removing != "" &&'

@@ -233,6 +233,13 @@ func TestRestoreRefused(t *testing.T) {
 			kind: roll.Refuse, reason: v1alpha1.TaskReasonNoSource, words: "--from file=PATH", steps: []string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CleanUp"}},
 		{name: "a quorum is possible", world: newWorld(sound("main-0", 7, 90), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100)),
 			kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumPossible, words: "the data of main-0, main-2 is intact", steps: []string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CleanUp"}},
+		{name: "the source's PVC is being deleted", world: lost(), change: func(w *world) { w.Members[2].Claims[0].Terminating = true },
+			kind: roll.Refuse, reason: v1alpha1.TaskReasonClaimTerminating, words: "kubectl patch pv old-main-2 ",
+			steps: []string{"SurveyData", "RecordSurvey", "RemoveWorkers", "CleanUp"}},
+		{name: "a manual stop would delete volumes", world: lost(), change: func(w *world) {
+			w.Live["main-2"], w.Request.Source = restore.Live{Answers: true, Serves: true}, v1alpha1.RestoreFromFile
+			w.Members[1].Claims[0].Terminating, w.Members[2].Claims[0].Terminating = true, true
+		}, kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "kubectl patch pv old-main-1 old-main-2 "},
 		{name: "the claims would go", world: lost(), change: func(w *world) { w.Set.DeletesClaims = true },
 			kind: roll.Refuse, reason: v1alpha1.TaskReasonClaimsDeleted, words: "Retain"},
 		{name: "there is no backup", world: lost(), change: func(w *world) { w.Request.Source = v1alpha1.RestoreFromBackup },

@@ -40,6 +40,7 @@ var (
 	AfterReadingBackup  = List{checkRequestedBackupIntact}
 	// AfterChoosing refuses a restore that would lose existing data, or that cannot succeed.
 	AfterChoosing = List{
+		checkSourceOutlivesStop,
 		checkSameCluster,
 		checkMembersComeBack,
 		checkNoRemovingHook,

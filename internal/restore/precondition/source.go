@@ -27,6 +27,22 @@ func checkSourceExists(v *restore.View) *roll.Decision {
 		"no member has data that can be restored%s%s. To continue, %s", statement.ListUnusableData(v), statement.MentionBackup(v), next)
 }
 
+// checkSourceOutlivesStop refuses a source whose PVC is being deleted. The PVC would disappear when the task stops the member, and the task
+// would then have nothing to read.
+func checkSourceOutlivesStop(v *restore.View) *roll.Decision {
+	source := datasource.MemberData(v)
+	if source == nil || datasource.IsExternal(v) {
+		return nil
+	}
+	if !slices.ContainsFunc(v.All(), func(m restore.Member) bool { return m.Name == source.Member && len(m.TerminatingVolumes()) > 0 }) {
+		return nil
+	}
+	return restore.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonClaimTerminating,
+		"%s has the data to restore, but its PVC is being deleted, and disappears when the pod ends. Do not delete any pod. First %s. "+
+			"Then bind each retained volume to a new PVC as %s describes, and run the command again",
+		source.Member, statement.AdviseRetainingVolumes(v), advice.Plugin("explain ClaimTerminating").Quoted())
+}
+
 // checkSameCluster refuses to replace the cluster's data with the data of another cluster. It also refuses an archived volume that cannot be used.
 func checkSameCluster(v *restore.View) *roll.Decision {
 	// v.Archive says why the archived volume is unusable. Another cluster's volume is accepted if this cluster has never had data, as with restore

@@ -210,7 +210,7 @@ func (r *objects) member(name string) restore.Member {
 	for _, template := range r.templates() {
 		claim := restore.Claim{Name: model.ClaimName(template.Name, r.podName(name))}
 		if now := r.claim(claim.Name); now != nil {
-			claim.UID, claim.Volume = string(now.UID), now.Spec.VolumeName
+			claim.UID, claim.Volume, claim.Terminating = string(now.UID), now.Spec.VolumeName, now.DeletionTimestamp != nil
 		}
 		claim.NewVolume = r.newVolume(name, claim.Name)
 		m.Claims = append(m.Claims, claim)

@@ -100,6 +100,10 @@ func (c *Client) addVolumes(ctx context.Context, r *objects, o *restore.Objects)
 		m := &o.Members[i]
 		for k := range m.Claims {
 			claim := &m.Claims[k]
+			// This comes first, because the advice below would delete the data of such a PVC.
+			if len(m.TerminatingVolumes()) > 0 && m.Pod.IsScheduled() && !m.Pod.Deleting {
+				m.Unreadable = cmp.Or(m.Unreadable, "a PVC is being deleted, so no other pod can mount the volume. Do not delete the member's pod")
+			}
 			// Some volumes, such as those with ReadWriteOncePod, cannot be mounted beside the member's pod. The survey must not wait for such a
 			// mount.
 			why, err := c.workers.ReadExclusive(ctx, r.claim(claim.Name))

@@ -14,6 +14,26 @@ import (
 // AdviseManualStop tells the user how to stop all members. Do not give this advice for a StatefulSet that deletes its PVCs when it is scaled in
 // (safety.RuleCheckAdvice).
 func AdviseManualStop(v *restore.View) string {
+	if retain := AdviseRetainingVolumes(v); retain != "" {
+		return retain + ", and only then " + adviseScalingToZero(v)
+	}
+	return adviseScalingToZero(v)
+}
+
+// AdviseRetainingVolumes tells the user how to keep the volumes that Kubernetes would otherwise delete when the pods end. It returns an empty
+// string if no PVC is being deleted.
+func AdviseRetainingVolumes(v *restore.View) string {
+	var volumes []string
+	for _, m := range v.All() {
+		volumes = append(volumes, m.TerminatingVolumes()...)
+	}
+	if len(volumes) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("retain the volume of each PVC that is being deleted (%s)", advice.RetainVolumes(volumes...))
+}
+
+func adviseScalingToZero(v *restore.View) string {
 	switch {
 	case v.Druid:
 		return fmt.Sprintf("hibernate the cluster (%s)", advice.Kubectl("patch etcd").For(v.Cluster).

@@ -61,11 +61,6 @@ func (adv *Advisor) Scale(replicas int) advice.Command {
 	return adv.Kubectl("scale statefulset", adv.Cluster.Key.Name, fmt.Sprint("--replicas=", replicas))
 }
 
-// RetainVolume returns the command that keeps volumes when their PVCs are deleted.
-func RetainVolume(volumes ...string) advice.Command {
-	return advice.Kubectl("patch pv", volumes...).With("-p", `{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)
-}
-
 // TaintOutOfService returns the command that declares a node to be off.
 func TaintOutOfService(node string) advice.Command {
 	return advice.Kubectl("taint node", node).With("node.kubernetes.io/out-of-service=nodeshutdown:NoExecute")

@@ -50,7 +50,7 @@ func (adv *Advisor) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 	for _, c := range append([]model.Claim{m.Claim.Value}, m.OtherClaims...) {
 		// Retain the old volume, so that the data can be recovered if the wrong member was replaced.
 		if c.Volume != "" && c.Phase != "Lost" {
-			commands = append(commands, RetainVolume(c.Volume))
+			commands = append(commands, advice.RetainVolumes(c.Volume))
 		}
 		if c.Name != "" {
 			// The PVC remains until the pod is deleted by the last command, so waiting would hang.

@@ -22,11 +22,11 @@ func (adv *Advisor) KeepEndangeredVolumes() advice.Steps {
 	case len(volumes) == 0:
 		return warning
 	case adv.IsQuorumOnTerminatingClaims():
-		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then bind them to new PVCs as 'explain ClaimTerminating' describes", RetainVolume(volumes...))
+		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then bind them to new PVCs as 'explain ClaimTerminating' describes", advice.RetainVolumes(volumes...))
 	case len(volumes) > 1:
-		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then follow 'explain ClaimTerminating'", RetainVolume(volumes...))
+		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then follow 'explain ClaimTerminating'", advice.RetainVolumes(volumes...))
 	}
-	return warning.Do("Keep the volume and its data (the PVC is still deleted)", RetainVolume(volumes...))
+	return warning.Do("Keep the volume and its data (the PVC is still deleted)", advice.RetainVolumes(volumes...))
 }
 
 // ReleaseClaim returns the advice for a deleted PVC that only a finalizer keeps.
