@@ -44,6 +44,9 @@ func (s Start) check(member string) *Objection {
 	case p.ClosedPeerPort != "" && !s.Alone && s.Serves:
 		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would advertise the peer port %s without listening on that port. "+
 			"Correct --initial-advertise-peer-urls, or add that port to --listen-peer-urls", member, p.ClosedPeerPort)
+	case p.InvalidNumber != "":
+		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers, "the replacement pod of %s would not start, because etcd cannot parse %s. "+
+			"Set an integer without a unit in the pod template or the ConfigMap. Sizes are in bytes, and times are in milliseconds", member, p.InvalidNumber)
 	case p.LowerQuota > 0 && p.LowerQuota <= s.DBSize && (s.Quota == 0 || p.LowerQuota < s.Quota):
 		return newObjection(RuleTryReplacementPod, v1alpha1.TaskReasonNextPodDiffers,
 			"the replacement pod of %s would have a quota of %s for a database of %s, which stops all "+

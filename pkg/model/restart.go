@@ -57,6 +57,8 @@ type NextPod struct {
 	PeerPorts Difference
 	// ClosedPeerPort is a new peer port that etcd would advertise but not listen on.
 	ClosedPeerPort string
+	// InvalidNumber is a changed flag with its value, if etcd needs an integer and cannot parse the value.
+	InvalidNumber string
 	// LowerQuota is the replacement pod's database quota in bytes, if that quota may be lower than the quota of the running pod.
 	LowerQuota int64
 	// ForcesNewCluster is true if etcd would start with --force-new-cluster.

@@ -29,6 +29,7 @@ func TestNextPod(t *testing.T) {
 		"etcd's check at its start":   {model.NextPod{ChecksHashes: true}, "makes the other members scan 2", func(m *roll.Member) { m.DB = 2 << 30 }},
 		"a new cluster":               {next: model.NextPod{ForcesNewCluster: true}, want: differs},
 		"another name":                {next: model.NextPod{Name: model.Difference{From: "a", To: "b"}}, want: differs},
+		"a size with a unit":          {next: model.NextPod{InvalidNumber: "--quota-backend-bytes=8Gi"}, want: differs},
 		"a closed peer port":          {next: model.NextPod{ClosedPeerPort: "2390"}, want: differs},
 		"a quota below the database":  {model.NextPod{LowerQuota: 100}, differs, func(m *roll.Member) { m.DB = 101 }},
 		"the quota that it fills":     {model.NextPod{LowerQuota: 100}, done, func(m *roll.Member) { m.DB, m.Quota = 101, 100 }},

@@ -37,7 +37,10 @@ func TestSettings(t *testing.T) {
 		etcd + "--initial-advertise-peer-urls=http://a:2":       "closed [2]",
 		etcd + "--initial-advertise-peer-urls=http://a:1":       "closed []",
 		etcd + "--quota-backend-bytes=2000":                     "quota 2000",
-		etcd + "--quota-backend-bytes=8000000000":               "quota 0",
+		etcd + "--quota-backend-bytes=8000000000":               "quota 0, invalid []",
+		etcd + "--quota-backend-bytes=8Gi":                      "invalid [--quota-backend-bytes=8Gi]",
+		etcd + "--quota-backend-bytes=$(cat /quota)":            "invalid []",
+		"export ETCD_ELECTION_TIMEOUT=5s; " + etcd:              "invalid [--election-timeout=5s]",
 		etcd + "--listen-peer-urls=http://$IP:2":                "ports {1 2}",
 		etcd + "--listen-peer-urls=http://$IP:2,https://[::]:1": "ports { }",
 		etcd + "--listen-peer-urls=http://$IP:$(cat /port)":     "ports { }",
@@ -50,8 +53,8 @@ func TestSettings(t *testing.T) {
 		trial := Trial{Set: &statefulset.Manifest{}, Pods: []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: spec(etcd)}}}
 		trial.Set.Set.Spec.Template.Spec, trial.Set.Set.Status.UpdateRevision = spec(script), "newer"
 		next, err := trial.Settings(t.Context(), "main-0")
-		got := fmt.Sprintf("forces %t, unchecked %d, name %v, changes %v, ports %v, closed [%s], quota %d",
-			next.ForcesNewCluster, len(next.Unchecked), next.Name, next.Changes, next.PeerPorts, next.ClosedPeerPort, next.LowerQuota)
+		got := fmt.Sprintf("forces %t, unchecked %d, name %v, changes %v, ports %v, closed [%s], quota %d, invalid [%s]",
+			next.ForcesNewCluster, len(next.Unchecked), next.Name, next.Changes, next.PeerPorts, next.ClosedPeerPort, next.LowerQuota, next.InvalidNumber)
 		if err != nil || !strings.Contains(got, want) {
 			t.Errorf("%s: got %s (%v), want %s", script, got, err, want)
 		}

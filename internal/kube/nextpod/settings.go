@@ -65,6 +65,10 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, container *corev1.
 			continue
 		}
 		next.Changes = append(next.Changes, fmt.Sprintf("--%s %s -> %s", name, displayValue(had, name), displayValue(flags, name)))
+		// If etcd runs with such a value already, a start script converts the value.
+		if isInvalidNumber(flags, name) && !isInvalidNumber(had, name) {
+			next.InvalidNumber = "--" + name + "=" + flags[name]
+		}
 		if name == "name" && hasKnownValue(had, name) && hasKnownValue(flags, name) {
 			next.Name = model.Difference{From: had[name], To: flags[name]}
 		}
@@ -72,6 +76,19 @@ func (t *Trial) compare(next *model.NextPod, pod *corev1.Pod, container *corev1.
 	from, to := running.Container.Resources, container.Resources
 	next.Changes = slices.Concat(next.Changes, compareResources("limit", from.Limits, to.Limits), compareResources("request", from.Requests, to.Requests))
 	comparePorts(next, had, flags)
+}
+
+// integerFlags take a number without a unit, although their values are sizes, times or counts.
+var integerFlags = []string{"quota-backend-bytes", "max-request-bytes", "max-txn-ops", "snapshot-count", "heartbeat-interval", "election-timeout"}
+
+// isInvalidNumber reports whether etcd would exit because of a value such as 8Gi or 500ms.
+func isInvalidNumber(f podspec.Flags, name string) bool {
+	if !slices.Contains(integerFlags, name) || !hasKnownValue(f, name) {
+		return false
+	}
+	_, notInteger := strconv.ParseInt(f[name], 0, 64)
+	_, notFloat := strconv.ParseFloat(f[name], 64) // A configuration file can have a number such as 8e+09.
+	return notInteger != nil && notFloat != nil
 }
 
 // compareResources describes the limits or requests that the template adds or changes. An amount that only the running pod has is left out,
