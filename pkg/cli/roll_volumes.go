@@ -109,6 +109,9 @@ the volumes are copied. The plan shows which method was chosen.`,
 				if err != nil {
 					return v1alpha1.TaskConfig{}, fmt.Errorf("invalid --size %q: use a size like 25Gi", size)
 				}
+				if number, isMilli := strings.CutSuffix(size, "m"); isMilli && q.Value() < 1<<20 {
+					return v1alpha1.TaskConfig{}, fmt.Errorf("invalid --size %q: the suffix m means thousandths of a byte. For mebibytes, use %sMi", size, number)
+				}
 				r.Size = &q
 			}
 			if archive != "" {
