@@ -32,6 +32,7 @@ func TestUpdatedPodBetweenCrashes(t *testing.T) {
 		p.Etcd.Ready, p.Etcd.Restarts, p.Etcd.Since = false, 9, now.Add(-3*time.Second)
 		p.Etcd.Last = model.Termination{ExitCode: 137, Reason: "OOMKilled", Time: now.Add(-5 * time.Second)}
 	}))
+	c.Key.Name = "etcd-main" // A rollout concerns only the pods that are named after the StatefulSet.
 	if got := findingOf(c, RolloutPending).Advice; !strings.HasPrefix(got, "do not replace any other pod") || !strings.Contains(got, "undo") {
 		t.Errorf("the advice is %q, want to undo the rollout", got)
 	}

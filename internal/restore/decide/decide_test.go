@@ -240,6 +240,9 @@ func TestRestoreRefused(t *testing.T) {
 			w.Live["main-2"], w.Request.Source = restore.Live{Answers: true, Serves: true}, v1alpha1.RestoreFromFile
 			w.Members[1].Claims[0].Terminating, w.Members[2].Claims[0].Terminating = true, true
 		}, kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "kubectl patch pv old-main-1 old-main-2 "},
+		{name: "a serving member's PVC is being deleted", world: lost(), change: func(w *world) {
+			w.Live["main-2"], w.Members[2].Claims[0].Terminating = restore.Live{Answers: true, Serves: true}, true
+		}, kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "Do not delete any pod. First retain"},
 		{name: "the claims would go", world: lost(), change: func(w *world) { w.Set.DeletesClaims = true },
 			kind: roll.Refuse, reason: v1alpha1.TaskReasonClaimsDeleted, words: "Retain"},
 		{name: "there is no backup", world: lost(), change: func(w *world) { w.Request.Source = v1alpha1.RestoreFromBackup },

@@ -35,6 +35,10 @@ func checkQuorumLost(v *restore.View) *roll.Decision {
 			"the cluster has a quorum: %s serves. You can still replace the cluster's data with %s, for example if the cluster has started empty. "+
 				"That source has not been checked yet, so first check it with %s. Only if the source is intact, %s, and run the command again with --allow-data-loss",
 			v.All()[i].Name, datasource.Name(v), sourceCheckCommand(v).Quoted(), statement.AdviseManualStop(v))
+	case statement.AdviseRetainingVolumes(v) != "":
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
+			"the cluster has a quorum: %s serves. Do not delete any pod. First %s. Then follow %s",
+			v.All()[i].Name, statement.AdviseRetainingVolumes(v), advice.Plugin("explain ClaimTerminating").Quoted())
 	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with '%s'%s",
 		v.All()[i].Name, advice.Plugin("replace MEMBER").In(v.Cluster.Namespace), adviseComparingData(v))

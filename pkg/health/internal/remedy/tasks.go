@@ -44,9 +44,13 @@ func (adv *Advisor) listRepairPrerequisites() (first []string) {
 	return first
 }
 
-// describeScaleToZero says how to stop all members.
+// describeScaleToZero says how to stop all members. Stopping a member whose PVC is being deleted would also delete the member's volume.
 func (adv *Advisor) describeScaleToZero() string {
-	return "set replicas to 0 in " + cmp.Or(adv.Cluster.Set.Value.Owner, adv.Cluster.Key.Argument())
+	scale := "set replicas to 0 in " + cmp.Or(adv.Cluster.Set.Value.Owner, adv.Cluster.Key.Argument())
+	if len(adv.ListEndangeredVolumes()) > 0 {
+		return "keep the volumes as finding ClaimTerminating says, and only then " + scale
+	}
+	return scale
 }
 
 func letTaskEnd(t model.MemberTask) string {
