@@ -34,7 +34,7 @@ func (ck *Checker) checkBackups() {
 	unreadable := func(what string, s model.Snapshot) {
 		if s.Unreadable != "" {
 			ck.found.Add(finding.BackupUnknown, finding.Warning, "", fmt.Sprintf("the time of the last %s snapshot is unknown: %s", what, s.Unreadable),
-				advice.Do("the backups may be intact. Check in the log of the leader's container backup-restore that snapshots are taken"))
+				advice.Do("the backups may be intact. Check in the log of the leader's backup sidecar that snapshots are taken"))
 		}
 	}
 	unreadable("full", b.Full)

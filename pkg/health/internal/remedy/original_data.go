@@ -53,7 +53,7 @@ func (adv *Advisor) KeepDataOf(m model.Member, younger []string) advice.Steps {
 	}
 	restore := adv.startTask(adv.listRepairPrerequisites(), "restore", "--from "+advice.Quote("member="+m.Name)+" --allow-data-loss")
 	if m.PodState.Value.Etcd.Ready { // Only the files show that the members have different histories, and restore reads no member that serves.
-		save = save.Do("stop all members. First check that the StatefulSet's persistentVolumeClaimRetentionPolicy.whenScaled is not Delete. Then " + adv.describeScaleToZero())
+		save = save.Do("stop all members. To do so, " + adv.describeScaleToZero())
 	}
 	return keep.Then(numberSteps(save.Do("compare their data, which changes nothing", adv.PluginOnCluster("plan restore", "")).
 		Then(advice.Lead("if "+m.Name+" has the real data, restore that data. What the other members have written stays only on their retained volumes", restore))))

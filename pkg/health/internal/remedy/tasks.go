@@ -44,9 +44,13 @@ func (adv *Advisor) listRepairPrerequisites() (first []string) {
 	return first
 }
 
-// describeScaleToZero says how to stop all members. Stopping a member whose PVC is being deleted would also delete the member's volume.
+// describeScaleToZero says how to stop all members. Stopping a member deletes its volume if the PVC is terminating, or if the
+// StatefulSet's persistentVolumeClaimRetentionPolicy says so.
 func (adv *Advisor) describeScaleToZero() string {
 	scale := "set replicas to 0 in " + cmp.Or(adv.Cluster.Set.Value.Owner, adv.Cluster.Key.Argument())
+	if adv.Cluster.Key.Kind == model.KindStatefulSet { // etcd-druid does not set that policy.
+		scale = "check that the StatefulSet's whenScaled policy is not Delete, and " + scale
+	}
 	if len(adv.ListEndangeredVolumes()) > 0 {
 		return "keep the volumes as finding ClaimTerminating says, and only then " + scale
 	}
