@@ -208,7 +208,7 @@ ROLL_KILLS ?= 1000
 # The others mostly wait for their clusters, so they share the lab.
 SOAK_ALONE  := ^Test(SupervisorIdle|RollSoak|APIOutage|AgentAPIOutage|APIServerStops|RestoreFenced|Deploy|RunbookTutorial|RunbookControlPlane|RunbookDamagedData|Seed|Campaign|Production.*)$$
 SOAK_KILLS  := ^Test(Supervisor|Roll)Kills$$
-SOAK_ROLLS  := ^Test(Roll(Volumes|Druid|Beside|Upgrade)|Copy(Odd|Kills|Beside|Full)|Proof.*)$$
+SOAK_ROLLS  := ^Test(Roll(Volumes|Druid|Beside|Upgrade)|Copy(Odd|Kills|Beside|Full)|ExpandWithinQuota|Proof.*)$$
 SOAK_MATRIX := ^Test(Supervisor(Versions|Hibernate)|DataDirAfterKill|Kinds|LiveOldVersions|EtcdOfEachVersion|CorruptFile|Rebuild|Rescue(PowerCut|NoFalseAlarm)?|UnpreparedHook|Obstacles|FoundCredentials|DefragSchedule|Cures.*|ControlPlaneMatrix|CauseSamples|Restore.*|SnapshotS3|Replace(Lost|ByJoin))$$
 
 # soak-part runs go test with more arguments, and prints results and figures.

@@ -188,3 +188,20 @@ func TestRestoreFenced(t *testing.T) {
 	r.restore(t, survivor, id, "--fenced", lost.Name, "--allow-data-loss")
 	r.finish(t, w)
 }
+
+// TestRestorePodAffinity restores members that must share a node. The members start only if all new local volumes are on one node.
+func TestRestorePodAffinity(t *testing.T) {
+	t.Parallel()
+	r := startRollingPlain(t, lab.Etcd37, func(set *appsv1.StatefulSet) {
+		together := []corev1.PodAffinityTerm{{LabelSelector: set.Spec.Selector, TopologyKey: corev1.LabelHostname}}
+		set.Spec.Template.Spec.Affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: together}}
+		set.Spec.Template.Spec.TopologySpreadConstraints = nil
+	})
+	id, w := r.identity(t), r.write(t)
+	w.WriteFor(t, 2*time.Second)
+	survivor := r.etcd.Leader(t)
+	r.corrupt(t, lab.DBPath, r.followers(t)...)
+	w.Stop()
+	r.restore(t, survivor, id)
+	r.finish(t, w)
+}
