@@ -169,7 +169,7 @@ func (r *run) attempt(args []string) output {
 	w.original, _ = r.pods()
 	w.beginEvent()
 	defer w.endEvent()
-	was := r.fingerprint()
+	w.unchanged = r.fingerprint()
 	ctx, cancel := context.WithCancel(r.ctx)
 	defer cancel()
 	done := make(chan output, 1)
@@ -201,8 +201,8 @@ func (r *run) attempt(args []string) output {
 	}
 	r.Refusals = append(r.Refusals, reason)
 	disturbed := (w.active != nil && r.step.At != before) || r.repaired
-	if is := r.fingerprint(); is != was && !disturbed {
-		r.fault(Untrue, "a refused command has changed %s into %s", was, is)
+	if is := r.fingerprint(); is != w.unchanged && !disturbed {
+		r.fault(Untrue, "a refused command has changed %s into %s", w.unchanged, is)
 	}
 	return out
 }
@@ -211,6 +211,8 @@ func (r *run) attempt(args []string) output {
 type watch struct {
 	*run
 	original []*corev1.Pod
+	// unchanged is the fingerprint that the cluster must still have if the command is refused.
+	unchanged string
 	// active is the event that has begun, and victim is the affected pod. undo is nil after the event has ended.
 	active *event
 	victim *corev1.Pod
@@ -255,7 +257,11 @@ func (w *watch) endEvent() {
 	if undo := w.undo; undo != nil {
 		w.logf("event %s ends", w.step.Event)
 		w.undo = nil
+		wasUnchanged := w.fingerprint() == w.unchanged
 		undo()
+		if wasUnchanged { // The command is not responsible for what the end of the event changes.
+			w.unchanged = w.fingerprint()
+		}
 		w.progressed = time.Now()
 	}
 }

@@ -31,6 +31,10 @@ func (r *run) loseVolume(ordinal int) {
 	r.lead((ordinal + 1) % r.Members)
 	old, err := r.podCache.Get(podName(ordinal))
 	r.must(old, err)
+	claim, err := r.core.PersistentVolumeClaims(r.ns).Get(r.ctx, claimName(ordinal), get)
+	r.must(claim, err)
+	// A PVC that is created within 10 seconds of the other PVCs looks like a part of the cluster's first start.
+	time.Sleep(time.Until(claim.CreationTimestamp.Add(15 * time.Second)))
 	r.must(nil, r.core.PersistentVolumeClaims(r.ns).Delete(r.ctx, claimName(ordinal), remove))
 	delete(r.claims, ordinal)
 	r.deletePods(old)
