@@ -73,13 +73,15 @@ func TestCaughtUp(t *testing.T) {
 		c.Members[1].Claim = by(model.SourceClaim, model.Claim{Phase: "Bound", Created: now.Add(-time.Hour)})
 	}
 	const verified, unverified, ask = "and has caught up with the others", "is not verified", "check with --live that the member has caught up"
+	const askEtcdctl = "run 'etcdctl endpoint health' against each member with a new PVC. If the check passes, no action is needed. " +
+		"Do not restart any other member until then"
 	for name, tc := range map[string]struct {
 		cluster         model.Cluster
 		offline         bool
 		message, advice string
 	}{
 		"pod and Lease":             {druid(3, renewed), false, unverified, ask},
-		"pod and Lease in files":    {druid(3, renewed), true, unverified, ""},
+		"pod and Lease in files":    {druid(3, renewed), true, unverified, askEtcdctl},
 		"it answers a read":         {asked(3, renewed), false, verified, "no action is needed"},
 		"its agent's read works":    {cluster(3, renewed), false, verified, "no action is needed"},
 		"its agent's read fails":    {cluster(3, renewed, at(1, notServing("ReadFailed"))), false, unverified, ask},

@@ -114,7 +114,7 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 			message += fmt.Sprintf(": generation %d is pending, and %d is applied", e.Generation, e.ObservedGeneration)
 		}
 		ck.found.Add(finding.ReconcileSuspended, finding.Notice, "", message, advice.Do(cmp.Or(ck.adviseOnTaskAnnotation(e),
-			"find out who set the annotation. Do not remove it until their work is done, the StatefulSet exists and all members are healthy")))
+			"find out who set the annotation (see metadata.managedFields of the Etcd resource). Do not remove the annotation until their work is done, the StatefulSet exists and all members are healthy")))
 	case behind && e.ObservedGeneration == 0 && e.LastOperation.State == "":
 		ck.found.Add(finding.SpecNotReconciled, finding.Warning, "", "druid has not reconciled the Etcd resource yet: the resource has no status", advice.Lead("check that etcd-druid runs, then ", reconcile))
 	case behind:
@@ -142,7 +142,7 @@ func (ck *Checker) checkStatusMembers(e model.Etcd) {
 	if ck.Cluster.NoSet {
 		severity = finding.Warning // etcd-druid would create the StatefulSet with the wrong size.
 	}
-	next := advice.Do("do not delete the StatefulSet until status.members is complete")
+	next := advice.Do("do not delete the StatefulSet until status.members is complete. druid updates the list automatically from the members' Leases")
 	if ck.Cluster.NoSet {
 		next = advice.Do("suspend druid until status.members is complete", ck.advisor.AnnotateEtcd(remedy.SuspendAnnotation))
 	}

@@ -85,7 +85,7 @@ func (ck *Checker) checkNewClaims() {
 	case backups && !b.Full.Time.IsZero():
 		// etcd-druid's sidecar can restore its backup automatically, so the loss may be small.
 		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". etcd started without data. If the last backup was restored, later writes are lost", advice.Do("compare the data with what clients expect, and "+
-			"look for the old volume", remedy.ListReleasedVolumes()))
+			"look for the old volume with this command. If data is missing, follow 'explain ClaimYoung'", remedy.ListReleasedVolumes()))
 		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago")
 	case !ck.Cluster.Schedule.Value.Last.IsZero() && remedy.LocateSnapshots(ck.Cluster.Schedule.Value) == "":
 		// The CronJob now saves the empty cluster, and may delete the good snapshots. Their location is unknown, so no restore is offered.
@@ -104,7 +104,7 @@ func (ck *Checker) checkNewClaims() {
 			backup = "no backup is known"
 		}
 		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+". etcd started without data, and "+backup+". The cluster no longer has the earlier data", advice.Do("stop the clients that write to the cluster. "+
-			"Do not delete anything. Look for the old volume", remedy.ListReleasedVolumes()))
+			"Do not delete anything. Look for the old volume with this command, and then follow 'explain ClaimYoung'", remedy.ListReleasedVolumes()))
 		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago (" + backup + ")")
 	}
 }
@@ -164,7 +164,7 @@ func describeClaims(members []string, one, several string) string {
 }
 
 // reportCopiedData reports members that get their data from the others. Only a linearizable read shows that a member has caught up. The
-// message says whether that was verified, because the advice is left out for files.
+// message says whether that was verified.
 func (ck *Checker) reportCopiedData(young []string, message string) {
 	unverified := ck.State.HasMember(func(m state.Member) bool {
 		published := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
@@ -177,7 +177,10 @@ func (ck *Checker) reportCopiedData(young []string, message string) {
 	case ck.State.IsCorrupt(), ck.earlier.HasFinding(func(f finding.Finding) bool { return f.Code == finding.ClusterSplit }): // The member may serve other data.
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message, nil)
 	case unverified:
-		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+". Whether etcd has caught up with the other members is not verified", remedy.AskLive("check with --live that the member has caught up"))
+		next := ck.advisor.KeepPossible(remedy.AskLive("check with --live that the member has caught up")).
+			Or(advice.Do("run 'etcdctl endpoint health' against each member with a new PVC. If the check passes, no action is needed. " +
+				"Do not restart any other member until then"))
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+". Whether etcd has caught up with the other members is not verified", next)
 	default:
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+", and has caught up with the others",
 			advice.Do("no action is needed"))

@@ -41,6 +41,10 @@ func (ck *Checker) checkRollout(s model.StatefulSet) {
 		ck.reportPartition(s, old)
 	case len(old) > 0 && s.UpdateStrategy == "OnDelete" && ck.Cluster.Key.Kind == model.KindStatefulSet && len(ck.Cluster.MemberTasks) == 0:
 		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+". Update strategy OnDelete does not replace these pods"+ck.describeMixedImages(), ck.advisor.GuardRestart(advice.Lead("replace the pods one at a time", ck.advisor.Roll("roll-pods", ""))))
+	case len(old) > 0 && ck.HasMember(func(m model.Member) bool { return m.PodState.Known() && !m.PodState.Value.Etcd.Ready }):
+		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", "),
+			advice.Do("first follow the findings about the unready members, because an unready member can block the rollout. "+
+				"Then wait for the rollout, and do not restart anything else until all pods have revision "+s.UpdateRevision))
 	case len(old) > 0:
 		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", "),
 			advice.Do("wait while the rollout updates these pods, and do not restart anything else until all pods have revision "+s.UpdateRevision+

@@ -115,7 +115,7 @@ func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
 	}
 	change := "let the StatefulSet create all pods at once. "
 	if s.Owner != "" {
-		change += s.Owner + " manages the StatefulSet, and must not revert this change. Pause that owner first. "
+		change += s.Owner + " manages the StatefulSet, and must not revert this change. Pause that owner first, for example by stopping its operator. "
 	}
 	// podManagementPolicy is immutable, so the StatefulSet must be recreated without its pods.
 	cure := advice.Do(change+"The existing pods and PVCs are kept", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name).With("-o yaml").

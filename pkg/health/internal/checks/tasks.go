@@ -49,8 +49,9 @@ func (ck *Checker) checkTasks() {
 			ck.found.Add(finding.TaskNotPickedUp, severity, "", fmt.Sprintf("no controller has acted on the last change of %s for %s. The task is %s%s", name, phrase.Age(ck.Now, t.Unseen), t.Phase, describeTaskProgress(t)), advice.Do(left))
 			ck.found.SetBrief(fmt.Sprintf("no controller has acted on the last change of EtcdMemberTask %s for %s", t.Name, phrase.Age(ck.Now, t.Unseen)))
 		case t.Stalled != "":
-			ck.found.Add(finding.TaskStalled, finding.Warning, "", name+" is stalled: "+t.Stalled, advice.Do("fix what the task is waiting for, and the task "+
-				"continues. To abort the task instead", rollout("abort")))
+			next := advice.Do("see what the task is waiting for", rollout("status").With("--watch=false")).
+				Do("Fix that cause, and the task continues automatically. To abort the task instead", rollout("abort"))
+			ck.found.Add(finding.TaskStalled, finding.Warning, "", name+" is stalled: "+t.Stalled, next)
 			ck.found.SetBrief("EtcdMemberTask " + t.Name + " is stalled")
 		case t.Phase == "" && !ck.FreshnessUnknown && ck.Now.Sub(t.Created) > facts.PickedUpWithin:
 			ck.found.Add(finding.TaskNotPickedUp, finding.Notice, "", fmt.Sprintf("no controller has picked up %s for %s", name, phrase.Age(ck.Now, t.Created)), advice.Do("check that "+ck.ControllerName()+" runs. If there is no controller, delete the task", ck.advisor.Kubectl("delete etcdmembertasks.druid.gardener.cloud", t.Name)))

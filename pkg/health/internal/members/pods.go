@@ -81,7 +81,7 @@ func (ev *Evaluator) evaluateUnreadyPod(m *state.Member) state.Vote {
 		return ev.reportStoppedSidecar(m)
 	case druid && ev.hasNeverJoined(*m.Member):
 		return ev.reportDown(finding.MemberNotJoined, m, string(finding.MemberNotJoined), "has never joined the cluster: the member's Lease never had a "+
-			"holder, and etcd is not ready", advice.Do("find out why", ev.advisor.ReadLogs(m.Pod, "backup-restore")))
+			"holder, and etcd is not ready", advice.Do("find out why in the log of the backup sidecar, which adds the member to the cluster", ev.advisor.ReadLogs(m.Pod, "backup-restore")))
 	case druid && !etcd.Since.IsZero() && ev.Now.Sub(etcd.Since) <= facts.StartGrace:
 		return ev.reportUnknown(finding.MemberNotServing, m, "JustStarted", fmt.Sprintf("etcd started %s ago and is not ready yet: the readiness probe may not have run", phrase.Age(ev.Now, etcd.Since)), advice.Do("check again in a minute").Then(remedy.AskLive(", or query etcd now with --live")))
 	}
@@ -133,10 +133,10 @@ func (ev *Evaluator) reportMissingPod(m *state.Member) state.Vote {
 	} else if why != "" {
 		brief = "the API server refuses the pod"
 	}
-	// The earlier pod is the one to repair, so this finding needs no advice.
+	// The earlier pod is the one to repair.
 	if first := ev.FindAwaitedPredecessor(*m.Member); why == "" && first != "" {
 		message += ": the StatefulSet creates the pod when " + first + " is ready (podManagementPolicy OrderedReady)"
-		next = nil
+		next = advice.Do("follow the findings about " + first + " first. The pod is then created automatically")
 	}
 	v := ev.reportDown(finding.PodMissing, m, string(finding.PodMissing), message, next)
 	ev.found.SetBrief(brief)

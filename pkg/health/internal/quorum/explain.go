@@ -93,7 +93,9 @@ func (qc *Count) askUnknown() advice.Steps {
 		return advice.Do("keep all volumes, and fix what keeps the members unready (see the findings below)").Then(remedy.AskLive("Add --live to query the members"))
 	}
 	qc.IsUnexplained = true
-	return advice.Do(FindUnknown).Then(remedy.AskLive("Add --live to query the members"))
+	how := qc.advisor.KeepPossible(remedy.AskLive("Add --live to query the members")).
+		Or(advice.Do("To do so, run 'etcdctl endpoint health' against each of them. Do not restart any member until you know"))
+	return advice.Do(FindUnknown).Then(how)
 }
 
 // CanComeBack reports whether enough members for a quorum run, or are down only for known causes that leave the data intact. Advice must

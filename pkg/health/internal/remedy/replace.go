@@ -27,19 +27,27 @@ func (adv *Advisor) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 	}
 	const flags = "--initial-cluster-state=existing, and all members in --initial-cluster"
 	entry := "Through a serving member, remove the broken member from the member list (etcdctl member remove " + m.ID.Or("ID") + ")"
-	if !m.PodState.Value.Etcd.Bitnami { // Bitnami's script adds the member.
+	if m.PodState.Value.Etcd.Bitnami {
+		entry += ". Bitnami's start script adds the member again automatically"
+	} else {
 		entry += ", and add the member again with the same peer URL (etcdctl member add)"
 	}
+	hasSet := adv.HasWorkload() && !adv.Cluster.NoSet
 	if facts.IsEphemeral(m.PodState.Value) {
-		return append(steps, manual.Do(entry+"."), manual.Do("Start only this member, without data, with "+flags+". Do not let a changed template replace any other pod."))
+		if !hasSet || adv.Cluster.Key.Kind == model.KindEtcd {
+			return append(steps, manual.Do(entry+"."), manual.Do("Start only this member, without data, with "+flags+". Do not let a changed template replace any other pod."))
+		}
+		return append(steps.Then(adv.preventRollout()),
+			manual.Do("In the StatefulSet's pod template, give etcd "+flags+"."),
+			manual.Do(entry+"."),
+			manual.Do("Delete only pod "+m.Pod+". The replacement pod copies the data from the other members."),
+			manual.Do("Keep the update strategy OnDelete afterwards, also in the chart or manifest. RollingUpdate would replace the other pods, and their data would be lost."))
 	}
-	if !adv.HasWorkload() || adv.Cluster.NoSet {
+	if !hasSet {
 		return append(steps, manual.Do("Stop the broken member, make sure that nothing restarts it, and move its data aside."), manual.Do(entry+"."), manual.Do("Start the member with "+flags+"."))
 	}
 	if adv.Cluster.Key.Kind != model.KindEtcd { // etcd-druid's sidecar takes these steps automatically.
-		if patch := adv.setOnDelete(); !patch.IsZero() {
-			steps = append(steps, manual.Do("Prevent a changed template from restarting the other members"+advice.Prefixed(", and pause the operator of ", adv.Cluster.Set.Value.Owner)+":", patch))
-		}
+		steps = steps.Then(adv.preventRollout())
 		steps = append(steps, manual.Do("Give etcd "+flags+". Do not change etcd's directories:", adv.Kubectl("edit statefulset", adv.Cluster.Key.Name)), manual.Do(entry+"."))
 	}
 	var commands []advice.Command
@@ -63,6 +71,15 @@ func (adv *Advisor) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 		steps = append(steps, manual.Do("Only if you are certain that the member's machine is off, mark the node as out of service:", TaintOutOfService(m.PodState.Value.Node)))
 	}
 	return append(steps, manual.Do(last, commands...))
+}
+
+// preventRollout returns the manual step that sets the update strategy OnDelete. It returns nil if the strategy is OnDelete already.
+func (adv *Advisor) preventRollout() advice.Steps {
+	patch := adv.setOnDelete()
+	if patch.IsZero() {
+		return nil
+	}
+	return advice.Steps{manual.Do("Prevent a changed template from restarting the other members"+advice.Prefixed(", and pause the operator of ", adv.Cluster.Set.Value.Owner)+":", patch)}
 }
 
 // ReplaceLostMember says how a member without data gets the data of the others.

@@ -26,7 +26,7 @@ func (adv *Advisor) KeepEndangeredVolumes() advice.Steps {
 	case len(volumes) > 1:
 		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then follow 'explain ClaimTerminating'", advice.RetainVolumes(volumes...))
 	}
-	return warning.Do("Keep the volume and its data (the PVC is still deleted)", advice.RetainVolumes(volumes...))
+	return warning.Do("Keep the volume and its data with this command (the PVC is still deleted), and then follow 'explain ClaimTerminating'", advice.RetainVolumes(volumes...))
 }
 
 // ReleaseClaim returns the advice for a deleted PVC that only a finalizer keeps.
