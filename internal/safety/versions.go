@@ -9,9 +9,9 @@ import (
 // knownBad lists the versions of etcd that persist a wrong member list when members are removed and learners are promoted.
 var knownBad = []struct{ from, before, why string }{
 	{"v3.5.0", "v3.5.20", "promotions of learners are not persisted before 3.5.20 (etcd#19557), which would prevent a later upgrade of the cluster. " +
-		"First upgrade to 3.5.26 or newer"},
-	{"v3.5.20", "v3.5.26", "members that are removed on a version before 3.5.26 come back after an upgrade (etcd#20995). First upgrade to 3.5.26 or newer"},
-	{"v3.6.0", "v3.6.4", "before 3.6.4, a member may fail to start while replaying the promotion of a learner (etcd#20387). Upgrade etcd first, to 3.6.4 or newer"},
+		"Upgrade to 3.5.26 or newer"},
+	{"v3.5.20", "v3.5.26", "members that are removed on a version before 3.5.26 come back after an upgrade (etcd#20995). Upgrade to 3.5.26 or newer"},
+	{"v3.6.0", "v3.6.4", "before 3.6.4, a member may fail to start while replaying the promotion of a learner (etcd#20387). Upgrade to 3.6.4 or newer"},
 }
 
 // KnownBad says why volumes must not be rolled with a version of etcd (RuleAvoidBadVersions). It returns an empty string if no defect is

@@ -331,8 +331,8 @@ func TestLook(t *testing.T) {
 		"no backups are wanted": {volumes, func(o *observed) {}, want{"backup": ""}},
 		"fresh":                 {volumes, func(o *observed) { backup(o, now.Add(-24*time.Hour)) }, want{"backup": ""}},
 		"just fresh":            {volumes, func(o *observed) { backup(o, now.Add(-25*time.Hour)) }, want{"backup": ""}},
-		"stale":                 {volumes, func(o *observed) { backup(o, now.Add(-25*time.Hour-time.Minute)) }, want{"backup": "the last full backup is 25h1m0s old. Take a full backup first"}},
-		"of another interval":   {volumes, func(o *observed) { backup(o, now.Add(-8*time.Hour)); o.c.Backups.Value.FullInterval = 6 * time.Hour }, want{"backup": "the last full backup is 8h0m0s old. Take a full backup first"}},
+		"stale":                 {volumes, func(o *observed) { backup(o, now.Add(-25*time.Hour-time.Minute)) }, want{"backup": "the last full backup is 25h1m0s old. Take a full backup first (with etcd-druid, create an EtcdOpsTask)"}},
+		"of another interval":   {volumes, func(o *observed) { backup(o, now.Add(-8*time.Hour)); o.c.Backups.Value.FullInterval = 6 * time.Hour }, want{"backup": "the last full backup is 8h0m0s old. Take a full backup first (with etcd-druid, create an EtcdOpsTask)"}},
 		"never":                 {volumes, func(o *observed) { backup(o, time.Time{}) }, want{"backup": "there is no full backup yet. Take a full backup first (with etcd-druid, create an EtcdOpsTask)"}},
 		"unreadable": {volumes, func(o *observed) { backup(o, now); o.c.Backups.Value.Full.Unreadable = "bad holder" }, want{
 			"backup": "the state of the backups is unknown: bad holder"}},

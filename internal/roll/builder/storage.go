@@ -102,7 +102,7 @@ func (b *viewBuilder) explainMissingBackup() string {
 	case full.Time.IsZero():
 		return "there is no full backup yet. Take a full backup first (with etcd-druid, create an EtcdOpsTask)"
 	case b.Now.Sub(full.Time) > cmp.Or(backups.FullInterval, 24*time.Hour)+backupGrace:
-		return fmt.Sprintf("the last full backup is %s old. Take a full backup first", b.Now.Sub(full.Time).Round(time.Minute))
+		return fmt.Sprintf("the last full backup is %s old. Take a full backup first (with etcd-druid, create an EtcdOpsTask)", b.Now.Sub(full.Time).Round(time.Minute))
 	}
 	return ""
 }

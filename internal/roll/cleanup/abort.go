@@ -29,6 +29,9 @@ func Abort(s *state.State) *decision.Decision {
 	if s.HasEffect(effect.RevertsImage) {
 		message = "the task was aborted, and all members have the old image"
 	}
+	if s.Task.Type == view.RollVolumes && left == "" && !s.AreMembersFinished() {
+		message += ". Members whose volumes were not changed yet stay on their old volumes. If you still want to change those volumes, run the original command again"
+	}
 	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted, Message: message + left + DescribeLeftovers(s)}
 }
 

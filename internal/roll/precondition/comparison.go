@@ -107,7 +107,8 @@ func checkDataMayBeDiscarded(s *state.State, m *view.Member) *decision.Decision 
 // checkDataIsEqual ends the task if a comparison has found different data. Such members are neither repaired automatically nor upgraded.
 func checkDataIsEqual(s *state.State, _ *view.Member) *decision.Decision {
 	if s.Task.Unequal != "" {
-		return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonDataDiffers, "%s. See '%s'", s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
+		return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonDataDiffers, "%s. Do not replace any member until you know which data is correct. See '%s'",
+			s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
 	}
 	return nil
 }

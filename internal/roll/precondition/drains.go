@@ -27,7 +27,7 @@ func checkBudgetProtectsQuorum(s *state.State, _ *view.Member) *decision.Decisio
 		return nil
 	case len(w.Budgets) > 1:
 		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonTwoDisruptionBudgets,
-			"PodDisruptionBudgets %s select the same pods, so the API server refuses every eviction (kubernetes#75957). Keep only one PDB",
+			"PodDisruptionBudgets %s select the same pods, so the API server refuses every eviction (kubernetes#75957). Keep only one PDB for these pods, and run the command again",
 			strings.Join(s.Workload.Budgets, " and "))
 	case w.Spare < 0:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonDisruptionBudgetNotKnown,

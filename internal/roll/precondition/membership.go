@@ -33,9 +33,9 @@ func checkMembersAreRequested(s *state.State, _ *view.Member) *decision.Decision
 	}
 	if s.Wanted == 0 {
 		if s.Workload.Set == view.SetAbsent && !s.Workload.Druid {
-			return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet. Recreate the StatefulSet from your manifest")
+			return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet. Recreate the StatefulSet from your manifest, and run the command again. Do not delete any pod or PVC")
 		}
-		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotRunning, "the desired number of members is unknown or zero. Check the replicas of the StatefulSet or Etcd resource")
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotRunning, "the desired number of members is unknown or zero. Check the replicas of the StatefulSet or Etcd resource. Run the command again when the cluster is running")
 	}
 	for _, m := range s.Members {
 		if m.Task && !m.Wanted {
@@ -82,7 +82,7 @@ func checkMembershipIsStable(s *state.State, _ *view.Member) *decision.Decision 
 			next = "After a scale-in, abort the task, because the controller does not remove members while a task runs"
 		}
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonStrangers,
-			"the member list has members without a desired pod: %s. %s. If they stay, use remove-member",
+			"the member list has members without a desired pod: %s. %s. If they stay, use remove-member to remove them from etcd's member list",
 			strings.Join(s.Membership.Strangers, ", "), next)
 	}
 	return nil

@@ -13,6 +13,10 @@ import (
 // A task relies on the StatefulSet's controller to recreate pods, but that controller knows nothing about etcd's quorum. These checks ensure
 // that a stopped member gets a new pod, and that neither a rolling update nor the garbage collector stops a second member.
 
+// recreateSet is the advice for a StatefulSet that is missing or being deleted.
+const recreateSet = "Do not delete any pod or PVC. If the StatefulSet is still being deleted, wait until it is gone. " +
+	"Recreate the StatefulSet from your manifest, or let the tool that manages the StatefulSet do so. Then run the command again"
+
 // checkOnlyTaskReplacesPods requires that only the task replaces pods, and that a deleted pod comes back with the newest template (rules 2 and 5).
 func checkOnlyTaskReplacesPods(s *state.State, _ *view.Member) *decision.Decision {
 	w := &s.Workload
@@ -20,11 +24,11 @@ func checkOnlyTaskReplacesPods(s *state.State, _ *view.Member) *decision.Decisio
 	case w.Set == view.SetUnknown:
 		return refuseSetUnread()
 	case w.Set != view.SetPresent:
-		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to create new pods. Recreate the StatefulSet")
+		return decision.Refuse(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to create new pods. %s", recreateSet)
 	case w.RollingUpdate && s.HasOutdatedPod():
 		return decision.Refuse(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonRollingUpdate,
 			"the StatefulSet's updateStrategy is RollingUpdate, so its controller replaces pods without checking etcd. "+
-				"Set updateStrategy to OnDelete before you change the template")
+				"Some pods do not have the newest template yet. Set updateStrategy to OnDelete, and run the command again")
 	case !w.Seen:
 		return decision.AwaitObservedTemplate()
 	}
@@ -40,17 +44,17 @@ func checkSetCanBeRecreated(s *state.State, _ *view.Member) *decision.Decision {
 		return refuseSetUnread()
 	case w.Set != view.SetPresent && !w.Orphaned:
 		return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet,
-			"the StatefulSet is missing or being deleted, and this task did not delete it. Recreate the StatefulSet")
+			"the StatefulSet is missing or being deleted, and this task did not delete it. %s", recreateSet)
 	case w.Druid && !w.Right && !s.WasSetRecreated() && w.StatusMembers != s.Wanted:
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonStatusMembersShort,
-			"Etcd.status.members lists %d of %d members, and etcd-druid would recreate the StatefulSet with that many replicas. Wait until all members are listed",
+			"Etcd.status.members lists %d of %d members, and etcd-druid would recreate the StatefulSet with that many replicas. Wait until all members are listed, and run the command again",
 			s.Workload.StatusMembers, s.Wanted)
 	}
 	return nil
 }
 
 func refuseSetUnread() *decision.Decision {
-	return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWorkloadNotRead, "the StatefulSet could not be read. Check the permission to read StatefulSets")
+	return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWorkloadNotRead, "the StatefulSet could not be read. Check the permission to read StatefulSets, and run the command again")
 }
 
 // checkPodWillBeRecreated requires that a StatefulSet exists to recreate the pod (rules 5 and 7).
@@ -59,7 +63,7 @@ func checkPodWillBeRecreated(s *state.State, m *view.Member) *decision.Decision 
 	case s.Workload.Set == view.SetUnknown:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonWorkloadNotRead, "the StatefulSet that recreates the pod of %s could not be read", m.Name)
 	case s.Workload.Set != view.SetPresent:
-		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s. Recreate the StatefulSet", m.Name)
+		return decision.Wait(safety.RuleDeleteOnlyIntended, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s. Recreate the StatefulSet, and do not delete any PVC", m.Name)
 	}
 	return nil
 }

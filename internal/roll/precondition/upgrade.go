@@ -39,13 +39,14 @@ func checkTemplateCanChange(s *state.State, _ *view.Member) *decision.Decision {
 	case s.Workload.Template.Repository != "":
 		// An image runs with access to etcd's data and keys, so choosing an arbitrary image needs a permission of its own.
 		return decision.Refuse(safety.RuleNone, v1alpha1.TaskReasonOtherRepository,
-			"the image is not from repository %s. Using another repository requires the verb anyImage on etcdmembertasks, which ClusterRole etcdmember-operator grants",
+			"the image is not from repository %s. Using another repository requires the verb anyImage on etcdmembertasks, which ClusterRole etcdmember-operator grants. "+
+				"Use an image from the current repository, or ask an administrator for that ClusterRole",
 			s.Workload.Template.Repository)
 	case s.Workload.Template.Problem != "":
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s", s.Workload.Template.Problem)
 	case !s.Task.Image.Recorded && s.Workload.Template.State != model.TemplateNew && s.HasOutdatedPod():
 		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonOtherRevision,
-			"the StatefulSet's pod template was changed earlier, and some pods do not have that change. Run roll-pods first")
+			"the StatefulSet's pod template was changed earlier, and some pods do not have that change. Run roll-pods first to apply that change. Then run the command again")
 	}
 	return nil
 }
@@ -61,7 +62,7 @@ func checkUpgradePathExists(s *state.State, m *view.Member) *decision.Decision {
 			"this version of kubectl-etcdmember does not know how to upgrade to etcd %s. Check for a newer release of kubectl-etcdmember", safety.Minor(s.Task.Image.Version))
 	case safety.KnownBad(s.Task.Image.Version) != "":
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion,
-			"do not upgrade to etcd %s: %s", s.Task.Image.Version, safety.KnownBad(s.Task.Image.Version))
+			"do not upgrade to etcd %s: %s instead", s.Task.Image.Version, safety.KnownBad(s.Task.Image.Version))
 	}
 	return checkEach(checkVersionDistance, isAnyMember)(s, m)
 }
@@ -111,7 +112,7 @@ func countMinorsBehind(s *state.State, m *view.Member) int {
 func checkFlagsAreSupported(s *state.State, _ *view.Member) *decision.Decision {
 	if len(listRemovedFlags(s)) > 0 {
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonFlagsRemoved,
-			"etcd %s does not support %s. Remove these flags in the same command with --remove-flag, and set their successors with --set-flag",
+			"etcd %s does not support %s. Run the command again with --remove-flag for each of these flags. If a flag has a successor, set the successor with --set-flag",
 			safety.Minor(s.Task.Image.Version), strings.Join(listRemovedFlags(s), ", "))
 	}
 	return nil

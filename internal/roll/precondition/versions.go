@@ -43,7 +43,7 @@ func checkReplacementIsNeeded(s *state.State, m *view.Member) *decision.Decision
 }
 
 func refuseBadVersion(m *view.Member) *decision.Decision {
-	return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion, "%s runs etcd %s: %s", m.Name, m.Version, safety.KnownBad(m.Version))
+	return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion, "%s runs etcd %s: %s first", m.Name, m.Version, safety.KnownBad(m.Version))
 }
 
 // checkVersionsAreNotMixed refuses to remove and add members while they run different minor versions.
@@ -51,7 +51,7 @@ func checkVersionsAreNotMixed(s *state.State, m *view.Member) *decision.Decision
 	first := s.Find(member.HasReportedVersion)
 	if member.HasReportedVersion(m) && m != first && !etcdversion.IsSameMinor(m.Version, first.Version) {
 		return decision.Refuse(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonVersionsMixed,
-			"%s runs etcd %s, but %s runs %s. Finish the upgrade first", first.Name, first.Version, m.Name, m.Version)
+			"%s runs etcd %s, but %s runs %s. Finish the upgrade first, so that all members run the same minor version. Then run the command again", first.Name, first.Version, m.Name, m.Version)
 	}
 	return nil
 }

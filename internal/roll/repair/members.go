@@ -46,7 +46,7 @@ func adviseOnMembers(s *state.State) (safety.Repair, string) {
 	case m.LostData:
 		return adviseReplacement(s, m, "%s has lost its data")
 	case member.HasTerminatingClaim(m):
-		return adviseReplacement(s, m, "%s loses its data when its pod ends")
+		return adviseReplacement(s, m, "%s loses its data when its pod ends, so do not delete the pod")
 	}
 	template := ""
 	// The task may have just restarted this member, so the pod template is a likely cause.

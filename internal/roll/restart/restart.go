@@ -42,7 +42,7 @@ func isEvictionImpossible(s *state.State) bool {
 // AwaitPod waits until the StatefulSet has recreated the member's pod.
 func AwaitPod(s *state.State, m *view.Member) *decision.Decision {
 	if s.Workload.Set == view.SetAbsent {
-		return decision.AwaitMember(m, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s. Recreate the StatefulSet", m.Name)
+		return decision.AwaitMember(m, v1alpha1.TaskReasonNoStatefulSet, "there is no StatefulSet to recreate the pod of %s. Recreate the StatefulSet, and do not delete any PVC", m.Name)
 	}
 	if denied := s.Workload.Denied; denied != "" {
 		return decision.AwaitMember(m, v1alpha1.TaskReasonPodMissing, "the StatefulSet has not recreated the pod of %s yet. The StatefulSet's last warning: %s", m.Name, denied)
