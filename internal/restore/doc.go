@@ -27,5 +27,5 @@
 //	datasource    which data is restored
 //	history       how the data of two members compares
 //
-// Package restorepods reads the Kubernetes objects and carries out the steps. Package clone creates the target of a restore into a new StatefulSet.
+// Package restorepods reads the Kubernetes objects and carries out the steps. Package clone checks and adopts the target of a restore into a new StatefulSet.
 package restore

@@ -9,7 +9,7 @@ import (
 // A failing restore needs several steps to clean up, and those steps can remove the evidence of the failure. The task therefore records the
 // refusal first. Otherwise, the task would forget the failure and begin again.
 
-// decideFailing repeats the recorded refusal. Next takes the steps of decideAborting before it reports any refusal.
+// decideFailing repeats the recorded refusal. The function Next takes the steps of decideAborting before it reports any refusal.
 func decideFailing(v *restore.View) *roll.Decision {
 	return restore.Refuse(int(v.Refused.Rule), v.Refused.Reason, "%s", v.Refused.Message)
 }

@@ -19,6 +19,8 @@ import (
 // IsSufficient reports whether starting the members with their old data restores the quorum, so that no restore is needed.
 func IsSufficient(v *restore.View) bool {
 	// Do not start the members instead of restoring a requested snapshot. The task would report success with other data, which may be empty.
+	// If the StatefulSet has replicas, the task never starts members. A sufficient quorum then leads to a refusal that points out the intact
+	// data, unless the user has accepted the loss of that data.
 	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && (v.Set.Replicas == 0 || restore.IsTrue(v.Request.AllowDataLoss))
 	names, replicas := FindQuorum(v)
 	// Members whose hashes differ would serve different data, so they need a restore from one source.
@@ -39,13 +41,14 @@ func FindQuorum(v *restore.View) (names []string, replicas int) {
 	if datasource.MemberData(v) == nil || history.IsSplit(v.Data) { // Members of different histories crash, or diverge unnoticed.
 		return nil, 0
 	}
-	list, voters, replicas := datasource.MemberData(v), len(v.Members), len(v.Members)
+	// Without any member list, the task's members are taken to be the voters.
+	membership, voters, replicas := datasource.MemberData(v), len(v.Members), len(v.Members)
 	if newest := datasource.NewestMemberList(v); newest != nil {
 		// Take the cluster ID from the source, because a database without its WAL has no cluster ID.
-		list = &v1alpha1.RestoreData{ClusterID: list.ClusterID, Voters: newest.Voters}
-		voters, replicas = len(list.Voters), newcluster.ReplicasFor(v, list.Voters)
+		membership = &v1alpha1.RestoreData{ClusterID: membership.ClusterID, Voters: newest.Voters}
+		voters, replicas = len(newest.Voters), newcluster.ReplicasFor(v, newest.Voters)
 	}
-	for _, d := range datasource.DataOfVoters(v, list) {
+	for _, d := range datasource.DataOfVoters(v, membership) {
 		if history.IsUsable(d) {
 			names = append(names, d.Member)
 		}
@@ -68,6 +71,8 @@ func IsLossless(v *restore.View) bool {
 	if v.HasStoppedMembers() || datasource.IsExternal(v) || !IsSufficient(v) {
 		return false
 	}
-	newest := history.MaxRevision(history.Group(v.Data)[0][0])
+	// A sufficient quorum has usable data and is not split, so there is one history. Group puts its best data first.
+	best := history.Group(v.Data)[0][0]
+	newest := history.MaxRevision(best)
 	return v.Published <= newest && !slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.Revision > newest })
 }

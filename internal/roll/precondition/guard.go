@@ -17,17 +17,23 @@ import (
 
 // Guard checks the step that has been chosen. It returns that step if all rows pass, and otherwise the decision of the failed row. A decision without
 // a step is returned unchanged.
+//
+// A row can fail with a preparatory step, such as comparing data. That step replaces the chosen step, which the next decision chooses and checks
+// again. Guard has three passes, so that the preparations happen in the reverse order:
+//
+//  1. The rows for the effects of the chosen step. Their preparatory steps have none of these effects, so this pass is not repeated.
+//  2. BudgetExists, because a preparatory step can be the task's first change.
+//  3. ImagesAreAvailable, because a missing image must refuse the task before any change, including the creation of the PDB.
 func Guard(s *state.State, d *decision.Decision) *decision.Decision {
 	if d.Kind != decision.KindAct {
 		return d
 	}
-	m := s.Member(d.Step.Member)
+	m, isPlan := s.Member(d.Step.Member), s.Task.Created.IsZero()
 	if instead := Check(s, deriveEffects(s, d.Step, m), m); instead != nil {
 		d = instead
-	} else if d.Step.Name.Disrupts() && !s.Task.Created.IsZero() { // A plan lists skipped checks in its notes instead.
+	} else if d.Step.Name.Disrupts() && !isPlan { // A plan lists skipped checks in its notes instead.
 		d = decision.Act(d.Step, "%s%s", d.Message, safety.Unchecked(m.Restart.Next))
 	}
-	// The last rows also apply to a step that an earlier row has asked for.
 	if d.Kind == decision.KindAct && needsBudget(s, d.Step.Name) {
 		d = cmp.Or(Check(s, effect.NeedsBudget, nil), d)
 	}
@@ -75,7 +81,8 @@ func mayCauseCatchUp(s *state.State) bool {
 }
 
 // needsBudget reports whether a PodDisruptionBudget must exist before the step. A task that evicts pods creates the PDB as its first change, because
-// the controller may lack the permission (rule 13).
+// the controller may lack the permission (rule 13). Deleting a PVC commits the member to a restart without data, during which a drain must not
+// evict a second member.
 func needsBudget(s *state.State, name step.Name) bool {
 	isFirstChange := name == step.BeginMember || (!s.Task.Begun && !name.Records())
 	return name == step.EvictPod || name == step.DeleteClaim || (s.HasEffect(effect.RestartsPods) && isFirstChange)

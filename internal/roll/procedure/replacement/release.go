@@ -27,17 +27,26 @@ const quorumTimeout = 20 * time.Second
 // task still needs the hold.
 func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
 	c, r := &m.Copy, &m.Record
-	aborted := s.Task.Desired == v1alpha1.DesiredAborted
+	// Without the hold, the member may have started on its new volumes although the task has not recorded that.
+	mayHaveStarted := m.Join.Committed && !c.Pod.Held && member.IsOnNewVolumes(m)
 	switch {
 	case len(c.Claims) == 0:
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonClaimsNotRead, "the state of the new volumes of %s could not be read", m.Name)
-	case r.Released, m.Join.Committed && !c.Pod.Held && member.IsOnNewVolumes(m): // Without the hold, the member may have started already.
+	case r.Released || mayHaveStarted:
 		return cmp.Or(startOnNewVolumes(m), volumes.ResetReclaimPolicy(m), DiscardHelpers(m, c.Copier.UID != ""))
 	case m.Join.Committed && shouldGiveUp(s, m):
 		return leaveHeld(s, m)
 	case m.Join.Committed:
 		// Past the point of no return, the old volumes are no longer valid, so Advance must finish the member.
 		return nil
+	}
+	return cmp.Or(releaseOrAbandon(s, m), cleanUpUnreplaced(s, m))
+}
+
+// releaseOrAbandon applies before the point of no return. It returns the step that lets the member run on its old volumes, or the step that
+// records in Record.Failure why the replacement is abandoned. It returns nil if neither step is needed.
+func releaseOrAbandon(s *state.State, m *view.Member) *decision.Decision {
+	switch c, r := &m.Copy, &m.Record; {
 	case member.IsHeldAndStopped(m) && s.IsNeededForQuorum(m) && s.Now.Sub(r.LastStepAt) > quorumTimeout:
 		return volumes.ReleaseOntoOld(m) // The member is still listed, and may restore the quorum.
 	case s.Task.Desired != v1alpha1.DesiredRun || r.Failure != "":
@@ -50,7 +59,13 @@ func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
 			return decision.AbandonReplacement(m, why)
 		}
 	}
-	if !aborted && r.Failure == "" {
+	return nil
+}
+
+// cleanUpUnreplaced deletes the new volumes of a member whose replacement was aborted or abandoned. An abandoned replacement then fails the task.
+func cleanUpUnreplaced(s *state.State, m *view.Member) *decision.Decision {
+	r := &m.Record
+	if s.Task.Desired != v1alpha1.DesiredAborted && r.Failure == "" {
 		// A running or paused task keeps the new volumes, so that the task can continue.
 		return nil
 	}
@@ -66,7 +81,7 @@ func (whileHeld) Settle(s *state.State, m *view.Member) *decision.Decision {
 // succeed.
 func explainFailure(s *state.State, m *view.Member) string {
 	switch c := &m.Copy.Copier; {
-	case m.Record.Failing != "":
+	case m.Record.Failing != "": // A step has kept returning this error.
 		return m.Record.Failing
 	case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):
 		return "the new volumes can't be prepared: " + c.Failure
@@ -96,7 +111,8 @@ func leaveHeld(s *state.State, m *view.Member) *decision.Decision {
 		d = s.Procedure.Advance(s, m)
 	}
 	if d.Kind == decision.KindAct && d.Step.Name != m.Join.LastStep {
-		return d // The controller was down for a while, and the member is not stuck.
+		// A step that has not been tried yet may still succeed. The time can have run out only because the controller was down.
+		return d
 	}
 	return decision.Act(step.Step{Name: step.LeaveHeld, Member: m.Name}, "give up on %s, and leave the member stopped", m.Name)
 }

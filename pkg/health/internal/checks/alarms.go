@@ -24,7 +24,7 @@ func (ck *Checker) checkOwnAlarms(m state.Member) {
 			ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "raises alarm CORRUPT: the members have different data. The alarm may name the wrong member", advice.Do("add --hash to compare the hashes of all members "+
 				"before you replace any member"))
 		case "NOSPACE":
-			if ck.hasCrashedSinceAlarm(*m.Member) {
+			if ck.isAlarmPossiblyStale(*m.Member) {
 				ck.found.Add(finding.AlarmRaised, finding.Notice, m.Name, "had alarm NOSPACE at the time of the last response", advice.Do("check again when the member runs"))
 				continue
 			}
@@ -36,9 +36,9 @@ func (ck *Checker) checkOwnAlarms(m state.Member) {
 	}
 }
 
-// hasCrashedSinceAlarm reports whether no member runs, and this member fails for another cause. The published alarm may then be outdated,
+// isAlarmPossiblyStale reports whether no member runs, and this member fails for another cause. The published alarm may then be outdated,
 // and cannot be disarmed.
-func (ck *Checker) hasCrashedSinceAlarm(m model.Member) bool {
+func (ck *Checker) isAlarmPossiblyStale(m model.Member) bool {
 	anyRuns := slices.ContainsFunc(ck.Cluster.Members, func(o model.Member) bool { return !ck.diagnoser.IsStopped(o) })
 	d := ck.diagnoser.Diagnose(m)
 	return !anyRuns && d.Weight() >= diagnosis.WeightFatal && d.Name != diagnosis.DatabaseFull
