@@ -130,7 +130,7 @@ func ReadTemplate(set, kept *Manifest, u *v1alpha1.Upgrade) *model.Template {
 	requested, err := upgraded(was, u)
 	if err != nil {
 		t.Problem = err.Error() + ". Set the StatefulSet's updateStrategy to OnDelete, and change the image and flags in the StatefulSet. " +
-			"Then upgrade to that image without changing flags"
+			"Do not delete any pod. To restart the members, run this command again without --set-flag and --remove-flag"
 		requested = is
 	}
 	switch {

@@ -142,8 +142,8 @@ func (ev *Evaluator) checkFreshness(m model.Member) (fresh bool, reason finding.
 // reportMissingPublisher reports a member without a current publisher. The finding is only a notice if another source shows that the member
 // serves.
 func (ev *Evaluator) reportMissingPublisher(m model.Member, why finding.Code, message string, v state.Vote) {
-	next := advice.Do("the agent in the pod may have stopped reporting, even if etcd is healthy. "+
-		"Check that the pod runs, then read the agent's log", ev.advisor.Kubectl("get pod", m.Pod))
+	next := advice.Do("etcdmember-agent may have stopped reporting the member's status, even if etcd is healthy. "+
+		"Check that the pod runs, then read the log of the container that runs etcdmember-agent", ev.advisor.Kubectl("get pod", m.Pod))
 	if m.Heartbeat.Source == model.SourceObserver {
 		next = advice.Lead("the published status may be outdated, although etcd may be healthy. To find out why, ", ev.advisor.CheckController())
 	}
