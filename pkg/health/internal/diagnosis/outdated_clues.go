@@ -20,6 +20,7 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 	case alarm != "":
 		return dg.isDisarmedSince(alarm, c)
 	case dg.hasFallenSilentSince(m, c) && matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum):
+		// A member that was still cut off would have repeated the message.
 		return true
 	case strings.Contains(c.Text, "rejected connection") && !strings.Contains(c.Text, "expired"):
 		// The message is harmless if a serving member also logs it.
@@ -104,14 +105,19 @@ func dropOutdatedEntries(m model.Member, c model.Container, log model.Log) (left
 	servedLater := false
 	// Read from the newest entry, so that started and servedLater say what etcd has achieved after each message.
 	for _, e := range slices.Backward(log.Entries) {
+		// A fatal message of a run that has ended is kept, because that message can say why the run ended.
 		overcome := started && e.Level > model.LogInfo && (runs || e.Level < model.LogFatal)
 		// Peers connect every few seconds, so a certificate that is still wrong is still logged.
 		ceased := runs && !c.Ready && !e.Time.IsZero() && end.Sub(e.Time) > 2*StillLoggedWithin
 		switch {
 		case overcome && matchesAnyCause(e.Text, startCauses...):
+			// The entry is dropped, because etcd has started despite this error.
 		case servedLater && e.Level == model.LogError && !hasKnownCause(e.Text):
+			// The entry is dropped, because etcd has served after this unknown error. A known cause, such as an alarm, can last while etcd
+			// serves.
 		case ceased && e.Peer.ID+e.Rejected.From != "" && strings.Contains(e.Text, "certificate"):
-			// The concatenation is not empty if the message names a peer or the source of a rejected connection.
+			// The entry is dropped, because the certificate error is no longer repeated. That proves a recovery only for connections, which
+			// are retried. The message must therefore name a peer or the source of a rejected connection.
 		default:
 			left = append(left, e)
 		}

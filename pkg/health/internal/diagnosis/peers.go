@@ -64,6 +64,8 @@ func (dg *Diagnoser) IsQuorumRunning() bool {
 func (dg *Diagnoser) IsRemovalImplied(m model.Member) bool {
 	p, running := m.PodState.Value, dg.SelectRunning()
 	doubtful := slices.ContainsFunc(running, func(s model.Member) bool {
+		// ReadySince is the last change of the condition Ready. For s, that is when s became ready. For the failing pod p, that is when p
+		// became unready. If s was ready first, s has kept serving through the failure.
 		since := s.PodState.Value.ReadySince
 		// After a restart, a member may serve a cluster of its own, unless a hook explains why the others are gone.
 		continues := !since.IsZero() && (since.Before(p.ReadySince) || p.Etcd.LeavesOnStop)
@@ -84,6 +86,8 @@ func (dg *Diagnoser) AreAllPodsKnown() bool {
 	// Either --initial-cluster names as many members as there are pods, or no pod suggests a further member.
 	return dg.CountNamedPeers() == len(members) || !slices.ContainsFunc(members, func(m model.Member) bool {
 		p := m.PodState.Value
+		// A pod of a Deployment counts as a single member unless its flags name peers. Any other pod may have peers unless its flags rule that
+		// out.
 		mayHavePeers := !p.Alone && (!dg.IsDeployment() || len(p.PeerNames()) > 1)
 		// A pod that has ended after it found no peers or no leader does not suggest that members run elsewhere.
 		return mayHavePeers && (!facts.HasPodEnded(p) || !dg.IsMissingPeers(m))

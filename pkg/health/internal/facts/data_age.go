@@ -97,6 +97,8 @@ func (fs *Facts) HasNewerData(m, other model.Member) bool {
 }
 
 // FindNewcomers returns the other ready members if all of them may have started without the data of m. Otherwise it returns nil.
+// A nil result does not prove that another member has the data of m. The result is also nil if no other member is ready, or if the ages are
+// unknown.
 func (fs *Facts) FindNewcomers(m model.Member) []model.Member {
 	ready := fs.SelectOthers(m, func(o model.Member) bool { return o.PodState.Value.Etcd.Ready })
 	// Data on a node that no longer exists cannot be protected, and data of unknown age cannot be compared.

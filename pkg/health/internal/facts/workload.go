@@ -55,8 +55,8 @@ func (fs *Facts) FindAwaitedPredecessor(m model.Member) string {
 	return ""
 }
 
-// ListOutdatedPods returns the members whose pods have an older template than the StatefulSet, and one of these pods in which
-// etcd does not run.
+// ListOutdatedPods returns the members whose pods have an older template than the StatefulSet. hangs is the first of these pods that does not
+// run etcd, and is empty if there is none. Such a pod can block a rollout until the pod is deleted, so a terminating pod does not count.
 func (fs *Facts) ListOutdatedPods() (names []string, hangs string) {
 	wanted := fs.Cluster.Set.Value.UpdateRevision
 	for _, m := range fs.State.Members() {

@@ -25,6 +25,8 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 	l.Serves = l.Serves || ev.IsFollowingLeader(*m.Member)
 	switch {
 	case l.Denied:
+		// Denied means that etcd's authentication has rejected the status request. The linearizable read needs no user, and still decides the
+		// vote. Refused is also true for such a member, so this case must come before the case for Refused.
 		return ev.evaluateDenied(m)
 	case l.NoCredentials && ev.Cluster.Unmanaged == "" && !ev.hasInvalidClientCertificate(l):
 		// A workload's pods and statuses still allow a verdict. An invalid certificate is handled below, because the user must renew it.
@@ -36,6 +38,8 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 			advice.Do("check again. If the error is about permissions, query etcd as a user with the role root"))
 		return state.VoteUp
 	case l.Refused && l.Err != "":
+		// Refused without Denied means that the member has rejected the client certificate in the TLS handshake. No read is possible then, so
+		// nothing shows whether the member serves.
 		m.SetHealth(state.Unknown, "PermissionDenied", "access denied: "+l.Err)
 		next := "pass the certificate of a user with the role root, using --cert and --key"
 		if ev.hasInvalidClientCertificate(l) {
@@ -88,11 +92,11 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 		}
 		ev.found.Add(finding.MemberNotServing, finding.Warning, m.Name, message, next)
 		ev.found.SetBrief("does not respond")
-		// The member is down if the kubelet says so, or if another member has responded over the same route and port. Otherwise the route
-		// may be slow or broken, or the port may be wrong.
 		if started := m.PodState.Value.Etcd.Since; ev.mayAwaitQuorum(*m.Member) && !started.IsZero() && ev.Now.Sub(started) <= facts.StartGrace {
 			return state.VoteUnknown // The member may complete a quorum at any moment.
 		}
+		// The member is down if the kubelet says so, or if another member has responded over the same route and port. Otherwise the route
+		// may be slow or broken, or the port may be wrong.
 		if ev.isPodDown(*m.Member) || (l.Reached && ev.hasAnyResponded) {
 			return state.VoteDown
 		}

@@ -32,6 +32,8 @@ func (ev *Evaluator) evaluatePublished(m *state.Member) state.Vote {
 		m.Basis = model.SourcePod
 		v := ev.evaluatePod(m)
 		if container := m.PodState.Value.Etcd.State; v == state.VoteDown && m.Ready.Value.Status == "True" && (container == "Waiting" || container == "Terminated") {
+			// The vote stays down only if etcd has exited after the controller published Ready. The kubelet's report is then known to be
+			// newer.
 			if m.Published.Source != model.SourceObserver || !m.PodState.Value.Etcd.Last.Time.After(m.Published.Value) {
 				v = state.VoteUnknown // The kubelet and the publisher contradict each other, and either report may be newer.
 			}
@@ -92,7 +94,8 @@ func (ev *Evaluator) isUnreadinessExplained(m model.Member) bool {
 	return m.Published.Source != model.SourceAgent && ev.diagnoser.Diagnose(m).Name != ""
 }
 
-// hasEndedSincePublished reports whether the pod that the member's status describes has ended.
+// hasEndedSincePublished reports whether the pod overrules a current status, because the pod is gone or does not run etcd. A Ready status from
+// the controller can also be overruled by a failing probe or a lost node. A true result does not prove that the pod's report is the newer one.
 func (ev *Evaluator) hasEndedSincePublished(m model.Member) bool {
 	p := m.PodState.Value
 	if m.Published.Source == model.SourceObserver && m.Ready.Value.Status == "True" {
@@ -108,6 +111,7 @@ func (ev *Evaluator) hasEndedSincePublished(m model.Member) bool {
 }
 
 // checkFreshness reports whether a member's published status is current, and if not, why.
+// It also adds a notice if a current heartbeat is more than SkewTolerated in the future.
 func (ev *Evaluator) checkFreshness(m model.Member) (fresh bool, reason finding.Code, message string) {
 	beat, known := m.Heartbeat.Get()
 	stale, last := facts.StaleAfter, "last heartbeat"

@@ -81,9 +81,11 @@ func (cp *Comparer) findLeader() {
 				Or(advice.Do("check again in a minute, because this is normal just after an election. If this notice stays, read the log of the backup sidecar of " + leaders[1].Name))
 			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", fmt.Sprintf("the Leases of %s and %s both have role Leader, renewed %s and %s ago", leaders[0].Name, leaders[1].Name, phrase.Age(cp.Now, leaders[0].Lease.Value), phrase.Age(cp.Now, leaders[1].Lease.Value)), next)
 		}
+		// If the terms and the Leases are equal, nothing shows which role is outdated, so the report names no leader.
 		if compare(leaders[0], leaders[1]) < 0 {
 			cp.state.Leader = leaders[0].Name
 		}
+		// A member that was evaluated by its pod has its role from the Lease, which lags behind an election. Only such a role is cleared.
 		for _, m := range leaders {
 			if m.Name != cp.state.Leader && m.Basis == model.SourcePod {
 				m.Role = "" // Another member has won, or no leader could be chosen.

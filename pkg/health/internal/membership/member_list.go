@@ -22,6 +22,7 @@ import (
 // compareMemberList matches the members with the entries of the most reliable member list, and reports what has no match on either side.
 func (cp *Comparer) compareMemberList() {
 	reference := cp.findBestList()
+	// Each clone lists only itself, so no list describes all members.
 	if cp.reportClones() || reference < 0 {
 		return
 	}
@@ -138,6 +139,8 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 		cp.found.Add(finding.LearnerMismatch, finding.Warning, m.Name, fmt.Sprintf("reports itself as %s, but is in the member list as %s (etcd-io/etcd#18347, #21694)", word[m.Live.Value.Learner], word[entry.Learner]), cp.advisor.GuardRestart(advice.Do("wait a minute. If the mismatch persists, restart "+
 			"the member while the other members have quorum and none is a learner. As a last resort, replace the member's volume")))
 	case entry.Learner && m.Vote != state.VoteUp:
+		// A learner that is down or unknown must not count against the quorum. A member that serves keeps its vote, because only a voter
+		// responds to linearizable reads.
 		m.Vote = state.VoteNone
 		if m.Health == state.Unknown {
 			m.Health, m.Reason, m.Message = state.Syncing, string(v1alpha1.SubStateLearner), "does not vote yet"

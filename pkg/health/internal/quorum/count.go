@@ -32,6 +32,7 @@ type Count struct {
 	// ScaledDown is the finding about a StatefulSet that was scaled down below its quorum. It is nil for other clusters.
 	ScaledDown *finding.Finding
 	// IsUnexplained is true if the only advice is to find out whether the unknown members serve.
+	// askUnknown sets this field, so the value is final only after Explain.
 	IsUnexplained bool
 }
 
@@ -114,6 +115,7 @@ func (qc *Count) countWithoutList() {
 	case q.Unknown == 0 && q.Healthy > 0 && q.Healthy >= least:
 		// All possible voters are known, and one has responded to a linearizable read, which needs a quorum.
 		q.State = state.QuorumHeld
+		// The healthy members are too few for the upper bound, so the report shows the lower bound, which agrees with a held quorum.
 		q.Voters, q.Needed = surely, least
 	case q.Healthy+q.Unknown < least && !qc.state.MayHaveMoreVoters:
 		q.State = state.QuorumIsLost
@@ -220,6 +222,8 @@ func (qc *Count) isLostVoter(m model.Member) bool {
 		return false
 	}
 	if !m.PodState.Known() && !m.Claim.Known() {
+		// There is no object to diagnose. Under OrderedReady, a deleted pod and its PVC are not recreated while an earlier pod is unready.
+		// Only the flags of the other pods then show that the member was a voter.
 		return qc.diagnoser.HasServedWith(m.Name) && qc.diagnoser.IsQuorumDataLost()
 	}
 	return qc.diagnoser.HasNoData(m) && qc.diagnoser.WasMember(m)

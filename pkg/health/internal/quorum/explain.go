@@ -82,7 +82,9 @@ func (qc *Count) reportQuorum() {
 // FindUnknown begins the advice for a quorum that depends on unknown members.
 const FindUnknown = "find out whether the unknown members serve"
 
-// askUnknown says how to learn whether the unknown members serve.
+// askUnknown returns the advice for a quorum that depends on unknown members. It also sets IsUnexplained if the advice is only to query these
+// members. Package revise replaces that advice for static pods, because --live needs the API server, which may be down with etcd. Advice that
+// names a fix must not be replaced, so IsUnexplained stays false for such advice.
 func (qc *Count) askUnknown() advice.Steps {
 	if qc.Cluster.Unmanaged == model.NotInPods {
 		return advice.Do("do not restart any server until you know whether the unknown members serve")
@@ -106,6 +108,8 @@ func (qc *Count) CanComeBack() bool {
 	explained, sound := 0, 0
 	for _, m := range qc.state.Members {
 		d := qc.diagnoser.Diagnose(*m.Member)
+		// A symptom does not show the real cause, which may still be the data. After a failed restoration, the member has no data to return
+		// with.
 		sparesData := d.Name != "" && !d.Has(diagnosis.Unusable|diagnosis.Symptom) && !strings.HasPrefix(d.Name, "Volume") && d.Name != diagnosis.RestoreFails
 		// If all members run and cannot reach each other, only the network is broken.
 		cutOff := d.IsAboutPeers() && qc.HasWorkload() && qc.Size() > 1 && !qc.HasMember(qc.diagnoser.IsStopped)
@@ -113,9 +117,16 @@ func (qc *Count) CanComeBack() bool {
 		known := m.IsExplained || sparesData || cutOff || d.Name == diagnosis.VolumeFull
 		switch {
 		case qc.diagnoser.HasNoData(*m.Member):
+			// The empty cases come first, so that a member without its data is not counted merely because it runs or has a known fix.
 		case qc.diagnoser.IsDataGone(*m.Member), qc.DescribeLostNode(*m.Member) != "", qc.IsClaimYoung(m.Claim.Value) && qc.Cluster.Key.Kind != model.KindEtcd, !m.Claim.Value.Deleting.IsZero():
+			// The data may not return. A lost node may stay away, a young PVC has replaced the original PVC, and a terminating PVC ends with
+			// its pod.
 		case qc.IsClaimYoung(m.Claim.Value) && qc.Size() > 1, m.Claim.Value.Phase == "Pending":
+			// A young PVC is acceptable only for a single member of etcd-druid, whose sidecar restores the backup. In a larger cluster, an
+			// empty member needs a quorum to rejoin. A Pending PVC has no volume, and so no data.
 		case known, facts.HasPodEnded(m.PodState.Value), m.NoPod && m.Claim.Known() && qc.FindAwaitedPredecessor(*m.Member) != "":
+			// A pod that has ended only needs to be recreated. Under OrderedReady, a missing pod returns to its PVC once the earlier pod is
+			// ready.
 			explained++
 		case m.PodState.Value.Etcd.State == "Running":
 			sound++
@@ -144,8 +155,10 @@ func (qc *Count) LostSince() time.Time {
 		switch {
 		case m.Vote == state.VoteUp || m.Vote == state.VoteNone:
 		case p.Ready != "False" || p.ReadySince.IsZero():
+			// This voter may have failed at any time, so the order of the failures is unknown.
 			return time.Time{}
 		default:
+			// The pod is unready, so ReadySince is when the pod became unready.
 			since = append(since, p.ReadySince)
 		}
 	}

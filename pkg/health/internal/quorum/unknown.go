@@ -29,6 +29,9 @@ func (qc *Count) detectUnknownReason() {
 	d, implied := finding.Finding{Code: finding.QuorumUnknown, Severity: finding.Warning}, []finding.Code{finding.NoLeaderKnown}
 	switch {
 	case qc.Cluster.Unmanaged == "" && len(qc.SelectMembers(qc.HasNewPod)) > 0 && all(qc.isStarting) && !all(state.Member.IsReady):
+		// An empty Unmanaged means that the cluster has an Etcd resource or a StatefulSet. At least one new pod is required, because
+		// isStarting also accepts members without a pod. If all members are ready, the start is over, and only the proof of a quorum is
+		// missing.
 		d.Brief, d.Message = "starting", "the cluster is starting: the pods are less than "+phrase.Duration(facts.FormingTime)+" old, and none has failed"
 		d.Steps = advice.Do("do not change anything. Check again in a minute")
 		if qc.Size() > 1 {
@@ -60,7 +63,8 @@ func (qc *Count) detectUnknownReason() {
 	qc.state.Quorum.State, qc.UnknownReason = state.QuorumIsUnknown, d
 }
 
-// isStarting reports whether a member is starting, and nothing is known to block the start.
+// isStarting reports whether a member's state is normal for a cluster that is starting. If that is true for all members, the advice to wait
+// replaces even "quorum is lost". A sign that waiting will not help therefore makes the result false.
 func (qc *Count) isStarting(m state.Member) bool {
 	p, hasPod := m.PodState.Get()
 	grows := qc.IsScaling(model.ScalingOut) || (qc.Cluster.Set.Known() && qc.Cluster.Set.Value.Replicas < qc.Size())
@@ -69,6 +73,8 @@ func (qc *Count) isStarting(m state.Member) bool {
 		return grows && !m.LeaseRole.Known()
 	}
 	if m.IsReady() {
+		// Members become ready at different times, so a ready new pod is part of the start. A ready old pod shows that the cluster was running
+		// already.
 		return qc.HasNewPod(*m.Member)
 	}
 	// When etcd-druid grows a cluster, the members after the first join on new PVCs. Such a PVC is no sign of lost data.
@@ -77,8 +83,10 @@ func (qc *Count) isStarting(m state.Member) bool {
 	waitsFor := []string{v1alpha1.ReasonHeld, v1alpha1.ReasonNoPermit, v1alpha1.ReasonVolumeMismatch}
 	switch {
 	case !qc.HasNewPod(*m.Member), !p.Deleting.IsZero(), facts.HasPodEnded(p), qc.DescribeLostNode(*m.Member) != "":
+		// The pod has had enough time to start, or cannot complete its start.
 		return false
 	case facts.HasExited(p.Etcd), facts.HasExited(p.Init), facts.HasExited(p.Other), p.Stuck() != "", qc.diagnoser.Diagnose(*m.Member).Weight() >= diagnosis.WeightFatal:
+		// The finding says that no pod has failed, so even one exit rules out a normal start.
 		return false
 	case m.IsExplained && (!qc.IsNew || m.Claim.Value.Phase != "Pending"), slices.Contains(waitsFor, m.Reason), facts.HasRestorationFailed(*m.Member):
 		// A known blocker rules out a normal start, except that a new cluster's volumes take time to provision.
@@ -87,10 +95,13 @@ func (qc *Count) isStarting(m state.Member) bool {
 		// A new pod that has lost its data is a failure, which "starting" would hide.
 		return false
 	}
-	if p.Etcd.Ready { // The member has served, unless the published status lags behind.
+	if p.Etcd.Ready {
+		// The container is ready, but the member is not. That normally means that the member has served and then failed. The exception is a
+		// published status that lags behind and still says Initializing. A live response cannot lag behind.
 		return !m.Live.Known() && m.State.Value == string(v1alpha1.StateInitializing)
 	}
-	// A pod that became unready after etcd had started has been ready.
+	// For an unready pod, ReadySince is when the pod became unready. If that was after etcd had started, the pod was ready in between, so the
+	// member is failing instead of starting.
 	return p.Etcd.State != "Running" || !p.ReadySince.After(p.Etcd.Since)
 }
 
