@@ -26,7 +26,7 @@ type Objects struct {
 	// that the volume comes from another cluster.
 	Archive      string
 	OtherCluster bool
-	// Left is true if workers or temporary PVCs of the restore exist.
+	// Left is true if workers or temporary PVCs of the restore exist, so that step CleanUp is still needed.
 	Left bool
 }
 

@@ -57,6 +57,7 @@ func Foreign(peerURL, member, namespace, service string) bool {
 	}
 	// The host is POD.SERVICE.NAMESPACE, or NAME.NAMESPACE if each pod has its own Service. A member's name can have a prefix.
 	host := strings.Split(u.Hostname(), ".")
+	// A host that does not begin with the pod's name may be any DNS name, so its other parts prove nothing about the Service or the namespace.
 	if len(host) < 2 || (member != host[0] && !strings.HasSuffix(member, "-"+host[0])) || host[1] == namespace {
 		return false
 	}

@@ -24,7 +24,7 @@ type View struct {
 	Desired v1alpha1.TaskDesired
 	// Confirmed is true if the user has confirmed the statement.
 	Confirmed bool
-	// Adopted is true if the task names EtcdMembers, and false if the task names PVCs.
+	// Adopted is true if the task names EtcdMembers, and false if the task names PVCs. For a fresh cluster, only EtcdMembers prove the intended size.
 	Adopted bool
 
 	// The following fields come from the task's status, and determine the phase.

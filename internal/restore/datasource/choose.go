@@ -61,6 +61,8 @@ func WALForSnapshot(v *restore.View) *v1alpha1.RestoreData {
 }
 
 // findNewestCorrupt returns the newest corrupt data that passes a test. It returns nil if there is no such data, or if any member has readable data.
+// Readable data rules out a recovery even if that data has the alarm CORRUPT. Among equal logs, fully recoverable data is preferred, because a partial
+// recovery counts as a possible loss.
 func findNewestCorrupt(v *restore.View, passes func(*v1alpha1.RestoreData) bool) (best *v1alpha1.RestoreData) {
 	for i := range v.Data {
 		d := &v.Data[i]

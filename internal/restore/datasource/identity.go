@@ -65,5 +65,7 @@ func mayHaveStartedEmpty(now *v1alpha1.RestoreData, read restore.Original) bool 
 		u, err := url.Parse(peerURL)
 		return err == nil && strings.Count(u.Hostname(), ".") >= 2
 	})
+	// Each alternative is a sign of a new start. The members have no writes, or the snapshot has a revision that only a restore explains, or a snapshot
+	// from the same namespace is ahead of the members.
 	return history.MaxRevision(now) <= 1 || history.MayHaveRestoreBetween(history.MaxRevision(now), read.Revision) || (namesNamespace && now.Revision < read.Revision)
 }

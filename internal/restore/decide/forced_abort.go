@@ -38,6 +38,7 @@ func Duties(v *restore.View) []roll.Duty {
 		start := roll.DutyOf(restore.Act(restore.StartMembers, "", v.Set.UID, "start the members"), "the members are stopped. Remove the scheduling gate %s "+
 			"from the StatefulSet's pod template, and scale the StatefulSet to %d", v1alpha1.RestoreGate, ReplicasToStart(v))
 		if !mayStart {
+			// A duty without a step is only reported to the user. Taking the step would start a member on its old volumes.
 			start.Step, start.Left = roll.Step{}, start.Left+", but only after every PVC is bound to its new volume"
 		}
 		all = append(all, start)
@@ -100,6 +101,7 @@ func placeOrHoldMembers(v *restore.View) (all []roll.Duty, mayStart bool) {
 		case v.Set.Gated:
 			all = append(all, roll.DutyOf(restore.Act(roll.HoldMember, m.Name, "", "keep %s stopped, because the new volume is not in place", m.Name), ""))
 		}
+		// A step that is only listed can still fail. The other members may therefore start only after this member is seen to be placed or held.
 		all, mayStart = append(all, lacks), mayStart && m.Pod.Held
 	}
 	return all, mayStart

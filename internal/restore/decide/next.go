@@ -84,6 +84,8 @@ func NextWithoutQuery(v *restore.View) *roll.Decision {
 	if d.Step.Name == restore.SurveyData || d.Reason == v1alpha1.TaskReasonSurveying {
 		return awaitReaders(v)
 	}
+	// The first step always needs the responses, so that a cluster with a quorum is refused before the task creates anything. The step that first stops
+	// the members needs the responses too. Once the gate is in place, that decision has been made, and a query would only delay the stop.
 	needsNoAnswers := v.Begun && !v.HasStoppedMembers() && slices.Contains(harmless, d.Reason)
 	stopsTheRest := v.Set.Gated && (d.Step.Name == restore.StopMembers || d.Reason == v1alpha1.TaskReasonStopping)
 	if needsNoAnswers || stopsTheRest {

@@ -31,7 +31,9 @@ func completeStart(v *restore.View) *roll.Decision {
 		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members")
 	}
 	if v.HasStoppedMembers() && !v.Set.Gated {
-		// The StatefulSet controller creates the lowest ordinals from the previous revision, which has the gate. Delete the highest ordinal first.
+		// The highest ordinal is deleted first, so that the replacement pod does not get the gate again. If the strategy RollingUpdate has no
+		// rollingUpdate block, the StatefulSet controller creates the ordinals below status.currentReplicas from the previous revision, which has the
+		// gate. That count falls with each deleted pod, so only the highest of those ordinals comes back with the new template.
 		for _, m := range slices.Backward(v.Members) {
 			// A held pod belongs to a member without its new volumes, which must stay stopped.
 			if m.Pod.Gated && !m.Pod.Held {

@@ -65,6 +65,7 @@ func tryTransferMeanwhile(v *restore.View, d *roll.Decision) *roll.Decision {
 	if d.Kind != roll.Wait || !slices.Contains(waits, d.Reason) {
 		return d
 	}
+	// The listening worker of the trial must run on the sender's node, so the trial cannot begin before that node is known.
 	if m := datasource.Sender(v); m.Checker.Node == "" && m.Maker.Node == "" && !isSourceOnKnownNode(v, m.Name) {
 		return d
 	}

@@ -13,7 +13,9 @@ import (
 
 // CompareLogs orders the data of one history by the last log entry. The result is positive if a is newer.
 func CompareLogs(a, b *v1alpha1.RestoreData) int {
-	// Elections raise a running member's term without adding an entry, and a database without its WAL may have no term. Prefer revisions then.
+	// The term is reliable only if it was read from a WAL. A running member reports its current term, which failed elections raise without adding an
+	// entry. A database without its WAL may have no term. IsFromLiveStatus is true in both cases. Comparing such terms could prefer a lagging member, so
+	// the revisions are compared first. A revision decides only if the other member cannot reach that revision with its unapplied entries.
 	byRevision := isComparable(a) && isComparable(b) && (IsFromLiveStatus(a) || IsFromLiveStatus(b))
 	switch {
 	case byRevision && a.Revision > MaxRevision(b):

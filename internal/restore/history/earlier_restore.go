@@ -9,11 +9,16 @@ import (
 )
 
 // MarkSuperseded marks the data that an earlier restore to fewer members has left behind. Without the mark, that data would count as the other side
-// of a split. The data of the member that the user has named is never marked.
+// of a split.
+//
+// The member that the user has named with --from member=NAME is never marked. Marked data cannot be the source, so the user could otherwise not return to
+// the data from before that restore.
 func MarkSuperseded(data []v1alpha1.RestoreData, named string) {
 	for i := range data {
 		d := &data[i]
 		if d.Member != named && slices.ContainsFunc(data, func(by v1alpha1.RestoreData) bool { return hasSuperseded(&by, d) }) {
+			// Alarmed and Recovery are erased because IsReadable and IsRecoverable accept those fields even for superseded data. With Alarmed, the data
+			// would still form a side of a split. With Recovery, the data could still be chosen as the source, or provide the WAL for a snapshot.
 			d.Superseded, d.Alarmed, d.Recovery, d.Message = new(true), nil, "", "the data is left over from before an earlier restore"
 		}
 	}

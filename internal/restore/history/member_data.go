@@ -41,6 +41,8 @@ func MayBeVoter(d *v1alpha1.RestoreData, voters []v1alpha1.RestoreVoter) bool {
 
 // IsFromLiveStatus reports whether the numbers come from a running member's status. The term is then the current term, and the index is the commit
 // index. Neither describes the end of the log.
+//
+// Despite its name, the function also returns true for other data of which no WAL was read, such as a database that has lost its WAL.
 func IsFromLiveStatus(d *v1alpha1.RestoreData) bool {
 	return d.State != v1alpha1.RestoreDataSound && d.WrittenAt == nil
 }

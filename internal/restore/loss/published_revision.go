@@ -23,6 +23,7 @@ func findInPublishedRevision(v *restore.View) []Omission {
 	case v.NewestAtRebuild > 0 && v.Published > max(v.NewestAtRebuild, highest):
 		what := fmt.Sprintf("the cluster has reached revision %d, but had only revision %d when the data was read", v.Published, v.NewestAtRebuild)
 		return []Omission{{Writes: missing, What: what, Remedy: "run the command again"}}
+	// Zero means that the source's revision is not known yet, for example before a worker has read the snapshot. A later decision compares again.
 	case highest == 0 || v.Published <= highest:
 	case v.PublishedAt.IsZero():
 		return []Omission{{Writes: missing, What: fmt.Sprintf("the cluster is known to have reached revision %d", v.Published)}}

@@ -66,6 +66,8 @@ func findInMember(v *restore.View, d *v1alpha1.RestoreData) Omission {
 
 // describeNewerData returns the omission for a member that may have later writes than the source.
 func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
+	// The remedy is erased where restoring that member would not help. A WAL that needs a snapshot cannot be the source, and inconsistent data may lack
+	// keys that the current source has.
 	has, remedy := fmt.Sprintf("%s has data of revision %d", d.Member, d.Revision), "restore that member's data with --from member="+d.Member
 	switch {
 	case d.Recovery == v1alpha1.RecoveryWithSnapshot:
@@ -106,6 +108,8 @@ func mayBeNewer(v *restore.View, d *v1alpha1.RestoreData) bool {
 	case datasource.IsExternal(v):
 		// Nothing proves that a snapshot has the same history as readable data. The WAL of corrupt data is applied to the snapshot if the WAL fits.
 		mayHaveMore := d.Recovery == v1alpha1.RecoveryWithSnapshot || (history.IsRecoverable(d) && history.MaxRevision(d) > highest)
+		// While highest is 0, the worker has not reported, so LogApplied is false even if the WAL will fit. An omission would then refuse the task too
+		// early.
 		logLeftOut := highest > 0 && mayHaveMore && !datasource.ExternalSender(v).Maker.Made.LogApplied
 		return history.IsReadable(d) || logLeftOut
 	case history.IsReadable(d) && history.IsFromLiveStatus(d):

@@ -18,6 +18,8 @@ func LayoutOf(v *restore.View, member string) (restore.Layout, error) {
 	for _, m := range v.All() {
 		known := safety.MemberLayout{Pod: m.NameOfPod(), Declared: m.Declared}
 		if d := restore.DataOf(v.Data, m.Name); d != nil && (d.DataPath != "" || d.WALPath == "") { // A WAL alone does not show the data directory.
+			// An empty WALPath has two meanings. For usable data, the WAL is in the data directory. For other data, the WAL may be lost, so the empty path
+			// must not count as evidence against a --wal-dir in the settings.
 			known.Found, known.LogMissing = model.DataLayout{Data: d.DataPath, WAL: d.WALPath}, !history.IsUsable(d) && d.WALPath == ""
 		}
 		if known.LogMissing && len(m.Claims) > 1 {

@@ -28,6 +28,8 @@ func Size(v *restore.View) int {
 	if d := datasource.NewestMemberList(v); d != nil && v.NewestAtRebuild == 0 {
 		size = ReplicasFor(v, d.Voters)
 	}
+	// With restore --into, package clone creates one EtcdMember for each intended member. Without EtcdMembers, the task's members come from leftover PVCs,
+	// which do not prove the intended size.
 	if v.IsFresh() && v.Adopted {
 		return size // A new cluster keeps the size that the user gave it.
 	}
@@ -81,6 +83,7 @@ func countSnapshotVoters(v *restore.View) int {
 }
 
 // IsSmaller reports whether the restored cluster has fewer voters than the user's manifest may specify.
+// A fresh, adopted cluster is exempt, because the former voters belong to the cluster that is copied, and not to the new cluster's manifest.
 func IsSmaller(v *restore.View, s *v1alpha1.RestoreStatement) bool {
 	return s != nil && s.FormerVoters > s.Voters && !(v.IsFresh() && v.Adopted)
 }

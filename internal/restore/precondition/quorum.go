@@ -28,6 +28,7 @@ func checkQuorumLost(v *restore.View) *roll.Decision {
 		return nil // The survey will show whether the cluster is split.
 	case history.IsSplit(v.Data) && v.Request.Member == "":
 		return refuseToChooseSide(v)
+	// The user has named the side to keep. A quorum is no reason to refuse, because the side that serves may consist of members that started empty.
 	case history.IsSplit(v.Data):
 		return nil
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:

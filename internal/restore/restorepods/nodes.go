@@ -42,6 +42,7 @@ func (r *objects) affinity(role string) *corev1.Affinity {
 	for _, term := range worker.Terms(from.PodAntiAffinity) {
 		// Workers must avoid each other instead of the members. Otherwise, no worker could run on a node that still has a member's pod.
 		if worker.SelectsMembers(&r.set.Set, term.LabelSelector) {
+			// The label keys are erased with the old selector, because they refine that selector by labels of the members' pods.
 			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.selectPeerWorkers(role), nil, nil
 		}
 	}

@@ -165,8 +165,9 @@ func (c *Client) readNodes(ctx context.Context, r *objects) error {
 		}
 		node, err := c.api.Core.Nodes().Get(ctx, name, metav1.GetOptions{})
 		switch {
+		// A deleted node is left out of the map, and therefore counts as fenced.
 		case apierrors.IsNotFound(err):
-		// A deleted node is left out, and counts as fenced. A node that the controller may not read must not be mistaken for a deleted node.
+		// A node that the controller may not read must not be mistaken for a deleted node.
 		case apierrors.IsForbidden(err):
 			r.nodesUnknown = true
 		case err != nil:
