@@ -28,6 +28,7 @@ func convertForDrain(r *Report) drain.Cluster {
 	}
 	// The quorum already counts the desired members that are missing, and all entries of a known member list.
 	isCounted := slices.ContainsFunc(c.Members, func(m state.Member) bool { return m.IsListed || m.Health == state.Missing })
+	// Any other warning MembersMissing suggests a voter that has no row, such as a peer that only the logs name. That voter could raise the quorum.
 	c.MayHaveUncountedVoters = !isCounted && slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Code == MembersMissing && f.Severity == Warning })
 	// An evicted pod can come back with the new template, so a failing rollout matters for a drain.
 	if i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Code == RolloutFails }); i >= 0 {

@@ -53,6 +53,7 @@ func (ck *Checker) checkBackups() {
 	if b.Full.Time.IsZero() && b.Full.Unreadable == "" && !isRecreated && ck.State.HasMember(old) {
 		ck.found.Add(finding.BackupMissing, finding.Warning, "", "there is no full snapshot", see)
 	}
+	// If every pod is new, the sidecars have had no time to take a snapshot, so an older snapshot does not show that backups fail.
 	if ck.State.Len() > 0 && !ck.State.HasMember(func(m state.Member) bool { return !ck.HasNewPod(*m.Member) }) {
 		taken := facts.Later(b.Full.Time, b.Delta.Time)
 		if taken.Before(ck.State.At(0).PodState.Value.Created) {

@@ -64,9 +64,11 @@ func (ck *Checker) reportUnclaimedData(members []string) {
 	case 1:
 		message = "only " + phrase.JoinNames(left) + " still has the data, on an emptyDir. The data will be lost if the pod is deleted"
 	case ck.State.Len():
+		// No member has lost its data yet, so the general message above is still correct.
 	default:
 		message = "only " + phrase.JoinNames(left) + " still have the data, on an emptyDir. Each copy will be lost if its pod is deleted"
 	}
+	// RebuildCluster returns nil if a restore is not known to be necessary. The advice then only protects the remaining copies.
 	next := ck.advisor.RebuildCluster()
 	if save := ck.advisor.SaveAnySnapshot(); next == nil {
 		if next = advice.Do(keep); !save.IsZero() {

@@ -59,6 +59,7 @@ func (ck *Checker) checkHashes() {
 func (ck *Checker) reportMissingHash(m model.Member) {
 	switch l := m.Live.Value; {
 	case l.HashErr == "":
+		// There is neither a hash nor an error, so no hash was requested from this member.
 	case l.Damaged:
 		ck.effects.IsCorrupt = true
 		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, l.HashErr, ck.advisor.ReplaceDiffering("save a snapshot of every other member. "+
@@ -127,9 +128,11 @@ func (ck *Checker) checkRecordedComparisons() {
 	var dispute *model.Comparison
 	for _, m := range ck.State.Members() {
 		c := ck.Cluster.LastComparison(m.Member)
+		// HashesCompared is also true if only one member has returned a hash. A single hash cannot overrule a recorded difference.
 		isComparedNow := m.Live.Value.Hash != nil && ck.State.HashesCompared() && len(hashed) > 1
 		switch {
 		case c == nil, isComparedNow:
+			// Either no comparison is recorded, or checkHashes has the newer result.
 		case c.Result == model.ComparisonDiffers:
 			ck.reportDifferingMember(*m.Member, c)
 		case c.Result == model.ComparisonDisputed:

@@ -29,6 +29,8 @@ func (ck *Checker) checkPodReadiness() {
 		}
 	}
 	for _, m := range ck.State.Members() {
+		// If all containers are ready, the gate is what keeps the pod unready. ReadySince is the last transition of the Ready condition, so in this
+		// file it is the time since which a pod has been unready.
 		if p := m.PodState.Value; p.Gate != "" && p.Ready == "False" && p.ContainersReady == "True" && ck.Now.Sub(p.Etcd.Since) > facts.StartGrace {
 			ck.found.Add(finding.ContainerNotReady, finding.Warning, m.Name, "readiness gate "+p.Gate+" has kept the pod unready"+ck.DescribeDuration(p.ReadySince)+", so the pod gets no client traffic although etcd is ready",
 				advice.Do("do not restart etcd. Find out why the gate's controller does not set the gate's condition"))
@@ -40,6 +42,7 @@ func (ck *Checker) checkPodReadiness() {
 		if name != m.PodState.Value.Etcd.Name {
 			state += ck.diagnoser.DiagnoseContainer(*m.Member, m.PodState.Value.Other).DescribeEvidence(name + state)
 		} else {
+			// etcd still runs, so the advice reads the current log, and not the log of the previous run (-p).
 			works, state, option = "serves", "the readiness probe fails", ""
 			if t := m.PodState.Value.Trouble; t.Reason == "Unhealthy" {
 				state += " (" + phrase.OneLine(t.Message) + ")"

@@ -20,13 +20,16 @@ import (
 // (etcd-io/etcd#13766). During writes, the index and the revision in one response can be from different moments, so only idle members prove
 // a difference.
 func (ck *Checker) checkRevisions() {
-	// Each raft entry creates at most one revision. A lead in revisions that lag cannot explain therefore proves different data.
+	// Each raft entry creates at most one revision. A lead in revisions that lag cannot explain therefore proves different data. model.Outruns
+	// allows for thousands of concurrent writes, so this proof also holds for busy members.
 	ahead, behind := ck.Cluster.Diverged()
 	if ahead == nil {
 		ahead, behind = ck.findPublishedDivergence()
 	}
 	if ahead != nil {
 		message := fmt.Sprintf("%s has revision %d, but %s has only %d: the members serve different data, because lag cannot explain the difference", ahead.Name, ahead.Revision.Value, behind.Name, behind.Revision.Value)
+		// Restored members that lose their databases rebuild them from WALs that lack the restored keys. Such members can be the majority, so the
+		// advice saves the member that is ahead, and no member is marked as the unhealthy one.
 		ck.effects.IsCorrupt = true
 		ck.found.Add(finding.RevisionsDiffer, finding.Critical, "", message, advice.Do("do not replace any member, because the majority may be wrong. Save the data of "+ahead.Name+" first",
 			ck.advisor.SaveSnapshot(*ahead)).Do("then see", advice.Plugin("explain RevisionsDiffer")))
@@ -47,6 +50,7 @@ func (ck *Checker) checkRevisions() {
 			at[p] = map[int64][]string{}
 		}
 		at[p][m.Revision.Value] = append(at[p][m.Revision.Value], m.Name)
+		// Idle needs a second query, which doctor and --hash make. A member that was queried only once counts as busy.
 		busy[p] = busy[p] || !m.Live.Value.Idle
 	}
 	points := slices.SortedFunc(maps.Keys(at), func(a, b point) int {
@@ -59,6 +63,9 @@ func (ck *Checker) checkRevisions() {
 				parts = append(parts, fmt.Sprintf("%s: %d", strings.Join(names, ", "), revision))
 			}
 			slices.Sort(parts)
+			// A healthy cluster can show this difference during writes, so the finding must not change the verdict if a member is busy. Between
+			// idle members the difference is real, and the warning keeps the cluster from being called Healthy. The warning does not set IsCorrupt,
+			// so the cluster is only Degraded until a comparison of hashes confirms the difference.
 			severity, next := finding.Notice, "add --hash to compare the members' data"
 			if !busy[p] {
 				severity, next = finding.Warning, "the members have different data. Save a snapshot of each member. Do not replace any member until you know which data is right"
@@ -74,6 +81,7 @@ func (ck *Checker) findPublishedDivergence() (ahead, behind *model.Member) {
 	var serving []*model.Member
 	for _, m := range ck.State.Members() {
 		isPublished := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
+		// A revision and an index from different sources are from different times, and the writes in between would look like different data.
 		isOneSample := m.Revision.Source == m.Basis && m.RaftAppliedIndex.Source == m.Basis && m.ClusterID.Source == m.Basis
 		if isPublished && isOneSample && m.Health == state.Healthy {
 			serving = append(serving, m.Member)

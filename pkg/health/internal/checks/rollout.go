@@ -110,7 +110,9 @@ func (ck *Checker) locateRollout(s model.StatefulSet) (next, failing int) {
 		ordinal, ours := model.Ordinal(ck.Cluster.Key.Name, m.Pod)
 		switch {
 		case !known || !ours || s.UpdateRevision == "" || pod.RevisionHash == "":
+			// Without an ordinal and both revisions, the pod's place in the rollout is unknown. An empty revision must not count as outdated.
 		case pod.RevisionHash != s.UpdateRevision:
+			// Kubernetes does not update a pod below the partition, and it is too late to protect a pod that is terminating.
 			if ordinal >= s.Partition && pod.Deleting.IsZero() {
 				next = i // The members are sorted, so the highest ordinal wins.
 			}
@@ -155,6 +157,7 @@ func (ck *Checker) isPodFailing(p model.Pod) bool {
 		return c.State != "Running" && !c.Ready && (facts.HasExited(c) || cannotStart)
 	}
 	initStuck := p.Init.Name != "" && stuck(p.Init)
+	// ReadySince is the last transition of the Ready condition. For an unready pod, that is when the pod became unready.
 	staysUnready := p.Ready == "False" && !p.ReadySince.IsZero() && ck.Now.Sub(facts.Later(p.ReadySince, p.Created)) > updateFailsAfter
 	etcdFails := stuck(p.Etcd) || ck.isBetweenCrashes(p.Etcd)
 	return p.Deleting.IsZero() && (etcdFails || initStuck || staysUnready)
@@ -162,6 +165,7 @@ func (ck *Checker) isPodFailing(p model.Pod) bool {
 
 // isBetweenCrashes reports whether a container has just started again after repeated failures, and has not passed a readiness probe.
 func (ck *Checker) isBetweenCrashes(c model.Container) bool {
+	// Without a readiness probe, a crashing container is ready whenever it runs.
 	hasRecovered := c.Ready && c.Probed
 	return c.Restarts > 1 && c.Last.ExitCode != 0 && ck.Now.Sub(c.Since) < facts.StartGrace && !hasRecovered
 }

@@ -75,6 +75,7 @@ func (ck *Checker) checkInitialClusterState(s model.StatefulSet) {
 	switch {
 	case s.Bootstraps && (isServing || isRestored):
 		ck.found.Add(finding.BootstrapsAgain, finding.Notice, "", "etcd starts with initial cluster state new: "+risk, ck.advisor.ChangeTemplate(fix))
+	// The agent adds an empty member to the existing cluster again, so pods with the agent do not get the following notice.
 	case s.InitialStateUnknown && isJustRestored && !ck.HasMember(ck.CanRejoinAutomatically):
 		// A ConfigMap or a script may set the state. That cannot be verified, so the notice appears only for a while after a restore.
 		ck.found.Add(finding.BootstrapsAgain, finding.Notice, "", "the cluster was restored, and the template does not show etcd's initial cluster state: with the state new, "+risk,
@@ -95,6 +96,7 @@ func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
 		pod, known := m.PodState.Get()
 		switch {
 		case m.IsSurplus:
+			// The StatefulSet does not request this pod, so the pod neither has to be created nor delays the creation of another pod.
 		case !known && !m.NoPod && m.Health != state.Missing:
 			return // The pod was not read.
 		case !known, pod.Phase == "Succeeded", pod.Phase == "Failed":

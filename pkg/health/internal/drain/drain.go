@@ -90,8 +90,10 @@ func Evaluate(node string, clusters []Cluster, offline bool, unread ...string) R
 			case m.SourceCluster, m.Address != "":
 				// A drain does not evict members that are managed externally, or by the source cluster that this cluster has joined.
 			case m.Claim.Value.Node == node && (m.NoPod || facts.HasPodEnded(m.PodState.Value) || m.IsUnscheduled()):
+				// There is no running pod to evict, but the member can start only on this node, which the drain cordons.
 				d.Members = append(d.Members, c.evaluateWaitingMember(m))
 			case m.NoPod:
+				// The pod is known not to exist, so the drain stops nothing. The next case must not report this pod as unread.
 			case !m.PodState.Known():
 				// A member whose pod was not read may run on this node, unless the member is known not to run at all.
 				if m.Health != state.Missing && m.Health != state.Stopped {

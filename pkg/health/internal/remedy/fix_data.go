@@ -38,6 +38,7 @@ func (adv *Advisor) provideNewData(d diagnosis.Diagnosis) advice.Steps {
 	case adv.CanServeWithout(m):
 		return adv.rejoinMember(d)
 	case adv.askOthers() != nil:
+		// The files do not show every member. If the unseen members serve, a restore would create a second cluster.
 		return adv.askOthers()
 	case adv.Size() == 1 && adv.IsOnHosts():
 		return adv.restoreHost(m)
@@ -83,6 +84,7 @@ func (adv *Advisor) rejoinMember(d diagnosis.Diagnosis) advice.Steps {
 		if p.Etcd.Bitnami {
 			hook += " (chart value removeMemberOnContainerTermination)"
 		}
+		// The diagnosis can be about another container, but patchContainer must remove the hook from etcd's container.
 		d.Container = p.Etcd
 		first := strings.Join(append(adv.listReplacePrerequisites(m), hook), ", ")
 		return advice.Lead(futile+first+", and replace the member", adv.appendReplacements(adv.patchContainer(d, `"lifecycle":null`), broken))

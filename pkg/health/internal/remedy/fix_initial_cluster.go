@@ -20,6 +20,8 @@ import (
 // one at a time.
 func (adv *Advisor) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 	const warning = "do not just extend --initial-cluster. With --initial-cluster-state=new, the new pods can form a second, empty cluster"
+	// keep is the number of replicas to scale back to. A StatefulSet removes the highest ordinals first, so keep must reach the last pod that may
+	// have data. The scale-up has created the failing member's PVC, so the age of that PVC shows when the scale-up happened.
 	keep := 1
 	for _, m := range adv.SelectOthers(d.Member, func(o model.Member) bool {
 		return !adv.diagnoser.IsScaledOut(o) && mayHaveData(o, d.Member.Claim.Value.Created)
@@ -28,6 +30,7 @@ func (adv *Advisor) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 		keep = max(keep, ordinal-adv.Cluster.FirstOrdinal+1)
 	}
 	// Also keep every member that --initial-cluster names. If the flag is unknown, keep all pods below the first failing pod.
+	// Such members can be voters although their pods show no sign of data, and stopping a voter could cost the quorum.
 	lowest, _ := model.Ordinal(adv.Cluster.Key.Name, adv.diagnoser.SelectAlike(d)[0].Pod)
 	keep = max(keep, cmp.Or(len(d.Member.PodState.Value.PeerNames()), lowest-adv.Cluster.FirstOrdinal))
 	switch owner := adv.Cluster.Set.Value.Owner; {
@@ -35,12 +38,14 @@ func (adv *Advisor) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 		// Scaling back removes the highest ordinals. That is not possible if the last pod must be kept, or if the StatefulSet is gone.
 		return adv.fixInitialClusterEntry(d)
 	case owner != "":
+		// The operator would revert a direct change of the StatefulSet's replicas.
 		return advice.Do(fmt.Sprintf("%s. Go back to %d replicas in %s, and follow that operator's documentation to add members", warning, keep, owner))
 	case adv.HasEphemeralData():
 		// Adding members needs a new template, and replacing the pods would lose their data.
 		return advice.Do(warning+". Scale back", adv.Scale(keep))
 	}
 	next := model.PodName(adv.Cluster.Key.Name, adv.Cluster.FirstOrdinal+keep)
+	// A new voter would count for the quorum before its pod runs. A learner does not count, so a join that fails cannot stop the cluster.
 	return advice.Lead(warning, advice.Steps{
 		manual.Do("Scale back, and make the same change in your chart or manifests. Stop after this step unless you want more members:", adv.Scale(keep)),
 		manual.Do("Through a serving member, add the next member as a learner:", advice.Etcdctl("member add", next).With("--learner --peer-urls PEER_URL")),
@@ -54,6 +59,7 @@ func (adv *Advisor) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 // mayHaveData reports whether a pod has served, or has a PVC from before the StatefulSet was scaled up.
 func mayHaveData(m model.Member, scaled time.Time) bool {
 	p := m.PodState.Value
+	// The PVCs of one scale-up are not created at the same instant. The margin keeps the first of these PVCs from counting as older data.
 	older := m.Claim.Value.Phase == "Bound" && m.Claim.Value.Created.Before(scaled.Add(-time.Minute))
 	// Without a readiness probe, every running container is ready, so readiness does not show that the member has served.
 	return older || (p.Etcd.Probed && (p.Etcd.Ready || facts.HasBeenReady(p)))
@@ -62,7 +68,9 @@ func mayHaveData(m model.Member, scaled time.Time) bool {
 // fixInitialClusterEntry is the fix for a member without data whose name or peer URL does not match --initial-cluster.
 func (adv *Advisor) fixInitialClusterEntry(d diagnosis.Diagnosis) advice.Steps {
 	change := "make --name and --initial-advertise-peer-urls match the member's entry in --initial-cluster, with a host that resolves"
-	// If all pods fail in this way, none has data, and there is no cluster to join. On hosts, there may be members that were not observed.
+	// If a cluster exists, a member with corrected flags must join that cluster, and must not start another. A cluster may exist if some pod does
+	// not fail in this way, or on hosts, where not all members may have been observed. Otherwise no pod has data, and the state "existing" would
+	// keep the cluster from forming.
 	if adv.IsOnHosts() || len(adv.diagnoser.SelectAlike(d)) < adv.Size() {
 		change += ". If a cluster already exists, add the member to that cluster ('etcdctl member add') and set --initial-cluster-state to existing"
 	}
@@ -75,6 +83,7 @@ func (adv *Advisor) PreventSecondCluster(d diagnosis.Diagnosis, cure advice.Step
 	// Bootstraps means that a pod without data starts a new cluster. If all PVCs are empty, there is no first cluster to protect.
 	canForm := adv.Cluster.Set.Value.Bootstraps && len(empty) >= model.Quorum(adv.Size()) && len(empty) < adv.Size()
 	// The fixes for unusable data, lost volumes and scaled-up pods already say how an empty member gets its data.
+	// The fix for a member that has data is not what starts the empty pods, so that fix is also left unchanged.
 	if !canForm || !adv.HasEmptyClaim(d.Member) || d.Has(diagnosis.Unusable|diagnosis.InObjects) {
 		return cure
 	}

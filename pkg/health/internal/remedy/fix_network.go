@@ -20,9 +20,12 @@ import (
 func fixCertificates(change string) fix {
 	return func(adv *Advisor, d diagnosis.Diagnosis) advice.Steps {
 		r := d.Quote.Rejected
+		// A container that a probe keeps killing can be ready between two restarts. Bare logs and the output of etcdctl may cover only some
+		// members, so the absence of a failing member proves nothing there.
 		allServe := d.Container.Ready && d.KilledBy == "" && !adv.diagnoser.IsAnyOtherDown(d.Member) && !adv.IsFromEtcdFiles()
 		// If all members serve, they accept each other's certificates, so the rejected connection is a client's. Expiry is an exception,
 		// because established connections between members outlast their certificates.
+		// From is the source address of a rejected incoming connection. Without that address, the log does not point to a client.
 		if allServe && r.From != "" && d.Name != diagnosis.CertificateExpired {
 			return adv.fixClient(d)
 		}
@@ -66,12 +69,15 @@ func (adv *Advisor) DescribeRenewal(d diagnosis.Diagnosis) string {
 		}
 		return where
 	case adv.DescribeHostRenewal() != "":
+		// This distribution has its own procedure. The remaining cases are for kubeadm and for unknown distributions.
 		return ", on one node after the other, first where etcd is down (" + adv.DescribeHostRenewal() + ")"
 	case d.Name == diagnosis.CertificateExpired:
+		// A renewal copies the names from the old certificate. That is enough after an expiry, but other faults need newly issued certificates.
 		return " (kubeadm certs renew all), and restart the static pods on one node after the other, first where etcd is down"
 	case !p.Etcd.Ready:
 		return ", on " + phrase.NameNode(d.Member) + reissue
 	case len(down) > 0:
+		// This member is ready, and has probably logged the fault of a peer that is down. Restarting this member too could cost the quorum.
 		return ", on node " + strings.Join(down, ", ") + ". Do not restart any member that is ready"
 	default:
 		return ", on one node at a time" + reissue
@@ -81,6 +87,7 @@ func (adv *Advisor) DescribeRenewal(d diagnosis.Diagnosis) string {
 // fixConnectivity returns a fix for a member that cannot reach its peers. If the peers do not run, the member needs no repair.
 func fixConnectivity(otherwise string) fix {
 	return func(adv *Advisor, d diagnosis.Diagnosis) advice.Steps {
+		// Reconnecting a member can destroy writes that only this member has, so that warning replaces the repair of the network.
 		if keep := adv.keepLaterWrites(d.Member); keep != nil {
 			return keep
 		}
@@ -101,9 +108,11 @@ func (adv *Advisor) publishNames(d diagnosis.Diagnosis) advice.Steps {
 			"Also check that the Service's selector matches the pods")(adv, d)
 	}
 	// The patch is offered only for a plain StatefulSet, because etcd-druid manages its own Service.
+	// If too many peers are down, their absence can explain the missing names, and fixConnectivity advises waiting for those peers instead.
 	if service := adv.Cluster.Access.Service; service != "" && adv.Cluster.Key.Kind == model.KindStatefulSet && adv.describeWaitForOthers(d) == "" {
 		change, fields := dns+"let the headless Service publish pods that are not ready", ""
 		if d.Detail != "" { // Bitnami's script counts the addresses.
+			// A dual-stack Service has two addresses for each pod, so the count would not match the number of members.
 			change, fields = "let the headless Service have one address for each pod, ready or not", `,"ipFamilyPolicy":"SingleStack"`
 		}
 		return advice.Do("keep all volumes; "+change, adv.Kubectl("patch service", service).With("-p", `{"spec":{"publishNotReadyAddresses":true`+fields+`}}`))
@@ -111,14 +120,16 @@ func (adv *Advisor) publishNames(d diagnosis.Diagnosis) advice.Steps {
 	return fixConnectivity(dns+"that the headless Service exists with publishNotReadyAddresses: true")(adv, d)
 }
 
-// describeWaitForOthers returns the advice to leave a member alone that only lacks a quorum. It returns an empty string if enough other
-// members run.
+// describeWaitForOthers returns the advice to leave a member alone that only lacks a quorum. It returns an empty string if stopped or empty peers
+// do not explain the failure. The caller then advises its own fix.
 func (adv *Advisor) describeWaitForOthers(d diagnosis.Diagnosis) string {
 	down := adv.SelectOthers(d.Member, func(o model.Member) bool {
 		// Members that fail for the same cause do not count as down. Otherwise each would be told to wait for the others, and none would be
 		// fixed.
 		return adv.HasEmptyClaim(o) || adv.diagnoser.HasNoData(o) || (adv.diagnoser.IsStopped(o) && adv.diagnoser.Diagnose(o).Name != d.Name)
 	})
+	// The count includes this member, because the question is whether fixing this member and those with the same fault would give a quorum. A
+	// serving peer proves a quorum, whatever the count says.
 	if len(down) == 0 || adv.Size()-len(down) >= model.Quorum(adv.Size()) || adv.IsQuorumProvenWithout(d.Member) {
 		return ""
 	}
@@ -148,6 +159,7 @@ func (adv *Advisor) fixListenAddress(d diagnosis.Diagnosis) advice.Steps {
 // fixListedAddress is the fix for a server of k3s or RKE2 that is not in the member list. A reset drops all other members, so it is offered
 // only for a single member.
 func (adv *Advisor) fixListedAddress(d diagnosis.Diagnosis) advice.Steps {
+	// The diagnosis AddressChanged is made by the same pattern, so the quoted line matches.
 	said := phrase.Regexp(diagnosis.NotListedPattern).FindStringSubmatch(d.Quote.Text)
 	list, name, url := strings.Fields(said[1]), said[2], said[3]
 	i := slices.IndexFunc(list, func(entry string) bool { return strings.HasPrefix(entry, name+"=") })

@@ -19,6 +19,7 @@ func (adv *Advisor) DescribeHost(m model.Member) manual.Member {
 	p, l := m.PodState.Value, m.Live.Value
 	h := manual.Member{Host: p.Host, Node: cmp.Or(p.Node, m.Node.Value.Name), ID: m.ID.Value, Address: m.Address}
 	h.Name = cmp.Or(h.Name, m.ListedAs)
+	// A successful read is proof. Otherwise the pod's readiness decides, and a member without a known pod only has to be able to respond.
 	h.Serves = l.Serves || (adv.CanRespond(m) && (p.Etcd.Ready || !m.PodState.Known()))
 	if adv.Cluster.Unmanaged == model.StaticPods {
 		h.Pod = m.Pod

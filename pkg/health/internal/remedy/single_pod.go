@@ -18,14 +18,19 @@ func (adv *Advisor) raiseMemoryOfOne(m model.Member) advice.Steps {
 	case adv.IsOnHosts():
 		return advice.Do("raise the memory limit on " + phrase.NameNode(m) + ", in " + adv.locateHostSettings() + ". Do not restart any other member")
 	case adv.HasEphemeralData():
+		// A resize keeps the pod, and therefore the pod's emptyDir.
 		return advice.Do("do not change the template. A new template replaces the pods, and their data is on an emptyDir. Raise the memory limit of container "+c.Name+" in the running pod (Kubernetes 1.33 or later)", adv.ChangePod("edit pod", m.Pod, "--subresource", "resize"))
 	case adv.Cluster.Unmanaged != "" || adv.Cluster.NoSet:
 		return advice.Do("raise the memory limit of container " + c.Name + " where pod " + m.Pod + " is defined. Do not restart any other pod")
 	case adv.isSingleDruidMember():
+		// There is no healthy member to protect from a restart, so etcd-druid does not have to be suspended.
 		return advice.Do("raise the memory limit in spec.etcd.resources of the Etcd resource, and have etcd-druid apply the change", adv.AnnotateEtcd(ReconcileAnnotation))
 	case adv.Cluster.Set.Value.Owner != "" && adv.Cluster.Key.Kind != model.KindEtcd:
+		// An operator would revert a direct change of the StatefulSet. etcd-druid is the exception, because the steps below can suspend it.
 		return adv.changeThroughOwner(m, "raise the memory limit of container "+c.Name)
 	}
+	// The order matters. etcd-druid would revert OnDelete unless it is suspended first, and the new limit would start a rollout unless OnDelete is
+	// set first. For a plain StatefulSet, suspendDruid and resumeDruid add nothing.
 	return advice.Do("raise etcd's memory limit, and restart only this pod", adv.suspendDruid(), adv.setOnDelete(), change, adv.deletePods(m)).
 		Then(adv.resumeDruid("spec.etcd.resources to the same limit"))
 }
@@ -37,15 +42,18 @@ func (adv *Advisor) raiseQuotaOfOne(m model.Member) advice.Steps {
 	free := advice.Lead(then, adv.Defragment("--compact --disarm", nil))
 	switch several := adv.Cluster.Wanted.Or(0) > 1; {
 	case adv.HasEphemeralData() && adv.CanServeWithout(m):
+		// A higher quota needs a replacement pod, which would have no data. The other members can free space without a restart.
 		return advice.Do("do not change any pod, because the data is on an emptyDir. Run these commands on the running members: etcdctl compact REVISION, " +
 			"etcdctl defrag (one member at a time), etcdctl alarm disarm")
 	case adv.HasEphemeralData():
+		// Compacting and disarming need a quorum, so this cluster can neither free space nor get a higher quota without losing data.
 		return advice.Do("do not restart the pod with a higher quota. The data is on an emptyDir, and would be lost with the pod. "+
 			"Start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)", adv.SaveAnySnapshot())
 	case adv.isSingleDruidMember():
 		return advice.Do("first raise spec.etcd.quota in the Etcd resource, so that etcd can start, and have etcd-druid apply the change", adv.AnnotateEtcd(ReconcileAnnotation)).Then(free)
 	case adv.Cluster.Key.Kind == model.KindEtcd:
 		// A change of the Etcd resource would restart all members. A change of the ConfigMap affects only the pod that is restarted.
+		// etcd-druid restarts each member when it is resumed, so that step comes after the alarm is disarmed.
 		return advice.Do("first raise quota-backend-bytes for this member alone, so that etcd can start", adv.suspendDruid(), adv.Kubectl("edit configmap", adv.Cluster.Key.Name+"-config"), adv.deletePods(m)).
 			Then(advice.Lead(then, adv.Defragment("--compact --disarm", adv.resumeDruid("spec.etcd.quota to the same quota"))))
 	case several && adv.Cluster.Set.Value.Owner != "":
@@ -54,6 +62,7 @@ func (adv *Advisor) raiseQuotaOfOne(m model.Member) advice.Steps {
 		return advice.Do("first raise --quota-backend-bytes, so that etcd can start, and restart only this pod",
 			adv.setOnDelete(), adv.Kubectl("edit statefulset", adv.Cluster.Key.Name), adv.deletePods(m)).Then(free)
 	}
+	// OnDelete is not advised here. Either no second member is known that a rollout could restart, or there is no StatefulSet to patch.
 	return advice.Do("first " + adv.RaiseQuota() + ", so that etcd can start").Then(free)
 }
 
@@ -69,8 +78,10 @@ func (adv *Advisor) changeThroughOwner(m model.Member, change string) advice.Ste
 	first := adv.setOnDelete()
 	switch {
 	case adv.Cluster.Wanted.Or(0) == 1:
+		// A rollout can restart only the member that is down already.
 		return advice.Do(change)
 	case first.IsZero():
+		// The strategy is OnDelete already, so the operator's new template does not start a rollout.
 		return advice.Do("first "+change+". Then delete only this pod", adv.deletePods(m))
 	}
 	return advice.Do("first keep healthy members from being restarted", first).Do("then "+change+". Make sure that the operator does not revert the "+

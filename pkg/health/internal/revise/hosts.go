@@ -29,6 +29,7 @@ func (rv *reviser) adviseOnHosts() {
 	noAPIServer := rv.Cluster.Unmanaged == model.StaticPods && rv.state.Quorum.State != state.QuorumHeld && !enoughReady
 	for i := range rv.findings {
 		f := &rv.findings[i]
+		// m stays zero for a finding about the whole cluster.
 		var m model.Member
 		if k := slices.IndexFunc(rv.state.Members, func(m state.Member) bool { return m.Name == f.Subject }); k >= 0 {
 			m = *rv.state.Members[k].Member
@@ -86,7 +87,8 @@ func (rv *reviser) isOnlyEndpointSilent() bool {
 	return len(members) == 1 && !members[0].PodState.Known() && rv.MemberList() == nil && rv.isNothingServing()
 }
 
-// isNothingServing reports whether members were reached and none serves. A member that denies access may still serve.
+// isNothingServing reports whether members were reached and none serves. It returns false if a member has denied access, because that member may
+// still serve.
 func (rv *reviser) isNothingServing() bool {
 	members := rv.Cluster.Members
 	reached := slices.ContainsFunc(members, func(m model.Member) bool { return m.Live.Value.Reached })

@@ -18,6 +18,8 @@ func KeepDamage(ofMember []finding.Finding) []finding.Finding {
 // dropSuperseded removes each finding whose code is in the field Supersedes of a later finding.
 func (rv *reviser) dropSuperseded() {
 	all := rv.findings
+	// The list is rebuilt in order, so that a finding removes only earlier findings. Sharing the array is safe, because the new list never grows
+	// past the finding that is being read.
 	rv.findings = all[:0]
 	for _, f := range all {
 		rv.addFinding(f)
@@ -58,6 +60,7 @@ func (rv *reviser) attributeToScaleDown() {
 	rv.dropCodes(finding.ClaimWithoutMember, finding.MembersSurplus, finding.PodMissing)
 	for i, f := range rv.findings {
 		if f.IsMemberFailure() {
+			// The usual advice would repair a member that only lacks its peers. ScaledDown has the advice that helps, which is to scale up again.
 			rv.findings[i].Steps = nil
 		}
 	}

@@ -42,8 +42,11 @@ func (c *Cluster) CountLeaderless(now time.Time) int {
 		waits, since := m.Reason == v1alpha1.ReadyReasonNoLeader || m.Reason == v1alpha1.ReadyReasonReadFailed, m.Ready.Value.Since
 		// A response does not say how long reads have failed, so the pod's readiness gives the time. An unknown time may be an election.
 		if m.Live.Known() {
+			// A response is newer than the published status, so the published reason and time are discarded. A member that denies access has
+			// responded too.
 			waits, since = m.Live.Value.Err == "" || m.Live.Value.Denied, time.Time{}
 			if p := m.PodState.Value; p.Ready == "False" {
+				// ReadySince is the last transition of the Ready condition, which here is when the pod became unready.
 				since = p.ReadySince
 			}
 		}
