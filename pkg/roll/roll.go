@@ -36,7 +36,9 @@ func Notes(v View) []string { return plan.Notes(v) }
 // Duties returns the cleanup items of a task that is forced to end, in order. cluster is the name of the cluster on the command line.
 func Duties(v View, cluster string) []Duty { return engine.ListDuties(v, cluster) }
 
-// DutyOf returns the cleanup item that the step of a decision completes. The format left says what remains if the step fails.
+// DutyOf turns the step of d into a cleanup item for a task that is forced to end. Restores use DutyOf to build their own list of items. left and args
+// are formatted as by fmt.Sprintf, and tell the user what remains to be done if the step fails. Pass an empty left if the failure needs no message of
+// its own.
 func DutyOf(d *Decision, left string, args ...any) Duty { return engine.DutyOf(d, left, args...) }
 
 // Unverifiable says why a task cannot verify its changes although all pods are ready. It returns an empty string if nothing prevents that.
@@ -77,7 +79,8 @@ func WorthDefragmenting(size, inUse int64, minimumFree float64) bool {
 const (
 	// NewUID stands for the UID of an object that a step of a plan would create.
 	NewUID = view.NewUID
-	// ObstacleGrace is how long an Obstacle may last before the task is rejected.
+	// ObstacleGrace is how old a task must be before an Obstacle rejects the task. It is also how long a denied step is retried before the task may give
+	// up.
 	ObstacleGrace = engine.ObstacleGrace
 	// LeftUntilDeleted is the format of the message about objects that the task still owns. Its argument names the objects.
 	LeftUntilDeleted = engine.LeftUntilDeleted

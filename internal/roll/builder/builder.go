@@ -28,6 +28,7 @@ func NewView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, no
 
 func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time, copies bool) view.View {
 	// -1 keeps an unknown number of replicas from being mistaken for hibernation.
+	// hibernates follows the requested number of replicas. From here on, c has the number with which the StatefulSet still runs.
 	hibernates, c := c.Wanted.Or(-1) == 0, withRunningReplicas(c, t)
 	v := view.View{Now: now, Key: c.Key, Wanted: c.Wanted.Or(0), Hibernated: c.Wanted.Or(-1) == 0, Task: readTask(t), External: ExplainExternal(c)}
 	v.Hibernating, v.LargestDB = hibernates && !v.Hibernated, estimate.LargestDatabase(c, t)

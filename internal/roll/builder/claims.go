@@ -127,6 +127,8 @@ func (b *viewBuilder) classifyResize(c model.Claim, data bool, pod time.Time, ri
 		// A PVC without the database, such as a PVC for the WAL, is not resized. Only its attributes class has yet to be requested.
 		return view.ResizeNone
 	case c.NeedsPod, c.Resizing, !data, want.size > 0 && c.Requested >= want.size && attributes:
+		// The PVC already has the request, so the task only waits. NeedsPod counts as progress here, because the kubelet may still grow the file system
+		// without a restart.
 		return view.ResizeAsked
 	}
 	return view.ResizeNone

@@ -24,6 +24,7 @@ func (b *viewBuilder) chooseJoinMethod() {
 	// The first cases repeat the recorded choice. A record has peer URLs only if the task adds the member itself.
 	switch s := &b.Storage; {
 	case i >= 0 && members[i].Join == nil:
+		// The member has begun with PVCs from the StatefulSet, for which Storage.Join stays empty.
 	case i >= 0 && len(members[i].Join.PeerURLs) == 0:
 		s.Join = view.JoinByKeeper
 	case i >= 0, b.objects.Keeper == "" && b.cluster.Key.Kind == model.KindStatefulSet:

@@ -34,6 +34,7 @@ func (b *viewBuilder) markLostData() {
 
 // hasNeverServed reports whether a pod was created together with its PVC, and has not been ready for longer than a start takes.
 func hasNeverServed(pod model.Pod, claim model.Claim) bool {
+	// The caller only passes pods that are not ready. ReadySince is the last transition of the Ready condition, so here it means "unready since".
 	return pod.Created.Sub(claim.Created) < time.Minute && pod.ReadySince.Sub(pod.Created) < time.Minute
 }
 

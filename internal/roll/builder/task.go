@@ -50,6 +50,8 @@ var stepReaders = map[step.Name]func(*view.Task, v1alpha1.TaskStep){
 	},
 	step.CompareHashes: readComparison,
 	step.CheckHashes:   readComparison,
+	// The executor only marks this step as done when the next decision differs, which never happens if an owner keeps removing the note. A task whose
+	// reason is still the step's name has recorded no failure of the step, so the note counts as written.
 	step.RecordIntent:  func(t *view.Task, s v1alpha1.TaskStep) { t.IntentNoted = s.DoneAt != nil || t.Reason == s.Name },
 	step.MeasureVolume: readFileCheck,
 	step.CheckFiles:    readFileCheck,

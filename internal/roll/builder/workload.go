@@ -30,6 +30,8 @@ func (b *viewBuilder) addWorkload() {
 		w.Set = view.SetAbsent
 	}
 	if w.Gone = b.explainGone(); w.Gone != "" {
+		// The remaining objects are being deleted, or belong to a new cluster of the same name. Their facts stay empty, so that the cleanup does not
+		// change those objects.
 		return
 	}
 	if e, ok := c.Etcd.Get(); ok {

@@ -17,7 +17,8 @@ import (
 // The controller may lack a permission or a network path that the user has. A task does not wait forever for such access (rule 13). The task is
 // rejected if the problem shows before the first step, and gives up if the problem shows during the preparation.
 
-// ObstacleGrace is how long such a problem may last. A new permission or the DNS name of a new pod needs a few seconds to take effect.
+// ObstacleGrace gives a new permission or the DNS name of a new pod time to take effect. Before the first step, the time counts from the creation of the
+// task, and not from the start of the problem. For a denied step, the executor counts from the record of that step.
 const ObstacleGrace = 20 * time.Second
 
 // rejectWithoutAccess replaces the decision for a task that has not begun, if the controller could never finish the task.
@@ -34,6 +35,8 @@ func rejectWithoutAccess(s *state.State, d *decision.Decision) *decision.Decisio
 	case o == view.Obstacle{}:
 		return d
 	case s.Now.Sub(s.Task.Created) > ObstacleGrace && s.Task.Reason == o.Reason: // The problem was seen twice in a row.
+		// Task.Reason is the reason of the previous decision. Without that comparison, one failed request would reject a task that has waited for
+		// something else until the grace period was over.
 		return decision.Refuse(safety.RuleTryFirst, o.Reason, "%s", o.Message)
 	}
 	return decision.Wait(safety.RuleTryFirst, o.Reason, "%s", o.Message)
@@ -44,8 +47,11 @@ func rejectWithoutAccess(s *state.State, d *decision.Decision) *decision.Decisio
 func needsResponses(s *state.State, d *decision.Decision) bool {
 	if d.Kind == decision.KindAct {
 		// An archive works on volumes only, and never queries etcd.
+		// Other tasks can begin without the member list, as an expansion does, but need responses later.
 		return !s.Membership.Known && s.Task.Type != view.Archive
 	}
+	// A reason belongs in this list if a missing response alone can cause the decision. A member that cannot be reached counts as unhealthy, and reports
+	// neither the member list nor the leader. These reasons would blame etcd for the controller's lack of access.
 	return slices.Contains([]string{
 		v1alpha1.TaskReasonMembershipNotKnown, v1alpha1.TaskReasonLeaderNotKnown, v1alpha1.TaskReasonQuorumAtRisk, v1alpha1.TaskReasonNoHeir,
 		v1alpha1.TaskReasonMemberUnhealthy, v1alpha1.TaskReasonUpdatedPodUnhealthy, v1alpha1.TaskReasonMemberPending,
@@ -76,7 +82,10 @@ func NoAccess(member, why string) view.Obstacle {
 // MayGiveUp reports whether the task ends if the step keeps being denied. That applies while the task is only preparing. Later, a person decides
 // whether to fix the cause or to abort.
 func MayGiveUp(s *state.State, st step.Name) bool {
+	// These steps stop no member and move no data, so the task can end if one of them is denied. Some of them also occur in the middle of a task, such
+	// as TransferLeader, so the name of the step is not enough.
 	preparing := []step.Name{step.SuspendDruid, step.UnprotectDruid, step.CreateBudget, step.ProveStorage, step.KeepManifest, step.SetCapacity, step.TransferLeader, step.GrowLog}
+	// Once a member has begun, or a new image or the StatefulSet's deletion is recorded, giving up could leave a change half done.
 	untouched := !s.HasBegunAnyMember() && !s.Task.Image.Recorded && !s.Workload.Orphaned
 	// A measurement precedes the disruption of its member, so the task can end there even after earlier members.
 	return st == step.MeasureVolume || (slices.Contains(preparing, st) && untouched)

@@ -133,6 +133,8 @@ func continueTask(s *state.State, m *view.Member) *decision.Decision {
 	if d := precondition.Check(s, effect.PreparesTask, nil); d != nil {
 		return d
 	}
+	// unprepared stays set only if the preparation waits for a quorum that an expansion may restore. The members then come first, and the wait is
+	// returned after the last member, so that the task does not finish with the old claim templates.
 	var unprepared *decision.Decision
 	if needsWorkloadFirst(s) && s.HasWorkLeft() {
 		if unprepared = workload.Prepare(s); unprepared != nil && !mayExpansionHelp(s, unprepared) {

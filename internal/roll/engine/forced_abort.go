@@ -81,6 +81,7 @@ func recreateSet(s *state.State) Duty {
 func cleanUpMember(s *state.State, m *view.Member, cluster string) []Duty {
 	switch c := &m.Copy; {
 	case !s.CanHoldMembers():
+		// Such a procedure never fills Member.Copy, so the next case would mistake the empty list for PVCs that could not be read.
 	case len(c.Claims) == 0:
 		return []Duty{{Name: m.Name, Held: m.Name, Left: m.Name + " may be stopped, and its PVCs could not be read. Check which volumes the PVCs are bound to"}}
 	case c.Pod.Held || c.Guarded:
@@ -191,7 +192,10 @@ func cleanUpSet(s *state.State, cluster string) (all []Duty) {
 	case !w.StrategyHeld && s.HasEffect(effect.RevertsImage) && s.HasOutdatedPod():
 		all = append(all, Duty{Name: "pods", Left: "some pods do not have the image of the pod template: " + rollPods})
 	case !w.StrategyHeld:
+		// The task has no original strategy to restore.
 	case !w.Seen || oldImage || s.HasOutdatedPod():
+		// RollingUpdate could start a rollout here. Waiting only helps while the StatefulSet's controller has not observed the latest template, because
+		// the pods may then turn out to be up to date.
 		all = append(all, Duty{
 			Name: "updateStrategy", Await: !w.Seen,
 			Left: onDelete + ", because its controller might replace pods without checking etcd: " + rollPods + ", and then " + setBack,

@@ -32,6 +32,7 @@ func Simulate(v view.View) (steps []step.Step, end decision.Decision) {
 		v.Members[i].Record.Volumes = maps.Clone(v.Members[i].Record.Volumes)
 		v.Members[i].Copy.Claims = slices.Clone(v.Members[i].Copy.Claims)
 	}
+	// The loop sets Task.Begun after the first simulated step, so isNew keeps the state of the real task.
 	isNew := !v.Task.Begun
 	s := procedure.NewState(&v)
 	mayCure := s.Procedure != nil && mayReviveMembers(s)
@@ -47,6 +48,8 @@ func Simulate(v view.View) (steps []step.Step, end decision.Decision) {
 		case d.Kind == decision.KindWait && simulateWait(s, d):
 			// The awaited event was simulated, so decide again.
 		case d.Kind == decision.KindWait && d.NeedsPerson && isNew && !mayCure:
+			// The real task would take the steps so far, and then wait for a repair while it has the cluster's lock. The steps are dropped, because a
+			// refused task takes none. If the task itself may be the repair (mayCure), the plan shows the steps and the wait instead.
 			return nil, *repair.RefuseHopeless(&d)
 		default:
 			return steps, d
@@ -57,5 +60,7 @@ func Simulate(v view.View) (steps []step.Step, end decision.Decision) {
 
 // mayReviveMembers reports whether the task may bring back members that are down. A plan cannot foresee which members return.
 func mayReviveMembers(s *state.State) bool {
+	// CanBeginAnyMember is true for an expansion and for a hibernated copy, which both work on members that are down. OutOfRoom marks a crashing member
+	// that is copied to a larger volume. Each of these tasks can give a member the free space that the member needs to start.
 	return s.CanBeginAnyMember() || s.Find(func(m *view.Member) bool { return m.OutOfRoom }) != nil
 }

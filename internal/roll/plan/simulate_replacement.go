@@ -54,6 +54,8 @@ func simulateJoinWait(s *state.State, m *view.Member) bool {
 		m.Pod, m.Copy.Pod, m.Answers = view.Pod{}, model.HeldPod{}, false
 		return ends
 	}
+	// simulateReturn gives the member the ID view.NewUID. The recorded learner ID is cleared, because replacement.AwaitVoter would otherwise conclude
+	// from the two IDs that someone has removed the learner.
 	m.Claims, m.Join.Learner = nil, "" // simulateReturn creates the new PVCs.
 	simulateReturn(s, m)
 	if m.Join.Added {

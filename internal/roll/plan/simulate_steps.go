@@ -26,11 +26,14 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 	},
 	step.ReleaseDruid: func(s *state.State, _ *view.Member, _ step.Step) {
 		w := &s.Workload
+		// The task's record of the annotations is cleared too. Otherwise, workload.RestoreDruidAnnotations would set the annotations again.
 		w.Suspended, w.Unprotected, w.SuspendedByUs, w.HadSuspended, w.HadUnprotected = false, false, false, false, false
 	},
 	step.YieldTemplate: func(s *state.State, _ *view.Member, _ step.Step) {
 		w := &s.Workload
 		s.Storage.KeepTemplate, s.Storage.Intent.Size = true, s.Storage.Size
+		// The StatefulSet may have to be recreated with the Etcd's size. The record of an earlier recreation is cleared, because the precondition
+		// SetIsDeletedOnce would refuse a second one.
 		w.YieldedAt, w.Right, w.CapacitySet, w.Orphaned, w.Kept, w.OldSetUID = s.Now, !w.SizeDiffers, true, false, false, ""
 	},
 	step.SetCapacity:  func(s *state.State, _ *view.Member, _ step.Step) { s.Workload.CapacitySet = true },
@@ -66,6 +69,7 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 	},
 
 	step.BeginMember: func(s *state.State, m *view.Member, _ step.Step) {
+		// A member can get a second turn, so the record starts empty. The comparison is kept, because it was made for this turn, before BeginMember.
 		m.Record = view.Record{Phase: v1alpha1.TaskMemberInProgress, OldID: m.ID, OldPod: m.Pod.UID, OldClaims: map[string]string{}, Comparison: m.Record.Comparison}
 		m.Record.Volumes, m.Copy = map[string]view.Volumes{}, model.Copy{}
 		if s.Storage.Join != "" {
@@ -212,6 +216,7 @@ func simulateMeasurement(s *state.State, m *view.Member, _ step.Step) {
 
 // simulateEndMeasurement assumes that there is enough free space, because a plan cannot measure the volume.
 func simulateEndMeasurement(_ *state.State, m *view.Member, _ step.Step) {
+	// The plan also assumes that the helper pod has found the database. Otherwise, the precondition DataIsOnClaim would start the pod again.
 	m.Measurement, m.Free, m.Restart.Data.Unknown = model.Measurement{}, math.MaxInt64, ""
 }
 

@@ -39,6 +39,7 @@ func ensureFreeSpaceIsKnown(s *state.State, m *view.Member) *decision.Decision {
 	late, end := s.Now.Sub(p.Created) > measurementTimeout, step.Step{Name: step.EndMeasurement, Member: m.Name}
 	switch {
 	case s.Local:
+		// The plugin creates no helper pods, so the user must supply the figure.
 		return checkFreeSpaceIsMeasurable(s, m)
 	case p.State == model.MeasurementDone && !late && p.Free >= 0:
 		end.Argument = strconv.FormatInt(p.Free, 10)
@@ -47,6 +48,7 @@ func ensureFreeSpaceIsKnown(s *state.State, m *view.Member) *decision.Decision {
 		// The result is too old or has no figure. Deleting the pod without a result allows a new measurement.
 		return decision.Act(end, "delete the pod that has measured the volume of %s", m.Name)
 	case !unknown:
+		// This case follows the cases for a finished helper pod, so that the pod is deleted even if its result is no longer needed.
 		return nil
 	case p.Impossible != "":
 		return refuseUnmeasurable(s, m)

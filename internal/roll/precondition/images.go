@@ -57,6 +57,7 @@ func listMembersForTrial(s *state.State, st step.Step) (members []*view.Member) 
 		}
 	}
 	if slices.ContainsFunc(members, func(m *view.Member) bool { return !member.IsHealthyVoter(m) }) {
+		// The task may be the repair of that member, so no trial precedes the first step. Each healthy member still gets a trial before its own stop.
 		return nil
 	}
 	return members

@@ -34,6 +34,7 @@ func checkAllMembersCanReturn(s *state.State, _ *view.Member) *decision.Decision
 func checkMemberCanReturn(s *state.State, m *view.Member) *decision.Decision {
 	stop := collectStopFacts(s, m)
 	if mustFindData(s, m) {
+		// An unknown location would fail this check before the helper pod could run. Only the local copy of the facts is changed.
 		stop.Data.Unknown = ""
 	}
 	return toRefusal(stop.Check())
@@ -90,6 +91,7 @@ func collectStartFacts(s *state.State, m *view.Member) safety.Start {
 		return safety.Start{}
 	}
 	start := safety.Start{Pod: m.Restart.Next, Alone: s.Wanted == 1 && s.Membership.Voters <= 1, Serves: m.Serves, DBSize: m.DB, Quota: m.Quota, Cluster: s.Key}
+	// Without a keeper, nothing tells the other members about a new peer URL, so they would keep connecting to the old port.
 	start.FixedPeerURL = !start.Alone && s.Workload.Keeper == ""
 	// Only an upgrade checks the requirements of a new minor version, so other tasks must not change that version.
 	if !s.HasEffect(effect.ChangesImage) {
@@ -112,6 +114,8 @@ func findVersionChange(s *state.State, m *view.Member) model.Difference {
 	from := cmp.Or(m.Version, others, was)
 	// The tags of some images, such as etcd-druid's, are not versions of etcd.
 	tagsMislead := etcdversion.MinorNumber(to) < 0 || (m.Answers && was != "" && !etcdversion.IsSameMinor(was, from))
+	// An older minor version is accepted if it is the target of an enabled downgrade, or if another member still runs that version. The second case lets
+	// the user undo an accidental upgrade, as checkClusterMatchesBaseline advises.
 	goesBack := etcdversion.IsSameMinor(to, m.Downgrade) || (etcdversion.IsSameMinor(to, others) && etcdversion.MinorNumber(to) < etcdversion.MinorNumber(from))
 	if from == "" || tagsMislead || etcdversion.IsSameMinor(to, from) || goesBack {
 		return model.Difference{}

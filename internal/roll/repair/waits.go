@@ -30,10 +30,13 @@ func AddAdvice(s *state.State, d *decision.Decision) *decision.Decision {
 			return d
 		}
 	case class != safety.WaitForRepair:
+		// Only a wait of class WaitForRepair matches no case. Such a wait always needs a person, and keeps its own message.
 		return d
 	}
 	d.NeedsPerson, d.Message = true, d.Message+advice.Prefixed(". ", text)
-	// Begun includes steps that a plan has simulated. plan.Simulate decides itself whether to refuse after such steps.
+	// This test uses Task.Begun, which includes the steps that a plan has simulated. After such steps, plan.Simulate must get the wait, because Simulate
+	// does not refuse a task that may itself bring the members back. The wording of the advice uses HasReallyBegun instead, because the reader of a plan
+	// has no running task to abort.
 	if !s.Task.Begun {
 		return RefuseHopeless(d)
 	}

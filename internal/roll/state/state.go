@@ -49,4 +49,5 @@ func (s *State) NeedsHealthyMember() bool {
 }
 
 // HasReallyBegun reports whether the task has taken a step outside a plan.
+// Use HasReallyBegun for advice that mentions the running task. Use Task.Begun to choose steps, so that a plan follows the same path as the real task.
 func (s *State) HasReallyBegun() bool { return s.Task.Begun && !s.IsPlanned }

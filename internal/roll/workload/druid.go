@@ -40,6 +40,7 @@ func UnprotectDruid(s *state.State) *decision.Decision {
 func RestoreDruidAnnotations(s *state.State) *decision.Decision {
 	switch w := &s.Workload; {
 	case !w.Druid || w.Suspended:
+		// Suspended means that both annotations are in place, so neither has to be restored.
 	case w.HadSuspended || w.StrategyHeld:
 		// While the task has set OnDelete (StrategyHeld), etcd-druid must be suspended, or etcd-druid would revert the strategy.
 		return SuspendAgain()

@@ -144,6 +144,7 @@ func needsEvictionGuard(s *state.State) bool {
 func becomeLearner(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case !s.HasEffect(effect.JoinsMember) && m.Join.Committed:
+		// The switch of the volumes is recorded, so a failed precondition would only keep the member down.
 		return nil
 	case !s.HasEffect(effect.JoinsMember):
 		return precondition.Check(s, effect.BindsEmptyVolumes, m)
@@ -193,6 +194,7 @@ func startOnNewVolumes(m *view.Member) *decision.Decision {
 
 // AwaitVoter returns the next step of a member that has been released onto its new volumes.
 func AwaitVoter(s *state.State, m *view.Member) *decision.Decision {
+	// Join.Learner is empty if a keeper adds the member. The member list must be known, because every member appears as NotListed otherwise.
 	switch awaitsLearner := m.Join.Learner != "" && s.Membership.Known && !member.IsHealthyVoter(m); {
 	case awaitsLearner && (m.Listed == view.NotListed || m.ID != m.Join.Learner):
 		return refuseLearnerRemoved(s, m)

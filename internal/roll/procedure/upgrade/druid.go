@@ -13,12 +13,15 @@ import (
 // managedByDruid refuses the upgrade, because etcd-druid chooses the version of etcd.
 type managedByDruid struct{ state.Defaults }
 
+// Effects declares no effect, so that the engine skips the shared sequence and calls Advance directly (see engine.chooseStep).
 func (managedByDruid) Effects() effect.Set {
 	return effect.None
 }
 
 func (managedByDruid) NeedsChange(*state.State, *view.Member) bool { return false }
 
+// Advance refuses the task. Advance is reached although no member needs a change, because the engine does not select members for a procedure without
+// effects.
 func (managedByDruid) Advance(s *state.State, _ *view.Member) *decision.Decision {
 	return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported,
 		"etcd-druid chooses the image of etcd and upgrades its own clusters. Upgrade etcd-druid, and follow the members' versions with '%s'",

@@ -80,6 +80,7 @@ func returnToOldVolumes(s *state.State, m *view.Member) *decision.Decision {
 	case !old && member.IsHeldAndStopped(m) && revertible:
 		return decision.Act(step.Step{Name: step.RevertVolumes, Member: m.Name, UID: c.Pod.UID}, "bind the PVCs of %s to its old volumes again", m.Name)
 	case unbound && c.Pod.UID == "" && c.Guarded:
+		// The hold was lost in the middle of the switch. Volumes are only reverted for a held member, so the hold is established again first.
 		return decision.Act(step.Step{Name: step.HoldMember, Member: m.Name},
 			"create a placeholder for the pod of %s, so that the member stays down until its volumes are bound", m.Name)
 	case unbound && c.Guarded:

@@ -145,6 +145,7 @@ func (Procedure) Settle(s *state.State, m *view.Member) *decision.Decision {
 	case r.Failure != "", s.Task.Desired == v1alpha1.DesiredAborted:
 		return returnToOldVolumes(s, m)
 	case !member.IsOnOldVolumes(m) && !member.HasCurrentCopy(m):
+		// The task only moves PVCs off their old volumes while the copy is current, so something else has interfered.
 		return decision.AbandonCopy(m, "something else changed the member's PVCs, or the pod was released before the PVCs were bound")
 	case c.Copier.UID == "" && c.Copier.Completed != "" && !member.HasCurrentCopy(m):
 		return decision.AbandonCopy(m, "something else released the member's pod, so etcd may have written to the old volumes after the last pass")
