@@ -58,7 +58,8 @@ func TestRollRefused(t *testing.T) {
 	})
 
 	t.Run("the storage class is missing", func(t *testing.T) {
-		r.wantRejected(t, `{"rollVolumes":{"storageClassName":"no-such-class"}}`, v1alpha1.TaskReasonStorageClassMissing, "StorageClass no-such-class does not exist (safety rule 16)")
+		r.wantRejected(t, `{"rollVolumes":{"storageClassName":"no-such-class"}}`, v1alpha1.TaskReasonStorageClassMissing,
+			"StorageClass no-such-class does not exist. Create the StorageClass, or correct the name (safety rule 16)")
 	})
 	t.Run("too small", func(t *testing.T) {
 		r.wantRejected(t, `{"rollVolumes":{"size":"16Mi"}}`, v1alpha1.TaskReasonTooSmall, " 16Mi")

@@ -356,7 +356,11 @@ var (
 )
 
 // askLive is the advice to query the members directly.
-var askLive = regexp.MustCompile(`(; or|, or|\. You can also)? ?(query etcd( now)?|find the leader) with --live|\. Add --live to query the members`)
+var askLive = regexp.MustCompile(`(; or|, or|\. You can also)? ?(query etcd( now)?|find the leader) with --live|\. Add --live to (query the members|see the leader)`)
+
+// insteadOfLive is the advice that replaces askLive in a report about files.
+var insteadOfLive = regexp.MustCompile(`\. To do so, run 'etcdctl endpoint health' against each of them\. Do not restart any member until you know|` +
+	`check again in a minute, because this is normal just after an election\. If this notice stays, read the log of the backup sidecar of \S+`)
 
 // notComparable is what only one side can say: this server has no kubelets to ask for logs, and all its claims are of the same age.
 var notComparable = regexp.MustCompile(`; the log could not be read: no preferred addresses found; known addresses: \[\]|; etcd started without data \S+ ago`)
@@ -392,7 +396,7 @@ func masked(t *testing.T, document string) any {
 				return "TIME"
 			}
 			if key == "advice" {
-				v = askLive.ReplaceAllString(v, "") // which files can't
+				v = insteadOfLive.ReplaceAllString(askLive.ReplaceAllString(v, ""), "") // Files cannot be queried with --live.
 			}
 			return anyAge.ReplaceAllString(anyUID.ReplaceAllString(notComparable.ReplaceAllString(v, ""), "UID"), "AGE")
 		default:

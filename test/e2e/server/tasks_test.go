@@ -136,7 +136,8 @@ func TestTasks(t *testing.T) {
 
 	t.Run("dry run", func(t *testing.T) {
 		ns := rollable(t, s, "dry")
-		plan := lines("sts/main in namespace dry: replace the pods of main-0, main-1, main-2", waits+"; main-0 could not be queried: the member has no pod")
+		plan := lines("sts/main in namespace dry: replace the pods of main-0, main-1, main-2", waits+"; main-0 could not be queried: the member has no pod. "+
+			"The task continues automatically when a quorum confirms the member list. If the wait does not end, run 'kubectl etcdmember doctor sts/main -n dry --live'")
 		s.plugin(t, "roll-pods", "main", "-n", ns, "--dry-run=client").Want(t, 0, lines("etcdmembertask.druid.gardener.cloud/main-roll-pods-* created (dry run)"), plan)
 		s.plugin(t, "roll-pods", "main", "-n", ns, "--dry-run=server").Masked().Want(t, 0, lines("etcdmembertask.druid.gardener.cloud/main-roll-pods-GEN created (server dry run)"), plan)
 		r := s.plugin(t, "roll-pods", "main", "main-1", "-n", ns, "--dry-run=client", "-o", "yaml", "--soak=5s", "--allow-downtime", "--not-after=2099-01-01T00:00:00Z")
