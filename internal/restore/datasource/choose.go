@@ -21,7 +21,8 @@ func IsExternal(v *restore.View) bool {
 }
 
 // MemberData returns the data of the member that the user has named, or else the best data of any member. That data is the source unless IsExternal
-// is true. MemberData returns nil if no such data can be restored.
+// is true. If the named member has served together with other members, MemberData returns the newest data among them.
+// MemberData returns nil if no such data can be restored.
 func MemberData(v *restore.View) *v1alpha1.RestoreData {
 	if v.Request.Member == "" {
 		for _, h := range history.Group(v.Data) {

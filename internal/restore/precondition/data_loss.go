@@ -39,7 +39,7 @@ func checkLossAccepted(v *restore.View) *roll.Decision {
 }
 
 // checkKnownLossAccepted requires --allow-data-loss only if writes are certainly lost.
-// This check applies if a quorum is only started. No data is replaced then, so an unread volume needs no consent.
+// This check applies if the members restart with their existing data. No data is replaced then, so an unread volume needs no consent.
 func checkKnownLossAccepted(v *restore.View) *roll.Decision {
 	if d := checkLossAccepted(v); d != nil && statement.Build(v).Loss == v1alpha1.LossAtLeast {
 		return d

@@ -15,6 +15,9 @@ import (
 
 // etcd-druid changes the same StatefulSet as a task, so a task waits while etcd-druid is working. However, the Etcd's status can show an
 // unfinished operation that will never continue. This file tells the two cases apart, so that a task neither interferes nor waits forever.
+//
+// A task keeps etcd-druid away with two annotations, and etcd-druid recreates a deleted StatefulSet with the Etcd's storageCapacity. This file
+// therefore also reads who has set those annotations, and whether that size matches the task's request.
 
 // withRunningReplicas returns the cluster with the StatefulSet's number of replicas, if etcd-druid has yet to hibernate the cluster or is prevented
 // from waking it up. The running members still need their quorum, and the member in progress must be finished.
@@ -38,9 +41,11 @@ func withRunningReplicas(c *model.Cluster, t *v1alpha1.EtcdMemberTask) *model.Cl
 // addDruid adds the facts about the Etcd. The annotations are read for every decision, because other components may replace them.
 func (b *viewBuilder) addDruid(e model.Etcd) {
 	w := &b.Workload
-	// While its component protection is on, etcd-druid's webhook would deny the deletions.
+	// While its component protection is on, etcd-druid's webhook would deny the deletions. The workload therefore counts as suspended only
+	// if the protection is off too.
 	w.Druid, w.StatusMembers, w.Suspended, w.Unprotected = true, e.StatusMembers, e.Suspended && e.ProtectionDisabled, e.ProtectionDisabled
 	if kept := b.task.Status.Workload; kept != nil {
+		// A task turns off the protection, and may also suspend the reconciliation. Any recorded annotation therefore implies the former.
 		w.HadSuspended, w.HadUnprotected = slices.Contains(kept.Suspended, v1alpha1.AnnotationDruidSuspend), len(kept.Suspended) > 0
 	}
 	// An annotation names the task that has suspended etcd-druid. If that annotation was removed, the task's own record decides.
@@ -68,6 +73,8 @@ func (b *viewBuilder) druidSize() int64 {
 	return b.templateSize()
 }
 
+// describeDruidOperation says which work of etcd-druid the task must wait for. It returns an empty string if there is none. It also records
+// whether etcd-druid is scaling the cluster.
 func (b *viewBuilder) describeDruidOperation(e model.Etcd) string {
 	scaling, scales := e.Scaling()
 	b.Scaling = scales

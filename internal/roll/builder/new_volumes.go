@@ -39,7 +39,8 @@ func findClaimOfTemplate(m *model.Member, template string) model.Claim {
 	return ptr.Deref(view.FindFirst(append([]model.Claim{m.Claim.Value}, m.OtherClaims...), named), model.Claim{})
 }
 
-// collectOrigin returns the sources from which the settings of a new PVC are derived.
+// collectOrigin returns the sources from which the settings of a new PVC are derived. Origin.Derive takes each setting from the first
+// source that has one: this task's request (Asked), the settings that are noted on the workload (Intent), the old PVC, and the claim template.
 func (b *viewBuilder) collectOrigin(old model.Claim, t model.ClaimTemplate, data bool) safety.Origin {
 	o := safety.Origin{Intent: b.cluster.ClaimIntent, Old: readClaimSettings(old)}
 	o.Template = model.ClaimIntent{StorageClass: t.StorageClass, AttributesClass: t.AttributesClass, Size: t.Size}
@@ -78,6 +79,7 @@ func (b *viewBuilder) listNewClaims() (all []newClaim) {
 // describeLostSettings says which setting a new PVC would lose if the StatefulSet created the PVC. It returns an empty string if no setting would be
 // lost.
 func (b *viewBuilder) describeLostSettings(c newClaim) string {
+	// want has all sources. got lacks the old PVC and the peers, which the StatefulSet controller does not consider.
 	want, got := c.Derive(), safety.Origin{Asked: c.Asked, Intent: c.Intent, Template: c.Template}.Derive()
 	classes, read := b.objects.Classes.Get()
 	// A template without a class gets the default class, which may be the class of the old PVC.

@@ -7,6 +7,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// A finding quotes the clue behind its diagnosis, so that the user can check the diagnosis. The words before the quote show how much the clue
+// proves. For example, "the log says" introduces a known cause or an error, but "the last warning in the log is" introduces a mere hint.
+
 // DescribeEvidence returns the text to append to a finding's message, which quotes the clue. It does not repeat a clue that the message has
 // already.
 func (d Diagnosis) DescribeEvidence(message string) string {
@@ -19,9 +22,10 @@ func (d Diagnosis) DescribeEvidence(message string) string {
 		from = "the log of container " + d.Container.Name
 	}
 	switch {
-	// A message without a known cause may be unrelated to the failure, so the wording below does not present a mere warning as the reason.
 	case d.Quote.From == fromState || strings.Contains(message, d.Quote.Text):
+		// The finding's message already has the container's state or the quote.
 	case d.Name == "" && d.Quote.isFinal && d.hasExitedWithError() && d.Quote.Level < model.LogError:
+		// An empty Name means that no known cause matches. The quote may then be unrelated, so it is not presented as the reason.
 		text += fmt.Sprintf("; %s ends with: %s", from, d.Quote.Text)
 	case d.Name == "" && d.Quote.Level == model.LogInfo:
 		text += fmt.Sprintf("; %s has no error, and ends with: %s", from, d.Quote.Text)
