@@ -71,6 +71,7 @@ func TestDrain(t *testing.T) {
 		"data on an emptyDir":        {cluster(3, onNodes, pod(0, func(p *model.Pod) { p.EmptyDir = true })), DrainNo, "DataLost", "on an emptyDir, and would be lost with the pod"},
 		"data on no claim":           {cluster(3, onNodes, at(0, func(m *model.Member) { m.Claim, m.Unclaimed = model.Fact[model.Claim]{}, true })), DrainNo, "DataLost", "data is not on a PVC"},
 		"a claim that is deleted":    {cluster(3, onNodes, at(0, func(m *model.Member) { m.Claim.Value.Deleting = now })), DrainNo, "DataLost", "the member's PVC is deleted"},
+		"a deleted PVC for the WAL":  {cluster(3, onNodes, at(0, func(m *model.Member) { m.OtherClaims = []model.Claim{{Deleting: now}} })), DrainNo, "DataLost", "PVC is deleted"},
 		"a task": {cluster(3, onNodes, func(c *model.Cluster) {
 			c.MemberTasks = []model.MemberTask{{Name: "roll", Type: "rollPods", Phase: "Running"}}
 		}), DrainNo, "ChangeInProgress", "EtcdMemberTask roll is changing the members"},

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -68,7 +69,7 @@ func (c *clusterDrain) checkData(m *state.Member) *Reason {
 		return &Reason{CodeDataLost, No, "the member's data is on an emptyDir, and would be lost with the pod", move}
 	case m.Unclaimed && !m.Claim.Known():
 		return &Reason{CodeDataLost, No, "the member's data is not on a PVC, so the member would start without data on another node", move}
-	case m.NoClaim, !m.Claim.Value.Deleting.IsZero():
+	case m.NoClaim, len(facts.ListTerminatingClaims(*m.Member)) > 0:
 		return &Reason{CodeDataLost, No, "the member's PVC is deleted, so the data will be lost when the pod ends", "do not drain the node until the member has been replaced"}
 	}
 	return nil

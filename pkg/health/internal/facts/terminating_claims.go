@@ -8,14 +8,15 @@ import (
 
 // A deleted PVC remains only while its pod exists. One command can delete the PVCs of all members, so advice must consider them together.
 
-func listTerminatingClaims(m model.Member) []model.Claim {
+// ListTerminatingClaims returns the member's PVCs that are being deleted, including a separate PVC for the WAL.
+func ListTerminatingClaims(m model.Member) []model.Claim {
 	return slices.DeleteFunc(append([]model.Claim{m.Claim.Value}, m.OtherClaims...), func(c model.Claim) bool { return c.Deleting.IsZero() })
 }
 
 // ListEndangeredVolumes returns the names of the members' volumes whose PVCs are being deleted.
 func (fs *Facts) ListEndangeredVolumes() (volumes []string) {
 	for _, m := range fs.Cluster.Members {
-		for _, c := range listTerminatingClaims(m) {
+		for _, c := range ListTerminatingClaims(m) {
 			if c.Volume != "" {
 				volumes = append(volumes, c.Volume)
 			}
@@ -28,7 +29,7 @@ func (fs *Facts) ListEndangeredVolumes() (volumes []string) {
 func (fs *Facts) IsQuorumOnTerminatingClaims() bool {
 	isEndangered := func(m model.Member) bool {
 		runs := m.PodState.Value.Phase == "Running" && m.PodState.Value.Deleting.IsZero()
-		return runs && !fs.IsLeaving(m) && len(listTerminatingClaims(m)) > 0
+		return runs && !fs.IsLeaving(m) && len(ListTerminatingClaims(m)) > 0
 	}
 	unreliable := fs.SelectMembers(func(m model.Member) bool {
 		isDown := m.NoPod || (m.PodState.Known() && !IsProbablyReady(m))
