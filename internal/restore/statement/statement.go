@@ -58,8 +58,8 @@ func DescribeSize(v *restore.View, s *v1alpha1.RestoreStatement) string {
 		// The advice is to scale to zero, because scaling up to the former size would start members without data, which could form their own cluster. At
 		// zero replicas, newcluster.Size takes the size from the member list in the data, so the next restore brings all voters back.
 		return fmt.Sprintf("%s, but had %d. Scaling up afterwards can start a second cluster behind the same Service. "+
-			"If the cluster should have %[2]d voters, do not confirm. Scale the cluster to zero, and then restore again",
-			text, s.FormerVoters)
+			"If the cluster should have %[2]d voters, do not confirm. Instead, %[3]s, and then restore again",
+			text, s.FormerVoters, AdviseManualStop(v))
 	case s.FormerVoters > 0 && s.FormerVoters < s.Voters:
 		return fmt.Sprintf("%s, but had %d. Scaling back down afterwards can cause a loss of quorum", text, s.FormerVoters)
 	}
