@@ -61,9 +61,11 @@ func TestUnpreparedRoll(t *testing.T) {
 	hold(`["example.com/hold"]`)
 	t.Cleanup(func() { hold("null") })
 	c.Plugin(t, "roll-pods", c.Ref, "--yes", "--soak=1s", "--wait=false", e2e.Patiently).Contains(t, 0)
+	// The task deletes its own worker pods before the first eviction, so only the held pods count.
+	isEvicted := func(p corev1.Pod) bool { return slices.Contains(lower, p.Name) && p.DeletionTimestamp != nil }
 	e2e.WaitFor(t, e2e.Settled, "a pod is evicted", func(ctx context.Context) error {
 		list, err := pods.List(ctx, metav1.ListOptions{})
-		if err == nil && !slices.ContainsFunc(list.Items, func(p corev1.Pod) bool { return p.DeletionTimestamp != nil }) {
+		if err == nil && !slices.ContainsFunc(list.Items, isEvicted) {
 			err = e2e.ErrNotYet
 		}
 		return err
