@@ -25,7 +25,7 @@ import (
 // ErrPastLimit means that hashing a member's keys would exceed a safety limit. Retrying soon does not help.
 var ErrPastLimit = errors.New("the keys cannot be hashed within the limits that protect the member and this program")
 
-// ErrOtherFailed is the result of a member that was not read, because another member has no hash and Options.NeedsAll is set.
+// ErrOtherFailed is the result of a member that was not read to the end, because another member has no hash and Options.NeedsAll is set.
 var ErrOtherFailed = errors.New("another member has no hash")
 
 // Options configure a comparison.
@@ -112,12 +112,33 @@ func hashAll(ctx context.Context, members []*member, o Options) {
 	revision := openAll(ctx, members, o.Revision)
 	defer reportProgress(ctx, members, total, o.Progress)()
 	for _, m := range withoutFailed(members) {
-		if o.NeedsAll && slices.ContainsFunc(members, (*member).hasNoResult) {
-			m.err = ErrOtherFailed
-			continue
+		if o.NeedsAll {
+			hashUnlessOtherFails(m, members, revision)
+		} else {
+			m.hashStream(revision)
 		}
-		m.hashStream(revision)
 	}
+}
+
+// hashUnlessOtherFails reads the stream of m only while every member can still have a result. A stream can wait minutes for its turn, and is stopped
+// if its member restarts meanwhile.
+func hashUnlessOtherFails(m *member, members []*member, revision int64) {
+	// A member whose stream was stopped reports that cause, so that ErrOtherFailed is never the only error.
+	if m.err = context.Cause(m.stream.ctx); m.err != nil {
+		return
+	}
+	if slices.ContainsFunc(members, (*member).hasNoResult) {
+		m.err = ErrOtherFailed
+		return
+	}
+	cancel := m.stream.cancel
+	for _, other := range members {
+		if other != m && other.stream != nil {
+			stop := context.AfterFunc(other.stream.ctx, func() { cancel(ErrOtherFailed) })
+			defer stop()
+		}
+	}
+	m.hashStream(revision)
 }
 
 // openAll opens a stream from each member, and returns a revision that the streams have. A member whose stream lacks the revision fails.

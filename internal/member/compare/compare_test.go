@@ -176,6 +176,21 @@ func TestOneMemberFails(t *testing.T) {
 	}
 }
 
+// TestWaitingMemberFails checks that the first member's stream is not read to its end after the last member's stream was stopped.
+func TestWaitingMemberFails(t *testing.T) {
+	t.Parallel()
+	first, last := at(9, 3, "a"), at(9, 3, "a")
+	first.isEndless = true
+	last.isEndless, last.onSnapshot = true, func(f *fakeMember) error { f.isBlocked = true; return nil }
+	r := hashesOf(t, Options{NeedsAll: true}, first, at(9, 3, "a"), last)
+	if !errors.Is(r[0].Err, ErrOtherFailed) || !errors.Is(r[1].Err, ErrOtherFailed) {
+		t.Errorf("got %+v, want the first two members to be stopped because of the last member", r)
+	}
+	if r[2].Err == nil || !strings.Contains(r[2].Err.Error(), "has not responded") {
+		t.Errorf("got %+v, want the last member's own error", r[2])
+	}
+}
+
 func TestDamageIsAResult(t *testing.T) {
 	damaged := at(900, 3, "a")
 	damaged.db.Damaged = true
