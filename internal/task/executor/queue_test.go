@@ -76,20 +76,26 @@ func (s *versionedStore) SaveStatus(_ context.Context, t *v1alpha1.EtcdMemberTas
 	return t, nil
 }
 
-// TestSavedBesideCampaign: the renewal of a campaign's lock does not void a pass, and any other change of the task does.
+// TestSavedBesideCampaign checks that other programs' labels and annotations do not void a pass, and that any other change of the task does.
 func TestSavedBesideCampaign(t *testing.T) {
-	for name, change := range map[string]func(*v1alpha1.EtcdMemberTask){
-		"":       func(*v1alpha1.EtcdMemberTask) {},
-		"spec":   func(k *v1alpha1.EtcdMemberTask) { k.Generation++ },
-		"status": func(k *v1alpha1.EtcdMemberTask) { k.Status.Step = "of another executor" },
-		"delete": func(k *v1alpha1.EtcdMemberTask) { k.DeletionTimestamp = new(metav1.Now()) },
+	for name, c := range map[string]struct {
+		change    func(*v1alpha1.EtcdMemberTask)
+		conflicts bool
+	}{
+		"a campaign's lock is renewed": {func(*v1alpha1.EtcdMemberTask) {}, false},
+		"a campaign has come and gone": {func(k *v1alpha1.EtcdMemberTask) { k.Annotations = nil }, false},
+		"a label":                      {func(k *v1alpha1.EtcdMemberTask) { k.Annotations, k.Labels = nil, map[string]string{"ticket": "7"} }, false},
+		"the held PVCs":                {func(k *v1alpha1.EtcdMemberTask) { k.Annotations[v1alpha1.AnnotationHeldClaims] = "data-main-0" }, true},
+		"spec":                         {func(k *v1alpha1.EtcdMemberTask) { k.Generation++ }, true},
+		"status":                       {func(k *v1alpha1.EtcdMemberTask) { k.Status.Step = "of another executor" }, true},
+		"delete":                       {func(k *v1alpha1.EtcdMemberTask) { k.DeletionTimestamp = new(metav1.Now()) }, true},
 	} {
 		read := &v1alpha1.EtcdMemberTask{}
 		store := &versionedStore{stored: read.DeepCopy()}
 		store.stored.ResourceVersion, store.stored.Annotations = "2", map[string]string{v1alpha1.AnnotationCampaignRunner: "renewed"}
-		change(store.stored)
+		c.change(store.stored)
 		p := &pass{Executor: &Executor{store: store, now: time.Now}, t: read, stored: read.DeepCopy()}
-		if err := p.save(t.Context(), v1alpha1.TaskRunning, "", "", ""); apierrors.IsConflict(err) != (name != "") {
+		if err := p.save(t.Context(), v1alpha1.TaskRunning, "", "", ""); apierrors.IsConflict(err) != c.conflicts {
 			t.Errorf("changed %q: %v", name, err)
 		}
 	}

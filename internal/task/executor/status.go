@@ -43,18 +43,19 @@ func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason,
 	return nil
 }
 
-// refreshIfOnlyAnnotated reports whether a campaign's annotation is the only relevant change since the task was read. If so, the pass adopts the new
-// resourceVersion. A campaign annotates a task every few seconds, so the result of a long step could otherwise never be saved.
+// refreshIfOnlyAnnotated reports whether only labels and annotations have changed since the task was read, and the executor's own annotation has not.
+// If so, the pass adopts those changes. Campaigns, GitOps tools and users annotate tasks, and must not void the result of a long step.
 func (p *pass) refreshIfOnlyAnnotated(ctx context.Context) bool {
 	now, err := p.store.Task(ctx, p.t.Namespace, p.t.Name)
 	if err != nil || now == nil || now.UID != p.t.UID || now.ResourceVersion == p.t.ResourceVersion {
 		return false
 	}
-	sameRequest := now.Generation == p.t.Generation && now.DeletionTimestamp.Equal(p.t.DeletionTimestamp) && slices.Equal(now.Finalizers, p.t.Finalizers)
-	annotated := now.Annotations[v1alpha1.AnnotationCampaignRunner] != p.stored.Annotations[v1alpha1.AnnotationCampaignRunner]
-	same := sameRequest && annotated && equality.Semantic.DeepEqual(now.Status, p.stored.Status)
+	sameSpec := now.Generation == p.t.Generation && equality.Semantic.DeepEqual(now.Spec, p.stored.Spec)
+	sameRequest := sameSpec && now.DeletionTimestamp.Equal(p.t.DeletionTimestamp) && slices.Equal(now.Finalizers, p.t.Finalizers)
+	sameClaims := now.Annotations[v1alpha1.AnnotationHeldClaims] == p.t.Annotations[v1alpha1.AnnotationHeldClaims]
+	same := sameRequest && sameClaims && equality.Semantic.DeepEqual(now.Status, p.stored.Status)
 	if same {
-		p.t.ResourceVersion = now.ResourceVersion
+		p.t.ResourceVersion, p.t.Labels, p.t.Annotations = now.ResourceVersion, now.Labels, now.Annotations
 	}
 	return same
 }
