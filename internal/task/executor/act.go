@@ -127,12 +127,12 @@ func (p *pass) execute(ctx context.Context, do action, step roll.Step, repeated 
 		p.t.Status.Steps[n-1].DoneAt = new(v1alpha1.NewMicroTime(p.now()))
 	}
 	if err != nil {
-		pause, err := p.recordStepFailure(ctx, step, err)
 		if step.Name.Has(roll.Expensive) {
-			// Members read their whole databases for this step. Back off, so that the healthy members have time for their clients.
-			pause = max(pause, 4*p.now().Sub(began))
+			if delay := p.startBackoff(p.now().Sub(began), repeated); delay > 0 {
+				err = fmt.Errorf("%w. To limit the load on the members, the task waits for %s after this failure", err, delay)
+			}
 		}
-		return pause, err
+		return p.recordStepFailure(ctx, step, err)
 	}
 	if done {
 		if err := p.saveStep(ctx, step); err != nil {

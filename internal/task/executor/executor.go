@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -70,6 +71,8 @@ type Executor struct {
 	fixedEngine *engineType
 	// refresh is Options.Refresh.
 	refresh func(context.Context, model.Key)
+	// backoffs maps the UID of a task to the time of the next attempt of an expensive step. A new executor retries at once.
+	backoffs sync.Map
 }
 
 // New returns an Executor.
@@ -195,6 +198,8 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 		return idleInterval, errors.Join(err, p.save(ctx, waitingPhase(t), t.Status.Step, v1alpha1.TaskReasonNotObserved, withRetryAdvice(err.Error())))
 	case err != nil:
 		return 0, err
+	case p.continueBackoff(d):
+		return idleInterval, p.save(ctx, t.Status.Phase, t.Status.Step, t.Status.Reason, t.Status.Message)
 	}
 	again, err := p.carryOut(ctx, d)
 	justActed := len(t.Status.Steps) > 0 && p.now().Sub(p.lastStepAt()) < hurryFor

@@ -37,6 +37,8 @@ func (p *pass) repetitionMessage() string {
 	switch {
 	case times[step.String()] >= maxRepeats && !overdue:
 		return fmt.Sprintf("step %s was taken %d times without progress%s", step, times[step.String()], advice)
+	case step.Name.Has(roll.Expensive):
+		// Such a step takes minutes, and starts again after a pause or a restart of the controller. The progress deadline still applies.
 	case overdue && last.DoneAt == nil && t.Status.Reason == last.Name && !p.retries:
 		return fmt.Sprintf("step %s has had no effect for more than %s%s", step, effectWithin, advice)
 	}

@@ -17,6 +17,7 @@ func TestRepeating(t *testing.T) {
 		"one step":             {"StartMembers" + strings.Repeat(" ForgetPod/main-0", 10), 0, "step ForgetPod main-0 was taken 10 times"},
 		"a cycle":              {strings.Repeat(" RemoveWorkers RebuildSource/main-2", 10), 0, "step RebuildSource main-2 was taken 10 times"},
 		"no effect":            {"StopMembers", 3 * time.Minute, "step StopMembers has had no effect"},
+		"a resumed comparison": {"CompareHashes", 11 * time.Minute, ""},
 		"it fails":             {"GrowLog", 3 * time.Minute, ""},
 		"a few retries":        {strings.Repeat(" ForgetPod/main-0", 9), 0, ""},
 		"it has got further":   {strings.Repeat(" ForgetPod/main-0", 12) + " CompareHashes", 0, ""},

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -39,8 +40,11 @@ func (fs *Facts) FindActiveTask() (model.MemberTask, bool) {
 const PickedUpWithin = 30 * time.Second
 
 // watchedWithin is how old the controller's last sample for a running task may be. The controller samples the quorum every 15 s, except
-// during the final comparison of data, which takes up to four minutes.
+// during a long step.
 const watchedWithin = 5 * time.Minute
+
+// comparedWithin replaces watchedWithin during a comparison of the members' data. It is about the time limit for comparing three databases of 8 GiB.
+const comparedWithin = time.Hour
 
 // TaskRefresh is how old the controller's last sample for a waiting task may be. The controller processes such a task at least every 40 s.
 const TaskRefresh = time.Minute
@@ -48,6 +52,9 @@ const TaskRefresh = time.Minute
 // IsTaskUnwatched reports whether the controller's next sample for a task is overdue. No long step is taken while a member is held.
 func (fs *Facts) IsTaskUnwatched(t model.MemberTask) bool {
 	limit := watchedWithin
+	if step.Name(t.Reason).Has(step.Expensive) {
+		limit = comparedWithin
+	}
 	if phase := v1alpha1.TaskPhase(t.Phase); phase == v1alpha1.TaskWaiting || phase == v1alpha1.TaskPaused || slices.ContainsFunc(fs.Cluster.Members, IsHeld) {
 		limit = TaskRefresh
 	}
