@@ -8,6 +8,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -191,6 +193,9 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 			size, err = client.Snapshot(ctx, o.Out)
 			return err
 		}
+		if err := snapshots.CheckFreeSpace(ctx, client, filepath.Dir(to)); err != nil {
+			return err
+		}
 		return disk.CreateFile(to, func(w io.Writer) error {
 			if size, err = client.Snapshot(ctx, w); err != nil {
 				return err
@@ -200,6 +205,9 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 	})
 	if err == nil {
 		fmt.Fprintln(result, printer.Sanitize(fmt.Sprintf("saved %d bytes of %s, revision %d or later, to %s", size, m.Name, m.Revision.Value, to)))
+	}
+	if call := (*etcd.CallError)(nil); size > 0 && errors.As(err, &call) {
+		return fmt.Errorf("%w. The transfer ended after %s, so the member may have restarted. Run the command again", err, printer.Bytes(size))
 	}
 	return err
 }

@@ -139,7 +139,8 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 	}
 	outcome, err := o.awaitJob(ctx, jobs, job)
 	if ctx.Err() != nil {
-		fmt.Fprintf(o.ErrOut, "interrupted; Job %s continues\n", printer.Sanitize(job.GetName()))
+		logs := advice.Kubectl("logs --follow", "job/"+job.GetName()).In(job.GetNamespace())
+		fmt.Fprintln(o.ErrOut, printer.Sanitize(fmt.Sprintf("interrupted; Job %s continues. To follow the Job: %s", job.GetName(), logs)))
 	}
 	if err != nil {
 		return err

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -64,17 +65,24 @@ func databaseOf(t *testing.T, bucket string) []byte {
 	return data
 }
 
-// TestTwoSnapshots: of two commands that write to one file at the same time, one succeeds. The file is its snapshot, and nothing else is left.
-func TestTwoSnapshots(t *testing.T) {
+// serveSnapshots starts a cluster with one member, and returns the member's URL.
+func serveSnapshots(t *testing.T, s *serving, snapshots pb.MaintenanceServer) string {
 	l := listen(t)
-	s := &saving{both: make(chan struct{}), databases: [2][]byte{databaseOf(t, "one"), databaseOf(t, "two")}}
-	s.members = []*pb.Member{{ID: 0xa0, Name: "cp-1", ClientURLs: []string{"http://" + l.Addr().String()}}}
+	url := "http://" + l.Addr().String()
+	s.members = []*pb.Member{{ID: 0xa0, Name: "cp-1", ClientURLs: []string{url}}}
 	g := grpc.NewServer()
 	pb.RegisterKVServer(g, s)
 	pb.RegisterClusterServer(g, s)
-	pb.RegisterMaintenanceServer(g, s)
+	pb.RegisterMaintenanceServer(g, snapshots)
 	go func() { _ = g.Serve(l) }()
 	t.Cleanup(g.Stop)
+	return url
+}
+
+// TestTwoSnapshots: of two commands that write to one file at the same time, one succeeds. The file is its snapshot, and nothing else is left.
+func TestTwoSnapshots(t *testing.T) {
+	s := &saving{both: make(chan struct{}), databases: [2][]byte{databaseOf(t, "one"), databaseOf(t, "two")}}
+	endpoint := serveSnapshots(t, &s.serving, s)
 
 	dir := t.TempDir()
 	to := filepath.Join(dir, "etcd.db")
@@ -85,7 +93,7 @@ func TestTwoSnapshots(t *testing.T) {
 	results := make(chan result)
 	for range 2 {
 		go func() {
-			code, stdout, stderr := withoutKubernetes(t, NodePKI{Dir: dir}, "snapshot", "--endpoints=http://"+l.Addr().String(), "--to", to)
+			code, stdout, stderr := withoutKubernetes(t, NodePKI{Dir: dir}, "snapshot", "--endpoints="+endpoint, "--to", to)
 			results <- result{code, stdout, stderr}
 		}()
 	}
@@ -102,5 +110,33 @@ func TestTwoSnapshots(t *testing.T) {
 	}
 	if left, err := os.ReadDir(dir); err != nil || len(left) != 1 {
 		t.Errorf("%v, %v", left, err)
+	}
+}
+
+// restarting is a member whose snapshot ends after the first part.
+type restarting struct {
+	serving
+	size int64
+}
+
+func (r *restarting) Status(ctx context.Context, request *pb.StatusRequest) (*pb.StatusResponse, error) {
+	status, err := r.serving.Status(ctx, request)
+	if err == nil {
+		status.DbSize = r.size
+	}
+	return status, err
+}
+
+func (*restarting) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_SnapshotServer) error {
+	return errors.Join(stream.Send(&pb.SnapshotResponse{Blob: make([]byte, 4096), RemainingBytes: 1}), errors.New("the server is stopping"))
+}
+
+func TestFailedSnapshotSaysWhatToDo(t *testing.T) {
+	for size, want := range map[int64]string{8192: "The transfer ended after 4Ki", 1 << 61: "save the snapshot elsewhere"} {
+		r, dir := &restarting{size: size}, t.TempDir()
+		code, _, stderr := withoutKubernetes(t, NodePKI{Dir: dir}, "snapshot", "--endpoints="+serveSnapshots(t, &r.serving, r), "--to", filepath.Join(dir, "etcd.db"))
+		if left, _ := os.ReadDir(dir); code != ExitError || !strings.Contains(stderr, want) || len(left) > 0 {
+			t.Errorf("got exit code %d, %q and files %v, want an error with %q, and no file", code, stderr, left, want)
+		}
 	}
 }

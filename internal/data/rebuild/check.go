@@ -8,10 +8,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"syscall"
 
 	"golang.org/x/mod/semver"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
@@ -104,11 +104,11 @@ func (p *Pod) checkFreeSpace(needed int64) error {
 			break
 		}
 	}
-	var fs syscall.Statfs_t
-	if err := syscall.Statfs(dir, &fs); err != nil {
+	free, err := disk.FreeSpace(dir)
+	if err != nil {
 		return fmt.Errorf("reading the free space of the new volume: %w", err)
 	}
-	if free := int64(fs.Bavail) * int64(fs.Bsize); free < needed {
+	if free < needed {
 		return fmt.Errorf("%w: %w. The new volume has %d MiB free, and the restore needs %d MiB. %s", ErrFinal, ErrNoRoom, free>>20, needed>>20, requestMore)
 	}
 	return nil

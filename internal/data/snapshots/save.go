@@ -122,6 +122,9 @@ func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error)
 	if slices.ContainsFunc(before, func(f bucket.Object) bool { return f.Name == j.Name }) {
 		return nil, fmt.Errorf("%s exists: name another file", j.Bucket.Dir.Join(j.Name))
 	}
+	if err := CheckFreeSpace(ctx, client, j.Dir); err != nil {
+		return nil, err
+	}
 	file, err := os.CreateTemp(j.Dir, j.Cluster+"-*"+partial)
 	if err != nil {
 		return nil, fmt.Errorf("saving a snapshot: %w", err)

@@ -53,6 +53,8 @@ type server struct {
 	pb.UnimplementedMaintenanceServer
 	database []byte
 	id       uint64
+	// size is the size of the database in the status.
+	size int64
 }
 
 func (*server) Range(context.Context, *pb.RangeRequest) (*pb.RangeResponse, error) {
@@ -60,7 +62,7 @@ func (*server) Range(context.Context, *pb.RangeRequest) (*pb.RangeResponse, erro
 }
 
 func (f *server) Status(context.Context, *pb.StatusRequest) (*pb.StatusResponse, error) {
-	return &pb.StatusResponse{Header: &pb.ResponseHeader{MemberId: f.id}, Leader: 2}, nil
+	return &pb.StatusResponse{Header: &pb.ResponseHeader{MemberId: f.id}, Leader: 2, DbSize: f.size}, nil
 }
 
 func (f *server) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_SnapshotServer) error {
@@ -70,9 +72,13 @@ func (f *server) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_SnapshotS
 
 // serve starts a member. Member 2 leads, and so is asked last.
 func serve(t *testing.T, id uint64, database []byte) (endpoint string) {
+	return (&server{database: database, id: id}).start(t)
+}
+
+func (f *server) start(t *testing.T) (endpoint string) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
-	s, f := grpc.NewServer(), &server{database: database, id: id}
+	s := grpc.NewServer()
 	pb.RegisterKVServer(s, f)
 	pb.RegisterMaintenanceServer(s, f)
 	go func() { _ = s.Serve(listener) }()
@@ -117,5 +123,14 @@ func TestSave(t *testing.T) {
 				t.Errorf("a restore takes %q: %v", found, err)
 			}
 		})
+	}
+}
+
+func TestSaveChecksFreeSpace(t *testing.T) {
+	huge := &server{database: database(t, 5, 2), id: 1, size: 1 << 61}
+	j := &Job{Cluster: "main", Dir: t.TempDir(), Endpoints: []string{huge.start(t)}}
+	_, err := j.Save(t.Context())
+	if files, _ := os.ReadDir(j.Dir); len(files) > 0 || !strings.Contains(fmt.Sprint(err), "the snapshot needs 2199023255552 MiB") {
+		t.Errorf("got error %v and files %v, want an error with the size, and no file", err, files)
 	}
 }

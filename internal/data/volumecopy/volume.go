@@ -14,6 +14,8 @@ import (
 	"syscall"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 )
 
 // Pair has the root directories of a volume and of its copy.
@@ -75,7 +77,7 @@ func (v *volume) update(ctx context.Context, p *pass, source tree) error {
 	if err != nil {
 		return err
 	}
-	if free, err := freeSpace(v.Target); err != nil {
+	if free, err := disk.FreeSpace(v.Target); err != nil {
 		return err
 	} else if source.allocated() > free+target.allocated() {
 		// A sparse copy might fit, but etcd could not allocate its WAL afterwards.
@@ -212,21 +214,13 @@ func (v *volume) complete(source tree) error {
 	return nil
 }
 
-func freeSpace(dir string) (int64, error) {
-	var s unix.Statfs_t
-	if err := unix.Statfs(dir, &s); err != nil {
-		return 0, &fs.PathError{Op: "statfs", Path: dir, Err: err}
-	}
-	return int64(s.Bavail) * int64(s.Bsize), nil
-}
-
 // explain adds the sizes to the error of a full target.
 func (v *volume) explain(err error, source tree) error {
 	if !errors.Is(err, syscall.ENOSPC) && !errors.Is(err, syscall.EDQUOT) {
 		return err
 	}
 	target, _ := list(v.Target, false)
-	free, _ := freeSpace(v.Target)
+	free, _ := disk.FreeSpace(v.Target)
 	const mib = 1 << 20
 	return fmt.Errorf("%w: the data in %s takes %d MiB, and %s has space for only %d MiB. Choose a larger size, or defragment first",
 		ErrNoRoom, v.Source, (source.allocated()+mib-1)/mib, v.Target, (free+target.allocated())/mib)

@@ -1,0 +1,27 @@
+//go:build linux || darwin
+
+package disk
+
+import (
+	"errors"
+	"io/fs"
+
+	"golang.org/x/sys/unix"
+)
+
+// FreeSpace returns the number of bytes that an unprivileged process can still write to the file system of a directory. It returns an error if the
+// file system reports no size, as some FUSE drivers do.
+func FreeSpace(dir string) (int64, error) {
+	var s unix.Statfs_t
+	err := unix.Statfs(dir, &s)
+	if err == nil && s.Blocks == 0 {
+		err = errors.ErrUnsupported
+	}
+	if err != nil {
+		return 0, &fs.PathError{Op: "statfs", Path: dir, Err: err}
+	}
+	return int64(min(float64(s.Bavail)*float64(s.Bsize), mostFreeSpace)), nil
+}
+
+// mostFreeSpace prevents an overflow. Some file systems without a limit, such as Amazon EFS, report 8 EiB or more.
+const mostFreeSpace = 1 << 60
