@@ -240,9 +240,9 @@ func (v Volume) explainTooSmall() string {
 	switch size := v.Kind.Size; {
 	case size == 0:
 	case v.Used > size:
-		return fmt.Sprintf("%s uses %s, and the new volumes would have %s", v.Member, Bytes(v.Used), Bytes(size))
+		return fmt.Sprintf("%s uses %s, and the new volumes would have %s", v.Member, wholeMebibytes(v.Used), Bytes(size))
 	case v.Needed > size-size/10: // ext4 and XFS use about a tenth of a small volume.
-		return fmt.Sprintf("the database and the WAL of %s need %s on a new volume, but a volume of %s has less usable space", v.Member, Bytes(v.Needed), Bytes(size))
+		return fmt.Sprintf("the database and the WAL of %s need %s on a new volume, but a volume of %s has less usable space", v.Member, wholeMebibytes(v.Needed), Bytes(size))
 	case size < 3*v.Quota:
 		return fmt.Sprintf("with backups a volume must have 3 times the database quota (gardener#11545): 3 times %s is more than %s", Bytes(v.Quota), Bytes(size))
 	}
@@ -279,4 +279,10 @@ func Bytes(n int64) string {
 		return resource.NewQuantity(n, resource.DecimalSI).String()
 	}
 	return resource.NewQuantity(n, resource.BinarySI).String()
+}
+
+// wholeMebibytes formats a measured size, rounded up so that the size is easy to compare with a request.
+func wholeMebibytes(n int64) string {
+	const mib = 1 << 20
+	return Bytes((n + mib - 1) / mib * mib)
 }

@@ -41,7 +41,7 @@ func TestAdviceDoesNoHarm(t *testing.T) {
 		"a Lease is missing, and a change waits":                {druid(3, noLease, etcd(func(e *model.Etcd) { e.Generation = 9 })), LeaseMissing, "annotate", "no change to the Etcd resource is pending"},
 		"a change waits, and a member is down":                  {druid(3, pod(2, unready(time.Hour)), etcd(func(e *model.Etcd) { e.Generation = 9 })), SpecNotReconciled, "annotate", "when all members are healthy"},
 		"a change waits, and druid takes a snapshot first":      {druid(3, etcd(func(e *model.Etcd) { e.Generation = 9 })), SpecNotReconciled, "snapshot", reconcile},
-		"a change waits, and druid skips the snapshot":          {druid(3, etcd(func(e *model.Etcd) { e.Generation, e.SkipsSnapshot = 9, true })), SpecNotReconciled, "when all members", "take a full snapshot first, because druid does not take one (annotation druid.gardener.cloud/skip-spec-update-snapshot). Then reconcile"},
+		"a change waits, and druid skips the snapshot":          {druid(3, etcd(func(e *model.Etcd) { e.Generation, e.SkipsSnapshot = 9, true })), SpecNotReconciled, "when all members", "take a full snapshot first, because druid does not take one (annotation druid.gardener.cloud/skip-spec-update-snapshot). Then have druid apply the change"},
 		"versions are mixed, so there is a way back":            {cluster(3, older), VersionsMixed, "druid", "go back to the old version while one member still runs it"},
 		"versions are mixed while druid upgrades etcd":          {asked(3, older), VersionsMixed, "go back", "wait a few minutes. A newer druid upgrades etcd automatically"},
 		"one holds this, and one holds that":                    {asked(2, hash(0, 7, 100, 50), hash(1, 8, 100, 50)), HashesDiffer, "The majority's", "No majority"},

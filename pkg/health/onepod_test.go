@@ -73,9 +73,9 @@ func TestAdviceForOneMember(t *testing.T) {
 		"a full volume of an operator's pod": {druid(3, plain(""), crashes(1, "Error", disk), func(c *model.Cluster) { c.Unmanaged = model.OwnPods }), []string{
 			`kubectl patch pvc etcd-main-etcd-main-1 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}' -n ns`,
 		}},
-		"a probe, and a member is down": {druid(3, plain(""), crashes(1, memory, ""), all(func(m *model.Member) { m.PodState.Value.Etcd.Liveness = model.FailsOnAlarm })), []string{"after every member is healthy again, let the probe request /livez"}},
+		"a probe, and a member is down": {druid(3, plain(""), crashes(1, memory, ""), all(func(m *model.Member) { m.PodState.Value.Etcd.Liveness = model.FailsOnAlarm })), []string{"when every member is known to be healthy, let the probe request /livez"}},
 		"a probe, and a full member": {druid(3, plain(""), crashes(1, "Error", full), all(func(m *model.Member) { m.PodState.Value.Etcd.Liveness = model.FailsOnAlarm }), pod(0, func(p *model.Pod) { p.Trouble.Message = "ALARM NOSPACE" })), []string{
-			"first clear the alarm: kubectl etcdmember defrag sts/main --compact --disarm -n ns; after that, after every member is healthy again, let the probe request /livez",
+			"first clear the alarm: kubectl etcdmember defrag sts/main --compact --disarm -n ns; after that, when every member is known to be healthy, let the probe request /livez",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -180,7 +180,7 @@ func addMembers(v *roll.View, n int) {
 	v.Membership = roll.Membership{Known: true, Voters: n, Leader: "main-0"}
 	for i := range n {
 		name := fmt.Sprintf("main-%d", i)
-		claim := roll.Claim{Name: "data-" + name, UID: "claim-" + name, Bound: true, Volume: "pv-" + name, Wrong: "its class is slow, not fast"}
+		claim := roll.Claim{Name: "data-" + name, UID: "claim-" + name, Bound: true, Volume: "pv-" + name, Wrong: "the StorageClass is slow instead of the requested class fast"}
 		claim.Right = v.Storage.Renew || v.Task.Type != roll.RollVolumes
 		v.Members = append(v.Members, roll.Member{
 			Name: name, Wanted: true, Task: v.Task.Type != roll.Replace || i == n-2 || n == 1, Listed: roll.Voter, ID: "id-" + name, Answers: true, Votes: true, Serves: true, Version: "3.6.12", StorageVersion: "3.6.0",
@@ -211,7 +211,7 @@ func shapeTask(v *roll.View, key, value string) error {
 		task.Fenced = true
 	case "rollVolumes":
 		task.Type = roll.RollVolumes
-		v.Workload.Right, v.Workload.Wrong = false, "the class of claim template data is slow, not fast"
+		v.Workload.Right, v.Workload.Wrong = false, "the StorageClass of claim template data is slow instead of the requested class fast"
 	case "upgrade":
 		task.Type, task.Image.Version = roll.Upgrade, value
 		v.Workload.Template.State = model.TemplateOld

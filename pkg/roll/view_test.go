@@ -261,8 +261,8 @@ func TestLook(t *testing.T) {
 
 		// The desired state of volumes.
 		"another class": {volumes, func(o *observed) {}, want{
-			"expand": false, "right": false, "wrong": "the class of claim template data is slow, not fast", "missing": "",
-			"main-1.claim.right": false, "main-1.claim.wrong": "its class is slow, not fast"}},
+			"expand": false, "right": false, "wrong": "the StorageClass of claim template data is slow instead of the requested class fast", "missing": "",
+			"main-1.claim.right": false, "main-1.claim.wrong": "the StorageClass is slow instead of the requested class fast"}},
 		"some have it":               {volumes, func(o *observed) { o.c.Members[1].Claim.Value.StorageClass = "fast" }, want{"main-0.claim.right": false, "main-1.claim.right": true, "expand": false}},
 		"no such class":              {rollVolumes("gone", ""), func(o *observed) {}, want{"missing": "gone"}},
 		"its own class is gone":      {bigger, func(o *observed) { delete(o.w.Classes.Value, "slow") }, want{"missing": "slow", "expand": false}},
@@ -302,14 +302,14 @@ func TestLook(t *testing.T) {
 		"a volume that is lost":          {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Phase = "Lost" }, want{"main-1.claim.bound": false, "main-1.claim.volume": ""}},
 		"a volume that is not bound yet": {volumes, func(o *observed) { o.c.Members[1].Claim.Value.Phase = "Pending" }, want{"main-1.claim.bound": false, "main-1.claim.volume": "pv-main-1"}},
 		"a WAL of its own, of another class": {volumes, func(o *observed) { wal(o, "slow") }, want{
-			"main-1.claims": 2, "main-1.wal.right": false, "main-1.wal.wrong": "its class is slow, not fast"}},
+			"main-1.claims": 2, "main-1.wal.right": false, "main-1.wal.wrong": "the StorageClass is slow instead of the requested class fast"}},
 		"a WAL's size is its own": {bigger, func(o *observed) { elastic(o); wal(o, "elastic") }, want{"main-1.wal.right": true, "expand": true}},
 		"OrderedReady":            {bigger, func(o *observed) { o.w.ClaimTemplates[0].Size = 20 * gi; o.c.Set.Value.PodManagement = "OrderedReady" }, want{"right": false, "wrong": "podManagementPolicy is OrderedReady, not Parallel"}},
 		"used is more": {rollVolumes("fast", "5Gi"), func(o *observed) {
 			o.c.Members[1].Volume = told(model.Volume{Capacity: 10 * gi, Available: 4 * gi, AvailableKnown: true})
 		}, want{"small": "main-1 uses 6Gi, and the new volumes would have 5Gi. Request a larger size", "main-1.free": 4 * gi}},
 		"used is not known":    {rollVolumes("fast", "5Gi"), func(o *observed) { o.c.Members[1].Volume = told(model.Volume{Capacity: 10 * gi}) }, want{"small": "", "main-1.free": int64(-1)}},
-		"the database is more": {rollVolumes("fast", "5Gi"), func(o *observed) { o.c.Members[1].DBSize = live(6 * gi) }, want{"small": "main-1 uses 6Gi, and the new volumes would have 5Gi. Request a larger size"}},
+		"the database is more": {rollVolumes("fast", "5Gi"), func(o *observed) { o.c.Members[1].DBSize = live(6*gi + 4096) }, want{"small": "main-1 uses 6145Mi, and the new volumes would have 5Gi. Request a larger size"}},
 		"a quota with backups": {rollVolumes("fast", "20Gi"), func(o *observed) { o.c.Members[1].DBSizeQuota = live(8 * gi); backup(o, now) }, want{
 			"small": "with backups a volume must have 3 times the database quota (gardener#11545): 3 times 8Gi is more than 20Gi. Request a larger size"}},
 		"a quota with backups that fits": {rollVolumes("fast", "24Gi"), func(o *observed) { o.c.Members[1].DBSizeQuota = live(8 * gi); backup(o, now) }, want{"small": ""}},

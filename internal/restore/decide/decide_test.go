@@ -222,6 +222,9 @@ func TestRestoreRefused(t *testing.T) {
 	}{
 		{name: "a quorum holds", world: lost(), change: func(w *world) { w.Live["main-2"] = restore.Live{Answers: true, Serves: true} },
 			kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "main-2 serves"},
+		{name: "the only member serves, and cannot be replaced", world: newWorld(sound("main-0", 7, 90)),
+			change: func(w *world) { w.Live["main-0"] = restore.Live{Answers: true, Serves: true} },
+			kind:   roll.Refuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "is the only member. To return to earlier data"},
 		{name: "a quorum holds, and the snapshot is not checked", world: lost(), change: func(w *world) {
 			w.Live["main-2"], w.Request.Source = restore.Live{Answers: true, Serves: true}, v1alpha1.RestoreFromFile
 		}, kind: roll.Refuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "--from SNAPSHOT'. Only if the source is intact, scale"},

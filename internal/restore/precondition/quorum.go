@@ -40,6 +40,10 @@ func checkQuorumLost(v *restore.View) *roll.Decision {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. Do not delete any pod. First %s. Then follow %s",
 			v.All()[i].Name, statement.AdviseRetainingVolumes(v), advice.Plugin("explain ClaimTerminating").Quoted())
+	case len(v.All()) == 1:
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
+			"the cluster has a quorum: %s serves, and is the only member. To return to earlier data, name a snapshot or an archive with --from%s",
+			v.All()[i].Name, adviseComparingData(v))
 	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with '%s'%s",
 		v.All()[i].Name, advice.Plugin("replace MEMBER").In(v.Cluster.Namespace), adviseComparingData(v))

@@ -96,7 +96,7 @@ func (b *viewBuilder) buildClaim(from model.Claim, data bool, pod time.Time) vie
 func (t target) listDifferences(c model.Claim, data bool) []string {
 	var wrong []string
 	if t.class != "" && c.StorageClass != t.class {
-		wrong = append(wrong, fmt.Sprintf("its class is %s, not %s", cmp.Or(c.StorageClass, "unset"), t.class))
+		wrong = append(wrong, fmt.Sprintf("the StorageClass is %s instead of the requested class %s", cmp.Or(c.StorageClass, "unset"), t.class))
 	}
 	if t.attributes != "" && c.CurrentAttributesClass != t.attributes {
 		wrong = append(wrong, fmt.Sprintf("its attributes class is %s, not %s", cmp.Or(c.CurrentAttributesClass, "unset"), t.attributes))

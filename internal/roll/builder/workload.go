@@ -158,7 +158,7 @@ func (b *viewBuilder) describeWrongTemplates() string {
 	var wrong []string
 	for i, t := range b.objects.ClaimTemplates {
 		if want.class != "" && t.StorageClass != want.class {
-			wrong = append(wrong, fmt.Sprintf("the class of claim template %s is %s, not %s", t.Name, cmp.Or(t.StorageClass, "the default"), want.class))
+			wrong = append(wrong, fmt.Sprintf("the StorageClass of claim template %s is %s instead of the requested class %s", t.Name, cmp.Or(t.StorageClass, "the default"), want.class))
 		}
 		if want.attributes != "" && t.AttributesClass != want.attributes {
 			wrong = append(wrong, fmt.Sprintf("the attributes class of claim template %s is %s, not %s", t.Name, cmp.Or(t.AttributesClass, "unset"), want.attributes))

@@ -105,7 +105,8 @@ func checkMemberIsAsRequested(s *state.State, m *view.Member) *decision.Decision
 	case s.HasEffect(effect.ReplacesData|effect.CopiesVolumes) && member.FindWrongClaim(m) != nil:
 		c := member.FindWrongClaim(m)
 		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongVolume,
-			"the new PVC %s of %s does not match the request: %s. The StatefulSet was changed during the task. Run the command again", c.Name, m.Name, c.Wrong)
+			"the new PVC %s of %s does not match the request: %s. The StatefulSet was changed during the task. "+
+				"Update your manifest or chart, so that nothing reverts the claim templates. Then run the command again", c.Name, m.Name, c.Wrong)
 	case s.HasEffect(effect.AppliesTemplate) && !m.Pod.Current:
 		return decision.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonWrongRevision,
 			"the new pod of %s is not from the newest template, because the StatefulSet was changed during the task. Run the command again", m.Name)

@@ -82,8 +82,8 @@ func checkMembershipIsStable(s *state.State, _ *view.Member) *decision.Decision 
 			next = "After a scale-in, abort the task, because the controller does not remove members while a task runs"
 		}
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonStrangers,
-			"the member list has members without a desired pod: %s. %s. If they stay, use remove-member to remove them from etcd's member list",
-			strings.Join(s.Membership.Strangers, ", "), next)
+			"the member list has members without a desired pod: %s. %s. If such a member stays in the list, and is permanently gone, run %s",
+			strings.Join(s.Membership.Strangers, ", "), next, advice.Plugin("remove-member").For(s.Key).With("MEMBER").Quoted())
 	}
 	return nil
 }

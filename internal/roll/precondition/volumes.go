@@ -55,8 +55,8 @@ func checkVolumesCanBeMade(s *state.State, _ *view.Member) *decision.Decision {
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNoKeeper,
 			"nothing would add a member back to the cluster after this task has given the member an empty volume, "+
 				"because the pods run neither etcdmember-agent nor a backup sidecar that holds the member's Lease. "+
-				"For roll-volumes, use --method copy, which keeps each member's data. "+
-				"Otherwise, start etcd through the agent (etcdmember-agent run) in the pod template, and run the command again")
+				"For roll-volumes, use --method copy, which keeps each member's data, and needs neither the agent nor a readiness probe. "+
+				"If you need the members to rejoin instead, start etcd through the agent (etcdmember-agent run) in the pod template, and run the command again")
 	case s.Storage.NoBackup != "":
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonBackupNotFresh, "%s", s.Storage.NoBackup)
 	}

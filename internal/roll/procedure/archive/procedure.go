@@ -104,9 +104,10 @@ func describeResult(s *state.State) string {
 			names = append(names, m.Name)
 		}
 	}
-	form := "retained PersistentVolumes"
+	volumes := "the volumes of " + plural.Enumerate(names)
 	if s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot {
-		form = "VolumeSnapshots"
+		return volumes + " are archived as VolumeSnapshots, and the data is kept until you delete the archive"
 	}
-	return "the volumes of " + plural.Enumerate(names) + " are archived as " + form + ", and the data is kept until you delete the archive"
+	return volumes + " are now retained, so deleting their PVCs does not delete the data. " +
+		"No copy was made: a member that runs on such a volume still changes the data"
 }

@@ -43,12 +43,12 @@ func (ck *Checker) checkDruid() {
 	case silent:
 		// The last operation is outdated, and must not be shown as work in progress.
 	case state == "Processing", state == "Requeue":
-		ck.found.Add(finding.OperationInProgress, finding.Notice, "", fmt.Sprintf("druid's operation %s is %s: %s", e.LastOperation.Type, e.LastOperation.State, strings.TrimSpace(e.LastOperation.Description)),
-			advice.Do("druid continues automatically. Unless another finding needs a repair, wait until druid has finished"))
+		ck.found.Add(finding.OperationInProgress, finding.Notice, "", fmt.Sprintf("druid has not finished its operation %s (state %s): %s", e.LastOperation.Type, e.LastOperation.State, strings.TrimSpace(e.LastOperation.Description)),
+			advice.Do("druid continues automatically. Act on warnings and critical findings now, but on other notices only after druid has finished"))
 	}
 	for _, t := range ck.Cluster.Tasks {
 		ck.found.Add(finding.OperationInProgress, finding.Notice, "", fmt.Sprintf("EtcdOpsTask %s (%s) is not finished", t.Name, t.Type),
-			advice.Do("unless another finding needs a repair, wait until the EtcdOpsTask has finished"))
+			advice.Do("act on warnings and critical findings now, but on other notices only after the EtcdOpsTask has finished"))
 	}
 	if e.ProtectionDisabled {
 		ck.found.Add(finding.ProtectionDisabled, finding.Notice, "", "druid's webhook does not protect the objects that druid manages (annotation druid.gardener.cloud/disable-etcd-component-protection)", advice.Do(cmp.Or(ck.adviseOnTaskAnnotation(e), "remove the annotation when the work is done")))
@@ -81,7 +81,7 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 	reconcile := advice.Do("reconcile when all members are healthy, because druid may restart members")
 	// Offer the command only if it is safe. A restart could cost quorum, and a missing StatefulSet could return with too few replicas.
 	if !ck.IsAnyEtcdUnready() && !ck.Cluster.NoSet {
-		reconcile = advice.Do("reconcile one change at a time, because druid may restart members", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
+		reconcile = advice.Do("have druid apply the change with this command. druid may restart members, so do not make another change until druid has finished", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
 	}
 	if e.SkipsSnapshot {
 		reconcile = advice.Lead("take a full snapshot first, because druid does not take one (annotation druid.gardener.cloud/skip-spec-update-snapshot). Then ", reconcile)
@@ -102,7 +102,8 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 				said = "the Etcd resource has storageCapacity " + wanted + ", but the StatefulSet's volumeClaimTemplate, which cannot be changed, has " + has
 				next = ck.advisor.AlignSizes(e)
 			case last.ClaimTemplatesRefused():
-				next = advice.Do("the volumeClaimTemplate of a StatefulSet cannot be changed. Undo that change in the Etcd resource, or roll the volumes with the roll-volumes command")
+				next = advice.Do("the volumeClaimTemplate of a StatefulSet cannot be changed. Undo that change in the Etcd resource, " +
+					"or apply the change with the roll-volumes command, which has the flags --size and --storage-class")
 			}
 			message += fmt.Sprintf(": %s: %s", last.Code, phrase.OneLine(said))
 		}

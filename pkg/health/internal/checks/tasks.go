@@ -49,8 +49,8 @@ func (ck *Checker) checkTasks() {
 			ck.found.Add(finding.TaskNotPickedUp, severity, "", fmt.Sprintf("no controller has acted on the last change of %s for %s. The task is %s%s", name, phrase.Age(ck.Now, t.Unseen), t.Phase, describeTaskProgress(t)), advice.Do(left))
 			ck.found.SetBrief(fmt.Sprintf("no controller has acted on the last change of EtcdMemberTask %s for %s", t.Name, phrase.Age(ck.Now, t.Unseen)))
 		case t.Stalled != "":
-			next := advice.Do("see what the task is waiting for", rollout("status").With("--watch=false")).
-				Do("Fix that cause, and the task continues automatically. To abort the task instead", rollout("abort"))
+			next := advice.Do("fix what the task is waiting for, and the task continues automatically. You can also end the task with 'rollout abort'. "+
+				"To see what the task is waiting for", rollout("status").With("--watch=false"))
 			ck.found.Add(finding.TaskStalled, finding.Warning, "", name+" is stalled: "+t.Stalled, next)
 			ck.found.SetBrief("EtcdMemberTask " + t.Name + " is stalled")
 		case t.Phase == "" && !ck.FreshnessUnknown && ck.Now.Sub(t.Created) > facts.PickedUpWithin:

@@ -31,9 +31,12 @@ func (fs *Facts) IsQuorumOnTerminatingClaims() bool {
 		runs := m.PodState.Value.Phase == "Running" && m.PodState.Value.Deleting.IsZero()
 		return runs && !fs.IsLeaving(m) && len(ListTerminatingClaims(m)) > 0
 	}
+	if !fs.HasMember(isEndangered) {
+		return false
+	}
 	unreliable := fs.SelectMembers(func(m model.Member) bool {
 		isDown := m.NoPod || (m.PodState.Known() && !IsProbablyReady(m))
 		return isDown || isEndangered(m)
 	})
-	return fs.HasMember(isEndangered) && fs.Size()-len(unreliable) < model.Quorum(fs.Size())
+	return fs.Size()-len(unreliable) < model.Quorum(fs.Size())
 }

@@ -27,8 +27,12 @@ func (ev *Evaluator) evaluateLease(m *state.Member) state.Vote {
 	switch {
 	case m.NoLease:
 		return ev.reportUnrenewedLease(finding.LeaseMissing, m, string(finding.LeaseMissing), but+"there is no Lease "+m.Name, ev.adviseOnMissingLease())
+	case !known && ev.Offline:
+		return ev.reportUnrenewedLease(finding.LeaseMissing, m, "LeaseUnread", but+"the input files lack the member's Lease",
+			advice.Do("the Lease shows whether the member serves, and may still exist in the cluster. "+
+				"Save the output of this command, and add that file with -f", ev.advisor.Kubectl("get leases -o yaml")))
 	case !known:
-		return ev.reportUnrenewedLease(finding.LeaseMissing, m, "LeaseUnread", but+"the Lease was not read", advice.Do("grant permission to read Leases, or add the Leases to the files").Then(remedy.AskLive("You can also query etcd with --live")))
+		return ev.reportUnrenewedLease(finding.LeaseMissing, m, "LeaseUnread", but+"the Lease was not read", advice.Do("the Lease may still exist. Grant permission to read Leases, and run this command again").Then(remedy.AskLive("You can also query etcd with --live")))
 	case lease.IsZero():
 		return ev.reportUnrenewedLease(finding.LeaseExpired, m, "LeaseUnheld", but+"the member's Lease has no holder", logs)
 	case ev.FreshnessUnknown:

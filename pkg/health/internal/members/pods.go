@@ -69,7 +69,11 @@ func (ev *Evaluator) evaluatePod(m *state.Member) state.Vote {
 		return state.VoteUp
 	}
 	next := ev.advisor.KeepPossible(remedy.AskLive("query etcd with --live")).Or(advice.Do("to find out whether the member serves, run 'etcdctl endpoint health' against the member"))
-	return ev.reportUnknown(finding.NotProven, m, state.ReasonNotProven, "the container is ready, which proves only what the readiness probe checks", next)
+	message := "the container is ready, which proves only what the readiness probe checks"
+	if !etcd.Probed {
+		message = "the container runs, but has no readiness probe that would show whether etcd serves"
+	}
+	return ev.reportUnknown(finding.NotProven, m, state.ReasonNotProven, message, next)
 }
 
 // evaluateUnreadyPod evaluates a member whose etcd runs and is not ready.

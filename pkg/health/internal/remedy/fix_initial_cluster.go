@@ -87,5 +87,9 @@ func (adv *Advisor) PreventSecondCluster(d diagnosis.Diagnosis, cure advice.Step
 	if !canForm || !adv.HasEmptyClaim(d.Member) || d.Has(diagnosis.Unusable|diagnosis.InObjects) {
 		return cure
 	}
-	return advice.Do("first set --initial-cluster-state=existing, so that the new pods do not form a second cluster").Then(cure)
+	first := "first set "
+	if !adv.setOnDelete().IsZero() {
+		first += "updateStrategy to OnDelete, so that no member with data restarts. Then set "
+	}
+	return advice.Do(first + "--initial-cluster-state=existing, so that the new pods do not form a second cluster").Then(cure)
 }

@@ -25,7 +25,7 @@ func (adv *Advisor) ChangeTemplate(change string, commands ...advice.Command) ad
 	case adv.IsQuorumOnTerminatingClaims():
 		return advice.Do("do not change any pod while PVCs are being deleted. After that repair, " + change)
 	case adv.IsAnyMemberDown():
-		change = "after every member is healthy again, " + change
+		change = "when every member is known to be healthy, " + change
 	}
 	if adv.IsOnHosts() {
 		change += ", on one machine after the other, in " + adv.locateHostSettings()

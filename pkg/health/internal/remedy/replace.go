@@ -26,9 +26,10 @@ func (adv *Advisor) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 		steps = append(steps, manual.Do("Save the data:", save))
 	}
 	const flags = "--initial-cluster-state=existing, and all members in --initial-cluster"
-	entry := "Through a serving member, remove the broken member from the member list (etcdctl member remove " + m.ID.Or("ID") + ")"
+	id := m.ID.Or("ID, with the ID that 'etcdctl member list' shows for " + m.Name)
+	entry := "Through a serving member, remove the broken member from the member list (etcdctl member remove " + id + ")"
 	if m.PodState.Value.Etcd.Bitnami {
-		entry += ". Bitnami's start script adds the member again automatically"
+		entry += ". Do not add the member again, because the pod uses Bitnami's start script, which does that"
 	} else {
 		entry += ", and add the member again with the same peer URL (etcdctl member add)"
 	}
