@@ -3,22 +3,20 @@
 package disk
 
 import (
-	"errors"
 	"io/fs"
 
 	"golang.org/x/sys/unix"
 )
 
-// FreeSpace returns the number of bytes that an unprivileged process can still write to the file system of a directory. It returns an error if the
-// file system reports no size, as some FUSE drivers do.
+// FreeSpace returns the number of bytes that an unprivileged process can still write to the file system of a directory. A file system that reports
+// no size, as some FUSE drivers do, counts as unlimited.
 func FreeSpace(dir string) (int64, error) {
 	var s unix.Statfs_t
-	err := unix.Statfs(dir, &s)
-	if err == nil && s.Blocks == 0 {
-		err = errors.ErrUnsupported
-	}
-	if err != nil {
+	if err := unix.Statfs(dir, &s); err != nil {
 		return 0, &fs.PathError{Op: "statfs", Path: dir, Err: err}
+	}
+	if s.Blocks == 0 {
+		return mostFreeSpace, nil
 	}
 	return int64(min(float64(s.Bavail)*float64(s.Bsize), mostFreeSpace)), nil
 }

@@ -128,7 +128,7 @@ func (p *pass) execute(ctx context.Context, do action, step roll.Step, repeated 
 	}
 	if err != nil {
 		if step.Name.Has(roll.Expensive) {
-			if delay := p.startBackoff(p.now().Sub(began), repeated); delay > 0 {
+			if delay := p.startBackoff(p.now().Sub(began)); delay > 0 {
 				err = fmt.Errorf("%w. To limit the load on the members, the task waits for %s after this failure", err, delay)
 			}
 		}

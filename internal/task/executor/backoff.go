@@ -3,6 +3,8 @@ package executor
 import (
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
@@ -14,31 +16,47 @@ const (
 	backoffFactor = 4
 	// firstBackoffLimit is short, because the usual cause of a single failure is the restart of a member.
 	firstBackoffLimit = time.Minute
+	backoffLimit      = 10 * time.Minute
 )
+
+// backoff is the delay after the latest failure of a task's expensive step.
+type backoff struct {
+	// recordedAt identifies the step, because all attempts share one record.
+	recordedAt time.Time
+	until      time.Time
+}
+
+func (p *pass) backoffKey() types.NamespacedName {
+	return types.NamespacedName{Namespace: p.t.Namespace, Name: p.t.Name}
+}
+
+// findBackoff returns the backoff of the task's last step, and reports whether there has been one.
+func (p *pass) findBackoff() (backoff, bool) {
+	stored, _ := p.backoffs.Load(p.backoffKey())
+	b, found := stored.(backoff)
+	return b, found && len(p.t.Status.Steps) > 0 && b.recordedAt.Equal(p.lastStepAt())
+}
 
 // startBackoff delays the next attempt of the step that has just failed, and returns the delay. It returns 0 after an attempt so short that the
 // usual interval between passes is enough.
-func (p *pass) startBackoff(attempt time.Duration, isRepeated bool) time.Duration {
-	delay := (backoffFactor * attempt).Round(time.Second)
+func (p *pass) startBackoff(attempt time.Duration) time.Duration {
+	limit := firstBackoffLimit
+	if _, hasFailedBefore := p.findBackoff(); hasFailedBefore {
+		limit = backoffLimit
+	}
+	delay := min(limit, backoffFactor*attempt).Round(time.Second)
 	if delay <= idleInterval {
 		return 0
 	}
-	if !isRepeated {
-		delay = min(delay, firstBackoffLimit)
-	}
-	p.backoffs.Store(p.t.UID, p.now().Add(delay))
+	p.backoffs.Store(p.backoffKey(), backoff{recordedAt: p.lastStepAt(), until: p.now().Add(delay)})
 	return delay
 }
 
-// continueBackoff reports whether the task must postpone the decision d. Otherwise it ends the backoff. A request of the user, another step, the
-// need for a repair and the end of the task are never postponed.
-func (p *pass) continueBackoff(d roll.Decision) bool {
-	until, isBackingOff := p.backoffs.Load(p.t.UID)
+// isPostponed reports whether a backoff postpones the decision d. A request of the user, another step, the need for a repair and a decision to end the
+// task are never postponed. An ordinary wait is postponed, so that the next attempt still counts as a retry (see isFailingPersistently).
+func (p *pass) isPostponed(d roll.Decision) bool {
+	b, found := p.findBackoff()
 	isUnchanged := p.retries && p.t.Generation == p.t.Status.ObservedGeneration && !hasGivenUp(p.t)
 	canWait := (d.Kind == roll.Wait && !d.NeedsPerson) || (d.Kind == roll.Act && p.isLast(d.Step))
-	if isBackingOff && isUnchanged && canWait && p.now().Before(until.(time.Time)) {
-		return true
-	}
-	p.backoffs.Delete(p.t.UID)
-	return false
+	return found && isUnchanged && canWait && p.now().Before(b.until)
 }

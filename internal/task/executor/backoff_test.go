@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// slowFailingComparer fails after two minutes, as a comparison of large databases does when a member restarts.
+// slowFailingComparer fails after three minutes, as a comparison of large databases does when a member restarts.
 type slowFailingComparer struct {
 	*sim
 	attempts int
@@ -19,7 +19,7 @@ type slowFailingComparer struct {
 
 func (c *slowFailingComparer) hash(context.Context, *model.Cluster) (dataHashes, error) {
 	c.attempts++
-	c.clock = c.clock.Add(2 * time.Minute)
+	c.clock = c.clock.Add(3 * time.Minute)
 	return dataHashes{}, errors.New("connection refused")
 }
 
@@ -34,7 +34,7 @@ func TestBackoffAfterFailedComparison(t *testing.T) {
 		after    time.Duration
 		attempts int
 		delay    string
-	}{{40 * time.Second, 1, "1m0s"}, {20 * time.Second, 2, "8m0s"}, {7 * time.Minute, 2, "8m0s"}, {time.Minute, 3, "8m0s"}} {
+	}{{40 * time.Second, 1, "1m0s"}, {20 * time.Second, 2, "10m0s"}, {9 * time.Minute, 2, "10m0s"}, {time.Minute, 3, "10m0s"}} {
 		s.clock = s.clock.Add(want.after)
 		again, _ := e.Reconcile(t.Context(), "ns", s.task.Name)
 		if message := s.task.Status.Message; comparer.attempts != want.attempts || !strings.Contains(message, "waits for "+want.delay) {

@@ -71,7 +71,7 @@ type Executor struct {
 	fixedEngine *engineType
 	// refresh is Options.Refresh.
 	refresh func(context.Context, model.Key)
-	// backoffs maps the UID of a task to the time of the next attempt of an expensive step. A new executor retries at once.
+	// backoffs maps the key of a task to its latest backoff. A new executor retries at once.
 	backoffs sync.Map
 }
 
@@ -127,6 +127,7 @@ func (e *Executor) Reconcile(ctx context.Context, namespace, name string) (time.
 	}
 	if t == nil {
 		e.observers.stop(namespace + "/" + name)
+		e.backoffs.Delete(key)
 		return 0, nil
 	}
 	p := &pass{Executor: e, t: t, stored: t.DeepCopy()}
@@ -198,7 +199,7 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 		return idleInterval, errors.Join(err, p.save(ctx, waitingPhase(t), t.Status.Step, v1alpha1.TaskReasonNotObserved, withRetryAdvice(err.Error())))
 	case err != nil:
 		return 0, err
-	case p.continueBackoff(d):
+	case p.isPostponed(d):
 		return idleInterval, p.save(ctx, t.Status.Phase, t.Status.Step, t.Status.Reason, t.Status.Message)
 	}
 	again, err := p.carryOut(ctx, d)

@@ -43,7 +43,7 @@ func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason,
 	return nil
 }
 
-// refreshIfOnlyAnnotated reports whether only labels and annotations have changed since the task was read, and the executor's own annotation has not.
+// refreshIfOnlyAnnotated reports whether only labels and annotations have changed since the task was read, and the executor's own annotations have not.
 // If so, the pass adopts those changes. Campaigns, GitOps tools and users annotate tasks, and must not void the result of a long step.
 func (p *pass) refreshIfOnlyAnnotated(ctx context.Context) bool {
 	now, err := p.store.Task(ctx, p.t.Namespace, p.t.Name)
@@ -52,7 +52,8 @@ func (p *pass) refreshIfOnlyAnnotated(ctx context.Context) bool {
 	}
 	sameSpec := now.Generation == p.t.Generation && equality.Semantic.DeepEqual(now.Spec, p.stored.Spec)
 	sameRequest := sameSpec && now.DeletionTimestamp.Equal(p.t.DeletionTimestamp) && slices.Equal(now.Finalizers, p.t.Finalizers)
-	sameClaims := now.Annotations[v1alpha1.AnnotationHeldClaims] == p.t.Annotations[v1alpha1.AnnotationHeldClaims]
+	isKept := func(annotation string) bool { return now.Annotations[annotation] == p.t.Annotations[annotation] }
+	sameClaims := isKept(v1alpha1.AnnotationHeldClaims) && isKept(v1alpha1.AnnotationHeldClaimRecords)
 	same := sameRequest && sameClaims && equality.Semantic.DeepEqual(now.Status, p.stored.Status)
 	if same {
 		p.t.ResourceVersion, p.t.Labels, p.t.Annotations = now.ResourceVersion, now.Labels, now.Annotations
