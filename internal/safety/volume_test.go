@@ -112,7 +112,7 @@ func TestVolumeGate(t *testing.T) {
 		reason, words string
 	}{
 		{Volume{Used: 100, Needed: 90, Quota: 33, Class: fixed, OldClass: "other"}, "", ""},
-		{Volume{Used: 101}, v1alpha1.TaskReasonTooSmall, "uses 101"},
+		{Volume{Used: 101}, v1alpha1.TaskReasonTooSmall, "uses 1Mi, and the new volumes would have 100"},
 		{Volume{Quota: 34}, v1alpha1.TaskReasonTooSmall, "3 times"},
 		{Volume{Needed: 91, Workload: model.Key{Name: "e"}, Intent: model.ClaimIntent{StorageClass: "fast"}}, v1alpha1.TaskReasonTooSmall, `={"storageClassName":"fast","size":"1Gi"}'`},
 		{Volume{ClassMissing: true}, v1alpha1.TaskReasonStorageClassMissing, "fast does not exist"},
