@@ -92,11 +92,13 @@ func runStatusEndpoints(r *productionRun) production.Result {
 }
 
 func runStatusInCluster(r *productionRun) production.Result {
-	// The lab does not see the machine's /tmp.
+	// The lab does not see the machine's /tmp, which may also contain the checkout and its plugin.
 	dir, err := os.MkdirTemp(filepath.Dir(r.Lab.Kubeconfig()), "bench-")
 	e2e.NoError(r.B, err)
 	defer os.RemoveAll(dir)
-	status := []string{r.Plugin(), "status", "main", "--in-cluster", "-n", r.Namespace, "--kubeconfig=" + insideKubeconfig(r.B, r.Lab, dir)}
+	plugin := filepath.Join(dir, filepath.Base(r.Plugin()))
+	production.RunCommand(r.Context(), r.B, "cp", r.Plugin(), plugin).MustSucceed(r.B)
+	status := []string{plugin, "status", "main", "--in-cluster", "-n", r.Namespace, "--kubeconfig=" + insideKubeconfig(r.B, r.Lab, dir)}
 	return production.RunCommand(r.Context(), r.B, slices.Concat(enter(r.B, r.Lab, r.Namespace, dir), status)...)
 }
 
