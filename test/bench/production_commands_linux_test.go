@@ -97,7 +97,7 @@ func runStatusInCluster(r *productionRun) production.Result {
 	e2e.NoError(r.B, err)
 	defer os.RemoveAll(dir)
 	plugin := filepath.Join(dir, filepath.Base(r.Plugin()))
-	production.RunCommand(r.Context(), r.B, "cp", r.Plugin(), plugin).MustSucceed(r.B)
+	run(r.B, "cp", r.Plugin(), plugin)
 	status := []string{plugin, "status", "main", "--in-cluster", "-n", r.Namespace, "--kubeconfig=" + insideKubeconfig(r.B, r.Lab, dir)}
 	return production.RunCommand(r.Context(), r.B, slices.Concat(enter(r.B, r.Lab, r.Namespace, dir), status)...)
 }
