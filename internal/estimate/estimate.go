@@ -20,7 +20,7 @@ const (
 	// defragmentation.
 	backgroundRate = 50 << 20
 	// snapshotRate is for streaming and hashing the snapshot of a member. etcd's TLS and checksum limit that rate more often than the disk does.
-	snapshotRate = 60_000_000
+	snapshotRate = 40_000_000
 	// pageFaultRate is for etcd reading a database that is not in the page cache. etcd turns read-ahead off, so each page is one request to the disk.
 	pageFaultRate = 17 << 20
 	// slowestRate is the rate below which a disk counts as broken.
@@ -76,6 +76,9 @@ func StartTimeout(base time.Duration, database int64) time.Duration {
 	const reads = 4
 	return base + timeFor(reads*database, diskRate).Truncate(time.Second)
 }
+
+// UsualStart returns how long a healthy member with a database of that size may need until it responds. DNS caches take up to 30 seconds.
+func UsualStart(database int64) time.Duration { return StartTimeout(45*time.Second, database) }
 
 // Format returns an estimate as text. The longer the estimate is, the more it is rounded, so that the text claims no false precision.
 func Format(d time.Duration) string {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/verify"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
@@ -129,7 +130,7 @@ func (a *actor) whileRunning(ctx context.Context) {
 	case v1alpha1.MemberActionStepDown:
 		result = action.StepDown(ctx, a.etcd, asked, a.statusOf)
 	case v1alpha1.MemberActionVerify:
-		result = verify.Running(ctx, a.etcd)
+		result = verify.Running(ctx, a.etcd, a.ownSpace())
 	default:
 		return // The other actions do not apply to a running etcd.
 	}
@@ -143,4 +144,12 @@ func (a *actor) whileRunning(ctx context.Context) {
 // second, because a connection breaks before the process exits.
 func (a *actor) isEnding(ctx context.Context) bool {
 	return a.core.isDown() || !sleep.For(ctx, time.Second) || a.core.isDown()
+}
+
+// ownSpace returns the free space on this member's volume, which hashing must not use up.
+func (a *actor) ownSpace() compare.Space {
+	if _, available := a.core.space(); available >= 0 {
+		return compare.Space{Free: map[string]int64{string(a.core.facts().ID): available}}
+	}
+	return compare.Space{}
 }

@@ -22,6 +22,8 @@ type finder struct {
 	// voters are the URLs of the members that have last confirmed the membership.
 	voters atomic.Pointer[[]string]
 	log    logr.Logger
+	// freeSpace has the free bytes that the other members have published, by member ID.
+	freeSpace map[string]int64
 	// logged is the last reason that was logged.
 	logged string
 }

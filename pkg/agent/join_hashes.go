@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -21,6 +22,9 @@ const comparisonLasts = time.Minute
 
 // checkSource enforces rule 22. A learner copies the leader's data, so joining could give a leader with wrong data the majority.
 func (j *joiner) checkSource(ctx context.Context, s *startupState) error {
+	if s.hasTask && s.cluster.dbSize > safety.LargeDatabase {
+		return nil // The task decides when a large database is compared.
+	}
 	begun := time.Now()
 	if begun.After(j.compareAgainAt) {
 		noSource := func(m etcd.Member) bool { return m.Learner || overlap(m.PeerURLs, s.peerURLs) }
@@ -78,7 +82,7 @@ func (f *finder) hashes(ctx context.Context, members []etcd.Member, revision int
 		defer client.Close()
 		clients, positions = append(clients, client), append(positions, i)
 	}
-	for i, r := range compare.Hashes(ctx, clients, compare.Options{Revision: revision}) {
+	for i, r := range compare.Hashes(ctx, clients, compare.Options{Revision: revision, Space: compare.Space{Free: f.freeSpace}}) {
 		results[positions[i]] = r
 	}
 	return results

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/fakedb"
 )
@@ -32,6 +33,23 @@ func TestDispute(t *testing.T) {
 		}
 		if err := (&finder{log: testLog(t)}).dispute(t.Context(), voters); (err == nil) != c.joins {
 			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+func TestLargeDatabaseIsLeftToTask(t *testing.T) {
+	var voters []etcd.Member
+	for _, value := range []string{"a", "b"} {
+		member := &leader{follows: value == "a", db: &fakedb.Database{Revision: 42, Value: value}}
+		voters = append(voters, etcd.Member{ClientURLs: []string{member.serve(t)}})
+	}
+	for _, size := range []int64{safety.LargeDatabase, safety.LargeDatabase + 1} {
+		for _, hasTask := range []bool{false, true} {
+			j := &joiner{localMember: &localMember{finder: &finder{log: testLog(t)}}}
+			err := j.checkSource(t.Context(), &startupState{hasTask: hasTask, cluster: &cluster{members: voters, dbSize: size}})
+			if skips := hasTask && size > safety.LargeDatabase; (err == nil) != skips {
+				t.Errorf("size %d, task %t: got %v, want the comparison to be omitted: %t", size, hasTask, err, skips)
+			}
 		}
 	}
 }

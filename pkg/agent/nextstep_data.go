@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -53,8 +54,9 @@ func withData(s *startupState) step {
 		return withOldData(s, why)
 	}
 	todo := withIntactData(s)
-	confirmed := s.cluster != nil && s.cluster.confirmed
-	if starts := todo.do == doStart || todo.do == doUpdate; starts && full && s.compared == nil && confirmed {
+	// Streaming large databases would keep the member down for minutes, and load the members that have to keep the quorum.
+	canCompare := s.cluster != nil && s.cluster.confirmed && s.cluster.dbSize <= safety.LargeDatabase
+	if starts := todo.do == doStart || todo.do == doUpdate; starts && full && s.compared == nil && canCompare {
 		// Keys are compared last, because the other members must read their whole databases.
 		return step{do: doCompare}
 	}

@@ -72,6 +72,8 @@ func TestNextStep(t *testing.T) {
 		{name: "sound data, a member", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart},
 		{name: "sound data, peer URLs have changed", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(etcd.Member{ID: 0xa0, Name: "main-0", PeerURLs: []string{"https://x:2380"}}, other)}, do: doUpdate, check: func(s step) bool { return s.id == 0xa0 }},
 		{name: "sound after a crash, keys not compared", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doCompare, uncompared: true},
+		{name: "intact after a crash, too large to compare", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound},
+			cluster: func() *cluster { c := confirmedBy(self, other, third); c.dbSize = 1 << 30; return c }()}, do: doStart, uncompared: true},
 		{name: "sound after a clean end, keys not compared", s: startupState{contents: contents(datadir.Present), record: record{Clean: ended}, check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart, uncompared: true},
 		{name: "sound after a crash, no member to compare with", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: silent}, do: doStart, uncompared: true},
 		{name: "a majority has other keys", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third), compared: &comparison{against: "other keys"}}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", message: "other keys"},

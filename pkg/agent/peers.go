@@ -36,13 +36,16 @@ func (p *peers) list(ctx context.Context) error {
 		return err
 	}
 	p.listedAt = time.Now()
-	pods := map[string]string{}
+	pods, freeSpace := map[string]string{}, map[string]int64{}
 	for _, m := range members {
 		if m.Spec.ClusterRef == object.Spec.ClusterRef && m.Spec.PodName != p.pod {
 			pods[m.Name] = m.Spec.PodName
+			if v := m.Status.Volume; v != nil && v.Available != nil {
+				freeSpace[string(m.Status.ID)] = v.Available.Value()
+			}
 		}
 	}
-	p.pods = pods
+	p.pods, p.finder.freeSpace = pods, freeSpace
 	return nil
 }
 

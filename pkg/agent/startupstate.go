@@ -2,6 +2,7 @@ package agent
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
@@ -28,6 +29,8 @@ type startupState struct {
 	heldBy string
 	// heldForAnother is true if the EtcdMember has no spec.action. Any hold was then requested by a deleted EtcdMember with the same name.
 	heldForAnother bool
+	// hasTask is true if the EtcdMember is part of an unfinished task.
+	hasTask bool
 	// readOnly says that the data volume's file system can't be written to.
 	readOnly bool
 	// available is the free space on the data volume in bytes. A negative value means unknown.
@@ -142,6 +145,7 @@ func (s *supervisor) refreshState() *startupState {
 	state.initialID, _ = s.command.InitialID(permit) // The bootstrap itself returns the error.
 	state.heldBy = s.hold.syncHold(object)
 	state.heldForAnother = object != nil && object.Spec.Action == nil
+	state.hasTask = object != nil && slices.Contains(object.Finalizers, v1alpha1.FinalizerTask)
 	state.mismatch = s.volume.mismatch(object)
 	state.alone = state.api == apiKnown && s.peers.isOnlyMember(state.check)
 	return state

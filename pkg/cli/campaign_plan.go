@@ -143,7 +143,9 @@ func (o *campaignPlanner) selectClusters(ctx context.Context, args []string) (*d
 	r := o.request()
 	finish, _ := o.flags.GetBool("finish") // Only upgrade has this flag.
 	p := &document.CampaignPlan{
-		Task:   document.CampaignTask{Config: r.Config, Filter: r.Filter, AllowDowntime: r.AllowDowntime, Finish: finish, ProgressDeadline: r.ProgressDeadline},
+		Task: document.CampaignTask{
+			Config: r.Config, Filter: r.Filter, AllowDowntime: r.AllowDowntime, CompareFirst: r.CompareFirst, Finish: finish, ProgressDeadline: r.ProgressDeadline,
+		},
 		Limits: o.limits, Clusters: []document.PlannedCluster{},
 	}
 	rows, warnings, err := fleet.read(ctx)

@@ -48,7 +48,7 @@ func (o *taskCommand) isScheduleRequested() bool {
 // validateSchedule checks the flags and arguments of a schedule.
 func (o *taskCommand) validateSchedule(args []string) error {
 	policy := o.kind.schedule.DefragPolicy
-	once := []string{"compact", "disarm", "plan", "selector", "not-after", "progress-deadline", "timeout", "local", "free-space", "quota"}
+	once := []string{"compact", "compare-first", "disarm", "plan", "selector", "not-after", "progress-deadline", "timeout", "local", "free-space", "quota"}
 	if i := slices.IndexFunc(once, o.flags.Changed); i >= 0 {
 		return fmt.Errorf("--%s can't be used with --schedule", once[i])
 	}

@@ -12,7 +12,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/node"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
@@ -71,7 +70,7 @@ func (o *readOptions) completeEndpoints() error {
 	o.live.disks = node.Disks{}
 	o.live.direct = live.NewEndpoints(live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Details: o.live.details,
-		Hash: o.live.Hash, Hasher: compare.Each, HashProgress: hashProgress(o.ErrOut),
+		Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
 	})
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -54,6 +55,22 @@ func copyHashes(from, to []model.Cluster) {
 				now.HashErr = "the member has changed during the comparison"
 			}
 		}
+	}
+}
+
+// newHashers returns a function that prepares the comparison of one cluster. The function warns before a long comparison of members whose free
+// space is unknown.
+func (f *Factory) newHashers() func(*model.Cluster) live.Hasher {
+	var mu sync.Mutex
+	return func(c *model.Cluster) live.Hasher {
+		mu.Lock()
+		defer mu.Unlock()
+		space := compare.SpaceOf(c, f.Now())
+		if space.Risk == "" && len(space.ListUnknown(c)) > 0 && compare.IsLong(c) {
+			f.printMessage(f.ErrOut, fmt.Sprintf("warning: the free space on the volumes of %s is unknown. The databases grow during the comparison, "+
+				"and etcd crashes on a full volume. If a volume is nearly full, interrupt this command", c.Key.Argument()))
+		}
+		return space.Each
 	}
 }
 

@@ -12,7 +12,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/node"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/textfile"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
@@ -108,7 +107,7 @@ func (o *readOptions) completeLive() error {
 	o.memberRoute = o.routeToMembers()
 	o.live.querier, err = live.New(cfg, live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", Suggest: true,
-		TLS: given, User: user, Hash: o.live.Hash, Hasher: compare.Each, HashProgress: hashProgress(o.ErrOut),
+		TLS: given, User: user, Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
 		Details: o.live.details, InCluster: o.live.InCluster, NodeTLS: o.PKI.read,
 	})
 	return err

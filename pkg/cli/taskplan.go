@@ -35,6 +35,7 @@ type taskOptions struct {
 	notAfter         string
 	progressDeadline time.Duration
 	allowDowntime    bool
+	compareFirst     bool
 	// taskFlags are the names of the flags that configure the task. They can't be used with --plan.
 	taskFlags []string
 
@@ -77,6 +78,10 @@ func (o *taskOptions) addFlags(cmd *cobra.Command) {
 		fs.StringVarP(&o.Selector, "selector", "l", "", "Select only members whose EtcdMembers have these labels.")
 	}
 	fs.BoolVar(&o.allowDowntime, "allow-downtime", false, "Allow steps that make the cluster temporarily unavailable, such as restarting the only member.")
+	if o.kind.typ.Has(task.Maintains) || o.kind.typ == task.Replace {
+		fs.BoolVar(&o.compareFirst, "compare-first", false,
+			"Compare the members' data before changing a member, even if the database is larger than 128 MiB. This can take minutes.")
+	}
 	fs.DurationVar(&o.progressDeadline, "progress-deadline",
 		v1alpha1.DefaultProgressDeadline, "How long the task may make no progress before the Stalled condition is set. The condition does not end the task.")
 	fs.VisitAll(func(f *pflag.Flag) { o.taskFlags = append(o.taskFlags, f.Name) })
@@ -248,7 +253,7 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 func (o *taskOptions) request() planner.Request {
 	r := planner.Request{
 		Config: o.config, Members: o.memberNames, Selector: o.selector, AllowDowntime: o.allowDowntime,
-		Adjust: o.kind.adjust, Filter: o.filter,
+		Adjust: o.kind.adjust, Filter: o.filter, CompareFirst: o.compareFirst,
 	}
 	if o.flags.Changed("progress-deadline") {
 		r.ProgressDeadline = &metav1.Duration{Duration: o.progressDeadline} // Also pass 0, so that the planner rejects the value.

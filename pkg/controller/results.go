@@ -119,13 +119,16 @@ func lastComparisons(key model.Key, members []v1alpha1.EtcdMember, tasks []v1alp
 	return all, nil
 }
 
+// firstSchemaWithResults is the schema version from which an agent keeps a restoration that the controller has published.
+const firstSchemaWithResults = 5
+
 // publish writes the results of those members whose status lacks them.
 func (r *resultsReconciler) publish(ctx context.Context, members []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask, comparisons map[string]*v1alpha1.Comparison) error {
 	for i := range members {
 		m := &members[i]
 		want := v1alpha1.EtcdMemberStatus{LastComparison: comparisons[m.Name]}
 		// An older agent would write its own last restoration again and again.
-		if by := m.Status.PublishedBy; by != nil && by.Type == v1alpha1.PublisherAgent && by.SchemaVersion >= v1alpha1.SchemaVersion {
+		if by := m.Status.PublishedBy; by != nil && by.Type == v1alpha1.PublisherAgent && by.SchemaVersion >= firstSchemaWithResults {
 			want.LastRestoration = observe.RestorationByTask(tasks, m)
 		}
 		if !needsResults(m, &want) {

@@ -87,7 +87,7 @@ func (r *resultsReconciler) proveEqual(ctx context.Context, key model.Key, membe
 		defer member.Close()
 		clients = append(clients, member.Client)
 	}
-	return equalResults(c.Members, compare.Hashes(ctx, clients, compare.Options{NeedsAll: true}), time.Now())
+	return equalResults(c.Members, compare.Hashes(ctx, clients, compare.Options{NeedsAll: true, Space: compare.SpaceOf(c, time.Now())}), time.Now())
 }
 
 // equalResults returns the result Equal for each member. It returns an error unless all members have the same hash.

@@ -3,6 +3,7 @@ package source
 import (
 	"context"
 	"net"
+	"time"
 
 	"k8s.io/client-go/rest"
 
@@ -51,8 +52,8 @@ func NewEndpoints(o LiveOptions) *Endpoints { return live.NewEndpoints(withHashe
 
 // withHasher keeps the option Hash working for callers that set no Hasher.
 func withHasher(o live.Options) live.Options {
-	if o.Hasher == nil {
-		o.Hasher = compare.Each
+	if o.HasherFor == nil {
+		o.HasherFor = func(c *model.Cluster) live.Hasher { return compare.SpaceOf(c, time.Now()).Each }
 	}
 	return o
 }

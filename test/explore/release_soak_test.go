@@ -19,8 +19,17 @@ import (
 
 // TestReleasedCopy: a copy that the last release has begun and paused is finished by this one, which lists, restores and prunes its archives.
 func TestReleasedCopy(t *testing.T) {
-	r := newRun(t, installReleased(t), Cluster{Members: 3}, t.Output())
-	var first string // the volume that the release has copied
+	finishReleasedRoll(t, Cluster{Members: 3}, "--method=copy")
+}
+
+// TestReleasedRejoin is like TestReleasedCopy. The members keep the agents of the last release.
+func TestReleasedRejoin(t *testing.T) {
+	finishReleasedRoll(t, Cluster{3, []string{"agents"}}, "--method=rejoin")
+}
+
+func finishReleasedRoll(t *testing.T, c Cluster, method string) {
+	r := newRun(t, installReleased(t), c, t.Output())
+	var first string // the volume that the release has replaced
 	upgrade := event{begin: func(r *run, _ *corev1.Pod) func() {
 		r.succeed("rollout", "pause", setRef, "--wait", "--timeout=4m")
 		volumes, err := r.volumes(r.ctx)
@@ -36,7 +45,7 @@ func TestReleasedCopy(t *testing.T) {
 		r.succeed("rollout", "resume", setRef, "--wait=false")
 		return nil
 	}}
-	if !r.take(Step{Do: "roll-class", Event: "upgrade", At: restarted, Expect: "success"}, upgrade) {
+	if !r.take(Step{Do: "roll-class", Args: []string{method}, Event: "upgrade", At: restarted, Expect: "success"}, upgrade) {
 		t.Fatal(r.Faults)
 	}
 	if listed, err := r.archives(); len(listed) != r.Members || !slices.Contains(listed, first) {
@@ -75,7 +84,7 @@ func TestReleasedCopy(t *testing.T) {
 // createDrill makes a second StatefulSet, for one member and without pods. A restore of the first would make prune keep its archives.
 func (r *run) createDrill() {
 	m := r.owner.wants
-	m.Members, m.Replicas = 1, 0
+	m.Members, m.Replicas, m.AgentImage = 1, 0, ""
 	text, set, err := m.render()
 	r.must(set, err)
 	text = regexp.MustCompile(`\b`+setName+`\b`).ReplaceAll(text, []byte("drill"))

@@ -49,7 +49,7 @@ func TestProductionCorruption(t *testing.T) {
 		t.Run("status", func(t *testing.T) { wantStatusNames(t, c, corrupt) })
 		t.Run("replace of a broken member", func(t *testing.T) {
 			c.Break(t, other)
-			wantRefusal(t, c, other, "replace", c.Name, other)
+			wantRefusal(t, c, other, "replace", c.Name, other, "--compare-first")
 		})
 	})
 }
@@ -60,7 +60,6 @@ func startWithCorruptLeader(t *testing.T, o Options) (c *Cluster, corrupt, other
 	c.Compact(t)
 	corrupt, other = c.Pod(1), c.Pod(2)
 	c.Lab.CorruptDB(t, c.Namespace, corrupt, lab.Corruption{Kind: lab.CorruptValue, From: []byte(MarkerValue), To: []byte(corruptValue)})
-	// The restart is a regular one. After a crash, the agent would compare the member's data before it starts etcd.
 	c.Lab.Kubectl(t, "delete", "pod", "-n", c.Namespace, corrupt)
 	wantMarker(t, c, corrupt, corruptValue)
 	c.WaitHealthy(t)

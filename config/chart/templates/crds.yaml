@@ -6,7 +6,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "5"
+    etcdmember.github.io/schema-version: "6"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
@@ -1048,7 +1048,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "5"
+    etcdmember.github.io/schema-version: "6"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
@@ -1148,6 +1148,11 @@ spec:
                 - kind
                 - name
                 type: object
+              compareFirst:
+                description: |-
+                  compareFirst compares the members' data before the first member is stopped, and before each member gives up its data. By default,
+                  a task omits most of these comparisons if the database is larger than 128 MiB. A restore ignores this field.
+                type: boolean
               config:
                 description: config is the operation. Exactly one field must be set,
                   and that field determines the task's type.
@@ -1697,7 +1702,8 @@ spec:
                 == has(oldSelf.ttlAfterFinished) && (!has(self.ttlAfterFinished) ||
                 self.ttlAfterFinished == oldSelf.ttlAfterFinished) && has(self.allowDowntime)
                 == has(oldSelf.allowDowntime) && (!has(self.allowDowntime) || self.allowDowntime
-                == oldSelf.allowDowntime)
+                == oldSelf.allowDowntime) && has(self.compareFirst) == has(oldSelf.compareFirst)
+                && (!has(self.compareFirst) || self.compareFirst == oldSelf.compareFirst)
           status:
             description: status is the progress of the operation. Only the executor
               that holds the cluster's task Lease writes it.
@@ -2438,6 +2444,13 @@ spec:
                       maxLength: 64
                       minLength: 1
                       type: string
+                    newRaftIndex:
+                      description: |-
+                        newRaftIndex is the last log entry that the member had applied when the member voted again. A member that has missed more than
+                        5,000 entries may have received the leader's database.
+                      format: int64
+                      minimum: 0
+                      type: integer
                     oldID:
                       description: oldID is the member's ID before the task.
                       maxLength: 16
@@ -2449,6 +2462,12 @@ spec:
                       maxLength: 64
                       minLength: 1
                       type: string
+                    oldRaftIndex:
+                      description: oldRaftIndex is the last log entry that the member
+                        was known to have applied before the task stopped the member.
+                      format: int64
+                      minimum: 0
+                      type: integer
                     oldRevision:
                       description: |-
                         oldRevision is the member's revision when the task started to work on the member. A member that keeps its data must report at least
@@ -2513,6 +2532,16 @@ spec:
                 description: reason is the reason for the phase, in CamelCase.
                 maxLength: 128
                 type: string
+              restartedMembers:
+                description: restartedMembers lists the members that restarted while
+                  the task ran, although the task had not stopped them.
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 15
+                type: array
+                x-kubernetes-list-type: set
               restore:
                 description: restore describes the data that a restore task has found,
                   and the data that the task restores.

@@ -616,3 +616,38 @@ mutants:
   new: 'time.Since(responded) > 100*silenceTimeout'
   tests:
   - {package: ./internal/member/compare, run: '^TestSnapshotEndsForBlockedMember$'}
+- rule: 22
+  description: a corrupt leader overwrites a second member of a large cluster
+  file: internal/roll/precondition/comparison.go
+  old: 'case len(overwritten) > 0:'
+  new: 'case len(overwritten) > 9:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestLargeDatabaseKeepsGoodCopy$'}
+- rule: 22
+  description: a recorded difference is ignored in a large cluster
+  file: internal/roll/state/comparison.go
+  old: 'case s.SignOfDifference != "":'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRecordedDifferenceIsComparedFirst$'}
+- rule: 22
+  description: the old volume of an overwritten member is pruned without a comparison
+  file: internal/task/executor/succession.go
+  old: ' && !isOverwrittenUncompared(m, st)'
+  new: ''
+  tests:
+  - {package: ./internal/task/executor, run: '^TestLargeDatabases$'}
+- rule: 25
+  description: a copy compares before it has enlarged the volumes
+  file: internal/roll/state/comparison.go
+  old: ' && !enlargesByCopy'
+  new: ''
+  tests:
+  - {package: ./internal/task/executor, run: '^TestLargeDatabases$'}
+- rule: 25
+  description: a snapshot is opened on a full volume
+  file: internal/member/compare/space.go
+  old: 'case isKnown && free < leastFreeSpace:'
+  new: 'case isKnown && free < 0:'
+  tests:
+  - {package: ./internal/member/compare, run: '^TestSnapshotRespectsFreeSpace$'}

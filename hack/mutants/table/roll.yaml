@@ -633,8 +633,8 @@ mutants:
 - rule: 7
   description: an old measurement is good enough
   file: internal/roll/builder/members.go
-  old: 'if m.Free >= 0 || b.Now.Sub(s.RecordedAt.Time) >= maxFreeSpaceAge {'
-  new: 'if m.Free >= 0 || b.Now.Sub(s.RecordedAt.Time) >= 100*maxFreeSpaceAge {'
+  old: 'if m.Free >= 0 || b.Now.Sub(s.RecordedAt.Time) >= model.MaxFreeSpaceAge {'
+  new: 'if m.Free >= 0 || b.Now.Sub(s.RecordedAt.Time) >= 100*model.MaxFreeSpaceAge {'
   tests:
   - {package: ./internal/task/executor, run: '^TestMeasurementExpires$'}
 - rule: 7
@@ -1209,8 +1209,8 @@ mutants:
 - rule: 22
   description: a comparison counts for ever
   file: internal/roll/precondition/comparison.go
-  old: 'case c == nil, m.Serves && s.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:'
-  new: 'case c == nil, m.Serves && false:'
+  old: 's.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:'
+  new: 'false:'
   tests:
   - {package: ./internal/task/executor, run: '^TestComparedBeforeDiscarding$'}
 - rule: 22

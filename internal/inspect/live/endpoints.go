@@ -24,7 +24,7 @@ type Endpoints struct {
 	session *etcd.Session
 }
 
-// NewEndpoints returns an Endpoints that uses the options Timeout, TLS, User, Hash, Hasher, HashProgress, Details and Dialer.
+// NewEndpoints returns an Endpoints that uses the options Timeout, TLS, User, Hash, Hasher, HasherFor, HashProgress, Details and Dialer.
 func NewEndpoints(o Options) *Endpoints {
 	o.Timeout = cmp.Or(max(o.Timeout, 0), etcd.DefaultTimeout)
 	l := &Querier{o: o, slots: semaphore.NewWeighted(maxConcurrentQueries)}

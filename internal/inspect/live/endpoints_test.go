@@ -81,7 +81,7 @@ func TestEndpoints(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			e := NewEndpoints(Options{Timeout: patience, Dialer: network(hosts), Hash: true, Hasher: compare.Each})
+			e := NewEndpoints(Options{Timeout: patience, Dialer: network(hosts), Hash: true, Hasher: compare.Space{}.Each})
 			var urls []string
 			for _, host := range tc.urls {
 				urls = append(urls, "http://"+host+":2379")

@@ -163,7 +163,7 @@ func asks(o Options, addresses map[string]string) *Querier {
 	if o.Timeout == 0 {
 		o.Timeout = inTime
 	}
-	o.Hasher = compare.Each
+	o.Hasher = compare.Space{}.Each
 	return &Querier{o: o, slots: semaphore.NewWeighted(maxConcurrentQueries), reach: func(_ context.Context, _ *model.Cluster, m *model.Member) route {
 		return &straight{to: addresses[m.Pod]}
 	}}

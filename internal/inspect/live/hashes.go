@@ -24,13 +24,21 @@ func (l *Querier) wantsHashes(ctx context.Context) bool {
 
 // hashes adds hashes at one revision to the responses of a cluster's voters. Learners are left out, because they may lag far behind.
 func (l *Querier) hashes(ctx context.Context, cluster model.Key, all []*query) {
+	hasher := l.o.Hasher
+	if hasher == nil && l.o.HasherFor != nil {
+		queried := &model.Cluster{Key: cluster}
+		for _, m := range all {
+			queried.Members = append(queried.Members, *m.Member)
+		}
+		hasher = l.o.HasherFor(queried)
+	}
 	var voters []*query
 	for _, m := range all {
 		switch {
 		case m.SourceCluster:
 		case m.status == nil:
 			m.live.HashErr = "the member has not reported its status"
-		case l.o.Hasher == nil:
+		case hasher == nil:
 			m.live.HashErr = "this program cannot hash keys"
 		case !m.status.Learner:
 			voters = append(voters, m)
@@ -44,7 +52,10 @@ func (l *Querier) hashes(ctx context.Context, cluster model.Key, all []*query) {
 	if report := l.o.HashProgress; report != nil {
 		progress = func(read, total int64) { report(cluster, read, total) }
 	}
-	l.o.Hasher(ctx, clients, progress, func(i int, hash *etcd.Hash, isDamaged bool, err error) {
+	if hasher == nil {
+		return
+	}
+	hasher(ctx, clients, progress, func(i int, hash *etcd.Hash, isDamaged bool, err error) {
 		switch m := voters[i]; {
 		case err != nil:
 			m.live.HashErr, m.live.Damaged = err.Error(), isDamaged

@@ -35,8 +35,10 @@ type Options struct {
 	User etcd.User
 	// Hash also hashes the members' keys, for which each member sends its whole database. Timeout does not limit that transfer.
 	Hash bool
-	// Hasher computes those hashes. Set it to compare.Each. The option keeps the database reader out of programs that never hash.
+	// Hasher computes those hashes. The option keeps the database reader out of programs that never hash.
 	Hasher Hasher
+	// HasherFor is used if Hasher is nil. It returns a Hasher that respects the free space of the queried cluster, such as compare.Space.Each.
+	HasherFor func(*model.Cluster) Hasher
 	// HashProgress is called regularly with the number of bytes that have been hashed for a cluster, and their total. It may be nil.
 	HashProgress func(cluster model.Key, read, total int64)
 	// Details also reads the members' metrics and peer certificates, which takes two more connections to each member.

@@ -35,6 +35,8 @@ type Options struct {
 	// NeedsAll ends the comparison as soon as one member fails, so that the others do not send their databases in vain. Damage does not count as
 	// a failure, because damage is a result.
 	NeedsAll bool
+	// Space limits how far the databases may grow during the comparison.
+	Space Space
 	// Progress is called about twice a second with the number of bytes that have been read from all members, and their total. It may be nil.
 	Progress func(read, total int64)
 }
@@ -79,21 +81,22 @@ var budget = semaphore.NewWeighted(2 * largeDatabase)
 func Hashes(ctx context.Context, clients []*etcd.Client, o Options) []Result {
 	members := make([]*member, len(clients))
 	for i, client := range clients {
-		members[i] = &member{client: client}
+		members[i] = &member{client: client, space: o.Space}
 	}
 	hashAll(ctx, members, o)
 	return resultsOf(members)
 }
 
 // Each is Hashes for a caller that does not import this package, such as a live.Querier. It calls result once for each client, in their order.
-func Each(ctx context.Context, clients []*etcd.Client, progress func(read, total int64), result func(i int, hash *etcd.Hash, isDamaged bool, err error)) {
-	for i, r := range Hashes(ctx, clients, Options{Progress: progress}) {
+func (s Space) Each(ctx context.Context, clients []*etcd.Client, progress func(read, total int64), result func(i int, hash *etcd.Hash, isDamaged bool, err error)) {
+	for i, r := range Hashes(ctx, clients, Options{Space: s, Progress: progress}) {
 		result(i, r.Hash, r.Damage() != "", r.Err)
 	}
 }
 
 func hashAll(ctx context.Context, members []*member, o Options) {
 	together(members, func(m *member) { m.readStatus(ctx) })
+	together(members, func(m *member) { m.err = o.Space.Check(m.status.MemberID.String()) })
 	var largest, total int64
 	for _, m := range withoutFailed(members) {
 		largest, total = max(largest, m.status.DBSize), total+m.status.DBSize

@@ -231,3 +231,22 @@ func TestSnapshotEndsForBlockedMember(t *testing.T) {
 		t.Error("the progress was not reported")
 	}
 }
+
+func TestSnapshotRespectsFreeSpace(t *testing.T) {
+	t.Parallel()
+	for says, c := range map[string]struct {
+		space     Space
+		snapshots int
+	}{
+		"only 0 MiB free":         {Space{Free: map[string]int64{"1": 0}}, 0},
+		"unknown, and b is full":  {Space{Free: map[string]int64{"2": 0}, Risk: "b is full"}, 0},
+		"its volume's free space": {Space{Free: map[string]int64{"1": 40 << 20}, Risk: "b is full"}, 1},
+	} {
+		m := at(9, 3, "a")
+		m.isEndless, m.onSnapshot = true, func(f *fakeMember) error { f.growth = 21 << 20; return nil }
+		r := hashesOf(t, Options{Space: c.space}, m)[0]
+		if !errors.Is(r.Err, ErrPastLimit) || !strings.Contains(r.Err.Error(), says) || m.snapshots != c.snapshots {
+			t.Errorf("got %+v after %d snapshots, want %q after %d", r, m.snapshots, says, c.snapshots)
+		}
+	}
+}

@@ -21,6 +21,7 @@ const stallTimeout = 30 * time.Second
 // member is one member during a comparison.
 type member struct {
 	client *etcd.Client
+	space  Space
 	status *etcd.Status
 	// stream is nil unless a snapshot is open.
 	stream   *stream
@@ -36,7 +37,7 @@ func (m *member) readStatus(ctx context.Context) { m.status, m.err = m.client.St
 
 // open starts a snapshot, and makes sure that the snapshot has the revision.
 func (m *member) open(ctx context.Context, revision int64) {
-	m.stream = openStream(ctx, m.client, m.status, &m.received)
+	m.stream = openStream(ctx, m.client, m.status, m.space, &m.received)
 	if _, m.err = m.stream.data.Peek(1); m.err == nil {
 		m.err = m.checkRevision(ctx, revision)
 	}
@@ -96,7 +97,7 @@ type stream struct {
 	running  sync.WaitGroup
 }
 
-func openStream(ctx context.Context, client *etcd.Client, before *etcd.Status, received *atomic.Int64) *stream {
+func openStream(ctx context.Context, client *etcd.Client, before *etcd.Status, space Space, received *atomic.Int64) *stream {
 	pipe, w := io.Pipe()
 	s := &stream{pipe: pipe, received: received}
 	s.ctx, s.cancel = context.WithCancelCause(ctx)
@@ -108,7 +109,7 @@ func openStream(ctx context.Context, client *etcd.Client, before *etcd.Status, r
 		}
 		_ = w.CloseWithError(err)
 	})
-	s.running.Go(func() { s.cancel(watch(s.ctx, client, before, &s.pace)) })
+	s.running.Go(func() { s.cancel(watch(s.ctx, client, before, space, &s.pace)) })
 	return s
 }
 

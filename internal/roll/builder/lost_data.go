@@ -45,6 +45,24 @@ func (b *viewBuilder) markOriginalData() {
 	}
 }
 
+// findSignOfDifference says why the members may have different data. It returns an empty string if there is no such sign.
+func (b *viewBuilder) findSignOfDifference() string {
+	for _, m := range b.Members {
+		from := b.findObserved(m.Name)
+		switch last := b.cluster.LastComparison(from); {
+		case slices.ContainsFunc(from.Live.Value.Alarms, func(a model.Alarm) bool { return a.Type == "CORRUPT" }):
+			return "the alarm CORRUPT is raised"
+		case last != nil && last.Result != model.ComparisonEqual:
+			return "an earlier comparison has found a difference"
+		case m.MayHaveOriginalData:
+			return "a majority of the members started empty"
+		case m.Ahead:
+			return m.Name + " has revisions that other members lack"
+		}
+	}
+	return ""
+}
+
 // findAloneMember returns the only member that responds with another cluster ID than the serving others. It returns nil if there is no such member.
 func findAloneMember(c *model.Cluster) *model.Member {
 	sides := map[string][]*model.Member{}

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -67,7 +66,7 @@ func (b *viewBuilder) addMembers() {
 
 func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 	m := view.Member{Name: from.Name, DB: -1, DBInUse: -1, Free: -1, Quota: from.DBSizeQuota.Or(0), Version: from.Version.Or("")}
-	m.MemoryLimit = from.PodState.Value.Etcd.MemoryLimit
+	m.MemoryLimit, m.RaftIndex = from.PodState.Value.Etcd.MemoryLimit, from.RaftAppliedIndex.Or(0)
 	live, asked := from.Live.Get()
 	switch {
 	case !asked:
@@ -91,8 +90,8 @@ func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 			b.Revision = max(b.Revision, m.Revision)
 		}
 	}
-	if vol, ok := from.Volume.Get(); ok && vol.AvailableKnown && b.Now.Sub(from.Volume.Time) < maxFreeSpaceAge {
-		m.Free = vol.Available
+	if free, ok := from.FreeSpace(b.Now); ok {
+		m.Free = free
 	}
 	m.Alarms = slices.Clone(from.Alarms.Or(nil))
 	if !m.Answers {
@@ -152,16 +151,13 @@ func (b *viewBuilder) listAlarmsFromPeers(m *model.Member) []string {
 	return alarms
 }
 
-// maxFreeSpaceAge is how long a figure for a volume's free space is valid. A running agent reports the figure every five minutes.
-const maxFreeSpaceAge = 15 * time.Minute
-
 // addMeasurement adds the pod that measures the member's volume, and its recorded result if no agent has reported one.
 func (b *viewBuilder) addMeasurement(m *view.Member) {
 	if b.objects != nil {
 		m.Measurement = b.objects.Measurements[m.Name]
 	}
 	for _, s := range slices.Backward(b.task.Status.Steps) {
-		if m.Free >= 0 || b.Now.Sub(s.RecordedAt.Time) >= maxFreeSpaceAge {
+		if m.Free >= 0 || b.Now.Sub(s.RecordedAt.Time) >= model.MaxFreeSpaceAge {
 			return
 		}
 		if s.Name != string(step.EndMeasurement) || s.Member != m.Name {

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -22,7 +23,7 @@ import (
 func readTask(t *v1alpha1.EtcdMemberTask) view.Task {
 	to := view.Task{
 		Type: procedure.TypeOf(t.Spec.Config), Desired: t.Spec.Desired, Begun: t.Status.StartedAt != nil, Soak: task.Soak(t.Spec.Config),
-		AllowDowntime: ptr.Deref(t.Spec.AllowDowntime, false), Finish: ptr.Deref(t.Spec.Finish, false),
+		AllowDowntime: ptr.Deref(t.Spec.AllowDowntime, false), Finish: ptr.Deref(t.Spec.Finish, false), CompareFirst: ptr.Deref(t.Spec.CompareFirst, false),
 		Created: t.CreationTimestamp.Time, Reason: t.Status.Reason, Baseline: t.Status.Baseline, ForAction: t.Annotations[v1alpha1.AnnotationAction] != "",
 	}
 	procedure.ReadSettings(&to, t.Spec.Config)
@@ -85,6 +86,7 @@ func (b *viewBuilder) isRecorded(name step.Name) bool {
 func readRecord(s v1alpha1.TaskMemberStatus, named bool) view.Record {
 	r := view.Record{Phase: s.Phase, OldID: string(s.OldID), OldPod: string(s.OldPodUID), Revision: s.OldRevision, Defragmented: int(ptr.Deref(s.Defragmentations, 0))}
 	r.Comparison = s.Comparison
+	r.MayHaveLeaderData = s.Phase == v1alpha1.TaskMemberDone && safety.MayHaveReceivedDatabase(s.OldRaftIndex, s.NewRaftIndex)
 	if r.Phase == "" && named {
 		r.Phase = v1alpha1.TaskMemberPending
 	}

@@ -58,7 +58,7 @@ const (
 	PreparesCompaction                            // The task is about to compact, which cannot be undone.
 	OrphansPods                                   // The StatefulSet is deleted without its pods.
 	PreparesImage                                 // An upgrade is about to change the pod template.
-	BeginsUpgrade                                 // An upgrade compares the members' data before its first change.
+	BeginsUpgrade                                 // An upgrade is about to make its first change.
 	SpreadsTemplate                               // One more pod is to get the new pod template.
 	BeginsMember                                  // The member becomes the member in progress.
 	EvictsPod                                     // The member's pod is evicted, or deleted if it is not ready.

@@ -204,8 +204,11 @@ func simulateComparison(s *state.State, m *view.Member, st step.Step) {
 		return
 	}
 	s.Task.Image.Compared = true
-	if m != nil {
-		m.Record.Comparison = &v1alpha1.TaskComparison{ComparedAt: metav1.NewTime(s.Now)}
+	timing, _ := s.ChooseComparisonTiming()
+	for i := range s.Members {
+		if o := &s.Members[i]; m != nil && (o == m || timing == state.CompareOnce) {
+			o.Record.Comparison = &v1alpha1.TaskComparison{ComparedAt: metav1.NewTime(s.Now)}
+		}
 	}
 }
 

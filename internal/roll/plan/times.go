@@ -10,6 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -84,7 +85,7 @@ func estimateReturn(s *state.State, m *view.Member, member estimate.Member) time
 
 // estimateAgentComparison estimates how long the agent of a member compares the data of the other voters before the member joins.
 func estimateAgentComparison(s *state.State, m *view.Member) time.Duration {
-	if s.Workload.Keeper != string(model.KeeperAgent) {
+	if s.Workload.Keeper != string(model.KeeperAgent) || s.LargestDB > safety.LargeDatabase {
 		return 0
 	}
 	return estimate.Comparison(slices.Repeat([]int64{s.DatabaseSize(m)}, max(len(s.Members)-1, 0))...)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
@@ -17,15 +18,18 @@ import (
 )
 
 // The members' hashes are compared before a member gives up its data (rule 22). A stop can have the same result, because a member that misses too many
-// writes gets the leader's database.
+// writes gets the leader's database. State.ChooseComparisonTiming decides which of these comparisons a task makes.
 
-// maxComparisonAge is how long a comparison is valid. A task that has paused or waited for longer compares again.
+// maxComparisonAge is how long a comparison is valid under state.CompareAlways. A task that has paused or waited for longer compares again.
 const maxComparisonAge = 10 * time.Minute
 
 // ensureDataIsComparedFirst compares the hashes before storage and the StatefulSet are prepared, so that a refusal leaves both unchanged (rule 13).
 func ensureDataIsComparedFirst(s *state.State, _ *view.Member) *decision.Decision {
 	// This early comparison is made only once, before the first change. ensureLeaderHasMajorityData covers each later member.
 	if !s.HasEffect(effect.ReplacesData) || s.HasBegunAnyMember() || s.Workload.Orphaned || s.Find(func(m *view.Member) bool { return m.Record.Comparison != nil }) != nil {
+		return nil
+	}
+	if timing, _ := s.ChooseComparisonTiming(); !timing.IsFirst() {
 		return nil
 	}
 	// If the member cannot begin, a later check reports the cause, and the comparison would be wasted.
@@ -39,11 +43,13 @@ func ensureDataIsComparedFirst(s *state.State, _ *view.Member) *decision.Decisio
 // data from the leader.
 func ensureLeaderHasMajorityData(s *state.State, m *view.Member) *decision.Decision {
 	c, leader := m.Record.Comparison, s.Member(s.Membership.Leader)
-	switch {
+	switch timing, _ := s.ChooseComparisonTiming(); {
 	case m.Ahead && !s.Task.AllowDataLoss: // The member's hash cannot be compared, so the others would outvote the member.
 		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers,
 			"%s has revisions that other members lack, so its data is not discarded. See '%s'", m.Name, advice.Plugin("explain RevisionsDiffer"))
-	case c == nil, m.Serves && s.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:
+	case c == nil && !timing.IsFirst():
+		return nil
+	case c == nil, timing == state.CompareAlways && m.Serves && s.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:
 		// An old comparison is only repeated while the member serves, because a stopped member cannot report a hash.
 		return compareBeforeDiscard(m)
 	case len(c.Majority) == 0, leader == nil, leader == m, slices.Contains(c.Majority, leader.Name):
@@ -66,22 +72,37 @@ func compareBeforeDiscard(m *view.Member) *decision.Decision {
 	return decision.Act(step.CompareBefore(m.Name), "compare the members' data hashes before the data of %s is discarded", m.Name)
 }
 
-// ensureDataIsComparedBeforeStop compares the hashes once, before the first healthy member is stopped. The comparison is skipped with fewer
+// ensureDataIsComparedBeforeStop compares the hashes at most once, before a healthy member is stopped. The comparison is skipped with fewer
 // than two healthy voters, or if the database is full and the task does not copy volumes.
 func ensureDataIsComparedBeforeStop(s *state.State, m *view.Member) *decision.Decision {
-	switch {
+	timing, _ := s.ChooseComparisonTiming()
+	switch overwritten := s.ListPossiblyOverwritten(); {
 	case !member.IsHealthyVoter(m), s.CountHealthyVoters() < 2:
 		// Stopping a member that is down already adds no risk, and a comparison needs two members.
 	case s.IsFull() && !s.HasEffect(effect.CopiesVolumes): // No member could be replaced until the database is freed.
 	case s.Task.Unequal != "":
-		return decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers, "%s, and the leader's data may overwrite the data of a member that "+
-			"is stopped. See '%s'",
-			s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
-	case !s.Task.Image.Compared:
+		return refuseStopWithDifferentData(s)
+	case s.Task.Image.Compared:
 		// Despite its name, Image.Compared records this comparison for every type of task.
+	case len(overwritten) > 0:
+		return decision.Act(step.CompareBefore(""), "compare the other members' data hashes, because %s may have received the leader's database",
+			plural.Enumerate(overwritten))
+	case timing.IsFirst():
 		return decision.Act(step.CompareBefore(""), "compare the members' data hashes before a member is stopped")
 	}
 	return nil
+}
+
+func refuseStopWithDifferentData(s *state.State) *decision.Decision {
+	d := decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers,
+		"%s. The task stops no member, because the leader's data may overwrite the data of a member that is stopped. See '%s'",
+		s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
+	if !s.HasEffect(effect.UpgradesImage) {
+		return d
+	}
+	// A failed task restores the update strategy, and the StatefulSet's controller would then restart the remaining members.
+	d.Message += ". To return to the old image, run " + advice.Plugin("rollout abort").For(s.Key).Quoted()
+	return decision.AsWait(d)
 }
 
 // checkDataMayBeDiscarded evaluates the recorded comparison. A failure ends the task, because waiting does not make the data equal.

@@ -74,10 +74,10 @@ func willLeadToDiscard(s *state.State, st step.Step, m *view.Member) bool {
 	return st.Effects.Has(safety.DiscardsData|safety.StopsMember) && !s.IsPastPointOfNoReturn(m)
 }
 
-// mayCauseCatchUp reports whether a stopped member keeps its data, but gets the leader's database if it misses too many writes. Upgrades are left out,
-// because they compare the data before they change the image.
+// mayCauseCatchUp reports whether a stopped member keeps its data, but gets the leader's database if it misses too many writes. The rollback of an
+// upgrade is left out, because a rollback must be possible after a difference.
 func mayCauseCatchUp(s *state.State) bool {
-	return s.HasEffect(effect.InterruptsMembers) && !s.HasEffect(effect.ReplacesData|effect.ChangesImage)
+	return s.HasEffect(effect.InterruptsMembers) && !s.HasEffect(effect.ReplacesData|effect.RevertsImage)
 }
 
 // needsBudget reports whether a PodDisruptionBudget must exist before the step. A task that evicts pods creates the PDB as its first change, because

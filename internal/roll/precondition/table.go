@@ -22,7 +22,7 @@
 //     rows (EnoughMembers to OwnerAllowsTask) for the effects that Procedure.Effects returns, and DataIsComparedFirst. A task that prepares the
 //     StatefulSet first also checks SetIsDeletedOnce.
 //  3. Earlier, when the member began: MemberCanBegin, UpdatedPodsAreHealthy if the task applies a pod template, and DataIsComparedBeforeStop for
-//     a copy or a roll of pods. UpdatedPodsAreHealthy is skipped if the next member cannot become leader. An expansion or a hibernated copy
+//     a copy, an upgrade or a roll of pods. UpdatedPodsAreHealthy is skipped if the next member cannot become leader. An expansion or a hibernated copy
 //     checks the rows for effect.BeginsMember only if the member is known to be missing from the member list. An upgrade has also passed
 //     the rows from DataIsEqual to HealthyForUpgrade.
 //  4. MemberIsObserved, and the procedure's own rows. A copy has CopyFitsDowntime and ReadyForLastPass. An expansion has RestartIsAllowed and

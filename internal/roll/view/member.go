@@ -51,6 +51,8 @@ type Member struct {
 	Measured    bool
 	// Revision is the last revision that the member has applied, or 0 if unknown.
 	Revision int64
+	// RaftIndex is the last log entry that the member is known to have applied, or 0 if unknown.
+	RaftIndex int64
 	// Quota is the size in bytes at which the member raises NOSPACE, or 0 if unknown.
 	Quota int64
 
@@ -156,6 +158,8 @@ type Record struct {
 	NotDefragmented string
 	// Revision is the member's revision before the stop.
 	Revision int64
+	// MayHaveLeaderData is true if the member is done, and may have missed so many writes that the leader has sent its database.
+	MayHaveLeaderData bool
 	// Comparison is the result of comparing hashes before the member gives up its data. It is nil until that comparison is done.
 	Comparison *v1alpha1.TaskComparison
 

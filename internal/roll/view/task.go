@@ -33,6 +33,8 @@ type Task struct {
 	GaveUp  Obstacle
 	// AllowDowntime permits stopping a single member.
 	AllowDowntime bool
+	// CompareFirst is true if the user requests every comparison before a change, whatever the size of the database.
+	CompareFirst bool
 	// MaxDowntime is how long a copy may keep a member down. It is 0 if there is no limit.
 	MaxDowntime time.Duration
 	// Soak is how long a member must be a healthy voter before the next one begins.

@@ -34,6 +34,8 @@ type View struct {
 	Revision int64
 	// LargestDB is the size in bytes of the largest database, even if its member does not respond now. It is 0 if no size is known.
 	LargestDB int64
+	// SignOfDifference says why the members may have different data. It is empty if there is no such sign.
+	SignOfDifference string
 	// Operation describes a change that another component is making to the cluster. It is empty if there is none.
 	Operation string
 	// Scaling is true while etcd-druid adds or removes members, so that the cluster does not have the desired size yet.

@@ -40,7 +40,7 @@ func DefaultName(t document.CampaignTask, selection ...string) string {
 
 // Request returns the task to plan for a cluster. method comes from the cluster's entry in the plan, and may be empty.
 func Request(t document.CampaignTask, method v1alpha1.RollMethod) planner.Request {
-	r := planner.Request{Config: *t.Config.DeepCopy(), Filter: t.Filter, AllowDowntime: t.AllowDowntime, ProgressDeadline: t.ProgressDeadline}
+	r := planner.Request{Config: *t.Config.DeepCopy(), Filter: t.Filter, AllowDowntime: t.AllowDowntime, CompareFirst: t.CompareFirst, ProgressDeadline: t.ProgressDeadline}
 	if volumes := r.Config.RollVolumes; volumes != nil {
 		volumes.Method = cmp.Or(method, volumes.Method)
 	}

@@ -39,6 +39,7 @@ type CampaignTask struct {
 	Config           v1alpha1.TaskConfig `json:"config"`
 	Filter           MemberFilter        `json:"filter,omitzero"`
 	AllowDowntime    bool                `json:"allowDowntime,omitempty"`
+	CompareFirst     bool                `json:"compareFirst,omitempty"`
 	Finish           bool                `json:"finish,omitempty"`
 	ProgressDeadline *metav1.Duration    `json:"progressDeadline,omitempty"`
 }

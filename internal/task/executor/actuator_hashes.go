@@ -40,7 +40,7 @@ func (h dataHashes) common() (hash, difference string) {
 	return "", fmt.Sprintf("at revision %d the data of %s differs from the data of %s", h.revision, plural.Enumerate(differing), plural.Enumerate(majority))
 }
 
-func (h *etcdActuator) hash(ctx context.Context, c *model.Cluster) (dataHashes, error) {
+func (h *etcdActuator) hash(ctx context.Context, c *model.Cluster, o compare.Options) (dataHashes, error) {
 	members := slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return m.NoPod })
 	for _, m := range members {
 		if l := m.Live.Value; !l.Serves {
@@ -61,7 +61,7 @@ func (h *etcdActuator) hash(ctx context.Context, c *model.Cluster) (dataHashes, 
 		return dataHashes{}, fmt.Errorf("no member of %s serves", c.Key.Argument())
 	}
 	hashes := dataHashes{of: map[string]string{}}
-	for i, r := range compare.Hashes(ctx, clients, compare.Options{NeedsAll: true}) {
+	for i, r := range compare.Hashes(ctx, clients, o) {
 		switch name := members[i].Name; {
 		case errors.Is(r.Err, compare.ErrOtherFailed):
 		case r.Damage() != "":

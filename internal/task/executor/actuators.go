@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -81,6 +82,7 @@ type budgetSupplier interface {
 // volumeMeasurer measures members' volumes with short-lived pods.
 type volumeMeasurer interface {
 	MeasureVolume(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
+	FreeSpace(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) (map[string]int64, error)
 	EndMeasurement(ctx context.Context, t *v1alpha1.EtcdMemberTask, memberPod string) error
 }
 
@@ -128,5 +130,5 @@ type membershipChanger interface {
 // dataComparer proves that the members have the same data.
 type dataComparer interface {
 	// hash hashes the data of all members at one revision. It returns an error if the members currently cannot be compared.
-	hash(ctx context.Context, c *model.Cluster) (dataHashes, error)
+	hash(ctx context.Context, c *model.Cluster, o compare.Options) (dataHashes, error)
 }

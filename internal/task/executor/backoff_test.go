@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -17,7 +18,7 @@ type slowFailingComparer struct {
 	attempts int
 }
 
-func (c *slowFailingComparer) hash(context.Context, *model.Cluster) (dataHashes, error) {
+func (c *slowFailingComparer) hash(context.Context, *model.Cluster, compare.Options) (dataHashes, error) {
 	c.attempts++
 	c.clock = c.clock.Add(3 * time.Minute)
 	return dataHashes{}, errors.New("connection refused")

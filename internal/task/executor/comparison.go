@@ -10,13 +10,16 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// The step CompareHashes (rule 22) runs at three moments: before the first member is stopped, before a member gives up its data, and at the end of a
+// The step CompareHashes (rule 22) runs at three moments: before a member is stopped, before a member gives up its data, and at the end of a
 // task. If the data cannot be compared harmlessly (rule 25), the task records why, and continues.
 
 func isFinalComparison(step roll.Step) bool {
@@ -26,7 +29,8 @@ func isFinalComparison(step roll.Step) bool {
 func (e *rollEngine) compare(ctx context.Context, step roll.Step) error {
 	switch {
 	case isFinalComparison(step):
-		return e.compareAtEnd(ctx, e.listedCluster(), step)
+		hashes, err := e.hashMembers(ctx, e.listedCluster(), step)
+		return e.recordFinalComparison(ctx, step, hashes, append(e.rejoinedMembers(), procedure.NewState(&e.view).ListPossiblyOverwritten()...), err)
 	case step.Member == "":
 		return e.compareBeforeStop(ctx, step)
 	default:
@@ -34,17 +38,16 @@ func (e *rollEngine) compare(ctx context.Context, step roll.Step) error {
 	}
 }
 
-// compareAtEnd records as evidence whether all members have the same data.
-func (p *pass) compareAtEnd(ctx context.Context, c *model.Cluster, step roll.Step) error {
-	hashes, err := p.comparer.hash(ctx, c)
+// recordFinalComparison records as evidence whether all members have the same data. err is the comparison's error. For filled, see safety.Sides.
+func (p *pass) recordFinalComparison(ctx context.Context, step roll.Step, hashes dataHashes, filled []string, err error) error {
 	if err != nil && !errors.Is(err, compare.ErrPastLimit) {
 		return err
 	}
 	evidence := p.evidence()
-	evidence.ComparedAtEnd = p.dataCheckOf(c, hashes, len(hashes.of), p.rejoinedMembers(), err)
+	evidence.ComparedAtEnd = p.dataCheckOf(hashes, len(hashes.of), filled, err)
 	if err == nil {
 		hash, difference := hashes.common()
-		evidence.Hash, evidence.HashRevision, evidence.Difference = hash, hashes.revision, truncate(difference, 1024)
+		evidence.Hash, evidence.HashRevision, evidence.Difference = hash, hashes.revision, describeDifference(difference, filled)
 		return p.saveComparison(ctx, step, nil)
 	}
 	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonNotVerified, "the members' data was not compared, because "+err.Error())
@@ -53,15 +56,18 @@ func (p *pass) compareAtEnd(ctx context.Context, c *model.Cluster, step roll.Ste
 
 // compareBeforeStop is for tasks in which each member keeps its own data. Such a task is not held up by a comparison that keeps failing.
 func (e *rollEngine) compareBeforeStop(ctx context.Context, step roll.Step) error {
-	hashes, err := e.hashServing(ctx, "")
-	if err != nil && !errors.Is(err, compare.ErrPastLimit) && !e.isFailingPersistently() {
-		return err
+	overwritten := procedure.NewState(&e.view).ListPossiblyOverwritten()
+	hashes, err := dataHashes{}, errors.New("fewer than two serving members are known to have kept their own data")
+	if untouched := e.servingVoters(overwritten...); len(overwritten) == 0 || len(untouched.Members) > 1 {
+		if hashes, err = e.hashMembers(ctx, untouched, step); err != nil && !errors.Is(err, compare.ErrPastLimit) && !e.isFailingPersistently() {
+			return err
+		}
 	}
 	evidence := e.evidence()
-	evidence.ComparedBefore = e.dataCheckOf(e.c, hashes, e.view.Membership.Voters, nil, err)
+	evidence.ComparedBefore = e.dataCheckOf(hashes, e.view.Membership.Voters, nil, err)
 	if err == nil {
 		_, difference := hashes.common()
-		evidence.Difference = truncate(difference, 1024)
+		evidence.Difference = describeDifference(difference, overwritten)
 		return e.saveComparison(ctx, step, nil)
 	}
 	step.Message = truncate("continue without a comparison: "+err.Error(), 512)
@@ -72,9 +78,10 @@ func (e *rollEngine) compareBeforeStop(ctx context.Context, step roll.Step) erro
 
 // compareBeforeDiscard records the comparison on the step's member. Without hashes, the member is in no majority, so its old volume is not pruned.
 func (e *rollEngine) compareBeforeDiscard(ctx context.Context, step roll.Step) error {
-	hashes, err := e.hashServing(ctx, "")
+	hashes, err := e.hashMembers(ctx, e.servingVoters(), step)
 	if err != nil && e.isServingVoter(step.Member) && e.view.Task.Type == roll.Replace {
-		hashes, err = e.hashServing(ctx, step.Member) // A member that has diverged may have no revision in common with the others.
+		// A member that has diverged may have no revision in common with the others.
+		hashes, err = e.hashMembers(ctx, e.servingVoters(step.Member), step)
 	}
 	repairCannotWait := !e.isServingVoter(step.Member) && e.now().Sub(e.lastStepAt()) > roll.ObstacleGrace
 	if err != nil && !errors.Is(err, compare.ErrPastLimit) && !repairCannotWait {
@@ -92,10 +99,18 @@ func (e *rollEngine) compareBeforeDiscard(ctx context.Context, step roll.Step) e
 			m.Comparison = nil // The order has changed, and this member needs a new comparison in its turn.
 		}
 	}
-	e.evidence().ComparedBefore = e.dataCheckOf(e.c, hashes, e.view.Membership.Voters, filled, err)
+	e.evidence().ComparedBefore = e.dataCheckOf(hashes, e.view.Membership.Voters, filled, err)
 	if err == nil {
 		c.Revision = hashes.revision
 		c.Majority, c.Differing = safety.Sides(hashes.of, e.view.Membership.Voters, filled)
+	}
+	if timing, _ := procedure.NewState(&e.view).ChooseComparisonTiming(); timing == state.CompareOnce && len(c.Differing) == 0 {
+		// The result counts for each waiting member, unless the member was down and so has missed the comparison.
+		for i, m := range e.t.Status.Members {
+			if m.Phase == v1alpha1.TaskMemberPending && e.isServingVoter(m.Name) {
+				e.t.Status.Members[i].Comparison = c
+			}
+		}
 	}
 	return e.saveComparison(ctx, step, func() bool {
 		return slices.ContainsFunc(e.t.Status.Members, func(m memberStatus) bool { return m.Comparison != nil })
@@ -111,11 +126,20 @@ func (e *rollEngine) isServingVoter(member string) bool {
 	return slices.ContainsFunc(e.view.Members, func(m roll.Member) bool { return m.Name == member && m.Listed == roll.Voter && m.Serves })
 }
 
-// hashServing hashes the voters that serve.
-func (e *rollEngine) hashServing(ctx context.Context, except string) (dataHashes, error) {
+// servingVoters returns the cluster with only the voters that serve.
+func (e *rollEngine) servingVoters(except ...string) *model.Cluster {
 	c := *e.c
-	c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return m.Name == except || !e.isServingVoter(m.Name) })
-	return e.comparer.hash(ctx, &c)
+	c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return slices.Contains(except, m.Name) || !e.isServingVoter(m.Name) })
+	return &c
+}
+
+// describeDifference returns the text for evidence.difference. A later comparison cannot know which members the task has filled, and would count
+// them for the leader's data.
+func describeDifference(difference string, filled []string) string {
+	if difference != "" && len(filled) > 0 {
+		difference += fmt.Sprintf(". Do not count %s towards a majority, because that data may be a copy of the leader's", plural.Enumerate(filled))
+	}
+	return truncate(difference, 1024)
 }
 
 func (p *pass) evidence() *v1alpha1.TaskEvidence {
@@ -127,7 +151,7 @@ func (p *pass) evidence() *v1alpha1.TaskEvidence {
 
 // dataCheckOf describes a comparison. If skipped is not nil, the result instead says why the task continues without a comparison. For
 // voters and filled, see safety.Sides.
-func (p *pass) dataCheckOf(c *model.Cluster, hashes dataHashes, voters int, filled []string, skipped error) *v1alpha1.TaskDataCheck {
+func (p *pass) dataCheckOf(hashes dataHashes, voters int, filled []string, skipped error) *v1alpha1.TaskDataCheck {
 	if skipped != nil {
 		return &v1alpha1.TaskDataCheck{Skipped: truncate(skipped.Error(), 1024)}
 	}
@@ -137,9 +161,9 @@ func (p *pass) dataCheckOf(c *model.Cluster, hashes dataHashes, voters int, fill
 	if hashes.damage != "" && len(differing) == 0 {
 		return check // The only member is damaged, so it must not count as equal.
 	}
-	results := model.ComparisonResults(majority, differing, c.EmptyMajority())
+	results := model.ComparisonResults(majority, differing, p.c.EmptyMajority())
 	for _, name := range check.Members {
-		if m := c.Member(name); m != nil && results[name] != "" {
+		if m := p.c.Member(name); m != nil && results[name] != "" {
 			check.Results = append(check.Results, v1alpha1.TaskComparedMember{Name: name, ID: v1alpha1.EtcdID(m.ID.Value), Result: v1alpha1.ComparisonResult(results[name])})
 		}
 	}
@@ -149,7 +173,7 @@ func (p *pass) dataCheckOf(c *model.Cluster, hashes dataHashes, voters int, fill
 // rejoinedMembers are the members that the task has given the leader's data.
 func (p *pass) rejoinedMembers() (names []string) {
 	for _, m := range p.t.Status.Members {
-		if p.t.Spec.Config.Restore == nil && m.NewID != "" && m.NewID != m.OldID {
+		if m.NewID != "" && m.NewID != m.OldID {
 			names = append(names, m.Name)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -115,7 +116,7 @@ func TestComparisonOfEarlierRelease(t *testing.T) {
 // endlessComparer aborts the task, and then compares until its context ends.
 type endlessComparer struct{ *sim }
 
-func (c endlessComparer) hash(ctx context.Context, _ *model.Cluster) (dataHashes, error) {
+func (c endlessComparer) hash(ctx context.Context, _ *model.Cluster, _ compare.Options) (dataHashes, error) {
 	c.abort()
 	c.task.Generation++
 	<-ctx.Done()

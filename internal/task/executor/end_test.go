@@ -10,6 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -172,7 +173,7 @@ func TestCompareNot(t *testing.T) {
 		{Name: "main-1", NoPod: true},
 		{Name: "main-2", Live: known(model.Live{Err: "connection refused"})},
 	}}
-	if _, err := (&clusterActuator{}).hash(t.Context(), c); err == nil || !strings.Contains(err.Error(), "main-2 does not serve: connection refused") {
+	if _, err := (&clusterActuator{}).hash(t.Context(), c, compare.Options{}); err == nil || !strings.Contains(err.Error(), "main-2 does not serve: connection refused") {
 		t.Errorf("%v", err)
 	}
 }

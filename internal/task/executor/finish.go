@@ -45,7 +45,10 @@ func (p *pass) sweep(ctx context.Context) error {
 	if recorded(roll.CreateBudget) {
 		err = p.budgets.DeleteBudget(ctx, p.t)
 	}
-	if recorded(roll.MeasureVolume) || recorded(roll.CheckFiles) {
+	wasComparing := p.measurer != nil && slices.ContainsFunc(p.t.Status.Steps, func(s v1alpha1.TaskStep) bool {
+		return s.Name == string(roll.CompareHashes) && s.DoneAt == nil
+	})
+	if recorded(roll.MeasureVolume) || recorded(roll.CheckFiles) || wasComparing {
 		err = errors.Join(err, p.measurer.EndMeasurement(ctx, p.t, ""))
 	}
 	if canTryImages(p.t) {

@@ -23,6 +23,17 @@ func (s *sim) MeasureVolume(_ context.Context, _ *model.Cluster, _ *v1alpha1.Etc
 	})
 }
 
+// FreeSpace finds s.free on the volumes of the original size, or nothing if s.free is negative.
+func (s *sim) FreeSpace(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, members []string) (map[string]int64, error) {
+	free := map[string]int64{}
+	for _, pod := range members {
+		if s.free >= 0 {
+			free[pod] = s.free + max(s.claims["data-"+pod].size-512*mega, 0)
+		}
+	}
+	return free, nil
+}
+
 func (s *sim) EndMeasurement(_ context.Context, _ *v1alpha1.EtcdMemberTask, pod string) error {
 	return s.call(func() error {
 		if delete(s.measuring, pod); pod == "" {

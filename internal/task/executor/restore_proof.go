@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -78,7 +79,8 @@ func (e *restoreEngine) compareWithSource(ctx context.Context, step roll.Step) e
 			return e.saveStep(ctx, step)
 		}
 	}
-	return e.compareAtEnd(ctx, e.c, step)
+	hashes, err := e.hash(ctx, e.c, step, compare.SpaceOf(e.c, e.now()), true)
+	return e.recordFinalComparison(ctx, step, hashes, nil, err)
 }
 
 // countTimeout is the timeout for counting all keys. A member counts keys in its index, without reading the database.

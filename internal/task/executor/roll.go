@@ -30,6 +30,7 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 	}
 	e.clusterID = v1alpha1.EtcdID(e.view.Membership.ClusterID)
 	e.trackCopy(t)
+	trackRestarts(&t.Status, c)
 	e.hurry = isHeldDown(w.Copy)
 	if hasGivenUp(t) {
 		return e.nextCleanupStep(roll.Duties(e.view, c.Key.Name)), nil

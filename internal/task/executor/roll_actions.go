@@ -57,15 +57,15 @@ func (e *rollEngine) actions() map[roll.Name]action {
 		roll.PostponeMember: e.recordMember(func(to *memberStatus, _ *roll.Member, _ *metav1.Time) {
 			*to = memberStatus{Name: to.Name, Phase: v1alpha1.TaskMemberPending}
 		}),
-		roll.BeginSoak:    e.recordMember(func(to *memberStatus, _ *roll.Member, now *metav1.Time) { to.VotingSince = now }),
+		roll.BeginSoak:    e.recordMember(beginSoak),
 		roll.RestartSoak:  e.recordMember(func(to *memberStatus, _ *roll.Member, _ *metav1.Time) { to.VotingSince = nil }),
 		roll.FinishMember: e.recordMember(finishMember),
 		roll.AwaitFinish:  {}, // This step appears only in plans.
 
 		roll.TransferLeader: {execute: func(ctx ctx, s step) error { return e.membership.moveLeader(ctx, c, s.Member, s.To) }},
-		roll.EvictPod:       {record: e.recordVolumes, execute: func(ctx ctx, s step) error { return e.pods.Evict(ctx, ns, podOf(c, s.Member), s.UID, false) }},
-		roll.DeletePod:      {record: e.recordVolumes, execute: func(ctx ctx, s step) error { return e.pods.DeletePod(ctx, ns, podOf(c, s.Member), s.UID) }},
-		roll.DeleteOnlyPod:  {record: e.recordVolumes, execute: func(ctx ctx, s step) error { return e.pods.DeleteReadyPod(ctx, ns, podOf(c, s.Member), s.UID) }},
+		roll.EvictPod:       {record: e.recordStop, execute: func(ctx ctx, s step) error { return e.pods.Evict(ctx, ns, podOf(c, s.Member), s.UID, false) }},
+		roll.DeletePod:      {record: e.recordStop, execute: func(ctx ctx, s step) error { return e.pods.DeletePod(ctx, ns, podOf(c, s.Member), s.UID) }},
+		roll.DeleteOnlyPod:  {record: e.recordStop, execute: func(ctx ctx, s step) error { return e.pods.DeleteReadyPod(ctx, ns, podOf(c, s.Member), s.UID) }},
 		roll.ForceDeletePod: {record: e.recordVolumes, execute: func(ctx ctx, s step) error { return e.pods.ForceDeletePod(ctx, ns, podOf(c, s.Member), s.UID) }},
 
 		roll.CreatePod: {execute: e.createPod},

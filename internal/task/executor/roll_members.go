@@ -27,7 +27,7 @@ func (e *rollEngine) recordMember(change func(to *memberStatus, from *roll.Membe
 // record is then dropped.
 func beginMember(to *memberStatus, from *roll.Member, now *metav1.Time) {
 	*to = memberStatus{Name: to.Name, Phase: v1alpha1.TaskMemberInProgress, StartedAt: now, OldID: v1alpha1.EtcdID(from.ID), OldPodUID: v1alpha1.UID(from.Pod.UID)}
-	to.OldRevision = from.Revision
+	to.OldRevision, to.OldRaftIndex = from.Revision, from.RaftIndex
 	if from.Record.Phase == v1alpha1.TaskMemberPending {
 		to.Comparison = from.Record.Comparison
 	}
@@ -42,6 +42,21 @@ func beginMember(to *memberStatus, from *roll.Member, now *metav1.Time) {
 	for _, name := range from.Missing {
 		to.Claims = append(to.Claims, v1alpha1.TaskClaim{Name: name})
 	}
+}
+
+// recordStop records a member's position in the log just before the old pod is stopped. A copy may have run for minutes since beginMember.
+func (e *rollEngine) recordStop(step roll.Step, now time.Time) {
+	e.recordVolumes(step, now)
+	e.recordMember(func(to *memberStatus, from *roll.Member, _ *metav1.Time) {
+		if from.Serves && from.Pod.UID == string(to.OldPodUID) {
+			to.OldRaftIndex = from.RaftIndex
+		}
+	}).record(step, now)
+}
+
+// beginSoak records that a member votes again.
+func beginSoak(to *memberStatus, from *roll.Member, now *metav1.Time) {
+	to.VotingSince, to.NewRaftIndex = now, from.RaftIndex
 }
 
 // finishMember records a member's new identity.

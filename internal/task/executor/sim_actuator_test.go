@@ -301,7 +301,7 @@ func (s *sim) probeWrites(context.Context, *model.Cluster, string) error {
 	})
 }
 
-func (s *sim) hash(_ context.Context, c *model.Cluster) (dataHashes, error) {
+func (s *sim) hash(_ context.Context, c *model.Cluster, o compare.Options) (dataHashes, error) {
 	all := dataHashes{revision: 7, of: map[string]string{}}
 	var err error
 	for _, m := range c.Members {
@@ -310,6 +310,7 @@ func (s *sim) hash(_ context.Context, c *model.Cluster) (dataHashes, error) {
 		} else if all.of[m.Name] == pastLimit {
 			err = fmt.Errorf("%s reports no hash: %w", m.Name, compare.ErrPastLimit)
 		}
+		err = cmp.Or(err, o.Space.Check(m.ID.Value))
 	}
 	return all, s.call(func() error { return err })
 }

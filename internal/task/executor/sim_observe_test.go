@@ -116,6 +116,7 @@ func (s *sim) look() (*model.Cluster, *model.Workload) {
 			if m.Live.Value.Err == "" {
 				m.ID, m.ClusterID, m.Version = known(s.dataID(pod)), known("c1"), known(s.versionOf(pod))
 				m.DBSize, m.DBSizeInUse, m.DBSizeQuota, m.Revision = known(s.db[pod]), known(s.used[pod]), known[int64](simQuota), known[int64](simRevision)
+				m.RaftAppliedIndex = known(simRevision + s.applied[pod])
 				if s.full {
 					m.Alarms = known([]string{"NOSPACE"})
 				}

@@ -96,6 +96,9 @@ type sim struct {
 	corrupt string
 	// hashes are those of members whose data differs without an alarm, by ID.
 	hashes map[string]string
+	// entriesPerTick is how fast clients make the log grow. applied is the position of each member in the log.
+	entriesPerTick int64
+	applied        map[string]int64
 	// rose: the cluster version is the new one. logged: each member has written a snapshot. lostPod: a pod was lost during an upgrade.
 	// panics: the new image does not start.
 	rose, logged, lostPod, panics bool
@@ -166,7 +169,7 @@ func newSim(t testing.TB, replicas int, config v1alpha1.TaskConfig) *sim {
 		t: t, replicas: replicas, clock: time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC),
 		pods: map[string]*simPod{}, claims: map[string]*simClaim{}, retained: map[string]bool{}, data: map[string]*simData{},
 		members: map[string]simMember{}, db: map[string]int64{}, used: map[string]int64{}, objects: map[string]*v1alpha1.EtcdMember{},
-		deletedUIDs: map[string]bool{}, version: "3.7.3",
+		deletedUIDs: map[string]bool{}, applied: map[string]int64{}, version: "3.7.3",
 	}
 	s.set = &simSet{uid: s.uid("set"), class: "slow", strategy: "RollingUpdate", management: "Parallel", size: 512 * mega}
 	s.revision = "r1"
@@ -349,8 +352,26 @@ func (s *sim) tick() {
 			}
 		}
 	}
+	s.replicate()
 	s.risen()
 	s.watch()
+}
+
+// replicate lets the serving members catch up. A member that lacks more than 5,000 entries receives the leader's database.
+func (s *sim) replicate() {
+	if s.entriesPerTick == 0 {
+		return
+	}
+	index := int64(s.ticks) * s.entriesPerTick
+	for pod, m := range s.members {
+		if !s.serving(pod) {
+			continue
+		}
+		if index-s.applied[pod] > 5000 && s.hashes != nil {
+			s.hashes[m.id] = s.hashes[s.members[s.leader].id]
+		}
+		s.applied[pod] = index
+	}
 }
 
 // rollingUpdate is what the StatefulSet's controller does after a change of the template: starting with the last pod, it deletes

@@ -124,6 +124,13 @@ func hasSkippedComparison(st *v1alpha1.EtcdMemberTaskStatus) bool {
 	return st.Evidence != nil && st.Evidence.ComparedBefore != nil && st.Evidence.ComparedBefore.Skipped != ""
 }
 
+// isOverwrittenUncompared reports whether a member may have received the leader's database, and the task has ended without any comparison. The
+// index is absent in a hibernated cluster, and in the tasks of releases that always compared first.
+func isOverwrittenUncompared(m memberStatus, st *v1alpha1.EtcdMemberTaskStatus) bool {
+	hasCompared := st.Evidence != nil && (st.Evidence.ComparedBefore != nil || st.Evidence.Hash != "")
+	return !hasCompared && m.NewRaftIndex > 0 && safety.MayHaveReceivedDatabase(m.OldRaftIndex, m.NewRaftIndex)
+}
+
 // isCopied reports whether a member gets a copy of its own volumes, and not the data of the others.
 func (p *pass) isCopied(m memberStatus) bool {
 	w := p.t.Status.Workload
@@ -176,7 +183,7 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 		r.NoSuccessor = v1alpha1.ArchiveNotVerified
 	case st.Restore != nil:
 		r.Successor, r.RestoredClusterID, r.RestoredRevision = next, st.Restore.Made.ClusterID, st.Restore.Made.Revision
-	case p.isCopied(m) && !hasSkippedComparison(st), safety.Continued(m, st):
+	case p.isCopied(m) && !hasSkippedComparison(st) && !isOverwrittenUncompared(m, st), safety.Continued(m, st):
 		r.Successor = next
 	default:
 		// The member's data was not found equal to the others. The volume may contain a different history, which may even be the only

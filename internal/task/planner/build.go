@@ -29,6 +29,8 @@ type Request struct {
 	Filter document.MemberFilter
 	// AllowDowntime permits steps that make the cluster unavailable for a while.
 	AllowDowntime bool
+	// CompareFirst requests every comparison before a change, whatever the size of the database.
+	CompareFirst bool
 	// ProgressDeadline is nil for the API's default.
 	ProgressDeadline *metav1.Duration
 	// Adjust adapts the task to the state of the cluster. It may be nil.
@@ -119,6 +121,9 @@ func (r Request) newTask(c *model.Cluster, members []v1alpha1.TaskMember) (*v1al
 		r.Adjust(c, t)
 	}
 	t.Spec.ProgressDeadline = r.ProgressDeadline
+	if r.CompareFirst { // Otherwise the field stays unset, because older CustomResourceDefinitions lack the field.
+		t.Spec.CompareFirst = new(true)
+	}
 	return t, validate(t)
 }
 

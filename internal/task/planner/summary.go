@@ -11,6 +11,8 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -37,7 +39,8 @@ func summarize(p *document.TaskPlan, v *roll.View, c *model.Cluster, w *model.Wo
 	s := &summary{plan: p, view: v, cluster: c, workload: w, covered: covered, whyCopy: whyCopy}
 	lines := []document.SummaryLine{
 		{Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Order", Text: s.order()},
-		{Label: "Downtime", Text: s.downtime()}, {Label: "Duration", Text: s.duration()}, {Label: "Kept", Text: s.kept()},
+		{Label: "Downtime", Text: s.downtime()}, {Label: "Duration", Text: s.duration()}, {Label: "Compared", Text: s.compared()},
+		{Label: "Kept", Text: s.kept()},
 	}
 	lines = slices.DeleteFunc(lines, func(l document.SummaryLine) bool { return l.Text == "" })
 	return &document.Summary{Lines: lines, Covered: s.covered, Downtime: s.outage(), Afterwards: s.afterwards()}
@@ -276,6 +279,31 @@ func (s *summary) duration() string {
 	}
 	if s.has(roll.StartCopy, roll.DeleteClaim, roll.PrepareVolumes, roll.GrowClaim) {
 		text += "; longer if volumes are slow to provision"
+	}
+	return text
+}
+
+// compared says when the members' data is compared. It returns an empty string for the routine comparisons of a small database.
+func (s *summary) compared() string {
+	if !s.has(roll.BeginMember) || s.view.Storage.Expand || s.view.Wanted < 2 {
+		return ""
+	}
+	timing, reason := procedure.NewState(s.view).ChooseComparisonTiming()
+	if reason == "" || (timing.IsFirst() && !s.has(roll.CompareHashes)) {
+		return ""
+	}
+	text := "before the work, since " + reason
+	switch timing {
+	case state.CompareAlways:
+	case state.CompareOnce:
+		text = "once " + text
+	case state.CompareAfterCatchUp:
+		text = "not " + text + ". Once during the work, if a restarted member may have received the leader's database"
+	case state.CompareNever:
+		text = "not " + text
+	}
+	if s.view.Task.Type != roll.RollPods && s.view.Task.Type != roll.Defragment {
+		text += ". Once at the end"
 	}
 	return text
 }

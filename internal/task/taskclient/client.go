@@ -48,6 +48,9 @@ func (c Client) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstru
 		return created, nil
 	case (ctx.Err() != nil || kubeapi.Unanswered(err)) && c.DryRun == kubeapi.DryRunNone:
 		return nil, fmt.Errorf("%w: %w; %s", ErrMayExist, err, SeeHistory(t))
+	case apierrors.IsBadRequest(err) && t.Spec.CompareFirst != nil:
+		return nil, fmt.Errorf("cannot create a task with --compare-first in namespace %s: %w. Omit the flag, because an older controller "+
+			"always compares first, or upgrade with '%s'", t.Namespace, err, advice.Plugin("install"))
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed, or namespace %s does not exist; "+
 			"run '%s': %w", t.Namespace, advice.Plugin("install"), err)

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	clientv3 "go.etcd.io/etcd/client/v3"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -40,7 +39,7 @@ func TestProofWrongLeader(t *testing.T) {
 	advice := "replace " + leader + " -n " + r.namespace()
 	r.says(t, moveClass, 3, "DataDiffers", advice)
 	r.says(t, "replace "+r.followers(t)[0]+unattended, 3, "DataDiffers", advice)
-	r.says(t, moveClass+" --method=copy", 3, "DataDiffers")
+	r.says(t, moveClass+" --method=copy --compare-first", 3, "DataDiffers")
 	untouched()
 	r.says(t, advice+unattended, 0, "differed from the majority's data")
 	r.says(t, moveClass, 0, "the method is rejoin")
@@ -78,13 +77,6 @@ func TestProofWrongLeaderAndLostVolume(t *testing.T) {
 	r.says(t, "restore main --yes --allow-data-loss --from member="+sound, 0)
 	for _, pod := range r.etcd.Pods() {
 		r.wantValue(t, pod, soundValue)
-	}
-}
-
-func (r *rollingCluster) wantValue(t *testing.T, pod, want string) {
-	t.Helper()
-	if got := e2e.MustGet[*clientv3.GetResponse](t)(r.etcd.Client(t, pod).Get(t.Context(), "fill/value")).Kvs[0].Value; string(got) != want {
-		t.Fatalf("%s has %q, want %q", pod, got, want)
 	}
 }
 

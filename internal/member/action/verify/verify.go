@@ -12,8 +12,8 @@ import (
 )
 
 // Running hashes the keys of a running member, which keeps serving its clients meanwhile.
-func Running(ctx context.Context, member *etcd.Client) action.Result {
-	hashed := compare.Hashes(ctx, []*etcd.Client{member}, compare.Options{})[0]
+func Running(ctx context.Context, member *etcd.Client, space compare.Space) action.Result {
+	hashed := compare.Hashes(ctx, []*etcd.Client{member}, compare.Options{Space: space})[0]
 	switch {
 	case hashed.Damage() != "":
 		return action.Failed(v1alpha1.ReasonDBCorruptionDetected, hashed.Err.Error())

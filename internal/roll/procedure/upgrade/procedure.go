@@ -1,6 +1,6 @@
 // Package upgrade gives the members another etcd image. An upgrade has these steps:
 //
-//  1. CompareHashes checks that the members have equal data.
+//  1. CompareHashes checks that the members have equal data, if the database is small.
 //  2. GrowLog makes each member write a snapshot, if the new version cannot read old log entries.
 //  3. KeepManifest saves the StatefulSet, and HoldStrategy sets its update strategy to OnDelete.
 //  4. ChangeImage sets the new image and flags in the pod template.
@@ -71,9 +71,10 @@ func (forward) Prepare(s *state.State) *decision.Decision {
 	if d := precondition.Check(s, effect.PreparesImage, nil); d != nil {
 		return d
 	}
+	if d := checkMembersFirst(s); d != nil {
+		return d
+	}
 	switch {
-	case !i.Compared:
-		return compareData(s)
 	case needsSnapshot(i, s.Members) && !i.Logged:
 		entries := countEntriesForSnapshot(t.SnapshotCount)
 		return precondition.AllowHarmless(s, step.Step{Name: step.GrowLog, Argument: strconv.Itoa(entries)}, fmt.Sprintf("send %d requests that do not change any key, so "+
@@ -93,9 +94,13 @@ func (forward) Prepare(s *state.State) *decision.Decision {
 		"set the new image and flags in the StatefulSet's pod template")
 }
 
-// compareData compares the data of all members before the first change.
-func compareData(s *state.State) *decision.Decision {
-	if d := precondition.Check(s, effect.BeginsUpgrade, s.FindCurrentOrNext()); d != nil {
+// checkMembersFirst requires healthy members before the first change, and compares their data if that is due. It returns nil if both are done.
+func checkMembersFirst(s *state.State) *decision.Decision {
+	if s.Task.Image.Compared || s.HasBegunAnyMember() {
+		return nil
+	}
+	timing, _ := s.ChooseComparisonTiming()
+	if d := precondition.Check(s, effect.BeginsUpgrade, s.FindCurrentOrNext()); d != nil || !timing.IsFirst() {
 		return d
 	}
 	return decision.Act(step.CompareBefore(""), "compare the members' data hashes before the upgrade")

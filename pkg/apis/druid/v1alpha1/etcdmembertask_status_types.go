@@ -118,6 +118,14 @@ type EtcdMemberTaskStatus struct {
 	// evidence is what the executor observed of the cluster's availability while the task ran.
 	// +optional
 	Evidence *TaskEvidence `json:"evidence,omitempty"`
+	// restartedMembers lists the members that restarted while the task ran, although the task had not stopped them.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=15
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=63
+	RestartedMembers []string `json:"restartedMembers,omitempty"`
+
 	// restore describes the data that a restore task has found, and the data that the task restores.
 	// +optional
 	Restore *TaskRestore `json:"restore,omitempty"`
@@ -191,6 +199,17 @@ type TaskMemberStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	OldRevision int64 `json:"oldRevision,omitempty"`
+
+	// oldRaftIndex is the last log entry that the member was known to have applied before the task stopped the member.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	OldRaftIndex int64 `json:"oldRaftIndex,omitempty"`
+
+	// newRaftIndex is the last log entry that the member had applied when the member voted again. A member that has missed more than
+	// 5,000 entries may have received the leader's database.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	NewRaftIndex int64 `json:"newRaftIndex,omitempty"`
 	// oldPodUID is the UID of the pod before the task.
 	// +optional
 	OldPodUID UID `json:"oldPodUID,omitempty"`

@@ -17,7 +17,7 @@ import (
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=kubectl-etcdmember"
-// +kubebuilder:metadata:annotations="etcdmember.github.io/schema-version=5"
+// +kubebuilder:metadata:annotations="etcdmember.github.io/schema-version=6"
 // +kubebuilder:resource:path=etcdmembertasks,singular=etcdmembertask,shortName=edmt,scope=Namespaced
 // +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=`.spec.clusterRef.name`
 // +kubebuilder:printcolumn:name="Desired",type=string,JSONPath=`.spec.desired`
@@ -55,7 +55,7 @@ type EtcdMemberTaskList struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.config.replace) || size(self.members) == 1",message="a replace task must list exactly one member"
 // +kubebuilder:validation:XValidation:rule="!has(self.force) || !self.force || has(self.desired) && self.desired == 'Aborted'",message="force may be set only if desired is Aborted"
-// +kubebuilder:validation:XValidation:rule="self.clusterRef == oldSelf.clusterRef && self.members == oldSelf.members && self.config == oldSelf.config && has(self.notAfter) == has(oldSelf.notAfter) && (!has(self.notAfter) || self.notAfter == oldSelf.notAfter) && has(self.progressDeadline) == has(oldSelf.progressDeadline) && (!has(self.progressDeadline) || self.progressDeadline == oldSelf.progressDeadline) && has(self.ttlAfterFinished) == has(oldSelf.ttlAfterFinished) && (!has(self.ttlAfterFinished) || self.ttlAfterFinished == oldSelf.ttlAfterFinished) && has(self.allowDowntime) == has(oldSelf.allowDowntime) && (!has(self.allowDowntime) || self.allowDowntime == oldSelf.allowDowntime)",message="spec is immutable except for desired, finish and force: create another task"
+// +kubebuilder:validation:XValidation:rule="self.clusterRef == oldSelf.clusterRef && self.members == oldSelf.members && self.config == oldSelf.config && has(self.notAfter) == has(oldSelf.notAfter) && (!has(self.notAfter) || self.notAfter == oldSelf.notAfter) && has(self.progressDeadline) == has(oldSelf.progressDeadline) && (!has(self.progressDeadline) || self.progressDeadline == oldSelf.progressDeadline) && has(self.ttlAfterFinished) == has(oldSelf.ttlAfterFinished) && (!has(self.ttlAfterFinished) || self.ttlAfterFinished == oldSelf.ttlAfterFinished) && has(self.allowDowntime) == has(oldSelf.allowDowntime) && (!has(self.allowDowntime) || self.allowDowntime == oldSelf.allowDowntime) && has(self.compareFirst) == has(oldSelf.compareFirst) && (!has(self.compareFirst) || self.compareFirst == oldSelf.compareFirst)",message="spec is immutable except for desired, finish and force: create another task"
 type EtcdMemberTaskSpec struct {
 	// clusterRef names the cluster, in the task's namespace.
 	// +required
@@ -94,6 +94,11 @@ type EtcdMemberTaskSpec struct {
 	// cluster.
 	// +optional
 	AllowDowntime *bool `json:"allowDowntime,omitempty"`
+
+	// compareFirst compares the members' data before the first member is stopped, and before each member gives up its data. By default,
+	// a task omits most of these comparisons if the database is larger than 128 MiB. A restore ignores this field.
+	// +optional
+	CompareFirst *bool `json:"compareFirst,omitempty"`
 	// finish permits steps that cannot be undone. An upgrade to the next minor version may then change the last member, after which the old
 	// image no longer works. A restore may then stop the members and restore the data that status.restore describes. Until finish is true,
 	// the task waits before these steps. You can set this field while the task runs.
@@ -127,3 +132,7 @@ type TaskMember struct {
 	// +required
 	UID UID `json:"uid,omitempty"`
 }
+
+// AnnotationAfterwards, on a task, says what the user has to change in the cluster's manifest when the task has succeeded. The plugin
+// copies the text from the plan, and prints the text with the result.
+const AnnotationAfterwards = "etcdmember.github.io/afterwards"

@@ -452,6 +452,11 @@ func (in *EtcdMemberTaskSpec) DeepCopyInto(out *EtcdMemberTaskSpec) {
 		*out = new(bool)
 		**out = **in
 	}
+	if in.CompareFirst != nil {
+		in, out := &in.CompareFirst, &out.CompareFirst
+		*out = new(bool)
+		**out = **in
+	}
 	if in.Finish != nil {
 		in, out := &in.Finish, &out.Finish
 		*out = new(bool)
@@ -542,6 +547,11 @@ func (in *EtcdMemberTaskStatus) DeepCopyInto(out *EtcdMemberTaskStatus) {
 		in, out := &in.Evidence, &out.Evidence
 		*out = new(TaskEvidence)
 		(*in).DeepCopyInto(*out)
+	}
+	if in.RestartedMembers != nil {
+		in, out := &in.RestartedMembers, &out.RestartedMembers
+		*out = make([]string, len(*in))
+		copy(*out, *in)
 	}
 	if in.Restore != nil {
 		in, out := &in.Restore, &out.Restore

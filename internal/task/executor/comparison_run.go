@@ -1,0 +1,69 @@
+package executor
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+)
+
+// This file runs one comparison within the free space of the members' volumes (rule 25), and publishes the progress.
+
+// comparisonProgressInterval is the time between two updates of the task's message.
+const comparisonProgressInterval = 5 * time.Second
+
+// hash hashes the members of a cluster. If the comparison could fill a volume, helper pods first measure the unknown free space.
+func (p *pass) hash(ctx context.Context, c *model.Cluster, step roll.Step, space compare.Space, mayMeasure bool) (dataHashes, error) {
+	couldFill := compare.IsLong(c) || space.Risk != ""
+	// The comparison fails at once if a member does not serve, and each retry would create the pods again.
+	allServe := !slices.ContainsFunc(c.Members, func(m model.Member) bool { return !m.NoPod && !m.Live.Value.Serves })
+	if unknown := space.ListUnknown(c); mayMeasure && couldFill && allServe && len(unknown) > 0 {
+		measured, err := p.measurer.FreeSpace(ctx, c, p.t, unknown)
+		if err != nil {
+			return dataHashes{}, err
+		}
+		for name, free := range measured {
+			space.Add(c.Member(name), free)
+		}
+	}
+	return p.comparer.hash(ctx, c, compare.Options{NeedsAll: true, Space: space, Progress: p.progressReporter(ctx, step)})
+}
+
+// hashMembers calls hash with what a roll knows about the volumes.
+func (e *rollEngine) hashMembers(ctx context.Context, c *model.Cluster, step roll.Step) (dataHashes, error) {
+	space, s := compare.SpaceOf(e.c, e.now()), procedure.NewState(&e.view)
+	if s.Find(s.AwaitsLargerVolume) != nil {
+		space.Risk = "the task has not enlarged all volumes yet"
+	}
+	for _, m := range e.view.Members {
+		if m.Free >= 0 && m.Answers {
+			space.Free[m.ID] = m.Free
+		}
+	}
+	delaysRepair := e.view.Task.Type == roll.Replace && step.Member != "" && !e.isServingVoter(step.Member)
+	return e.hash(ctx, c, step, space, e.measurer != nil && !delaysRepair)
+}
+
+// progressReporter returns a function that adds the progress of a comparison to the task's message. The pass is blocked during each call.
+func (p *pass) progressReporter(ctx context.Context, step roll.Step) func(read, total int64) {
+	began := p.now()
+	reported := began
+	return func(read, total int64) {
+		if p.now().Sub(reported) < comparisonProgressInterval {
+			return
+		}
+		reported = p.now()
+		progress := step
+		progress.Message = fmt.Sprintf("comparing the members' data: %d of %d MiB", read>>20, total>>20)
+		if left, ok := estimate.PassLeft(read, total, reported.Sub(began)); ok {
+			progress.Message += ", about " + estimate.Format(left) + " left"
+		}
+		_ = p.saveStep(ctx, progress) // The comparison does not depend on its progress being stored.
+	}
+}
