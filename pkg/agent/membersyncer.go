@@ -27,10 +27,10 @@ func (c *memberSyncer) sync(ctx context.Context, check *check) {
 	if etcd.IsLearnerLogin(err) && c.peers.find(ctx, check).confirmed { // The finder has learned where to log in.
 		status, err = c.etcd.Status(ctx)
 	}
-	if err == nil {
-		err = c.core.checkIdentity(status)
+	if etcd.IsTimeout(err) {
+		c.advanceLog(ctx, check)
 	}
-	if err != nil {
+	if err != nil || c.core.checkIdentity(status) != nil {
 		return
 	}
 	c.updateMarker(ctx, status)
@@ -52,6 +52,19 @@ func (c *memberSyncer) sync(ctx context.Context, check *check) {
 		if err := c.recordMembers(ctx, status.MemberID); err != nil {
 			c.membersAt = time.Time{}
 		}
+	}
+}
+
+// advanceLog makes the other members append a log entry that changes no key. After receiving the leader's database, etcd 3.6 and 3.7 do not
+// respond until one more entry arrives. An idle cluster would never send that entry.
+func (c *memberSyncer) advanceLog(ctx context.Context, check *check) {
+	others := c.peers.find(ctx, check)
+	if !others.confirmed {
+		return
+	}
+	if client, err := c.finder.client(others.via[0]); err == nil {
+		defer client.Close()
+		_ = client.GrowLog(ctx, 1) // The next sync tries again.
 	}
 }
 

@@ -136,7 +136,9 @@ func isSoakingOrLeading(c *model.Cluster, m memberStatus) bool {
 }
 
 func (h *clusterActuator) query(ctx context.Context, c *model.Cluster) error {
-	return h.live.Ask(ctx, []*model.Cluster{c})
+	err := h.live.Ask(ctx, []*model.Cluster{c})
+	h.advanceLogForSilentMember(ctx, c)
+	return err
 }
 
 func (h *clusterActuator) queryQuickly(ctx context.Context, c *model.Cluster) error {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -75,6 +76,17 @@ func addThroughAnyVoter(c *model.Cluster, leader, learner string, add func(voter
 		}
 	}
 	return err
+}
+
+// advanceLogForSilentMember lists the alarms if a member runs but does not serve. That request appends a log entry, and changes no key. After
+// receiving the leader's database, etcd 3.6 and 3.7 do not respond until one more entry arrives. An idle cluster would never send that entry.
+func (h *etcdActuator) advanceLogForSilentMember(ctx context.Context, c *model.Cluster) {
+	isSilent := func(m model.Member) bool { return m.PodState.Value.Etcd.State == "Running" && !m.Live.Value.Serves }
+	serving := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.Serves })
+	if serving >= 0 && slices.ContainsFunc(c.Members, isSilent) {
+		// The next pass tries again.
+		_ = h.onMember(ctx, c, c.Members[serving].Name, func(client *etcd.Client) error { return client.GrowLog(ctx, 1) })
+	}
 }
 
 // catchUpWithin is how long one call of promote waits for the learner. Under load, a learner is always slightly behind.
