@@ -122,7 +122,7 @@ func (o *restoreOptions) verifyBackup(ctx context.Context) error {
 	}
 	b := restoredBackup(t)
 	if b == nil {
-		return errors.Join(printTask(o.Factory, o.results, t), endError(t))
+		return printEnd(o.Factory, o.results, t)
 	}
 	if *o.results.flags.OutputFormat == "" {
 		err = printer.WriteBackup(o.Out, b)

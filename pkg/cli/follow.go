@@ -24,6 +24,8 @@ import (
 type followOptions struct {
 	wait    bool
 	timeout time.Duration
+	// wide is true for -o wide, which affects the plan and the progress, but not the result.
+	wide bool
 	// onGiveUp is called after a timeout or an interrupt, before the command prints what happens to the task. The function returns the
 	// updated task. The field may be nil.
 	onGiveUp func(context.Context, *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask
@@ -51,13 +53,20 @@ func (o *followOptions) validate(wait string) error {
 	return nil
 }
 
+// takeWide handles -o wide, which is no format of the result.
+func (o *followOptions) takeWide(r *results) {
+	if o.wide = *r.flags.OutputFormat == "wide"; o.wide {
+		*r.flags.OutputFormat = ""
+	}
+}
+
 // followToEnd follows a task until it ends, and prints the result.
 func (o *followOptions) followToEnd(ctx context.Context, f *Factory, client dynamic.Interface, r *results, t *v1alpha1.EtcdMemberTask) error {
 	t, err := o.follow(ctx, f, client, r, t, isFinished)
 	if err != nil {
 		return err
 	}
-	return errors.Join(printTask(f, r, t), endError(t))
+	return printEnd(f, r, t)
 }
 
 func isFinished(t *v1alpha1.EtcdMemberTask) bool { return t.Status.Phase.Finished() }
@@ -76,7 +85,7 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		w.last = o.last
 	}
 	defer func() { o.last = w.last }()
-	w.redraw, w.watch.find = canRedraw(f.ErrOut), f.findController
+	w.redraw, w.wide, w.watch.find = canRedraw(f.ErrOut), o.wide, f.findController
 	t, err := w.follow(limited, t, until)
 	seen := t
 	if err != nil && t != nil && limited.Err() != nil && o.onGiveUp != nil {
@@ -90,6 +99,9 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		f.printMessage(f.ErrOut, fmt.Sprintf("interrupted; task/%s %s", t.Name, describeNextSteps(t)))
 		return t, ctx.Err()
 	case limited.Err() != nil:
+		if w.wide = true; !w.redraw {
+			w.logWait(seen, seen) // The wait has become too long for this user.
+		}
 		err = failure.Timeoutf("task/%s is %s after %s, and %s", t.Name, describeUnfinished(seen), o.timeout, describeNextSteps(t))
 		if w.watch.warned && task.Attended(t) && !t.Status.Phase.Finished() {
 			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller. To follow the task: %s",
@@ -137,6 +149,16 @@ func describeNextSteps(t *v1alpha1.EtcdMemberTask) string {
 		becomes = "waits for a controller"
 	}
 	return fmt.Sprintf("%s. %s; to %s: %s; to abort: %s", becomes, follow, verb, rollout(verb), rollout("abort"))
+}
+
+// printEnd prints the result of a finished task, and returns the error for its exit code. The reason of a failure is printed once.
+func printEnd(f *Factory, r *results, t *v1alpha1.EtcdMemberTask) error {
+	err := printTask(f, r, t)
+	if err == nil && *r.flags.OutputFormat == "" && !isRejectedRestore(t) {
+		t = t.DeepCopy()
+		t.Status.Message = ""
+	}
+	return errors.Join(err, endError(t))
 }
 
 // endError returns the error for a finished task, or nil if the task succeeded.

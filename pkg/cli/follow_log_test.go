@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -32,16 +33,64 @@ func TestLogHasTimesAndHeartbeat(t *testing.T) {
 	}
 	want := []string{
 		"[1s] main-0: EvictPod: evict the pod of main-0",
-		"[1m1s] main-1: EvictPod: evict the pod of main-1",
 		"[1m0s] main-0: done in 1m0s (1 of 2 members done, at main-1)",
+		"[1m1s] main-1: EvictPod: evict the pod of main-1",
 		"[1m20s] Waiting (Rejoining): main-1 is a learner",
-		"[1m35s] Waiting (Rejoining): main-1 is a learner (1 of 2 members done, at main-1; about 25s until the last member is done)",
-		"[1m50s] Waiting (Rejoining): main-1 is a learner (1 of 2 members done, at main-1; about 10s until the last member is done)",
-		"[2m5s] Waiting (Rejoining): main-1 is a learner (1 of 2 members done, at main-1)",
+		"[1m35s] main-1 is a learner (1 of 2 members done, at main-1; about 25s until the last member is done)",
+		"[1m50s] main-1 is a learner (1 of 2 members done, at main-1; about 10s until the last member is done)",
+		"[2m5s] main-1 is a learner (1 of 2 members done, at main-1)",
 		"[2m20s] can't read task/roll",
 	}
 	if d := cmp.Diff(want, strings.Split(strings.TrimSpace(out.String()), "\n")); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
+	}
+}
+
+// TestLogOmitsWhatIsUsual follows a task through a short and a long wait, a minor step and the closing comparison.
+func TestLogOmitsWhatIsUsual(t *testing.T) {
+	var out bytes.Buffer
+	now, w, task := followedAt, newFollower(&out), followed()
+	w.redraw, w.Now = false, func() time.Time { return now }
+	task.CreationTimestamp, task.Status.Steps, task.Status.Members = metav1.NewTime(now), nil, nil
+	show := func(seconds int, phase v1alpha1.TaskPhase, reason, message string) {
+		task.Status.Phase, task.Status.Reason, task.Status.Message = phase, reason, message
+		for range seconds {
+			w.printProgress(task.DeepCopy())
+			now = now.Add(time.Second)
+		}
+	}
+	take := func(name string) {
+		task.Status.Steps = append(task.Status.Steps, v1alpha1.TaskStep{Number: int32(len(task.Status.Steps) + 1), Name: name, RecordedAt: v1alpha1.NewMicroTime(now)})
+		show(1, v1alpha1.TaskRunning, name, "")
+	}
+	take("RetainCopy")
+	show(4, v1alpha1.TaskWaiting, v1alpha1.TaskReasonQuorumAtRisk, "connection refused")
+	take("EvictPod")
+	show(30, v1alpha1.TaskWaiting, v1alpha1.TaskReasonEvictionRefused, "the PDB forbids the eviction")
+	take("CompareHashes")
+	show(15, v1alpha1.TaskRunning, "CompareHashes", "comparing: 5 of 9 MiB")
+	want := []string{
+		"[5s] EvictPod",
+		"[16s] Waiting (EvictionRefused): the PDB forbids the eviction",
+		"[31s] still Waiting (EvictionRefused) (0 of 2 members done)",
+		"[36s] the members are done and serve clients. The task now verifies their data",
+		"[36s] CompareHashes",
+		"[51s] comparing: 5 of 9 MiB (0 of 2 members done)",
+	}
+	if d := cmp.Diff(want, strings.Split(strings.TrimSpace(out.String()), "\n")); d != "" {
+		t.Errorf("(-want +got):\n%s", d)
+	}
+}
+
+func TestResultEndsWithWhatIsLeft(t *testing.T) {
+	var out bytes.Buffer
+	f, task := newFollower(&out).Factory, followed()
+	f.Out, task.Spec.Config = &out, v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{}}
+	task.Annotations = map[string]string{v1alpha1.AnnotationAfterwards: "set the new image"}
+	task.Status.Phase, task.Status.Message, task.Status.RestartedMembers = v1alpha1.TaskSucceeded, "restored. Restart the clients", []string{"main-1"}
+	err := printEnd(f, f.newResults(), task)
+	if !regexp.MustCompile(`(?s)restored\.\n  Restart the clients\n.*\nRestarted unexpectedly: main-1\..*\nAfterwards: set the new image\n$`).Match(out.Bytes()) || err != nil {
+		t.Errorf("got error %v and\n%s", err, &out)
 	}
 }
 
@@ -56,7 +105,7 @@ func TestHeartbeatDuringLocalStep(t *testing.T) {
 		show(task)
 		time.Sleep(40 * time.Second)
 		stop()
-		if !strings.Contains(out.String(), "\n[15s] Waiting") || !strings.Contains(out.String(), "\n[30s] Waiting") {
+		if !strings.Contains(out.String(), "\n[15s] main-1 is a learner") || !strings.Contains(out.String(), "\n[30s] main-1 is a learner") {
 			t.Errorf("want lines after 15s and 30s in\n%s", &out)
 		}
 	})

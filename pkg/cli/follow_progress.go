@@ -39,7 +39,9 @@ type taskFollower struct {
 	*Factory
 	client dynamic.ResourceInterface
 	redraw bool
-	watch  controllerWatch
+	// wide prints every step and every wait.
+	wide  bool
+	watch controllerWatch
 	// lastAttended is when a controller was last known to have read the current spec, or when following started.
 	lastAttended time.Time
 	// last is the most recently printed state of the task. drawn is the number of lines on the terminal.
@@ -47,6 +49,10 @@ type taskFollower struct {
 	drawn int
 	// lastLogged is when a line of progress was last printed, by the local clock.
 	lastLogged time.Time
+	// elapsed is the time that the last line has shown.
+	elapsed time.Duration
+	// waitingSince is when the task last made progress before its current wait, by the local clock.
+	waitingSince time.Time
 	// printedCauses lists the causes of waiting that were already printed, with their numbers removed. The list is reset when another step or
 	// phase is printed.
 	printedCauses []string

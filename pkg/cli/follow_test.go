@@ -329,7 +329,7 @@ func TestFollowTimeout(t *testing.T) {
 func TestFollowRetries(t *testing.T) {
 	var out bytes.Buffer
 	w := newFollower(&out)
-	w.redraw = false
+	w.redraw, w.wide = false, true
 	task := followed()
 	retry := func() {
 		for _, phase := range []v1alpha1.TaskPhase{v1alpha1.TaskRunning, v1alpha1.TaskWaiting} {
@@ -351,7 +351,7 @@ func TestFollowRetries(t *testing.T) {
 func TestFollowCause(t *testing.T) {
 	var out bytes.Buffer
 	w := newFollower(&out)
-	w.redraw = false
+	w.redraw, w.wide = false, true
 	const starting, pull = "main-1 has a pod that has not started", "main-1 has a pod that has not started: image etcd can't be pulled"
 	for _, message := range []string{starting, pull, starting, pull, "main-1 has 3 of 200 MiB, 1m5s left", "main-1 has 50 of 200 MiB, 40s left", "main-2 has 3 of 200 MiB, 1m5s left"} {
 		task := followed()

@@ -109,7 +109,7 @@ func (o *taskOptions) show(ctx context.Context, output *outputFlags, document pr
 	case output.is("name"):
 		fmt.Fprintln(o.Out, printer.Sanitize(o.found[0].key.Resource()))
 	default:
-		if err := o.writePlan(o.Out, p, output.is("wide")); err != nil {
+		if err := o.writePlan(o.Out, p, output.is("wide") || !printers.IsTerminal(o.Out)); err != nil {
 			return err
 		}
 	}

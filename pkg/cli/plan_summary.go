@@ -6,18 +6,15 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/cli-runtime/pkg/printers"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// writePlan prints a plan. A terminal shows only the summary. The steps are also printed if w is not a terminal, if wide is true, or if the
-// task would wait or be refused.
+// writePlan prints the summary of a plan. The steps are also printed if wide is true, or if the task would wait or be refused.
 func (f *Factory) writePlan(w io.Writer, p printer.TaskPlan, wide bool) error {
-	if wide || p.Summary == nil || p.End.Kind != string(roll.Done) || !printers.IsTerminal(w) {
+	if wide || p.Summary == nil || p.End.Kind != string(roll.Done) {
 		return f.printWithRoute(w, func(w io.Writer) error { return printer.WritePlan(w, p) })
 	}
 	_, err := io.WriteString(w, planSummary(p, printer.Width(w), f.route()))

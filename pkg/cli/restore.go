@@ -292,7 +292,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		}
 	}
 	if t.Status.Phase.Finished() {
-		return errors.Join(printTask(o.Factory, o.results, t), endError(t))
+		return printEnd(o.Factory, o.results, t)
 	}
 	fmt.Fprint(o.ErrOut, restoreSummary(t, printer.Width(o.ErrOut), o.route()))
 	if o.planOnly {

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 
 	"github.com/spf13/cobra"
 )
@@ -48,6 +47,7 @@ Exit codes:
 	cmd.Flags().BoolVarP(&o.wait, "watch", "w", true, "Follow the task until it ends.")
 	o.addTimeoutFlag(cmd.Flags())
 	o.results.addFlags(cmd)
+	cmd.Flags().Lookup("output").Usage += " With wide, the log has every step and every wait."
 	return cmd
 }
 
@@ -58,6 +58,7 @@ func (o *rolloutStatusOptions) complete(arg string) (err error) {
 	if o.task, err = parseTaskArg(arg); err != nil {
 		return err
 	}
+	o.takeWide(o.results)
 	return o.rolloutOptions.complete()
 }
 
@@ -77,10 +78,10 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 			}
 		}
 	}
-	err = printTask(o.Factory, o.results, t)
 	if t.Status.Phase.Finished() {
-		return errors.Join(err, endError(t))
+		return printEnd(o.Factory, o.results, t)
 	}
+	err = printTask(o.Factory, o.results, t)
 	if warning := controllerWarning(o.findController(ctx), t); warning != "" {
 		o.printMessage(o.ErrOut, "warning: "+warning)
 	}

@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/cli-runtime/pkg/printers"
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -34,9 +36,7 @@ type taskCommand struct {
 	dryRun       kubeapi.DryRun
 	fieldManager string
 	yes, grant   bool
-	// wide is true for -o wide, which affects the plan but not the result.
-	wide     bool
-	planFile string
+	planFile     string
 	followOptions
 
 	client dynamic.Interface
@@ -75,7 +75,7 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 	}
 	addDryRunFlag(cmd, &o.dryRun)
 	o.results.addFlags(cmd)
-	fs.Lookup("output").Usage += " With wide, each step of the plan is also shown on a terminal."
+	fs.Lookup("output").Usage += " With wide, the plan and the log have every step."
 	fs.StringVar(&o.planFile, "plan", "",
 		fmt.Sprintf("Run exactly the plan in this file, which '%s' has written. Use '-' for standard input.", advice.Plugin("plan", name).With("-o yaml")))
 	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
@@ -96,9 +96,7 @@ func (o *taskCommand) complete(ctx context.Context, args []string) (err error) {
 	if err := o.followOptions.validate("wait"); err != nil {
 		return err
 	}
-	if o.wide = *o.results.flags.OutputFormat == "wide"; o.wide {
-		*o.results.flags.OutputFormat = ""
-	}
+	o.takeWide(o.results)
 	if err := o.results.validate(); err != nil {
 		return err
 	}
@@ -203,7 +201,8 @@ func (o *taskCommand) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := o.writePlan(o.ErrOut, p, o.wide); err != nil {
+	// The log shows the steps as they are taken, unless this is a dry run.
+	if err := o.writePlan(o.ErrOut, p, o.wide || (o.dryRun != kubeapi.DryRunNone && !printers.IsTerminal(o.ErrOut))); err != nil {
 		return err
 	}
 	if refused := planner.Refusal(p); refused != nil {
@@ -240,6 +239,9 @@ func (o *taskCommand) run(ctx context.Context) error {
 	}
 	if err := o.createMembers(ctx, p.Task, o.dryRun, o.ErrOut); err != nil {
 		return err
+	}
+	if s := p.Summary; s != nil && s.Afterwards != "" && o.dryRun == kubeapi.DryRunNone {
+		metav1.SetMetaDataAnnotation(&p.Task.ObjectMeta, v1alpha1.AnnotationAfterwards, s.Afterwards)
 	}
 	created, err := o.create(ctx, p.Task)
 	if err != nil {

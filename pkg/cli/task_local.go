@@ -233,14 +233,14 @@ func (o *taskCommand) runLocally(ctx context.Context, p printer.TaskPlan) error 
 		limited, cancel = context.WithTimeoutCause(ctx, o.timeout, failure.Timeoutf("the task has not ended after %s; %s", o.timeout, again))
 	}
 	defer cancel()
-	follower := &taskFollower{Factory: o.Factory, redraw: canRedraw(o.ErrOut), lastAttended: o.Now()}
+	follower := &taskFollower{Factory: o.Factory, redraw: canRedraw(o.ErrOut), wide: o.wide, lastAttended: o.Now()}
 	show, stopShowing := follower.followLocal()
 	t, err := o.runner.Run(limited, p.Task, show)
 	stopShowing()
 	switch {
 	case err == nil:
 		follower.finish()
-		return errors.Join(printTask(o.Factory, o.results, t), endError(t))
+		return printEnd(o.Factory, o.results, t)
 	case ctx.Err() != nil:
 		fmt.Fprintln(o.ErrOut, "interrupted; "+again)
 		return ctx.Err()

@@ -12,7 +12,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
@@ -21,7 +24,7 @@ import (
 func WriteTask(w io.Writer, t *v1alpha1.EtcdMemberTask, now time.Time) error {
 	var b strings.Builder
 	typ, _ := task.TypeOf(t.Spec.Config)
-	fmt.Fprintln(&b, Sanitize(TaskLine(t, now)))
+	writeOutcome(&b, t, now)
 	if why := task.Stalled(t); why != "" {
 		fmt.Fprintln(&b, Sanitize("Stalled: "+why))
 	}
@@ -37,8 +40,29 @@ func WriteTask(w io.Writer, t *v1alpha1.EtcdMemberTask, now time.Time) error {
 	writeEvidence(&b, t.Status.Evidence)
 	writeChanges(&b, t)
 	writeKept(&b, t)
+	writeRestarts(&b, t)
 	WriteLeft(&b, t)
+	if text := t.Annotations[v1alpha1.AnnotationAfterwards]; text != "" && t.Status.Phase == v1alpha1.TaskSucceeded {
+		fmt.Fprintln(&b, Sanitize("Afterwards: "+text))
+	}
 	return trimLines(w, strings.NewReader(b.String()))
+}
+
+// writeOutcome prints TaskLine. A successful restore has several instructions, so each further sentence gets its own line.
+func writeOutcome(b *strings.Builder, t *v1alpha1.EtcdMemberTask, now time.Time) {
+	line, message := Sanitize(TaskLine(t, now)), Sanitize(t.Status.Message)
+	if t.Spec.Config.Restore != nil && t.Status.Phase == v1alpha1.TaskSucceeded {
+		line = strings.TrimSuffix(line, message) + strings.ReplaceAll(message, ". ", ".\n  ")
+	}
+	fmt.Fprintln(b, line)
+}
+
+// writeRestarts names the members that restarted although the task had not stopped them.
+func writeRestarts(b *strings.Builder, t *v1alpha1.EtcdMemberTask) {
+	if names := t.Status.RestartedMembers; len(names) > 0 {
+		fmt.Fprintln(b, Sanitize(fmt.Sprintf("Restarted unexpectedly: %s. To check the cluster, run %s",
+			plural.Enumerate(names), advice.Plugin("doctor").For(task.Key(t)).With("--live").Quoted())))
+	}
 }
 
 // TaskLine summarizes a task in one line.
@@ -253,9 +277,15 @@ func TaskPage(t *v1alpha1.EtcdMemberTask, now time.Time, width int) string {
 	if n := len(t.Status.Steps); n > 0 {
 		last = t.Status.Steps[n-1]
 	}
+	if t.Status.Reason == last.Name {
+		last.Message = cmp.Or(t.Status.Message, last.Message) // A long step reports its progress in the task's message.
+	}
 	shown := !typ.Has(task.NotByMember) && writeMemberProgress(&b, t, last, now)
 	if left, ok := estimate.MembersLeft(t, now); ok {
 		fmt.Fprintf(&b, "  about %s until the last member is done\n", estimate.Format(left))
+	}
+	if step.IsFinalComparison(last) {
+		fmt.Fprintln(&b, "  "+step.BeforeFinalComparison)
 	}
 	if !shown && last.Name != "" {
 		fmt.Fprintln(&b, "> "+Sanitize(cmp.Or(last.Message, last.Name)))

@@ -118,8 +118,8 @@ func WhyPending(pod *corev1.Pod, unbound *corev1.PersistentVolumeClaim, warnings
 	switch {
 	case unbound != nil:
 		return fmt.Sprintf("PVC %s has no volume yet", unbound.Name)
-	case strings.Contains(warnings[pod.UID], IdleCommand):
-		// An idle pod is meant to fail in this way. The Event can arrive before the pod's status shows the failure.
+	case strings.Contains(warnings[pod.UID], IdleCommand), strings.HasPrefix(warnings[pod.UID], "Readiness probe"):
+		// An idle pod is meant to fail, and a working pod to be unready. The Event can arrive before the pod's status shows that the pod has run.
 		return fmt.Sprintf("pod %s is about to report that its volume is mounted", pod.Name)
 	case warnings[pod.UID] != "":
 		return fmt.Sprintf("pod %s has not mounted its volume yet: %s", pod.Name, warnings[pod.UID])

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -44,6 +45,8 @@ func awaitServing(v *restore.View) *roll.Decision {
 			// Explain the expected delay, because a connection error would look like a failed restore.
 			if v.Druid && !l.Answers && v.Now.Sub(v.LastStep) < sidecarStartDelay {
 				l.Why = "etcd-druid's sidecar first looks for a running cluster, which takes more than a minute"
+			} else if v.Now.Sub(v.LastStep) < estimate.UsualStart(v.LargestDB) && !l.Denied {
+				l.Why = "the member is starting"
 			}
 			first = restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "%s", strings.TrimSuffix(m.Name+" does not serve yet: "+l.Why, ": "))
 		}

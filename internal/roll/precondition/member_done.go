@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
@@ -22,6 +23,8 @@ import (
 // must have a new ID (rules 2, 7 and 8).
 func checkMemberVotesAgain(s *state.State, m *view.Member) *decision.Decision {
 	switch {
+	case isStartingAsUsual(s, m):
+		return decision.AwaitMember(m, v1alpha1.TaskReasonRejoining, "%s is starting, and does not serve yet", m.Name)
 	case !member.IsHealthyVoter(m):
 		return decision.AwaitMember(m, v1alpha1.TaskReasonRejoining, "%s %s", m.Name, s.ExplainUnhealthy(m))
 	case s.Membership.Split != "":
@@ -35,6 +38,16 @@ func checkMemberVotesAgain(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Wait(safety.RuleOneMemberAtATime, v1alpha1.TaskReasonLearnerPresent, "the cluster has a learner")
 	}
 	return nil
+}
+
+// isStartingAsUsual reports whether failed requests are expected, because the member's new pod has not had the time to load its data.
+func isStartingAsUsual(s *state.State, m *view.Member) bool {
+	usual := estimate.UsualStart(s.LargestDB)
+	if s.HasEffect(effect.ReplacesData) {
+		usual += s.EstimateFor(m).Rejoin()
+	}
+	isNew := m.Pod.UID != m.Record.OldPod && m.Pod.Age < usual && m.Record.VotingSince.IsZero()
+	return isNew && m.Pod.Class == view.PodAlive && !m.Serves && m.Why != ""
 }
 
 // checkDataWasKept requires that a copied member has its old ID and at least its old revision. It also detects data that was lost with the old pod,

@@ -45,3 +45,11 @@ func CompareBefore(member string) Step {
 
 // DatabaseInUse is the argument of EndMeasurement if the helper pod has found etcd's lock on the database.
 const DatabaseInUse = "database-in-use"
+
+// IsFinalComparison reports whether a recorded step is the comparison at the end of a task.
+func IsFinalComparison(s v1alpha1.TaskStep) bool {
+	return Name(s.Name) == CompareHashes && s.Object == ""
+}
+
+// BeforeFinalComparison tells a user that the cluster does not wait for the comparison, which can take minutes.
+const BeforeFinalComparison = "the members are done and serve clients. The task now verifies their data"

@@ -63,12 +63,12 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 		)},
 		{"failed", []told{
 			{begun, []string{evict}},
-			{end("Failed", v1alpha1.TaskReasonWrongRevision), []string{"error: task/main-roll-pods-GEN in namespace failed: Failed (WrongRevision): it is as it is"}},
+			{end("Failed", v1alpha1.TaskReasonWrongRevision), []string{"error: task/main-roll-pods-GEN in namespace failed: Failed (WrongRevision)"}},
 		}, 1, ""},
-		{"aborted", []told{{end("Aborted", v1alpha1.TaskReasonAborted), []string{"error: task/main-roll-pods-GEN in namespace aborted: Aborted: it is as it is"}}}, 1, ""},
+		{"aborted", []told{{end("Aborted", v1alpha1.TaskReasonAborted), []string{"error: task/main-roll-pods-GEN in namespace aborted: Aborted"}}}, 1, ""},
 		{"rejected", []told{
 			{busy, []string{"Pending (ExecutorBusy): another executor"}},
-			{end("Rejected", v1alpha1.TaskReasonOtherTask), []string{"error: task/main-roll-pods-GEN in namespace rejected: Rejected (OtherTask): it is as it is"}},
+			{end("Rejected", v1alpha1.TaskReasonOtherTask), []string{"error: task/main-roll-pods-GEN in namespace rejected: Rejected (OtherTask)"}},
 		}, 3, ""},
 		{"paused", []told{
 			{begun, []string{evict}},
@@ -91,8 +91,11 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 				if next++; next < len(c.told) {
 					sign = now.lines[0]
 				}
-			}}.Run(t, "roll-pods", "main", "-n", ns, "--yes", "--timeout=90s").Masked()
+			}}.Run(t, "roll-pods", "main", "-n", ns, "--yes", "--timeout=90s", "-o", "wide").Masked()
 			r.Contains(t, c.code)
+			if n := strings.Count(r.Stdout+r.Stderr, "it is as it is"); n != 1 {
+				t.Errorf("the result's message is printed %d times, want once", n)
+			}
 			wanted := []string{"etcdmembertask.druid.gardener.cloud/main-roll-pods-GEN created"}
 			for _, now := range c.told {
 				wanted = append(wanted, now.lines...)
