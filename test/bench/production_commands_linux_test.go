@@ -50,7 +50,7 @@ var productionCommands = []productionCommand{
 	{name: "doctor-hash", run: pluginWith("doctor", "main", "--hash")},
 	{name: "snapshot", run: runSnapshot},
 	{name: "expand", prepare: moveToExpandableClass, run: runExpand},
-	{name: "copy", run: rollToOtherClass("copy")},
+	{name: "copy", run: rollToOtherClass("copy"), check: checkPrune},
 	{name: "rejoin", onlyOn: agentCluster, run: rollToOtherClass("rejoin"), check: checkPrune},
 	{name: "replace", run: runReplace},
 	{name: "roll-pods", prepare: changePodTemplate, run: pluginWith("roll-pods", "main", shortSoak, "--yes")},

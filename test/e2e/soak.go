@@ -10,7 +10,7 @@ import (
 func Soaking() bool { return os.Getenv("SOAK") == "1" }
 
 // EnvNumber returns the number in an environment variable, or the default if the variable is empty.
-func EnvNumber(t *testing.T, name string, otherwise uint64) uint64 {
+func EnvNumber(t testing.TB, name string, otherwise uint64) uint64 {
 	t.Helper()
 	text := os.Getenv(name)
 	if text == "" {

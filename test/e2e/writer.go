@@ -72,7 +72,7 @@ type Writer struct {
 }
 
 // StartWriter writes one key per interval. The client is closed when the test ends.
-func StartWriter(t *testing.T, client *clientv3.Client, interval time.Duration) *Writer {
+func StartWriter(t testing.TB, client *clientv3.Client, interval time.Duration) *Writer {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
 	w := &Writer{Gaps: Gaps{Witness: history.StartWitness(t)}, client: client, cancel: cancel, done: make(chan struct{}), acked: map[string]string{}}
@@ -119,7 +119,7 @@ func (w *Writer) Stop() {
 }
 
 // Finish stops writing, and checks every member.
-func (w *Writer) Finish(t *testing.T, members map[string]*clientv3.Client) {
+func (w *Writer) Finish(t testing.TB, members map[string]*clientv3.Client) {
 	t.Helper()
 	w.Stop()
 	if len(w.acked) == 0 {

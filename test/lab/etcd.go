@@ -289,6 +289,11 @@ func (e *Etcd) Etcdctl(t testing.TB, args ...string) string {
 // EtcdctlIn runs etcdctl in a member's pod, against that member.
 func (e *Etcd) EtcdctlIn(t testing.TB, pod string, args ...string) string {
 	t.Helper()
+	return e.lab.Kubectl(t, e.EtcdctlArgs(pod, args...)...)
+}
+
+// EtcdctlArgs returns the arguments of kubectl that run etcdctl in a member's pod.
+func (e *Etcd) EtcdctlArgs(pod string, args ...string) []string {
 	command := []string{"exec", "-n", e.Namespace, pod, "-c", EtcdContainer, "--", "etcdctl", "--endpoints=" + e.scheme() + "://127.0.0.1:2379"}
 	switch {
 	case e.attached != nil:
@@ -296,5 +301,5 @@ func (e *Etcd) EtcdctlIn(t testing.TB, pod string, args ...string) string {
 	case e.opts.TLS:
 		command = append(command, "--cacert="+clientTLSDir+"/ca.crt", "--cert="+clientTLSDir+"/tls.crt", "--key="+clientTLSDir+"/tls.key")
 	}
-	return e.lab.Kubectl(t, append(command, args...)...)
+	return append(command, args...)
 }
