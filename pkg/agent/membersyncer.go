@@ -19,6 +19,8 @@ type memberSyncer struct {
 	promoted chan<- struct{}
 	// membersAt is when the membership was last recorded.
 	membersAt time.Time
+	// advancedAt is when advanceLog last ran.
+	advancedAt time.Time
 }
 
 // sync performs the work that is due. check is the validation result for the data that etcd was started with, and may be nil.
@@ -27,7 +29,7 @@ func (c *memberSyncer) sync(ctx context.Context, check *check) {
 	if etcd.IsLearnerLogin(err) && c.peers.find(ctx, check).confirmed { // The finder has learned where to log in.
 		status, err = c.etcd.Status(ctx)
 	}
-	if etcd.IsTimeout(err) {
+	if err != nil && !c.core.hasRespondedSinceStart() && due(&c.advancedAt, recheckInterval) {
 		c.advanceLog(ctx, check)
 	}
 	if err != nil || c.core.checkIdentity(status) != nil {
