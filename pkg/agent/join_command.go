@@ -1,15 +1,18 @@
 package agent
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/rebuild"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
+	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -17,9 +20,9 @@ import (
 func newJoinCommand() *cobra.Command {
 	root := &cobra.Command{Use: "join", Short: "Prepare new volumes so that a member can join with unchanged flags. The controller starts these pods", Hidden: true}
 	result := root.PersistentFlags().String("result", resultFile, "file for the result, or for the error")
-	run := func(do func(args []string) ([]byte, error)) func(*cobra.Command, []string) error {
-		return func(_ *cobra.Command, args []string) error {
-			text, err := do(args)
+	run := func(do func(c *cobra.Command, args []string) ([]byte, error)) func(*cobra.Command, []string) error {
+		return func(c *cobra.Command, args []string) error {
+			text, err := do(c, args)
 			if text == nil && err != nil {
 				text = []byte(err.Error())
 			}
@@ -28,7 +31,7 @@ func newJoinCommand() *cobra.Command {
 	}
 	root.AddCommand(&cobra.Command{
 		Use: "locate DIR", Short: "Find the directories of the member whose volumes are mounted below DIR", Args: cobra.ExactArgs(1),
-		RunE: run(func(args []string) ([]byte, error) {
+		RunE: run(func(_ *cobra.Command, args []string) ([]byte, error) {
 			layout, err := rebuild.Locate(args[0])
 			if denied := volumecopy.DeniedRead(err, args[0]); denied != "" {
 				text, failed := json.Marshal(model.CopyResult{Err: err.Error(), DeniedRead: denied})
@@ -41,17 +44,37 @@ func newJoinCommand() *cobra.Command {
 		}),
 	}, &cobra.Command{
 		Use: "prepare DIR JOB", Short: "Write a learner's first WAL to the volumes that are mounted below DIR", Args: cobra.ExactArgs(2),
-		RunE: run(func(args []string) ([]byte, error) {
+		RunE: run(func(c *cobra.Command, args []string) ([]byte, error) {
 			var job model.JoinJob
 			if err := json.Unmarshal([]byte(args[1]), &job); err != nil {
 				return nil, fmt.Errorf("reading the job: %w", err)
 			}
 			result, err := prepareJoin(args[0], job)
+			if request := os.Getenv(model.JoinRequestEnv); err == nil && request != "" {
+				if job.MemberID, err = awaitLearnerID(c.Context(), request, os.Getenv(model.JoinReadyAddressEnv)); err != nil {
+					return nil, err
+				}
+				result, err = prepareJoin(args[0], job)
+			}
 			text, failed := json.Marshal(result)
+			fmt.Fprintf(c.OutOrStdout(), "%s\n", text) // The log is readable before the kubelet notices the exit.
 			return text, errors.Join(err, failed)
 		}),
 	})
 	return root
+}
+
+// awaitLearnerID makes the pod ready, which shows that the test has passed, and waits until the controller has added the learner.
+func awaitLearnerID(ctx context.Context, request, readyAddress string) (string, error) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	go func() { cancel(accept(ctx, readyAddress)) }()
+	for sleep.For(ctx, 20*time.Millisecond) {
+		if token, _ := os.ReadFile(request); len(token) > 0 && string(token) != model.JoinTestToken {
+			return string(token), nil
+		}
+	}
+	return "", context.Cause(ctx)
 }
 
 // prepareJoin reports in the format of the copy command, because the controller follows both pods in the same way.

@@ -33,7 +33,7 @@ var progressReasons = []string{
 // minorSteps are printed only with -o wide. They prepare or clean up after another step. The result repeats the message of GiveUp.
 var minorSteps = []step.Name{
 	step.CreateBudget, step.DeleteBudget, step.RemoveProof, step.OrphanSet, step.RecordIntent, step.RetainVolume, step.RetainCopy, step.CompleteCopy,
-	step.SwitchVolumes, step.ResetReclaimPolicy, step.DiscardCopy, step.LocateData, step.DenyEvictions, step.GiveUp,
+	step.SwitchVolumes, step.ResetReclaimPolicy, step.DiscardCopy, step.LocateData, step.EndMeasurement, step.DenyEvictions, step.GiveUp,
 	restore.RecordSurvey, restore.RecordBackup, restore.EndTrial, restore.RemoveWorkers, restore.CleanUp,
 }
 

@@ -12,7 +12,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
@@ -25,10 +24,6 @@ import (
 
 const (
 	copyContainer = "copy"
-	// copyReadyPort is the port of the copier's readiness probe, which succeeds when the copy is in sync.
-	copyReadyPort = 9981
-	// requestVolume delivers the request for the last pass. A copier without this volume cannot receive the request.
-	requestVolume, requestDir = "request", "/request"
 	// annotationCopyNode is the node on which a copier must run.
 	annotationCopyNode = "etcdmember.github.io/copy-node"
 	// flagRunning makes a copier wait until etcd has locked the database.
@@ -99,11 +94,7 @@ func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 			return nil
 		}
 		if canReceiveRequest(copier) {
-			patch := kubeclient.JSONPatch(kubeclient.SameUID(state.UID), kubeclient.Op("add", "/metadata/annotations/"+kubeclient.EscapePointer(v1alpha1.AnnotationLastPass), member.UID))
-			if _, err := c.api.Core.Pods(t.Namespace).Patch(ctx, copier.Name, types.JSONPatchType, patch, kubeclient.PatchOptions()); err != nil {
-				return fmt.Errorf("requesting the last pass of the copy from pod %s/%s: %w", t.Namespace, copier.Name, err)
-			}
-			return nil
+			return c.sendRequest(ctx, copier, member.UID)
 		}
 	}
 	if copier == nil {
@@ -160,11 +151,6 @@ func (c *Client) detectSingleMount(ctx context.Context, namespace string, state 
 		return false, fmt.Errorf("recording a failed mount on PVC %s/%s: %w", namespace, name, err)
 	}
 	return true, nil
-}
-
-// canReceiveRequest reports whether a copier mounts the volumes while the member is running, and waits for the request for the last pass.
-func canReceiveRequest(copier *corev1.Pod) bool {
-	return slices.ContainsFunc(copier.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == requestVolume })
 }
 
 func isAwaitingLock(copier *corev1.Pod) bool {
@@ -236,12 +222,9 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 		return pod
 	}
 	worker.PreemptNone(pod)
-	own.Args = append(own.Args, fmt.Sprintf("--ready-address=:%d", copyReadyPort))
-	own.ReadinessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(copyReadyPort)}}, PeriodSeconds: 1}
+	own.Args = append(own.Args, "--ready-address="+addReadinessProbe(pod))
 	if !onlyTry {
-		request := corev1.DownwardAPIVolumeFile{Path: "token", FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.annotations['" + v1alpha1.AnnotationLastPass + "']"}}
-		worker.AddVolume(pod, requestVolume, requestDir, true, corev1.VolumeSource{DownwardAPI: &corev1.DownwardAPIVolumeSource{Items: []corev1.DownwardAPIVolumeFile{request}}})
-		own.Args = append(own.Args, "--request="+requestDir+"/"+request.Path)
+		own.Args = append(own.Args, "--request="+addRequestVolume(pod))
 	}
 	return pod
 }

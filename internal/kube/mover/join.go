@@ -120,8 +120,15 @@ func (c *Client) removeLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask)
 }
 
 // PrepareVolumes creates the PVCs of the new volumes, and a helper pod that runs job on them. The pod replaces any previous one, and
-// carries the job's token. A job without a member ID only tests the volumes.
+// carries the job's token. A job without a member ID only tests the volumes. The pod of that test stays, and also runs the next job.
 func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, job model.JoinJob) error {
+	tester, err := c.api.FindPod(ctx, t.Namespace, copierName(t, m.Pod))
+	if err != nil {
+		return err
+	}
+	if tester != nil && job.MemberID != "" && isAwaitingLearnerID(tester) {
+		return c.sendRequest(ctx, tester, job.Token())
+	}
 	set, w, agent, err := c.joinWorkers(ctx, t)
 	if err != nil {
 		return err
@@ -148,6 +155,11 @@ func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	}
 	if job.MemberID == "" {
 		worker.PreemptNone(pod)
+	}
+	if own := &pod.Spec.Containers[0]; job.MemberID == "" && job.Layout.Data != "" {
+		own.Env = append(own.Env,
+			corev1.EnvVar{Name: model.JoinRequestEnv, Value: addRequestVolume(pod)},
+			corev1.EnvVar{Name: model.JoinReadyAddressEnv, Value: addReadinessProbe(pod)})
 	}
 	worker.EnsureFSGroup(pod)
 	placeLikeMember(pod, set, m.Pod)

@@ -155,7 +155,10 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	if evicted {
 		s.Failures, s.Failure = max(s.Failures, 1), cmp.Or(pod.Status.Message, s.Failure, pod.Status.Reason)
 	}
-	if pod.Annotations[worker.AnnotationOwnContainer] == joinContainer {
+	if isAwaitingLearnerID(pod) {
+		s.Completed = model.JoinTestToken
+	}
+	if isJoinPod(pod) {
 		member = model.HeldPod{UID: s.Requested} // A join depends on neither the member's pod nor its node.
 	}
 	forOtherPod := s.Requested != "" && s.Requested != member.UID
@@ -180,11 +183,11 @@ func (c *Client) readCopier(ctx context.Context, pod *corev1.Pod, member model.H
 	}
 	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
-	options := &corev1.PodLogOptions{Container: copyContainer, TailLines: new(int64(2)), LimitBytes: new(int64(8 << 10))}
+	options := &corev1.PodLogOptions{Container: pod.Annotations[worker.AnnotationOwnContainer], TailLines: new(int64(2)), LimitBytes: new(int64(8 << 10))}
 	log, _ := c.api.Core.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
 	for line := range bytes.Lines(log) {
 		if p := (model.CopyProgress{}); json.Unmarshal(line, &p) == nil && (p.Pass > 0 || p.Refused != "") {
-			s.Progress = model.Known(p, model.SourcePod, time.Now())
+			s.Progress, s.InSync = model.Known(p, model.SourcePod, time.Now()), s.InSync || (p.InSync && !s.Stale)
 		}
 		if r := (model.CopyResult{}); json.Unmarshal(line, &r) == nil && r.Token != "" {
 			s.Completed, s.Result = r.Token, r

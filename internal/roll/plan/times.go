@@ -27,7 +27,9 @@ func estimateStep(s *state.State, st step.Step) time.Duration {
 		return estimate.Comparison(databases...)
 	case step.ProveStorage:
 		return estimate.Member{Attachable: s.Find(func(m *view.Member) bool { return m.Attachable }) != nil}.NewVolume()
-	case step.RemoveProof, step.MeasureVolume, step.CheckFiles, step.LocateData:
+	case step.MeasureVolume:
+		return estimate.HelperPod / time.Duration(len(s.Members)) // The volumes are measured at the same time.
+	case step.RemoveProof, step.CheckFiles, step.LocateData:
 		return estimate.HelperPod
 	case step.CreateSet:
 		return estimate.RecreateSet

@@ -56,6 +56,10 @@ func ensureFreeSpaceIsKnown(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonRoomNotKnown,
 			"a pod could not measure the free space on the volume of %s%s. To continue, %s", m.Name, advice.Prefixed(": ", strings.TrimSpace(p.Message)), measureByHand)
 	case p.State != model.MeasurementNone:
+		// The other volumes are measured meanwhile.
+		if next := s.Find(func(o *view.Member) bool { return isUnmeasured(s, o) }); next != nil {
+			return ensureFreeSpaceIsKnown(s, next)
+		}
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMeasuring,
 			"a pod is measuring the free space on the volume of %s%s", m.Name, advice.Prefixed(": ", p.Message))
 	}
@@ -64,6 +68,10 @@ func ensureFreeSpaceIsKnown(s *state.State, m *view.Member) *decision.Decision {
 	}
 	return decision.Act(step.Step{Name: step.MeasureVolume, Member: m.Name},
 		"measure the free space on the volume of %s with a short-lived, read-only pod", m.Name)
+}
+
+func isUnmeasured(s *state.State, m *view.Member) bool {
+	return member.IsPending(m) && mayNeedSpace(s, m) && m.Free < 0 && m.Measurement.State == model.MeasurementNone
 }
 
 // ensureMeasuredSpaceSuffices measures the free space, and ends the task if there is too little. Waiting would lock out the task that enlarges the

@@ -31,7 +31,7 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (ro
 	e.clusterID = v1alpha1.EtcdID(e.view.Membership.ClusterID)
 	e.trackCopy(t)
 	trackRestarts(&t.Status, c)
-	e.hurry = isHeldDown(w.Copy)
+	e.hurry = isHeldDown(w.Copy) || (e.view.Task.Type == roll.Replace && !e.isServingVoter(t.Spec.Members[0].Name))
 	if hasGivenUp(t) {
 		return e.nextCleanupStep(roll.Duties(e.view, c.Key.Name)), nil
 	}

@@ -44,6 +44,8 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 		return locateAlone(s, m)
 	case slices.ContainsFunc(peers, func(o *view.Member) bool { return o.Locator.Exists }):
 		// The task has already turned to the peers, so the member's own volumes are not tried again.
+	case !own.Exists && m.LostData && len(peers) == 2:
+		// The member's own volumes are empty.
 	case !own.Exists && canMountVolumes(m):
 		return startLocator(m, m)
 	case own.Exists && !own.Ended && s.Now.Sub(m.Record.LastStepAt) < ownVolumeTimeout:
