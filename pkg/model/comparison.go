@@ -64,6 +64,17 @@ func (c *Cluster) LastComparison(m *Member) *Comparison {
 	return last
 }
 
+// IsDisputedMajority reports whether members that agree are no evidence against the others, because an earlier comparison has left each of them
+// Disputed. One of these members may then only have a copy of another's data. EmptyMajority covers a majority that started empty.
+func (c *Cluster) IsDisputedMajority(names []string) bool {
+	for _, name := range names {
+		if m := c.Member(name); m == nil || c.LastComparison(m) == nil || c.LastComparison(m).Result != ComparisonDisputed {
+			return false
+		}
+	}
+	return len(c.EmptyMajority().Older) == 0
+}
+
 // isReplacedSince reports whether the member may have got other data after a comparison.
 func (m *Member) isReplacedSince(c *Comparison) bool {
 	if r := m.Restoration; r != nil && r.Status != "Failed" && r.Start.After(c.At) {

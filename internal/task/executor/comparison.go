@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
@@ -64,7 +66,7 @@ func (e *rollEngine) compareBeforeStop(ctx context.Context, step roll.Step) erro
 		}
 	}
 	evidence := e.evidence()
-	evidence.ComparedBefore = e.dataCheckOf(hashes, e.view.Membership.Voters, nil, err)
+	evidence.ComparedBefore = e.dataCheckOf(hashes, e.view.Membership.Voters, overwritten, err)
 	if err == nil {
 		_, difference := hashes.common()
 		evidence.Difference = describeDifference(difference, overwritten)
@@ -102,7 +104,7 @@ func (e *rollEngine) compareBeforeDiscard(ctx context.Context, step roll.Step) e
 	e.evidence().ComparedBefore = e.dataCheckOf(hashes, e.view.Membership.Voters, filled, err)
 	if err == nil {
 		c.Revision = hashes.revision
-		c.Majority, c.Differing = safety.Sides(hashes.of, e.view.Membership.Voters, filled)
+		c.Majority, c.Differing = e.sides(hashes, e.view.Membership.Voters, filled)
 	}
 	if timing, _ := procedure.NewState(&e.view).ChooseComparisonTiming(); timing == state.CompareOnce && len(c.Differing) == 0 {
 		// The result counts for each waiting member, unless the member was down and so has missed the comparison.
@@ -133,8 +135,7 @@ func (e *rollEngine) servingVoters(except ...string) *model.Cluster {
 	return &c
 }
 
-// describeDifference returns the text for evidence.difference. A later comparison cannot know which members the task has filled, and would count
-// them for the leader's data.
+// describeDifference returns the text for evidence.difference. For filled, see safety.Sides.
 func describeDifference(difference string, filled []string) string {
 	if difference != "" && len(filled) > 0 {
 		difference += fmt.Sprintf(". Do not count %s towards a majority, because that data may be a copy of the leader's", plural.Enumerate(filled))
@@ -157,17 +158,30 @@ func (p *pass) dataCheckOf(hashes dataHashes, voters int, filled []string, skipp
 	}
 	members := hashes.members()
 	check := &v1alpha1.TaskDataCheck{Members: members[:min(len(members), maxVoters)], Revision: hashes.revision, ComparedAt: new(metav1.NewTime(p.now()))}
-	majority, differing := safety.Sides(hashes.of, max(voters, len(members)), filled)
+	majority, differing := p.sides(hashes, max(voters, len(members)), filled)
 	if hashes.damage != "" && len(differing) == 0 {
 		return check // The only member is damaged, so it must not count as equal.
 	}
+	if len(majority) == 0 && len(differing) > 0 {
+		differing = append(differing, filled...) // These members must not decide a later comparison either.
+	}
 	results := model.ComparisonResults(majority, differing, p.c.EmptyMajority())
-	for _, name := range check.Members {
-		if m := p.c.Member(name); m != nil && results[name] != "" {
+	for _, name := range slices.Sorted(maps.Keys(results)) {
+		if m := p.c.Member(name); m != nil && len(check.Results) < maxVoters {
 			check.Results = append(check.Results, v1alpha1.TaskComparedMember{Name: name, ID: v1alpha1.EtcdID(m.ID.Value), Result: v1alpha1.ComparisonResult(results[name])})
 		}
 	}
 	return check
+}
+
+// sides is safety.Sides, except that a majority of disputed members counts only if the user accepts the loss of the other data.
+func (p *pass) sides(hashes dataHashes, voters int, filled []string) (majority, differing []string) {
+	majority, differing = safety.Sides(hashes.of, voters, filled)
+	replace := p.t.Spec.Config.Replace
+	if isAccepted := replace != nil && ptr.Deref(replace.AllowDataLoss, false); len(differing) > 0 && !isAccepted && p.c.IsDisputedMajority(majority) {
+		return nil, hashes.members()
+	}
+	return majority, differing
 }
 
 // rejoinedMembers are the members that the task has given the leader's data.

@@ -163,9 +163,7 @@ func TestRecordedDifferenceIsComparedFirst(t *testing.T) {
 		s := newLargeSim(t, task)
 		s.differ("bad", "main-0")
 		e := s.executor()
-		e.reader = reportsOtherwise{s, func(m *model.Member) {
-			m.PublishedComparison = &model.Comparison{Result: model.ComparisonDisputed, At: s.clock, MemberID: m.ID.Value}
-		}}
+		e.reader = reportsOtherwise{s, s.markDisputed}
 		if s.finish(e, v1alpha1.TaskRejected, v1alpha1.TaskFailed); s.rhythm() != "C" {
 			t.Errorf("%s: got %s, want only a comparison", task, s.rhythm())
 		}
@@ -184,4 +182,20 @@ func TestUnexpectedRestartIsRecorded(t *testing.T) {
 	if s.finish(e); !slices.Equal(s.task.Status.RestartedMembers, []string{"main-2"}) {
 		t.Errorf("got %v, want only main-2, although the task has replaced all pods", s.task.Status.RestartedMembers)
 	}
+}
+
+// TestDisputedMajority replaces main-1, which two members outvote only since one of them has received the other's data.
+func TestDisputedMajority(t *testing.T) {
+	for isAccepted, want := range map[bool]v1alpha1.TaskPhase{false: v1alpha1.TaskRejected, true: v1alpha1.TaskSucceeded} {
+		s := newLargeSim(t, "replace serving")
+		s.task.Spec.Config.Replace.AllowDataLoss = &isAccepted
+		s.differ("bad", "main-0", "main-2")
+		e := s.executor()
+		e.reader = reportsOtherwise{s, s.markDisputed}
+		s.finish(e, want)
+	}
+}
+
+func (s *sim) markDisputed(m *model.Member) {
+	m.PublishedComparison = &model.Comparison{Result: model.ComparisonDisputed, At: s.clock, MemberID: m.ID.Value}
 }

@@ -68,6 +68,7 @@ func TestLargeCorruptLeader(t *testing.T) {
 	r.wantValue(t, followers[0], anotherValue)
 	r.wantValue(t, followers[1], soundValue)
 	r.says(t, "plan roll-volumes main --renew "+e2e.Patiently, 0, "since an earlier comparison has found a difference")
+	r.says(t, "doctor main --hash "+e2e.Patiently, 1, "The majority is no evidence")
 }
 
 func (r *rollingCluster) wantValue(t *testing.T, pod, want string) {

@@ -91,7 +91,9 @@ func (ck *Checker) reportDifference(p hashPoint, by map[uint32][]string) {
 	}
 	const keep = "copy the data of every member. Do not replace any member until you know which data is right"
 	subject, next := "the members have different data", advice.Do(keep+". No majority has the same data")
-	if 2*len(majority) > len(all) {
+	if isMajority := 2*len(majority) > len(all); isMajority && ck.Cluster.IsDisputedMajority(majority) {
+		next = advice.Do(keep + ". The majority is no evidence, because one of its members may have received the leader's data during a task")
+	} else if isMajority {
 		differing := ck.SelectMembers(func(m model.Member) bool { return slices.Contains(all, m.Name) && !slices.Contains(majority, m.Name) })
 		var names []string
 		for _, m := range differing {
