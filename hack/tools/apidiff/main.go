@@ -29,6 +29,7 @@ var releases = []string{
 	"d202f5880b4c8aec3a28f990646f1676cee6e4c2",
 	"881a7769c16e590077d1315dcdd0903719f488a6",
 	"98bd03a5ac00f3b66c4dccef0264ae13d3932130",
+	"a0b4603b44f281e9809bbadf61af69d26f581bba",
 }
 
 // allowedFile has the accepted changes, one a line: what is printed here, "  # " and the reason.
