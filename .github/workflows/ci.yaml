@@ -22,7 +22,7 @@ jobs:
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@v6.4.0
       with: {go-version: "1.26", check-latest: true}
-    - run: make test-unit
+    - run: make test
 
   check:
     needs: quick
@@ -42,7 +42,7 @@ jobs:
   test:
     needs: quick
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     # The lab installs Debian's packages, and makes namespaces, mounts and loop devices of its own. It needs the host's cgroup namespace,
     # because cgroup v2 enables no controllers below a group that has processes, as the root of a container's own namespace does.
     # Without --init, process 1 is tail, and processes that tests kill would remain as zombies.
@@ -62,4 +62,4 @@ jobs:
         check-latest: true
         cache-dependency-path: "**/go.sum"
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-    - run: make verify test
+    - run: make verify test-e2e

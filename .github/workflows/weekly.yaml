@@ -13,7 +13,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [mutants, runbooks]
+        target:
+        - mutants
+        - runbooks
+        - soak-kills
+        - soak-matrix
+        - soak-seeds
+        - soak-rolls
+        - soak-shapes
+        - soak-scenarios
+        - soak-alone
+        - soak-rest
+        - soak-lint
     runs-on: ubuntu-24.04
     timeout-minutes: 330
     # As in ci.yaml.
@@ -21,12 +32,14 @@ jobs:
       image: debian:12
       options: --init --privileged --cgroupns=host --volume /dev:/dev
     steps:
-    - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git make
+    - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git make
     - uses: actions/checkout@v6.0.2
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@v6.4.0
       with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+    - uses: mamba-org/setup-micromamba@v2.0.5 # for SeaweedFS
+      with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
     - run: make local-ready ${{ matrix.target }}
 
   tutorial-on-kind:

@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // tester runs tests of the module in the working directory.
@@ -111,6 +113,8 @@ func (t *tester) test(ctx context.Context, ts tests, overlay string) (*result, e
 	}
 	var errors bytes.Buffer
 	command := exec.CommandContext(ctx, "go", append(args, ts.Package)...)
+	// The small bounds of 'make test' might miss a mutant.
+	command.Env = append(os.Environ(), tier.EnvGroup+"="+string(tier.All))
 	command.Stderr = &errors
 	out, err := command.Output()
 	if ctx.Err() != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll/internal/oracle"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestExhaustive looks at every state that clusters of 1, 3 and 5 members can be in during a task: every member of those that are
@@ -96,7 +97,7 @@ func (c *checker) all(t *testing.T, w world) {
 	c.seen++
 	c.progress(t, w)
 	few := c.n < 5
-	if !few && !soakTest && c.troubles(&w) > 2 {
+	if !few && !soaking && c.troubles(&w) > 2 {
 		return
 	}
 	for _, stop := range []v1alpha1.TaskDesired{v1alpha1.DesiredPaused, v1alpha1.DesiredAborted} {
@@ -105,11 +106,11 @@ func (c *checker) all(t *testing.T, w world) {
 		if d := c.decide(t, &w); stop == v1alpha1.DesiredPaused && d.Kind == roll.Done {
 			c.fail(t, &w, &d, "a paused task ends")
 		}
-		if (few || soakTest) && stop == v1alpha1.DesiredAborted {
+		if (few || soaking) && stop == v1alpha1.DesiredAborted {
 			c.progress(t, w)
 		}
 	}
-	for f := clear + 1; (few || soakTest) && f < fogs; f++ {
+	for f := clear + 1; (few || soaking) && f < fogs; f++ {
 		w := w
 		w.fog = f
 		c.decide(t, &w)
@@ -440,3 +441,6 @@ func (c *checker) faults(w world) iter.Seq[world] {
 		}
 	}
 }
+
+// soaking says that TestExhaustive leaves nothing out, which takes minutes.
+var soaking = tier.Soaking()

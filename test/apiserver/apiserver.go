@@ -24,6 +24,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 	"github.com/etcdmember/kubectl-etcdmember/test/lowcpu"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // Server is a real API server with a dedicated etcd, and without controllers or nodes. A test that changes cluster-scoped objects, such as
@@ -200,6 +201,11 @@ func FreePort(t testing.TB) string {
 // Kubernetes and for the newest etcd.
 func Binary(t testing.TB, set, name string) string {
 	t.Helper()
+	if set == "etcd37" {
+		tier.Needs(t, tier.Etcd)
+	} else {
+		tier.Needs(t, tier.Local)
+	}
 	if path := os.Getenv("ETCDMEMBER_TEST_" + set); path != "" {
 		return path
 	}

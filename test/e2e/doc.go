@@ -6,5 +6,5 @@
 //	cluster  a whole Kubernetes, which for most is the lab (see test/lab)
 //
 // All tests that use the lab's cluster-wide objects are in one package, so that they can share them.
-// Tests with build tag soak run only in "make soak".
+// Package tier says which make target runs a test.
 package e2e

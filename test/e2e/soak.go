@@ -4,10 +4,12 @@ import (
 	"os"
 	"strconv"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // Soaking reports whether long-running tests are enabled, as in 'make soak'.
-func Soaking() bool { return os.Getenv("SOAK") == "1" }
+func Soaking() bool { return tier.Soaking() }
 
 // EnvNumber returns the number in an environment variable, or the default if the variable is empty.
 func EnvNumber(t *testing.T, name string, otherwise uint64) uint64 {

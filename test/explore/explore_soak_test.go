@@ -19,6 +19,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // fromRoot resolves a path as make's user means it.
@@ -77,6 +78,7 @@ func install(t *testing.T, dir string, flags ...string) Product {
 
 // TestScenarios runs the files that match the patterns in FILES, or all written ones.
 func TestScenarios(t *testing.T) {
+	tier.In(t, tier.SoakScenarios)
 	scenarios := map[string]Scenario{}
 	for pattern := range strings.FieldsSeq(cmp.Or(os.Getenv("FILES"), "test/explore/scenarios/*.yaml")) {
 		files, _ := filepath.Glob(fromRoot(pattern))

@@ -15,10 +15,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestReleasedCopy: a copy that the last release has begun and paused is finished by this one, which lists, restores and prunes its archives.
 func TestReleasedCopy(t *testing.T) {
+	tier.In(t, tier.SoakScenarios)
 	r := newRun(t, installReleased(t), Cluster{Members: 3}, t.Output())
 	var first string // the volume that the release has copied
 	upgrade := event{begin: func(r *run, _ *corev1.Pod) func() {
@@ -85,6 +88,7 @@ func (r *run) createDrill() {
 
 // TestReleasedRestore: the last release has stopped the members and begun their new data. This one finishes the restore, with the release's roles.
 func TestReleasedRestore(t *testing.T) {
+	tier.In(t, tier.SoakScenarios)
 	r := beginReleasedRestore(t, Cluster{Members: 3}, "the source's pod exists", func(r *run, ctx context.Context) error {
 		pods, err := r.core.Pods(r.ns).List(ctx, metav1.ListOptions{LabelSelector: "etcdmember.github.io/restore-role=source"})
 		if err == nil && len(pods.Items) == 0 {
@@ -102,6 +106,7 @@ func TestReleasedRestore(t *testing.T) {
 
 // TestReleasedOrderedRestore continues a restore that the last release cannot finish, because OrderedReady blocks all pods but the first.
 func TestReleasedOrderedRestore(t *testing.T) {
+	tier.In(t, tier.SoakScenarios)
 	r := beginReleasedRestore(t, Cluster{3, []string{"ordered-with-probe"}}, "the task waits for the members", func(r *run, ctx context.Context) error {
 		tasks, err := r.tasks(ctx)
 		if members, _ := r.pods(); len(tasks) != 1 || tasks[0].Status.Reason != "Starting" || len(members) != 1 {

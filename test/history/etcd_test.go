@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/dbfile"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // patience is for what must happen in the end, on a machine however busy.
@@ -254,6 +255,7 @@ func (r *Recorder) wantAcknowledged(t *testing.T, n int) {
 
 // TestMembersAreReplaced: a cluster survives what a roll does to it, and then some, and nobody notices.
 func TestMembersAreReplaced(t *testing.T) {
+	tier.In(t, tier.Local)
 	t.Parallel()
 	c := startProcesses(t, 3)
 	r := c.load(t)
@@ -318,6 +320,7 @@ func (c *processes) hashes(t *testing.T) error {
 
 // TestDeletedBehindTheBack: somebody deletes a key, and compacts that away.
 func TestDeletedBehindTheBack(t *testing.T) {
+	tier.In(t, tier.Local)
 	t.Parallel()
 	c := startProcesses(t, 1)
 	r := c.load(t)
@@ -339,6 +342,7 @@ func TestDeletedBehindTheBack(t *testing.T) {
 
 // TestOlderDataRestored: what was acknowledged since is lost, and revisions go back.
 func TestOlderDataRestored(t *testing.T) {
+	tier.In(t, tier.Local)
 	t.Parallel()
 	c := startProcesses(t, 1)
 	m := c.members[0]
@@ -394,6 +398,7 @@ func changeValue(t *testing.T, path string) {
 
 // TestUnequalMembers: one member's keys are changed where etcd does not look.
 func TestUnequalMembers(t *testing.T) {
+	tier.In(t, tier.Local)
 	t.Parallel()
 	c := startProcesses(t, 3)
 	r := c.load(t)
@@ -418,6 +423,7 @@ func TestUnequalMembers(t *testing.T) {
 
 // TestFull: a load that has reached its bound ends, and does not pass.
 func TestFull(t *testing.T) {
+	tier.In(t, tier.Local)
 	t.Parallel()
 	c := startProcesses(t, 1)
 	r := Start(t, Options{Cluster: c.Cluster, Rate: 200, MaxOperations: 50})
@@ -435,6 +441,7 @@ func TestFull(t *testing.T) {
 
 // TestLearnerRefuses: what a learner refuses has surely had no effect.
 func TestLearnerRefuses(t *testing.T) {
+	tier.In(t, tier.Local)
 	t.Parallel()
 	c := startProcesses(t, 1)
 	learner := &process{name: "m1", client: "http://" + apiserver.FreePort(t), peer: "http://" + apiserver.FreePort(t), binary: c.members[0].binary, data: filepath.Join(t.TempDir(), "m1"), log: c.members[0].log}

@@ -84,7 +84,7 @@ func archives(t *testing.T, tag string) []string {
 
 // TestSameBuild: a release has what 'make build' builds, with the same flags, and stripped.
 func TestSameBuild(t *testing.T) {
-	makefile := read(t, "Makefile")
+	makefile := readMakefiles(t)
 	if !regexp.MustCompile(`(?m)^LDFLAGS := -s -w `).MatchString(makefile) {
 		t.Error("Makefile: LDFLAGS does not strip the binaries")
 	}
@@ -114,7 +114,7 @@ func TestSameBuild(t *testing.T) {
 // TestReleaseNames: the Makefile, the workflow and the docs use the names that files and images have.
 func TestReleaseNames(t *testing.T) {
 	checksums := strings.ReplaceAll(readGoreleaser(t).Checksum.NameTemplate, "{{ .Env.VERSION }}", "$(VERSION)")
-	if !strings.Contains(read(t, "Makefile"), "dist/"+checksums) {
+	if !strings.Contains(readMakefiles(t), "dist/"+checksums) {
 		t.Errorf("Makefile does not read %s", checksums)
 	}
 	page := read(t, "docs/change/pipelines.md")
@@ -128,10 +128,16 @@ func TestReleaseNames(t *testing.T) {
 		if want := fmt.Sprintf("dist/images/%s %s:", program, repository); !strings.Contains(workflow, want) {
 			t.Errorf("the workflow does not push %s", want)
 		}
-		if want := repository + ":$(VERSION)"; !strings.Contains(read(t, "Makefile"), want) {
+		if want := repository + ":$(VERSION)"; !strings.Contains(readMakefiles(t), want) {
 			t.Errorf("install.yaml does not have image %s", want)
 		}
 	}
+}
+
+// readMakefiles returns the rules that build the programs and a release.
+func readMakefiles(t *testing.T) string {
+	t.Helper()
+	return read(t, "Makefile") + read(t, "hack/make/release.mk")
 }
 
 func read(t *testing.T, name string) string {

@@ -3,8 +3,6 @@
 // A mock only reflects the author's assumptions. The critical cases depend on how Kubernetes and etcd really behave. Examples are quorum
 // arithmetic with a stale cache, a PVC that is bound during deletion, a port-forward that hangs, and a full disk.
 //
-//	func TestMain(m *testing.M) { lab.Main(m) }
-//
 //	func TestSomething(t *testing.T) {
 //		l := lab.Get(t)
 //		e := l.StartEtcd(t, l.Namespace(t), lab.EtcdOptions{TLS: true})
@@ -12,8 +10,8 @@
 //		…
 //	}
 //
-// The first test that calls Get starts the lab. The lab stays up for later runs, until `make lab-down`. If the lab cannot start, tests
-// fail with the reason and are never skipped. When a test ends, faults are healed and namespaces are deleted.
+// The make targets start the lab, which stays up until `make lab-down`. A plain `go test` skips the tests that call Get. Tests that make or
+// -run selects fail without the lab. When a test ends, faults are healed and namespaces are deleted.
 //
 // If ETCDMEMBER_TEST_CONTEXT names a context, and ETCDMEMBER_LAB is not 1, tests use that cluster instead. Fault injection works below
 // Kubernetes and needs the lab. On another cluster, a test that injects faults fails with an explanation.

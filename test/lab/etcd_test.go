@@ -7,14 +7,16 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // One call starts a cluster of any version that the lab has, with TLS, as a user without root; a client reaches each
 // member. The soak has all versions; without it the project's own tests start the older ones.
 func TestEtcdOfEachVersion(t *testing.T) {
+	tier.In(t, tier.Lab, tier.SoakMatrix)
 	t.Parallel()
 	versions := []string{lab.Etcd37}
-	if soaking() {
+	if tier.Soaking() {
 		versions = append(versions, lab.Etcd36, lab.Etcd35, lab.Etcd34)
 	}
 	for _, version := range versions {

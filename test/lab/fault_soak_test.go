@@ -9,11 +9,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // While the API server is stopped requests fail at once, etcd and its direct clients go on, and it recovers. That it is killed, the
 // project's own tests see.
 func TestAPIServerStops(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	l := lab.Get(t)
 	e := l.StartEtcd(t, l.Namespace(t), lab.EtcdOptions{Replicas: 1})
 	fault := l.StopAPIServer(t)

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // scene is a fault, and what it does to a cluster, which is well before.
@@ -343,9 +344,10 @@ func fails(t *testing.T, l *lab.Lab, e *lab.Etcd, pod string) {
 // not come back. Each is alone: that the others go on is seen where a claim is damaged. The soak has every kind; without it the
 // project's own tests see most of them.
 func TestCorruptFile(t *testing.T) {
+	tier.In(t, tier.Lab, tier.SoakMatrix)
 	t.Parallel()
 	kinds := map[string]lab.Corruption{"Pages": {Kind: lab.CorruptPages}, "Log": {Kind: lab.CorruptPages, Path: lab.WALPath}}
-	if soaking() {
+	if tier.Soaking() {
 		kinds["Meta"], kinds["Truncate"], kinds["Flip"] = lab.Corruption{Kind: lab.CorruptMeta}, lab.Corruption{Kind: lab.CorruptTruncate}, lab.Corruption{Kind: lab.CorruptFlip}
 		kinds["EmptyLog"] = lab.Corruption{Kind: lab.CorruptEmpty, Path: lab.WALPath}
 	}
@@ -383,6 +385,7 @@ func testLoseClaim(t *testing.T, l *lab.Lab, e *lab.Etcd) {
 
 // Any component can be stopped: without the scheduler, pods stay Pending, for a few seconds those of the tests beside this one as well.
 func TestComponentStops(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	l := lab.Get(t)
 	fault := l.StopComponent(t, "kube-scheduler")

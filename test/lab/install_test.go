@@ -8,11 +8,13 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // On a machine that lacks the packages they are installed, no service starts, not even with the machine's next start,
 // and the lab comes up.
 func TestFreshMachine(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	l := lab.Get(t)
 	if l.IsOwn() {

@@ -23,6 +23,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/launch"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/layout"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/owncluster"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // EnvLab makes tests use the lab even if a context is named. The value must be 1, which `eval "$(lab env)"` sets.
@@ -49,18 +50,11 @@ var get = sync.OnceValues(func() (*Lab, error) {
 	return attach(ctx)
 })
 
-// Main starts the lab and then runs a package's tests, so that the startup does not count toward any test's duration.
-func Main(m *testing.M) {
-	if _, err := get(); err != nil {
-		fmt.Fprintln(os.Stderr, "lab:", err)
-		os.Exit(1)
-	}
-	os.Exit(m.Run())
-}
-
-// Get returns the lab, after starting it if needed. The test fails if the lab cannot start.
+// Get returns the lab. A plain 'go test' skips the test. Otherwise, the test fails if the lab is unavailable. Get starts
+// the lab only if EnvLab is set.
 func Get(t testing.TB) *Lab {
 	t.Helper()
+	tier.Needs(t, tier.Lab)
 	l, err := get()
 	if err != nil {
 		t.Fatalf("this test needs the lab: %v", err)
@@ -93,6 +87,9 @@ func attach(ctx context.Context) (*Lab, error) {
 			return nil, err
 		}
 	}
+	if err := launcher.CheckKubernetes(); err != nil {
+		return nil, fmt.Errorf("%w. Run 'make lab-down lab-up', or set %s", err, launch.EnvKubernetes)
+	}
 	return newLab(where.Kubeconfig(), filepath.Join(where.Bin(), "kubectl"), launcher)
 }
 
@@ -101,6 +98,9 @@ func attach(ctx context.Context) (*Lab, error) {
 func start(ctx context.Context) error {
 	if err := host.Check(); err != nil {
 		return err
+	}
+	if os.Getenv(EnvLab) != "1" {
+		return errors.New("the lab is down. Run 'make lab-up'")
 	}
 	root, err := layout.RepoRoot()
 	if err != nil {

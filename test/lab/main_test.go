@@ -3,17 +3,11 @@ package lab_test
 import (
 	"context"
 	"fmt"
-	"os"
 	"testing"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
-
-func TestMain(m *testing.M) { lab.Main(m) }
-
-// soaking says whether the tests may take their time, as in 'make soak'.
-func soaking() bool { return os.Getenv("SOAK") == "1" }
 
 // settled is within which what must come true does, however busy the machine.
 const settled = 3 * time.Minute

@@ -15,11 +15,13 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/sandbox"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // A second lab lives beside the first. When its supervisor is killed with signal 9, everything that it ran ends, and
 // the host is as it was, but for empty cgroups, which the next command removes.
 func TestEverythingEndsWithTheSupervisor(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	if lab.Get(t).IsOwn() {
 		t.Fatal("this tests the lab itself: unset ETCDMEMBER_TEST_CONTEXT, or set " + lab.EnvLab + "=1")

@@ -7,13 +7,15 @@ import (
 	"os"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // PodEnv returns the environment for a small Go program, such as an etcd member. GOMAXPROCS is 1, except in benchmarks and in soak tests,
 // which should expose races.
 func PodEnv() []corev1.EnvVar {
 	env := []corev1.EnvVar{{Name: "GOGC", Value: "400"}}
-	if bench := flag.Lookup("test.bench"); os.Getenv("SOAK") == "1" || bench != nil && bench.Value.String() != "" {
+	if bench := flag.Lookup("test.bench"); tier.Soaking() || bench != nil && bench.Value.String() != "" {
 		return env
 	}
 	return append(env, corev1.EnvVar{Name: "GOMAXPROCS", Value: "1"})

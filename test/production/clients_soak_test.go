@@ -12,10 +12,12 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestProductionClients causes each kind of harm on purpose, because a benchmark that cannot see harm would always pass.
 func TestProductionClients(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	c := Start(t, Options{MiB: 50})
 
 	e2e.Step(t, "a member that is down loses only its pinned lease", func(t *testing.T) {

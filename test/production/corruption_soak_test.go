@@ -16,6 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 var corruptValue = strings.Replace(MarkerValue, "intact", "broken", 1)
@@ -23,6 +24,7 @@ var corruptValue = strings.Replace(MarkerValue, "intact", "broken", 1)
 // TestProductionCorruption corrupts one value of the leader of a large cluster. The corruption is newer than the last compaction, and the member
 // has restarted since, so the hash that etcd remembers from a compaction cannot reveal it. A new member would get the leader's data.
 func TestProductionCorruption(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	mib := int(e2e.EnvNumber(t, "PRODUCTION_MIB", DefaultMiB))
 
 	t.Run("agent", func(t *testing.T) {

@@ -21,6 +21,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/s3server/memory"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // Bucket exists on each server.
@@ -65,7 +66,7 @@ func Isolate(t testing.TB) {
 
 // Start starts a server that ends with the test.
 func Start(t testing.TB) *Server {
-	if os.Getenv("SOAK") == "1" {
+	if tier.Soaking() {
 		return StartSeaweedFS(t)
 	}
 	var stopped atomic.Bool

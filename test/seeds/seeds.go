@@ -8,6 +8,8 @@ import (
 	"os"
 	"strconv"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // One returns a seed, and logs it.
@@ -19,7 +21,7 @@ func One(t testing.TB) uint64 {
 		if seed, err = strconv.ParseUint(text, 10, 64); err != nil {
 			t.Fatalf("SEED is %q, want a number", text)
 		}
-	} else if os.Getenv("SOAK") == "1" {
+	} else if tier.Soaking() {
 		seed = rand.Uint64N(1e9)
 	}
 	t.Logf("SEED=%d", seed)

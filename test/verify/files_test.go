@@ -47,7 +47,7 @@ func TestNamedDocumentsExist(t *testing.T) {
 	for _, path := range files(t, ".md") {
 		pages[filepath.Base(path)] = true
 	}
-	for _, path := range files(t, ".go", ".sh", ".md", ".yaml", ".yml", "Makefile") {
+	for _, path := range files(t, ".go", ".sh", ".md", ".yaml", ".yml", ".mk", "Makefile") {
 		for i, line := range strings.Split(read(t, path), "\n") {
 			for _, name := range document.FindAllString(line, -1) {
 				elsewhere := strings.Contains(name, "://") || strings.Contains(name, "%")

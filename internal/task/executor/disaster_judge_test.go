@@ -2,12 +2,12 @@ package executor
 
 import (
 	"maps"
-	"os"
 	"slices"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // reviewed are disasters that were once mishandled. They are always tried.
@@ -34,7 +34,7 @@ func TestRestoreModel(t *testing.T) {
 	t.Parallel()
 	all, random := reviewed(), seeds.Rand(t)
 	for d := range disasters() {
-		if os.Getenv("SOAK") == "1" || random.IntN(300) == 0 {
+		if tier.Soaking() || random.IntN(300) == 0 {
 			all = append(all, d)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // protectClaim has a policy deny deleting a claim, until the function that it returns is called.
@@ -54,6 +55,7 @@ func (r *rollingCluster) shell(ctx context.Context, commands string) error {
 
 // TestAbortForced ends a restore that can't give one member its volume. The others start, and that one joins by the commands of the result and the docs.
 func TestAbortForced(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
 	r.lab.LoadImages(t, "agent")

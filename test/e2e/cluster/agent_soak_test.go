@@ -10,11 +10,13 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestAgentAPIOutage: the API server is away while the leader of a cluster changes whose agents are sidecars. It is not run beside
 // others, who need the API server.
 func TestAgentAPIOutage(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	a := newAgentPods(t)
 	a.lab.StartEtcd(t, a.namespace, lab.EtcdOptions{TLS: true, Agent: true})
 	a.adopt(t)

@@ -26,6 +26,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // agentPods is a real etcd in real pods, with agents as sidecars.
@@ -406,6 +407,7 @@ func (a *agentPods) tryToken(t *testing.T) {
 // TestSample applies config/samples as its readers do, but for the namespace, the size of the volumes and the Secrets, which
 // cert-manager would make.
 func TestSample(t *testing.T) {
+	tier.In(t, tier.AnyCluster)
 	t.Parallel()
 	t.Run("run", func(t *testing.T) {
 		t.Parallel()
@@ -473,6 +475,7 @@ func testSample(t *testing.T, path string, flags ...string) {
 
 // TestAgentOlderEtcd: members before 3.6 say their quota in their metrics only.
 func TestAgentOlderEtcd(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	a := newAgentPods(t)
 	a.pods = []string{"main-0"}

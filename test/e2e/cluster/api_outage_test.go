@@ -10,11 +10,13 @@ import (
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestAPIOutage: the API server is gone for a while, from which two clusters suffer: one whose leadership changes meanwhile, and one
 // whose volumes are being rolled. It is not run beside others, who need the API server.
 func TestAPIOutage(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	outage := 20 * time.Second
 	if e2e.Soaking() {
 		outage = time.Minute

@@ -22,6 +22,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // copyBeside runs a roll by copy, and calls after once for each step of each member, as soon as it is recorded. A step that is repeated because of what
@@ -67,6 +68,7 @@ func wantArchivesSound(t *testing.T, c *shapes.Cluster, task *v1alpha1.EtcdMembe
 
 // TestCopyKills kills the controller, the copying pod and the member after every step of a copy, of three members and of one.
 func TestCopyKills(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	for _, members := range []int{3, 1} {
 		t.Run(fmt.Sprint(members), func(t *testing.T) {
@@ -120,6 +122,7 @@ func wantUnchanged(t *testing.T, c *shapes.Cluster, task *v1alpha1.EtcdMemberTas
 
 // TestCopyFull fills the new volume as soon as it exists.
 func TestCopyFull(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	c := shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: 1})
 	c.StartController(t)
@@ -145,6 +148,7 @@ func TestCopyFull(t *testing.T) {
 
 // TestCopyBeside defragments the members and applies the old manifest again during a copy.
 func TestCopyBeside(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	c := shapes.Start(t, shapes.Options{Kind: shapes.Plain})
 	c.StartController(t)
@@ -178,6 +182,7 @@ func defragment(t *testing.T, c *shapes.Cluster, pod string) {
 
 // TestCopyOdd moves three members with two claims each, and lets their owner apply the new values without force.
 func TestCopyOdd(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	c := shapes.Start(t, shapes.Options{Kind: shapes.Odd})
 	c.StartController(t)

@@ -9,11 +9,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestFoundCredentials: with each layout, doctor needs no flag or annotation, and a roll is one command. If no pod mounts root's certificate, the
 // command that the roll prints is enough.
 func TestFoundCredentials(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	for _, kind := range []shapes.Kind{shapes.Hosted, shapes.Virtual, shapes.Shared, shapes.TLS, shapes.Chart} {
 		t.Run(string(kind), func(t *testing.T) {

@@ -18,11 +18,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestCredentials: the plugin, the controller and the pods of snapshots get into clusters that need a password, or whose certificates are in two Secrets and
 // have only the full names of their pods.
 func TestCredentials(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	for _, kind := range []shapes.Kind{shapes.Chart, shapes.TLS} {
 		t.Run(string(kind), func(t *testing.T) {

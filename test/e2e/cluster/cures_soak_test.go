@@ -17,10 +17,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestCures is TestCure for the other commands in the table of causes.
 func TestCures(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	plain, chart := shapes.Options{Kind: shapes.Plain}, shapes.Options{Kind: shapes.Chart, Password: shapes.NoPassword}
 	for name, tc := range map[string]cureCase{
@@ -84,6 +86,7 @@ func TestCures(t *testing.T) {
 
 // TestCuresScaledOut takes the steps for a single member that was scaled to three: first back to one, then to three members of one cluster.
 func TestCuresScaledOut(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	c := &cureRun{shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: 1}), t.TempDir()}
 	first := c.Pods()[0]

@@ -15,11 +15,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestDeploy is a new user's way: 'make deploy' with a registry that needs a password, and then 'roll-volumes' on a cluster with TLS. It runs alone,
 // because the controller that it installs would take the tasks of other tests.
 func TestDeploy(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	l, docker := lab.Get(t), t.TempDir()
 	registry := l.StartRegistry(t, "user", "secret")
 	c := shapes.Start(t, shapes.Options{Kind: shapes.Hosted})

@@ -1,2 +1,2 @@
-// Package cluster tests plugin, controller and agent with etcd in pods. Most tests need the lab; the Makefile names those that any cluster can run.
+// Package cluster tests plugin, controller and agent with etcd in pods. Most tests need the lab. The tests of group tier.AnyCluster do not.
 package cluster

@@ -17,10 +17,12 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestDruidStandInManual has the stand-in wait until it is asked, as druid does by default, and protect what it has made.
 func TestDruidStandInManual(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	p := startDruidPods(t, druid.Options{Timing: druid.Fast()}, druid.EtcdOptions{Replicas: 1})
 	p.wellSaid(t)

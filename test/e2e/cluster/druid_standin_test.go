@@ -21,10 +21,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestDruidStandIn has the stand-in for druid do what druid was observed to do.
 func TestDruidStandIn(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	p := startDruidPods(t, druid.Options{AutoReconcile: true, Timing: druid.Fast()}, druid.EtcdOptions{
 		Name: "etcd-main", StorageClass: lab.ClassStandard, Backups: true,

@@ -11,10 +11,12 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestEndpointsWithoutAPIServer names the frozen member of a cluster while the API server is stopped. It is not run beside others, who need the API server.
 func TestEndpointsWithoutAPIServer(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	c := startLive(t, lab.EtcdOptions{})
 	c.healthy(t)
 	// Members advertise names that only the cluster knows. This machine's resolver is not asked for them.

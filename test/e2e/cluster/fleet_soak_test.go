@@ -20,10 +20,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestCampaign moves six clusters to another class, two at a time, while clients write. One has lost a member, and the command is killed twice.
 func TestCampaign(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	l, name := lab.Get(t), fmt.Sprint("fleet-", os.Getpid())
 	plugin := e2e.BuildCommand(t, t.TempDir(), "kubectl-etcdmember")
 	var fleet []*shapeRun
@@ -137,6 +139,7 @@ func TestRunbookFleet(t *testing.T) {
 
 // TestDefragSchedule: the controller finds the free pages by itself, and publishes the new sizes before its next regular write.
 func TestDefragSchedule(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	s := startShapeRun(t, shapeRow{options: shapes.Options{Kind: shapes.Plain}})
 	s.Plugin(t, "defrag", s.Ref, "--schedule", "* * * * *", "--minimum-free=45%", "--minimum-size=2Mi").Contains(t, 0, "the controller checks the members next at")

@@ -20,6 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // liveCluster is an etcd cluster of which nothing is known but its StatefulSet and what its members answer.
@@ -314,6 +315,7 @@ func (c *liveCluster) rights(t *testing.T) {
 
 // TestLiveMembership asks a cluster with a learner, and one that a member has left for a cluster of its own.
 func TestLiveMembership(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	c := startLive(t, lab.EtcdOptions{Mutate: func(s *appsv1.StatefulSet) { s.Spec.UpdateStrategy.Type = appsv1.OnDeleteStatefulSetStrategyType }})
 	c.healthy(t)
@@ -418,6 +420,7 @@ func TestLiveMembership(t *testing.T) {
 
 // TestLiveOldVersions: what older versions answer differently.
 func TestLiveOldVersions(t *testing.T) {
+	tier.In(t, tier.Lab, tier.SoakMatrix)
 	t.Parallel()
 	versions := []string{lab.Etcd35, lab.Etcd34}
 	if e2e.Soaking() {

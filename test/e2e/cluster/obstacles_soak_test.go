@@ -9,10 +9,12 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestObstacles: a controller without the password, an image that does not exist and a full quota each end a task by name, and no member is touched.
 func TestObstacles(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	const missing = "etcdmember.local/agent:missing"
 	c := shapes.Start(t, shapes.Options{Kind: shapes.Chart})

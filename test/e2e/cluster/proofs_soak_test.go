@@ -19,6 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // Clusters that look healthy, and that a task would harm without safety rules 22 and 23. Each test also takes the way out that the refusal names.
@@ -27,6 +28,7 @@ const moveClass = "roll-volumes main --storage-class=" + lab.ClassExpandable + "
 
 // TestProofWrongLeader: a value that has changed on the leader's disk does not spread, and prune keeps the volume that differs.
 func TestProofWrongLeader(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	// As in an older cluster, a learner gets the leader's database, and not its WAL.
 	r := startRolling(t, lab.EtcdOptions{ExtraArgs: []string{"--snapshot-count=20", "--snapshot-catchup-entries=10"}})
@@ -60,6 +62,7 @@ func TestProofWrongLeader(t *testing.T) {
 
 // TestProofWrongLeaderAndLostVolume: an agent does not make a wrong leader the majority, and the way out works.
 func TestProofWrongLeaderAndLostVolume(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{})
 	r.fill(t)
@@ -90,6 +93,7 @@ func (r *rollingCluster) wantValue(t *testing.T, pod, want string) {
 
 // TestProofPendingTemplate: neither --force-new-cluster, nor a missing Secret, nor another minor version is rolled out in passing.
 func TestProofPendingTemplate(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
 	newer := r.lab.Image(t, "etcd:"+lab.Etcd37)
@@ -130,6 +134,7 @@ func TestProofPendingTemplate(t *testing.T) {
 
 // TestProofLaterPolicies: the only member runs on while a policy or a quota would keep it from coming back. It has etcd-druid's slow probe.
 func TestProofLaterPolicies(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{Replicas: 1, Mutate: func(set *appsv1.StatefulSet) {
 		spec := &set.Spec.Template.Spec
@@ -183,6 +188,7 @@ func TestProofLaterPolicies(t *testing.T) {
 
 // TestProofRestore: a restore stops no member while the next pods would be denied, or would each found a cluster.
 func TestProofRestore(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd37)
 	writer := r.write(t)

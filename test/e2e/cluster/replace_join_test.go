@@ -18,10 +18,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestReplaceByJoin replaces members whose claims the task must create itself. In the soak, TestShapes replaces a corrupt member of each shape.
 func TestReplaceByJoin(t *testing.T) {
+	tier.In(t, tier.Lab, tier.SoakMatrix)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		kind shapes.Kind

@@ -18,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // loseVolume deletes the volume of a member, as a storage system does that has lost it. The member's new pod can't start.
@@ -74,6 +75,7 @@ func (r *rollingCluster) toDeadNode(t *testing.T, pod string) (node string) {
 
 // TestReplaceLost replaces members by one command that have lost their volumes, one of them on a dead node, while a client writes.
 func TestReplaceLost(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{})
 	w := r.write(t)
@@ -115,6 +117,7 @@ func TestReplaceLost(t *testing.T) {
 
 // TestRestoreLost restores a cluster of which two volumes no longer exist, although their claims do.
 func TestRestoreLost(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{})
 	_, err := r.etcd.Client(t).Put(t.Context(), "before", "1")

@@ -14,6 +14,7 @@ import (
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // replace runs the command, and wants that member alone to have a new volume, and all members to have equal data.
@@ -58,6 +59,7 @@ func (r *rollingCluster) verify(t *testing.T, volume string, s *etcdclient.Statu
 
 // TestReplace replaces a corrupt member by one command, and verifies its old volume.
 func TestReplace(t *testing.T) {
+	tier.In(t, tier.AnyCluster)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{})
 

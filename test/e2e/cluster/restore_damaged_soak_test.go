@@ -8,10 +8,12 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestRestoreDamaged restores a cluster in which no member has sound data.
 func TestRestoreDamaged(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
 	var keys []string

@@ -19,6 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // unnoticed bounds the time without a write while the cluster is copied. A busy machine takes longer than a quiet one.
@@ -60,6 +61,7 @@ func peers(t *testing.T, client *clientv3.Client) (all []string) {
 
 // TestRestoreInto copies a cluster, whose writer must not notice it, to a new one. That is deleted then, and brought back from a volume that was kept.
 func TestRestoreInto(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
 	r.lab.LoadImages(t, "agent")
@@ -130,6 +132,7 @@ func TestRestoreInto(t *testing.T) {
 
 // TestRestoreIntoFromBackup has druid take a backup, and restores it to a StatefulSet while the Etcd serves.
 func TestRestoreIntoFromBackup(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard, Backups: true})
 	r.lab.LoadImages(t, "agent")

@@ -12,10 +12,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestRestoreOrdered restores a StatefulSet with podManagementPolicy OrderedReady, whose readiness probe needs a quorum.
 func TestRestoreOrdered(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
 	r.recreateOrdered(t)

@@ -21,6 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/s3server"
 	"github.com/etcdmember/kubectl-etcdmember/test/s3server/memory"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // startS3 runs an S3 server in a namespace of its own, in the soak SeaweedFS, and returns the URL of its Service.
@@ -68,6 +69,7 @@ func allKeys(t *testing.T, client *clientv3.Client) map[string]string {
 
 // TestRestoreFromS3 schedules snapshots, deletes the namespace, and restores the cluster in another one from nothing but the bucket's credentials.
 func TestRestoreFromS3(t *testing.T) {
+	tier.In(t, tier.Lab, tier.SoakMatrix)
 	t.Parallel()
 	l := lab.Get(t)
 	e2e.Install(t, l)

@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // askRestore creates a confirmed task that restores the newest member's data.
@@ -46,6 +47,7 @@ func oneInEachZone(set *appsv1.StatefulSet) {
 
 // TestRestoreKilled restores the data of member 2 while the controller is killed after every step. No old file changes, and the members are spread as before.
 func TestRestoreKilled(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd35, oneInEachZone)
 	if r.etcd.Leader(t) != "main-2" { // the leader has every acknowledged write
@@ -85,6 +87,7 @@ func TestRestoreKilled(t *testing.T) {
 
 // TestRestoreMounts restores a cluster whose claims only one pod can use, and whose class provisions at once, by now on another node.
 func TestRestoreMounts(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	classes := lab.Get(t).Client().StorageV1().StorageClasses()
 	standard := e2e.MustGet[*storagev1.StorageClass](t)(classes.Get(t.Context(), lab.ClassStandard, metav1.GetOptions{}))
@@ -118,6 +121,7 @@ func TestRestoreMounts(t *testing.T) {
 
 // TestRestoreRefusals: what only a pod can find out is refused before a member is stopped.
 func TestRestoreRefusals(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
 	r.lab.LoadImages(t, "agent")
@@ -146,6 +150,7 @@ func TestRestoreRefusals(t *testing.T) {
 
 // TestRestoreFenced loses a node, on which a member runs on. It stops a kubelet, so that no other test can run meanwhile.
 func TestRestoreFenced(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	r := startRollingPlain(t, lab.Etcd37, func(set *appsv1.StatefulSet) {
 		oneInEachZone(set)
 		set.Spec.Template.Spec.TopologySpreadConstraints[0].NodeTaintsPolicy = new(corev1.NodeInclusionPolicyHonor)
@@ -191,6 +196,7 @@ func TestRestoreFenced(t *testing.T) {
 
 // TestRestorePodAffinity restores members that must share a node. The members start only if all new local volumes are on one node.
 func TestRestorePodAffinity(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd37, func(set *appsv1.StatefulSet) {
 		together := []corev1.PodAffinityTerm{{LabelSelector: set.Spec.Selector, TopologyKey: corev1.LabelHostname}}

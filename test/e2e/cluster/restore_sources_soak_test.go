@@ -17,10 +17,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestRestoreRemoved restores a member that has applied its own removal. Then it follows the archives from their creation to their deletion.
 func TestRestoreRemoved(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd37)
 	survivor, others := r.etcd.Leader(t), r.followers(t) // a follower may be cut off before it learns of its removal
@@ -67,6 +69,7 @@ func TestRestoreRemoved(t *testing.T) {
 // TestRestoreWithoutStore restores an Etcd without backups and Leases, whose sidecars try in vain to remove their corrupt members. A member that
 // started without data would begin an empty cluster.
 func TestRestoreWithoutStore(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard})
 	id, w := r.identity(t), r.write(t)
@@ -97,6 +100,7 @@ func TestRestoreWithoutStore(t *testing.T) {
 // TestRestoreStaleSurvivor: the only member that is left was cut off before the last backup, which is restored instead. Its older data is restored next,
 // and still gets revisions above all backups.
 func TestRestoreStaleSurvivor(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard, Backups: true})
 	leader, followers := r.etcd.Leader(t), r.followers(t)

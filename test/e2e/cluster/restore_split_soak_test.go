@@ -13,11 +13,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestRestoreSplit: after a restore, two members that lose their volumes form an empty cluster, which clients write to. The command that the refusal names
 // keeps the data of the third member, and the volumes of both sides.
 func TestRestoreSplit(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	c := shapes.Start(t, shapes.Options{Kind: shapes.Plain})
 	c.StartController(t)

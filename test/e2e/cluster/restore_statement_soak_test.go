@@ -20,6 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // startWritten starts a shape without EtcdMembers, to which a client writes.
@@ -71,6 +72,7 @@ func (s *shapeRestores) wantLater(t *testing.T, want int64) {
 
 // TestRestoreSize: at zero replicas and with one claim left, all three voters come back, from that claim and from a snapshot. The manifest is then applied.
 func TestRestoreSize(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	s := startWritten(t, shapes.Plain)
 	held := s.writes.acknowledged()
 	s.Plugin(t, "snapshot", s.Ref, "--to", s.file, e2e.Patiently).Contains(t, 0)
@@ -91,6 +93,7 @@ func TestRestoreSize(t *testing.T) {
 
 // TestRestoreScaledIn: the only member with a replica lags. The claims above the replicas are read, and one of them is restored.
 func TestRestoreScaledIn(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	s := startWritten(t, shapes.Plain)
 	s.lag(t, 50)
 	s.kubectl(t, "scale", s.Ref, "--replicas=1")
@@ -107,6 +110,7 @@ func TestRestoreScaledIn(t *testing.T) {
 
 // TestRestoreHalfClaims: of the members that are ahead, one has only its database, and one only its WAL.
 func TestRestoreHalfClaims(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	s := startWritten(t, shapes.Odd)
 	s.lag(t, 50)
 	held, pods := s.writes.acknowledged(), s.Pods()
@@ -123,6 +127,7 @@ func TestRestoreHalfClaims(t *testing.T) {
 
 // TestRestoreKnownLoss: the survivor lags behind a published revision, which is itself not the last.
 func TestRestoreKnownLoss(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	s := startWritten(t, shapes.Plain)
 	held, pods := s.writes.acknowledged(), s.Pods()
 	has := s.lag(t, 50)
@@ -148,6 +153,7 @@ func TestRestoreKnownLoss(t *testing.T) {
 
 // TestRestoreForeign: another namespace has a cluster with the same short peer names.
 func TestRestoreForeign(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	s := startWritten(t, shapes.Plain)
 	held := s.writes.acknowledged()
 	s.Plugin(t, "snapshot", s.Ref, "--to", s.file, e2e.Patiently).Contains(t, 0)
@@ -180,6 +186,7 @@ func (s *shapeRestores) loseTwoClaims(t *testing.T) []string {
 
 // TestRestoreUnderOwner: a GitOps tool keeps scaling the StatefulSet up. With these strategies some pods are made from the current revision.
 func TestRestoreUnderOwner(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	for name, strategy := range map[string]string{"no block": "null", "partition": `{"partition":3}`} {
 		t.Run(name, func(t *testing.T) {
 			s := startWritten(t, shapes.Plain)
@@ -200,6 +207,7 @@ func TestRestoreUnderOwner(t *testing.T) {
 // TestRestoreStopOrder: the empty members' script ignores SIGTERM and starts etcd again and again, as a chart's does. Only the survivor keeps them from
 // bootstrapping, so no write may be acknowledged until the restored members serve.
 func TestRestoreStopOrder(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	s := startWritten(t, shapes.Plain)
 	sets := s.Lab.Client().AppsV1().StatefulSets(s.Namespace)
 	s.Hibernate(t)

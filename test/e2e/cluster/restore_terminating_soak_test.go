@@ -15,10 +15,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestRestoreTerminatingClaims deletes PVCs while their pods run, and follows docs/findings/ClaimTerminating.md. No write may be lost.
 func TestRestoreTerminatingClaims(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd37)
 	r.lab.LoadImages(t, "agent")

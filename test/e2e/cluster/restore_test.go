@@ -21,6 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // druidDatabase is where druid has the database on a volume.
@@ -146,6 +147,7 @@ func (r *rollingCluster) lastTask(t *testing.T) *v1alpha1.EtcdMemberTask {
 
 // TestRestore restores a cluster of members with agents by one command, each time after another loss.
 func TestRestore(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{})
 	var first *e2e.Writer
@@ -218,6 +220,7 @@ func (r *rollingCluster) killedAndCorrupt(t *testing.T) {
 
 // TestRestorePlain restores a StatefulSet in which nothing of ours runs, while somebody scales it up again and again.
 func TestRestorePlain(t *testing.T) {
+	tier.In(t, tier.Lab, tier.SoakMatrix)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
 	id, w := r.identity(t), r.write(t)
@@ -266,6 +269,7 @@ func TestRestorePlain(t *testing.T) {
 
 // TestRestoreDruid restores an Etcd whose StatefulSet druid makes, and wants druid to find nothing to change afterwards.
 func TestRestoreDruid(t *testing.T) {
+	tier.In(t, tier.Lab, tier.SoakMatrix)
 	t.Parallel()
 	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard, Backups: true})
 	if e2e.Soaking() { // TestRestore and TestRestorePlain do the same
@@ -362,6 +366,7 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 
 // TestRestoreFile loses the volume of a cluster of one twice, and restores snapshots: a file, and then an older one on a claim.
 func TestRestoreFile(t *testing.T) {
+	tier.In(t, tier.Lab, tier.SoakMatrix)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{Replicas: 1})
 	id, w := r.identity(t), r.write(t)

@@ -13,10 +13,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestRestoreTried: what would keep a restore from ending is refused before a member is stopped.
 func TestRestoreTried(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	// lost is a cluster that has lost its quorum, and the pod of its survivor.
 	lost := func(t *testing.T) (*rollingCluster, *corev1.Pod) {

@@ -21,6 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // rollWithin is far beyond what a roll of three members takes on a busy machine.
@@ -186,6 +187,7 @@ func (r *rollingCluster) beside(t *testing.T, name string, leaderChanges int, tr
 
 // TestRollBeside rolls the volumes of a cluster under load, again and again, each time beside other trouble. Clusters are side by side.
 func TestRollBeside(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	for _, c := range []struct {
 		name    string

@@ -15,6 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // startRollingDruid starts an etcd that the stand-in for druid runs, with our controller beside it. Its objects are protected
@@ -52,6 +53,7 @@ func ofEtcd(task *v1alpha1.EtcdMemberTask) { task.Spec.ClusterRef.Kind = "Etcd" 
 // TestRollDruid rolls the volumes of an Etcd to another size, for which its StatefulSet is made anew while druid is suspended. The
 // soak also makes them anew as they are, and completes a change of the Etcd at which druid has failed.
 func TestRollDruid(t *testing.T) {
+	tier.In(t, tier.Lab, tier.SoakRolls)
 	t.Parallel()
 	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard})
 	record := func() *history.Recorder {

@@ -15,11 +15,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestRollKills rolls volumes from one class to the other and back, and meanwhile kills the controller, etcd and agents at random
 // moments, ROLL_KILLS times in all: each roll succeeds, and no acknowledged write is lost. SEED repeats a run's choices.
 func TestRollKills(t *testing.T) {
+	tier.In(t, tier.SoakKills)
 	t.Parallel()
 	kills, seed := int(e2e.EnvNumber(t, "ROLL_KILLS", 1000)), seeds.One(t)
 	t.Logf("ROLL_KILLS=%d", kills)

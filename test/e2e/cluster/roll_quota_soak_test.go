@@ -11,10 +11,12 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestExpandWithinQuota expands three PVCs under a ResourceQuota that does not allow a fourth PVC.
 func TestExpandWithinQuota(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd37, func(set *appsv1.StatefulSet) {
 		claim := &set.Spec.VolumeClaimTemplates[0].Spec

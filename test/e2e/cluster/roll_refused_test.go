@@ -23,6 +23,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // wantRejected asks for a task, and wants it to be refused before anything is done.
@@ -207,6 +208,7 @@ func (r *rollingCluster) limit(t *testing.T) {
 // TestRollGitOps: somebody makes the old StatefulSet again whenever it is not there or not as it was. The task ends, or goes on where
 // it was faster; it never deletes the set a second time, and no pod dies.
 func TestRollGitOps(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{StorageClass: lab.ClassStandard})
 	r.limit(t)

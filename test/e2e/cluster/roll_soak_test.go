@@ -18,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // electionTimeout is etcd's default, which the lab's clusters have.
@@ -29,6 +30,7 @@ const everySo = 4
 // TestRollSoak rolls volumes from one class to the other and back: once undisturbed, and then so often that the controller is killed
 // after each step that is ever recorded. It reports what a roll costs.
 func TestRollSoak(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	r := startRolling(t, lab.EtcdOptions{StorageClass: lab.ClassStandard, Size: "384Mi"})
 	classes := []string{lab.ClassExpandable, lab.ClassStandard}
 	for n := range 1 + everySo {
@@ -143,6 +145,7 @@ func (r *rollingCluster) requests(t *testing.T) requestCounts {
 
 // TestRollVolumes: the volumes of a live cluster become ones of another class and size, under continuous load.
 func TestRollVolumes(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	for _, replicas := range []int{3, 5} {
 		t.Run(fmt.Sprint(replicas), func(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // startRollingPlain starts a StatefulSet of etcd in which nothing of ours runs, with a controller beside it.
@@ -117,6 +118,7 @@ func (r *rollingCluster) upgrade(t *testing.T, from, to, spec string, change ...
 
 // TestRollUpgrade upgrades a cluster with a writer, and goes back once. The soak goes on to the next minor version.
 func TestRollUpgrade(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{Version: lab.Etcd35})
 	r.lab.LoadImages(t, "etcd:"+lab.Etcd36)

@@ -17,11 +17,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestRunbookControlPlane follows the pages about Kubernetes' own etcd, and the steps that doctor prints, on three machines with static pods as
 // kubeadm writes them. A fourth has the API server, which stores its objects in that etcd.
 func TestRunbookControlPlane(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	c := startStaticPods(t, "cp-1", "cp-2", "cp-3")
 	for _, name := range controlPlaneRunbooks {
 		if !t.Run(name, func(t *testing.T) { c.follow(t, name) }) {
@@ -32,6 +34,7 @@ func TestRunbookControlPlane(t *testing.T) {
 
 // TestRunbookDamagedData follows the page about a single member that can't start, below an API server.
 func TestRunbookDamagedData(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	startStaticPods(t, "cp-1").follow(t, "control-plane-damaged-data")
 }
 

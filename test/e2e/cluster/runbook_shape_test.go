@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // volatile is what differs from run to run, and what stands for it.
@@ -60,6 +62,7 @@ func looksLike(out, page string) bool {
 }
 
 func TestRunbookShape(t *testing.T) {
+	tier.In(t, tier.AnyCluster)
 	t.Parallel()
 	for _, c := range []struct {
 		out, page string

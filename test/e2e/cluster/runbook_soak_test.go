@@ -19,6 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestRunbookDeadNode follows the page for a dead node. It is not run beside others, which have pods there.
@@ -30,6 +31,7 @@ func TestRunbookDeadNode(t *testing.T) {
 
 // TestRunbookTutorial follows the tutorial. It runs alone, because the controller that it installs would take the tasks of other tests.
 func TestRunbookTutorial(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	l, bin := lab.Get(t), t.TempDir()
 	l.LoadImages(t, "sample-etcd")
 	e2e.BuildCommand(t, bin, "kubectl-etcdmember")

@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 const (
@@ -68,6 +69,7 @@ func followRunbook(t *testing.T, r *rollingCluster, bin, name string) {
 
 // TestRunbookUninstall follows the page about the end of everything, on an API server of its own.
 func TestRunbookUninstall(t *testing.T) {
+	tier.In(t, tier.AnyCluster)
 	t.Parallel()
 	s, bin := e2e.StartAPIServer(t), t.TempDir()
 	e2e.BuildCommand(t, bin, "kubectl-etcdmember")

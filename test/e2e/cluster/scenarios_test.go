@@ -6,10 +6,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/explore"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestQuickScenarios runs two written scenarios and those of two seeds beside the other tests, each with a controller of its own.
 func TestQuickScenarios(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	l := lab.Get(t)
 	e2e.Install(t, l)

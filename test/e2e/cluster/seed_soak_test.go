@@ -21,10 +21,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestSeed works on a seed of Gardener after nothing but 'install --profile gardener'. Its controller sees all namespaces, so it runs alone.
 func TestSeed(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	shapes.StartSeed(t)
 	l := lab.Get(t)
 	l.LoadImages(t, "agent", "controller")

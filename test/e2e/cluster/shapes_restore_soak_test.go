@@ -21,6 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // ledger writes new keys through a cluster's Service for the whole test, and keeps those that were acknowledged.
@@ -115,6 +116,7 @@ type shapeRestores struct {
 
 // TestShapesRestore restores each shape into a new cluster, from its only survivor, and from a file after all volumes were erased.
 func TestShapesRestore(t *testing.T) {
+	tier.In(t, tier.SoakShapes)
 	t.Parallel()
 	for _, row := range shapeRows {
 		t.Run(row.name, func(t *testing.T) {
@@ -204,6 +206,7 @@ func (s *shapeRestores) into(t *testing.T) {
 
 // TestRestoreSharedClaim restores a snapshot that only another user may read, on a volume whose owners the kubelet leaves as they are.
 func TestRestoreSharedClaim(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	s := &shapeRestores{Cluster: shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: 1})}
 	s.StartController(t)

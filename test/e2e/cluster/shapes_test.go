@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // shapeRow is a row of the table in docs/contribute/shapes.md.
@@ -68,6 +69,7 @@ const notNeeded = "not needed"
 
 // TestShapes gives each command to each shape as a user would, while clients write. The results must be those that the manual promises.
 func TestShapes(t *testing.T) {
+	tier.In(t, tier.SoakShapes)
 	t.Parallel()
 	table := shapeTable(t)
 	for _, row := range shapeRows {

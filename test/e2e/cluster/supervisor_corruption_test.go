@@ -15,6 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // fill writes enough that a database has pages to be damaged, and a value that can be recognized. It waits until that is on every
@@ -89,6 +90,7 @@ func (k *supervisedPods) cutLog(t *testing.T, pod string) {
 
 // TestSupervisorCorruption damages the data of a follower in every way, and that of a member which is alone.
 func TestSupervisorCorruption(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	t.Run("a follower", testCorruptFollower)
 	t.Run("a single member", testCorruptSingle)

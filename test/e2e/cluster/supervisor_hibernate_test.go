@@ -12,10 +12,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestSupervisorHibernate: a cluster that sleeps and loses all its disks stays down when it is woken, whatever became of its EtcdMembers.
 func TestSupervisorHibernate(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	k := startSupervisedPods(t, lab.EtcdOptions{})
 	if _, err := k.etcd.Client(t).Put(t.Context(), "precious", "yes"); err != nil {

@@ -15,11 +15,13 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestSupervisorIdle measures what members that nothing happens to cost the API server, by its own metrics and by its etcd. Nobody else
 // may have EtcdMembers on the lab meanwhile. IDLE is for how many seconds, 600 unless given.
 func TestSupervisorIdle(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	k := startSupervisedPods(t, lab.EtcdOptions{})
 	time.Sleep(20 * time.Second) // What follows the bootstrap is published.
 	within := time.Duration(e2e.EnvNumber(t, "IDLE", 600)) * time.Second

@@ -17,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // killTargets are the stages in each of which something is killed.
@@ -40,6 +41,7 @@ type killing struct {
 // TestSupervisorKills kills etcd, its agent, or both, in every stage of a member's life, and wants the cluster back each time: one
 // cluster, one leader, no write lost. KILLS says how often (by default once in each stage), and SEED repeats a run's choices.
 func TestSupervisorKills(t *testing.T) {
+	tier.In(t, tier.SoakKills)
 	t.Parallel()
 	kills, seed := int(e2e.EnvNumber(t, "KILLS", uint64(len(killTargets)))), seeds.One(t)
 	t.Logf("KILLS=%d", kills)

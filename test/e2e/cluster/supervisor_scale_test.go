@@ -13,6 +13,7 @@ import (
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // wantFromStart waits until these are all stages of a member. Its pod may start before 'adopt' has ended, and then waits for that first.
@@ -29,6 +30,7 @@ func (k *supervisedPods) wantFromStart(t *testing.T, name string, want ...string
 
 // TestSupervisorScale grows a cluster from nothing to five members.
 func TestSupervisorScale(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	k := startSupervisedPods(t, lab.EtcdOptions{Replicas: 1})
 	k.wantFromStart(t, "main-0", "New:NewSingleNodeClusterCreated", wayBootstrapped)

@@ -15,11 +15,13 @@ import (
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestSupervisorVersions: what the newest etcd does in the other tests, the oldest does too, and has its peers' TLS turned on. The soak
 // has the version between them.
 func TestSupervisorVersions(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	if e2e.Soaking() {
 		t.Run("3.6", func(t *testing.T) { loseAndRejoin(t, startSupervisedPods(t, lab.EtcdOptions{Version: lab.Etcd36})) })

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // wantMismatch waits until the only mismatch of a member's volume has been restarted on so often.
@@ -33,6 +34,7 @@ func (k *supervisedPods) wantMismatch(t *testing.T, name, volume string, restart
 
 // TestSupervisorVolume: a member gets a volume that is not its own, or one that it can't write to.
 func TestSupervisorVolume(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	k := startSupervisedPods(t, lab.EtcdOptions{Size: "1Gi"})
 	victim, other := k.followers(t)[0], k.followers(t)[1]

@@ -11,11 +11,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestThread is the whole way from a running etcd to what a person sees: agents publish, and status tells the truth, also
 // while members are frozen, cut off and killed.
 func TestThread(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	l := lab.Get(t)
 	e2e.Install(t, l)

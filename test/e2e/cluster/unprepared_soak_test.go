@@ -8,10 +8,12 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestUnpreparedHook: no task stops a pod whose hook would remove its member, even after the template has lost the hook.
 func TestUnpreparedHook(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	t.Parallel()
 	c := shapes.Start(t, shapes.Options{Kind: shapes.Chart, PreStop: true, Password: shapes.NoPassword})
 	c.StartController(t)

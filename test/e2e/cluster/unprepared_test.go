@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // Tasks on clusters that lack what they once needed: a budget, a readiness probe, parallel pods, or the agent.
@@ -39,6 +40,7 @@ func stepsTaken(t *testing.T, c *shapes.Cluster) []string {
 // TestUnpreparedRoll rolls pods without a budget under OrderedReady, to a template without a probe. While the first pod is held, a second
 // member loses its own, which the StatefulSet's controller does not create.
 func TestUnpreparedRoll(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	c := shapes.Start(t, shapes.Options{Kind: shapes.Plain})
 	c.StartController(t)

@@ -22,6 +22,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // handMove makes the calls of a copy of member 0 by hand, each twice, as after a crash.
@@ -281,6 +282,7 @@ func TestWorkloadCopy(t *testing.T) {
 
 // TestWorkloadCopyOrdered: with ReadWriteOncePod all is copied in the last pass, and under OrderedReady a peer is created while member 0 is held.
 func TestWorkloadCopyOrdered(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	w := newCopyWorkload(t, 2, func(set *appsv1.StatefulSet) {
 		set.Spec.PodManagementPolicy, set.Spec.Template.Spec.Containers[0].ReadinessProbe = appsv1.OrderedReadyPodManagement, nil

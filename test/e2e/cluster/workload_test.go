@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // labWorkload is an etcd in pods of the lab, whose set's own controller, scheduler and kubelets do what they do.
@@ -120,6 +121,7 @@ func (w *labWorkload) removed(t *testing.T, task *v1alpha1.EtcdMemberTask) {
 
 // TestWorkload: what a roll does to a StatefulSet, its pods, claims and volumes has the effect that it counts on.
 func TestWorkload(t *testing.T) {
+	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	l := lab.Get(t)
 	e2e.Install(t, l)

@@ -22,6 +22,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // failures break a real etcd, and return the member whose log shows it. Their names are CAUSE/VARIANT.
@@ -139,6 +140,7 @@ var failures = map[string]func(*stage) *loggedEtcd{
 // TestCauseSamples breaks each version of etcd in many ways, and has the tests of pkg/health judge what it logs. With UPDATE_GOLDEN=1 the logs replace
 // the samples of these tests.
 func TestCauseSamples(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	samples := t.TempDir()
 	if os.Getenv("UPDATE_GOLDEN") != "" {
 		samples = e2e.RepoPath("pkg/health/testdata/causes")

@@ -23,6 +23,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lowcpu"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // rawCluster is a real etcd of three members, whose processes and data are the test's alone.
@@ -208,6 +209,7 @@ var snapshotsOften = map[string][]string{
 // up again, and in the end what a stopped member's data hashes to is what the running one said. etcd writes otherwise since 3.6, so
 // that there are two kinds; the soak has all versions.
 func TestDataDirAfterKill(t *testing.T) {
+	tier.In(t, tier.Local, tier.SoakMatrix)
 	t.Parallel()
 	seed := seeds.One(t)
 	kills := int(e2e.EnvNumber(t, "ETCDMEMBER_KILLS", 6))

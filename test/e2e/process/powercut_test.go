@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // The kinds of states that a disk can leave.
@@ -208,6 +209,7 @@ func (k *recording) lastWhole(c powerCut) (index uint64) {
 // TestRescuePowerCut builds, from a recording of real etcd, the states that a disk leaves if it drops writes. No result may differ from the truth
 // without saying so.
 func TestRescuePowerCut(t *testing.T) {
+	tier.In(t, tier.Local, tier.SoakMatrix)
 	t.Parallel()
 	seed, states, most := seeds.One(t), 1, 3
 	if e2e.Soaking() {

@@ -25,6 +25,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // contentsOf has the checksum of each file below a directory.
@@ -63,6 +64,7 @@ func (c *rawCluster) newest() *rawMember {
 // TestRebuild kills all members of a cluster while it is written to, and makes a new cluster of the newest log: no write that was
 // acknowledged is lost, and the old data is as it was.
 func TestRebuild(t *testing.T) {
+	tier.In(t, tier.Local, tier.SoakMatrix)
 	t.Parallel()
 	seed := seeds.One(t)
 	kills := 2

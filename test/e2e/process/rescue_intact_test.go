@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // oddRequest draws from all that the API allows, with so few keys, values and leases that many requests repeat each other or fail.
@@ -50,6 +51,7 @@ func oddRequest(r *rand.Rand, depth int) clientv3.Op {
 
 // TestRescueNoFalseAlarm: whatever clients ask for, each commit of real etcd fits its WAL.
 func TestRescueNoFalseAlarm(t *testing.T) {
+	tier.In(t, tier.Local, tier.SoakMatrix)
 	t.Parallel()
 	r, sets, requests := seeds.Rand(t), []string{"etcd37"}, 600
 	if e2e.Soaking() {

@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // rescued is what the plugin prints with -o json.
@@ -169,6 +170,7 @@ func (k *crash) rescue(t *testing.T, d damage, r *rand.Rand) (outcome string, sh
 
 // TestRescue kills etcd under load, damages its files, and rescues them. Each result has the original's hash at its revision, says why not, or is refused.
 func TestRescue(t *testing.T) {
+	tier.In(t, tier.Local, tier.SoakMatrix)
 	t.Parallel()
 	seed := seeds.One(t)
 	r, sets, rounds := rand.New(rand.NewPCG(seed, 0)), slices.Sorted(maps.Keys(snapshotsOften)), e2e.EnvNumber(t, "ROUNDS", 2)

@@ -22,10 +22,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/s3server"
 	"github.com/etcdmember/kubectl-etcdmember/test/s3server/memory"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestSnapshotS3 saves snapshots of three parts each from this machine, without Kubernetes. It sets variables, so it runs alone.
 func TestSnapshotS3(t *testing.T) {
+	tier.In(t, tier.Local, tier.SoakMatrix)
 	s3server.Isolate(t)
 	server, c := s3server.Start(t), controlplane.Options{Names: []string{"cp-1"}, Quota: 1 << 30}.Start(t)
 	const keys = 18

@@ -17,10 +17,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/controlplane"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestControlPlaneMatrix kills doctor's command at each of its steps, and removes members, with each version of etcd.
 func TestControlPlaneMatrix(t *testing.T) {
+	tier.In(t, tier.SoakMatrix)
 	plugin := e2e.BuildCommand(t, t.TempDir(), "kubectl-etcdmember")
 	for name, o := range map[string]controlplane.Options{
 		"3.5": {Etcd: "etcd35"}, "3.7": {}, "one member": {Names: []string{"cp-1"}},

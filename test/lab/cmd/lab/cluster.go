@@ -44,7 +44,7 @@ func newBuild() *cobra.Command {
 }
 
 func newUp() *cobra.Command {
-	nodes := 3
+	nodes, replace := 3, false
 	cmd := &cobra.Command{
 		Use:   "up",
 		Short: "Start the lab, unless it is up",
@@ -54,6 +54,11 @@ func newUp() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if replace {
+				if err := l.DownIfOther(cmd.Context()); err != nil {
+					return err
+				}
+			}
 			if err := l.Up(cmd.Context(), nodes); err != nil {
 				return err
 			}
@@ -62,6 +67,7 @@ func newUp() *cobra.Command {
 		},
 	}
 	cmd.Flags().IntVar(&nodes, "nodes", nodes, "how many nodes")
+	cmd.Flags().BoolVar(&replace, "replace", replace, "first stop a lab that runs another Kubernetes")
 	return cmd
 }
 

@@ -44,23 +44,6 @@ func (l *Launcher) builder() (build.Builder, error) {
 	return build.Builder{Root: root, Layout: l.Layout, Log: l.Log}, nil
 }
 
-// EnvKubernetes names a folder with the binaries of another Kubernetes, which a lab then starts with.
-const EnvKubernetes = "ETCDMEMBER_LAB_KUBERNETES"
-
-func prebuilt(dir string) (build.Built, error) {
-	dir, err := filepath.Abs(dir)
-	if err != nil {
-		return build.Built{}, fmt.Errorf("reading %s: %w", EnvKubernetes, err)
-	}
-	built := build.Built{Dir: dir}
-	for _, name := range []string{"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet", "kubectl"} {
-		if !built.Has(name) {
-			return built, fmt.Errorf("%s has no %s: set %s to a folder with all binaries of a Kubernetes release", dir, name, EnvKubernetes)
-		}
-	}
-	return built, nil
-}
-
 // Prepare installs and builds everything that the lab needs, and returns the configuration. The caller sets the number of nodes.
 func (l *Launcher) Prepare(ctx context.Context) (sandbox.Config, error) {
 	c := sandbox.Config{Layout: l.Layout}
@@ -107,6 +90,9 @@ func (l *Launcher) Prepare(ctx context.Context) (sandbox.Config, error) {
 		c.Images = append(c.Images, archive)
 	}
 	for _, own := range Own {
+		if own.Etcd {
+			continue // This image needs another etcd, so the tests that use the image load it.
+		}
 		archive, err := l.buildOwn(ctx, b, own)
 		if err != nil {
 			// The lab is still useful without the project's images, for example to debug this failure.

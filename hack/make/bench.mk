@@ -1,0 +1,29 @@
+##@ Benchmarks
+
+.PHONY: bench
+bench: build ## Measure speed against the rivals, in one run; brings up the lab
+	@$(LAB_UP)
+	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'Version|Status' -benchtime 10x -timeout 60m ./test/bench/...
+	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'ControllerIdle|Restore|CopyRoll|Files|Fleet' -benchtime 1x -timeout 60m ./test/bench/...
+	go test -run '^$$' -bench Rescue -benchtime 3x -timeout 60m ./test/bench
+	go test -run '^$$' -bench FullDatabase -benchtime 5x -timeout 60m ./test/bench
+	go test -run '^$$' -bench SnapshotToS3 -benchtime 3x -timeout 60m ./test/bench
+	@$(MAKE) --no-print-directory bench-copy
+	@$(MAKE) --no-print-directory bench-production
+
+# The number of rolls in each case of bench-copy, and a pattern of its cases: (200MiB|2048MiB)/(warm|cold).
+ROLLS ?= 5
+CASES ?= .
+
+.PHONY: bench-copy
+bench-copy: ## Measure a member's downtime in ROLLS (5) copies on a slow disk; brings up the lab
+	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'CopyDowntime/$(CASES)' -benchtime $(ROLLS)x -timeout 60m ./test/bench
+
+# The benchmark reads PRODUCTION_CASES, PRODUCTION_MIB, PRODUCTION_DISK_MBPS and PRODUCTION_COMPACTION_SECONDS: see docs/contribute/benchmarks.md.
+# PRODUCTION_COMMIT measures the programs of another commit.
+.PHONY: bench-production
+bench-production: ## Measure what clients see while commands run on a large cluster: PRODUCTION_CASES at PRODUCTION_MIB (2048); brings up the lab
+	@$(if $(PRODUCTION_COMMIT),$(MAKE) --no-print-directory bin/released RELEASE_COMMIT='$(PRODUCTION_COMMIT)')
+	@mkdir -p bin; echo "==> $@: the whole output is in bin/$@.log"
+	@ETCDMEMBER_LAB=1 PRODUCTION_CHECKOUT='$(if $(PRODUCTION_COMMIT),$(CURDIR)/bin/released)' go test -v -run '^$$' -bench '^BenchmarkProduction$$' -benchtime 1x -timeout 0 ./test/bench 2>&1 \
+		| tee bin/$@.log | grep --line-buffered -E '^ *(figures:|--- |ok|FAIL|panic)|production\w*_test.go' | grep --line-buffered -v ': after [0-9]'

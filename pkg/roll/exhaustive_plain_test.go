@@ -1,6 +1,0 @@
-//go:build !soak
-
-package roll_test
-
-// soakTest says that TestExhaustive leaves nothing out, which takes minutes.
-const soakTest = false
