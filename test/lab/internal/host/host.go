@@ -59,9 +59,9 @@ func Check() error {
 		return fmt.Errorf("%w: it needs Linux's namespaces, and this is %s.\n%s", ErrUnfit, runtime.GOOS, OwnCluster)
 	}
 	if os.Geteuid() != 0 {
-		// Even with -E, sudo sets a PATH without Go. On Debian, a user's PATH lacks /usr/sbin.
+		// With -H, root uses its own caches. sudo sets a PATH without Go. On Debian, a user's PATH lacks /usr/sbin.
 		return fmt.Errorf("%w: it makes namespaces, mounts and loop devices of its own, which needs root, and this is user %d. "+
-			"Try again with 'sudo -E env \"PATH=$PATH:/usr/sbin\"' before the command.\n%s", ErrUnfit, os.Geteuid(), OwnCluster)
+			"Try again with 'sudo -H env \"PATH=$PATH:/usr/sbin\"' before the command.\n%s", ErrUnfit, os.Geteuid(), OwnCluster)
 	}
 	return nil
 }
@@ -94,6 +94,10 @@ func lookPath(name string) string {
 
 // Install installs the missing packages. It prevents their services from starting, both immediately and at the next boot.
 func Install(ctx context.Context, log io.Writer) error {
+	// A run that was killed may have left its policy behind, even if all packages are there.
+	if err := restorePolicy(policyFile); err != nil {
+		return err
+	}
 	lacking := missing()
 	if len(lacking) == 0 {
 		return nil
@@ -106,32 +110,34 @@ func Install(ctx context.Context, log io.Writer) error {
 	start := time.Now()
 	fmt.Fprintf(log, "installing Debian packages: %s\n", strings.Join(packages, " "))
 
-	restore, err := forbidServices()
+	err := withoutServices(ctx, policyFile, func(ctx context.Context) error {
+		err := installPackages(ctx, packages)
+		// An interrupted installation may have enabled the service too.
+		if slices.Contains(packages, "containerd") && lookPath("containerd") != "" {
+			err = errors.Join(err, silenceContainerd(context.WithoutCancel(ctx)))
+		}
+		return err
+	})
 	if err != nil {
 		return err
-	}
-	defer restore()
-
-	install := append([]string{"install", "-y", "-q", "--no-install-recommends"}, packages...)
-	if err := aptGet(ctx, install...); err != nil {
-		// The package lists of a fresh machine are empty or old.
-		if err := aptGet(ctx, "update", "-q"); err != nil {
-			return err
-		}
-		if err := aptGet(ctx, install...); err != nil {
-			return err
-		}
 	}
 	if still := missing(); len(still) > 0 {
 		return fmt.Errorf("%w: after installing %s these commands are still missing: %s", ErrUnfit, strings.Join(packages, ", "), strings.Join(still, ", "))
 	}
-	if slices.Contains(packages, "containerd") {
-		if err := silenceContainerd(ctx); err != nil {
-			return err
-		}
-	}
 	fmt.Fprintf(log, "installed packages in %s\n", time.Since(start).Round(100*time.Millisecond))
 	return nil
+}
+
+func installPackages(ctx context.Context, packages []string) error {
+	install := append([]string{"install", "-y", "-q", "--no-install-recommends"}, packages...)
+	if err := aptGet(ctx, install...); err == nil || ctx.Err() != nil {
+		return err
+	}
+	// The package lists of a fresh machine are empty or old.
+	if err := aptGet(ctx, "update", "-q"); err != nil {
+		return err
+	}
+	return aptGet(ctx, install...)
 }
 
 func packagesOf(commands []string) []string {
@@ -141,45 +147,6 @@ func packagesOf(commands []string) []string {
 	}
 	slices.Sort(packages)
 	return slices.Compact(packages)
-}
-
-// invoke-rc.d runs policyFile before starting a service. The exit code 101 forbids the start.
-const (
-	policyFile = "/usr/sbin/policy-rc.d"
-	policy     = "#!/bin/sh\n# Written by the etcdmember lab while it installs packages.\nexit 101\n"
-)
-
-// forbidServices installs a policy that forbids starting services, and returns a function that restores the previous policy.
-func forbidServices() (restore func(), err error) {
-	kept := policyFile + ".etcdmember-lab"
-	// A run that was killed half-way may have left its policy behind.
-	if text, err := os.ReadFile(policyFile); err == nil && string(text) == policy {
-		if err := os.Remove(policyFile); err != nil {
-			return nil, fmt.Errorf("removing a stale policy: %w", err)
-		}
-	}
-	if _, err := os.Stat(kept); err == nil {
-		if err := os.Rename(kept, policyFile); err != nil {
-			return nil, fmt.Errorf("restoring %s: %w", policyFile, err)
-		}
-	}
-	err = os.Rename(policyFile, kept)
-	had := err == nil
-	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("setting %s aside: %w", policyFile, err)
-	}
-	restore = func() {
-		if had {
-			_ = os.Rename(kept, policyFile)
-		} else {
-			_ = os.Remove(policyFile)
-		}
-	}
-	if err := os.WriteFile(policyFile, []byte(policy), 0o755); err != nil {
-		restore()
-		return nil, fmt.Errorf("forbidding services to start: %w", err)
-	}
-	return restore, nil
 }
 
 // silenceContainerd disables and stops the containerd service. The package was just installed, so nothing else depends on the service.
@@ -212,6 +179,8 @@ func run(ctx context.Context, name string, args ...string) error {
 func runWith(ctx context.Context, env []string, name string, args ...string) error {
 	cmd := exec.CommandContext(ctx, lookPath(name), args...)
 	cmd.Env = append(append(os.Environ(), "DEBIAN_FRONTEND=noninteractive", "PATH="+Path), env...)
+	// Killing apt-get could leave packages half installed.
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("%s %s: %w\n%s", name, strings.Join(args, " "), err, tail(string(out), 20))
