@@ -127,7 +127,7 @@ var mayImport = map[string][]string{
 	"hack/image":                             {"hack/image/images"},
 	"hack/image/images":                      {},
 	"hack/krew":                              {},
-	"hack/mutants":                           {},
+	"hack/mutants":                           {"test/tier"},
 	"cmd/etcdmember-agent":                   {"pkg/agent", "pkg/version"},
 	"cmd/etcdmember-controller":              {"pkg/controller", "pkg/version"},
 
