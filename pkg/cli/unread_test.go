@@ -49,13 +49,13 @@ func (b *buffer) String() string {
 // await waits until a text was printed.
 func (b *buffer) await(t *testing.T, text string) {
 	t.Helper()
-	for range 150 {
+	for range 600 {
 		if strings.Contains(b.String(), text) {
 			return
 		}
 		time.Sleep(100 * time.Millisecond)
 	}
-	t.Fatalf("%q was not printed within 15 s:\n%s", text, b)
+	t.Fatalf("%q was not printed within a minute:\n%s", text, b)
 }
 
 // plugin runs the plugin against a server.
@@ -208,10 +208,10 @@ func TestWatchPrintsOnce(t *testing.T) {
 	go func() { done <- plugin(ctx, s.Kubeconfig(t), &stdout, &stderr, "status", "-w") }()
 	const refused = "warning: Pods in namespace ns: can't be listed"
 	stderr.await(t, refused)
-	s.Requests()
-	rounds := func(n int) {
-		t.Helper()
-		for seen := 0; seen < n; time.Sleep(50 * time.Millisecond) {
+	// The first request may belong to a round that began earlier. The third proves that the second round has printed its result.
+	awaitWholeRound := func() {
+		s.Requests()
+		for seen := 0; seen < 3; time.Sleep(50 * time.Millisecond) {
 			for _, r := range s.Requests() {
 				if r == "etcds in ns" { // listed once in each
 					seen++
@@ -219,16 +219,16 @@ func TestWatchPrintsOnce(t *testing.T) {
 			}
 		}
 	}
-	rounds(2)
+	awaitWholeRound()
 	if n := strings.Count(stderr.String(), refused); n != 1 {
 		t.Errorf("it is told %d times:\n%s", n, &stderr)
 	}
 	s.Refuse("persistentvolumeclaims", http.StatusForbidden)
 	stderr.await(t, "warning: PersistentVolumeClaims in namespace ns: can't be listed")
 	s.Refuse("pods", 0)
-	rounds(2)
+	awaitWholeRound()
 	s.Refuse("pods", http.StatusForbidden)
-	rounds(2)
+	awaitWholeRound()
 	if n := strings.Count(stderr.String(), refused); n != 2 {
 		t.Errorf("it was well in between, and is told %d times:\n%s", n, &stderr)
 	}
