@@ -95,7 +95,7 @@ func TestSchemaVersion(t *testing.T) {
 		for _, now := range all {
 			then := &unstructured.Unstructured{}
 			plural, group, _ := strings.Cut(now.GetName(), ".")
-			if err := yaml.Unmarshal(git("show", release+":config/crd/"+group+"_"+plural+".yaml"), then); err != nil {
+			if err := yaml.Unmarshal(git("show", release+":config/crd/"+group+"_"+plural+".yaml"), &then.Object); err != nil {
 				t.Fatal(err)
 			}
 			switch version, released := ownerOf(now).version, ownerOf(then).version; {
