@@ -24,7 +24,8 @@ import (
 // That is repeated after each fault: a member dies, lags, or can't be asked, a person deletes a claim or a pod, leadership moves or
 // is lost, somebody makes the set again from the old template; and in each fog, which hides a part of the cluster.
 //
-// What takes build tag soak: with 5 members, the fog, carrying an aborted task on to its end, and faults or being stopped where more
+// 'make test' leaves out the clusters of 5 members.
+// What only the soak checks: with 5 members, the fog, carrying an aborted task on to its end, and faults or being stopped where more
 // than two members other than the one in progress are in trouble already.
 //
 // Members that only differ by their ordinals are not told apart, so that each state is looked at in one order of the members.
@@ -33,7 +34,7 @@ func TestExhaustive(t *testing.T) {
 	var states, decisions atomic.Int64
 	t.Run("all", func(t *testing.T) {
 		for _, typ := range []roll.Type{roll.RollPods, roll.RollVolumes, roll.Defragment} {
-			for _, n := range []int{1, 3, 5} {
+			for _, n := range tier.Bound([]int{1, 3}, []int{1, 3, 5}) {
 				t.Run(fmt.Sprintf("%s/%d", typ, n), func(t *testing.T) {
 					t.Parallel()
 					c := newChecker(typ, n)

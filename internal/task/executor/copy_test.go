@@ -138,7 +138,7 @@ func TestCopyFaults(t *testing.T) {
 				t.Parallel()
 				whole, seen := arrange(t), map[v1alpha1.TaskPhase]bool{}
 				whole.runCopy()
-				for k := 1; k <= whole.calls; k += 2*whole.replicas - 1 { // each member repeats the calls of a single one
+				for k := 1; k <= whole.calls; k += sampled(2*whole.replicas - 1) { // each member repeats the calls of a single one
 					s := arrange(t)
 					s.onCall = func(n int) {
 						if n == k {
@@ -150,7 +150,7 @@ func TestCopyFaults(t *testing.T) {
 						t.Fatalf("at call %d: %s: %s", k, s.task.Status.Phase, s.task.Status.Message)
 					}
 				}
-				if len(seen) != len(tc.ends) {
+				if triesEveryCall() && len(seen) != len(tc.ends) {
 					t.Errorf("the task ended only as %v", seen)
 				}
 			})

@@ -38,7 +38,7 @@ func meanwhile(t *testing.T, event func(*sim), check func(s *sim, method v1alpha
 			t.Parallel()
 			whole := newDruidRoll(t, method)
 			whole.run(simLimit)
-			for k := 1; k < whole.calls && !t.Failed(); k += 3 {
+			for k := 1; k < whole.calls && !t.Failed(); k += sampled(3) {
 				s, happened := newDruidRoll(t, method), false
 				s.onCall = func(n int) {
 					if !happened && n >= k && s.task.Status.StartedAt != nil {
@@ -129,7 +129,7 @@ func TestHibernationDuringOtherTasks(t *testing.T) {
 		"grow":    simCases["grow volumes in place"].config(),
 	} {
 		// The Etcd is hibernated after so many passes, until the task has ended before that.
-		for k := 1; !t.Failed(); k += 2 {
+		for k := 1; !t.Failed(); k += sampled(2) {
 			s := newSim(t, 3, config)
 			if name == "replace" {
 				s.task.Spec.Members = s.task.Spec.Members[1:2]

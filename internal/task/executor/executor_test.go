@@ -248,7 +248,7 @@ func TestCrashes(t *testing.T) {
 			}
 			whole := make(t)
 			whole.run(simLimit)
-			for k := 1; k <= whole.calls; k++ {
+			for k := 1; k <= whole.calls; k += sampled(1) {
 				for _, after := range []bool{false, true} {
 					s := make(t)
 					s.failAt, s.after = k, after
@@ -270,7 +270,7 @@ func TestCrashPairs(t *testing.T) {
 	c := simCases["roll volumes"]
 	whole := newSim(t, c.replicas, c.config())
 	whole.run(simLimit)
-	for k := 1; k <= whole.calls; k += 3 {
+	for k := 1; k <= whole.calls; k += sampled(3) {
 		for _, distance := range []int{1, 2, 3, 5, 8, 13} {
 			s := newSim(t, c.replicas, c.config())
 			s.failAt, s.after = k, true
@@ -367,7 +367,7 @@ func TestTasksBesideFaults(t *testing.T) {
 	}
 	for name, fault := range faults {
 		t.Run(name, func(t *testing.T) {
-			for k := 1; k <= whole.calls; k++ {
+			for k := 1; k <= whole.calls; k += sampled(1) {
 				s := newSim(t, c.replicas, c.config())
 				done := false
 				// Between the last look and the step only the budget can prevent harm.
@@ -404,7 +404,7 @@ func TestTemplateChanged(t *testing.T) {
 			}
 			whole := make()
 			whole.run(simLimit)
-			for k := 1; k <= whole.calls; k++ {
+			for k := 1; k <= whole.calls; k += sampled(1) {
 				s := make()
 				s.onObserve = func(n int) {
 					if n >= k && s.revision != "r2" {

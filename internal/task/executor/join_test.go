@@ -130,7 +130,7 @@ func TestJoinFaults(t *testing.T) {
 				if name == "corrupt" {
 					stride = 1
 				}
-				for k := 1; k <= whole.calls; k += stride {
+				for k := 1; k <= whole.calls; k += sampled(stride) {
 					s := newJoinSim(t, change)
 					s.onCall = func(n int) {
 						if n == k {
@@ -143,7 +143,7 @@ func TestJoinFaults(t *testing.T) {
 						t.Fatalf("at call %d: %d learners; %s: %s", k, s.join.added, st.Phase, st.Message)
 					}
 				}
-				if stride == 1 && len(seen) != len(tc.ends) {
+				if triesEveryCall() && stride == 1 && len(seen) != len(tc.ends) {
 					t.Errorf("the task ended only as %v", seen)
 				}
 			})

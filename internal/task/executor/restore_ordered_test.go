@@ -31,7 +31,7 @@ func TestOrderedRestore(t *testing.T) {
 	started := whole.calls
 	whole.run(200)
 	whole.wantRestored()
-	for call := started; call <= whole.calls; call++ {
+	for call := started; call <= whole.calls; call += sampled(1) {
 		for _, after := range []bool{false, true} {
 			s := newOrderedRestoreSim(t)
 			s.failAt, s.after = call, after

@@ -7,7 +7,15 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
+
+// sampled returns the distance between the calls at which a test injects its fault. 'make test' tries only a sample of
+// the calls. The factor is a prime, so that the sample does not hit the same call of every pass.
+func sampled(distance int) int { return distance * tier.Bound(13, 1) }
+
+// triesEveryCall reports whether a test can expect every outcome. A sample may miss the few calls that lead to one.
+func triesEveryCall() bool { return sampled(1) == 1 }
 
 func (s *sim) executor() *Executor {
 	s.dead = false

@@ -16,6 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // storm is a series of random faults while a task works on a cluster, caused by people, GitOps tools, kubelets, nodes,
@@ -358,7 +359,7 @@ func TestStorm(t *testing.T) {
 		return otherwise
 	}
 	found := map[string]int{}
-	for seed := range seeds.Range(t, number("STORMS", 100)) {
+	for seed := range seeds.Range(t, number("STORMS", tier.Bound[uint64](10, 100))) {
 		task, replicas, weather := forecast(seed)
 		wrong := blow(t, task, replicas, weather, nil)
 		if len(wrong) == 0 {

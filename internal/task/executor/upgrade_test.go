@@ -62,7 +62,7 @@ func TestAbortedUpgrade(t *testing.T) {
 	startsUpgrade(whole, true)
 	whole.run(simLimit)
 	back, through := 0, 0
-	for k := 1; k <= whole.calls; k++ {
+	for k := 1; k <= whole.calls; k += sampled(1) {
 		s := newSim(t, 3, upgradeTo37())
 		startsUpgrade(s, true)
 		crash := k % 11
@@ -147,7 +147,7 @@ func TestUpgradeBesideFaults(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			for k := 1; k <= whole.calls; k += 2 {
+			for k := 1; k <= whole.calls; k += sampled(2) {
 				s := newSim(t, 3, upgradeTo37())
 				agreesLater(s)
 				agree, done := s.onObserve, false
