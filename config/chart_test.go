@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // helm renders the chart with Helm's own engine.
@@ -130,6 +131,7 @@ func seed(readSecrets bool) manifests.Options {
 // TestChart: the chart has the same objects as 'kubectl etcdmember install'. The Namespace is Helm's to create, and 'helm uninstall' keeps
 // the CustomResourceDefinitions.
 func TestChart(t *testing.T) {
+	tier.In(t, tier.Local)
 	t.Parallel()
 	h := buildHelm(t)
 	const onSeed = "{profile: gardener, controller: {podAnnotations: {a: b}, imagePullSecrets: [{name: pull}], "

@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 const (
@@ -116,6 +118,7 @@ func TestAlertsAreComplete(t *testing.T) {
 
 // TestRules runs testdata/alerts.yaml: each alert fires when it must, and not before or after. It also parses the dashboard's queries, as rules.
 func TestRules(t *testing.T) {
+	tier.In(t, tier.Local)
 	dir := t.TempDir()
 	write(t, filepath.Join(dir, "rules.yaml"), rules(t))
 	if err := os.WriteFile(filepath.Join(dir, "alerts.yaml"), []byte(read(t, "testdata/alerts.yaml")), 0o600); err != nil {

@@ -6,11 +6,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestSharedLibraries wants the modules that import client-go to build it from the same versions as the project does. If one
 // version differs, the go command compiles k8s.io/api and client-go again, which adds minutes to a run with an empty cache.
 func TestSharedLibraries(t *testing.T) {
+	tier.In(t, tier.Local)
 	want := clientModules(t, ".")
 	if len(want) < 10 {
 		t.Fatalf("client-go is built from %q: the rule would prove nothing", want)

@@ -6,10 +6,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestPublicAPI runs the check of 'make verify' on a small module.
 func TestPublicAPI(t *testing.T) {
+	tier.In(t, tier.Local)
 	m := newSmallModule(t)
 	m.write("pkg/a/a.go", "package a\n\nfunc F(t T) {}\n\ntype T struct{ Field int }\n\nfunc (T) Method() {}\n")
 	m.write("pkg/a/internal/b/b.go", "package b\n\nfunc Gone() {}\n")

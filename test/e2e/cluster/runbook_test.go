@@ -29,7 +29,7 @@ var ownCluster = append([]string{"archive-and-restore", "dead-node", "fleet-volu
 var controlPlaneRunbooks = []string{"control-plane-database-full", "control-plane-damaged-member", "control-plane-dead-node", "control-plane-quorum-lost"}
 
 // TestRunbooks follows the pages of docs/runbooks as a person would, on one cluster and one after the other: each begins and ends with
-// a healthy cluster. 'make runbooks' follows all of them, and 'make test' those that take seconds.
+// a healthy cluster. 'make runbooks' follows all of them, and 'make test-e2e' those that take seconds.
 func TestRunbooks(t *testing.T) {
 	t.Parallel()
 	bin := t.TempDir()

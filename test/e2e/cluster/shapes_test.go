@@ -34,7 +34,7 @@ type shapeRow struct {
 	hibernated bool
 }
 
-// shapeRows that are named as their kind are part of 'make test'.
+// shapeRows that are named as their kind also run without SOAK=1.
 var shapeRows = []shapeRow{
 	{name: "plain", options: shapes.Options{Kind: shapes.Plain}},
 	{name: "chart", options: shapes.Options{Kind: shapes.Chart}},
@@ -61,7 +61,7 @@ var shapeTasks = []struct {
 	{"replace", (*shapeRun).replace},
 }
 
-// cheapTask is the one of 'make test'. Plugin and controller must both find the members, and log in as root.
+// cheapTask is the only task without SOAK=1. Plugin and controller must both find the members, and log in as root.
 const cheapTask = "move-leader"
 
 // notNeeded is in the table for roll-pods on an Etcd: druid never leaves a pod outdated.

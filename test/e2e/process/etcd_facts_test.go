@@ -18,6 +18,7 @@ import (
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // What the plugin and the agent take for granted of etcd, tried with real ones.
@@ -72,6 +73,7 @@ func TestLongElection(t *testing.T) {
 
 // TestStartedWithoutQuorum: a member that was started alone answers nothing, not even its status, and the plugin says why.
 func TestStartedWithoutQuorum(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := startRawCluster(t, "etcd37")
 	for _, m := range c.members {
@@ -251,6 +253,7 @@ func TestCompactFreesPages(t *testing.T) {
 
 // TestActivePeers: members that listen on another port than the member list has serve through the third, and only the metrics show it.
 func TestActivePeers(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := startWhole(t, "etcd37")
 	want := func(m *rawMember, n int) {

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/controlplane"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // nodes is an etcd on which the plugin carries out tasks itself.
@@ -63,6 +64,7 @@ func (n nodes) fragment(t *testing.T) {
 }
 
 func TestLocalTasks(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	n, clients := nodes{controlplane.Start(t)}, map[string]*clientv3.Client{}
 	for _, m := range n.Members {

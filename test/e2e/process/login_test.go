@@ -21,6 +21,7 @@ import (
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 const rootPassword = "correct horse"
@@ -124,6 +125,7 @@ func TestLogin(t *testing.T) {
 
 // TestLoginAfterRestore: a member waits for ever with a token whose raft index its new log has not reached. The session gives that token up.
 func TestLoginAfterRestore(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c, ctx := startLockedCluster(t, "etcd37"), t.Context()
 	admin := c.admin()
@@ -155,6 +157,7 @@ func TestLoginAfterRestore(t *testing.T) {
 
 // TestPluginWithPassword: what the plugin says with the password, with a wrong one and without one, of a learner, and without a quorum.
 func TestPluginWithPassword(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c, ctx := startLockedCluster(t, "etcd37"), t.Context()
 	right, endpoint := passwordFile(t, rootPassword), "--endpoints="+c.members[0].client

@@ -9,11 +9,13 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestWhatIsNoMember: etcd's gRPC proxy passes on the status of any member, and lists only itself; a machine that failed to join leaves its
 // entry in the member list. Both are named as what they are.
 func TestWhatIsNoMember(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c, at := startRawCluster(t, "etcd37"), apiserver.FreePort(t)
 	var urls []string

@@ -156,6 +156,7 @@ func (c *rawCluster) rebuild(set, token string) {
 
 // TestRebuildAlarmed: a member was found corrupt before the cluster was lost. The new cluster, of another member's data, accepts writes.
 func TestRebuildAlarmed(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := newRawCluster(t, "etcd37")
 	c.startAll()
@@ -231,6 +232,7 @@ func (c *rawCluster) startAll() {
 
 // TestRebuildRemoved: the only survivor was removed from its cluster, and has applied that. etcd does not start with such data.
 func TestRebuildRemoved(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := newRawCluster(t, "etcd37")
 	c.members[1].paths.WAL = ""
@@ -326,6 +328,7 @@ func TestRebuildRemoved(t *testing.T) {
 
 // TestSurveyLocked: corrupt data does not count for a quorum just because a process has its lock.
 func TestSurveyLocked(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := newRawCluster(t, "etcd37")
 	c.startAll()

@@ -305,6 +305,7 @@ func TestRescueAltered(t *testing.T) {
 
 // TestRescueUndo brings back keys that were deleted and compacted, and that the snapshot lacks.
 func TestRescueUndo(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c, client := startAlone(t, "etcd37")
 	m, dir := c.members[0], t.TempDir()

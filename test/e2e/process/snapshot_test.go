@@ -12,10 +12,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/test/dbfile"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestSnapshotDamaged zeroes a page in the databases of both followers, which serve on. Their snapshots have the right checksum, and are not kept.
 func TestSnapshotDamaged(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := startWhole(t, "etcd37")
 	client := c.client()
@@ -63,6 +65,7 @@ func TestSnapshotDamaged(t *testing.T) {
 
 // TestSnapshotOfSplit: a Job can't know which side has the data, so it saves neither.
 func TestSnapshotOfSplit(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := startWhole(t, "etcd37")
 	alone := c.members[0]
@@ -80,6 +83,7 @@ func TestSnapshotOfSplit(t *testing.T) {
 
 // TestSnapshotsOfSeveralMembers: one member's silent corruption must not get into all snapshots that are kept.
 func TestSnapshotsOfSeveralMembers(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := startWhole(t, "etcd37")
 	endpoints, asked := []string{c.members[0].client, c.members[1].client, c.members[2].client}, map[string]bool{}

@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // startWhole starts a cluster whose members have their logs in their data directories.
@@ -150,6 +151,7 @@ func TestSurveyAlarmAndLearner(t *testing.T) {
 
 // TestSurveyHashes: members that stop at different revisions have a hash in common, although only one has compacted.
 func TestSurveyHashes(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := startWhole(t, "etcd37")
 	c.writeKeys(17, c.members...)

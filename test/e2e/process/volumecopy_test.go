@@ -15,11 +15,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestVolumeCopy copies the two volumes of a single member during writes and a defragmentation. On the copy it has every acknowledged write, which it
 // can't have got from a peer.
 func TestVolumeCopy(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := newRawCluster(t, "etcd37")
 	m := c.members[1] // its log is elsewhere
