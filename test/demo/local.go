@@ -21,6 +21,17 @@ type local struct {
 	members   []*exec.Cmd
 }
 
+// showLocal shows the health of an etcd that needs no Kubernetes.
+func (d *demo) showLocal(ctx context.Context) error {
+	d.say("Build etcd, run three members on this machine, and query them")
+	members, err := d.startLocal(ctx)
+	defer members.stop()
+	if err != nil {
+		return err
+	}
+	return members.show(ctx, d)
+}
+
 // startLocal builds an etcd with the flags that the lab uses, so that the lab finds its packages in Go's build cache, and starts three
 // members. The caller stops them, also after an error.
 func (d *demo) startLocal(ctx context.Context) (*local, error) {

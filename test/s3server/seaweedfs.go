@@ -3,12 +3,12 @@ package s3server
 import (
 	"fmt"
 	"net"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
+	"github.com/etcdmember/kubectl-etcdmember/test/conda"
 	"github.com/etcdmember/kubectl-etcdmember/test/s3server/memory"
 )
 
@@ -19,16 +19,11 @@ func Conda(t testing.TB, pkg, program string) string {
 	if path, err := exec.LookPath(program); err == nil {
 		return path
 	}
-	cache, err := os.UserCacheDir()
-	must(t, err)
-	dir := filepath.Join(cache, "kubectl-etcdmember", "conda", pkg)
-	path := filepath.Join(dir, "bin", program)
-	if _, err := os.Stat(path); err != nil {
-		if out, err := exec.Command("micromamba", "create", "-y", "-p", dir, "-c", "conda-forge", pkg).CombinedOutput(); err != nil {
-			t.Fatalf("this test needs %s in PATH, or micromamba to install it: %v\n%s", program, err, out)
-		}
+	bin, err := conda.Install(t.Context(), pkg, pkg)
+	if err != nil {
+		t.Fatalf("this test needs %s in PATH, or micromamba to install it: %v", program, err)
 	}
-	return path
+	return filepath.Join(bin, program)
 }
 
 // SeaweedFS returns the command line and the environment of a server that runs all components on one address. The S3 port is 8333 unless
