@@ -17,12 +17,14 @@ CASES ?= .
 
 .PHONY: bench-copy
 bench-copy: ## Measure a member's downtime in ROLLS (5) copies on a slow disk; brings up the lab
+	@$(LAB_UP)
 	ETCDMEMBER_LAB=1 go test -run '^$$' -bench 'CopyDowntime/$(CASES)' -benchtime $(ROLLS)x -timeout 60m ./test/bench
 
 # The benchmark reads PRODUCTION_CASES, PRODUCTION_MIB, PRODUCTION_DISK_MBPS and PRODUCTION_COMPACTION_SECONDS: see docs/contribute/benchmarks.md.
 # PRODUCTION_COMMIT measures the programs of another commit.
 .PHONY: bench-production
 bench-production: ## Measure what clients see while commands run on a large cluster: PRODUCTION_CASES at PRODUCTION_MIB (2048); brings up the lab
+	@$(LAB_UP)
 	@$(if $(PRODUCTION_COMMIT),$(MAKE) --no-print-directory bin/released RELEASE_COMMIT='$(PRODUCTION_COMMIT)')
 	@mkdir -p bin; echo "==> $@: the whole output is in bin/$@.log"
 	@ETCDMEMBER_LAB=1 PRODUCTION_CHECKOUT='$(if $(PRODUCTION_COMMIT),$(CURDIR)/bin/released)' go test -v -run '^$$' -bench '^BenchmarkProduction$$' -benchtime 1x -timeout 0 ./test/bench 2>&1 \
