@@ -10,6 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll/internal/oracle"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestExhaustive looks at every state that clusters of 1, 3 and 5 members can be in during a task: every member of those that are
@@ -23,7 +24,8 @@ import (
 // That is repeated after each fault: a member dies, lags, or can't be asked, a person deletes a claim or a pod, leadership moves or
 // is lost, somebody makes the set again from the old template; and in each fog, which hides a part of the cluster.
 //
-// What takes build tag soak: with 5 members, the fog, carrying an aborted task on to its end, and faults or being stopped where more
+// 'make test' leaves out the clusters of 5 members.
+// What only the soak checks: with 5 members, the fog, carrying an aborted task on to its end, and faults or being stopped where more
 // than two members other than the one in progress are in trouble already.
 //
 // Members that only differ by their ordinals are not told apart, so that each state is looked at in one order of the members.
@@ -32,7 +34,7 @@ func TestExhaustive(t *testing.T) {
 	var states, decisions atomic.Int64
 	t.Run("all", func(t *testing.T) {
 		for _, typ := range []roll.Type{roll.RollPods, roll.RollVolumes, roll.Defragment} {
-			for _, n := range []int{1, 3, 5} {
+			for _, n := range tier.Bound([]int{1, 3}, []int{1, 3, 5}) {
 				t.Run(fmt.Sprintf("%s/%d", typ, n), func(t *testing.T) {
 					t.Parallel()
 					c := newChecker(typ, n)
@@ -96,7 +98,7 @@ func (c *checker) all(t *testing.T, w world) {
 	c.seen++
 	c.progress(t, w)
 	few := c.n < 5
-	if !few && !soakTest && c.troubles(&w) > 2 {
+	if !few && !soaking && c.troubles(&w) > 2 {
 		return
 	}
 	for _, stop := range []v1alpha1.TaskDesired{v1alpha1.DesiredPaused, v1alpha1.DesiredAborted} {
@@ -105,11 +107,11 @@ func (c *checker) all(t *testing.T, w world) {
 		if d := c.decide(t, &w); stop == v1alpha1.DesiredPaused && d.Kind == roll.Done {
 			c.fail(t, &w, &d, "a paused task ends")
 		}
-		if (few || soakTest) && stop == v1alpha1.DesiredAborted {
+		if (few || soaking) && stop == v1alpha1.DesiredAborted {
 			c.progress(t, w)
 		}
 	}
-	for f := clear + 1; (few || soakTest) && f < fogs; f++ {
+	for f := clear + 1; (few || soaking) && f < fogs; f++ {
 		w := w
 		w.fog = f
 		c.decide(t, &w)
@@ -440,3 +442,6 @@ func (c *checker) faults(w world) iter.Seq[world] {
 		}
 	}
 }
+
+// soaking says that TestExhaustive leaves nothing out, which takes minutes.
+var soaking = tier.Soaking()

@@ -17,10 +17,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // TestProductionNearlyFull enlarges volumes whose databases only keep their size because clients compact. An open snapshot would fill them.
 func TestProductionNearlyFull(t *testing.T) {
+	tier.In(t, tier.SoakAlone)
 	c := Start(t, Options{MiB: 400, Checkout: os.Getenv("PRODUCTION_CHECKOUT")})
 	client, writes := c.Connect(t, c.Pods()...), 0
 	defer sleep.Repeat(t.Context(), 30*time.Millisecond, func(ctx context.Context) {

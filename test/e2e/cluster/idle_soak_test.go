@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // In these tests, no client writes while a member receives the leader's database. etcd 3.6 and 3.7 then wait for one more log entry.
 
 func TestIdleTasks(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	r := startRollingPlain(t, lab.Etcd36)
 	afterMissedWrites := func(command string) {
@@ -34,6 +36,7 @@ func TestIdleTasks(t *testing.T) {
 }
 
 func TestIdleAgents(t *testing.T) {
+	tier.In(t, tier.SoakRolls)
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{})
 	r.writeMany(t, r.etcd.Leader(t), 11_000, 1)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 const (
@@ -28,7 +29,7 @@ var ownCluster = append([]string{"archive-and-restore", "dead-node", "fleet-volu
 var controlPlaneRunbooks = []string{"control-plane-database-full", "control-plane-damaged-member", "control-plane-dead-node", "control-plane-quorum-lost"}
 
 // TestRunbooks follows the pages of docs/runbooks as a person would, on one cluster and one after the other: each begins and ends with
-// a healthy cluster. 'make runbooks' follows all of them, and 'make test' those that take seconds.
+// a healthy cluster. 'make runbooks' follows all of them, and 'make test-e2e' those that take seconds.
 func TestRunbooks(t *testing.T) {
 	t.Parallel()
 	bin := t.TempDir()
@@ -68,6 +69,7 @@ func followRunbook(t *testing.T, r *rollingCluster, bin, name string) {
 
 // TestRunbookUninstall follows the page about the end of everything, on an API server of its own.
 func TestRunbookUninstall(t *testing.T) {
+	tier.In(t, tier.AnyCluster)
 	t.Parallel()
 	s, bin := e2e.StartAPIServer(t), t.TempDir()
 	e2e.BuildCommand(t, bin, "kubectl-etcdmember")

@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // shapeRow is a row of the table in docs/contribute/shapes.md.
@@ -33,7 +34,7 @@ type shapeRow struct {
 	hibernated bool
 }
 
-// shapeRows that are named as their kind are part of 'make test'.
+// shapeRows that are named as their kind also run without SOAK=1.
 var shapeRows = []shapeRow{
 	{name: "plain", options: shapes.Options{Kind: shapes.Plain}},
 	{name: "chart", options: shapes.Options{Kind: shapes.Chart}},
@@ -60,7 +61,7 @@ var shapeTasks = []struct {
 	{"replace", (*shapeRun).replace},
 }
 
-// cheapTask is the one of 'make test'. Plugin and controller must both find the members, and log in as root.
+// cheapTask is the only task without SOAK=1. Plugin and controller must both find the members, and log in as root.
 const cheapTask = "move-leader"
 
 // notNeeded is in the table for roll-pods on an Etcd: druid never leaves a pod outdated.
@@ -68,6 +69,7 @@ const notNeeded = "not needed"
 
 // TestShapes gives each command to each shape as a user would, while clients write. The results must be those that the manual promises.
 func TestShapes(t *testing.T) {
+	tier.In(t, tier.SoakShapes)
 	t.Parallel()
 	table := shapeTable(t)
 	for _, row := range shapeRows {

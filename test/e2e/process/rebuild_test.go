@@ -25,6 +25,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 
 // contentsOf has the checksum of each file below a directory.
@@ -63,6 +64,7 @@ func (c *rawCluster) newest() *rawMember {
 // TestRebuild kills all members of a cluster while it is written to, and makes a new cluster of the newest log: no write that was
 // acknowledged is lost, and the old data is as it was.
 func TestRebuild(t *testing.T) {
+	tier.In(t, tier.Local, tier.SoakMatrix)
 	t.Parallel()
 	seed := seeds.One(t)
 	kills := 2
@@ -154,6 +156,7 @@ func (c *rawCluster) rebuild(set, token string) {
 
 // TestRebuildAlarmed: a member was found corrupt before the cluster was lost. The new cluster, of another member's data, accepts writes.
 func TestRebuildAlarmed(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := newRawCluster(t, "etcd37")
 	c.startAll()
@@ -229,6 +232,7 @@ func (c *rawCluster) startAll() {
 
 // TestRebuildRemoved: the only survivor was removed from its cluster, and has applied that. etcd does not start with such data.
 func TestRebuildRemoved(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := newRawCluster(t, "etcd37")
 	c.members[1].paths.WAL = ""
@@ -324,6 +328,7 @@ func TestRebuildRemoved(t *testing.T) {
 
 // TestSurveyLocked: corrupt data does not count for a quorum just because a process has its lock.
 func TestSurveyLocked(t *testing.T) {
+	tier.In(t, tier.Etcd)
 	t.Parallel()
 	c := newRawCluster(t, "etcd37")
 	c.startAll()
