@@ -1,4 +1,4 @@
-// Package monitoring tests the alerts and the dashboard: against the findings and metrics that there are, and with Prometheus' own code.
+// Package monitoring tests the alerts and the dashboard: against the pages and metrics that exist, and with Prometheus' own code.
 package monitoring
 
 import (
@@ -75,36 +75,10 @@ func alerts(t *testing.T) map[string]rule {
 	return all
 }
 
-// TestFindingsHaveAlerts: each finding that can be critical, by the index in docs/findings, has an alert that links to its page.
-func TestFindingsHaveAlerts(t *testing.T) {
-	all, critical := alerts(t), 0
-	for _, row := range regexp.MustCompile(`(?m)^\| \[(\w+)\]\(\w+\.md\) \| Critical\b`).FindAllStringSubmatch(read(t, root+"docs/findings/README.md"), -1) {
-		critical++
-		a, code := all["Etcd"+row[1]], row[1]
-		if a.Alert == "" {
-			t.Errorf("there is no alert Etcd%s for the critical finding %s: add it to rules.yaml, and its test to testdata/alerts.yaml", code, code)
-			continue
-		}
-		if !strings.Contains(a.Expr, fmt.Sprintf(`etcdmember_finding{code=%q, severity="Critical"}`, code)) {
-			t.Errorf("%s is about another finding: %s", a.Alert, a.Expr)
-		}
-		if want := pages + "findings/" + code + ".md"; a.Annotations["runbook_url"] != want {
-			t.Errorf("%s links to %s, not to %s", a.Alert, a.Annotations["runbook_url"], want)
-		}
-	}
-	if critical < 10 {
-		t.Fatalf("only %d critical findings were found: the test would prove nothing", critical)
-	}
-}
-
 func TestAlertsAreComplete(t *testing.T) {
-	tested := read(t, "testdata/alerts.yaml")
 	for name, a := range alerts(t) {
 		if a.For == "" || !slices.Contains([]string{"critical", "warning"}, a.Labels["severity"]) || a.Annotations["summary"] == "" || a.Annotations["description"] == "" {
 			t.Errorf("%s lacks for, severity, summary or description: %+v", name, a)
-		}
-		if !strings.Contains(tested, "- alertname: "+name+"\n") {
-			t.Errorf("%s has no test in testdata/alerts.yaml", name)
 		}
 		path, heading, _ := strings.Cut(strings.TrimPrefix(a.Annotations["runbook_url"], pages), "#")
 		page := strings.ToLower(read(t, root+"docs/"+path))

@@ -1,5 +1,5 @@
-# Alerts about etcd clusters. Each critical finding has an alert that links to the finding's page. A test compares the alerts with
-# docs/findings, and runs the cases in testdata/alerts.yaml.
+# Alerts about etcd clusters. TestAlerts in pkg/controller checks that each alert fires on what the controller exports,
+# and that routine work fires none. testdata/alerts.yaml checks delays and texts.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -10,10 +10,13 @@ metadata:
 spec:
   groups:
   # After a restart, the controller exports no cluster metrics for a minute. keep_firing_for bridges that gap.
+  # A cluster that wakes up has no quorum yet, so the alerts about quorum ignore the first 10 minutes after a hibernation.
   - name: etcdmember-findings
     rules:
     - alert: EtcdQuorumLost
-      expr: max without (instance, pod) (etcdmember_finding{code="QuorumLost", severity="Critical"}) == 1
+      expr: |
+        max without (instance, pod) (etcdmember_finding{code="QuorumLost", severity="Critical"}) == 1
+        unless on (namespace, cluster, kind) min_over_time(etcdmember_cluster_desired_members[10m]) == 0
       for: 1m
       keep_firing_for: 5m
       labels: {severity: critical}
@@ -22,7 +25,9 @@ spec:
         description: "The cluster cannot accept writes. Do not delete any pod, PVC or member before you have read the runbook. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/QuorumLost.md
     - alert: EtcdQuorumUnknown
-      expr: max without (instance, pod) (etcdmember_finding{code="QuorumUnknown", severity="Critical"}) == 1
+      expr: |
+        max without (instance, pod) (etcdmember_finding{code="QuorumUnknown", severity="Critical"}) == 1
+        unless on (namespace, cluster, kind) min_over_time(etcdmember_cluster_desired_members[10m]) == 0
       for: 5m
       keep_firing_for: 5m
       labels: {severity: critical}
@@ -67,7 +72,9 @@ spec:
         description: "The cluster can return wrong data even while it has quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataCorrupt.md
     - alert: EtcdNoLeaderKnown
-      expr: max without (instance, pod) (etcdmember_finding{code="NoLeaderKnown", severity="Critical"}) == 1
+      expr: |
+        max without (instance, pod) (etcdmember_finding{code="NoLeaderKnown", severity="Critical"}) == 1
+        unless on (namespace, cluster, kind) min_over_time(etcdmember_cluster_desired_members[10m]) == 0
       for: 1m
       keep_firing_for: 5m
       labels: {severity: critical}
@@ -75,15 +82,6 @@ spec:
         summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has no leader"
         description: "The members respond, but no member can reach a leader. The cluster cannot accept writes. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/NoLeaderKnown.md
-    - alert: EtcdContainerNotReady
-      expr: max without (instance, pod) (etcdmember_finding{code="ContainerNotReady", severity="Critical"}) == 1
-      for: 5m
-      keep_firing_for: 5m
-      labels: {severity: critical}
-      annotations:
-        summary: "no pod of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} is ready"
-        description: "etcd is serving, but clients cannot reach etcd through the Service. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
-        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ContainerNotReady.md
     - alert: EtcdHashesDiffer
       expr: max without (instance, pod) (etcdmember_finding{code="HashesDiffer", severity="Critical"}) == 1
       for: 1m
@@ -93,24 +91,6 @@ spec:
         summary: "the members of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} hold different data"
         description: "What clients read depends on the member that they reach. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/HashesDiffer.md
-    - alert: EtcdCertificateExpires
-      expr: max without (instance, pod) (etcdmember_finding{code="CertificateExpires", severity="Critical"}) == 1
-      for: 1h
-      keep_firing_for: 5m
-      labels: {severity: critical}
-      annotations:
-        summary: "a certificate of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} is about to expire, or has expired"
-        description: "Members and clients cannot open new connections with an expired certificate. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
-        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/CertificateExpires.md
-    - alert: EtcdClaimYoung
-      expr: max without (instance, pod) (etcdmember_finding{code="ClaimYoung", severity="Critical"}) == 1
-      for: 5m
-      keep_firing_for: 5m
-      labels: {severity: critical}
-      annotations:
-        summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has started without its data"
-        description: "No member and no backup has the cluster's previous data. Stop the clients that write to the cluster. Do not delete any volume. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
-        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ClaimYoung.md
     - alert: EtcdAlarmRaised
       expr: max without (instance, pod, member) (etcdmember_finding{code="AlarmRaised", severity="Critical"}) == 1
       for: 1m
@@ -138,47 +118,13 @@ spec:
         summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} may have lost writes"
         description: "The data of {{ $labels.member }} was replaced by a backup or by an empty database. Details: kubectl etcdmember timeline {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataRestored.md
-    - alert: EtcdDataWithoutClaim
-      expr: max without (instance, pod) (etcdmember_finding{code="DataWithoutClaim", severity="Critical"}) == 1
-      for: 5m
-      keep_firing_for: 5m
-      labels: {severity: critical}
-      annotations:
-        summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} is losing data that is not stored on a PVC"
-        description: "The data on an emptyDir is lost with its pod. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
-        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataWithoutClaim.md
-    - alert: EtcdRolloutFails
-      expr: max without (instance, pod) (etcdmember_finding{code="RolloutFails", severity="Critical"}) == 1
-      for: 1m
-      keep_firing_for: 5m
-      labels: {severity: critical}
-      annotations:
-        summary: "a rollout is about to stop etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }}"
-        description: "The first pod with the new template is failing, and the next pod to be replaced is needed for quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
-        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/RolloutFails.md
-    - alert: EtcdStatefulSetWaits
-      expr: max without (instance, pod) (etcdmember_finding{code="StatefulSetWaits", severity="Critical"}) == 1
-      for: 5m
-      keep_firing_for: 5m
-      labels: {severity: critical}
-      annotations:
-        summary: "the StatefulSet of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} waits for a pod that can't become ready"
-        description: "That pod needs members that the StatefulSet has not created yet. The cluster will not recover automatically. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
-        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/StatefulSetWaits.md
-    - alert: EtcdProbeFailsOnAlarm
-      expr: max without (instance, pod) (etcdmember_finding{code="ProbeFailsOnAlarm", severity="Critical"}) == 1
-      for: 5m
-      keep_firing_for: 5m
-      labels: {severity: critical}
-      annotations:
-        summary: "a liveness probe restarts full members of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }}"
-        description: "Alarm NOSPACE makes the probe fail. The restarts do not free any space, and can cause a loss of quorum. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
-        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/ProbeFailsOnAlarm.md
   # The verdicts, tasks, and the controller itself.
   - name: etcdmember
     rules:
     - alert: EtcdUnhealthy
-      expr: max without (instance, pod) (etcdmember_cluster_verdict{verdict="Unhealthy"}) == 1
+      expr: |
+        max without (instance, pod) (etcdmember_cluster_verdict{verdict="Unhealthy"}) == 1
+        unless on (namespace, cluster, kind) min_over_time(etcdmember_cluster_desired_members[10m]) == 0
       for: 5m
       keep_firing_for: 5m
       labels: {severity: critical}
@@ -212,3 +158,95 @@ spec:
         summary: "no etcdmember-controller is active"
         description: "Tasks make no progress, members without an agent are not observed, and no other alert of this group can fire."
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/look-up/controller.md#troubleshooting
+  # Problems that lead to an outage or a loss unless somebody acts.
+  - name: etcdmember-early-warnings
+    rules:
+    # A task stops members on purpose, so a task that makes progress suppresses this alert.
+    - alert: EtcdDegraded
+      expr: |
+        max without (instance, pod) (etcdmember_cluster_verdict{verdict="Degraded"}) == 1
+        unless on (namespace, cluster, kind) (
+          etcdmember_task_phase{phase=~"Running|Waiting"} and on (namespace, task) etcdmember_task_stalled == 0
+        )
+      for: 15m
+      keep_firing_for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has been degraded for at least 15 minutes"
+        description: "The cluster has quorum, but a member is down or has another problem. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/inspect/status.md#verdicts
+    - alert: EtcdDatabaseNearQuota
+      expr: |
+        max by (namespace, cluster, kind) (etcdmember_member_database_size_bytes / etcdmember_member_database_quota_bytes) >= 0.8
+      for: 10m
+      keep_firing_for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "the database of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} fills {{ $value | humanizePercentage }} of its quota"
+        description: "At 100%, etcd refuses writes. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DatabaseNearQuota.md
+    # Only the largest database counts, because the database of a joining member grows quickly.
+    - alert: EtcdDatabaseGrowing
+      expr: |
+        predict_linear(max by (namespace, cluster, kind) (etcdmember_member_database_size_bytes / etcdmember_member_database_quota_bytes)[4h:5m], 4 * 3600) > 1
+        and max by (namespace, cluster, kind) (etcdmember_member_database_size_bytes / etcdmember_member_database_quota_bytes) > 0.5
+      for: 30m
+      keep_firing_for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "the database of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} will reach its quota within 4 hours"
+        description: "Check that the history is compacted, and which keys grow. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DatabaseNearQuota.md
+    # An agent measures the free space itself. Other members need the series of the kubelet.
+    - alert: EtcdDataVolumeFull
+      expr: |
+        max by (namespace, cluster, kind, member) (
+          etcdmember_finding{code="DataVolumeFull"}
+          or (
+            etcdmember_member_volume_info
+            and on (namespace, persistentvolumeclaim) kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 0.1
+          )
+        )
+      for: 10m
+      keep_firing_for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "the volume of {{ $labels.member }} in etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} is more than 90% full"
+        description: "etcd exits when its volume is full. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/DataVolumeFull.md
+    # This alert needs the series of etcd-druid's sidecars. Only the newest timestamp counts, because a former leader keeps
+    # its last value. A sidecar that takes no backups reports 0.
+    - alert: EtcdBackupStale
+      expr: |
+        max by (namespace, cluster, kind) (etcdmember_cluster_desired_members{kind="Etcd"}) > 0
+        and on (namespace, cluster) time() - max by (namespace, cluster) (
+          label_replace(etcdbr_snapshot_latest_timestamp{kind="Full"} > 0, "cluster", "$1", "pod", "(.+)-[0-9]+")
+        ) > 25 * 3600
+      for: 30m
+      keep_firing_for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has had no full backup for more than 25 hours"
+        description: "Read the log of the leader's backup sidecar. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/BackupStale.md
+    # This alert needs kube-state-metrics. The patterns derive the CronJob's name, which has at most 52 characters.
+    # A run cannot succeed during a hibernation, so the alert waits a day for the next run.
+    - alert: EtcdScheduledSnapshotsFail
+      expr: |
+        max by (namespace, cluster, kind, cronjob) (
+          label_replace(etcdmember_cluster_desired_members{kind="StatefulSet"}, "cronjob", "$1-snapshots", "cluster", "(.{0,41}[^-.]).*")
+          or label_replace(etcdmember_cluster_desired_members{kind="Etcd"}, "cronjob", "$1-etcd-snapshots", "cluster", "(.{0,36}[^-.]).*")
+        )
+        and on (namespace, cronjob) (
+          kube_cronjob_spec_suspend == 1
+          or (kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time >= kube_cronjob_status_last_schedule_time)
+        )
+        unless on (namespace, cronjob) time() - kube_cronjob_status_last_successful_time < 1800
+        unless on (namespace, cluster, kind) min_over_time(etcdmember_cluster_desired_members[1d]) == 0
+      for: 1h
+      keep_firing_for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "CronJob {{ $labels.cronjob }} saves no snapshots of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }}"
+        description: "The last run has not succeeded, or the CronJob is suspended. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/BackupStale.md

@@ -58,6 +58,8 @@ type exportedMember struct {
 	name   string
 	health health.MemberHealth
 	role   string
+	// claim is the name of the data PVC, or empty if unknown.
+	claim string
 	// These sizes are in bytes, or 0 if unknown.
 	size, used, quota int64
 }
@@ -158,7 +160,10 @@ func exportedClusterOf(c *model.Cluster, now time.Time) *exportedCluster {
 		name := labelText(m.Name)
 		if !named[name] {
 			named[name] = true
-			e.members = append(e.members, exportedMember{name: name, health: m.Health, role: m.Role, size: m.DBSize.Or(0), used: m.DBSizeInUse.Or(0), quota: m.DBSizeQuota.Or(0)})
+			e.members = append(e.members, exportedMember{
+				name: name, health: m.Health, role: m.Role, claim: m.Volume.Value.Claim,
+				size: m.DBSize.Or(0), used: m.DBSizeInUse.Or(0), quota: m.DBSizeQuota.Or(0),
+			})
 		}
 	}
 	return e

@@ -35,6 +35,7 @@ var (
 	metricSize   = gauge("member_database_size_bytes", "Size of the member's database file.")
 	metricUsed   = gauge("member_database_in_use_bytes", "Part of the database file that is in use. A defragmentation frees the rest.")
 	metricQuota  = gauge("member_database_quota_bytes", "Size of the database file at which etcd refuses writes.")
+	metricVolume = gauge("member_volume_info", "1 for the member's data PVC, if it is known.")
 
 	metricPhase    = gauge("task_phase", "1 for the phase of an EtcdMemberTask. Exported for all unfinished tasks, and for the last finished task of each cluster.")
 	metricStalled  = gauge("task_stalled", "1 if an unfinished task has made no progress within its deadline, else 0.")
@@ -127,6 +128,9 @@ func (c *exportedCluster) collect(out chan<- prometheus.Metric, labels labelSet)
 		out <- &series{metricHealth, member.with("health", string(m.health)), 1}
 		if m.role != "" {
 			out <- &series{metricRole, member.with("role", m.role), 1}
+		}
+		if m.claim != "" {
+			out <- &series{metricVolume, member.with("persistentvolumeclaim", m.claim), 1}
 		}
 		for _, size := range []struct {
 			desc  *prometheus.Desc

@@ -325,6 +325,7 @@ func TestMetricsAreDocumented(t *testing.T) {
 	}
 	r, members := watched(t)
 	members[0].Status.Conditions[0].Status = metav1.ConditionFalse
+	members[0].Status.Volume = &v1alpha1.Volume{Claim: "data-main-0"}
 	task := v1alpha1.EtcdMemberTask{}
 	task.Status.Steps = make([]v1alpha1.TaskStep, 1)
 	r.Metrics.cache = tasksCache{tasks: []v1alpha1.EtcdMemberTask{task}}

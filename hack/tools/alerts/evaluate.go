@@ -32,14 +32,28 @@ type state struct {
 	gone time.Time
 }
 
-// firing are the alerts of a rule that fire after some time.
-func (e evaluation) firing(ctx context.Context, r rulefmt.Rule, until time.Duration) ([]alert, error) {
+// everFiring returns the sorted names of the rules that fire at any time until the end.
+func (e evaluation) everFiring(ctx context.Context, rules map[string]rulefmt.Rule, end time.Duration) (names []string, err error) {
+	for _, name := range slices.Sorted(maps.Keys(rules)) {
+		_, hasFired, err := e.firing(ctx, rules[name], end)
+		if err != nil {
+			return nil, err
+		}
+		if hasFired {
+			names = append(names, name)
+		}
+	}
+	return names, nil
+}
+
+// firing returns the alerts of a rule that fire after some time, and whether any alert has fired until then.
+func (e evaluation) firing(ctx context.Context, r rulefmt.Rule, until time.Duration) (firing []alert, hasFired bool, err error) {
 	active := map[string]*state{}
 	start := time.Unix(0, 0).UTC()
 	for now := start; now.Sub(start) <= until; now = now.Add(e.every) {
 		found, err := e.query(ctx, r.Expr, now)
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", r.Alert, err)
+			return nil, false, fmt.Errorf("%s: %w", r.Alert, err)
 		}
 		seen := map[string]bool{}
 		for _, sample := range found {
@@ -52,8 +66,9 @@ func (e evaluation) firing(ctx context.Context, r rulefmt.Rule, until time.Durat
 			s.gone = time.Time{}
 			s.fires = now.Sub(s.since) >= time.Duration(r.For)
 			if s.alert, err = e.describe(ctx, r, sample, now); err != nil {
-				return nil, err
+				return nil, false, err
 			}
+			hasFired = hasFired || s.fires
 		}
 		for key, s := range active {
 			if seen[key] {
@@ -67,13 +82,12 @@ func (e evaluation) firing(ctx context.Context, r rulefmt.Rule, until time.Durat
 			}
 		}
 	}
-	var firing []alert
 	for _, key := range slices.Sorted(maps.Keys(active)) {
 		if active[key].fires {
 			firing = append(firing, active[key].alert)
 		}
 	}
-	return firing, nil
+	return firing, hasFired, nil
 }
 
 func (e evaluation) query(ctx context.Context, expr string, at time.Time) (promql.Vector, error) {

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/prometheus/common/model"
@@ -37,6 +38,11 @@ type test struct {
 		At   model.Duration `yaml:"eval_time"`
 		Want []alert        `yaml:"exp_alerts"`
 	} `yaml:"alert_rule_test"`
+	// Overall is an addition to promtool's format. It names all alerts that fire at any time until the end.
+	Overall *struct {
+		End  model.Duration `yaml:"end"`
+		Want []string       `yaml:"exp_alertnames"`
+	} `yaml:"overall"`
 }
 
 // alert is an alert that fires.
@@ -88,12 +94,21 @@ func run(path string) error {
 			return fmt.Errorf("%s: %w", t.Name, err)
 		}
 		e := evaluation{engine: promql.NewEngine(promql.EngineOpts{MaxSamples: 100_000, Timeout: time.Minute, Parser: language}), data: data, every: time.Duration(file.Every)}
+		if o := t.Overall; o != nil {
+			got, err := e.everFiring(context.Background(), rules, time.Duration(o.End))
+			if err != nil {
+				return fmt.Errorf("%s: %w", t.Name, err)
+			}
+			if slices.Sort(o.Want); !slices.Equal(got, o.Want) {
+				errs = append(errs, fmt.Errorf("%s: fires %v, want %v", t.Name, got, o.Want))
+			}
+		}
 		for _, a := range t.Alerts {
 			rule, known := rules[a.Name]
 			if !known {
 				return fmt.Errorf("%s: there is no alert %s", t.Name, a.Name)
 			}
-			got, err := e.firing(context.Background(), rule, time.Duration(a.At))
+			got, _, err := e.firing(context.Background(), rule, time.Duration(a.At))
 			if err != nil {
 				return fmt.Errorf("%s: %w", t.Name, err)
 			}
