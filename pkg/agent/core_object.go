@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
@@ -120,6 +121,7 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 		return
 	}
 	p := published.DeepCopy()
+	p.LastDefragmentation = cmp.Or(f.known.LastDefragmentation, withoutReason(p.LastDefragmentation))
 	if isRecordedActionNewer(f.known.Action, object) {
 		p.Action = f.known.Action
 	}

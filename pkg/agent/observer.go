@@ -6,6 +6,7 @@ import (
 
 	"github.com/go-logr/logr"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -35,6 +36,8 @@ type observer struct {
 	interval time.Duration
 	// fileSystem reads the data volume's file system. It may be nil.
 	fileSystem func() (*fileSystem, error)
+	// defragmentations may be nil.
+	defragmentations *defragmentationWatcher
 	// wake is signalled after each poll.
 	wake chan<- struct{}
 	// promoted triggers an immediate poll, because the PodDisruptionBudget delays a roll until the pod is ready.
@@ -63,6 +66,7 @@ func (o *observer) run(ctx context.Context) {
 		o.report()
 		o.metrics.polled(seen)
 		signal(o.wake)
+		o.watchDefragmentations(ctx, seen)
 		select {
 		case <-ctx.Done():
 			return
@@ -70,6 +74,16 @@ func (o *observer) run(ctx context.Context) {
 		case <-o.promoted:
 			ticker.Reset(o.interval)
 		}
+	}
+}
+
+// watchDefragmentations runs after the observation is recorded, so that slow metrics do not delay the member's readiness.
+func (o *observer) watchDefragmentations(ctx context.Context, seen *observation) {
+	if o.defragmentations == nil {
+		return
+	}
+	if d := o.defragmentations.poll(ctx, seen); d != nil {
+		o.core.amend(time.Now(), func(s *v1alpha1.EtcdMemberStatus) { s.LastDefragmentation = d })
 	}
 }
 

@@ -48,6 +48,8 @@ func significantChange(want, seen *v1alpha1.EtcdMemberStatus) string {
 		return "volumeMismatches"
 	case !equality.Semantic.DeepEqual(want.LastRestoration, seen.LastRestoration):
 		return "lastRestoration"
+	case want.LastDefragmentation != nil && !equality.Semantic.DeepEqual(want.LastDefragmentation, withoutReason(seen.LastDefragmentation)):
+		return "lastDefragmentation"
 	}
 	if s := meta.FindStatusCondition(seen.Conditions, v1alpha1.ConditionDataCorrupt); s != nil && s.Reason == v1alpha1.DataCorruptReasonHashesDiffer &&
 		meta.FindStatusCondition(want.Conditions, s.Type) == nil {

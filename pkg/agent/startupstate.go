@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/agent/internal/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
@@ -163,7 +164,7 @@ func (s *supervisor) takeFromObject(object *v1alpha1.EtcdMember) {
 		state.publishedIndex = uint64(raft.Index)
 	}
 	accepted := object.Annotations[v1alpha1.AnnotationAcceptVolume]
-	state.volume = cmp.Or(s.volume.expected(object).VolumeID, unnamedVolume)
+	state.volume = cmp.Or(s.volume.expected(object).VolumeID, lifecycle.UnnamedVolume)
 	state.accepted = accepted == state.volume && state.record.Spent != accepted
 }
 

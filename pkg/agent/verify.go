@@ -39,7 +39,8 @@ func (a *actor) verifyStopped(ctx context.Context, asked *v1alpha1.MemberAction)
 		a.publishResult(asked, action.Failed(action.ReasonFailed, "the data is intact, but the keys could not be hashed: "+err.Error()))
 		return
 	}
-	result := action.Succeeded(action.ReasonVerified, "every page, key and WAL record of the stopped member is intact")
+	result := action.Succeeded(action.ReasonVerified, "every page, key and WAL record of the stopped member is intact. "+
+		"One hash alone does not prove that the members have the same data")
 	result.Hash = &etcd.Hash{Hash: hash, HashRevision: revision, CompactRevision: compacted}
 	a.publishResult(asked, result)
 }

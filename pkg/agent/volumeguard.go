@@ -10,17 +10,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-const (
-	// unnamedVolume stands for a volume whose ID is unknown or that has no ID, such as a directory on the node.
-	unnamedVolume = "unnamed"
-	// usedBefore is appended to a message if the annotation already has the suggested value.
-	usedBefore = " (the annotation has been used already, so remove the annotation first, with " + v1alpha1.AnnotationAcceptVolume + "-)"
-	// maxMismatches is the API's limit for status.volumeMismatches.
-	maxMismatches = 20
-)
+// usedBefore is appended to a message if the annotation already has the suggested value.
+const usedBefore = " (the annotation has been used already, so remove the annotation first, with " + v1alpha1.AnnotationAcceptVolume + "-)"
 
 // acceptCommand returns the command with which a user assigns a volume to a member, regardless of the volume's content.
 func acceptCommand(namespace, member, volume string) string {
@@ -135,35 +130,9 @@ func (g *volumeGuard) report(why, volume string) {
 	at := metav1.NewTime(time.Now().UTC().Truncate(time.Second))
 	g.core.amend(time.Now(), func(s *v1alpha1.EtcdMemberStatus) {
 		if why == "" {
-			fixMismatches(s.VolumeMismatches, at)
+			lifecycle.FixMismatches(s.VolumeMismatches, at)
 		} else {
-			s.VolumeMismatches = countMismatch(s.VolumeMismatches, volume, at)
+			s.VolumeMismatches = lifecycle.CountMismatch(s.VolumeMismatches, volume, at)
 		}
 	})
-}
-
-// fixMismatches notes that the member has its own volume again.
-func fixMismatches(all []v1alpha1.VolumeMismatch, at metav1.Time) {
-	for i := range all {
-		if all[i].FixedAt == nil {
-			all[i].FixedAt = &at
-		}
-	}
-}
-
-// countMismatch counts one more start on a wrong volume.
-func countMismatch(all []v1alpha1.VolumeMismatch, volume string, at metav1.Time) []v1alpha1.VolumeMismatch {
-	for i := range all {
-		if m := &all[i]; m.VolumeID == volume {
-			restarts := int32(1)
-			if m.NumRestarts != nil {
-				restarts += *m.NumRestarts
-			}
-			m.NumRestarts, m.FixedAt = &restarts, nil
-			return all
-		}
-	}
-	none := int32(0)
-	all = append(all, v1alpha1.VolumeMismatch{VolumeID: volume, IdentifiedAt: &at, NumRestarts: &none})
-	return all[max(0, len(all)-maxMismatches):]
 }

@@ -31,3 +31,16 @@ func TestMetricOfLostWrites(t *testing.T) {
 		}
 	}
 }
+
+func TestMetricOfLossBeforeRejoin(t *testing.T) {
+	r, members := watched(t)
+	s := &members[0].Status
+	s.LastRestoration = &v1alpha1.Restoration{Type: v1alpha1.RestorationFromLeader, Status: v1alpha1.OutcomeSucceeded, StartTime: new(metav1.Now())}
+	s.Conditions = append(s.Conditions, metav1.Condition{
+		Type: v1alpha1.ConditionEarlierWritesLost, Status: metav1.ConditionTrue, Reason: "FromSnapshot", LastTransitionTime: metav1.NewTime(time.Now().Add(-time.Hour)),
+	})
+	got := lines(reconcileConditions(t, r), `etcdmember_finding{cluster="main",code="DataRestored"`)
+	if len(got) != 1 || !strings.Contains(got[0], "Warning") {
+		t.Errorf("got %q, want one warning", got)
+	}
+}

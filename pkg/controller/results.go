@@ -25,7 +25,8 @@ import (
 )
 
 // resultsReconciler publishes on each EtcdMember what tasks have established about the member, so that the facts outlive the tasks. These are
-// status.lastComparison, and for a member with an agent the restoration by a task. The observer publishes that restoration for other members.
+// status.lastComparison, and for a member with an agent the restoration by a task and the reason for a defragmentation.
+// The observer publishes these two for other members.
 type resultsReconciler struct {
 	querier MemberQuerier
 	cache   client.Reader
@@ -52,6 +53,9 @@ func (r *resultsReconciler) SetupWithManager(mgr manager.Manager) error {
 func hasOtherData(e event.UpdateEvent) bool {
 	a, b := &e.ObjectOld.(*v1alpha1.EtcdMember).Status, &e.ObjectNew.(*v1alpha1.EtcdMember).Status
 	same := equality.Semantic.DeepEqual
+	if !same(a.LastDefragmentation, b.LastDefragmentation) {
+		return true
+	}
 	return a.ID != b.ID || a.ClusterID != b.ClusterID || !same(a.LastRestoration, b.LastRestoration) || !same(a.LastComparison, b.LastComparison)
 }
 
@@ -130,6 +134,9 @@ func (r *resultsReconciler) publish(ctx context.Context, members []v1alpha1.Etcd
 		// An older agent would write its own last restoration again and again.
 		if by := m.Status.PublishedBy; by != nil && by.Type == v1alpha1.PublisherAgent && by.SchemaVersion >= firstSchemaWithResults {
 			want.LastRestoration = observe.RestorationByTask(tasks, m)
+			if reason := observe.DefragmentationReason(tasks, m.Name, m.Status.LastDefragmentation); reason != "" {
+				want.LastDefragmentation = &v1alpha1.Defragmentation{Reason: reason}
+			}
 		}
 		if !needsResults(m, &want) {
 			continue
@@ -153,6 +160,11 @@ func needsResults(m *v1alpha1.EtcdMember, want *v1alpha1.EtcdMemberStatus) bool 
 	has := m.Status.LastRestoration
 	if !equality.Semantic.DeepEqual(want.LastComparison, m.Status.LastComparison) {
 		return true
+	}
+	if d := m.Status.LastDefragmentation; d != nil && core.PublishedBy(m) == v1alpha1.PublisherAgent {
+		if hasReason := d.Reason == v1alpha1.DefragmentationReasonTask; hasReason != (want.LastDefragmentation != nil) {
+			return true
+		}
 	}
 	if want.LastRestoration != nil {
 		return !equality.Semantic.DeepEqual(want.LastRestoration, has)

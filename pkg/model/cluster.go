@@ -230,6 +230,8 @@ type Member struct {
 	Volume Fact[Volume]
 	// VolumeReadOnly and DataCorrupt are the conditions DataVolumeReadOnly and DataCorrupt.
 	VolumeReadOnly, DataCorrupt Fact[Condition]
+	// EarlierLoss is an earlier restoration than Restoration that may have lost writes. It is nil if none is known.
+	EarlierLoss *Restoration `json:",omitempty"`
 	// VolumeMismatch is the latest wrong volume that is not fixed yet.
 	VolumeMismatch Fact[string]
 	// Transitions are the last changes of state, oldest first.

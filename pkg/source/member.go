@@ -167,8 +167,19 @@ func (r *reader) conditions(m *model.Member, st memberStatus) {
 			m.VolumeReadOnly = f
 		case v1alpha1.ConditionDataCorrupt:
 			m.DataCorrupt = f
+		case v1alpha1.ConditionEarlierWritesLost:
+			m.EarlierLoss = earlierLoss(f.Value)
 		}
 	}
+}
+
+// earlierLoss returns the restoration that the condition EarlierWritesLost describes.
+func earlierLoss(c model.Condition) *model.Restoration {
+	p := model.Progress{Status: string(v1alpha1.OutcomeSucceeded), Reason: c.Reason, Message: c.Message, Start: c.Since}
+	if c.Reason == string(v1alpha1.RestorationFromSnapshot) {
+		p.Type = c.Reason
+	}
+	return &model.Restoration{Progress: p, WritesMayBeLost: c.Status != "False", WritesLost: new(c.Status == "True")}
 }
 
 func (r *reader) transitions(m *model.Member, st memberStatus) {

@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -61,4 +62,49 @@ func size(bytes int64) *resource.Quantity {
 		return nil
 	}
 	return resource.NewQuantity(bytes, resource.BinarySI)
+}
+
+// Defragmentations finds the defragmentations of one member for an agent, which keeps its earlier readings in memory.
+type Defragmentations struct {
+	seen  v1alpha1.Observation
+	last  Answer
+	known *v1alpha1.Defragmentation
+}
+
+// Next takes a response, and etcd's metrics if they were read. It returns nil unless a defragmentation has begun or ended.
+func (d *Defragmentations) Next(a Answer, e *Etcd) *v1alpha1.Defragmentation {
+	u := &update{Sample: &Sample{Answer: a, Last: d.last, Etcd: e}, seen: &d.seen, defragmentation: d.known}
+	if d.seen.EtcdStartedAt != nil { // An earlier agent has published what the first reading counts.
+		u.findDefragmentation()
+	}
+	u.remember()
+	if a.Answers() {
+		d.last = a
+	}
+	if u.defragmentation == d.known {
+		return nil
+	}
+	d.known = u.defragmentation
+	return d.known.DeepCopy()
+}
+
+// noticedWithin is how late a defragmentation that frees no space may be noticed. Metrics are read about once a minute.
+const noticedWithin = 90 * time.Second
+
+// DefragmentationReason returns the reason for a member's defragmentation. It returns an empty string if the reason is unknown.
+func DefragmentationReason(tasks []v1alpha1.EtcdMemberTask, member string, d *v1alpha1.Defragmentation) string {
+	if d == nil || d.StartTime == nil {
+		return ""
+	}
+	for i := range tasks {
+		record := recordOf(&tasks[i], member)
+		ended := cmp.Or(record.FinishedAt, tasks[i].Status.FinishedAt)
+		if ended != nil {
+			ended = stamp(ended.Add(noticedWithin))
+		}
+		if record.Defragmentations != nil && *record.Defragmentations > 0 && isBetween(d.StartTime.Time, record.StartedAt, ended) {
+			return v1alpha1.DefragmentationReasonTask
+		}
+	}
+	return ""
 }

@@ -285,8 +285,15 @@ func (u *update) emptied(at time.Time, _ []string) {
 	u.succeed("the backup sidecar found neither usable data nor a backup, and started the member empty: all earlier writes are lost", lossProven, at)
 }
 
+const wrongVolume = "wrong ETCD volume"
+
+// HasWrongVolume reports whether the sidecar's log says that another cluster's volume is mounted.
+func (s *Sample) HasWrongVolume() bool { return s.Log != nil && strings.Contains(*s.Log, wrongVolume) }
+
 func (u *update) failed(at time.Time, match []string) {
-	if strings.Contains(match[1], "wrong ETCD volume") {
+	if strings.Contains(match[1], wrongVolume) {
+		id := cmp.Or(u.volume.VolumeHandle, u.volume.Volume, lifecycle.UnnamedVolume)
+		u.mismatches = lifecycle.CountMismatch(u.mismatches, id, *stamp(at))
 		u.enter(lifecycle.New, v1alpha1.ReasonVolumeMismatch, match[1], at)
 		return
 	}
@@ -312,4 +319,7 @@ func (u *update) fail(message string, at time.Time) {
 }
 
 // initialized handles the line after which etcd starts. This log does not show whether etcd then serves.
-func (u *update) initialized(time.Time, []string) { u.logged = lifecycle.Unknown }
+func (u *update) initialized(at time.Time, _ []string) {
+	u.logged = lifecycle.Unknown
+	lifecycle.FixMismatches(u.mismatches, *stamp(at))
+}

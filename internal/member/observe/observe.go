@@ -109,6 +109,10 @@ type update struct {
 	restoration     *v1alpha1.Restoration
 	defragmentation *v1alpha1.Defragmentation
 	data            metav1.Condition
+	// earlierLoss is the condition EarlierWritesLost, or nil if no such loss is known.
+	earlierLoss *metav1.Condition
+	mismatches  []v1alpha1.VolumeMismatch
+	volume      *v1alpha1.Volume
 	// logged is the member's stage according to the sidecar's log.
 	logged lifecycle.Stage
 	// transitionMessage is the message for the transition to the stage in the member's response.
@@ -122,6 +126,8 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 	u := &update{
 		Sample: &s, seen: cmp.Or(before.Observation, &v1alpha1.Observation{}), history: before.Transitions,
 		restoration: before.LastRestoration, defragmentation: before.LastDefragmentation,
+		earlierLoss: meta.FindStatusCondition(before.Conditions, v1alpha1.ConditionEarlierWritesLost),
+		mismatches:  before.VolumeMismatches, volume: cmp.Or(s.Volume, before.Volume, &v1alpha1.Volume{}),
 	}
 	if !s.Last.Answers() && u.seen.AnsweredAt != nil {
 		s.Last = Answer{At: u.seen.AnsweredAt.Time, Revision: before.Revision}
@@ -147,12 +153,17 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 	}
 	u.resetUnverifiedData()
 	if s.Answers() {
+		lifecycle.FixMismatches(u.mismatches, *stamp(u.At))
 		u.findRestoration()
 		u.recordResponse()
 	} else if wasLogged || len(u.history) != length || !u.lastTime().Equal(end) {
 		next.State, next.SubState = u.logged.State, u.logged.SubState
 	}
 	u.findDefragmentation()
+	if d := u.defragmentation; d != nil && d.Reason == "" {
+		d.Reason = DefragmentationReason(s.Tasks, s.Name, d)
+	}
+	isOtherCluster := s.Answers() && s.ClusterID != u.seen.ClusterID
 	u.remember()
 	if differs := lifecycle.DifferenceCondition(before.LastComparison, u.seen.ID); differs != nil && !u.isCorrupt() {
 		u.data = *differs
@@ -160,8 +171,13 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 
 	next.Transitions, next.LastRestoration, next.LastDefragmentation, next.Observation = u.history, u.restoration, u.defragmentation, u.seen
 	next.Conditions = append(next.Conditions, u.data)
+	u.publishEarlierLoss(next)
+	next.VolumeMismatches = u.mismatches
 	if before.Observation != nil {
 		next.Volume, next.Snapshots = before.Volume, before.Snapshots
+	}
+	if isOtherCluster {
+		next.Snapshots = nil // These are the snapshots of the cluster before a restore.
 	}
 	next.Volume, next.Snapshots = cmp.Or(s.Volume, next.Volume), cmp.Or(s.Snapshots, next.Snapshots)
 	u.publishReadOnly(next, before)

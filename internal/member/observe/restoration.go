@@ -133,6 +133,7 @@ func (u *update) isRestoring() bool {
 
 // restore begins a restoration.
 func (u *update) restore(kind v1alpha1.RestorationType, reason, message string, at time.Time) {
+	u.keepLoss()
 	u.restoration = &v1alpha1.Restoration{
 		Type: kind, Status: v1alpha1.OutcomeInProgress, Reason: reason, Message: message, StartTime: stamp(at), Reconstructed: new(true),
 	}

@@ -20,8 +20,8 @@ func Running(ctx context.Context, member *etcd.Client, space compare.Space) acti
 	case hashed.Err != nil:
 		return action.Failed(action.ReasonFailed, hashed.Err.Error())
 	}
-	r := action.Succeeded(action.ReasonVerified, "hashed the keys of the running member. Compare the hash with another member's hash at the same "+
-		"revision and compactRevision")
+	r := action.Succeeded(action.ReasonVerified, "hashed the keys of the running member. One hash alone does not prove that the members have the same data. "+
+		"Compare the hash with another member's hash at the same revision and compactRevision")
 	r.Hash = hashed.Hash
 	return r
 }

@@ -93,6 +93,10 @@ const (
 	ConditionDataVolumeReadOnly = "DataVolumeReadOnly"
 	// ConditionDataCorrupt is True if the member's data is known to be corrupt. The agent or the observer writes the condition.
 	ConditionDataCorrupt = "DataCorrupt"
+	// ConditionEarlierWritesLost keeps the loss of a restoration that status.lastRestoration no longer describes. The condition is True for a
+	// proven loss, and Unknown for a possible loss. Its time is the start of that restoration. Its reason is RestoredByTask, FromSnapshot, or
+	// the reason of a restoration without a type. The observer writes the condition.
+	ConditionEarlierWritesLost = "EarlierWritesLost"
 	// ConditionReconciling is True while the controller has not yet reached the state that the spec requests.
 	ConditionReconciling = "Reconciling"
 	// ConditionStalled is True if the controller cannot reach the state that the spec requests without help.
@@ -148,3 +152,6 @@ const (
 	// ClusterReasonHibernated means that the workload is scaled to zero.
 	ClusterReasonHibernated = "Hibernated"
 )
+
+// DefragmentationReasonTask is the reason of a defragmentation that an EtcdMemberTask has requested.
+const DefragmentationReasonTask = "DefragmentedByTask"

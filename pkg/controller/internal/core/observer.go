@@ -496,6 +496,7 @@ func needsWrite(want, has *v1alpha1.EtcdMemberStatus, now time.Time) bool {
 func inferredStatus(s *v1alpha1.EtcdMemberStatus) v1alpha1.EtcdMemberStatus {
 	part := v1alpha1.EtcdMemberStatus{
 		Transitions: s.Transitions, LastRestoration: s.LastRestoration, LastDefragmentation: s.LastDefragmentation, Snapshots: s.Snapshots, Volume: s.Volume,
+		VolumeMismatches: s.VolumeMismatches,
 	}
 	if c := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionDataCorrupt); c != nil {
 		part.Conditions = []metav1.Condition{{Status: c.Status, Reason: c.Reason}}

@@ -159,7 +159,7 @@ func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec,
 	shrunk := s.DBSize < last.DBSize || s.Revision < last.Revision
 	defragments := d != nil && d.Status == v1alpha1.OutcomeInProgress
 	happened := raftChanged || shrunk || read.missed || defragments
-	due := s.Answers() && (happened || s.At.Sub(read.metricsAt) >= metricsEvery)
+	due := s.Answers() && (happened || hasTaskEndedSince(s.Tasks, read.metricsAt) || s.At.Sub(read.metricsAt) >= metricsEvery)
 	// During a defragmentation, a member may serve only metrics.
 	stalls := !s.Answers() && m.facts.Live.Value.Reached && !m.facts.Live.Value.Refused && read.hasRespondedRecently(s.At)
 	from, can := r.Asker.(inspector)
@@ -188,11 +188,16 @@ func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec,
 		return
 	}
 	read.sidecar = s.Sidecar
+	// A restore ends with a new full backup, which supersedes the listed snapshots.
+	mayList := s.At.Sub(read.snapshotsAt) >= snapshotsEvery || s.ClusterID != last.ClusterID || hasTaskEndedSince(s.Tasks, read.snapshotsAt)
+	if s.ClusterID != last.ClusterID {
+		read.snapshots = 0
+	}
 	// Only the leader's sidecar is queried. A follower's sidecar would forward the request, and still has the marker from when that member
 	// was the leader.
 	if s.Stage != lifecycle.Leader {
 		read.snapshots, read.snapshotsErr = 0, ""
-	} else if s.Sidecar.Snapshots != read.snapshots && s.Sidecar.Snapshots != 0 && s.At.Sub(read.snapshotsAt) >= snapshotsEvery {
+	} else if s.Sidecar.Snapshots != read.snapshots && s.Sidecar.Snapshots != 0 && mayList {
 		if text, err = from.SidecarSnapshots(ctx, c, m.facts, sidecar); err == nil {
 			s.Snapshots, err = observe.ParseSnapshots(text)
 		}
@@ -253,9 +258,7 @@ func (r *ObserverReconciler) readVolume(ctx context.Context, spec *ClusterSpec, 
 	newID := seen != nil && s.Answers() && s.ID != seen.ID
 	newProcess := seen != nil && s.Etcd != nil && (seen.EtcdStartedAt == nil || s.Etcd.Started.After(read.volumeAt))
 	started := seen == nil || newID || newProcess
-	changed := slices.ContainsFunc(tasks, func(t v1alpha1.EtcdMemberTask) bool {
-		return t.Status.FinishedAt != nil && t.Status.FinishedAt.Add(time.Second).After(read.volumeAt)
-	})
+	changed := hasTaskEndedSince(tasks, read.volumeAt) || s.HasWrongVolume()
 	name := dataClaim(spec, m.object.Spec.PodName)
 	current := !started && !changed && s.At.Sub(read.volumeAt) < volumeEvery
 	if name == "" || r.live == nil || current {
@@ -280,6 +283,12 @@ func (r *ObserverReconciler) readVolume(ctx context.Context, spec *ClusterSpec, 
 	if claim.Spec.VolumeName != "" && r.live.Get(ctx, client.ObjectKey{Name: claim.Spec.VolumeName}, volume) == nil && volume.Spec.CSI != nil {
 		s.Volume.VolumeHandle = Clip(volume.Spec.CSI.VolumeHandle, 1024)
 	}
+}
+
+func hasTaskEndedSince(tasks []v1alpha1.EtcdMemberTask, since time.Time) bool {
+	return slices.ContainsFunc(tasks, func(t v1alpha1.EtcdMemberTask) bool {
+		return t.Status.FinishedAt != nil && t.Status.FinishedAt.Add(time.Second).After(since)
+	})
 }
 
 // dataClaim returns the name of a pod's data PVC. The name is empty unless the workload has exactly one volume claim template.

@@ -86,3 +86,21 @@ func TestObserverRequests(t *testing.T) {
 		}
 	}
 }
+
+func TestSnapshotsAreListedAfterTask(t *testing.T) {
+	at := time.Date(2026, 12, 1, 6, 0, 0, 0, time.UTC)
+	from, task := &counting{started: at, requests: map[string]int{}}, v1alpha1.EtcdMemberTask{}
+	r, spec := &ObserverReconciler{Asker: from}, &ClusterSpec{Object: &unstructured.Unstructured{}}
+	m := &reading{object: &v1alpha1.EtcdMember{}, facts: &model.Member{}}
+	for i, want := range []int{1, 1, 2, 2} {
+		if i == 2 {
+			task.Status.FinishedAt = new(metav1.NewTime(at))
+		}
+		at = at.Add(DefaultSamplingInterval)
+		m.sample = observe.Sample{Answer: observe.Answer{At: at, Stage: lifecycle.Leader}, HasSidecar: true, Tasks: []v1alpha1.EtcdMemberTask{task}}
+		r.readMetrics(t.Context(), spec, nil, m)
+		if m.finish(); from.requests["store"] != want {
+			t.Errorf("sample %d: %d listings, want %d", i, from.requests["store"], want)
+		}
+	}
+}

@@ -145,6 +145,9 @@ func (ck *Checker) reportLostVolumes() {
 	var lost []string
 	for _, m := range ck.State.Members() {
 		c := m.Claim.Value
+		if r := m.Restoration; r != nil && r.WritesMayBeLost {
+			continue // The data did not come from other members, as DataRestored says.
+		}
 		if m.HasServedBeforeClaim() && m.IsReady() && c.FilledBy+c.RestoredBy == "" && ck.Now.Sub(c.Created) < facts.NewClaimReportedFor {
 			lost = append(lost, m.Name)
 		}

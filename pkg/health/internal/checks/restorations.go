@@ -30,6 +30,9 @@ const (
 func (ck *Checker) checkRestorations() {
 	for _, m := range ck.State.Members() {
 		r := m.Restoration
+		if l := m.EarlierLoss; l != nil && l.Reason != v1alpha1.ReasonRestoredByTask && ck.Now.Sub(l.Start) <= restorationNoticed {
+			r = l // A rejoin copies the data that is left, and does not bring lost writes back.
+		}
 		// No restoration was published. The member's IDs can still reveal one.
 		if r == nil {
 			ck.checkSidecarRestoration(*m.Member)
