@@ -94,10 +94,16 @@ func (o *taskOptions) isLocalTask(c *model.Cluster) bool {
 
 // checkChangeable returns an error if this type of task cannot change the cluster.
 func (o *taskOptions) checkChangeable(c *model.Cluster) error {
-	if o.kind.local && c.Unmanaged == model.StaticPods {
+	// An operator that manages pods also manages the member list, so only that operator may remove a member.
+	worksOnOwnPods := o.kind.local && c.Unmanaged == model.OwnPods && o.kind.typ != removal.Type
+	if (o.kind.local && c.Unmanaged == model.StaticPods) || (worksOnOwnPods && o.local.wanted) {
 		return nil
 	}
-	return planner.Changeable(c, o.kind.typ, o.kind.staticPods)
+	err := planner.Changeable(c, o.kind.typ, o.kind.staticPods)
+	if worksOnOwnPods {
+		return fmt.Errorf("%w, or add --local to run the task in this process", err)
+	}
+	return err
 }
 
 // planLocally plans a task that runs in the plugin. saved is the plan that was read from file, or nil without --plan.
@@ -161,7 +167,7 @@ func (o *taskOptions) noResponseError(c *model.Cluster) error {
 	first := c.Members[0]
 	why, _, _ := strings.Cut(first.Live.Value.Err, live.OnNode)
 	err := fmt.Errorf("cannot query any member of %s. %s: %s", c.Key.Argument(), first.Name, why)
-	if c.Unmanaged == "" || o.live.Cert != "" {
+	if c.Unmanaged == "" || c.Unmanaged == model.OwnPods || o.live.Cert != "" {
 		return err
 	}
 	listed := func(name string) string {

@@ -233,6 +233,8 @@ func TestTasksOnOtherPods(t *testing.T) {
 				want := "error: can't " + kind.typ.Does() + tc.says
 				if name == "static pods" {
 					want += kind.staticPods
+				} else if kind.local && kind.typ.Command() != "remove-member" {
+					want += ", or add --local to run the task in this process"
 				}
 				if code != ExitRefused || stderr.String() != want+"\n" || stdout.String() != "" {
 					t.Errorf("%v: exit code %d, %s%s, want %s", args, code, &stdout, &stderr, want)

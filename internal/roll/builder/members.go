@@ -31,8 +31,11 @@ func (b *viewBuilder) addMembers() {
 		m := b.buildMember(from)
 		m.Wanted, m.Task = b.cluster.IsDesired(from.Pod), named[from.Name]
 		if b.cluster.Unmanaged != "" {
-			// Only the member's responses count. A mirror pod may be outdated, and its deletion does not stop etcd.
-			m.Wanted, m.Pod, m.ClaimsUnknown = true, view.Pod{Exists: true, Class: view.PodAlive}, false
+			m.Wanted, m.ClaimsUnknown = true, false
+			if b.cluster.Unmanaged != model.OwnPods {
+				// Only the member's responses count. A mirror pod may be outdated, and its deletion does not stop etcd.
+				m.Pod = view.Pod{Exists: true, Class: view.PodAlive}
+			}
 		}
 		m.Record = readRecord(records[from.Name], m.Task)
 		m.Corrupt = b.hasCorruptAlarm(from.ID.Or(""), m.Record.OldID)

@@ -85,10 +85,13 @@ func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.Tas
 	p.Notes = append(p.Notes, "this command carries out the steps itself. After an interruption, run the command again")
 	if p.End.Reason == v1alpha1.TaskReasonMemberUnhealthy {
 		way := "the command waits until --not-after, in case the member is only busy. If the member is down, 'doctor' explains how to bring the member back"
-		if c.Unmanaged != "" {
+		if c.Unmanaged != "" && c.Unmanaged != model.OwnPods {
 			way += ", and how to free space in a full database without that member. If the member's machine is permanently gone, use 'remove-member'"
 		}
 		p.Notes = append(p.Notes, way)
+	}
+	if c.Unmanaged == model.OwnPods {
+		p.Notes = append(p.Notes, "the operator of these pods does not know about this task. Make sure that the operator does not restart or defragment a member meanwhile")
 	}
 	if len(r.assumed) > 0 {
 		p.Notes = append(p.Notes, "the free disk space of "+plural.Enumerate(r.assumed)+" is not measured, but taken from --free-space")

@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// buildUnmanaged returns a task for static pods or endpoints, which only the plugin can carry out.
+// buildUnmanaged returns a task for members without a StatefulSet, which only the plugin can carry out.
 func buildUnmanaged(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 	if !r.Selector.Empty() {
 		return nil, fmt.Errorf("%s has no EtcdMembers that -l could select. Specify the members by name", c.Key.Argument())

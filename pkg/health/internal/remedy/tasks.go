@@ -178,7 +178,7 @@ func (adv *Advisor) explainDefragRefusal(failed failedPreconditions) string {
 	// A log or a single response in a file does not show which members currently respond.
 	observed := adv.IsOnHosts() && (!adv.Offline || adv.Cluster.Unmanaged != model.ByEndpoints)
 	switch {
-	case !adv.IsOnHosts() && !adv.HasWorkload():
+	case !adv.IsOnHosts() && !adv.HasWorkload() && adv.Cluster.Unmanaged != model.OwnPods:
 		return "the members have no StatefulSet"
 	case failed.has(v1alpha1.TaskReasonTwoMembers):
 		return "two members have no quorum while one defragments"
@@ -226,6 +226,9 @@ func (adv *Advisor) Defragment(flags string, after advice.Steps) advice.Steps {
 			manual.Do("Check that each member's disk has "+room+" free, because etcd does not report free space:", advice.Program("df -h", dir)),
 			manual.Do(then+where+":", command),
 		}
+	case refused == "" && adv.Cluster.Unmanaged == model.OwnPods:
+		room := adv.estimateDefragSpace()
+		return advice.Lead(", but first check that each member's disk has "+room+" free", adv.RunOnMembers("defrag", flags+" --local --free-space "+room)).Then(after)
 	case refused == "" && adv.HasMember(isUnmeasurable):
 		room := adv.estimateDefragSpace()
 		first := append(adv.listTaskPrerequisites(), "check that each volume has "+room+" free (a second pod cannot mount the volume to measure the free space)")
