@@ -23,6 +23,8 @@ const (
 	ReadsLog
 	// UsesAPIServer means that the step needs the Kubernetes API server.
 	UsesAPIServer
+	// Refers means that the step sends the user to other findings. Such advice is omitted if another finding has a step to take.
+	Refers
 )
 
 // Step is one action that the user is advised to take.

@@ -191,7 +191,7 @@ func TestRepairsDoNotWaitForWaitingTasks(t *testing.T) {
 			"replace sts/main main-1": byPods(3, task, endsWith(1, 1, lost)),
 			"restore sts/main":        byPods(3, task, hangs(0, ""), endsWith(1, 1, lost), endsWith(2, 1, lost)),
 		} {
-			if got := findingsOf(c, PodNotRunning); !strings.Contains(got, command) || strings.Contains(got, "wait for task t to end") != blocks {
+			if got := findingsOf(c, PodNotRunning) + findingsOf(c, QuorumLost); !strings.Contains(got, command) || strings.Contains(got, "wait for task t to end") != blocks {
 				t.Errorf("with a task in phase %q: %s", phase, got)
 			}
 		}

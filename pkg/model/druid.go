@@ -163,6 +163,10 @@ type Claim struct {
 	// empty if no such restriction is known. NoNode is true if no node meets the restriction.
 	Node, Zone string
 	NoNode     bool
+	// Prefilled is true if the PVC has a data source, or if a backup tool has restored the PVC.
+	Prefilled bool `json:",omitempty"`
+	// ProvisionedEmpty is true if an empty volume is known to have been created for this PVC.
+	ProvisionedEmpty bool `json:",omitempty"`
 	// ProvisionedEarly says that an empty volume was created for this PVC before a pod had a node, as a StorageClass with volumeBindingMode Immediate does.
 	ProvisionedEarly bool `json:",omitempty"`
 	// RestoredBy is the EtcdMemberTask that restored the data on the volume, or empty if no task did.

@@ -31,6 +31,10 @@ type LogEntry struct {
 	Rejected Rejection `json:",omitzero"`
 	// NoData is true if this is etcd's startup message, and etcd found no data.
 	NoData bool `json:",omitempty"`
+	// InUse is the part of the database that is in use, and Quota is the database's quota, in bytes. Each is 0 unless the message states it.
+	InUse, Quota int64 `json:",omitempty"`
+	// CommitIndex is the raft index with which the member has restarted. It is 0 for other messages.
+	CommitIndex int64 `json:",omitempty"`
 	// FreedNothing is true if the message reports the end of a defragmentation that hardly reduced the size of the database.
 	FreedNothing bool `json:",omitempty"`
 	// Served is how long etcd had been serving before this message about a signal. The value is 0 if etcd is not known to have served.

@@ -138,8 +138,8 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 		claim.ReclaimPolicy, claim.Handle = v.Spec.Value.ReclaimPolicy.Value, v.Spec.Value.CSI.Value.VolumeHandle.Value
 		claim.Provisioner = v.Metadata.Annotations.Value[annotationProvisioner]
 		// A volume that an administrator has created, or that is a clone, may have data.
-		isNewVolume := strings.HasPrefix(claim.Volume, "pvc-") && !time.Time(v.Metadata.CreationTimestamp.Value).Before(claim.Created) && !o.Spec.Value.DataSource.OK
-		claim.ProvisionedEarly = isNewVolume && o.Metadata.Annotations.Value[annotationSelectedNode] == ""
+		claim.ProvisionedEmpty = strings.HasPrefix(claim.Volume, "pvc-") && !time.Time(v.Metadata.CreationTimestamp.Value).Before(claim.Created) && !claim.Prefilled
+		claim.ProvisionedEarly = claim.ProvisionedEmpty && o.Metadata.Annotations.Value[annotationSelectedNode] == ""
 		if at := v.place(); at.isNode() {
 			claim.Node = at.values[0]
 		} else {

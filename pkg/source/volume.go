@@ -53,6 +53,8 @@ func (o *claimObject) claim() model.Claim {
 		Created: time.Time(o.Metadata.CreationTimestamp.Value), Deleting: time.Time(o.Metadata.DeletionTimestamp.Value),
 		RestoredBy: o.Metadata.Annotations.Value[v1alpha1.AnnotationRestoredBy],
 	}
+	c.Prefilled = spec.DataSource.OK || o.Metadata.Labels.Value["velero.io/restore-name"] != ""
+	c.ProvisionedEmpty = c.Volume == "pvc-"+c.UID && !c.Prefilled // Provisioners name a volume after the PVC that requests it.
 	c.SingleMount = slices.Contains(spec.AccessModes.Value, "ReadWriteOncePod") || safety.MountsOnce(o.Metadata.Annotations.Value[safety.AnnotationProvisioner])
 	if filled, ok := safety.FilledOf(o.Metadata.Annotations.Value, c.Volume); ok {
 		c.FilledBy, c.DataSince = filled.Task, filled.Since

@@ -310,11 +310,13 @@ func (l Log) isOf(o logs.Origin) func(model.Member) bool {
 	return func(m model.Member) bool {
 		sameID := o.ID != "" && m.ID.Value == o.ID
 		sameURL := o.ClientURLs != "" && m.Name == host(o.ClientURLs)
-		return sameID || sameURL || m.Name == l.writerName(o) || strings.HasSuffix(l.baseName(), m.Name)
+		before, endsWithName := strings.CutSuffix(l.baseName(), m.Name)
+		isNamed := endsWithName && (before == "" || strings.ContainsAny(before[len(before)-1:], "-_.@ "))
+		return sameID || sameURL || m.Name == l.writerName(o) || isNamed
 	}
 }
 
-// writer returns the index of the member that wrote a log, or -1 if that member is not in the member list.
+// writer returns the index of the member that wrote a log, or -1 if the log cannot be assigned.
 func (b *builder) writer(l Log, o logs.Origin) int {
 	switch {
 	case o.Name+o.ID == "" && len(b.Members) == 1 && !b.Empty():
@@ -323,9 +325,32 @@ func (b *builder) writer(l Log, o logs.Origin) int {
 		if i, isListed := b.byHost[host(o.ClientURLs)]; isListed && !isLocal(o.ClientURLs) {
 			return i
 		}
-		return slices.IndexFunc(b.Members, l.isOf(o))
+		return b.listedWriter(l, o)
 	}
 	return b.member(l.writerName(o), l.isOf(o))
+}
+
+// listedWriter is like writer, for files that have the member list. The first members are the entries of that list.
+func (b *builder) listedWriter(l Log, o logs.Origin) int {
+	if i := slices.IndexFunc(b.Members, l.isOf(o)); i >= 0 {
+		return i
+	}
+	// The entry of a member that has never started has only a peer URL.
+	if i := slices.IndexFunc(b.list, func(e model.Listed) bool { return slices.Contains(e.PeerURLs, o.PeerURLs) }); i >= 0 {
+		b.Members[i].Name = cmp.Or(b.list[i].Name, o.Name, b.Members[i].Name)
+		return i
+	}
+	if state, _ := logs.End(l.Entries); state == logs.Working {
+		return -1
+	}
+	if o.Name+o.ID != "" {
+		return b.member(l.writerName(o), l.isOf(o)) // The member may fail because it was removed, or was never added.
+	}
+	mayFail := func(m model.Member) bool { return !m.Live.Value.Serves }
+	if i := slices.IndexFunc(b.Members, mayFail); !slices.ContainsFunc(b.Members[i+1:], mayFail) {
+		return i
+	}
+	return -1
 }
 
 // addLogFacts adds the facts from a member's log. The member's own response takes precedence.

@@ -18,6 +18,7 @@ var (
 	peerInText   = pattern(`(?:\b(?:peer|member|dial)|Vote request to|VoteResp(?: rejection)? from) ([0-9a-f]{12,16})\b`)
 	dialled      = pattern(`https?://([\w.:\[\]-]+:\d+)|dial tcp (\S+:\d+)|(?:read|write) tcp \S+->(\S+:\d+)|lookup ([\w.-]+)`)
 	remoteInText = pattern(`rejected connection from "([^"]+)"`)
+	commitInText = pattern(`restarting member .* at commit index (\d+)`)
 	memberID     = pattern(`^([0-9a-f]{1,16})$`)
 )
 
@@ -35,6 +36,13 @@ func withFacts(e model.LogEntry, fields map[string]string) model.LogEntry {
 		e.Took, _ = time.ParseDuration(cmp.Or(fields["took"], group(tookInText, e.Text))) // most messages have no duration
 	}
 	e.NoData = fields["member-initialized"] == "false"
+	number := func(texts ...string) int64 {
+		n, _ := strconv.ParseInt(cmp.Or(texts...), 10, 64) // Most messages have no such number.
+		return n
+	}
+	e.InUse = number(fields["backend-size-in-use-bytes"], fields["current-db-size-in-use-bytes"])
+	e.Quota = number(fields["quota-backend-bytes"], fields["quota-size-bytes"])
+	e.CommitIndex = number(fields["commit-index"], group(commitInText, e.Text))
 	if change, err := strconv.ParseInt(fields["current-db-size-bytes-diff"], 10, 64); err == nil {
 		size, _ := strconv.ParseInt(fields["current-db-size-bytes"], 10, 64)
 		e.FreedNothing = -change < size/100

@@ -51,7 +51,7 @@ func ParseAfter(earlier []string, log string) []model.LogEntry {
 			if e.Time.IsZero() || kept[i].Time.Sub(e.Time) <= repeatsWithin {
 				addRepeat(&kept[i], e)
 			}
-		} else if count[e.Level]++; count[e.Level] <= perLevel || decides {
+		} else if count[e.Level]++; count[e.Level] <= perLevel || decides || max(e.InUse, e.Quota, e.CommitIndex) > 0 {
 			at[kind] = len(kept)
 			e.Text = Quote(e.Text)
 			kept = append(kept, e)

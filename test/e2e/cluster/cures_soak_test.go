@@ -53,7 +53,7 @@ func TestCures(t *testing.T) {
 		"two-damaged": {plain, func(t *testing.T, c *cureRun) {
 			c.Corrupt(t, c.Pods()[1])
 			c.Corrupt(t, c.Pods()[2])
-		}, []string{"member data is damaged", "the remaining data is not enough for a quorum"}},
+		}, []string{"too few members have usable data"}},
 		"lost": {plain, func(t *testing.T, c *cureRun) {
 			c.kubectl(t, "delete", "pvc/"+c.Claims(c.Pods()[1])[0], "pod/"+c.Pods()[1])
 		}, []string{"member data is lost", "replace"}},

@@ -42,7 +42,7 @@ func TestCure(t *testing.T) {
 func (tc cureCase) run(t *testing.T) {
 	c := &cureRun{shapes.Start(t, tc.options), t.TempDir()}
 	tc.breaks(t, c)
-	command := c.printedCommand(t, tc.says)
+	command := strings.Replace(c.printedCommand(t, tc.says), " plan restore ", " restore ", 1) // The user accepts the plan.
 	shell := c.shell(t, command)
 	if strings.Contains(command, "kubectl etcdmember") {
 		c.StartController(t)

@@ -89,7 +89,7 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 	switch {
 	case e.LastOperation.State == "Error":
 		message, brief := "druid failed to reconcile the Etcd", "druid failed to reconcile the Etcd"
-		next := advice.Do("read druid's errors", advice.Kubectl("get etcd", ck.Cluster.Key.Name).With("-o jsonpath='{.status.lastErrors}'").In(ck.Cluster.Key.Namespace))
+		next := advice.Do("read druid's errors", ck.advisor.ReadDruidErrors())
 		if n := len(e.LastErrors); n > 0 {
 			last := e.LastErrors[n-1]
 			brief += ": " + last.Code
@@ -102,8 +102,7 @@ func (ck *Checker) checkReconciliation(e model.Etcd) {
 				said = "the Etcd resource has storageCapacity " + wanted + ", but the StatefulSet's volumeClaimTemplate, which cannot be changed, has " + has
 				next = ck.advisor.AlignSizes(e)
 			case last.ClaimTemplatesRefused():
-				next = advice.Do("the volumeClaimTemplate of a StatefulSet cannot be changed. Undo that change in the Etcd resource, " +
-					"or apply the change with the roll-volumes command, which has the flags --size and --storage-class")
+				next = ck.advisor.FixImmutableField(e)
 			}
 			message += fmt.Sprintf(": %s: %s", last.Code, phrase.OneLine(said))
 		}

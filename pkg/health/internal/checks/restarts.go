@@ -35,6 +35,9 @@ func (ck *Checker) checkRestarts() {
 			then.Now = cmp.Or(c.Last.Time, ck.Now)
 			d := diagnosis.New(&then).DiagnoseContainer(dropLogsSinceRestart(*m.Member, c), c)
 			message += d.DescribeEvidence(message)
+			if d.Quote.From == diagnosis.FromLog {
+				next = advice.Do("keep the member's data. If you did not expect the restart, search etcd's issues for the quoted message")
+			}
 			// The restarts continue, unless the time since the last restart is much longer than the usual interval.
 			usual := c.Last.Time.Sub(pod.Created) / time.Duration(max(c.Restarts, 1))
 			// A few restarts that are days apart are not a pattern. Neither are the restarts of a new pod that waits for its peers.

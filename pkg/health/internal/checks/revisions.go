@@ -66,7 +66,7 @@ func (ck *Checker) checkRevisions() {
 			// A healthy cluster can show this difference during writes, so the finding must not change the verdict if a member is busy. Between
 			// idle members the difference is real, and the warning keeps the cluster from being called Healthy. The warning does not set IsCorrupt,
 			// so the cluster is only Degraded until a comparison of hashes confirms the difference.
-			severity, next := finding.Notice, "add --hash to compare the members' data"
+			severity, next := finding.Notice, ck.advisor.AddHash()+" to compare the members' data"
 			if !busy[p] {
 				severity, next = finding.Warning, "the members have different data. Save a snapshot of each member. Do not replace any member until you know which data is right"
 			}

@@ -185,7 +185,7 @@ func (ck *Checker) stopRollout(s model.StatefulSet, next string, bad model.Membe
 		return undo.Do("Do not restart any other member")
 	}
 	ordinal, _ := model.Ordinal(ck.Cluster.Key.Name, next)
-	if ck.HasOldTemplateSameImage(bad) {
+	if ck.HasOldTemplateSameImage(bad) || ck.HasEphemeralData() {
 		return advice.Do("do not delete any other pod. Stop the rollout with a partition, and lower the partition later, when the template is fixed", ck.advisor.SetPartition(ordinal+1)).Then(undo)
 	}
 	return advice.Do("do not delete any other pod. Stop the rollout with a partition (lower the partition later, when all members serve), undo the rollout, and recreate pod "+failing,
@@ -201,6 +201,8 @@ func (ck *Checker) undoRollout(s model.StatefulSet, bad model.Member) advice.Ste
 		return advice.Do("undo the change in the Etcd resource")
 	case s.Owner != "":
 		return advice.Do(fmt.Sprintf("undo the change in %s, which manages the StatefulSet", s.Owner))
+	case ck.HasEphemeralData():
+		return advice.Do("save a snapshot before you undo the rollout, because the data is on an emptyDir", ck.advisor.SaveAnySnapshot())
 	}
 	return advice.Do("undo the rollout", ck.listUndoCommands(bad.Pod)...)
 }

@@ -111,7 +111,7 @@ func (ck *Checker) checkClaim(m state.Member, c model.Claim) {
 	case c.Phase == "Pending":
 		_, next := ck.advisor.ExplainUnboundClaim(c)
 		if m.IsExplained && c.Trouble.Reason == "" {
-			next = advice.Do("follow the finding about the member's pod first") // The PVC may only be waiting for the pod.
+			next = advice.Do("follow the finding about the member's pod first").That(advice.Refers) // The PVC may only be waiting for the pod.
 		}
 		ck.found.Add(finding.ClaimPending, finding.Warning, m.Name, fmt.Sprintf("PVC %s has been Pending for %s (storage class %s)", c.Name, phrase.Age(ck.Now, c.Created), cmp.Or(c.StorageClass, "none")), next)
 	}

@@ -16,6 +16,7 @@ const (
 	VariableMissing          = "VariableMissing"
 	NoPassword               = "NoPassword"
 	StoreUnwritable          = "StoreUnwritable"
+	StoreFull                = "StoreFull"
 	VolumeFull               = "VolumeFull"
 	VolumeReadOnly           = "VolumeReadOnly"
 	VolumeFails              = "VolumeFails"
@@ -74,6 +75,7 @@ const (
 
 // These causes are inferred from objects such as PVCs and pods, so they have no row in KnownCauses.
 const (
+	WaitsToJoin     = "WaitsToJoin"
 	ScaledOut       = "ScaledOut"
 	VolumeLost      = "VolumeLost"
 	PathNotOnVolume = "PathNotOnVolume"

@@ -101,6 +101,10 @@ func KnownCauses() []Cause {
 			StoreUnwritable, `(?i:(?:snapstore|storage provider).*(?:permission denied|operation not permitted|read-only file system))`,
 			"the backup store is not writable", Survivable,
 		},
+		{
+			StoreFull, `(?i:(?:snapstore|storage provider).*(?:no space left on device|disk quota exceeded))`,
+			"the backup store is full", Survivable,
+		},
 		{VolumeFull, `(?i:no space left on device|disk quota exceeded)`, "the volume is full", 0},
 		{VolumeReadOnly, `(?i:read-only file system)`, "the file system is read-only", 0},
 		{
@@ -136,7 +140,7 @@ func KnownCauses() []Cause {
 			"the etcd version is incompatible with the cluster", 0,
 		},
 		{
-			V2Data, `detected disallowed (?:custom content|v2 WAL)`,
+			V2Data, `detected disallowed (?:custom content|(v2 WAL))`,
 			"v2 data prevents etcd 3.6 from starting", 0,
 		},
 		{

@@ -51,7 +51,8 @@ const harmlessPattern = `(?i)recognized (?:and used )?environment variable|depre
 	`serving (?:client traffic insecurely|insecure)|it isn't recommended|failed to (?:update|detect) (?:storage version|default host)|` +
 	`cannot detect storage schema version|exclude=NOSPACE|excluded alarm|scheme is http|server is stopping|rejected connection.*\bEOF\b|` +
 	`alarm disarmed|rejected connection.*"(?:::1|127\.[\d.]+)\\?" does not match|rejected connection.*, not (?:::1|127\.)|` +
-	`failed to lock file|timeout waiting for ReadyNotify signal|error in checking if exitCodeFile exists`
+	`failed to lock file|timeout waiting for ReadyNotify signal|error in checking if exitCodeFile exists|error while fetching initialization status|` +
+	`Validation on configuration change failed`
 
 // CollectClues returns what the container's state, the logs and the events say about the current incident. It also records in d which probe
 // kills the container, and why a log could not be read.

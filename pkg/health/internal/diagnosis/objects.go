@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -26,6 +27,8 @@ func (dg *Diagnoser) correctByObjects(d Diagnosis) Diagnosis {
 		// The sidecar has logged the error, but the finding is about etcd's data.
 		d.Container = d.Member.PodState.Value.Etcd
 		d.Cause = Cause{Name: RecreatedEmpty, Meaning: "member data is missing, and the sidecar waits to rejoin the backed-up cluster, which no longer exists", Traits: Unusable}
+	case dg.isWaitingToJoin(d):
+		d.Cause = Cause{Name: WaitsToJoin, Meaning: "waiting to join, because etcd admits one new member at a time"}
 	case dg.wasNeverAdded(d):
 		d.Cause = Cause{Name: ScaledOut, Meaning: "never added to the cluster (the StatefulSet was only scaled up)", Traits: InObjects}
 	case dg.hasLostVolume(d):
@@ -61,6 +64,20 @@ func (dg *Diagnoser) isRecreatedEmpty(d Diagnosis) bool {
 		return m.LeaseRole.Known() || !m.Lease.Value.IsZero() || m.PodState.Value.Etcd.Ready || facts.WasClaimUsedBefore(m)
 	}
 	return dg.Cluster.Backups.Known() && strings.Contains(d.Quote.Text, "unable to remove the member") && !dg.HasMember(hasJoined) && len(dg.Cluster.MemberTasks) == 0
+}
+
+// isWaitingToJoin reports whether a refused join will probably succeed later. etcd refuses a join while another member is a learner, and
+// for a few seconds after that member has connected.
+func (dg *Diagnoser) isWaitingToJoin(d Diagnosis) bool {
+	m := d.Member
+	if d.Name != JoinRefused || strings.Contains(d.Quote.Text, "Peer URLs already exists") || !dg.CanRejoinAutomatically(m) {
+		return false
+	}
+	learners := dg.SelectOthers(m, func(o model.Member) bool {
+		return o.SubState.Value == string(v1alpha1.SubStateLearner) && o.PodState.Value.Etcd.State == "Running"
+	})
+	isNew := dg.Now.Sub(m.PodState.Value.Created) < facts.SettlingTime
+	return dg.HasMember(facts.IsProbablyReady) && (isNew || len(learners) > 0)
 }
 
 // wasNeverAdded reports whether a pod without data has a higher ordinal than the members in its own --initial-cluster.

@@ -123,3 +123,18 @@ func ListMissedPeers(m model.Member) (missed []model.LogEntry) {
 	// A few failed attempts are normal while a peer restarts.
 	return slices.DeleteFunc(missed, func(e model.LogEntry) bool { return e.Repeats+1 < OftenLogged })
 }
+
+// IsRestarting reports whether a member's pod is being replaced on the same PVC, and nothing shows that the replacement fails.
+func (dg *Diagnoser) IsRestarting(m model.Member) bool {
+	p, claim := m.PodState.Value, m.Claim.Value
+	switch {
+	case claim.Phase != "Bound", !claim.Deleting.IsZero(), claim.NoNode, dg.DescribeLostNode(m) != "", p.Etcd.LeavesOnStop:
+		return false
+	case m.NoPod:
+		return dg.Cluster.Set.Known() && dg.Cluster.IsDesired(m.Pod) && dg.Cluster.Set.Value.Trouble.Reason == ""
+	case !p.Deleting.IsZero():
+		return dg.Now.Sub(p.Deleting) < facts.TerminationOverdue
+	}
+	hasFailed := facts.HasExited(p.Etcd) || facts.HasExited(p.Init) || p.Stuck() != "" || dg.Diagnose(m).Weight() >= WeightFatal
+	return p.Phase == "Pending" && dg.HasNewPod(m) && facts.WasClaimUsedBefore(m) && !hasFailed
+}

@@ -38,3 +38,22 @@ func IsSeekingLeader(m model.Member) bool {
 		return !l.Previous && l.Container == m.PodState.Value.Etcd.Name && state == logs.Leaderless
 	})
 }
+
+// LoggedUsage returns the fraction of the quota that is in use, and the quota, by the last sizes in a member's logs. An unknown value is 0.
+func LoggedUsage(m model.Member) (float64, int64) {
+	var inUse, quota model.LogEntry
+	for _, l := range m.Logs {
+		for _, e := range l.Entries {
+			if e.InUse > 0 && !e.Time.Before(inUse.Time) {
+				inUse = e
+			}
+			if e.Quota > 0 && !e.Time.Before(quota.Time) {
+				quota = e
+			}
+		}
+	}
+	if quota.Quota == 0 {
+		return 0, 0
+	}
+	return float64(inUse.InUse) / float64(quota.Quota), quota.Quota
+}

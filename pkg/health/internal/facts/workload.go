@@ -140,3 +140,10 @@ func (fs *Facts) CountRunning() (n int) {
 	}
 	return n
 }
+
+// IsAwaitingDruid reports whether etcd-druid has failed to apply a change before the change reached the StatefulSet.
+func (fs *Facts) IsAwaitingDruid() bool {
+	e := fs.Cluster.Etcd.Value
+	set, known := fs.Cluster.Set.Get()
+	return known && e.LastOperation.State == "Error" && e.Generation > e.ObservedGeneration && set.CurrentRevision == set.UpdateRevision
+}

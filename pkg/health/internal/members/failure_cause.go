@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -77,6 +78,9 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 	case d.Quote.Level >= model.LogError && d.Container.State != "Running":
 		// The cause is unknown, but etcd's own error makes a more useful headline than CrashLoopBackOff.
 		f.Brief = d.Container.Name + " crashes: " + phrase.OneLine(d.Quote.Text)
+	}
+	if d.Name == "" && d.Quote.From == diagnosis.FromLog && (f.Steps.Has(advice.ReadsLog) || m.PodState.Source == model.SourceLog) {
+		f.Steps = ev.advisor.KeepPossible(ev.advisor.Unrecognized(d).Then(remedy.AskLive("Add --live to query the members")))
 	}
 	if m.Health != state.Healthy {
 		m.Message = f.Message

@@ -206,6 +206,10 @@ func (ev *Evaluator) findBlockerOnNode(m model.Member) blocker {
 		return blocker{state, phrase.OneLine(pod.Trouble.Message), next}
 	}
 	if mount := cmp.Or(last("MountVolume"), last("FailedMount")); mount != "" {
+		if !m.Claim.Known() && (m.Unclaimed || ev.IsOnHosts()) {
+			return blocker{"a volume can't be mounted on node " + pod.Node, mount,
+				advice.Do("keep the member's data. The kubelet mounts this pod's volumes itself, so read the kubelet's log on node " + pod.Node)}
+		}
 		return blocker{"a volume can't be mounted on node " + pod.Node, mount,
 			advice.Do("keep the PVC, and fix the reported error. Check the storage and the storage driver's pod on that node", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
 	}

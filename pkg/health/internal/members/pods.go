@@ -140,7 +140,7 @@ func (ev *Evaluator) reportMissingPod(m *state.Member) state.Vote {
 	// The earlier pod is the one to repair.
 	if first := ev.FindAwaitedPredecessor(*m.Member); why == "" && first != "" {
 		message += ": the StatefulSet creates the pod when " + first + " is ready (podManagementPolicy OrderedReady)"
-		next = advice.Do("follow the findings about " + first + " first. The pod is then created automatically")
+		next = advice.Do("follow the findings about " + first + " first. The pod is then created automatically").That(advice.Refers)
 	}
 	v := ev.reportDown(finding.PodMissing, m, string(finding.PodMissing), message, next)
 	ev.found.SetBrief(brief)
@@ -208,7 +208,11 @@ func (ev *Evaluator) reportPendingPod(m *state.Member) state.Vote {
 	if c := m.Claim.Value; c.Node != "" && pod.Node == "" {
 		message += "; the volume can only be used on node " + c.Node
 	}
-	v := ev.reportDown(finding.PodNotRunning, m, reason, "the pod has been Pending"+ev.DescribeDuration(pod.Created)+phrase.InBrackets(reason, message)+ev.describeClaimTrouble(*m.Member), advice.Do("read the pod's events to find out why", describe))
+	next := advice.Do("read the pod's events to find out why", describe)
+	if pod.Node != "" && ev.diagnoser.IsRestarting(*m.Member) {
+		next = advice.Do("the replacement pod is starting. Wait until the member is back. Do not restart any other member until then")
+	}
+	v := ev.reportDown(finding.PodNotRunning, m, reason, "the pod has been Pending"+ev.DescribeDuration(pod.Created)+phrase.InBrackets(reason, message)+ev.describeClaimTrouble(*m.Member), next)
 	ev.found.SetBrief("the pod is Pending (" + reason + ")")
 	return v
 }

@@ -50,7 +50,7 @@ func (cp *Comparer) findLeader() {
 			return m.HasEtcdMember || showsRole
 		})
 		if n, known := cp.Cluster.Wanted.Get(); len(cp.state.Members) > 0 && (!known || n > 0) && !mute {
-			severity, next := finding.Warning, advice.Do("follow the other findings first. The members elect a leader automatically when a majority of them run and reach each other")
+			severity, next := finding.Warning, advice.Do("follow the other findings first. The members elect a leader automatically when a majority of them run and reach each other").That(advice.Refers)
 			if slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
 				return (m.Basis == model.SourcePod || m.Live.Value.Denied) && m.Vote == state.VoteUp
 			}) {

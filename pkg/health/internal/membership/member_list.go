@@ -132,8 +132,12 @@ func (cp *Comparer) compareEntry(m *state.Member, entry model.Listed) {
 		} else if m.Vote != state.VoteUp {
 			m.Vote = state.VoteDown
 		}
-		cp.found.Add(finding.MemberUnstarted, finding.Warning, m.Name, fmt.Sprintf("is in the member list as %s%s, but has never started: %s", entry.ID, phrase.InBrackets(strings.Join(entry.PeerURLs, ", "), ""), effect), advice.Do("start the member. Do not restart any other member "+
-			"until then. If the member's machine is gone, run: etcdctl member remove "+entry.ID))
+		next := advice.Do("start the member. Do not restart any other member until then. If the member's machine is gone, run: etcdctl member remove " + entry.ID)
+		// Every join passes through this state.
+		if cp.HasNewPod(*m.Member) || cp.HasTaskBegun() {
+			next = advice.Do("wait until the member has started. Do not restart any other member until then")
+		}
+		cp.found.Add(finding.MemberUnstarted, finding.Warning, m.Name, fmt.Sprintf("is in the member list as %s%s, but has never started: %s", entry.ID, phrase.InBrackets(strings.Join(entry.PeerURLs, ", "), ""), effect), next)
 	case m.Live.Known() && m.Live.Value.Err == "" && m.Live.Value.Learner != entry.Learner:
 		word := map[bool]string{true: "a learner", false: "a voter"}
 		cp.found.Add(finding.LearnerMismatch, finding.Warning, m.Name, fmt.Sprintf("reports itself as %s, but is in the member list as %s (etcd-io/etcd#18347, #21694)", word[m.Live.Value.Learner], word[entry.Learner]), cp.advisor.GuardRestart(advice.Do("wait a minute. If the mismatch persists, restart "+

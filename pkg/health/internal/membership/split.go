@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
@@ -65,11 +66,28 @@ func (cp *Comparer) adviseOnSplit() advice.Steps {
 
 // isIDCurrent reports whether an ID from this source is current.
 func (cp *Comparer) isIDCurrent(m model.Member, s model.Source) bool {
+	if s == model.SourceObserver || s == model.SourceAgent {
+		return cp.isPublishedIDCurrent(m)
+	}
 	if s != model.SourceMemberLease {
 		return true
 	}
 	lease := m.Lease.Value
 	return !cp.FreshnessUnknown && !lease.IsZero() && cp.Now.Sub(lease) <= facts.LeaseStaleAfter && !lease.Before(m.PodState.Value.Etcd.Since)
+}
+
+// isPublishedIDCurrent reports whether the IDs in an EtcdMember describe the member's current data. A publisher repeats the last IDs while
+// etcd does not respond. Such IDs count only if the volume has stayed, and only against a member that responds.
+func (cp *Comparer) isPublishedIDCurrent(m model.Member) bool {
+	hasResponded := func(o model.Member) bool {
+		ready := o.Ready.Value
+		isSilent := ready.Status == "Unknown" || ready.Reason == v1alpha1.ReadyReasonNotAnswering || ready.Reason == v1alpha1.ReadyReasonNotStarted
+		return o.ClusterID.Source == model.SourceLive || (!isSilent && !o.Published.Value.Before(o.Claim.Value.Created))
+	}
+	task, _ := cp.FindActiveTask()
+	claim := m.Claim.Value
+	mayHaveOtherData := claim.RestoredBy != "" || claim.Created.After(m.Ready.Value.Since) || task.Type == "restore"
+	return hasResponded(m) || (!mayHaveOtherData && cp.HasMember(hasResponded))
 }
 
 // markMinority marks the members outside the majority's cluster as unhealthy. Without a majority, it marks the members of all clusters.

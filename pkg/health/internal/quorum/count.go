@@ -25,6 +25,8 @@ type Count struct {
 
 	// IsNew is true if the cluster has never formed.
 	IsNew bool
+	// IsStarting is true if all members are starting, and none has failed.
+	IsStarting bool
 	// Electing is the number of voters that respond and have no leader, if these voters are enough to elect one. Otherwise it is 0.
 	Electing int
 	// UnknownReason says why quorum is unknown, if "may be lost" would mislead. Otherwise it is zero.

@@ -34,12 +34,12 @@ func (qc *Count) reportQuorum() {
 	case qc.UnknownReason.Code != "":
 		qc.found.Add(qc.UnknownReason.Code, qc.UnknownReason.Severity, "", qc.UnknownReason.Message, qc.UnknownReason.Steps)
 	case qc.IsNew && qc.state.Quorum.State == state.QuorumIsLost:
-		qc.found.Add(finding.QuorumLost, finding.Critical, "", qc.describeNeverFormed()+", so nothing is lost", advice.Do("fix what keeps the members from starting (see the "+
-			"findings below). The members then form the cluster automatically"))
+		qc.found.Add(finding.QuorumLost, finding.Critical, "", qc.describeNeverFormed()+qc.describeLoss(), advice.Do("fix what keeps the members from starting (see the "+
+			"findings below). The members then form the cluster automatically").That(advice.Refers))
 	case qc.ScaledDown != nil && qc.state.Quorum.State == state.QuorumIsLost:
 		qc.found.Add(finding.QuorumLost, finding.Critical, "", "quorum is lost: no member has been ready"+qc.DescribeDuration(qc.state.Members[0].PodState.Value.ReadySince), qc.ScaledDown.Steps)
 	case qc.IsNew:
-		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", "the cluster may not have formed yet: no member has been ready since the cluster was created"+qc.DescribeAgo(qc.CreationTime()), advice.Do("fix what keeps the members unready (see the findings below)"))
+		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", "the cluster may not have formed yet: no member has been ready since the cluster was created"+qc.DescribeAgo(qc.CreationTime()), advice.Do("fix what keeps the members unready (see the findings below)").That(advice.Refers))
 	case qc.state.Quorum.State == state.QuorumIsLost:
 		lost := "quorum is lost"
 		if since := qc.LostSince(); !since.IsZero() {
@@ -55,7 +55,9 @@ func (qc *Count) reportQuorum() {
 			// No member has data left to restore from, so only a backup helps.
 			next = qc.advisor.RestoreBackup("plan restore")
 		case qc.CanComeBack():
-			next = advice.Do("keep all volumes, and bring the members back with their own data (see the findings below)")
+			next = advice.Do("keep all volumes, and bring the members back with their own data (see the findings below)").That(advice.Refers)
+		case qc.Size() == 1 && qc.diagnoser.Diagnose(*qc.state.Members[0].Member).Weight() == diagnosis.WeightRootCause:
+			next = next.That(advice.Refers) // The fix for the only member is also the fix for the cluster.
 		}
 		qc.found.Add(finding.QuorumLost, finding.Critical, "", fmt.Sprintf("%s: %d of %d voters healthy, %d needed", lost, qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed), qc.advisor.PreferRebuild(next))
 	case qc.Electing > 0 && !qc.state.IsSplit:
@@ -92,7 +94,7 @@ func (qc *Count) askUnknown() advice.Steps {
 	// If every unknown member is unready for a known cause, fixing that cause helps more than another query.
 	if unknown := qc.SelectMembers(func(m model.Member) bool { return slices.Contains(qc.unknownMembers, m.Name) }); len(unknown) > 0 &&
 		!slices.ContainsFunc(unknown, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready || qc.diagnoser.Diagnose(m).Name == "" }) {
-		return advice.Do("keep all volumes, and fix what keeps the members unready (see the findings below)").Then(remedy.AskLive("Add --live to query the members"))
+		return advice.Do("keep all volumes, and fix what keeps the members unready (see the findings below)").That(advice.Refers).Then(remedy.AskLive("Add --live to query the members"))
 	}
 	qc.IsUnexplained = true
 	how := qc.advisor.KeepPossible(remedy.AskLive("Add --live to query the members")).
@@ -124,7 +126,7 @@ func (qc *Count) CanComeBack() bool {
 		case qc.IsClaimYoung(m.Claim.Value) && qc.Size() > 1, m.Claim.Value.Phase == "Pending":
 			// A young PVC is acceptable only for a single member of etcd-druid, whose sidecar restores the backup. In a larger cluster, an
 			// empty member needs a quorum to rejoin. A Pending PVC has no volume, and so no data.
-		case known, facts.HasPodEnded(m.PodState.Value), m.NoPod && m.Claim.Known() && qc.FindAwaitedPredecessor(*m.Member) != "":
+		case known, qc.diagnoser.IsRestarting(*m.Member), facts.HasPodEnded(m.PodState.Value), m.NoPod && m.Claim.Known() && qc.FindAwaitedPredecessor(*m.Member) != "":
 			// A pod that has ended only needs to be recreated. Under OrderedReady, a missing pod returns to its PVC once the earlier pod is
 			// ready.
 			explained++

@@ -40,6 +40,9 @@ func (qc *Count) hasNeverServed(m model.Member, began time.Time) bool {
 	case m.LeaseRole.Known(), m.Revision.Value > 1, m.LostRevision > 0, m.ID.Known() && m.ID.Source != model.SourceLive, claim.RestoredBy != "", claim.FilledBy != "":
 		// Each of these is a trace of earlier service or of supplied data. An empty etcd is at revision 1.
 		return false
+	case claim.Prefilled, facts.HasLogged(m, func(e model.LogEntry) bool { return e.CommitIndex > int64(qc.Size()) }):
+		// New objects can have old data. Until a cluster has formed, its raft log has only one entry for each member.
+		return false
 	case claim.Phase == "Pending":
 		// An original PVC that was never bound has never held data.
 		return first(claim.Created)
@@ -75,6 +78,17 @@ func (qc *Count) detectNeverFormed() {
 		qc.state.Quorum.State = state.QuorumIsLost
 	}
 	qc.IsNew = true
+}
+
+// describeLoss continues the message for a cluster that has never formed. A new PVC alone does not prove that its volume was empty.
+func (qc *Count) describeLoss() string {
+	if qc.HasMember(func(m model.Member) bool {
+		mayHaveData := (m.Claim.Value.Phase == "Bound" && !m.Claim.Value.ProvisionedEmpty) || (m.Unclaimed && !facts.IsEphemeral(m.PodState.Value))
+		return mayHaveData && !facts.HasLogged(m, func(e model.LogEntry) bool { return e.NoData })
+	}) {
+		return ". Whether the volumes have earlier data is unknown"
+	}
+	return ", so nothing is lost"
 }
 
 // describeNeverFormed returns the message for a cluster that has never formed.

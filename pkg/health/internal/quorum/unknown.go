@@ -33,6 +33,7 @@ func (qc *Count) detectUnknownReason() {
 		// isStarting also accepts members without a pod. If all members are ready, the start is over, and only the proof of a quorum is
 		// missing.
 		d.Brief, d.Message = "starting", "the cluster is starting: the pods are less than "+phrase.Duration(facts.FormingTime)+" old, and none has failed"
+		qc.IsStarting = true
 		d.Steps = advice.Do("do not change anything. Check again in a minute")
 		if qc.Size() > 1 {
 			implied = append(implied, finding.ClaimYoung) // That finding would mistake starting members for failing members.

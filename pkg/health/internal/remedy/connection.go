@@ -89,3 +89,11 @@ func (adv *Advisor) SaveAnySnapshot() advice.Command {
 	}
 	return adv.SaveSnapshot(adv.Cluster.Members[i])
 }
+
+// AddHash begins a sentence that advises --hash. That flag needs a connection, so it cannot be added to a command that reads files.
+func (adv *Advisor) AddHash() string {
+	if adv.Offline {
+		return "run doctor --hash on the running cluster"
+	}
+	return "add --hash"
+}

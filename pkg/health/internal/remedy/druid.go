@@ -78,3 +78,23 @@ func (adv *Advisor) resumeDruid(same string) advice.Steps {
 	undo := strings.ReplaceAll(SuspendAnnotation+" "+unprotectAnnotation, "=", "-")
 	return advice.Do("when all members are healthy, set "+same+" in the Etcd resource, and resume etcd-druid", adv.AnnotateEtcd(undo+" "+ReconcileAnnotation))
 }
+
+// ReadDruidErrors returns the command that prints etcd-druid's last errors.
+func (adv *Advisor) ReadDruidErrors() advice.Command {
+	return advice.Kubectl("get etcd", adv.Cluster.Key.Name).With("-o jsonpath='{.status.lastErrors}'").In(adv.Cluster.Key.Namespace)
+}
+
+// FixImmutableField returns the advice for a refused update of the StatefulSet, unless the sizes are known to differ. Before Kubernetes 1.37,
+// the error does not name the field, so only the objects can show whether the volumes are concerned.
+func (adv *Advisor) FixImmutableField(e model.Etcd) advice.Steps {
+	const recreate = ". Keep the pods and the volumes, and follow 'explain ReconcileFailed'"
+	switch set := adv.Cluster.Set.Value; {
+	case adv.Cluster.NoSet:
+		return advice.Do("the StatefulSet that could not be updated is gone. Follow finding StatefulSetMissing").That(advice.Refers)
+	case e.StorageClass != "" && set.ClaimClass != "" && e.StorageClass != set.ClaimClass:
+		return advice.Lead("give the volumes and the StatefulSet the StorageClass of the Etcd resource", adv.Roll("roll-volumes", "--storage-class "+advice.Quote(e.StorageClass)))
+	case set.PodManagement == "OrderedReady":
+		return advice.Do("the StatefulSet must be created again, because etcd-druid cannot change podManagementPolicy from OrderedReady to Parallel" + recreate)
+	}
+	return advice.Do("an immutable field of the StatefulSet differs, and the objects do not show which" + recreate)
+}

@@ -145,3 +145,11 @@ func (adv *Advisor) fixFailedRestore(d diagnosis.Diagnosis) advice.Steps {
 	}
 	return advice.Do("keep the volume and the bucket, and find the snapshot that is damaged or missing", adv.Plugin("backup verify", adv.Cluster.Key.Argument()))
 }
+
+// fixV2Data is the fix for v2 data that etcd 3.6 refuses. Detail is set if the data is in the WAL, which a new raft snapshot supersedes.
+func (adv *Advisor) fixV2Data(d diagnosis.Diagnosis) advice.Steps {
+	if d.Detail != "" {
+		return adv.editPods(d, "keep the data, and go back to etcd 3.5. Before you upgrade again, run once with --snapshot-count=1, so that etcd no longer replays the v2 entries")
+	}
+	return adv.editPods(d, "go back to etcd 3.5, and delete or migrate the v2 data before the upgrade (etcdutl check v2store)")
+}

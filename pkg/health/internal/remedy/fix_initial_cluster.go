@@ -3,6 +3,8 @@ package remedy
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -92,4 +94,24 @@ func (adv *Advisor) PreventSecondCluster(d diagnosis.Diagnosis, cure advice.Step
 		first += "updateStrategy to OnDelete, so that no member with data restarts. Then set "
 	}
 	return advice.Do(first + "--initial-cluster-state=existing, so that the new pods do not form a second cluster").Then(cure)
+}
+
+// fixUnmatchedList is the fix for a member without data whose --initial-cluster differs from the member list. If the member has been added
+// already, only the flag is wrong.
+func (adv *Advisor) fixUnmatchedList(d diagnosis.Diagnosis) advice.Steps {
+	own := d.Member.PodState.Value.Host
+	var entries []string
+	isAdded := false
+	for _, l := range adv.MemberList() {
+		if l.Name == "" && slices.Contains(l.PeerURLs, own.PeerURLs) {
+			l.Name, isAdded = cmp.Or(own.Name, d.Member.Name), true
+		}
+		for _, url := range l.PeerURLs {
+			entries = append(entries, cmp.Or(l.Name, l.ID)+"="+url)
+		}
+	}
+	if !isAdded {
+		return adv.provideNewData(d)
+	}
+	return adv.editPods(d, "the member has been added already, so keep the member list. Set --initial-cluster="+strings.Join(entries, ","))
 }

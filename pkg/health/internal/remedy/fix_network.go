@@ -102,6 +102,10 @@ func fixConnectivity(otherwise string) fix {
 // to become ready.
 func (adv *Advisor) publishNames(d diagnosis.Diagnosis) advice.Steps {
 	const dns = "check the cluster's DNS and domain, and "
+	if other := adv.findOtherNamespace(d); other != "" {
+		return advice.Do("keep all volumes. The peer URLs name namespace " + other + ", but the pods run in " + adv.Cluster.Key.Namespace + ". Correct the URLs in the template. " +
+			"Data from that namespace also stores the old URLs, and then needs a new member list, as 'explain QuorumLost' describes")
+	}
 	// Detail is set only if Bitnami's start script has complained about the Service. That can also happen if unready pods are published.
 	if adv.Cluster.Access.PublishesUnready && d.Detail == "" {
 		return fixConnectivity(dns+"that the peer URLs name Service "+adv.Cluster.Access.Service+", which publishes unready pods already. "+
@@ -118,6 +122,15 @@ func (adv *Advisor) publishNames(d diagnosis.Diagnosis) advice.Steps {
 		return advice.Do("keep all volumes; "+change, adv.Kubectl("patch service", service).With("-p", `{"spec":{"publishNotReadyAddresses":true`+fields+`}}`))
 	}
 	return fixConnectivity(dns+"that the headless Service exists with publishNotReadyAddresses: true")(adv, d)
+}
+
+// findOtherNamespace returns the namespace in which a member looks up its own Service, unless that is the cluster's namespace.
+func (adv *Advisor) findOtherNamespace(d diagnosis.Diagnosis) string {
+	name := phrase.Regexp(`lookup [\w-]+\.([\w-]+)\.([\w-]+)\.svc\b`).FindStringSubmatch(d.Quote.Text)
+	if name == nil || name[1] != adv.Cluster.Access.Service || name[2] == adv.Cluster.Key.Namespace || adv.CanServe() {
+		return ""
+	}
+	return name[2]
 }
 
 // describeWaitForOthers returns the advice to leave a member alone that only lacks a quorum. It returns an empty string if stopped or empty peers

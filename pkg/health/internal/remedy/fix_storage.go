@@ -9,6 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // These are the fixes for a volume that is full, slow, failing or not writable. The data is usually intact, so the fixes repair the storage
@@ -19,6 +20,13 @@ func (adv *Advisor) fixFullVolume(d diagnosis.Diagnosis) advice.Steps {
 	// A pod can have further PVCs, such as one for the WAL, and the diagnosis does not say which PVC is full.
 	for _, c := range d.Member.OtherClaims {
 		next = next.Do("this advice is for the database's PVC. If PVC " + c.Name + " is full instead, raise the storage request of that PVC")
+	}
+	if usage, _ := facts.LoggedUsage(d.Member); usage >= facts.QuotaWarning {
+		then := "Do not stop there, because the database is also near its quota. When the members run, compact and defragment"
+		if d.Container.NeverCompacts && adv.Cluster.Key.Kind == model.KindStatefulSet {
+			then += ", and set --auto-compaction-retention"
+		}
+		next = next.Do(then)
 	}
 	return next
 }

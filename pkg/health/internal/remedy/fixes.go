@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 )
 
 // fix returns the advice for a diagnosed cause.
@@ -35,6 +36,7 @@ var fixes = map[string]fix{
 	diagnosis.VariableMissing:  fixInTemplate("set $1, or use the image that the chart was made for"),
 	diagnosis.NoPassword:       fixInTemplate("set ETCD_ROOT_PASSWORD (chart value auth.rbac.rootPassword), or ALLOW_NONE_AUTHENTICATION=yes"),
 	diagnosis.StoreUnwritable:  fixInStore("let the sidecar's user write to the directory of spec.backup.store. The data volume is not affected"),
+	diagnosis.StoreFull:        fixInStore("add space to the backup store, and keep the latest backups. The data volume is not affected"),
 	diagnosis.VolumeFull:       (*Advisor).fixFullVolume,
 	diagnosis.VolumeReadOnly:   (*Advisor).remountVolume,
 	diagnosis.VolumeFails:      (*Advisor).remountVolume,
@@ -47,14 +49,14 @@ var fixes = map[string]fix{
 		"opens so many connections"),
 	diagnosis.NewerData:      fixInTemplate("go back to the newer image, and keep the data: etcd can't start on the data of a newer minor version"),
 	diagnosis.VersionSkipped: fixInTemplate("use the cluster's version, and upgrade by one minor version at a time"),
-	diagnosis.V2Data:         fixInTemplate("go back to etcd 3.5, and delete or migrate the v2 data before the upgrade (etcdutl check v2store)"),
+	diagnosis.V2Data:         (*Advisor).fixV2Data,
 	diagnosis.LearnersOnUpgrade: fixInTemplate("do not upgrade any other member. Go back to etcd 3.5, and update all members to the newest 3.5 " +
 		"patch release before you upgrade again"),
 	diagnosis.DataDiffers:   (*Advisor).compareHashes,
 	diagnosis.DataDamaged:   (*Advisor).provideNewData,
 	diagnosis.MemberRemoved: (*Advisor).provideNewData,
 	diagnosis.DataLost:      (*Advisor).provideNewData,
-	diagnosis.NotAdded:      (*Advisor).provideNewData,
+	diagnosis.NotAdded:      (*Advisor).fixUnmatchedList,
 	diagnosis.MemberIDLost:  (*Advisor).provideNewData,
 	diagnosis.OtherCluster:  (*Advisor).fixSplit,
 	diagnosis.JoinRefused:   (*Advisor).clearMemberList,
@@ -97,6 +99,7 @@ var fixes = map[string]fix{
 	diagnosis.StoppedFromOutside:       (*Advisor).investigateStops,
 	diagnosis.NoQuorum: fixConnectivity("check that the members reach each other at their peer URLs, and that every member in the member " +
 		"list still exists"),
+	diagnosis.WaitsToJoin:     fixByText("do not change anything. The member retries automatically. Check again in a few minutes"),
 	diagnosis.ScaledOut:       (*Advisor).scaleBack,
 	diagnosis.VolumeLost:      (*Advisor).provideNewData,
 	diagnosis.PathNotOnVolume: fixInTemplate("keep the data volume. Correct the path $1, or mount a writable volume there"),
@@ -114,6 +117,10 @@ func fixByText(text string) fix {
 // fixInTemplate returns a fix for which the user edits the pod template. $1 stands for Diagnosis.Detail.
 func fixInTemplate(change string) fix {
 	return func(adv *Advisor, d diagnosis.Diagnosis) advice.Steps {
+		if adv.IsAwaitingDruid() {
+			return advice.Do("etcd-druid has not applied the last change to the StatefulSet, so the configuration may be newer than the pods. "+
+				"Do not restart any other member, because that member may fail too. Find out what blocks the update", adv.ReadDruidErrors())
+		}
 		return adv.editPods(d, strings.ReplaceAll(change, "$1", d.Detail))
 	}
 }
@@ -121,4 +128,13 @@ func fixInTemplate(change string) fix {
 // fixInStore returns a fix for etcd-druid's backup store.
 func fixInStore(change string) fix {
 	return fixByText(change + ". The sidecar retries automatically. Do not delete any volume")
+}
+
+// Unrecognized returns the advice for a failure whose evidence is quoted, but matches no known cause.
+func (adv *Advisor) Unrecognized(d diagnosis.Diagnosis) advice.Steps {
+	if adv.HasNewPod(d.Member) && !facts.HasExited(d.Container) && d.Weight() < diagnosis.WeightError {
+		return advice.Do("the pod is new, and may still be starting. Do not restart any other member. Check again in a minute")
+	}
+	return advice.Do("doctor does not recognize the cause. Keep the member's data, and do not restart any other member. " +
+		"Check what has changed recently, and search etcd's issues for any quoted error")
 }

@@ -93,9 +93,20 @@ func (adv *Advisor) fixFullDatabase(d diagnosis.Diagnosis) advice.Steps {
 	return adv.SuspendProbes().Or(adv.endAlarm(d))
 }
 
+// neverFitted is the usage of the quota above which the data cannot have grown under that quota, because etcd would have refused the writes.
+// Such data was restored, or the quota was lowered.
+const neverFitted = 1.25
+
 // endAlarm returns the advice that frees space on running members. If the log shows that a defragmentation has freed nothing, the advice
 // also offers a higher quota. That needs new pods, and is therefore not offered for ephemeral data.
 func (adv *Advisor) endAlarm(d diagnosis.Diagnosis) advice.Steps {
+	if usage, quota := facts.LoggedUsage(d.Member); usage > neverFitted && !adv.HasEphemeralData() {
+		raise := fmt.Sprintf("the log shows that the data in use is %.0f%% of the quota, so a defragmentation alone cannot help. First %s", 100*usage, adv.RaiseQuota())
+		if adv.Cluster.Set.Value.Quota > quota {
+			raise = "the template already has a higher quota. First apply that template"
+		}
+		return advice.Lead(raise+", on one member at a time. Then disarm the alarm", adv.Defragment("--compact --disarm", nil))
+	}
 	if facts.HasLogged(d.Member, func(e model.LogEntry) bool { return e.FreedNothing }) && !adv.HasEphemeralData() {
 		raise := adv.RaiseQuota()
 		if adv.IsOnHosts() {

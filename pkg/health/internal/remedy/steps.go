@@ -47,13 +47,20 @@ func (adv *Advisor) KeepPossible(steps advice.Steps) (left advice.Steps) {
 	return left
 }
 
-// AdaptText corrects a text about an emptyDir if the data is on no volume at all. The same prohibitions apply to both.
+// AdaptText corrects a text about an emptyDir if the data is on no volume at all. The same prohibitions apply to both. It also corrects
+// the request to keep a PVC in a cluster that has none.
 func (adv *Advisor) AdaptText(text string) string {
+	hasClaim := func(m model.Member) bool { return m.Claim.Known() || (!m.Unclaimed && !adv.IsOnHosts()) }
+	if len(adv.Cluster.Members) > 0 && !adv.HasMember(hasClaim) {
+		text = withoutClaims.Replace(text)
+	}
 	if !adv.HasDataOnNoVolume() {
 		return text
 	}
 	return strings.ReplaceAll(text, "on an emptyDir", "on no volume")
 }
+
+var withoutClaims = strings.NewReplacer("keep the PVC", "keep the data", "Keep the PVC", "Keep the data", "delete any PVC", "delete any data")
 
 // numberSteps turns steps that were worded as parts of a sentence into a numbered procedure. KeepPossible never shortens such a procedure.
 func numberSteps(steps advice.Steps) advice.Steps {

@@ -32,6 +32,7 @@ func Findings(found []finding.Finding, s *state.Cluster, count *quorum.Count, dg
 		rv.sortFindings()
 	}
 	rv.overrideAdvice()
+	rv.silenceConsequences()
 	return rv.findings
 }
 
@@ -55,6 +56,7 @@ func (rv *reviser) overrideAdvice() {
 	rv.keepFirstUndo()
 	rv.protectOriginalData()
 	rv.protectTerminatingClaims()
+	rv.adviseOnRoll()
 	rv.adviseOnRestore()
 	rv.adviseOnHolds()
 	rv.adviseOnHosts()

@@ -129,3 +129,18 @@ func (rv *reviser) adviseOnRestore() {
 		}
 	}
 }
+
+// adviseOnRoll overrides advice to repair the member on which a task is working. That member passes through states that would otherwise
+// be faults, such as a deleted PVC or a missing entry in the member list.
+func (rv *reviser) adviseOnRoll() {
+	t, found := rv.FindActiveTask()
+	if !found || t.Stalled != "" || t.Phase == string(v1alpha1.TaskPaused) || rv.IsTaskUnwatched(t) {
+		return
+	}
+	passing := []finding.Code{finding.NotInMembership, finding.LearnerMismatch, finding.MemberWithoutPod, finding.ClaimMissing}
+	for i, f := range rv.findings {
+		if slices.Contains(strings.Fields(t.Step), f.Subject) && slices.Contains(passing, f.Code) {
+			rv.findings[i].Steps = advice.Do("do not change anything while the task works on this member. To follow the task", rv.advisor.Plugin("rollout status", "task/"+t.Name))
+		}
+	}
+}

@@ -1,0 +1,63 @@
+package revise
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+)
+
+// One fault causes several findings, and a user who gets a step for each of them may take the wrong one. A consequence therefore stays in
+// the report, but only its cause has advice.
+
+// silenceConsequences removes the advice of each finding whose cause has a step to take.
+func (rv *reviser) silenceConsequences() {
+	for i, f := range rv.findings {
+		for k, cause := range rv.findings {
+			hasStep := len(cause.Steps) > 0 && !cause.Steps.Has(advice.Refers) && cause.Severity != finding.Notice
+			if k != i && hasStep && rv.followsFrom(f, cause) {
+				rv.findings[i].Steps = nil
+				break
+			}
+		}
+	}
+}
+
+var (
+	// ofSplit are the findings that compare members as if they belonged to one cluster.
+	ofSplit = []finding.Code{finding.MemberLagging, finding.MembershipDiffers, finding.SeveralLeaders, finding.NoLeaderKnown}
+	// ofFailure are the findings that any member can have while it is down.
+	ofFailure = []finding.Code{
+		finding.MemberNotJoined, finding.MemberUnstarted, finding.MemberNotStarted, finding.MemberNotServing, finding.MemberLagging,
+		finding.NeverPublished, finding.LearnerBlocks,
+	}
+)
+
+// followsFrom reports whether a finding is a consequence of another.
+func (rv *reviser) followsFrom(f, cause finding.Finding) bool {
+	isSymptom := f.Cause == "" && slices.Contains(ofFailure, f.Code)
+	switch {
+	case f.Steps.Has(advice.Refers):
+		return true
+	case cause.Code == finding.ClusterSplit:
+		return slices.Contains(ofSplit, f.Code)
+	case cause.Code == finding.QuorumUnknown && rv.count.IsStarting:
+		return f.IsMemberFailure() || slices.Contains(ofFailure, f.Code)
+	case cause.Code == finding.QuorumLost && rv.HasWorkload() && rv.diagnoser.IsQuorumDataLost():
+		// One restore repairs all members.
+		return f.Subject != "" && f.Steps.Has(advice.StartsCluster|advice.ReadsLog)
+	case cause.Cause == "":
+		return false
+	case f.Code == finding.ReconcileFailed:
+		return len(f.Steps) == 1 && f.Steps[0].Script() != "" && f.Steps[0].Script() == cause.Steps[0].Script()
+	case f.Code == finding.ClaimYoung:
+		// The data of the only member cannot be examined until the member starts.
+		return f.Severity == finding.Warning && rv.Size() == 1 && rv.state.Quorum.State == state.QuorumIsLost
+	case f.Subject == cause.Subject:
+		return isSymptom
+	}
+	// Without a quorum, a member that runs does not serve either.
+	onlyLacksQuorum := isSymptom && f.Rank == finding.RankConsequence && rv.state.Quorum.State == state.QuorumIsLost
+	return onlyLacksQuorum && cause.Rank >= finding.RankLogged
+}
