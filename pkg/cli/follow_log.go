@@ -23,6 +23,9 @@ import (
 // usualWait is how long a task that goes well may wait for one cause, such as an election. The log omits shorter waits.
 const usualWait = 10 * time.Second
 
+// passingCause is how long a starting pod may report an error that goes away, such as a failed first mount. The heartbeat omits newer causes.
+const passingCause = 4 * time.Second
+
 // progressReasons are the waits that are part of the work. Only the heartbeat reports them.
 var progressReasons = []string{
 	v1alpha1.TaskReasonCopying, v1alpha1.TaskReasonRejoining, v1alpha1.TaskReasonSoaking, v1alpha1.TaskReasonPreparingJoin,
@@ -78,7 +81,7 @@ func (w *taskFollower) describeActivity(t *v1alpha1.EtcdMemberTask) string {
 	switch st, line := &t.Status, printer.PhaseLine(t); {
 	case w.wide, st.Message == "":
 		return line
-	case st.Phase == v1alpha1.TaskRunning, slices.Contains(progressReasons, st.Reason):
+	case st.Phase == v1alpha1.TaskRunning, slices.Contains(progressReasons, st.Reason) && w.Now().Sub(w.causeSince) >= passingCause:
 		return st.Message
 	case slices.Contains(w.printedCauses, withoutCounts(line)):
 		return fmt.Sprintf("still %s (%s)", st.Phase, st.Reason)
@@ -102,6 +105,9 @@ func (w *taskFollower) logChanges(t *v1alpha1.EtcdMemberTask) {
 	slices.SortStableFunc(lines, func(a, b logLine) int { return a.at.Compare(b.at) })
 	for _, l := range lines {
 		w.logAt(t, l.at, "%s", l.text)
+	}
+	if withoutCounts(t.Status.Message) != withoutCounts(last.Status.Message) {
+		w.causeSince = w.Now()
 	}
 	w.logWait(t, last)
 	if why := task.Stalled(t); why != "" && task.Stalled(last) == "" {

@@ -51,8 +51,9 @@ type taskFollower struct {
 	lastLogged time.Time
 	// elapsed is the time that the last line has shown.
 	elapsed time.Duration
-	// waitingSince is when the task last made progress before its current wait, by the local clock.
-	waitingSince time.Time
+	// waitingSince is when the task last made progress before its current wait, and causeSince is when the task's message last changed
+	// apart from numbers. Both use the local clock.
+	waitingSince, causeSince time.Time
 	// printedCauses lists the causes of waiting that were already printed, with their numbers removed. The list is reset when another step or
 	// phase is printed.
 	printedCauses []string
