@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -28,11 +29,11 @@ func TestOwnPods(t *testing.T) {
 
 	const garbage = 1 << 20
 	client := c.Client(t, leader)
-	for _, size := range []int{garbage, garbage, 1} {
+	for _, size := range append(slices.Repeat([]int{garbage}, 6), 1) {
 		_, err := client.Put(t.Context(), "key", string(make([]byte, size)))
 		e2e.NoError(t, err)
 	}
-	c.Plugin(t, "defrag", c.Service, "--local", "--compact", "--free-space=200Mi", "--soak=1s", "--yes", "--timeout=3m", e2e.Patiently).Contains(t, 0)
+	c.Plugin(t, "defrag", c.Service, "--local", "--compact", "--free-space=200Mi", "--compact-after=0s", "--yes", "--timeout=3m", e2e.Patiently).Contains(t, 0)
 	for _, pod := range c.Pods() {
 		if size := c.Status(t, pod).DbSize; size >= garbage {
 			t.Errorf("the database of %s still has %d bytes", pod, size)

@@ -65,7 +65,7 @@ func (ck *Checker) checkNewClaims() {
 	message := fmt.Sprintf("%s created %s ago, but the cluster was created %s ago", describeClaims(young, "was", "were"), phrase.Age(ck.Now, last), phrase.Age(ck.Now, began))
 	b, backups := ck.Cluster.Backups.Get()
 	wanted := ck.Cluster.Wanted.Or(0)
-	// The first three cases apply if some member may have kept the data. In the others, every PVC is new, and only a backup can help.
+	// The first four cases apply if some member may have kept the data. In the others, every PVC is new, and only a backup can help.
 	switch copied := ck.WereReplacedOneByOne(created); {
 	case !copied && len(old) > 0 && !oldServes && len(young) >= model.Quorum(wanted):
 		// Members that start together without data can form a new cluster.
@@ -74,10 +74,12 @@ func (ck *Checker) checkNewClaims() {
 			"Compare the data that is served with what clients expect"))
 		ck.found.SetBrief("only " + kept + " has data from before " + phrase.Age(ck.Now, last) + " ago")
 		ck.found.Last().Rank = finding.RankUnexplained
+	case oldServes && ck.wereAddedByDruid(young, old[0]):
+		ck.reportCopiedData(young, message)
 	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted):
 		// An older member serves. However, a write needs only a quorum, so the latest writes may have been only on the lost volumes.
 		kept := strings.Join(old, ", ")
-		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". A quorum started without data at the same time, and only "+kept+" can have kept the data", advice.Do("compare the data with what clients expect. Writes that "+kept+" had not received are lost"))
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". A quorum started without data at the same time, and only "+kept+" can have kept the data", advice.Do("compare the data with what clients expect. Unless you have added these members, writes that "+kept+" had not received are lost"))
 		ck.found.SetBrief("a quorum started without data " + phrase.Age(ck.Now, last) + " ago")
 	case copied || len(old) > 0 || len(young) < wanted:
 		// A member with data, or with a PVC of unknown age, was there to copy from.
@@ -107,6 +109,16 @@ func (ck *Checker) checkNewClaims() {
 			"Do not delete anything. Look for the old volume with this command, and then follow 'explain ClaimYoung'", remedy.ListReleasedVolumes()))
 		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago (" + backup + ")")
 	}
+}
+
+// wereAddedByDruid reports whether members with young PVCs come from a scale-out. A member that loses its volume keeps its EtcdMember, but a
+// new member gets an EtcdMember shortly before its first PVC.
+func (ck *Checker) wereAddedByDruid(young []string, older string) bool {
+	first := ck.Cluster.Member(older)
+	return ck.Cluster.Key.Kind == model.KindEtcd && first.HasEtcdMember && !ck.HasMember(func(m model.Member) bool {
+		isNew := m.Created.Sub(first.Created) > facts.SettlingTime && m.Claim.Value.Created.Sub(m.Created).Abs() < facts.SettlingTime
+		return slices.Contains(young, m.Name) && (!m.HasEtcdMember || !isNew || m.HasServedBeforeClaim())
+	})
 }
 
 // reportEmptyMajority reports a quorum that serves although it has started empty, and returns whether there is one. A read from these members does

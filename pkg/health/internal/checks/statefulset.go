@@ -26,6 +26,11 @@ func (ck *Checker) checkStatefulSet() {
 		} else if druid {
 			next = next.Do("druid recreates the StatefulSet at the next reconciliation", ck.advisor.AnnotateEtcd(remedy.ReconcileAnnotation))
 		}
+		if t, found := ck.FindActiveTask(); found && t.Type == "rollVolumes" {
+			next = advice.Do("do not restart any pod. A roll of volumes creates the StatefulSet again. To follow the task", ck.advisor.Plugin("rollout status", "task/"+t.Name))
+		} else if e, druid := ck.Cluster.Etcd.Get(); druid && e.ObservedGeneration == 0 && ck.Now.Sub(e.Created) < facts.FormingTime {
+			next = advice.Do("the Etcd resource is new. Wait until druid has created the StatefulSet")
+		}
 		ck.found.Add(finding.StatefulSetMissing, finding.Warning, "", "there is no StatefulSet "+ck.Cluster.Key.Name+": a pod that ends is not recreated", next)
 	}
 	s, known := ck.Cluster.Set.Get()

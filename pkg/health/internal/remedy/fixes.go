@@ -132,7 +132,7 @@ func fixInStore(change string) fix {
 
 // Unrecognized returns the advice for a failure whose evidence is quoted, but matches no known cause.
 func (adv *Advisor) Unrecognized(d diagnosis.Diagnosis) advice.Steps {
-	if adv.HasNewPod(d.Member) && !facts.HasExited(d.Container) && d.Weight() < diagnosis.WeightError {
+	if adv.HasNewPod(d.Member) && !facts.HasExited(d.Container) && d.Weight() < diagnosis.WeightFatal {
 		return advice.Do("the pod is new, and may still be starting. Do not restart any other member. Check again in a minute")
 	}
 	return advice.Do("doctor does not recognize the cause. Keep the member's data, and do not restart any other member. " +

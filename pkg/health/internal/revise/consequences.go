@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 )
@@ -54,6 +55,8 @@ func (rv *reviser) followsFrom(f, cause finding.Finding) bool {
 	case f.Code == finding.ClaimYoung:
 		// The data of the only member cannot be examined until the member starts.
 		return f.Severity == finding.Warning && rv.Size() == 1 && rv.state.Quorum.State == state.QuorumIsLost
+	case f.Code == finding.VolumeMismatch && f.Subject == cause.Subject:
+		return rv.diagnoser.Diagnose(*rv.Cluster.Member(f.Subject)).Name == diagnosis.WrongVolume
 	case f.Subject == cause.Subject:
 		return isSymptom
 	}

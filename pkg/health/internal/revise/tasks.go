@@ -139,7 +139,9 @@ func (rv *reviser) adviseOnRoll() {
 	}
 	passing := []finding.Code{finding.NotInMembership, finding.LearnerMismatch, finding.MemberWithoutPod, finding.ClaimMissing}
 	for i, f := range rv.findings {
-		if slices.Contains(strings.Fields(t.Step), f.Subject) && slices.Contains(passing, f.Code) {
+		// The published PVC lags behind, even after the task's step has ended.
+		hasNewClaim := f.Code == finding.ClaimReplaced && (t.Type == "rollVolumes" || t.OnlyMember == f.Subject)
+		if hasNewClaim || (slices.Contains(strings.Fields(t.Step), f.Subject) && slices.Contains(passing, f.Code)) {
 			rv.findings[i].Steps = advice.Do("do not change anything while the task works on this member. To follow the task", rv.advisor.Plugin("rollout status", "task/"+t.Name))
 		}
 	}
