@@ -37,8 +37,12 @@ func (ck *Checker) reportUnclaimedData(members []string) {
 	if ck.State.Len() > 1 {
 		message += ". The member then cannot rejoin automatically"
 	}
-	if ck.Cluster.Unmanaged != "" && !ck.State.HasMember(func(m state.Member) bool { return m.IsReady() || !facts.WasNeverReady(m.PodState.Value) }) {
-		ck.found.Add(finding.DataWithoutClaim, finding.Notice, "", message+". No member has ever been ready, so there is nothing to lose yet", advice.Do("put the data on a PVC before clients use the cluster"))
+	// A running etcd may have accepted writes before its first readiness probe.
+	mayHaveServed := func(m state.Member) bool {
+		return m.IsReady() || m.PodState.Value.Etcd.State == "Running" || !facts.WasNeverReady(m.PodState.Value)
+	}
+	if ck.Cluster.Unmanaged != "" && !ck.State.HasMember(mayHaveServed) {
+		ck.found.Add(finding.DataWithoutClaim, finding.Notice, "", message+". No member has ever been ready", advice.Do("put the data on a PVC before clients use the cluster"))
 		return
 	}
 	// All members are ready, so the loss is only a risk. The risk is urgent if a pod may soon be evicted.

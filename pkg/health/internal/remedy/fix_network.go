@@ -52,7 +52,13 @@ func (adv *Advisor) fixClient(d diagnosis.Diagnosis) advice.Steps {
 // DescribeRenewal continues a sentence with where certificates are replaced. A serving member usually logs the fault of a peer's
 // certificate, and must not be restarted while that peer is down.
 func (adv *Advisor) DescribeRenewal(d diagnosis.Diagnosis) string {
-	const reissue = " (move the old files away; kubeadm init phase certs etcd-peer, etcd-server)"
+	// kubeadm signs with its own CA, so its commands would break a cluster that another tool has set up.
+	const sameIssuer = " (with the tool and the CA that issued the old certificates)"
+	renew, reissue := sameIssuer+", and restart etcd", sameIssuer
+	if adv.Distribution() == distribution.Kubeadm {
+		renew = " (kubeadm certs renew all), and restart the static pods"
+		reissue = " (move the old files away; kubeadm init phase certs etcd-peer, etcd-server)"
+	}
 	var down []string
 	for _, m := range adv.SelectMembers(func(o model.Member) bool { return o.PodState.Known() && !o.PodState.Value.Etcd.Ready }) {
 		down = append(down, m.PodState.Value.Node)
@@ -73,7 +79,7 @@ func (adv *Advisor) DescribeRenewal(d diagnosis.Diagnosis) string {
 		return ", on one node after the other, first where etcd is down (" + adv.DescribeHostRenewal() + ")"
 	case d.Name == diagnosis.CertificateExpired:
 		// A renewal copies the names from the old certificate. That is enough after an expiry, but other faults need newly issued certificates.
-		return " (kubeadm certs renew all), and restart the static pods on one node after the other, first where etcd is down"
+		return renew + " on one node after the other, first where etcd is down"
 	case !p.Etcd.Ready:
 		return ", on " + phrase.NameNode(d.Member) + reissue
 	case len(down) > 0:
