@@ -159,7 +159,7 @@ func TestQuietWithDruid(t *testing.T) {
 		q.lab.Kubectl(t, "patch", "etcd", "main", "-n", q.namespace, "--type=merge", "-p", `{"spec":{`+spec+`}}`)
 	}
 	q.routine(t, e, func(replicas int) { patch(fmt.Sprint(`"replicas":`, replicas)) }, func() {
-		patch(`"etcd":{"quota":"100Mi"}`)
+		patch(`"etcd":{"quota":"64Mi"}`)
 		q.awaitVerdict(t, "Degraded")
 	})
 }
