@@ -32,6 +32,10 @@ func (adv *Advisor) provideNewData(d diagnosis.Diagnosis) advice.Steps {
 	left := adv.SelectOthers(m, func(o model.Member) bool {
 		return !adv.diagnoser.IsDataGone(o) && !adv.diagnoser.HasNoData(o) && !adv.diagnoser.Diagnose(o).Has(diagnosis.Unusable)
 	})
+	rejecting := adv.SelectOthers(m, func(o model.Member) bool {
+		name := adv.diagnoser.Diagnose(o).Name
+		return name == diagnosis.CertificateNames || name == diagnosis.CertificateUsage || name == diagnosis.CertificateAuthority
+	})
 	// A removed member no longer counts for the quorum.
 	voters := adv.Size() - len(adv.SelectMembers(func(o model.Member) bool { return adv.diagnoser.Diagnose(o).Name == diagnosis.MemberRemoved }))
 	switch {
@@ -48,6 +52,12 @@ func (adv *Advisor) provideNewData(d diagnosis.Diagnosis) advice.Steps {
 	case len(left) > 0 && len(left) >= model.Quorum(voters):
 		// Enough members still have data. Bringing them back loses nothing, while a restore can lose writes.
 		return advice.Do("keep all volumes, and first bring back " + phrase.JoinNames(left) + ". Do not replace this member until the other members serve requests")
+	case d.Name == diagnosis.NothingToJoin && len(rejecting) > 0:
+		// A member that has never started can still join, and that restores the quorum without any loss.
+		return advice.Do("keep all data, and first solve the certificate problem of " + phrase.JoinNames(rejecting) + ", which can keep this member from joining")
+	case d.Name == diagnosis.NothingToJoin && len(left) > 0 && !adv.HasWorkload():
+		return advice.Do("keep all data, and first check that this member can reach the peer URLs of " + phrase.JoinNames(left) +
+			". Only if the member still cannot join, see 'explain QuorumLost'")
 	case adv.IsOnHosts():
 		return adv.RegainQuorum()
 	case adv.HasEphemeralData() && adv.RebuildCluster() != nil:

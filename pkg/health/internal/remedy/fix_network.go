@@ -161,6 +161,15 @@ func (adv *Advisor) describeWaitForOthers(d diagnosis.Diagnosis) string {
 	return leave + ", so bring back " + phrase.JoinNames(down)
 }
 
+// fixCertificateNames is the fix for a certificate that does not match. etcd matches a peer's address with a wildcard by a reverse lookup.
+func (adv *Advisor) fixCertificateNames(d diagnosis.Diagnosis) advice.Steps {
+	issue := fixCertificates("issue certificates that have this name or address (for a peer, also its source address)")(adv, d)
+	if phrase.Regexp(`does not match any of DNSNames \[[^]]*\*\.`).MatchString(d.Quote.Text) {
+		return advice.Lead("make sure that a reverse DNS lookup of the peer's address returns a name that matches the wildcard. Alternatively, ", issue)
+	}
+	return issue
+}
+
 // freePort is the fix for a port that is in use. It does not offer another port, because peers and clients know the current port.
 func (adv *Advisor) freePort(d diagnosis.Diagnosis) advice.Steps {
 	return advice.Do("on " + phrase.NameNode(d.Member) + ", stop the process that listens on " + d.Detail + ", which is often an older etcd (see ss -ltnp). " +
@@ -169,8 +178,9 @@ func (adv *Advisor) freePort(d diagnosis.Diagnosis) advice.Steps {
 
 func (adv *Advisor) fixListenAddress(d diagnosis.Diagnosis) advice.Steps {
 	if adv.IsOnHosts() {
-		return advice.Do("give " + phrase.NameNode(d.Member) + " the address in " + d.Detail + " again. Alternatively, put the new address into etcd's " +
-			"manifest, certificates and peer URL ('etcdctl member update'). Keep the data")
+		return advice.Do("on " + phrase.NameNode(d.Member) + ", check which of etcd's listen URLs resolves to " + d.Detail + ", and correct a wrong URL or DNS record. " +
+			"Only if the node had that address before, and no other machine has the address now, give the address back to the node. " +
+			"Alternatively, put the new address into etcd's manifest, certificates and peer URL ('etcdctl member update'). Keep the data")
 	}
 	return adv.editPods(d, "listen on 0.0.0.0 or the pod's own IP, and not on "+d.Detail)
 }

@@ -68,7 +68,7 @@ var fixes = map[string]fix{
 	diagnosis.ProbeWithoutCertificate: fixInTemplate("probe a port of --listen-metrics-urls with http, or use an exec probe"),
 	diagnosis.CertificateEarly:        fixByText("correct the clock of the node, or of the machine that issued the certificate (NTP); the data is not affected"),
 	diagnosis.CertificateExpired:      fixCertificates("renew the certificates"),
-	diagnosis.CertificateNames:        fixCertificates("issue certificates that have this name or address (for a peer, also its source address)"),
+	diagnosis.CertificateNames:        (*Advisor).fixCertificateNames,
 	diagnosis.CertificateUsage:        fixCertificates("issue certificates with both usages, server auth and client auth"),
 	diagnosis.CertificateAuthority:    fixCertificates("give all members certificates of one CA, or a CA file with both the old and the new one"),
 	diagnosis.BadKeyPair:              fixCertificates("provide a certificate and the matching key, both as PEM"),
