@@ -75,7 +75,7 @@ func TestControllerForFleet(t *testing.T) {
 		})
 		e2e.NoError(t, s.Dynamic.Resource(v1alpha1.EtcdMemberResource).Namespace(ns).DeleteCollection(t.Context(), metav1.DeleteOptions{}, metav1.ListOptions{}))
 		old := s.get(t, ns, e2e.StatefulSets, "main").GetUID()
-		s.plugin(t, "roll-volumes", "main", "-n", ns, "--storage-class=slow", "--yes", "--wait=false").Contains(t, 0, "OrphanSet")
+		s.plugin(t, "roll-volumes", "main", "-n", ns, "--storage-class=slow", "--yes", "--wait=false").Contains(t, 0, "only the workload's settings are updated")
 		e2e.WaitFor(t, e2e.Settled, "there is a new StatefulSet", func(ctx context.Context) error {
 			now, err := s.Dynamic.Resource(e2e.StatefulSets).Namespace(ns).Get(ctx, "main", metav1.GetOptions{})
 			if err != nil || now.GetUID() != old {

@@ -330,6 +330,9 @@ func withoutAbsent(document any) any {
 	case map[string]any:
 		delete(v, "reason")
 		delete(v, "message")
+		if v["code"] == "ReconcileFailed" {
+			delete(v, "advice") // On a server, StatefulSetMissing gives the advice.
+		}
 		for k, inner := range v {
 			v[k] = withoutAbsent(inner)
 		}

@@ -75,7 +75,7 @@ func testTaskRecordsDeclarations(t *testing.T, s *apiServer) {
 		set.SetAnnotations(map[string]string{v1alpha1.AnnotationHarmlessPreStop: "true", v1alpha1.AnnotationOwnerPaused: "uid", "example.com/other": "x"})
 	})
 	startController(t, s.controllerConfig(t, "declared"), controller.ManagerOptions{Namespaces: []string{ns}}, controller.Options{AgentImage: "registry.example/agent"})
-	s.plugin(t, "restore", "main", "-n", ns, "--yes", "--timeout=2m").Contains(t, 3, "RecordSurvey")
+	s.plugin(t, "restore", "main", "-n", ns, "--yes", "--timeout=2m").Contains(t, 3, "Rejected (DataDirNotKnown)")
 	want := []v1alpha1.TaskDeclaration{{Kind: v1alpha1.ClusterKindStatefulSet, Annotation: v1alpha1.AnnotationHarmlessPreStop, Value: "true"}}
 	if diff := cmp.Diff(want, s.tasks(t, ns)[0].Status.Declarations); diff != "" {
 		t.Errorf("status.declarations (-want +got):\n%s", diff)

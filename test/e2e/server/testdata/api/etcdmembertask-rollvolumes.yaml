@@ -28,6 +28,7 @@ spec:
   progressDeadline: 30m
   ttlAfterFinished: 168h
   allowDowntime: true
+  compareFirst: true
 status:
   observedGeneration: 1
   phase: Running
@@ -45,6 +46,8 @@ status:
     oldID: 8211f1d0f64f3269
     newID: 9b07d41409fb93
     oldRevision: 98765
+    oldRaftIndex: 99000
+    newRaftIndex: 99100
     oldPodUID: p1
     newPodUID: p2
     claims:
@@ -75,6 +78,7 @@ status:
     votingSince: "2026-12-01T00:00:30Z"
     startedAt: "2026-12-01T00:00:00Z"
     finishedAt: "2026-12-01T00:01:00Z"
+  restartedMembers: [main-2]
   workload:
     etcdUID: e1
     oldSetUID: s1
