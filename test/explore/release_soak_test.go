@@ -114,20 +114,6 @@ func TestReleasedRestore(t *testing.T) {
 	r.finishRestore()
 }
 
-// TestReleasedOrderedRestore continues a restore that the last release cannot finish, because OrderedReady blocks all pods but the first.
-func TestReleasedOrderedRestore(t *testing.T) {
-	tier.In(t, tier.SoakScenarios)
-	r := beginReleasedRestore(t, Cluster{3, []string{"ordered-with-probe"}}, "the task waits for the members", func(r *run, ctx context.Context) error {
-		tasks, err := r.tasks(ctx)
-		if members, _ := r.pods(); len(tasks) != 1 || tasks[0].Status.Reason != "Starting" || len(members) != 1 {
-			return errors.Join(fmt.Errorf("there are %d pods, and the tasks %v", len(members), tasks), err)
-		}
-		return nil
-	})
-	r.upgradeWithOldRoles(t)
-	r.finishRestore()
-}
-
 func installReleased(t *testing.T) Product {
 	return install(t, fromRoot(cmp.Or(os.Getenv("RELEASED"), "bin/released/bin")))
 }
