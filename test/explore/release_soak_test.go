@@ -70,6 +70,7 @@ func finishReleasedRoll(t *testing.T, c Cluster, method string) {
 		return err
 	})
 
+	r.step.Args = nil // The method is only for the roll.
 	r.prune()
 	r.require(LeftBehind, func(context.Context) error {
 		listed, err := r.archives()
@@ -88,7 +89,7 @@ func finishReleasedRoll(t *testing.T, c Cluster, method string) {
 // createDrill makes a second StatefulSet, for one member and without pods. A restore of the first would make prune keep its archives.
 func (r *run) createDrill() {
 	m := r.owner.wants
-	m.Members, m.Replicas, m.AgentImage = 1, 0, ""
+	m.Cluster, m.Replicas = Cluster{Members: 1}, 0
 	text, set, err := m.render()
 	r.must(set, err)
 	text = regexp.MustCompile(`\b`+setName+`\b`).ReplaceAll(text, []byte("drill"))
