@@ -34,7 +34,7 @@ func (ev *Evaluator) evaluatePod(m *state.Member) state.Vote {
 		return ev.reportUnknown(finding.PodUnread, m, string(finding.PodUnread), "the state of the pod is unknown", advice.Do("grant permission to read pods, or add the pods to the files").Then(remedy.AskLive("You can also query etcd with --live")))
 	case facts.HasPodEnded(pod) && !pod.Deleting.IsZero() && ev.Now.Sub(pod.Deleting) < facts.TerminationOverdue:
 		return ev.evaluateTerminatingPod(m) // Every deleted pod ends shortly before it disappears.
-	case pod.Phase == "Succeeded" || pod.Phase == "Failed":
+	case facts.HasPodEnded(pod):
 		v := ev.reportDown(finding.PodNotRunning, m, "Pod"+pod.Phase, fmt.Sprintf("the pod ended%s: %s%s", ev.DescribeAgo(pod.ReadySince), pod.Phase, phrase.InBrackets(pod.Reason, phrase.OneLine(pod.Message))), ev.advisor.DeleteEndedPod(*m.Member))
 		ev.found.SetBrief("the pod ended: " + pod.Phase + phrase.InBrackets(pod.Reason, ""))
 		return v

@@ -52,7 +52,7 @@ func (adv *Advisor) fixClient(d diagnosis.Diagnosis) advice.Steps {
 // DescribeRenewal continues a sentence with where certificates are replaced. A serving member usually logs the fault of a peer's
 // certificate, and must not be restarted while that peer is down.
 func (adv *Advisor) DescribeRenewal(d diagnosis.Diagnosis) string {
-	// kubeadm signs with its own CA, so its commands would break a cluster that another tool has set up.
+	// kubeadm signs with its own CA, so kubeadm's commands would break a cluster that another tool has set up.
 	const sameIssuer = " (with the tool and the CA that issued the old certificates)"
 	renew, reissue := sameIssuer+", and restart etcd", sameIssuer
 	if adv.Distribution() == distribution.Kubeadm {
