@@ -55,6 +55,7 @@ func (qc *Count) countVotes() {
 		qc.countByList()
 	} else {
 		qc.countWithoutList()
+		qc.recountWithoutLaggingStatuses()
 	}
 	// No member serves during an election, but enough responding voters can end the election at any moment.
 	if n := qc.state.CountLeaderless(qc.Now); qc.state.Quorum.State == state.QuorumIsLost && n > 0 && n >= qc.state.Quorum.Needed {
@@ -124,6 +125,23 @@ func (qc *Count) countWithoutList() {
 	default:
 		q.State = state.QuorumIsUnknown
 	}
+}
+
+// recountWithoutLaggingStatuses counts again if quorum seems lost although a member serves, which means that some status is outdated. A member with a
+// ready pod may have returned, or been promoted, since its status was published.
+func (qc *Count) recountWithoutLaggingStatuses() {
+	if q := qc.state.Quorum; q.State != state.QuorumIsLost || q.Healthy == 0 {
+		return
+	}
+	for i := range qc.state.Members {
+		m := &qc.state.Members[i]
+		restsOnStatus := m.Published.Known() && m.Basis == m.Published.Source
+		if restsOnStatus && m.Vote != state.VoteUp && m.PodState.Value.Etcd.Ready {
+			m.Vote = state.VoteUnknown
+		}
+	}
+	qc.state.Quorum, qc.unknownMembers = state.Quorum{}, nil
+	qc.countWithoutList()
 }
 
 // countByList counts the voters in the member list.
