@@ -13,16 +13,20 @@ func ListTerminatingClaims(m model.Member) []model.Claim {
 	return slices.DeleteFunc(append([]model.Claim{m.Claim.Value}, m.OtherClaims...), func(c model.Claim) bool { return c.Deleting.IsZero() })
 }
 
-// ListEndangeredVolumes returns the names of the members' volumes whose PVCs are being deleted.
-func (fs *Facts) ListEndangeredVolumes() (volumes []string) {
+// ListEndangeredVolumes returns the names of the members' volumes whose PVCs are being deleted. The second result leaves out the volumes
+// that are known to have the reclaim policy Retain.
+func (fs *Facts) ListEndangeredVolumes() (all, unretained []string) {
 	for _, m := range fs.Cluster.Members {
 		for _, c := range ListTerminatingClaims(m) {
-			if c.Volume != "" {
-				volumes = append(volumes, c.Volume)
+			if c.Volume == "" {
+				continue
+			}
+			if all = append(all, c.Volume); c.ReclaimPolicy != "Retain" {
+				unretained = append(unretained, c.Volume)
 			}
 		}
 	}
-	return volumes
+	return all, unretained
 }
 
 // IsQuorumOnTerminatingClaims reports whether the quorum depends on running pods whose PVCs are being deleted. No member can be replaced then.

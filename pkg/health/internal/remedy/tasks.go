@@ -51,7 +51,7 @@ func (adv *Advisor) describeScaleToZero() string {
 	if adv.Cluster.Key.Kind == model.KindStatefulSet { // etcd-druid does not set that policy.
 		scale = "check that the StatefulSet's whenScaled policy is not Delete, and " + scale
 	}
-	if len(adv.ListEndangeredVolumes()) > 0 {
+	if volumes, _ := adv.ListEndangeredVolumes(); len(volumes) > 0 {
 		return "keep the volumes as finding ClaimTerminating says, and only then " + scale
 	}
 	return scale

@@ -16,14 +16,16 @@ import (
 // KeepEndangeredVolumes returns the advice for a PVC that is being deleted. The command covers the volumes of all such PVCs, because doctor
 // prints the advice of similar findings only once.
 func (adv *Advisor) KeepEndangeredVolumes() advice.Steps {
-	volumes := adv.ListEndangeredVolumes()
+	all, volumes := adv.ListEndangeredVolumes()
 	warning := advice.Do("the member is about to lose its data. Do not restart any other member")
 	switch {
-	case len(volumes) == 0:
+	case len(all) == 0:
 		return warning
+	case len(volumes) == 0:
+		return advice.Do("do not delete or restart any pod. The volume is kept, because its reclaim policy is Retain. Follow 'explain ClaimTerminating'")
 	case adv.IsQuorumOnTerminatingClaims():
 		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then bind them to new PVCs as 'explain ClaimTerminating' describes", advice.RetainVolumes(volumes...))
-	case len(volumes) > 1:
+	case len(all) > 1:
 		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then follow 'explain ClaimTerminating'", advice.RetainVolumes(volumes...))
 	}
 	return warning.Do("Keep the volume and its data with this command (the PVC is still deleted), and then follow 'explain ClaimTerminating'", advice.RetainVolumes(volumes...))
