@@ -157,7 +157,7 @@ func (c *Client) RemoveProof(ctx context.Context, cluster *model.Cluster, t *v1a
 const maxNodes = 3
 
 // places returns the zones of the nodes that run the members' pods. It also returns up to maxNodes nodes that have no zone or cannot be
-// read. Nodes that the next pods do not select are left out, because the members leave those nodes.
+// read. Nodes that the replacement pods do not select are left out, because the members leave those nodes.
 func (c *Client) places(ctx context.Context, cluster *model.Cluster, next corev1.PodSpec) ([]worker.Place, error) {
 	nodes := map[string]bool{}
 	for i := range cluster.Members {

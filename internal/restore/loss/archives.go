@@ -42,7 +42,7 @@ func isProvenNewer(v *restore.View, a *v1alpha1.RestoreArchive) bool {
 	case d.Revision > highest, datasource.IsExternal(v):
 		return d.Revision > highest
 	case history.IsFromLiveStatus(source):
-		// A running member reports its commit index, and a term that failed elections may have raised. Only its volume shows where its log ends.
+		// A running member reports its commit index, and a term that failed elections may have raised. Only the volume shows where the log ends.
 		return source.DataPath != "" && d.Index > source.Index
 	default:
 		return history.CompareLogs(d, source) > 0

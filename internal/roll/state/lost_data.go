@@ -9,8 +9,8 @@ import (
 // A member without data blocks every change of another member (rule 2). Two such members would block each other's repair forever, so this file
 // decides when a repair may come first.
 
-// MayRepairBefore reports whether the task may continue although the other member has no data. The task must not take anything from the cluster for
-// that: its own member was down already, or has given up its data.
+// MayRepairBefore reports whether the task may continue although the other member has no data. The task must not weaken the cluster, so the
+// task's member must be down already, or must have given up its data.
 func (s *State) MayRepairBefore(other *view.Member) bool {
 	if !s.HasEffect(effect.RepairsMember) || other.Task || !s.isBeyondRecovery(other) {
 		return false

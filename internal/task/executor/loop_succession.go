@@ -144,10 +144,7 @@ func (p *pass) archiveRecord(a v1alpha1.TaskArchive) v1alpha1.ArchiveRecord {
 	if a.CreatedAt != nil {
 		r.Time = *a.CreatedAt
 	}
-	var m memberStatus
-	if i := slices.IndexFunc(st.Members, func(m memberStatus) bool { return m.Name == a.Member }); i >= 0 {
-		m = st.Members[i]
-	}
+	m := *st.RecordOf(a.Member)
 	r.MemberID = m.OldID
 	next, policy, old := "", "", false
 	for _, claim := range m.Claims {
