@@ -208,7 +208,7 @@ func (ev *Evaluator) reportPendingPod(m *state.Member) state.Vote {
 		message = "image " + pod.Etcd.Image + ": " + message
 	}
 	if c := m.Claim.Value; c.Node != "" && pod.Node == "" {
-		message += "; the volume can only be used on node " + c.Node
+		message = strings.TrimPrefix(message+"; the volume can only be used on node "+c.Node, "; ")
 	}
 	next := advice.Do("read the pod's events to find out why", describe)
 	if pod.Node != "" && ev.diagnoser.IsRestarting(*m.Member) {
