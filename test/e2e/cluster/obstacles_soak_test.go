@@ -5,6 +5,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -49,6 +50,12 @@ func TestObstacles(t *testing.T) {
 	if jobs := kubectl("get", "jobs", "-o", "name"); jobs != "" {
 		t.Errorf("these Jobs are left: %s", jobs)
 	}
+	e2e.WaitFor(t, e2e.Settled, "only the members' pods are left", func(context.Context) error {
+		if pods := kubectl("get", "pods", "-o", "name"); len(strings.Fields(pods)) != len(c.Pods()) {
+			return errors.New(pods)
+		}
+		return nil
+	})
 	kubectl("create", "quota", "full", "--hard=pods=3")
 	c.Plugin(t, renew...).Contains(t, 3, "Rejected (Denied)", "exceeded quota: full")
 	if after := members(); after != before {
