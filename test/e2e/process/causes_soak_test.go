@@ -59,7 +59,7 @@ var failures = map[string]func(*stage) *loggedEtcd{
 		return s.damaged("snap/db", func(f string) error { return os.Truncate(f, 12288) })
 	},
 	"DataDamaged/no-db": func(s *stage) *loggedEtcd { return s.damaged("snap/db", os.Remove) },
-	"DataDamaged/wal":   func(s *stage) *loggedEtcd { return s.damaged("wal/*.wal", overwrite(1000, 3)) },
+	"DataDamaged/wal":   func(s *stage) *loggedEtcd { return s.damaged("wal/*.wal", overwriteValue) },
 	"SlowToOpen/running": func(s *stage) *loggedEtcd {
 		return s.start(s.members[1], "--data-dir="+s.serving(1).data).until("flock|another etcd process")
 	},
@@ -274,6 +274,15 @@ func overwrite(at int64, n int) func(string) error {
 		_, err = f.WriteAt([]byte(strings.Repeat("\x07", n)), at)
 		return err
 	}
+}
+
+// overwriteValue damages the first value in a file. A fixed offset can hit the length of a WAL record, and etcd may then truncate the WAL and start.
+func overwriteValue(file string) error {
+	content, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	return overwrite(int64(strings.Index(string(content), "vvvvvvvv")), 3)(file)
 }
 
 // onMount starts a member without privileges on a file system that only it sees.
