@@ -31,7 +31,9 @@ func TestRollKills(t *testing.T) {
 	for n := 0; done < kills; n++ {
 		before, class := r.claims(t), []string{lab.ClassExpandable, lab.ClassStandard}[n%2]
 		task := r.ask(t, `{"rollVolumes":{"storageClassName":"`+class+`","soak":"1s"}}`)
-		ctx, stop := context.WithCancel(t.Context())
+		// Each kill can make the task repeat a step, so the task's deadline must leave time without kills.
+		const withKills, withoutKills = 15 * time.Minute, 10 * time.Minute
+		ctx, stop := context.WithTimeout(t.Context(), withKills)
 		var killer sync.WaitGroup
 		var step atomic.Int32
 		killer.Go(func() {
@@ -44,7 +46,7 @@ func TestRollKills(t *testing.T) {
 				}
 			}
 		})
-		task = r.follow(t, task.Name, 20*time.Minute, func(task *v1alpha1.EtcdMemberTask) {
+		task = r.follow(t, task.Name, withKills+withoutKills, func(task *v1alpha1.EtcdMemberTask) {
 			if steps := task.Status.Steps; len(steps) > 0 {
 				step.Store(steps[len(steps)-1].Number)
 			}
