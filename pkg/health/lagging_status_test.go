@@ -9,7 +9,10 @@ import (
 
 // A roll can stop the next member before the status of the previous member shows that the previous member is back.
 func TestLaggingStatus(t *testing.T) {
-	readyPod := func(m *model.Member) { m.PodState = sidecar(0).PodState }
+	readyPod := func(m *model.Member) {
+		m.PodState = sidecar(0).PodState
+		m.PodState.Value.ReadySince = now.Add(-time.Second)
+	}
 	noPod := func(m *model.Member) { m.PodState, m.NoPod = model.Fact[model.Pod]{}, true }
 	for name, lags := range map[string]func(*model.Member){
 		"a learner":               inState("Starting", "Learner"),
@@ -29,4 +32,12 @@ func TestLaggingStatus(t *testing.T) {
 			check(t, "quorum if no member serves", judge(at(0, notServing("NoLeader"))).Quorum.State, QuorumIsLost)
 		})
 	}
+}
+
+func TestLaggingReadiness(t *testing.T) {
+	c := cluster(3, at(1, notServing("NotAnswering")), at(2, notServing("NoLeader")), all(func(m *model.Member) {
+		m.PodState = sidecar(0).PodState
+		m.PodState.Value.ReadySince = now.Add(-time.Hour)
+	}))
+	check(t, "quorum", Judge(c, Options{Now: now}).Quorum.State, QuorumIsLost)
 }

@@ -136,7 +136,9 @@ func (qc *Count) recountWithoutLaggingStatuses() {
 	for i := range qc.state.Members {
 		m := &qc.state.Members[i]
 		restsOnStatus := m.Published.Known() && m.Basis == m.Published.Source
-		if restsOnStatus && m.Vote != state.VoteUp && m.PodState.Value.Etcd.Ready {
+		// If the failure began after the pod became ready, the pod's readiness is what lags.
+		mayBeBack := m.Vote == state.VoteDown && !m.Ready.Value.Since.After(m.PodState.Value.ReadySince)
+		if restsOnStatus && m.PodState.Value.Etcd.Ready && (mayBeBack || m.Vote == state.VoteNone) {
 			m.Vote = state.VoteUnknown
 		}
 	}
