@@ -88,11 +88,11 @@ func (b *runbook) archived(name string) *txtar.File {
 
 // here replaces what the page calls something by its name here.
 func (b *runbook) here(text string) string {
-	text = strings.ReplaceAll(text, "-n etcd", "-n "+b.in)
 	for page, here := range b.names {
 		text = strings.ReplaceAll(text, page, here)
 	}
-	return text
+	// The namespace comes last, because its random name can contain a name from the page.
+	return strings.ReplaceAll(text, "-n etcd", "-n "+b.in)
 }
 
 // asOnPage is the reverse.
