@@ -74,7 +74,7 @@ func write(t *testing.T, dir string, r *rand.Rand) (valid map[uint64][]byte, las
 	return valid, last
 }
 
-// spoil damages one file in a way that no crash explains.
+// spoil damages or removes one file.
 func spoil(t *testing.T, path string, r *rand.Rand) {
 	data, err := os.ReadFile(path)
 	must(t, err)
@@ -115,7 +115,9 @@ func TestRead(t *testing.T) {
 		log, err = Read(t.Context(), dir)
 		must(t, err)
 		must(t, log.Each(t.Context(), 0, log.Last(), func(e *raftpb.Entry) error {
-			if found++; !bytes.Equal(e.GetData(), valid[e.GetIndex()]) {
+			// Zeros in the last write look like a crash. TestTornReplacement covers the entries that such a write would have replaced.
+			mayBeReplaced := log.Torn && e.GetIndex() > log.Commit
+			if found++; !mayBeReplaced && !bytes.Equal(e.GetData(), valid[e.GetIndex()]) {
 				t.Errorf("seed %d: entry %d is %.12s, want %.12s", seed, e.GetIndex(), e.GetData(), valid[e.GetIndex()])
 			}
 			return nil
@@ -153,6 +155,37 @@ func TestTorn(t *testing.T) {
 		if read.Last() != 1 || read.EndLost == torn || (len(read.Damage) == 0) != torn {
 			t.Errorf("%s: it ends with %d, %q", name, read.Last(), read.Damage)
 		}
+	}
+}
+
+// TestTornReplacement checks that an uncommitted entry stays if a crash tears the write that replaces the entry. etcd keeps the entry, too.
+func TestTornReplacement(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "wal")
+	log, err := wal.Create(zap.NewNop(), dir, nil)
+	must(t, err)
+	for _, term := range []uint64{2, 3} {
+		entry := &raftpb.Entry{Term: &term, Index: new(uint64(1)), Data: bytes.Repeat([]byte("x"), 2000)}
+		must(t, log.Save(&raftpb.HardState{Term: &term}, []*raftpb.Entry{entry}))
+	}
+	must(t, log.Close())
+	path := filepath.Join(dir, "0000000000000000-0000000000000000.wal")
+	data, err := os.ReadFile(path)
+	must(t, err)
+	clear(data[6*sector:])
+	must(t, os.WriteFile(path, data, 0o600))
+
+	read, err := Read(t.Context(), dir)
+	must(t, err)
+	if !read.Torn || read.Term(1) != 2 || read.Commit != 0 {
+		t.Errorf("got Torn %t, term %d and commit index %d, want true, 2 and 0", read.Torn, read.Term(1), read.Commit)
+	}
+	log, err = wal.OpenForRead(zap.NewNop(), dir, &walpb.Snapshot{})
+	must(t, err)
+	defer log.Close()
+	_, _, entries, err := log.ReadAll()
+	must(t, err)
+	if len(entries) != 1 || entries[0].GetTerm() != 2 {
+		t.Errorf("etcd reads %v, want one entry of term 2", entries)
 	}
 }
 
