@@ -44,7 +44,8 @@ func Segments(dir string, names []string) []Segment {
 // records end.
 //
 // etcd creates each segment at full size, and truncates a segment only for a repair, which leaves a copy named *.broken. When a segment is
-// full, etcd creates the next segment before applying more entries.
+// full, etcd creates the next segment before applying more entries. If etcd stopped directly after the write that filled the segment, the
+// result is true although nothing was removed.
 func (s Segment) Shortened(size, end int64, names []string) bool {
 	repaired := slices.Contains(names, filepath.Base(s.Path)+".broken")
 	return (size < wal.SegmentSizeBytes && !repaired) || (end >= wal.SegmentSizeBytes && !s.hasFailedPreallocation(names))

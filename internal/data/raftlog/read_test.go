@@ -68,10 +68,19 @@ func write(t *testing.T, dir string, r *rand.Rand) (valid map[uint64][]byte, las
 		must(t, log.Save(&raftpb.HardState{Term: new(term), Commit: new(commit)}, batch))
 	}
 	// etcd begins the next file only with the write after the one that has filled the last.
-	must(t, log.Save(&raftpb.HardState{Term: new(term + 1), Commit: new(commit)}, nil))
-	must(t, log.Save(&raftpb.HardState{Term: new(term + 2), Commit: new(commit)}, nil))
+	for elections := uint64(1); elections <= 2 || isLastSegmentFull(t, dir); elections++ {
+		must(t, log.Save(&raftpb.HardState{Term: new(term + elections), Commit: new(commit)}, nil))
+	}
 	must(t, log.Close())
 	return valid, last
+}
+
+func isLastSegmentFull(t *testing.T, dir string) bool {
+	paths, err := filepath.Glob(filepath.Join(dir, "*"+Suffix))
+	must(t, err)
+	data, err := os.ReadFile(paths[len(paths)-1])
+	must(t, err)
+	return int64(len(bytes.TrimRight(data, "\x00"))+FrameSize) > wal.SegmentSizeBytes
 }
 
 // spoil damages or removes one file.
