@@ -52,6 +52,7 @@ func TestSeed(t *testing.T) {
 		install(t, "--profile", "gardener").Contains(t, 0, "The controller runs in namespace garden")
 		for name, test := range map[string]func(*testing.T){
 			"tasks": testSeedTasks, "single": testSeedSingle, "writers": testSeedWriters, "restore": testSeedRestore,
+			"empty configuration": testSeedEmptyConfiguration,
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
@@ -161,6 +162,8 @@ func testSeedWriters(t *testing.T) {
 	after, end := s.during(t, roll...)
 	after("DeleteClaim")
 	s.ReplaceAnnotations(t)
+	// testSeedEmptyConfiguration covers a hibernation before the annotations are back.
+	e2e.WaitFor(t, e2e.Settled, "etcd-druid is suspended again", s.hasText(s.Ref, "{.metadata.annotations}", v1alpha1.AnnotationDruidSuspend))
 	s.PatchEtcd(t, map[string]any{"storageCapacity": s.Storage.Size, "replicas": 0})
 	end().Contains(t, 1, "the cluster is being hibernated")
 	s.WaitReady(t)
@@ -174,6 +177,43 @@ func testSeedWriters(t *testing.T) {
 		}
 	}
 	wantKeys(t, s.Cluster, writes.grown(t))
+}
+
+// testSeedEmptyConfiguration tries the way out that docs/look-up/gardener.md gives. etcd-druid removes all members from etcd's configuration
+// during a rejoin, because the Etcd requests a hibernation and loses its annotations.
+func testSeedEmptyConfiguration(t *testing.T) {
+	s := startShoot(t, shapes.Options{Unpinned: true})
+	writes := startLedger(t, s.Cluster)
+	s.wantObserved(t)
+	s.Storage.Size = "320Mi" // The owner requests the new size when the cluster wakes up.
+	after, _ := s.during(t, "roll-volumes", s.Ref, "--size", s.Storage.Size)
+	after("DeleteClaim")
+	s.PatchEtcd(t, map[string]any{"replicas": 0})
+	e2e.WaitFor(t, e2e.Settled, "the configuration lists no member", func(ctx context.Context) error {
+		err := s.hasText("configmap/"+s.Name+"-config", "{.data.*}", `initial-cluster: ""`)(ctx)
+		if err != nil {
+			s.ReplaceAnnotations(t)
+		}
+		return err
+	})
+	after("EvictPod")
+	s.Plugin(t, "rollout", "status", s.Ref, "--timeout=30s").Contains(t, 124, "The task ends after")
+
+	s.Plugin(t, "rollout", "abort", s.Ref, "--force", "--timeout=3m").Contains(t, 0, "aborted by force")
+	s.WaitReady(t)
+	s.Wake(t)
+	wantKeys(t, s.Cluster, writes.grown(t))
+}
+
+// hasText returns a check that a field of an object contains a text.
+func (s *shapeRun) hasText(object, jsonPath, want string) func(context.Context) error {
+	return func(ctx context.Context) error {
+		got, err := s.Lab.TryKubectl(ctx, "get", object, "-n", s.Namespace, "-o", "jsonpath="+jsonPath)
+		if !strings.Contains(got, want) {
+			return errors.Join(err, fmt.Errorf("%s has %q, want %q", object, got, want))
+		}
+		return nil
+	}
 }
 
 // testSeedRestore: two of three members with a name prefix have lost their data, and the Etcd loses its annotations while all are stopped.
