@@ -170,12 +170,17 @@ func (b *viewBuilder) describeWrongTemplates() string {
 			wrong = append(wrong, fmt.Sprintf("claim template %s requests %s, not %s", t.Name, safety.Bytes(t.Size), safety.Bytes(want.size)))
 		}
 	}
-	// A rejoining member is not ready while it is a learner. Under OrderedReady, that member would keep other pods from being recreated. The other
-	// methods need no such change, because the task creates blocked pods itself (workload.CreateBlockedPod).
-	if !b.Workload.Parallel && b.Storage.Join != view.JoinByTask && !b.Storage.Copy && !b.Storage.Expand {
+	if NeedsParallelPolicy(b.View) {
 		wrong = append(wrong, "podManagementPolicy is OrderedReady, not Parallel")
 	}
 	return strings.Join(wrong, ", ")
+}
+
+// NeedsParallelPolicy reports whether a task that changes volumes has to change the StatefulSet's podManagementPolicy to Parallel. A member that
+// its keeper adds again is not ready while it is a learner. Under OrderedReady, that member would keep other pods from being recreated. The other
+// methods need no such change, because the task creates blocked pods itself (workload.CreateBlockedPod).
+func NeedsParallelPolicy(v *view.View) bool {
+	return !v.Workload.Parallel && v.Storage.Join != view.JoinByTask && !v.Storage.Copy && !v.Storage.Expand
 }
 
 // addOperation adds a change that another component is making to the cluster.

@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -329,6 +330,11 @@ func (s *summary) afterwards() string {
 	if s.view.Workload.Druid {
 		where = "in the Etcd's manifest, set "
 	}
+	// The policy is immutable like the claim templates. etcd-druid sets the policy itself.
+	var policy []string
+	if s.has(step.CreateSet) && builder.NeedsParallelPolicy(s.view) && !s.view.Workload.Druid {
+		policy = []string{"podManagementPolicy: Parallel"}
+	}
 	r := config.RollVolumes
 	switch {
 	case config.Upgrade != nil && len(config.Upgrade.SetFlags)+len(config.Upgrade.RemoveFlags) > 0:
@@ -336,7 +342,7 @@ func (s *summary) afterwards() string {
 	case config.Upgrade != nil:
 		return where + "the new image"
 	case r == nil:
-		return ""
+		return advice.Prefixed(where, plural.Enumerate(policy))
 	case s.view.Storage.Intent != model.ClaimIntent{} && s.view.Workload.Owner.Name != "":
 		return "leave the manifest as it is. If the manifest has the new values already, revert them, or repeat the command with --keep-template=false"
 	case s.view.Storage.KeepTemplate:
@@ -355,7 +361,7 @@ func (s *summary) afterwards() string {
 			values = append(values, field+size(wanted))
 		}
 	}
-	if len(values) == 0 {
+	if values = append(values, policy...); len(values) == 0 {
 		return "leave the manifest as it is"
 	}
 	if s.workload.HelmRelease != "" {

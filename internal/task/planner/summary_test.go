@@ -101,3 +101,31 @@ func TestExplainCopy(t *testing.T) {
 		}
 	}
 }
+
+// TestAfterwardsNamesThePolicy checks that the advice names every immutable field that the task changes.
+func TestAfterwardsNamesThePolicy(t *testing.T) {
+	const set = "in the StatefulSet's manifest or Helm values, set "
+	roll := v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{StorageClassName: "fast"}}
+	replace := v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}
+	for name, c := range map[string]struct {
+		config v1alpha1.TaskConfig
+		view   view.View
+		step   step.Name
+		want   string
+	}{
+		"rejoin":                {roll, view.View{}, step.CreateSet, set + "storageClassName: fast and podManagementPolicy: Parallel"},
+		"rejoin under Parallel": {roll, view.View{Workload: view.Workload{Parallel: true}}, step.CreateSet, set + "storageClassName: fast"},
+		"rejoin by the task":    {roll, view.View{Storage: view.Storage{Join: view.JoinByTask}}, step.CreateSet, set + "storageClassName: fast"},
+		"copy":                  {roll, view.View{Storage: view.Storage{Copy: true}}, step.CreateSet, set + "storageClassName: fast"},
+		"replace":               {replace, view.View{}, step.CreateSet, set + "podManagementPolicy: Parallel"},
+		"replace in place":      {replace, view.View{}, step.EvictPod, ""},
+		"replace under druid":   {replace, view.View{Workload: view.Workload{Druid: true}}, step.CreateSet, ""},
+	} {
+		request := &v1alpha1.EtcdMemberTask{Spec: v1alpha1.EtcdMemberTaskSpec{Config: c.config}}
+		p := document.NewTaskPlan(request, []step.Step{{Name: c.step}}, decision.Decision{Kind: decision.KindDone}, time.Time{})
+		s := summary{plan: &p, view: &c.view, cluster: &model.Cluster{}, workload: &model.Workload{ClaimTemplates: []model.ClaimTemplate{{StorageClass: "slow"}}}}
+		if got := s.afterwards(); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
