@@ -42,9 +42,6 @@ func WriteTask(w io.Writer, t *v1alpha1.EtcdMemberTask, now time.Time) error {
 	writeKept(&b, t)
 	writeRestarts(&b, t)
 	WriteLeft(&b, t)
-	if text := t.Annotations[v1alpha1.AnnotationAfterwards]; text != "" && t.Status.Phase == v1alpha1.TaskSucceeded {
-		fmt.Fprintln(&b, Sanitize("Afterwards: "+text))
-	}
 	return trimLines(w, strings.NewReader(b.String()))
 }
 
@@ -215,20 +212,6 @@ func writeKept(b *strings.Builder, t *v1alpha1.EtcdMemberTask) {
 			text += "  " + a.Size.String()
 		}
 		fmt.Fprintln(b, "  "+Sanitize(text))
-	}
-}
-
-// WriteLeft lists the manual work that remains after a task has ended.
-func WriteLeft(w io.Writer, t *v1alpha1.EtcdMemberTask) {
-	if len(t.Status.Left) == 0 || !t.Status.Phase.Finished() {
-		return
-	}
-	fmt.Fprintln(w, "Left to do:")
-	for _, l := range t.Status.Left {
-		fmt.Fprintln(w, "  - "+Sanitize(l.Message))
-		if l.Error != "" {
-			fmt.Fprintln(w, "    The last attempt failed: "+Sanitize(l.Error))
-		}
 	}
 }
 

@@ -1,0 +1,52 @@
+//go:build soak
+
+package cluster
+
+import (
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
+)
+
+// TestJourneyManifestAfterAbort checks that the API server accepts a manifest that follows the advice of an aborted roll.
+func TestJourneyManifestAfterAbort(t *testing.T) {
+	t.Parallel()
+	r := startRolling(t, lab.EtcdOptions{Version: lab.Etcd37})
+	r.recreateOrdered(t)
+	r.lab.LoadImages(t, "agent")
+	j := &journey{Cluster: &shapes.Cluster{Options: shapes.Options{Members: 3}, Lab: r.lab, Namespace: r.namespace(), Name: "main", Ref: "sts/main"}, t: t}
+	sets := r.lab.Client().AppsV1().StatefulSets(r.namespace())
+	manifest := manifestOf(e2e.MustGet[*appsv1.StatefulSet](t)(sets.Get(t.Context(), "main", metav1.GetOptions{})))
+	apply := func() error {
+		_, err := sets.Update(t.Context(), manifest.DeepCopy(), metav1.UpdateOptions{DryRun: []string{metav1.DryRunAll}})
+		return err
+	}
+	abort := func(method, afterStep, advice string) {
+		j.run("roll-volumes main --soak=1s --wait=false --yes --storage-class "+lab.ClassExpandable+" --method "+method+" "+e2e.Patiently, 0)
+		j.awaitTask(".status.steps[*].name", afterStep)
+		j.run("rollout abort main --timeout=5m", 0, "Afterwards: "+advice)
+		r.etcd.WaitReady(t)
+	}
+
+	abort("copy", "StartCopy", "leave the manifest as it is")
+	if err := apply(); err != nil {
+		t.Errorf("after the copy, the old manifest is refused: %v", err)
+	}
+
+	abort("rejoin", "CreateSet", "the task has already recreated the StatefulSet, so in the StatefulSet's manifest or Helm values, "+
+		"set storageClassName: "+lab.ClassExpandable+" and podManagementPolicy: Parallel")
+	manifest.Spec.VolumeClaimTemplates[0].Spec.StorageClassName = new(lab.ClassExpandable)
+	if err := apply(); !apierrors.IsInvalid(err) {
+		t.Errorf("got error %v for the manifest with the old policy, want a refusal", err)
+	}
+	manifest.Spec.PodManagementPolicy = appsv1.ParallelPodManagement
+	if err := apply(); err != nil {
+		t.Errorf("after the rejoin, the advised manifest is refused: %v", err)
+	}
+}
