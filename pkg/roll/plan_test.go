@@ -539,6 +539,8 @@ func shapeWorkload(v *roll.View, subject, key, value string) error {
 		return err
 	case "druid yes":
 		w.Druid, w.Keeper = true, "BackupSidecar"
+	case "druid hibernating":
+		v.Hibernating = true
 	case "druid status-members":
 		n, err := strconv.Atoi(value)
 		w.StatusMembers = n

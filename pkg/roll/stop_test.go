@@ -18,6 +18,9 @@ func TestWhereItStops(t *testing.T) {
 			"the StatefulSet has not recreated the pod of main-1 yet. The task pauses after main-1 is a healthy voter again"},
 		{"past it, to be aborted", "task rollVolumes renew aborted proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
 			"the StatefulSet has not recreated the pod of main-1 yet. The task ends after main-1 is a healthy voter again"},
+		{"past it, to be hibernated", "task rollVolumes renew proved\ndruid yes suspended-by-us hibernating\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
+			"the StatefulSet has not recreated the pod of main-1 yet. The task ends after main-1 is a healthy voter again, because the cluster is being hibernated. " +
+				"If the member cannot come back, run 'kubectl etcdmember rollout abort --force sts/main -n ns'"},
 		{"not to stop", "task rollVolumes renew proved\nmember main-1 begun pod=none down claim=new", "Wait", v1alpha1.TaskReasonPodMissing,
 			"the StatefulSet has not recreated the pod of main-1 yet"},
 		{"without its set", "task rollVolumes renew paused proved\nset orphaned state=Deleting", "Wait", v1alpha1.TaskReasonSetDeleting,

@@ -83,10 +83,14 @@ func describeDelayedStop(s *state.State) string {
 		return ". The task ends when all members have the old image again"
 	case ends == "" || err != nil || !mustFinishFirst(s, m):
 		return ""
-	case m != nil && m.Wanted && s.IsPastPointOfNoReturn(m):
-		return fmt.Sprintf(". The task %s after %s is a healthy voter again", ends, m.Name)
-	default:
+	case m == nil || !m.Wanted || !s.IsPastPointOfNoReturn(m):
 		return fmt.Sprintf(". The task %s after the StatefulSet is recreated", ends)
+	case s.EndsForHibernation:
+		// Nobody has run 'rollout abort', which would have named the way out.
+		return fmt.Sprintf(". The task ends after %s is a healthy voter again, because the cluster is being hibernated. If the member cannot come back, run %s",
+			m.Name, advice.Plugin("rollout abort --force").For(s.Key).Quoted())
+	default:
+		return fmt.Sprintf(". The task %s after %s is a healthy voter again", ends, m.Name)
 	}
 }
 
