@@ -45,7 +45,7 @@ func describeAfterwards(t *v1alpha1.EtcdMemberTask) string {
 	case isRecorded(step.CreateSet):
 		return "the task has already recreated the StatefulSet, so " + planned
 	case t.Spec.Config.RollVolumes != nil && !isRecorded(step.OrphanSet, step.SetCapacity):
-		return "leave the manifest as it is, because the task has not changed the volume claim templates"
+		return "this task requires no change to the manifest, because the task has not changed the volume claim templates"
 	}
 	return ""
 }

@@ -13,7 +13,7 @@ func TestAfterwards(t *testing.T) {
 	const (
 		planned   = "in the manifest, set storage: 2Gi"
 		recreated = "the task has already recreated the StatefulSet, so " + planned
-		unchanged = "leave the manifest as it is, because the task has not changed the volume claim templates"
+		unchanged = "this task requires no change to the manifest, because the task has not changed the volume claim templates"
 	)
 	for name, c := range map[string]struct {
 		phase       v1alpha1.TaskPhase

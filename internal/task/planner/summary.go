@@ -348,23 +348,22 @@ func (s *summary) afterwards() string {
 	case s.view.Storage.KeepTemplate:
 		return "leave the manifest as it is"
 	}
+	// A value is named even if the claim templates have it already. An aborted task may have changed the templates, while the manifest is still old.
 	var values []string
-	if t := s.workload.ClaimTemplates; len(t) > 0 {
-		if class := cmp.Or(r.StorageClassName, s.cluster.ClaimIntent.StorageClass); class != "" && class != t[0].StorageClass {
-			values = append(values, "storageClassName: "+class)
-		}
-		if class := cmp.Or(r.VolumeAttributesClassName, s.cluster.ClaimIntent.AttributesClass); class != "" && class != t[0].AttributesClass {
-			values = append(values, "volumeAttributesClassName: "+class)
-		}
-		field := map[bool]string{false: "storage: ", true: "storageCapacity: "}[s.view.Workload.Druid]
-		if wanted := s.view.Storage.Size; wanted > 0 && wanted != t[0].Size {
-			values = append(values, field+size(wanted))
-		}
+	if class := cmp.Or(r.StorageClassName, s.cluster.ClaimIntent.StorageClass); class != "" && !s.view.Workload.Druid {
+		values = append(values, "storageClassName: "+class) // The class of an Etcd cannot change.
+	}
+	if class := cmp.Or(r.VolumeAttributesClassName, s.cluster.ClaimIntent.AttributesClass); class != "" {
+		values = append(values, "volumeAttributesClassName: "+class)
+	}
+	field := map[bool]string{false: "storage: ", true: "storageCapacity: "}[s.view.Workload.Druid]
+	if t, wanted := s.workload.ClaimTemplates, s.view.Storage.Size; r.Size != nil || (len(t) > 0 && wanted > 0 && wanted != t[0].Size) {
+		values = append(values, field+size(wanted))
 	}
 	if values = append(values, policy...); len(values) == 0 {
 		return "leave the manifest as it is"
 	}
-	if s.workload.HelmRelease != "" {
+	if s.workload.HelmRelease != "" && s.has(step.CreateSet) {
 		return where + plural.Enumerate(values) + ". 'helm rollback' and --atomic cannot return to a revision with the old values. " +
 			"A roll with --keep-template avoids that"
 	}

@@ -34,7 +34,7 @@ func TestJourneyManifestAfterAbort(t *testing.T) {
 		r.etcd.WaitReady(t)
 	}
 
-	abort("copy", "StartCopy", "leave the manifest as it is")
+	abort("copy", "StartCopy", "this task requires no change to the manifest")
 	if err := apply(); err != nil {
 		t.Errorf("after the copy, the old manifest is refused: %v", err)
 	}
@@ -49,4 +49,7 @@ func TestJourneyManifestAfterAbort(t *testing.T) {
 	if err := apply(); err != nil {
 		t.Errorf("after the rejoin, the advised manifest is refused: %v", err)
 	}
+
+	// The claim templates have the new class already, but the user's manifest may not.
+	j.run("plan roll-volumes main --storage-class "+lab.ClassExpandable+" "+e2e.Patiently, 0, "set storageClassName: "+lab.ClassExpandable)
 }
