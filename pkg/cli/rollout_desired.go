@@ -118,9 +118,8 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 		}
 	}
 	if t.Status.Phase.Finished() && (!wasFinished || o.force) {
-		// The message names any member that was left in a changed state.
-		o.printMessage(o.ErrOut, t.Status.Message)
-		_ = o.printWithRoute(o.ErrOut, func(w io.Writer) error { printer.WriteLeft(w, t); return nil })
+		// The result shows which members have changed, and what is left to do.
+		_ = o.printWithRoute(o.ErrOut, func(w io.Writer) error { return printer.WriteTask(w, t, o.Now()) })
 	}
 	return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 }
