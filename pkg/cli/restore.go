@@ -37,6 +37,8 @@ type restoreOptions struct {
 	restore *restoreFlags
 	// planOnly is true if the task is aborted after reading the data.
 	planOnly bool
+	// isStopped is true if the cluster had zero replicas when the task was created.
+	isStopped bool
 }
 
 // restoreFlags are the flags that configure the task.
@@ -210,6 +212,7 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	if err != nil {
 		return nil, err
 	}
+	o.isStopped = c.Wanted.Or(-1) == 0
 	if err := o.announceEndingTask(c); err != nil {
 		return nil, err
 	}
@@ -300,6 +303,9 @@ func (o *restoreOptions) run(ctx context.Context) error {
 			return err
 		}
 	}
+	if isRejectedRestore(t) {
+		o.reportUnchanged(t)
+	}
 	if t.Status.Phase.Finished() {
 		return printEnd(o.Factory, o.results, t)
 	}
@@ -314,8 +320,9 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	if err := confirm(ctx, o.Factory, o.yes, "restore "+key.Argument()+" in namespace "+key.Namespace, key.Name); err != nil {
 		if ctx.Err() != nil {
 			o.abort(ctx, t)
-		} else {
-			_ = o.abortAndWait(ctx, t) // abortAndWait has printed the state of the task.
+		} else if o.abortAndWait(ctx, t) == nil { // After an error, abortAndWait has printed the state of the task.
+			o.printMessage(o.ErrOut, "task/"+t.Name+" was aborted, because the restore was not confirmed")
+			o.reportUnchanged(t)
 		}
 		return err
 	}
@@ -327,6 +334,14 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		return err
 	}
 	return o.followToEnd(ctx, o.Factory, o.client, o.results, confirmed)
+}
+
+// reportUnchanged reminds the user that a stopped cluster is still down, after a restore has ended without changing anything.
+func (o *restoreOptions) reportUnchanged(t *v1alpha1.EtcdMemberTask) {
+	if o.isStopped && o.restore.target.name == "" {
+		o.printMessage(o.ErrOut, task.Key(t).Argument()+" still has zero replicas. If you have stopped a working cluster and do not want to restore, "+
+			"scale the cluster up again")
+	}
 }
 
 // needsUser reports whether a task is waiting for confirmation or for a snapshot file. sentFor is the number of members that the task had

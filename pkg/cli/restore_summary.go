@@ -63,15 +63,22 @@ func describeDataLoss(s *v1alpha1.RestoreStatement) string {
 	}
 }
 
-// withoutStaleConfirmation returns the task to show as progress. The status of a confirmed restore still asks for confirmation until the
-// controller has read the change.
+// withoutStaleConfirmation returns the task to show as progress. The status of a confirmed or aborted restore still asks for confirmation
+// until the controller has read the change.
 func withoutStaleConfirmation(t *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask {
-	isConfirmedRestore := t.Spec.Config.Restore != nil && ptr.Deref(t.Spec.Finish, false)
-	if !isConfirmedRestore || t.Status.Reason != v1alpha1.TaskReasonFinishNotConfirmed {
+	message := ""
+	switch {
+	case t.Spec.Config.Restore == nil, t.Status.Reason != v1alpha1.TaskReasonFinishNotConfirmed:
+		return t
+	case t.Spec.Desired == v1alpha1.DesiredAborted:
+		message = "the restore is aborted, and ends when the controller reads the request"
+	case ptr.Deref(t.Spec.Finish, false):
+		message = "the restore is confirmed, and starts when the controller reads the confirmation"
+	default:
 		return t
 	}
 	t = t.DeepCopy()
-	t.Status.Reason, t.Status.Message = "", "the restore is confirmed, and starts when the controller reads the confirmation"
+	t.Status.Reason, t.Status.Message = "", message
 	t.Status.Conditions = nil // The condition Stalled can repeat the old message.
 	return t
 }

@@ -66,6 +66,16 @@ func TestProgressAsksOnlyForMissingConfirmation(t *testing.T) {
 	}
 }
 
+func TestProgressOfAbortedRestoreDoesNotAskForConfirmation(t *testing.T) {
+	var out bytes.Buffer
+	restore := unconfirmedRestore(nil)
+	restore.Spec.Desired = v1alpha1.DesiredAborted
+	newFollower(&out).printProgress(restore)
+	if got := out.String(); strings.Contains(got, "rollout finish") || !strings.Contains(got, "the restore is aborted") {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestRejectedRestorePrintsReasonOnce(t *testing.T) {
 	var out bytes.Buffer
 	f, restore := NewFactory(), unconfirmedRestore(nil)

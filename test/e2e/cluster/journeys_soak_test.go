@@ -86,6 +86,25 @@ func TestJourneyAbortedMove(t *testing.T) {
 	}
 }
 
+// TestJourneyUnconfirmedRestore stops a working cluster, does not confirm the restore, and follows the advice to start the members again.
+func TestJourneyUnconfirmedRestore(t *testing.T) {
+	t.Parallel()
+	j := beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain}))
+	writes := startLedger(t, j.Cluster)
+	held := writes.grown(t)
+	j.kubectl("scale", j.Ref, "--replicas=0")
+	for _, pod := range j.Pods() {
+		j.kubectl("wait", "pod", pod, "--for=delete", "--timeout=2m")
+	}
+	out := j.run("restore "+j.Ref+" --timeout=10m", 2, "was aborted, because the restore was not confirmed", "still has zero replicas", "confirm with --yes")
+	if strings.Contains(out, "rollout finish") {
+		t.Error("the output advises confirming a task that is aborted")
+	}
+	j.kubectl("scale", j.Ref, "--replicas=3")
+	j.WaitReady(t)
+	wantKeys(t, j.Cluster, held)
+}
+
 // TestJourneyWithAgents moves members that have a keeper, with PVCs from the claim templates and then with PVCs that differ from them.
 func TestJourneyWithAgents(t *testing.T) {
 	t.Parallel()
