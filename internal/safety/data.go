@@ -104,7 +104,7 @@ func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objec
 	}
 	want, found := followSuccessors(a, kept, h.Volumes)
 	if !found {
-		return refuseDeletion("no volume in use is known to have taken over the data")
+		return refuseDeletion("the volume that took over the data is not known to be in use, for example because a restore has replaced that volume")
 	}
 	return h.checkHasData(want)
 }

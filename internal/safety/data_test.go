@@ -16,7 +16,7 @@ func TestPruneArchive(t *testing.T) {
 		a, b model.Archive
 		h    Heir
 	}
-	const restored, broken = 1_000_000_094, "no volume in use"
+	const restored, broken = 1_000_000_094, "not known to be in use"
 	now := time.Now()
 	restore := func(f *facts) { f.h.ClusterID, f.h.Revision = "c2", restored }
 	leaveOut := func(a *model.Archive) { a.Successor, a.NoSuccessor = "", v1alpha1.ArchiveLeftOut }
