@@ -176,8 +176,8 @@ func (b *viewBuilder) describeWrongTemplates() string {
 	return strings.Join(wrong, ", ")
 }
 
-// NeedsParallelPolicy reports whether a task that changes volumes has to change the StatefulSet's podManagementPolicy to Parallel. A member that
-// its keeper adds again is not ready while it is a learner. Under OrderedReady, that member would keep other pods from being recreated. The other
+// NeedsParallelPolicy reports whether a task that changes volumes has to change the StatefulSet's podManagementPolicy to Parallel. A keeper adds
+// a member again as a learner, and a learner is not ready. Under OrderedReady, that member would keep other pods from being recreated. The other
 // methods need no such change, because the task creates blocked pods itself (workload.CreateBlockedPod).
 func NeedsParallelPolicy(v *view.View) bool {
 	return !v.Workload.Parallel && v.Storage.Join != view.JoinByTask && !v.Storage.Copy && !v.Storage.Expand

@@ -349,9 +349,10 @@ func (s *summary) afterwards() string {
 		return "leave the manifest as it is"
 	}
 	// A value is named even if the claim templates have it already. An aborted task may have changed the templates, while the manifest is still old.
+	// The StorageClass of an Etcd is never named, because that class cannot change.
 	var values []string
 	if class := cmp.Or(r.StorageClassName, s.cluster.ClaimIntent.StorageClass); class != "" && !s.view.Workload.Druid {
-		values = append(values, "storageClassName: "+class) // The class of an Etcd cannot change.
+		values = append(values, "storageClassName: "+class)
 	}
 	if class := cmp.Or(r.VolumeAttributesClassName, s.cluster.ClaimIntent.AttributesClass); class != "" {
 		values = append(values, "volumeAttributesClassName: "+class)

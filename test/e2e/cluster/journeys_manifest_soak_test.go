@@ -11,7 +11,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
-	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
 )
 
 // TestJourneyManifestAfterAbort checks that the API server accepts a manifest that follows the advice of an aborted roll.
@@ -19,8 +18,7 @@ func TestJourneyManifestAfterAbort(t *testing.T) {
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{Version: lab.Etcd37})
 	r.recreateOrdered(t)
-	r.lab.LoadImages(t, "agent")
-	j := &journey{Cluster: &shapes.Cluster{Options: shapes.Options{Members: 3}, Lab: r.lab, Namespace: r.namespace(), Name: "main", Ref: "sts/main"}, t: t}
+	j := r.beginJourney(t)
 	sets := r.lab.Client().AppsV1().StatefulSets(r.namespace())
 	manifest := manifestOf(e2e.MustGet[*appsv1.StatefulSet](t)(sets.Get(t.Context(), "main", metav1.GetOptions{})))
 	apply := func() error {

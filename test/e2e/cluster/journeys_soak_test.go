@@ -105,12 +105,18 @@ func TestJourneyUnconfirmedRestore(t *testing.T) {
 	wantKeys(t, j.Cluster, held)
 }
 
+// beginJourney returns a journey on three members with agents, whose controller already runs.
+func (r *rollingCluster) beginJourney(t *testing.T) *journey {
+	t.Helper()
+	r.lab.LoadImages(t, "agent")
+	return &journey{Cluster: &shapes.Cluster{Options: shapes.Options{Members: 3}, Lab: r.lab, Namespace: r.namespace(), Name: "main", Ref: "sts/main"}, t: t}
+}
+
 // TestJourneyWithAgents moves members that have a keeper, with PVCs from the claim templates and then with PVCs that differ from them.
 func TestJourneyWithAgents(t *testing.T) {
 	t.Parallel()
 	r := startRolling(t, lab.EtcdOptions{Version: lab.Etcd37})
-	j := &journey{Cluster: &shapes.Cluster{Options: shapes.Options{Members: 3}, Lab: r.lab, Namespace: r.namespace(), Name: "main", Ref: "sts/main"}, t: t}
-	r.lab.LoadImages(t, "agent")
+	j := r.beginJourney(t)
 	checkZone := j.selectZone("a", "OnDelete")
 	j.run("roll-volumes main --renew --soak=1s"+taskFlags, 0, "With --method copy, each member has a shorter downtime")
 	checkZone()

@@ -197,7 +197,7 @@ func testSeedEmptyConfiguration(t *testing.T) {
 		return err
 	})
 	after("EvictPod")
-	s.Plugin(t, "rollout", "status", s.Ref, "--timeout=30s").Contains(t, 124, "because the cluster is being hibernated", "rollout abort --force")
+	s.Plugin(t, "rollout", "status", s.Ref, "--timeout=30s").Contains(t, 124, "The task ends after", "because the cluster is being hibernated", "rollout abort --force")
 
 	s.Plugin(t, "rollout", "abort", s.Ref, "--force", "--timeout=3m").Contains(t, 0, "aborted by force")
 	s.WaitReady(t)
