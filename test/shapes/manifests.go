@@ -88,6 +88,7 @@ func (c *Cluster) startChart(t *testing.T) {
 	c.Name, c.Service, c.Password = "test-etcd", "test-etcd-headless", cmp.Or(c.Password, PasswordFile)
 	c.domain, c.claimTemplates, c.dbPath = "svc.cluster.local", []string{"data"}, "data/member/snap/db"
 	c.createChartSecrets(t)
+	c.createSnapshotVolume(t)
 	c.install(t, chart{image: c.Lab.Image(t, "scripted-etcd")})
 	if c.Password == NoPassword {
 		return
@@ -146,6 +147,7 @@ type chart struct{ image string }
 func (h chart) reconcile(t *testing.T, c *Cluster) error {
 	values := e2e.MustGet[[]byte](t)(json.Marshal(map[string]any{
 		"image": h.image, "replicaCount": c.Replicas(), "password": c.Password, "preStop": c.PreStop, "extraEnv": lowcpu.PodEnv(),
+		"disasterRecovery": c.DisasterRecovery, "provisionalSeconds": int(c.Provisional.Seconds()), "loopback": c.Loopback,
 		"persistence": map[string]string{"storageClass": c.Storage.Class, "size": c.Storage.Size},
 	}))
 	engine := exec.CommandContext(t.Context(), "go", "run", "./template", e2e.RepoPath("test/shapes/manifests/chart"), c.Namespace, "1.0.0", "v1.36.0")

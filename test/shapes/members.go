@@ -85,6 +85,9 @@ func (c *Cluster) WaitReady(t *testing.T) {
 		}
 		var errs []error
 		for _, pod := range c.Pods()[:c.Replicas()] {
+			if err := c.runsFinalEtcd(ctx, pod); err != nil {
+				return err
+			}
 			errs = append(errs, c.with(ctx, pod, c.serves))
 		}
 		return errors.Join(errs...)

@@ -25,6 +25,7 @@ func (c *Cluster) Twin(t *testing.T) *Cluster {
 	case Chart:
 		twin.Service += "-headless"
 		twin.createChartSecrets(t)
+		twin.createSnapshotVolume(t)
 	case TLS:
 		twin.issueCertificates(t)
 	case Druid:

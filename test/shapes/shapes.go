@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -52,6 +53,14 @@ type Options struct {
 	Password PasswordSource
 	// PreStop gives the pods of a Chart a hook that removes their member.
 	PreStop bool
+	// DisasterRecovery makes a member of a Chart erase its data if the other members are not a healthy majority when the member starts. The member
+	// then loads the last snapshot of TakePeriodicSnapshot, or exits if there is none. Hibernate empties the chart's list of members, which
+	// turns that off. 'kubectl scale' keeps the list.
+	DisasterRecovery bool
+	// Provisional is how long the first pod of a Chart with a password serves with an etcd that its script then stops. The default is 2 seconds.
+	Provisional time.Duration
+	// Loopback makes that etcd listen for clients only on loopback. The script exits unless that etcd returns the member list.
+	Loopback bool
 	// Prefix is the memberNamePrefix of a Druid.
 	Prefix string
 	// Quota is the size at which the members of a Druid refuse writes.

@@ -67,6 +67,13 @@ spec:
         - {name: MY_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: MY_STS_NAME, value: {{ $name }}}
         - {name: ETCD_ON_K8S, value: "yes"}
+        - {name: ETCD_DISASTER_RECOVERY, value: {{ .Values.disasterRecovery | ternary "yes" "no" | quote }}}
+        {{- with .Values.provisionalSeconds }}
+        - {name: PROVISIONAL_SECONDS, value: {{ quote . }}}
+        {{- end }}
+        {{- if .Values.loopback }}
+        - {name: PROVISIONAL_ON_LOOPBACK, value: "yes"}
+        {{- end }}
         - {name: ETCD_NAME, value: $(MY_POD_NAME)}
         - {name: ETCD_DATA_DIR, value: /bitnami/etcd/data}
         - {name: ETCD_LISTEN_CLIENT_URLS, value: "http://0.0.0.0:2379"}
@@ -119,7 +126,14 @@ spec:
         {{- if eq .Values.password "file" }}
         - {name: etcd-secrets, mountPath: /opt/bitnami/etcd/secrets}
         {{- end }}
+        {{- if .Values.disasterRecovery }}
+        - {name: snapshot-volume, mountPath: /snapshots}
+        {{- end }}
       volumes:
+      {{- if .Values.disasterRecovery }}
+      - name: snapshot-volume
+        persistentVolumeClaim: {claimName: {{ $name }}-snapshotter}
+      {{- end }}
       - name: etcd-jwt-token
         secret: {secretName: {{ $name }}-jwt-token, defaultMode: 256}
       {{- if eq .Values.password "file" }}
