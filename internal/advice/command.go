@@ -170,6 +170,11 @@ func quoted(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
+// SetOnDelete returns the command after which a changed template of a StatefulSet restarts no pod automatically.
+func SetOnDelete(set model.Key) Command {
+	return Kubectl("patch statefulset", set.Name).In(set.Namespace).With("-p", `{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}`)
+}
+
 // RetainVolumes returns the command that keeps volumes when their PVCs are deleted.
 func RetainVolumes(volumes ...string) Command {
 	return Kubectl("patch pv", volumes...).With("-p", `{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)

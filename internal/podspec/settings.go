@@ -27,6 +27,10 @@ type Settings struct {
 	Layout model.DeclaredLayout
 	// PeerURLs are nil if they are unknown.
 	PeerURLs []string
+	// Scripted is true if a script or an init container may change the data before etcd starts.
+	Scripted bool
+	// ErasesData is true if a recognized script erases the data when the member starts without a healthy majority.
+	ErasesData bool
 
 	places places
 	mounts []corev1.VolumeMount
@@ -76,6 +80,9 @@ func read(p Pod, annotation string) Settings {
 	maps.Copy(found.effective, declared)
 	settings := p.settings(found, env, certain || annotated)
 	settings.Layout.Annotated = annotated
+	// The images of the etcd project have no entrypoint script.
+	isDirect := !s.scripted && (len(s.starts) == 1 || (len(p.Container.Command) == 0 && etcdImages.MatchString(p.Container.Image)))
+	settings.Scripted, settings.ErasesData = !isDirect || p.hasInitContainerOnClaim(), found.erasesWithoutMajority(complete)
 	return settings
 }
 

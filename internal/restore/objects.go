@@ -55,7 +55,10 @@ type Set struct {
 	Gated bool
 	// DeletesClaims is true if Kubernetes deletes PVCs when the StatefulSet is scaled in.
 	DeletesClaims bool
-	Owner         model.Owner
+	// Scripted is true if a script or an init container may change the data before etcd starts. ErasesData is true if a recognized script erases
+	// the data of members that start together.
+	Scripted, ErasesData bool
+	Owner                model.Owner
 }
 
 // Member describes the pod, the PVCs and the workers of one member.

@@ -51,6 +51,8 @@ const (
 	PlaceVolumes step.Name = "PlaceVolumes"
 	// StartMembers removes the scheduling gate, and sets the StatefulSet's replicas.
 	StartMembers step.Name = "StartMembers"
+	// CompareWithSurvey compares the keys of a member that has started with its old data with the hash from the survey.
+	CompareWithSurvey step.Name = "CompareWithSurvey"
 	// CleanUp deletes the task's workers, NetworkPolicy and temporary PVCs.
 	CleanUp step.Name = "CleanUp"
 )
@@ -90,6 +92,7 @@ var Steps = map[step.Name]safety.Effect{
 	StartMembers:       noEffect,
 	step.DeletePod:     safety.StopsMember,
 	step.CreatePod:     noEffect,
+	CompareWithSurvey:  noEffect,
 	step.CompareHashes: noEffect,
 	step.ProbeWrites:   noEffect,
 	CleanUp:            noEffect,

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -28,6 +29,8 @@ type View struct {
 	Confirmed bool
 	// Adopted is true if the task names EtcdMembers, and false if the task names PVCs. For a fresh cluster, only EtcdMembers prove the intended size.
 	Adopted bool
+	// Script describes a start script that erases data.
+	Script safety.ErasingScript
 
 	// The following fields come from the task's status, and determine the phase.
 
@@ -35,8 +38,9 @@ type View struct {
 	StoppedReplicas int
 	// VolumesRecorded is true if the new volumes of all members are recorded. From then on, the task cannot return to the old data.
 	VolumesRecorded bool
-	// Started is true if step StartMembers is recorded.
-	Started bool
+	// Started is true if step StartMembers is recorded. StartedAt is when that step was last recorded.
+	Started   bool
+	StartedAt time.Time
 	// Refused is the recorded reason why the task fails, or nil.
 	Refused *v1alpha1.RestoreRefusal
 
@@ -73,17 +77,21 @@ type View struct {
 	ChecksEmptySince time.Time
 	// Made is the recorded description of the new data, or nil.
 	Made *v1alpha1.RestoreMade
-	// KeepsVolumes is true if old volumes are recorded as archives. A new cluster has no old volumes.
-	KeepsVolumes bool
+	// OldVolumes lists the old volumes that are recorded as archives. A new cluster has no old volumes.
+	OldVolumes []string
 	// LastStep is when the task recorded its last step. It is zero until the new volumes are recorded.
 	LastStep time.Time
 	// Starting is true if StartMembers is the last recorded step, and is not done.
 	Starting bool
 	// CreatesPodsSince is when the task first recorded step CreatePod. It is zero before that step.
 	CreatesPodsSince time.Time
-	// Compared is true if the restored members' data was compared. Unequal describes the difference, if there is one.
+	// Compared is true if the started members' data was compared. Unequal describes the difference, if there is one.
 	Compared bool
 	Unequal  string
+	// NotCompared says why the task has given up that comparison. It is otherwise empty.
+	NotCompared string
+	// Copies lists the cluster's archives. It is set only if the started members lack data.
+	Copies []model.Archive
 	// Written is true if each restored member has accepted a write.
 	Written bool
 
@@ -139,6 +147,8 @@ type Live struct {
 	// ClusterID, Alarms and Revision come from the member's status. If the member does not respond, ClusterID and Revision are the last published values.
 	ClusterID, Alarms string
 	Revision          int64
+	// AppliedIndex is the last raft entry that the member has applied.
+	AppliedIndex int64
 	// Listed is the length of the member list that the member reports.
 	Listed int
 	// Ready is true if the member's pod is ready.

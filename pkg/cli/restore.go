@@ -21,6 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
@@ -39,6 +40,8 @@ type restoreOptions struct {
 	planOnly bool
 	// isStopped is true if the cluster had zero replicas when the task was created.
 	isStopped bool
+	// script describes a start script that erases data.
+	script safety.ErasingScript
 }
 
 // restoreFlags are the flags that configure the task.
@@ -212,7 +215,7 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	if err != nil {
 		return nil, err
 	}
-	o.isStopped = c.Wanted.Or(-1) == 0
+	o.isStopped, o.script = c.Wanted.Or(-1) == 0, safety.FindErasingScript(c)
 	if err := o.announceEndingTask(c); err != nil {
 		return nil, err
 	}
@@ -338,10 +341,14 @@ func (o *restoreOptions) run(ctx context.Context) error {
 
 // reportUnchanged reminds the user that a stopped cluster is still down, after a restore has ended without changing anything.
 func (o *restoreOptions) reportUnchanged(t *v1alpha1.EtcdMemberTask) {
-	if o.isStopped && o.restore.target.name == "" {
-		o.printMessage(o.ErrOut, task.Key(t).Argument()+" still has zero replicas. If you have stopped a working cluster and do not want to restore, "+
-			"scale the cluster up again")
+	if !o.isStopped || o.restore.target.name != "" {
+		return
 	}
+	next := "If you have stopped a working cluster and do not want to restore, scale the cluster up again"
+	if o.script.InTemplate || t.Status.Reason == v1alpha1.TaskReasonStartErasesData {
+		next = "Do not scale the cluster up, because the start script would erase the data. See " + advice.Plugin("explain StartErasesData").Quoted()
+	}
+	o.printMessage(o.ErrOut, task.Key(t).Argument()+" still has zero replicas. "+next)
 }
 
 // needsUser reports whether a task is waiting for confirmation or for a snapshot file. sentFor is the number of members that the task had

@@ -122,7 +122,7 @@ func unsupportedActionMessage(key model.Key, m *v1alpha1.EtcdMember) string {
 		return ""
 	case v1alpha1.MemberActionHold:
 		return "the member has no agent, so the kubelet would restart etcd if the controller stopped the process. To stop all members: " + stopCommand(key) +
-			". To give this member new data: " + advice.Plugin("replace", m.Name).In(key.Namespace).String()
+			". Run doctor first, because some start scripts erase the data when all members start. To give this member new data: " + advice.Plugin("replace", m.Name).In(key.Namespace).String()
 	default:
 		return fmt.Sprintf("this version of the controller does not support %s", m.Spec.Action.Type)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 )
@@ -35,6 +36,8 @@ type KeySize struct {
 type KeyPage struct {
 	Header
 	Keys []KeySize
+	// Records has the same keys as etcd has returned them, with their values.
+	Records []*mvccpb.KeyValue
 	// Count is the number of keys in the whole range. More is true if the page does not contain all of these keys.
 	Count int64
 	More  bool
@@ -56,7 +59,7 @@ func (c *Client) KeySizes(ctx context.Context, keys KeyRange, timeout time.Durat
 	if err != nil {
 		return nil, err
 	}
-	page := &KeyPage{Header: headerOf(r.GetHeader()), Count: r.GetCount(), More: r.GetMore(), Keys: make([]KeySize, 0, len(r.GetKvs()))}
+	page := &KeyPage{Header: headerOf(r.GetHeader()), Count: r.GetCount(), More: r.GetMore(), Records: r.GetKvs(), Keys: make([]KeySize, 0, len(r.GetKvs()))}
 	for _, kv := range r.GetKvs() {
 		page.Keys = append(page.Keys, KeySize{Key: string(kv.GetKey()), Value: len(kv.GetValue())})
 	}

@@ -81,6 +81,7 @@ const (
 	StatefulSetWaits       = finding.StatefulSetWaits
 	ProbeFailsOnAlarm      = finding.ProbeFailsOnAlarm
 	BootstrapsAgain        = finding.BootstrapsAgain
+	StartErasesData        = finding.StartErasesData
 	QuorumAtRisk           = finding.QuorumAtRisk
 	EvictionBlocked        = finding.EvictionBlocked
 	StatusMembersShort     = finding.StatusMembersShort
@@ -97,4 +98,5 @@ const (
 	TaskStalled            = finding.TaskStalled
 	TaskNotPickedUp        = finding.TaskNotPickedUp
 	TaskInProgress         = finding.TaskInProgress
+	RestoreUnfinished      = finding.RestoreUnfinished
 )

@@ -41,6 +41,8 @@ type StatefulSet struct {
 	Quota int64 `json:",omitempty"`
 	// NoClaims is true if the StatefulSet has no volume claim template.
 	NoClaims bool
+	// UnfinishedRestore names the task that has ended while the members were stopped, or were serving wrong data. It is empty if there is none.
+	UnfinishedRestore string `json:",omitempty"`
 	// Trouble is the last warning event about a failure to create a pod.
 	Trouble Event
 	// UpdateTrouble is the last warning that the StatefulSet's controller could not update a pod.
@@ -168,6 +170,8 @@ type Container struct {
 	// NeverCompacts is true if etcd's settings are known and do not enable automatic compaction. A client, such as an API server, may still
 	// compact.
 	NeverCompacts bool `json:",omitempty"`
+	// ErasesData is true if the start script erases the member's data when the container starts without a healthy majority.
+	ErasesData bool `json:",omitempty"`
 }
 
 // AlarmProbe indicates whether a probe fails while etcd's NOSPACE alarm is raised. The empty value means that the probe does not fail, or

@@ -65,6 +65,8 @@ type NextPod struct {
 	ForcesNewCluster bool
 	// ChecksHashes is true if etcd would make the other members scan their databases at startup. The scan blocks those members.
 	ChecksHashes bool
+	// ErasesData is true if the start script would erase the member's data unless a majority of the members is healthy.
+	ErasesData bool
 }
 
 // Difference holds the value of a setting in the running pod and in the replacement pod. The zero value means that there is no difference.

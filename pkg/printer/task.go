@@ -193,8 +193,10 @@ func writeEvidence(b *strings.Builder, e *v1alpha1.TaskEvidence, before *v1alpha
 		line("Data", "equal on the compared members: hash %s at revision %d", e.Hash, e.HashRevision)
 	case e.Hash != "":
 		line("Data", "equal on all members: hash %s at revision %d", e.Hash, e.HashRevision)
+	case e.HashRevision != 0:
+		line("Data", "the keys at revision %d are the same as before the start", e.HashRevision)
 	}
-	hasComparison := e.Hash != "" || e.Difference != "" || e.ComparedBefore != nil || e.ComparedAtEnd != nil
+	hasComparison := e.Hash != "" || e.HashRevision != 0 || e.Difference != "" || e.ComparedBefore != nil || e.ComparedAtEnd != nil
 	if e.Samples == nil && !hasComparison {
 		fmt.Fprintln(b, "  none")
 	}

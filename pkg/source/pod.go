@@ -135,15 +135,16 @@ func (o *podObject) containers(p *model.Pod) {
 		p.Etcd, p.ReadsWhenReady = runs.model(), runs.Readiness.Value.needsQuorum()
 		settings := runs.settings(nil)
 		p.EmptyDir, p.Etcd.NeverCompacts = o.hasDataOnEmptyDir(runs, settings), runs.isCompactionDisabled(settings)
+		p.Etcd.ErasesData = settings.ErasesData
 		o.shape(p, runs, settings)
 		o.files(p, settings)
 	}
 	for _, c := range st.ContainerStatuses.Value {
 		switch {
 		case ok && c.Value.Name.Value == p.Etcd.Name:
-			never := p.Etcd.NeverCompacts
+			specified := p.Etcd
 			p.Etcd = state(c)
-			p.Etcd.NeverCompacts = never
+			p.Etcd.NeverCompacts, p.Etcd.ErasesData = specified.NeverCompacts, specified.ErasesData
 		case !c.Value.Ready.Value && p.Other.Name == "":
 			p.Other = state(c)
 		}

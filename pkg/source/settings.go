@@ -93,7 +93,7 @@ type templateSettings struct {
 	peerScheme                string
 	quota                     int64
 	bootstraps, neverCompacts bool
-	isStateExisting           bool
+	isStateExisting, erases   bool
 	// claims lists the volume claim templates that etcd uses, starting with the template for the data. Templates for other containers are
 	// omitted.
 	claims []string
@@ -107,7 +107,7 @@ func (o *statefulSetObject) settings() *templateSettings {
 	runs, _ := etcdContainer(o.Spec.Value.Template.Value.Spec.Value.Containers.Value)
 	s := runs.settings(o.Metadata.Annotations.Value)
 	o.read = &templateSettings{bootstraps: runs.isInitialStateNew(s.Flags), neverCompacts: runs.isCompactionDisabled(s), claims: s.UsedVolumes(o.claimTemplates())}
-	o.read.isStateExisting = s.InitialClusterState() == "existing"
+	o.read.isStateExisting, o.read.erases = s.InitialClusterState() == "existing", s.ErasesData
 	o.read.access = access.OfContainer(o.typed(), runs.typed(), s.Flags)
 	o.read.peerScheme, _ = access.FirstURL(s.Flags.Get("initial-advertise-peer-urls"))
 	if quota, err := strconv.ParseInt(s.Flags.Get("quota-backend-bytes"), 0, 64); err == nil {

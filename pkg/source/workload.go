@@ -241,7 +241,8 @@ func (o *statefulSetObject) set() model.StatefulSet {
 		Quota:          o.settings().quota,
 		NoClaims:       len(spec.VolumeClaimTemplates.Value) == 0,
 	}
-	set.Template.NeverCompacts = o.settings().neverCompacts
+	set.Template.NeverCompacts, set.Template.ErasesData = o.settings().neverCompacts, o.settings().erases
+	set.UnfinishedRestore = o.Metadata.Annotations.Value[v1alpha1.AnnotationUnfinishedRestore]
 	set.InitialStateUnknown = !set.Bootstraps && !o.settings().isStateExisting
 	if templates := spec.VolumeClaimTemplates.Value; len(templates) == 1 {
 		set.ClaimSize = int64(templates[0].Value.Spec.Value.Resources.Value.Requests.Value.Storage.Value)

@@ -3,6 +3,7 @@ package backend
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"hash/crc32"
 	"math"
 	"slices"
@@ -29,6 +30,11 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 // Sum returns a checksum that is the same on every machine. Processors compute two 32-bit CRCs faster than one 64-bit CRC.
 func Sum(value []byte) uint64 {
 	return uint64(crc32.Checksum(value, castagnoli))<<32 | uint64(crc32.ChecksumIEEE(value))
+}
+
+// KeySum returns the share of one key in the hash of a restore's survey. The argument value is the Sum of the key's value.
+func KeySum(key string, revision, lease int64, value uint64) uint64 {
+	return Sum(fmt.Appendln(nil, key, revision, lease, value))
 }
 
 func newRecord(r Revision, kv keyValue, offset int64, size int) *Record {

@@ -21,7 +21,7 @@ func hashes(c *backend.Contents) (all []v1alpha1.RestoreHash) {
 		for _, r := range records[done:] {
 			var sum uint64
 			if !r.Tombstone && r.Key != "" {
-				sum = backend.Sum(fmt.Appendln(nil, r.Key, r.Main, r.Lease, r.Value))
+				sum = backend.KeySum(r.Key, r.Main, r.Lease, r.Value)
 			}
 			total, sums[r.Key] = total-sums[r.Key]+sum, sum
 		}

@@ -91,14 +91,14 @@ func TestUsagePages(t *testing.T) {
 	for i := range 40 {
 		k.sizes[fmt.Sprintf("/registry/zebras/%03d", i)] = 80
 	}
-	r := newUsageReading(k.client(t).Client, 0)
+	u := &model.Usage{}
+	r := newUsageScan(k.client(t).Client, u)
 	for more := true; more; {
 		var err error
 		if more, _, err = r.page(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
-	u := r.usage
 	if want := fmt.Sprintf("/registry/secrets/ 20 %d, /registry/leases/ 600 60000, /registry/zebras/ 40 4000,  1 2", 20<<20); sums(u) != want {
 		t.Errorf("got %s; want %s", sums(u), want)
 	}

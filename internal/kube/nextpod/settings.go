@@ -26,12 +26,13 @@ func (t *Trial) Settings(ctx context.Context, name string) (*model.NextPod, erro
 		t.files = statefulset.New(t.API).ConfigMaps(ctx, set.Namespace)
 	}
 	container := statefulset.DataContainer(set, &set.Spec.Template.Spec)
-	flags := podspec.Read(podspec.Pod{Set: set, Name: name, Container: container, ConfigMap: t.files.Data}).Flags
+	settings := podspec.Read(podspec.Pod{Set: set, Name: name, Container: container, ConfigMap: t.files.Data})
+	flags := settings.Flags
 	var known bool
 	if next.ForcesNewCluster, known = flags.ForcesNewCluster(); !known {
 		next.Unchecked = []string{"--force-new-cluster (the value depends on a script or a Secret)"}
 	}
-	next.Image.To, next.ChecksHashes = container.Image, flags.ChecksHashesAtStart()
+	next.Image.To, next.ChecksHashes, next.ErasesData = container.Image, flags.ChecksHashesAtStart(), settings.ErasesData
 	if i := slices.IndexFunc(t.Pods, func(p corev1.Pod) bool { return p.Name == name }); i >= 0 {
 		t.compare(next, &t.Pods[i], container, flags)
 	}

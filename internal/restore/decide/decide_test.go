@@ -26,6 +26,8 @@ type world struct {
 	inStore v1alpha1.RestoreBackup
 	// failing has the pods that steps create, if these do not succeed.
 	failing map[step.Name]restore.Worker
+	// script changes what a started member responds. It may be nil.
+	script func(*restore.Live)
 }
 
 func sound(member string, term, index int64) v1alpha1.RestoreData {
@@ -114,11 +116,22 @@ func (w *world) take(s step.Step) {
 		w.StoppedReplicas, w.Set.Replicas, w.Set.Gated = len(w.Members), 0, true
 		each(func(m *restore.Member) { m.Pod = restore.Pod{} })
 	case restore.StartMembers:
-		w.Started = true
-		w.Set.Replicas, w.Set.Gated = len(w.Members), false
+		w.Set.Replicas = ReplicasToStart(&w.View)
+		w.Started, w.StartedAt, w.Set.Gated = true, w.Now, false
 		each(func(m *restore.Member) {
-			w.Live[m.Name] = restore.Live{Answers: true, Serves: true, ClusterID: "c2", Revision: restore.Bump + 200}
+			live := restore.Live{Answers: true, Serves: true, ClusterID: "c2", Revision: restore.Bump + 200}
+			if d := w.on[m.Name]; !w.VolumesRecorded {
+				live.ClusterID, live.Revision, live.AppliedIndex = string(d.ClusterID), d.Revision, d.Index
+			}
+			if w.script != nil {
+				w.script(&live)
+			}
+			if w.Set.Replicas > 0 {
+				w.Live[m.Name] = live
+			}
 		})
+	case restore.CompareWithSurvey:
+		w.Compared = true
 	case restore.RebuildSource:
 		w.FromBackup, w.NewestAtRebuild = datasource.IsBackup(&w.View), cmp.Or(w.NewestAtRebuild, datasource.HighestKnownRevision(&w.View))
 		each(func(m *restore.Member) {
@@ -317,7 +330,8 @@ func TestRestoreAborted(t *testing.T) {
 		if wanted := map[bool]string{true: v1alpha1.TaskReasonSucceeded, false: v1alpha1.TaskReasonAborted}[recorded]; d.Kind != decision.KindDone || d.Reason != wanted {
 			t.Errorf("recorded %t: %s, %s: %s", recorded, d.Kind, d.Reason, d.Message)
 		}
-		if w.Set.Gated || w.Set.Replicas != 3 || w.Left {
+		// Without the restored data, the two empty members must stay stopped.
+		if w.Set.Gated || w.Set.Replicas != map[bool]int{true: 3}[recorded] || w.Left {
 			t.Errorf("recorded %t: %+v, left %t", recorded, w.Set, w.Left)
 		}
 		for _, m := range w.Members {

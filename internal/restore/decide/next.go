@@ -20,12 +20,17 @@ func Next(v *restore.View) decision.Decision {
 	d := decidePhase(v)
 	if d.Kind == decision.KindRefuse && v.Begun {
 		// A task cleans up before it reports a refusal.
-		if back := decideAborting(v); back.Kind != decision.KindDone {
+		switch back := decideAborting(v); {
+		case back.Kind == decision.KindAct, back.Kind == decision.KindWait:
 			return *back
+		case back.Kind == decision.KindRefuse && back.Reason != d.Reason:
+			// The loss matters more than the cause for which the task has started the members again.
+			back.Message += ". Before that, the restore had failed, because " + d.Message
+			d = back
 		}
 	}
 	if d.Kind == decision.KindRefuse || d.Kind == decision.KindDone {
-		d.Message += describeMembersLeftDown(v)
+		d.Message += describeMembersLeftDown(v) + describeUncheckedStart(v)
 	}
 	return *d
 }

@@ -14,7 +14,7 @@ import (
 // point of no return.
 func decideAborting(v *restore.View) *decision.Decision {
 	if v.HasStoppedMembers() && v.Set.Gated && !v.VolumesRecorded {
-		// The members stay stopped if the cluster was already scaled to zero, or if members without data could form an empty cluster.
+		// The members stay stopped if the cluster was already scaled to zero, or if a start could lose data.
 		if ReplicasToStart(v) == 0 {
 			return restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate, and leave the members stopped")
 		}
@@ -24,5 +24,6 @@ func decideAborting(v *restore.View) *decision.Decision {
 	if d := createBlockedPod(v); d != nil && !v.VolumesRecorded {
 		return d
 	}
-	return cmp.Or(releaseCluster(v), &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted, Message: "the restore was aborted, and the members keep their old data"})
+	aborted := &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted, Message: "the restore was aborted, and the members keep their old volumes"}
+	return cmp.Or(releaseCluster(v), checkOldDataAfterAbort(v), aborted)
 }

@@ -1,6 +1,8 @@
 package decide
 
 import (
+	"cmp"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -17,7 +19,7 @@ func decidePlacing(v *restore.View) *decision.Decision {
 			return stopAgain(v.Set.UID)
 		}
 		// Someone has removed the gate. The step is still needed, because the admission policy admits pods only after the step.
-		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the restored members")
+		return startRestoredMembers(v)
 	}
 	if d := precondition.WhilePlacing.Check(v); d != nil {
 		return d
@@ -36,5 +38,9 @@ func decidePlacing(v *restore.View) *decision.Decision {
 	if v.Hibernated {
 		return restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate; the restored members start when the cluster wakes up")
 	}
-	return restore.Act(restore.StartMembers, "", v.Set.UID, "start the restored members")
+	return startRestoredMembers(v)
+}
+
+func startRestoredMembers(v *restore.View) *decision.Decision {
+	return cmp.Or(precondition.BeforeStarting.Check(v), restore.Act(restore.StartMembers, "", v.Set.UID, "start the restored members"))
 }

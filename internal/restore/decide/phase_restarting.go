@@ -20,15 +20,16 @@ func decideRestarting(v *restore.View) *decision.Decision {
 	return cmp.Or(precondition.CheckEffects(v, next.Step), next)
 }
 
-// awaitRestart waits until the started members serve, and then ends the task.
+// awaitRestart waits until the started members serve, checks their data, and then ends the task.
 func awaitRestart(v *restore.View) *decision.Decision {
 	if v.Set.Replicas == 0 { // Step StartMembers is recorded, but has not taken effect.
-		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members with the data that they have")
+		return cmp.Or(precondition.BeforeStarting.Check(v), restore.Act(restore.StartMembers, "", v.Set.UID, "start the members with the data that they have"))
 	}
-	if d := awaitMembers(v); d != nil {
+	// Check each member as soon as the member serves, because the clients' writes hide a lower revision.
+	if d := cmp.Or(refuseIfDataLost(v), awaitMembers(v), compareWithSurvey(v)); d != nil {
 		return d
 	}
-	message := "the members serve again with their existing data, so nothing was restored, and " + statement.DescribeLoss(v.Statement)
+	message := "the members serve again with their existing data, so nothing was restored, and " + statement.DescribeLoss(statement.Build(v))
 	// The task has waited only for the members that can serve. A member with unusable data still needs a repair.
 	for _, m := range v.Members {
 		if !v.Live[m.Name].Serves {

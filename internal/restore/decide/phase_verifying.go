@@ -61,17 +61,24 @@ func decideVerifying(v *restore.View) *decision.Decision {
 // verifyClusterAndRevision fails the task if a member does not run with the new data. If the task has no record of the new data, only the raised
 // revision can be checked.
 func verifyClusterAndRevision(v *restore.View) *decision.Decision {
-	remedy := "The member does not use the restored data. To prevent clients from writing to the cluster, " + statement.AdviseManualStop(v) + ". Then check etcd's data directory and volume mount"
+	remedy := func(served int64) string {
+		var missing int64
+		if v.Statement != nil {
+			missing = v.Statement.Revision - served
+		}
+		return "The member does not use the restored data. " +
+			statement.AdviseAfterLoss(v, missing, "Check the start script, the init containers, and etcd's data directory and volume mount")
+	}
 	made := cmp.Or(v.Made, &v1alpha1.RestoreMade{Revision: restore.Bump})
 	for _, m := range v.Members {
 		switch l := v.Live[m.Name]; {
 		case !l.Answers:
 		case made.ClusterID != "" && l.ClusterID != string(made.ClusterID):
 			return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotRestored,
-				"%s is a member of cluster %s instead of the restored cluster %s. %s", m.Name, l.ClusterID, made.ClusterID, remedy)
+				"%s is a member of cluster %s instead of the restored cluster %s. %s", m.Name, l.ClusterID, made.ClusterID, remedy(l.Revision))
 		case l.Revision < made.Revision:
 			return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotRestored,
-				"%s has revision %d, but the restored data has at least revision %d. %s", m.Name, l.Revision, made.Revision, remedy)
+				"%s has revision %d, but the restored data has at least revision %d. %s", m.Name, l.Revision, made.Revision, remedy(l.Revision))
 		}
 	}
 	return nil
@@ -129,7 +136,7 @@ func reportSuccess(v *restore.View) *decision.Decision {
 	if newcluster.IsSmaller(v, v.Statement) {
 		message += fmt.Sprintf(". Put replicas: %d into your manifest, since scaling up can start a second cluster", v.Statement.Voters)
 	}
-	if v.KeepsVolumes {
+	if len(v.OldVolumes) > 0 {
 		message += ". The old volumes are kept"
 	}
 	message += statement.DescribeReadiness(v) + statement.AdviseInitialState(v)

@@ -47,7 +47,8 @@ func completeStart(v *restore.View) *decision.Decision {
 // isStartInterrupted reports whether step StartMembers has removed the gate, but has not set the replicas.
 func isStartInterrupted(v *restore.View) bool {
 	ungated := v.Set.Exists && !v.Set.Gated
-	return v.Starting && ungated && v.Set.Replicas == 0 && ReplicasToStart(v) > 0
+	// Phase Restarting repeats the step itself, after its own checks.
+	return v.Starting && v.HasStoppedMembers() && ungated && v.Set.Replicas == 0 && ReplicasToStart(v) > 0
 }
 
 // deleteGatedPod returns the step that deletes a pod which can never start because of the scheduling gate.

@@ -30,7 +30,7 @@ var (
 // These preconditions apply in phase Preparing. Every decision starts again at the top, so the checks are repeated just before the members stop.
 var (
 	// BeforeSurvey establishes that the cluster needs a restore, and that no member can run unnoticed.
-	BeforeSurvey = List{checkQuorumLost, checkAccess, checkFenced, checkFencedMembersSilent, checkWorkersCanStart}
+	BeforeSurvey = List{checkQuorumLost, checkStartKeepsData, checkAccess, checkFenced, checkFencedMembersSilent, checkWorkersCanStart}
 	// BeforeChoosing applies when the members' data is known.
 	BeforeChoosing = List{checkSideNamed, checkSize}
 	// BeforeRestart replaces the following lists if a quorum has usable data.
@@ -86,6 +86,9 @@ var (
 
 // WhilePlacing applies in phase Placing. The task cannot go back, so a failed check makes the task wait.
 var WhilePlacing = List{checkClaimsReplaceable, checkFencedMembersSilent}
+
+// BeforeStarting applies whenever the members start later, because a tool may have changed the pod template since the confirmation.
+var BeforeStarting = List{checkStartKeepsData}
 
 // WhileCheckingBackup applies in phase CheckingBackup, which also uses BeforeReadingBackup and AfterReadingBackup.
 var WhileCheckingBackup = List{checkSidecarTemplateExists, checkStoreExists}

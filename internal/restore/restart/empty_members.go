@@ -13,12 +13,26 @@ import (
 // A failed or aborted restore normally starts the members again. However, if 2 of 3 members have lost their volumes, those two could bootstrap
 // an empty cluster and serve clients. Leaving all members stopped is safer in that case.
 
-// ExplainStayingStopped says why a failed or aborted task must not start the members that it has stopped: the members without the data could form a
-// cluster. It returns an empty string if the members may start.
+// ExplainStayingStopped says why a task that has stopped the members must not start them, and what the user does instead. It returns an empty
+// string if the members may start.
 func ExplainStayingStopped(v *restore.View) string {
-	// There is no such danger if all members get restored data, if the user had already scaled to zero, or if empty members never bootstrap.
-	if !v.HasStoppedMembers() || v.VolumesRecorded || v.ScaledToZero || v.CanMembersRejoin() {
+	const staysStopped, doNotScale = "the StatefulSet stays scaled to zero, because ", ". Do not scale the StatefulSet up, and do not let any tool do so. "
+	switch names := listMembersThatCouldBootstrap(v); {
+	case !v.HasStoppedMembers():
 		return ""
+	case v.Script.InTemplate && (v.Set.Gated || v.Set.Replicas == 0):
+		return staysStopped + "the start script would erase the data" + doNotScale + "First " + v.Script.TurnOff().String() + ". Then run the restore again"
+	case names != nil:
+		return staysStopped + strings.Join(names, ", ") + " could form a cluster without the data" + doNotScale + "Run the restore again"
+	}
+	return ""
+}
+
+// listMembersThatCouldBootstrap returns the members without the data if those members could form a cluster, and otherwise nil.
+func listMembersThatCouldBootstrap(v *restore.View) []string {
+	// There is no such danger if all members get restored data, or if empty members never bootstrap.
+	if v.VolumesRecorded || v.CanMembersRejoin() {
+		return nil
 	}
 	var names, lagging []string
 	otherSide := slices.Concat(datasource.OtherHistories(v)...)
@@ -34,8 +48,7 @@ func ExplainStayingStopped(v *restore.View) string {
 		names = append(names, lagging...) // Empty members can elect a lagging member.
 	}
 	if len(names) < model.Quorum(len(v.Members)) {
-		return ""
+		return nil
 	}
-	return "the StatefulSet stays scaled to zero, because " + strings.Join(names, ", ") + " could form a cluster without the data. " +
-		"Do not scale the StatefulSet up, and do not let any tool do so. Run the restore again"
+	return names
 }

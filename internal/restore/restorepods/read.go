@@ -101,7 +101,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 	for i := range r.claims {
 		o.Left = o.Left || r.claims[i].Labels[v1alpha1.LabelRestoreOf] == string(t.UID)
 	}
-	return o, errors.Join(c.addSettings(ctx, r.set, all), c.addVolumes(ctx, r, o), c.addRestarts(ctx, r, o))
+	return o, errors.Join(c.addSettings(ctx, r.set, &o.Set, all), c.addVolumes(ctx, r, o), c.addRestarts(ctx, r, o))
 }
 
 // gate is the scheduling gate of a StatefulSet whose members are stopped.
@@ -317,7 +317,7 @@ func protectSELinuxLabels(reader *corev1.Pod, member restore.Pod) {
 }
 
 // addSettings adds the directories, the peer URLs and the initial cluster state from each member's pod settings.
-func (c *Client) addSettings(ctx context.Context, set *statefulset.Manifest, members []restore.Member) error {
+func (c *Client) addSettings(ctx context.Context, set *statefulset.Manifest, to *restore.Set, members []restore.Member) error {
 	if set == nil {
 		return nil
 	}
@@ -329,6 +329,7 @@ func (c *Client) addSettings(ctx context.Context, set *statefulset.Manifest, mem
 	for i, pod := range pods {
 		members[i].Declared, members[i].PeerURLs = settings[pod].Layout, settings[pod].PeerURLs
 		members[i].InitialState = settings[pod].InitialClusterState()
+		to.Scripted, to.ErasesData = to.Scripted || settings[pod].Scripted, to.ErasesData || settings[pod].ErasesData
 	}
 	return err
 }

@@ -2,6 +2,7 @@ package restorepods
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -124,6 +125,24 @@ func (c *Client) StartMembers(ctx context.Context, cluster *model.Cluster, setUI
 	}
 	// Give up the field ownership, which would make the owner's next server-side apply conflict.
 	return c.sets.DisownReplicas(ctx, cluster.Key.Namespace, cluster.Key.Name)
+}
+
+// MarkUnfinished records on the StatefulSet which task has not finished its restore. An empty name removes the record. A refused request is ignored,
+// so that the task can still end.
+func (c *Client) MarkUnfinished(ctx context.Context, cluster *model.Cluster, task string) error {
+	var value *string
+	if task != "" {
+		value = &task
+	}
+	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": map[string]any{v1alpha1.AnnotationUnfinishedRestore: value}}})
+	if err == nil {
+		_, err = c.api.Dynamic.Resource(statefulset.Resource).Namespace(cluster.Key.Namespace).
+			Patch(ctx, cluster.Key.Name, types.MergePatchType, patch, kubeclient.PatchOptions())
+	}
+	if err != nil && !kubeclient.IsRefusal(err) && !apierrors.IsNotFound(err) {
+		return fmt.Errorf("annotating StatefulSet %s/%s: %w", cluster.Key.Namespace, cluster.Key.Name, err)
+	}
+	return nil
 }
 
 // removeGate returns the operation that removes the task's gate, and keeps any gates of the user.

@@ -9,6 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -36,7 +37,7 @@ func Notes(v *restore.View) []string {
 // listFacts returns the statement, followed by the omissions, the unusable data and the side effects.
 func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 	if restart.IsSufficient(v) {
-		facts := []string{"the StatefulSet is scaled to zero, and " + restart.DescribeQuorum(v), DescribeSize(v, s), DescribeLoss(s), loss.MentionArchives(v)}
+		facts := []string{"the StatefulSet is scaled to zero, and " + restart.DescribeQuorum(v), DescribeSize(v, s), DescribeLoss(s), warnOfScript(v), loss.MentionArchives(v)}
 		return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
 	}
 	_, identity := datasource.Identify(v)
@@ -50,6 +51,9 @@ func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 	}
 	if unusable := ListUnusableData(v); unusable != "" {
 		facts = append(facts, "some data is missing, damaged or unreadable"+unusable)
+	}
+	if v.Script.InPods {
+		facts = append(facts, safety.PodsStillErase)
 	}
 	facts = append(facts, loss.MentionArchives(v), warnOfUnverifiedResult(v), warnOfBlockedOwner(v))
 	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })

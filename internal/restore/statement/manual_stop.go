@@ -14,10 +14,14 @@ import (
 // AdviseManualStop tells the user how to stop all members. Do not give this advice for a StatefulSet that deletes its PVCs when it is scaled in
 // (safety.RuleCheckAdvice).
 func AdviseManualStop(v *restore.View) string {
+	stop := adviseScalingToZero(v)
 	if retain := AdviseRetainingVolumes(v); retain != "" {
-		return retain + ", and only then " + adviseScalingToZero(v)
+		stop = retain + ", and only then " + stop
 	}
-	return adviseScalingToZero(v)
+	if v.Script.InTemplate {
+		stop = v.Script.TurnOff().String() + ". Otherwise, the members erase their data at their next start. Only then " + stop
+	}
+	return stop
 }
 
 // AdviseRetainingVolumes tells the user how to keep the volumes that Kubernetes would otherwise delete when the pods end. It returns an empty

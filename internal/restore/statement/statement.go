@@ -21,7 +21,7 @@ func Build(v *restore.View) *v1alpha1.RestoreStatement {
 	// wrong.
 	decided := v.VolumesRecorded || v.Started || v.Refused != nil || v.Desired == v1alpha1.DesiredAborted
 	if decided || len(v.Data) == 0 || !datasource.Exists(v) {
-		return v.Statement
+		return withObservedLoss(v)
 	}
 	s := &v1alpha1.RestoreStatement{Source: datasource.Name(v), Voters: int32(len(v.Members)), FormerVoters: int32(newcluster.CountFormerVoters(v)), Loss: v1alpha1.LossUnknown}
 	s.Revision, _ = datasource.Revisions(v)

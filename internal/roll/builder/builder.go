@@ -46,7 +46,7 @@ func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, 
 	b.markAloneMember(alone)
 	b.markLostData()
 	b.markOriginalData()
-	v.SignOfDifference = b.findSignOfDifference()
+	v.SignOfDifference, v.Alarm = b.findSignOfDifference(), b.findAlarm()
 	if c.Unmanaged != "" {
 		// No workload states the desired size, as with static pods. etcd's member list is the best substitute.
 		v.Wanted = cmp.Or(v.Membership.Voters, len(v.Members))

@@ -128,6 +128,16 @@ func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 	return m
 }
 
+// findAlarm returns an alarm that any member reports, or an empty string.
+func (b *viewBuilder) findAlarm() string {
+	for i := range b.cluster.Members {
+		if alarms := b.cluster.Members[i].Live.Value.Alarms; len(alarms) > 0 {
+			return alarms[0].Type
+		}
+	}
+	return ""
+}
+
 // hasCorruptAlarm reports whether any member says that alarm CORRUPT is raised for one of these IDs.
 func (b *viewBuilder) hasCorruptAlarm(ids ...string) bool {
 	return slices.ContainsFunc(b.cluster.Members, func(m model.Member) bool {

@@ -38,7 +38,26 @@ func checkMemberCanReturn(s *state.State, m *view.Member) *decision.Decision {
 		// An unknown location would fail this check before the helper pod could run. Only the local copy of the facts is changed.
 		stop.Data.Unknown = ""
 	}
-	return toRefusal(stop.Check())
+	return toRefusal(cmp.Or(stop.Check(), checkStartKeepsData(s, m, stop.Next.Pod)))
+}
+
+// checkStartKeepsData requires a healthy majority for a replacement pod whose start script would otherwise erase the data. That script uses
+// 'etcdctl endpoint health', which fails on every member during any alarm. Other rows wait for a majority, except for a member whose volume is full.
+func checkStartKeepsData(s *state.State, m *view.Member, next *model.NextPod) *safety.Objection {
+	if next == nil || s.Hibernated {
+		return nil
+	}
+	const again = "Then run the command again"
+	script := s.Workload.Script
+	// A pod below the partition is created again with its old template.
+	script.InTemplate = next.ErasesData || (s.Workload.Partitioned && script.InPods)
+	switch {
+	case s.Alarm != "":
+		return script.Check("no member counts as healthy for the script of "+m.Name+" during alarm "+s.Alarm, again)
+	case m.OutOfRoom && s.CountHealthyWithout(m) < model.Quorum(s.Wanted):
+		return script.Check("too few members are healthy for a restart of "+m.Name, again)
+	}
+	return nil
 }
 
 // collectStopFacts returns the facts that matter when this procedure stops the member.

@@ -37,7 +37,8 @@
 //     never allows an eviction.
 //  6. In Guard: the rows of item 5 again, MemberCanReturn, DataIsOnClaim, FilesExist, BudgetExists and ImagesAreAvailable. A task that replaces data also checks
 //     LeaderHasMajorityData until the point of no return. MemberCanReturn calls safety.Stop, which covers missing PVCs, ephemeral data, preStop
-//     hooks, IP addresses in peer URLs, a node that fits, and the settings and the admission of the replacement pod.
+//     hooks, IP addresses in peer URLs, a node that fits, and the settings and the admission of the replacement pod. MemberCanReturn also
+//     checks that no start script would erase the data.
 //  7. The executor records the step, and checks that the record was stored. The executor observes the cluster, decides again, and checks that the
 //     task still has the cluster's lock. It then evicts the pod by UID, and the API server enforces the PDB.
 package precondition

@@ -36,6 +36,8 @@ type View struct {
 	LargestDB int64
 	// SignOfDifference says why the members may have different data. It is empty if there is no such sign.
 	SignOfDifference string
+	// Alarm is any alarm that a member reports, even for a removed member. It is empty if there is none.
+	Alarm string
 	// Operation describes a change that another component is making to the cluster. It is empty if there is none.
 	Operation string
 	// Scaling is true while etcd-druid adds or removes members, so that the cluster does not have the desired size yet.

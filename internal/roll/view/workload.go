@@ -3,6 +3,7 @@ package view
 import (
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -47,6 +48,8 @@ type Workload struct {
 	Seen, Parallel, RollingUpdate bool
 	// Partitioned is true if a rolling update has a partition. A pod below the partition is created again with its old template.
 	Partitioned bool
+	// Script describes a start script that erases data.
+	Script safety.ErasingScript
 	// Denied is the last warning that the StatefulSet's controller could not create a pod.
 	Denied string
 	// StrategyHeld is true if the task has set the update strategy to OnDelete, and must restore the original strategy. StrategyLost is true if the

@@ -148,7 +148,7 @@ func (d *disaster) judge(from string, allowLoss bool, out outcome) (faults []str
 	if out.started {
 		fault(!d.majority(remains.sound), "it starts members that are no quorum")
 		fault(d.count(func(r remains) bool { return r.wal == fileGone }) > 0, "it starts a member that bootstraps")
-		out.revision = acknowledged
+		faults, out.revision = append(faults, out.startFaults...), acknowledged
 	}
 	if from == fromStaging {
 		fault(e.restorable > 0, "another cluster's snapshot replaces data")

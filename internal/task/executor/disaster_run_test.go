@@ -25,6 +25,8 @@ type outcome struct {
 	started  bool
 	voters   []string
 	revision int64
+	// startFaults names what is wrong with the checks after such a start.
+	startFaults []string
 	// statements are the one that was confirmed, and the last one.
 	statements []v1alpha1.RestoreStatement
 }
@@ -109,7 +111,7 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 		case step.Name == restore.CheckRebuild:
 			each(step.Member, func(m *restore.Member) { m.Checker = restore.Worker{Exists: true, Done: true} })
 		case step.Name == restore.StartMembers:
-			out.started = true
+			out.started, out.startFaults = true, d.judgeStart(e.view)
 			return out
 		case step.Name == restore.StopMembers && datasource.IsExternal(&e.view):
 			return out

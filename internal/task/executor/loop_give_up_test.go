@@ -83,7 +83,7 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 			return s
 		}
 	}
-	all["restore"], all["ordered restore"] = newRestoreSim, newOrderedRestoreSim
+	all["restore"], all["ordered restore"], all["start with the old data"] = newRestoreSim, newOrderedRestoreSim, newStartSim
 	all["restore from a backup"] = func(t testing.TB) *sim {
 		s := newRestoreSim(t)
 		s.task.Spec.Config.Restore.Source, s.task.Spec.Config.Restore.AllowDataLoss = v1alpha1.RestoreFromBackup, new(true)

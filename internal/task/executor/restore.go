@@ -15,6 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -40,10 +41,13 @@ type restorer interface {
 	ReleasePlaced(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	SurveyArchive(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, a *v1alpha1.RestoreArchive) error
 	ReleaseArchives(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
+	MarkUnfinished(ctx context.Context, c *model.Cluster, task string) error
 	// listArchives returns the archives in the cluster's namespace. With an error, the list may be incomplete.
 	listArchives(ctx context.Context, c *model.Cluster) ([]model.Archive, error)
 	// countKeys returns how many keys a member has at a revision. known is false if the revision was compacted.
 	countKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (keys int64, known bool, err error)
+	// hashKeys returns the hash of a member's keys at a revision, in the form of the survey.
+	hashKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (string, error)
 	// cluster reads a cluster's objects. query adds the members' responses.
 	cluster(ctx context.Context, key model.Key) (*model.Cluster, error)
 	query(ctx context.Context, c *model.Cluster) error
@@ -85,6 +89,9 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		if e.view.Unfenced, err = e.restorer.unfenced(ctx, c, e.view.Data); err != nil {
 			return decision.Decision{}, err
 		}
+	}
+	if decide.HasLostData(&e.view) {
+		e.view.Copies = e.listCopies(ctx)
 	}
 	if refusal := decide.RefusalToRecord(&e.view); refusal != nil {
 		refusal.Message = truncate(refusal.Message, 4096)
@@ -183,6 +190,9 @@ func (e *restoreEngine) conclude(ctx context.Context, d decision.Decision) (v1al
 			e.setVerified(metav1.ConditionTrue, v1alpha1.TaskReasonSucceeded, "every member serves the restored data, and has accepted a write")
 		}
 	}
+	if err := e.errorOrLeftover("warning", "doctor does not repeat the warnings of this task", e.markUnfinished(ctx, d)); err != nil {
+		return "", err
+	}
 	if err := e.forgetManifest(ctx); err != nil {
 		return "", err
 	}
@@ -220,9 +230,16 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Objects: *objects, Now: now, Cluster: model.Key{Namespace: c.Key.Namespace, Name: c.Key.Name}, Desired: t.Spec.Desired, Begun: st.StartedAt != nil,
 		Confirmed: t.Spec.Finish != nil && *t.Spec.Finish, Request: *t.Spec.Config.Restore,
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
-		Live: map[string]restore.Live{}, LastProgress: lastProgressAt(t), KeepsVolumes: len(st.Archives) > 0,
+		Live: map[string]restore.Live{}, LastProgress: lastProgressAt(t),
 		LargestDB: estimate.LargestDatabase(c, t), SnapshotLocation: t.Annotations[v1alpha1.AnnotationSnapshotLocation],
-		LoginSecret: c.Access.LoginSecret,
+		LoginSecret: c.Access.LoginSecret, Script: safety.FindErasingScript(c),
+	}
+	for _, a := range st.Archives {
+		v.OldVolumes = append(v.OldVolumes, a.Name)
+	}
+	v.Script.InTemplate = objects.Set.ErasesData
+	if verified := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionVerified); verified != nil && verified.Status == metav1.ConditionFalse {
+		v.NotCompared = verified.Message
 	}
 	if unlisted := meta.FindStatusCondition(st.Conditions, conditionArchivesListed); unlisted != nil {
 		v.ArchivesUnlisted = unlisted.Message
@@ -259,6 +276,9 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		v.Started, v.Starting = v.Started || name == restore.StartMembers, name == restore.StartMembers && s.DoneAt == nil
 		v.Tried = name == restore.EndTrial || (v.Tried && name != restore.RecordMembers)
 		v.Written = v.Written || (name == step.ProbeWrites && s.DoneAt != nil)
+		if name == restore.StartMembers {
+			v.StartedAt = s.RecordedAt.Time
+		}
 		if name == restore.CheckEmptyVolumes {
 			v.ChecksEmptySince = s.RecordedAt.Time
 		}

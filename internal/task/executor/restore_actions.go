@@ -50,6 +50,7 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		restore.SurveyArchives:    e.surveyArchives,
 		restore.RecordArchives:    e.recordArchives,
 		restore.CheckEmptyVolumes: e.checkEmptyVolumes,
+		restore.CompareWithSurvey: e.compareWithSurvey,
 		restore.ReadBackup:        func(ctx ctx, _ chosen) error { return e.readBackup(ctx) },
 		restore.RecordBackup: func(ctx ctx, s chosen) error {
 			e.recordBackup()

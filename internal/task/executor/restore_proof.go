@@ -27,7 +27,7 @@ func liveStateOf(m *model.Member, objects *restore.Objects) restore.Live {
 	l := restore.Live{
 		Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked, Why: cmp.Or(live.Err, live.ServeErr),
 		Denied: live.Refused, LoginNeedsQuorum: live.LoginUnanswered, Ready: pod.Ready == "True", Stuck: pod.Stuck(),
-		ClusterID: m.ClusterID.Value, Revision: m.Revision.Value, Listed: len(live.List),
+		ClusterID: m.ClusterID.Value, Revision: m.Revision.Value, AppliedIndex: m.RaftAppliedIndex.Value, Listed: len(live.List),
 	}
 	if pod.Phase == "Pending" {
 		l.Stuck = cmp.Or(l.Stuck, pod.Message, pod.Trouble.Message)

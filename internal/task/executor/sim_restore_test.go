@@ -34,6 +34,13 @@ type simRestore struct {
 	revisions map[string]string
 	// hibernated: the Etcd has no replicas.
 	hibernated bool
+	// intact is true if every member still has its data, so that the task only starts the members. hash and hashErr are the result of reading
+	// their keys.
+	intact  bool
+	hash    string
+	hashErr error
+	// unfinished is the StatefulSet's annotation that names an unfinished restore.
+	unfinished string
 	// onStoppedRead changes the pod that reads a member's data after the members were stopped. It may be nil.
 	onStoppedRead func(m *restore.Member)
 }
@@ -54,6 +61,14 @@ func newRestoreSim(t testing.TB) *sim {
 	}
 	s.restore = r
 	r.tick()
+	return s
+}
+
+// newStartSim is a cluster with intact data that is scaled to zero.
+func newStartSim(t testing.TB) *sim {
+	s := newRestoreSim(t)
+	s.restore.intact, s.restore.hash, s.restore.Set.Replicas = true, "surveyed", 0
+	s.restore.each(func(m *restore.Member) { m.Pod = restore.Pod{} })
 	return s
 }
 
@@ -127,7 +142,7 @@ func (r *simRestore) member(name string) *restore.Member {
 }
 
 func (r *simRestore) runsRestored(m *restore.Member) bool {
-	return m.Pod.Node != "" && m.Claims[0].Placed() && !r.isStuck(m)
+	return m.Pod.Node != "" && (m.Claims[0].Placed() || r.intact) && !r.isStuck(m)
 }
 
 func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error) {
@@ -139,7 +154,7 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 	if r.hibernated {
 		c.Wanted = known(0)
 	}
-	c.Backups, c.Set = known(model.Backups{}), known(model.StatefulSet{UID: r.Set.UID, UpdateRevision: r.template})
+	c.Backups, c.Set = known(model.Backups{}), known(model.StatefulSet{UID: r.Set.UID, UpdateRevision: r.template, UnfinishedRestore: r.unfinished})
 	r.each(func(m *restore.Member) {
 		pod := model.Pod{Ready: map[bool]string{true: "True"}[r.serves(m)], RevisionHash: r.revisions[m.Name]}
 		if r.isStuck(m) {
@@ -160,6 +175,9 @@ func (r *simRestore) query(_ context.Context, c *model.Cluster) error {
 		m := &c.Members[i]
 		if m.Live = known(model.Live{Err: "connection refused", Reached: true}); r.runsRestored(r.member(m.Name)) {
 			m.Live, m.ClusterID, m.Revision = known(model.Live{Serves: r.serves(r.member(m.Name)), Reached: true}), known("c2"), known(restoredRevision)
+			if r.intact {
+				m.ClusterID, m.Revision, m.RaftAppliedIndex = known("c1"), known(int64(simRevision)), known(int64(9))
+			}
 			r.answer(m)
 		}
 	}
@@ -192,8 +210,9 @@ func (r *simRestore) SurveyData(_ context.Context, _ *model.Cluster, _ *v1alpha1
 		r.each(func(m *restore.Member) {
 			sound.Voters = append(sound.Voters, restore.Voter{Peer: restore.Peer{Name: m.Name, PeerURLs: []string{"https://" + m.Name + ".peer:2380"}}})
 		})
+		sound.Hashes = []v1alpha1.RestoreHash{{Revision: simRevision, Hash: "surveyed"}}
 		for _, name := range members {
-			r.member(name).Reader = r.ended(map[bool]restore.Found{true: sound, false: {Empty: true, Blank: true}}[name == "main-2"])
+			r.member(name).Reader = r.ended(map[bool]restore.Found{true: sound, false: {Empty: true, Blank: true}}[name == "main-2" || r.intact])
 			if r.Set.Gated && r.onStoppedRead != nil {
 				r.onStoppedRead(r.member(name))
 			}
@@ -300,6 +319,14 @@ func (r *simRestore) ReleaseVolumes(context.Context, *model.Cluster, *v1alpha1.E
 
 func (r *simRestore) countKeys(context.Context, *model.Cluster, string, int64) (int64, bool, error) {
 	return r.keys, true, r.s.call(func() error { return nil })
+}
+
+func (r *simRestore) hashKeys(context.Context, *model.Cluster, string, int64) (string, error) {
+	return r.hash, r.s.call(func() error { return r.hashErr })
+}
+
+func (r *simRestore) MarkUnfinished(_ context.Context, _ *model.Cluster, task string) error {
+	return r.s.call(func() error { r.unfinished = task; return nil })
 }
 
 func (r *simRestore) queryQuickly(ctx context.Context, c *model.Cluster) error {

@@ -92,10 +92,7 @@ func TestJourneyUnconfirmedRestore(t *testing.T) {
 	j := beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain}))
 	writes := startLedger(t, j.Cluster)
 	held := writes.grown(t)
-	j.kubectl("scale", j.Ref, "--replicas=0")
-	for _, pod := range j.Pods() {
-		j.kubectl("wait", "pod", pod, "--for=delete", "--timeout=2m")
-	}
+	j.stop()
 	out := j.run("restore "+j.Ref+" --timeout=10m", 2, "was aborted, because the restore was not confirmed", "still has zero replicas", "confirm with --yes")
 	if strings.Contains(out, "rollout finish") {
 		t.Error("the output advises confirming a task that is aborted")

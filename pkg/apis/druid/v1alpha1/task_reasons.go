@@ -166,6 +166,8 @@ const (
 	TaskReasonNextPodFails = "NextPodFails"
 	// TaskReasonNextPodDiffers means that a replacement pod would change etcd's minor version, the member's name or the membership.
 	TaskReasonNextPodDiffers = "NextPodDiffers"
+	// TaskReasonStartErasesData means that a start script would erase the data of a member that starts without a healthy majority.
+	TaskReasonStartErasesData = "StartErasesData"
 	// TaskReasonDowntimeTooLong means that a member needs longer to restart than maxDowntime allows.
 	TaskReasonDowntimeTooLong = "DowntimeTooLong"
 	// TaskReasonPeerURLsUnknown means that the URLs for adding a member again are unknown, or would not reach the replacement pod.
@@ -201,7 +203,7 @@ const (
 	// the member keeps the old volumes.
 	TaskReasonCopying    = "Copying"
 	TaskReasonCopyFailed = "CopyFailed"
-	// TaskReasonDataNotKept means that a member does not report its old ID or revision after starting on the copied volume.
+	// TaskReasonDataNotKept means that a member has started without the data that the member had before.
 	TaskReasonDataNotKept = "DataNotKept"
 	// TaskReasonFilesMissing means that the only member is running, but its database or WAL was deleted. The task does not stop the member.
 	TaskReasonFilesMissing = "FilesMissing"

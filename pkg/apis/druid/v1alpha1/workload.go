@@ -50,6 +50,9 @@ const (
 	LabelRestoreMember = "etcdmember.github.io/restore-member"
 	// AnnotationRestoredBy is the name of the task, on PVCs that received a volume with restored data.
 	AnnotationRestoredBy = "etcdmember.github.io/restored-by"
+	// AnnotationUnfinishedRestore is the name of the task, on a StatefulSet whose members a restore has left stopped or with wrong data. A
+	// successful restore removes the annotation.
+	AnnotationUnfinishedRestore = "etcdmember.github.io/unfinished-restore"
 	// RestoreGate is the scheduling gate that a StatefulSet's pods have while the cluster is restored.
 	RestoreGate = "etcdmember.github.io/restore"
 )

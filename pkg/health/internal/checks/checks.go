@@ -46,6 +46,7 @@ var (
 		(*Checker).checkStatefulSet,
 		(*Checker).checkDruid,
 		(*Checker).checkTasks,
+		(*Checker).checkUnfinishedRestore,
 		(*Checker).checkBackups,
 		(*Checker).checkSnapshotSchedule,
 		(*Checker).checkOwnVersions,
@@ -56,6 +57,7 @@ var (
 	AfterQuorum = []ClusterCheck{
 		(*Checker).checkEtcdFiles,
 		(*Checker).checkQuorumRisks,
+		(*Checker).checkStartScript,
 		(*Checker).checkDruidConditions,
 	}
 )

@@ -69,6 +69,24 @@ func (ck *Checker) checkTasks() {
 	}
 }
 
+// checkUnfinishedRestore repeats the warning of a restore that has left the members stopped, or with wrong data.
+func (ck *Checker) checkUnfinishedRestore() {
+	name := ck.Cluster.Set.Value.UnfinishedRestore
+	if active, _ := ck.FindActiveTask(); name == "" || active.Type == safety.RepairByRestore {
+		return
+	}
+	message := "task/" + name + " has not finished its restore"
+	if ck.IsScaledToZero() {
+		ck.found.Add(finding.RestoreUnfinished, finding.Critical, "", message+", and the members are stopped: a start could serve clients without the data",
+			advice.Lead("do not scale the StatefulSet up, and do not let any tool do so. Run the restore again", ck.advisor.Restore("restore", "")))
+		return
+	}
+	ck.found.Add(finding.RestoreUnfinished, finding.Warning, "", message+", so the members may lack data",
+		advice.Do("read the task's result", ck.advisor.Plugin("rollout status", "task/"+name)).
+			Do("Restore again, or check that the members have your data. After that check, remove the warning",
+				ck.advisor.Kubectl("annotate statefulset", ck.Cluster.Key.Name).With(v1alpha1.AnnotationUnfinishedRestore+"-")))
+}
+
 // describeTaskProgress continues a sentence that ends with the task's phase.
 func describeTaskProgress(t model.MemberTask) string {
 	text := ""

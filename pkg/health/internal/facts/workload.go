@@ -126,6 +126,14 @@ func (fs *Facts) IsScaledToZero() bool {
 	return fs.Cluster.Wanted.Known() && fs.Cluster.Wanted.Value == 0
 }
 
+// LacksHealthyMajority reports whether a member that starts now may find no majority that passes 'etcdctl endpoint health'. That command fails on
+// every member during an alarm. Call LacksHealthyMajority only after the quorum was counted.
+func (fs *Facts) LacksHealthyMajority() bool {
+	hasAlarm := fs.HasNoSpaceAlarm() || fs.HasMember(func(m model.Member) bool { return len(m.Alarms.Value)+len(m.Live.Value.Alarms) > 0 })
+	isQuorumInDoubt := fs.State.Quorum().State != state.QuorumHeld && (fs.IsAnyMemberDown() || !fs.CanServe())
+	return fs.IsScaledToZero() || hasAlarm || isQuorumInDoubt
+}
+
 // IsFullyHibernated reports whether the cluster is scaled to zero, and all members have stopped.
 func (fs *Facts) IsFullyHibernated() bool {
 	return fs.IsScaledToZero() && fs.CountRunning() == 0 && fs.Cluster.Set.Value.Replicas == 0

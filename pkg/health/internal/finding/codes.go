@@ -83,6 +83,7 @@ const (
 	StatefulSetWaits       Code = "StatefulSetWaits"
 	ProbeFailsOnAlarm      Code = "ProbeFailsOnAlarm"
 	BootstrapsAgain        Code = "BootstrapsAgain"
+	StartErasesData        Code = "StartErasesData"
 	QuorumAtRisk           Code = "QuorumAtRisk"
 	EvictionBlocked        Code = "EvictionBlocked"
 	StatusMembersShort     Code = "StatusMembersShort"
@@ -98,7 +99,8 @@ const (
 	BackupUnknown          Code = "BackupUnknown"
 
 	// These codes are about the cluster's EtcdMemberTasks.
-	TaskStalled     Code = "TaskStalled"
-	TaskNotPickedUp Code = "TaskNotPickedUp"
-	TaskInProgress  Code = "TaskInProgress"
+	RestoreUnfinished Code = "RestoreUnfinished"
+	TaskStalled       Code = "TaskStalled"
+	TaskNotPickedUp   Code = "TaskNotPickedUp"
+	TaskInProgress    Code = "TaskInProgress"
 )

@@ -85,5 +85,5 @@ func (adv *Advisor) setOnDelete() advice.Command {
 	if adv.Cluster.Set.Value.UpdateStrategy == "OnDelete" {
 		return advice.Command{}
 	}
-	return adv.patchSet(`{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}`)
+	return advice.SetOnDelete(adv.Cluster.Key)
 }

@@ -51,6 +51,9 @@ func (adv *Advisor) describeScaleToZero() string {
 	if adv.Cluster.Key.Kind == model.KindStatefulSet { // etcd-druid does not set that policy.
 		scale = "check that the StatefulSet's whenScaled policy is not Delete, and " + scale
 	}
+	if adv.Cluster.Set.Value.Template.ErasesData {
+		scale = "turn off the start script as finding StartErasesData says, " + scale
+	}
 	if volumes, _ := adv.ListEndangeredVolumes(); len(volumes) > 0 {
 		return "keep the volumes as finding ClaimTerminating says, and only then " + scale
 	}

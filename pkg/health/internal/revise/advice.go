@@ -52,6 +52,19 @@ func (rv *reviser) protectTerminatingClaims() {
 	}
 }
 
+// warnOfErasingStart puts a warning before all other advice while a start would erase data. Almost every repair ends with the start of a member.
+func (rv *reviser) warnOfErasingStart() {
+	if !rv.Cluster.Set.Value.Template.ErasesData || !rv.LacksHealthyMajority() {
+		return
+	}
+	for i, f := range rv.findings {
+		mayStartMember := len(f.Steps) > 0 && (f.Severity != finding.Notice || f.Steps.Has(advice.UsesAPIServer))
+		if mayStartMember && f.Code != finding.StartErasesData {
+			rv.findings[i].Steps = advice.Do("before any member starts or restarts, follow finding StartErasesData").Then(f.Steps)
+		}
+	}
+}
+
 // keepFirstUndo keeps the command that undoes a rollout only in the first finding. A second undo would bring the broken template back.
 func (rv *reviser) keepFirstUndo() {
 	undoes := func(s advice.Step) bool {

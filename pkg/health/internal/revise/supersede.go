@@ -72,6 +72,8 @@ func (rv *reviser) dropWhileHibernated() {
 	rv.findings = slices.DeleteFunc(rv.findings, func(f finding.Finding) bool { return !slices.Contains(keptWhileHibernated, f.Code) })
 }
 
-// keptWhileHibernated are the findings that still matter when no member runs. Tasks also work on a hibernated cluster, and unreadable
+// keptWhileHibernated are the findings that still matter when no member runs. The next start can lose data, tasks also work on a hibernated cluster, and unreadable
 // objects make the report incomplete.
-var keptWhileHibernated = []finding.Code{finding.Unreadable, finding.TaskStalled, finding.TaskNotPickedUp, finding.TaskInProgress}
+var keptWhileHibernated = []finding.Code{
+	finding.RestoreUnfinished, finding.StartErasesData, finding.Unreadable, finding.TaskStalled, finding.TaskNotPickedUp, finding.TaskInProgress,
+}

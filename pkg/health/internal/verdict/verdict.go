@@ -2,6 +2,7 @@ package verdict
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
@@ -61,6 +62,10 @@ type summarizer struct {
 // Summarize returns the verdict and its explanation. The findings must be sorted, worst first.
 func Summarize(fs *facts.Facts, count *quorum.Count, findings []finding.Finding) Summary {
 	if fs.IsScaledToZero() {
+		// Nobody has chosen the zero replicas that a restore leaves behind.
+		if i := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Code == finding.RestoreUnfinished }); i >= 0 {
+			return Summary{Verdict: Unhealthy, Reason: finding.RestoreUnfinished, Message: findings[i].Message}
+		}
 		message := "the desired number of members is 0"
 		if !fs.IsFullyHibernated() {
 			message += fmt.Sprintf("; still running: %d", fs.CountRunning())

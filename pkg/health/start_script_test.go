@@ -1,0 +1,80 @@
+package health
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+func withErasingScript(inTemplate bool) func(*model.Cluster) {
+	return func(c *model.Cluster) {
+		c.Key.Kind, c.Set.Value.Template = model.KindStatefulSet, model.Container{Name: "etcd", ErasesData: inTemplate}
+		for i := range c.Members {
+			c.Members[i].PodState.Value.Etcd.ErasesData = true
+		}
+	}
+}
+
+func scaledToZero(c *model.Cluster) {
+	c.Key.Kind, c.Wanted.Value, c.Set.Value.Replicas, c.Members = model.KindStatefulSet, 0, 0, nil
+}
+
+func TestStartErasesData(t *testing.T) {
+	down := func(i int) func(*model.Cluster) {
+		return live(i, func(l *model.Live) { *l = model.Live{Err: "connection refused", Reached: true} })
+	}
+	noQuorum := live(0, func(l *model.Live) { l.Serves, l.ServeErr = false, "no leader" })
+	const off = "ETCD_DISASTER_RECOVERY=no"
+	for name, c := range map[string]struct {
+		cluster  model.Cluster
+		severity Severity
+		advice   string
+	}{
+		"no script":        {asked(3), "", ""},
+		"healthy":          {asked(3, withErasingScript(true)), Notice, off},
+		"one is down":      {asked(3, withErasingScript(true), down(2)), Notice, off},
+		"only in old pods": {asked(3, withErasingScript(false)), Notice, "roll-pods"},
+		"an alarm":         {asked(3, withErasingScript(true), at(0, alarmed)), Warning, off},
+		"no quorum":        {asked(3, withErasingScript(true), noQuorum, down(1), down(2)), Warning, off},
+		"zero replicas":    {asked(3, withErasingScript(true), scaledToZero), Warning, off},
+	} {
+		got := findingsOf(c.cluster, StartErasesData)
+		if !strings.HasPrefix(got, string(c.severity)) || !strings.Contains(got, c.advice) || (got == "") != (c.severity == "") {
+			t.Errorf("%s: got %q, want a %s with %q", name, got, c.severity, c.advice)
+		}
+		for _, f := range Judge(c.cluster, Options{Now: now}).Findings {
+			needsWarning := c.severity == Warning && f.Code != StartErasesData && f.Severity != Notice && f.Advice != ""
+			if needsWarning && !strings.HasPrefix(f.Advice, "before any member starts or restarts, follow finding StartErasesData") {
+				t.Errorf("%s: finding %s advises without a warning: %s", name, f.Code, f.Advice)
+			}
+		}
+	}
+	if got := Judge(asked(3, withErasingScript(true)), Options{Now: now}).Verdict; got != Healthy {
+		t.Errorf("the verdict of a healthy cluster is %s", got)
+	}
+}
+
+func TestRestoreUnfinished(t *testing.T) {
+	marked := func(c *model.Cluster) {
+		c.Key.Kind, c.Set.Value.UnfinishedRestore = model.KindStatefulSet, "main-restore"
+	}
+	restoring := func(c *model.Cluster) {
+		c.MemberTasks = []model.MemberTask{{Name: "again", Type: "restore", Phase: "Running", Desired: "Run"}}
+	}
+	for name, c := range map[string]struct {
+		cluster model.Cluster
+		verdict Verdict
+		advice  string
+	}{
+		"really hibernated": {asked(3, scaledToZero), Hibernated, ""},
+		"left stopped":      {asked(3, scaledToZero, marked), Unhealthy, "do not scale the StatefulSet up"},
+		"restoring again":   {asked(3, scaledToZero, marked, restoring), Hibernated, ""},
+		"scaled up anyway":  {asked(3, marked), Degraded, "etcdmember.github.io/unfinished-restore-"},
+	} {
+		got, verdict := findingsOf(c.cluster, RestoreUnfinished), Judge(c.cluster, Options{Now: now}).Verdict
+		if verdict != c.verdict || !strings.Contains(got, c.advice) || (got == "") != (c.advice == "") {
+			t.Errorf("%s: got %s with %q, want %s with %q", name, verdict, got, c.verdict, c.advice)
+		}
+	}
+}
