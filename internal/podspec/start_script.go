@@ -18,7 +18,8 @@ func (s start) erasesWithoutMajority(complete bool) bool {
 	isOn := !s.given.Known(flag) || slices.Contains([]string{"1", "yes", "true"}, strings.ToLower(s.given[flag]))
 	// The script leaves the data of a single member alone.
 	listed := max(len(s.given.InitialMembers()), len(s.effective.InitialMembers()))
-	return isOn && (listed > 1 || (listed == 0 && (!complete || !s.given.Known("initial-cluster"))))
+	isListUnknown := listed == 0 && (!complete || !s.given.Known("initial-cluster"))
+	return isOn && (listed > 1 || isListUnknown)
 }
 
 // hasInitContainerOnClaim reports whether an init container can write to a PVC of the member.

@@ -196,7 +196,8 @@ func writeEvidence(b *strings.Builder, e *v1alpha1.TaskEvidence, before *v1alpha
 	case e.HashRevision != 0:
 		line("Data", "the keys at revision %d are the same as before the start", e.HashRevision)
 	}
-	hasComparison := e.Hash != "" || e.HashRevision != 0 || e.Difference != "" || e.ComparedBefore != nil || e.ComparedAtEnd != nil
+	hasHash := e.Hash != "" || e.HashRevision != 0
+	hasComparison := hasHash || e.Difference != "" || e.ComparedBefore != nil || e.ComparedAtEnd != nil
 	if e.Samples == nil && !hasComparison {
 		fmt.Fprintln(b, "  none")
 	}

@@ -37,7 +37,8 @@ func compareWithSurvey(v *restore.View) *decision.Decision {
 func isStartUnchecked(v *restore.View) bool {
 	data := restart.ListStartedData(v)
 	serves := slices.ContainsFunc(data, func(d *v1alpha1.RestoreData) bool { return v.Live[d.Member].Serves })
-	return v.Started && !v.VolumesRecorded && v.Set.Scripted && v.Set.Replicas > 0 && len(data) > 0 && !serves
+	startedOnOldData := v.Started && !v.VolumesRecorded && v.Set.Replicas > 0
+	return startedOnOldData && v.Set.Scripted && len(data) > 0 && !serves
 }
 
 // checkOldDataAfterAbort checks the members that an aborted or failing task has started. Those members usually have no quorum, and never serve. The

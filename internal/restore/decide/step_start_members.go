@@ -46,9 +46,9 @@ func completeStart(v *restore.View) *decision.Decision {
 
 // isStartInterrupted reports whether step StartMembers has removed the gate, but has not set the replicas.
 func isStartInterrupted(v *restore.View) bool {
-	ungated := v.Set.Exists && !v.Set.Gated
+	ungatedAndEmpty := v.Set.Exists && !v.Set.Gated && v.Set.Replicas == 0
 	// Phase Restarting repeats the step itself, after its own checks.
-	return v.Starting && v.HasStoppedMembers() && ungated && v.Set.Replicas == 0 && ReplicasToStart(v) > 0
+	return v.Starting && v.HasStoppedMembers() && ungatedAndEmpty && ReplicasToStart(v) > 0
 }
 
 // deleteGatedPod returns the step that deletes a pod which can never start because of the scheduling gate.
