@@ -8,7 +8,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -31,7 +30,7 @@ func decideVerifying(v *restore.View) *decision.Decision {
 	}
 	// Check each member as soon as the member responds, because clients could write to a member with the wrong data while the task waits for the
 	// others.
-	if d := cmp.Or(verifyClusterAndRevision(v), awaitPassword(v), awaitMembers(v)); d != nil {
+	if d := cmp.Or(verifyClusterAndRevision(v), awaitLogin(v), awaitMembers(v)); d != nil {
 		return d
 	}
 	for _, m := range v.Members {
@@ -72,19 +71,6 @@ func verifyClusterAndRevision(v *restore.View) *decision.Decision {
 		case l.Revision < made.Revision:
 			return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotRestored,
 				"%s has revision %d, but the restored data has at least revision %d. %s", m.Name, l.Revision, made.Revision, remedy)
-		}
-	}
-	return nil
-}
-
-// awaitPassword names the fix if the restored members reject the password. A chart generates a new password at each installation, but etcd stores
-// its passwords with the data.
-func awaitPassword(v *restore.View) *decision.Decision {
-	for _, m := range v.Members {
-		if l := v.Live[m.Name]; l.Denied && !l.LoginNeedsQuorum && v.LoginSecret != "" && datasource.IsExternal(v) {
-			return restore.Wait(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNoAccess,
-				"the data is restored, and has the passwords from the time when it was saved. Do not restore again. Put the password of that time into Secret %s, "+
-					"and then delete any pod that stays unready. %s denies access: %s", v.LoginSecret, m.Name, l.Why)
 		}
 	}
 	return nil
@@ -143,7 +129,7 @@ func ExplainUnverifiable(v *restore.View) string {
 	if !v.Started || v.Set.Gated || v.WantsNoMembers() {
 		return ""
 	}
-	if d := awaitPassword(v); d != nil {
+	if d := awaitLogin(v); d != nil {
 		return d.Message
 	}
 	for _, m := range v.Members {
