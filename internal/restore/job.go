@@ -80,7 +80,7 @@ type Found struct {
 	Term     uint64 `json:"term,omitempty"`
 	Index    uint64 `json:"index,omitempty"`
 	Revision int64  `json:"revision,omitempty"`
-	// Unapplied is how many entries at the end of the log the database has not applied.
+	// Unapplied is how many entries at the end of the log the database has not applied. It is 0 if the member has had a leader, but no write.
 	Unapplied int64 `json:"unapplied,omitempty"`
 	// Keys is the number of keys, if a count was requested.
 	Keys int64 `json:"keys,omitempty"`

@@ -91,8 +91,8 @@ type View struct {
 
 	// Live has the members' responses, by member name.
 	Live map[string]Live
-	// LoginSecret names the Secret with the password of etcd's user. It is empty if there is none.
-	LoginSecret string
+	// Access has the Secrets with which the controller queries the members.
+	Access model.Access
 	// Unfenced lists the members that still respond at the address of a pod that was deleted by force.
 	Unfenced []string
 	// Published is the highest revision that a member or the backup sidecar has ever published, at the time PublishedAt. Zero means unknown.
@@ -136,6 +136,8 @@ type Live struct {
 	// Denied is true if the member refused to report its status. LoginNeedsQuorum is true if the only cause is that etcd cannot check a password without
 	// a quorum.
 	Denied, LoginNeedsQuorum bool
+	// NeedsPassword is true if authentication is enabled, and no client certificate names a user.
+	NeedsPassword bool
 	// ClusterID, Alarms and Revision come from the member's status. If the member does not respond, ClusterID and Revision are the last published values.
 	ClusterID, Alarms string
 	Revision          int64

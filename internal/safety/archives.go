@@ -11,7 +11,7 @@ import (
 
 // An archive can have the cluster's newest data, so nothing proposes a loss before it has looked at the archives (RuleStateLoss).
 
-// ArchiveCandidates returns the archives that may have data which the members lack, with the highest known revision first. isReadable
+// ArchiveCandidates returns the archives that may have data which the members lack, with the most promising archive first. isReadable
 // reports whether a member's current data can be read.
 func ArchiveCandidates(c *model.Cluster, all []model.Archive, isReadable func(*model.Member) bool) (candidates []model.Archive) {
 	own := slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool {
@@ -38,7 +38,10 @@ func ArchiveCandidates(c *model.Cluster, all []model.Archive, isReadable func(*m
 			candidates = append(candidates, a)
 		}
 	}
-	slices.SortStableFunc(candidates, func(a, b model.Archive) int { return cmp.Compare(b.Revision, a.Revision) })
+	// The latest archives stay in front if their revision is unknown, because no known revision proves that an earlier archive is better.
+	if known := slices.IndexFunc(candidates, func(a model.Archive) bool { return a.Revision > 0 }); known >= 0 {
+		slices.SortStableFunc(candidates[known:], func(a, b model.Archive) int { return cmp.Compare(b.Revision, a.Revision) })
+	}
 	return candidates
 }
 

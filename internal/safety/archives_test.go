@@ -38,3 +38,19 @@ func TestArchiveCandidates(t *testing.T) {
 		}
 	}
 }
+
+// TestArchiveOfUnknownRevisionComesFirst checks that a known revision does not outrank a volume that was released later.
+func TestArchiveOfUnknownRevisionComesFirst(t *testing.T) {
+	c := &model.Cluster{Key: model.Key{Namespace: "ns", Name: "main"}}
+	var all []model.Archive
+	for i, revision := range []int64{0, 90, 70, 0} {
+		all = append(all, model.Archive{Name: string(rune('a' + i)), State: model.ArchiveKept, Cluster: c.Key, Revision: revision, Time: time.Unix(int64(i), 0)})
+	}
+	order := ""
+	for _, a := range safety.ArchiveCandidates(c, all, nil) {
+		order += a.Name
+	}
+	if order != "dbca" {
+		t.Errorf("got the order %s, want dbca", order)
+	}
+}

@@ -91,6 +91,9 @@ func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objec
 		return refuseDeletion("a restore left out this volume, which may have writes that were not restored")
 	case a.NoSuccessor == v1alpha1.ArchiveInterrupted:
 		return refuseDeletion("the task ended before all volumes were changed")
+	// Earlier releases wrote such a record when they only read a volume that a StorageClass had retained.
+	case a.NoSuccessor == v1alpha1.ArchiveNotVerified && a.Task == "":
+		return refuseDeletion("no task has archived this volume")
 	case h.Gone:
 		return nil
 	case a.NoSuccessor != "":

@@ -33,7 +33,7 @@ func TestPruneArchive(t *testing.T) {
 		"its successor was left out":  {func(f *facts) { restore(f); leaveOut(&f.b) }, broken},
 		"found empty by a restore":    {func(f *facts) { restore(f); f.a = model.Archive{NoSuccessor: v1alpha1.ArchiveEmpty} }, ""},
 		"its successor was emptied":   {func(f *facts) { restore(f); f.b = model.Archive{NoSuccessor: v1alpha1.ArchiveEmpty} }, broken},
-		"not verified":                {func(f *facts) { f.a.Successor, f.a.NoSuccessor = "", v1alpha1.ArchiveNotVerified }, "no task has verified"},
+		"not verified":                {func(f *facts) { f.a.Task, f.a.NoSuccessor = "roll", v1alpha1.ArchiveNotVerified }, "no task has verified"},
 		"interrupted":                 {func(f *facts) { f.a.NoSuccessor, f.h = v1alpha1.ArchiveInterrupted, Heir{Gone: true} }, "task ended"},
 		"started again, and overtook": {func(f *facts) { f.h.Volumes, f.h.Revision = []string{"empty"}, 500 }, broken},
 		"another volume of that name": {func(f *facts) { f.b.SuccessorGone = true }, broken},

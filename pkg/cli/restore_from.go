@@ -55,16 +55,16 @@ func (r *restoreFlags) isFromMemberWithoutCorruptAlarm() bool {
 	return (r.target.snapshot && r.target.member == "") || (r.at.Kind == location.Bucket && snapshots.SavedByJob(r.at.Path))
 }
 
-// restoredCluster reads the cluster. A recreated StatefulSet has neither pods nor PVCs, so the members that receive a snapshot are derived
-// from the pod template.
+// restoredCluster reads the cluster. A recreated StatefulSet has neither pods nor PVCs, so the members that receive a snapshot or an
+// archive are derived from the pod template.
 func (o *restoreOptions) restoredCluster(ctx context.Context) (*model.Cluster, error) {
 	c, err := o.cluster(ctx)
 	if err != nil {
 		return nil, err
 	}
-	ofSnapshot := o.config.Restore.Source == v1alpha1.RestoreFromFile || o.config.Restore.Source == v1alpha1.RestoreFromClaim
+	needsNoMember := o.config.Restore.Source != v1alpha1.RestoreFromSurvivor && o.config.Restore.Source != v1alpha1.RestoreFromBackup
 	again := c.Key.Kind == model.KindStatefulSet && c.Wanted.Or(-1) == 0 && len(c.Members) == 0 && !c.Set.Value.NoClaims
-	if !ofSnapshot || !again {
+	if !needsNoMember || !again {
 		return c, nil
 	}
 	a := &adopt.Adopter{Client: o.client, Namespace: o.namespace, FieldManager: o.fieldManager, Report: newResults(o.ErrOut, o.ErrOut)}

@@ -104,6 +104,10 @@ type Cluster struct {
 	Schedule Fact[SnapshotSchedule]
 	// ClaimIntent holds the PVC settings that intentionally differ from the templates. The value is zero if no task has recorded any.
 	ClaimIntent ClaimIntent
+	// ClaimTemplates names the volume claim templates that etcd uses. MemberPrefix is the Etcd's spec.memberNamePrefix. Together they give the
+	// PVCs of members that do not currently exist.
+	ClaimTemplates []string `json:",omitempty"`
+	MemberPrefix   string   `json:",omitempty"`
 	// LooseClaims are the cluster's PVCs that no member uses.
 	LooseClaims []Claim
 	// Tasks are etcd-druid's unfinished EtcdOpsTasks on the cluster.

@@ -58,8 +58,7 @@ func dataDetails(d *v1alpha1.RestoreData, histories []history.History) string {
 
 // dataState returns the state of a member's data. An empty database is marked, because Sound alone suggests that the data has survived.
 func dataState(d *v1alpha1.RestoreData) string {
-	mayHaveWritesInWAL := d.Unapplied > 0 && d.Term > 1 // A cluster has no leader in term 1.
-	if d.State == v1alpha1.RestoreDataSound && hasEmptyDatabase(d) && !mayHaveWritesInWAL {
+	if d.State == v1alpha1.RestoreDataSound && history.HasNoWrites(d) {
 		return string(d.State) + "(EMPTY)"
 	}
 	return string(d.State)

@@ -121,9 +121,9 @@ func (s *archiveSet) collectVolumes(set *Set, l *listing) error {
 	return l.err
 }
 
-// Archives reads the archives in a namespace, or in all namespaces if namespace is empty. Volumes that earlier releases archived have no
-// archive labels. Such a volume is recognized if a task has recorded the volume, or if a member of the given clusters still uses the name
-// of the volume's PVC.
+// Archives reads the archives in a namespace, or in all namespaces if namespace is empty. Volumes that a StorageClass or an earlier release
+// has retained have no archive labels. Such a volume is recognized if a task has recorded the volume, or if one of the given clusters gives
+// its PVCs the name of the volume's former PVC.
 func (c *Server) Archives(ctx context.Context, namespace string, clusters []model.Cluster) ([]model.Archive, []model.Problem, error) {
 	s, found := &Set{}, archiveSet{clusters: clusters}
 	volumes := c.list(ctx, apiCore, "", "persistentvolumes", "")
@@ -178,7 +178,7 @@ func (s *archiveSet) archives(namespace string) []model.Archive {
 }
 
 // volume converts a PersistentVolume to an archive, and reports whether the volume is an archive of a member's data. A bound volume counts
-// only if it has an archive record.
+// only if it has an archive record, or if a restore is reading the volume.
 func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 	ref, st := v.Spec.Value.ClaimRef.Value, v.Status.Value
 	a := model.Archive{
@@ -187,12 +187,16 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 		Manual: v.Metadata.Annotations.Value[annotationProvisioner] == "", Message: st.Message.Value,
 	}
 	a.SharedWith, a.NFS = s.sharedWith[a.Name], s.onNFS[a.Name]
+	former, wasRead := safety.FormerClaimOf(v.Metadata.Annotations.Value, ref.Name.Value)
+	if wasRead {
+		a.Claim, a.Time = former.Name, former.Released
+	}
 	recorded := s.addRecord(&a, &v.Metadata)
 	switch phase := st.Phase.Value; {
-	case phase == "Bound" && !recorded:
+	case phase == "Bound" && !recorded && !wasRead:
 		return a, false
 	case phase == "Bound":
-		a.State, a.Message = model.ArchiveInUse, "PVC "+a.Claim+" uses the volume"
+		a.State, a.Message = model.ArchiveInUse, "PVC "+ref.Name.Value+" uses the volume"
 	case phase == "Failed":
 		a.State = model.ArchiveFailed
 	case v.Metadata.DeletionTimestamp.OK, v.Spec.Value.ReclaimPolicy.Value != "Retain":
@@ -203,7 +207,9 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 		a.State = model.ArchiveKept
 	}
 	a.Recorded = recorded || s.attributeByTask(&a)
-	is := a.Recorded || s.attributeByClaim(&a)
+	// An available volume is reserved for a future PVC. A restore that read such a volume would take the reservation away.
+	isReserved := st.Phase.Value == "Available" && !wasRead
+	is := a.Recorded || s.attributeByClaim(&a) || (!isReserved && s.attributeByTemplate(&a))
 	// The clusters were read before the volumes, so the list includes the volume of every PVC that was bound at that time.
 	a.Awaited = s.namedAfterClaim[a.Name] && slices.ContainsFunc(s.clusters, func(c model.Cluster) bool {
 		return c.Key.Namespace == a.Cluster.Namespace && c.Key.Name == a.Cluster.Name && safety.AwaitsVolume(&c, a.Claim)
@@ -253,6 +259,22 @@ func (s *archiveSet) attributeByClaim(a *model.Archive) bool {
 				a.Cluster, a.Member = c.Key, m.Name
 				return true
 			}
+		}
+	}
+	return false
+}
+
+// attributeByTemplate assigns the archive to the cluster whose templates give a PVC the same name, and reports whether such a cluster exists. The
+// ordinal does not matter, so that scaling a cluster does not change which archives the cluster has.
+func (s *archiveSet) attributeByTemplate(a *model.Archive) bool {
+	for i := range s.clusters {
+		c := &s.clusters[i]
+		if c.Key.Namespace != a.Cluster.Namespace {
+			continue
+		}
+		if pod := podOfClaim(c.Key.Name, a.Claim, c.ClaimTemplates); pod != "" {
+			a.Cluster, a.Member = c.Key, model.MemberName(c.MemberPrefix, pod)
+			return true
 		}
 	}
 	return false

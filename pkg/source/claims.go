@@ -34,13 +34,13 @@ func (b *builder) podsAndClaims(c *cluster) {
 	c.PodsRead = b.podsRead[c.Key] || (b.at.IsZero() && c.set.hasAll(len(pods)))
 	templates := c.claimTemplates()
 	// Some of the templates can be for other containers.
-	used := templates
+	c.ClaimTemplates = templates
 	if c.set != nil {
-		used = c.set.settings().claims
+		c.ClaimTemplates = c.set.settings().claims
 	}
 	// A desired member is listed even without a pod. The member is found through a Lease or a PVC, or is added by pkg/health.
 	for _, o := range b.claimsOf[c.Key.Namespace] {
-		if pod := c.podOfClaim(o, templates); pod != "" && (c.IsDesired(pod) || (b.hibernated && c.Wanted.Or(-1) == 0)) {
+		if pod := podOfClaim(c.Key.Name, o.Metadata.Name.Value, templates); pod != "" && (c.IsDesired(pod) || (b.hibernated && c.Wanted.Or(-1) == 0)) {
 			c.member(pod)
 		}
 	}
@@ -57,7 +57,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 		} else {
 			b.pod(c, m, p)
 		}
-		b.claim(c, m, p, used)
+		b.claim(c, m, p, c.ClaimTemplates)
 		b.nodeFacts(c.Key.Namespace, m)
 		m.NotInEtcdStatus = m.NotInEtcdStatus || (c.etcd != nil && c.etcd.Status.OK && !m.EtcdStatus.Known())
 		m.NoLease = m.NoLease || (c.etcd != nil && b.leasesRead && !m.Lease.Known())
@@ -171,7 +171,7 @@ func (b *builder) looseClaims(c *cluster, templates []string) {
 			continue
 		}
 		// The PVC of a desired member is not unused, even while the member has no pod.
-		if pod := c.podOfClaim(o, templates); (pod != "" && !c.IsDesired(pod)) || (pod == "" && c.isOfEarlierTemplate(o)) {
+		if pod := podOfClaim(c.Key.Name, o.Metadata.Name.Value, templates); (pod != "" && !c.IsDesired(pod)) || (pod == "" && c.isOfEarlierTemplate(o)) {
 			c.LooseClaims = append(c.LooseClaims, b.readClaim(o))
 		}
 	}
@@ -193,10 +193,10 @@ func (c *cluster) isOfEarlierTemplate(o *claimObject) bool {
 }
 
 // podOfClaim returns the name of the pod that a PVC was created for, or an empty string if the PVC does not belong to the cluster.
-func (c *cluster) podOfClaim(o *claimObject, templates []string) string {
+func podOfClaim(cluster, claim string, templates []string) string {
 	for _, t := range templates {
-		if pod, ok := strings.CutPrefix(o.Metadata.Name.Value, t+"-"); ok {
-			if _, ours := model.Ordinal(c.Key.Name, pod); ours {
+		if pod, ok := strings.CutPrefix(claim, t+"-"); ok {
+			if _, ours := model.Ordinal(cluster, pod); ours {
 				return pod
 			}
 		}

@@ -108,6 +108,9 @@ func (b *builder) cluster(key model.Key) *cluster {
 		if key.Kind == model.KindEtcd {
 			c.etcd = b.etcdsByName[key.Namespace+"/"+key.Name]
 		}
+		if c.etcd != nil {
+			c.MemberPrefix = c.etcd.Spec.Value.MemberNamePrefix.Value
+		}
 		b.clusters[key] = c
 	}
 	return c
@@ -129,19 +132,12 @@ func (c *cluster) add(m *model.Member) {
 }
 
 // memberName returns the name of the member in a pod. The name is the pod's name, prefixed with the Etcd's spec.memberNamePrefix.
-func (c *cluster) memberName(pod string) string {
-	if c.etcd != nil {
-		return model.MemberName(c.etcd.Spec.Value.MemberNamePrefix.Value, pod)
-	}
-	return pod
-}
+func (c *cluster) memberName(pod string) string { return model.MemberName(c.MemberPrefix, pod) }
 
 // podName is the reverse of memberName.
 func (c *cluster) podName(member string) string {
-	if c.etcd != nil {
-		if prefix := c.etcd.Spec.Value.MemberNamePrefix.Value; prefix != "" {
-			return strings.TrimPrefix(member, prefix+"-")
-		}
+	if c.MemberPrefix != "" {
+		return strings.TrimPrefix(member, c.MemberPrefix+"-")
 	}
 	return member
 }

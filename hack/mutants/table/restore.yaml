@@ -171,7 +171,7 @@ mutants:
 - rule: 8
   description: the writes of another history are left out unasked
   file: internal/restore/loss/volumes.go
-  old: 'if datasource.MayHaveWrites(v, h) {'
+  old: 'if datasource.MayHaveWrites(h) {'
   new: 'if false {'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
@@ -511,6 +511,97 @@ mutants:
   new: ''
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithArchives$'}
+- rule: 21
+  description: a stopped cluster forgets its retained volumes
+  file: pkg/source/archives.go
+  old: '(!isReserved && s.attributeByTemplate(&a))'
+  new: '(!isReserved && false)'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelAfterReinstallation$'}
+- rule: 4
+  description: a volume that is reserved for a future PVC counts as retained
+  file: pkg/source/archives.go
+  old: '"Available" && !wasRead'
+  new: '"Available" && false'
+  tests:
+  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreListed$'}
+- rule: 17
+  description: a retained volume keeps its former PVC after it was reused
+  file: internal/safety/former_claim.go
+  old: ' || f.Temporary != claim'
+  new: ''
+  tests:
+  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreListed$'}
+- rule: 17
+  description: a retained volume counts as recorded after it was read
+  file: pkg/source/archives.go
+  old: 'a.Recorded = recorded ||'
+  new: 'a.Recorded = recorded || wasRead ||'
+  tests:
+  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreNeverPruned$'}
+- rule: 17
+  description: a retained volume that an earlier release has read is pruned with its namespace
+  file: internal/safety/data.go
+  old: 'ArchiveNotVerified && a.Task == "":'
+  new: 'ArchiveNotVerified && a.Task == "" && !h.Gone:'
+  tests:
+  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreNeverPruned$'}
+- rule: 20
+  description: a retained volume that was read is restored into another cluster
+  file: internal/restore/restorepods/archived_volume.go
+  old: 'former.Cluster != "" && former.Cluster != key.Name'
+  new: 'former.Cluster != "" && false'
+  tests:
+  - {package: ./internal/restore/restorepods, run: '^TestRetainedVolumeOfOtherCluster$'}
+- rule: 21
+  description: nothing is said to be lost although a retained volume is unread
+  file: internal/restore/loss/archives.go
+  old: ' || a.Data.Revision == 0 })'
+  new: ' })'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelAfterReinstallation$'}
+- rule: 21
+  description: an unwritten member is a reason to accept a loss
+  file: internal/restore/loss/volumes.go
+  old: 'case history.HasNoWrites(d):'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestMembersWithoutWrites$'}
+- rule: 21
+  description: a member counts as unwritten although its WAL has a write
+  file: internal/restore/history/member_data.go
+  old: 'IsUsable(d) && MaxRevision(d) == 1'
+  new: 'IsUsable(d) && d.Revision == 1'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestMembersWithoutWrites$'}
+- rule: 21
+  description: a member counts as unwritten although its WAL is unread
+  file: internal/restore/history/member_data.go
+  old: '!IsFromLiveStatus(d) || d.DataPath != ""'
+  new: 'true || d.DataPath != ""'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestMembersWithoutWrites$'}
+- rule: 21
+  description: the separate writes of a side that started empty are not counted
+  file: internal/restore/loss/split.go
+  old: 'max(writes, d.Revision-1)'
+  new: 'max(writes, 0)'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestLossOfOtherSide$'}
+- rule: 21
+  description: the separate writes include those of a common snapshot
+  file: internal/restore/loss/split.go
+  old: 'return hasEntryForEachRevision(d) && ('
+  new: 'return ('
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestLossOfOtherSide$'}
+- rule: 21
+  description: a return to earlier data overlooks a retained volume
+  file: internal/task/executor/restore_archives.go
+  old: 'return a.Recorded || a.State'
+  new: 'return true || a.State'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRetainedVolumesFromBeforeRestore$'}
 - rule: 21
   description: an archive proves no loss although its member continued on a copy
   file: internal/restore/loss/archives.go

@@ -80,7 +80,10 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 	} else if s.LastIndex > s.ConsistentIndex {
 		// The entries to apply are copied, too. restore.Room already includes one segment.
 		needed += int64(len(segments(paths))-1) * wal.SegmentSizeBytes
-		found.Unapplied = int64(s.LastIndex - s.ConsistentIndex)
+		// An unapplied entry counts as a possible write. A new cluster must not seem to have writes because of its elections or its first users.
+		if isUnwritten := s.Revision == 1 && d != nil && !d.LogsWrites(); !isUnwritten || s.Term == 1 {
+			found.Unapplied = int64(s.LastIndex - s.ConsistentIndex)
+		}
 	}
 	if needed > capacity(paths.Data) {
 		found.Needed = needed

@@ -186,6 +186,9 @@ func (q *requests) note(index uint64, r *pb.InternalRaftRequest) {
 	}
 }
 
+// LogsWrites reports whether any entry of the WAL may make a revision.
+func (d *Data) LogsWrites() bool { return d.requests == nil || len(d.requests.writes) > 0 }
+
 // between returns the part of a list of entries from first to last.
 func between(list []uint64, first, last uint64) []uint64 {
 	from, _ := slices.BinarySearch(list, first)

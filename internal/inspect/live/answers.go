@@ -27,6 +27,8 @@ type query struct {
 	at time.Time
 	// hasAuthFailure is true if TLS or authentication failed with the current credentials.
 	hasAuthFailure bool
+	// isHashDenied is true if etcd's user may read the member's status, but not its database.
+	isHashDenied bool
 	// mayUseTLS is true if the member closed a plaintext connection, and the workload does not specify whether clients use TLS.
 	mayUseTLS bool
 	// isUnresolved is true if the DNS lookup of the endpoint failed.

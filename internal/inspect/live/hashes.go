@@ -58,7 +58,7 @@ func (l *Querier) hashes(ctx context.Context, cluster model.Key, all []*query) {
 	hasher(ctx, clients, progress, func(i int, hash *etcd.Hash, isDamaged bool, err error) {
 		switch m := voters[i]; {
 		case err != nil:
-			m.live.HashErr, m.live.Damaged = err.Error(), isDamaged
+			m.live.HashErr, m.live.Damaged, m.isHashDenied = err.Error(), isDamaged, etcd.IsPermissionDenied(err)
 		case hash.MemberID != m.status.MemberID:
 			m.live.HashErr = fmt.Sprintf("%s: %v by now, %s", m.live.Endpoint, etcd.ErrOtherMember, hash.MemberID)
 		default:

@@ -26,20 +26,25 @@ func (l *Querier) adviseOnCredentials(ctx context.Context, c *model.Cluster, mem
 	if !l.o.Suggest || len(l.o.TLS.Cert) > 0 {
 		return
 	}
+	isDenied := func(m *query) bool { return m.live.Denied || m.isHashDenied }
 	lacks := func(m *query) bool {
-		deniedByName := m.live.Denied && c.Access.TLS && c.Access.LoginSecret == ""
+		deniedByName := isDenied(m) && c.Access.TLS && c.Access.LoginSecret == ""
 		return m.live.NoCredentials || m.mayUseTLS || deniedByName
 	}
 	if !slices.ContainsFunc(members, lacks) {
 		return
 	}
-	denied := slices.ContainsFunc(members, func(m *query) bool { return m.live.Denied })
-	if command := l.suggest(ctx, c, credentials.ca, denied); command != "" {
-		for _, m := range members {
-			if lacks(m) {
-				m.live.Cure, m.live.NoCredentials = "name the certificate for clients: "+command, m.live.NoCredentials || m.mayUseTLS
-				m.live.Err = strings.TrimSuffix(m.live.Err, l.nameAnyCA(c)) // the command replaces this generic advice
-			}
+	denied := slices.ContainsFunc(members, isDenied)
+	command := l.suggest(ctx, c, credentials.ca, denied)
+	// A hash needs the role root. If no Secret has root's certificate, the user must still learn how to name one.
+	needsRoot := denied && l.wantsHashes(ctx) && !slices.ContainsFunc(members, func(m *query) bool { return m.live.NeedsLogin })
+	if command == "" && needsRoot && c.Key.Kind == model.KindStatefulSet && c.Unmanaged == "" {
+		command = annotateCommand(c, advice.AnyCertificate)
+	}
+	for _, m := range members {
+		if command != "" && lacks(m) {
+			m.live.Cure, m.live.NoCredentials = "name the certificate for clients: "+command, m.live.NoCredentials || m.mayUseTLS
+			m.live.Err = strings.TrimSuffix(m.live.Err, l.nameAnyCA(c)) // the command replaces this generic advice
 		}
 	}
 }
@@ -61,11 +66,8 @@ func (l *Querier) RootCure(ctx context.Context, c *model.Cluster) string {
 	if command := l.suggest(ctx, c, credentials.ca, true); command != "" {
 		return command
 	}
-	return annotateCommand(c, anyPair)
+	return annotateCommand(c, advice.AnyCertificate)
 }
-
-// anyPair is a placeholder for a certificate that the user must find.
-const anyPair = "SECRET/CERT-KEY,KEY-KEY"
 
 // WithoutGivenTLS returns a Querier that uses only the clusters' own certificates, as the controller does. The result is nil if the options
 // of l contain no certificates.
@@ -84,7 +86,7 @@ func annotateCommand(c *model.Cluster, value string, others ...string) string {
 }
 
 func annotate(c *model.Cluster, annotations ...string) string {
-	return advice.Kubectl("annotate sts", c.Key.Name).In(c.Key.Namespace).With("--overwrite", annotations...).String()
+	return advice.AnnotateSet(c.Key, annotations...).String()
 }
 
 // suggest returns a command that selects a better certificate from the namespace's Secrets, and also a CA if the cluster specifies none.
@@ -112,7 +114,7 @@ func (l *Querier) suggest(ctx context.Context, c *model.Cluster, ca []byte, only
 	best, hasCA := l.bestPair(ctx, c, wanted)
 	switch {
 	case found.ca != nil:
-		return annotateCommand(c, cmp.Or(best, anyPair), found.caAnnotation)
+		return annotateCommand(c, cmp.Or(best, advice.AnyCertificate), found.caAnnotation)
 	case best == "":
 		return ""
 	case lacksCA && !hasCA:

@@ -1,16 +1,20 @@
 package volumes
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -58,6 +62,25 @@ func (c *Client) LabelArchive(ctx context.Context, namespace, name string, r v1a
 		}
 		return nil
 	})
+}
+
+// ReserveArchive reserves a released volume for the temporary PVC through which a restore reads the volume. The same request saves the former
+// PVC, so that the volume stays an archive after any crash. cluster is the volume's owner, or empty if the owner is unknown.
+func (c *Client) ReserveArchive(ctx context.Context, pv *corev1.PersistentVolume, namespace, claim, cluster string) error {
+	switch {
+	case !isRetainedIn(pv, namespace):
+		return fmt.Errorf("volume %s is not retained for namespace %s", pv.Name, namespace)
+	case isReservedFor(pv, namespace, claim):
+		return nil
+	}
+	former, wasRead := safety.FormerClaimOf(pv.Annotations, pv.Spec.ClaimRef.Name)
+	if !wasRead {
+		former = safety.FormerClaim{Name: pv.Spec.ClaimRef.Name, Released: ptr.Deref(pv.Status.LastPhaseTransitionTime, metav1.Time{}).Time}
+	}
+	former.Cluster, former.Temporary = cmp.Or(former.Cluster, cluster), claim
+	annotations := labels.Merge(pv.Annotations, labels.Set{v1alpha1.AnnotationFormerClaim: former.String()})
+	return c.setClaimRef(ctx, pv, claim, "",
+		kubeclient.Op("test", "/metadata/resourceVersion", pv.ResourceVersion), kubeclient.Op("add", "/metadata/annotations", annotations))
 }
 
 // MarkFilled annotates a member's new PVC as containing the cluster's data, which has existed since the given time. It does nothing if the

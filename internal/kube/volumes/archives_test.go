@@ -33,3 +33,25 @@ func TestDataKeepsItsAge(t *testing.T) {
 		}
 	}
 }
+
+// TestReadingKeepsFormerClaim reads a volume twice that a StorageClass has retained.
+func TestReadingKeepsFormerClaim(t *testing.T) {
+	released := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	pv := kubetest.RetainedVolume("old", "data-main-0", "deleted")
+	pv.ResourceVersion, pv.Status.LastPhaseTransitionTime = "1", new(metav1.NewTime(released))
+	c := &kubeclient.Clients{Core: fake.NewClientset(pv).CoreV1()}
+	if New(c).ReserveArchive(t.Context(), pv, "other", "first", "main") == nil {
+		t.Error("the volume was reserved for another namespace")
+	}
+	for _, claim := range []string{"first", "first", "second"} {
+		if err := New(c).ReserveArchive(t.Context(), pv, "ns", claim, "main"); err != nil {
+			t.Fatal(err)
+		}
+		pv, _ = c.FindVolume(t.Context(), "old")
+		pv.Status.LastPhaseTransitionTime = new(metav1.Now())
+		want := safety.FormerClaim{Name: "data-main-0", Released: released, Cluster: "main", Temporary: claim}
+		if got, _ := safety.FormerClaimOf(pv.Annotations, pv.Spec.ClaimRef.Name); got != want || pv.Annotations[v1alpha1.AnnotationArchive] != "" {
+			t.Errorf("after reading through PVC %s, the annotations are %v, want only %v", claim, pv.Annotations, want)
+		}
+	}
+}

@@ -1,7 +1,6 @@
 package volumes
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 
@@ -51,7 +50,7 @@ func (c *Client) AdvanceSwap(ctx context.Context, s Swap) (bool, error) {
 	if ref := pv.Spec.ClaimRef; pv.Status.Phase == corev1.VolumeBound && ref != nil && (ref.Name == s.StandIn || ref.Name == s.Name) {
 		return false, nil // The PVC is gone, but the admission policy allows reserving only a Released volume.
 	}
-	if err := c.Reserve(ctx, pv, s.Namespace, s.Name, s.StandIn); err != nil || pv.Status.Phase == corev1.VolumeReleased {
+	if err := c.reserve(ctx, pv, s.Namespace, s.Name, s.StandIn); err != nil || pv.Status.Phase == corev1.VolumeReleased {
 		// Wait until Kubernetes has seen the reservation. Otherwise the PVC would be bound only at the next resync, up to 15 seconds later.
 		return false, err
 	}
@@ -79,16 +78,16 @@ func (c *Client) Vacate(ctx context.Context, claim *corev1.PersistentVolumeClaim
 	return c.DeleteClaim(ctx, claim.Namespace, claim.Name, string(claim.UID))
 }
 
-// Reserve reserves a released volume for the named PVC, which does not exist yet. Unless stand is empty, the volume must have belonged to
-// the temporary PVC stand or to the named PVC.
-func (c *Client) Reserve(ctx context.Context, pv *corev1.PersistentVolume, namespace, name, stand string) error {
+// reserve reserves a released volume for the named PVC, which does not exist yet. The volume must have belonged to the temporary PVC stand or
+// to the named PVC.
+func (c *Client) reserve(ctx context.Context, pv *corev1.PersistentVolume, namespace, name, stand string) error {
 	if isReservedFor(pv, namespace, name) {
 		return nil
 	}
 	ref := pv.Spec.ClaimRef
 	inNamespace := ref != nil && ref.Namespace == namespace
-	if ofClaim := inNamespace && (stand == "" || ref.Name == stand || ref.Name == name); !ofClaim {
-		return fmt.Errorf("volume %s does not belong to PVC %s/%s", pv.Name, namespace, cmp.Or(stand, name))
+	if ofClaim := inNamespace && (ref.Name == stand || ref.Name == name); !ofClaim {
+		return fmt.Errorf("volume %s does not belong to PVC %s/%s", pv.Name, namespace, stand)
 	}
 	return c.setClaimRef(ctx, pv, name, "")
 }
@@ -99,11 +98,11 @@ func isReservedFor(pv *corev1.PersistentVolume, namespace, name string) bool {
 }
 
 // setClaimRef points a volume's claimRef to another PVC in the same namespace. It fails if the claimRef has changed since the volume was
-// read.
-func (c *Client) setClaimRef(ctx context.Context, pv *corev1.PersistentVolume, name string, uid types.UID) error {
+// read. Further operations become part of the same request.
+func (c *Client) setClaimRef(ctx context.Context, pv *corev1.PersistentVolume, name string, uid types.UID, more ...kubeclient.Operation) error {
 	was := pv.Spec.ClaimRef
 	to := corev1.ObjectReference{APIVersion: "v1", Kind: "PersistentVolumeClaim", Namespace: was.Namespace, Name: name, UID: uid}
-	patch := kubeclient.JSONPatch(kubeclient.Op("test", "/spec/claimRef", was), kubeclient.Op("replace", "/spec/claimRef", to))
+	patch := kubeclient.JSONPatch(append(more, kubeclient.Op("test", "/spec/claimRef", was), kubeclient.Op("replace", "/spec/claimRef", to))...)
 	if _, err := c.api.Core.PersistentVolumes().Patch(ctx, pv.Name, types.JSONPatchType, patch, kubeclient.PatchOptions()); err != nil {
 		return fmt.Errorf("reserving volume %s for PVC %s/%s: %w. If the controller lacks permission, bind ClusterRole etcdmember-controller-restore to the controller", pv.Name, was.Namespace, name, err)
 	}

@@ -42,10 +42,12 @@ func WithArchiveAsMember(v *restore.View) *restore.View {
 	return &with
 }
 
-// OtherArchives returns the archives other than the source that have or may have restorable data. The best archive comes first.
+// OtherArchives returns the archives other than the source that have or may have restorable writes. The best archive comes first.
 func OtherArchives(v *restore.View) (all []*v1alpha1.RestoreArchive) {
 	for i := range v.Archives {
-		if a := &v.Archives[i]; a != RequestedArchive(v) && (IsArchiveRestorable(a) || a.Data.State == v1alpha1.RestoreDataUnknown) {
+		a := &v.Archives[i]
+		mayHaveWrites := (IsArchiveRestorable(a) && !history.HasNoWrites(&a.Data)) || a.Data.State == v1alpha1.RestoreDataUnknown
+		if a != RequestedArchive(v) && mayHaveWrites {
 			all = append(all, a)
 		}
 	}

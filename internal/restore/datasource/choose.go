@@ -61,13 +61,13 @@ func WALForSnapshot(v *restore.View) *v1alpha1.RestoreData {
 	return findNewestCorrupt(v, func(d *v1alpha1.RestoreData) bool { return d.Recovery != "" && d.WrittenAt != nil })
 }
 
-// findNewestCorrupt returns the newest corrupt data that passes a test. It returns nil if there is no such data, or if any member has readable data.
+// findNewestCorrupt returns the newest corrupt data that passes a test. It returns nil if there is no such data, or if any member has readable writes.
 // Readable data rules out a recovery even if that data has the alarm CORRUPT. Among equal logs, fully recoverable data is preferred, because a partial
 // recovery counts as a possible loss.
 func findNewestCorrupt(v *restore.View, passes func(*v1alpha1.RestoreData) bool) (best *v1alpha1.RestoreData) {
 	for i := range v.Data {
 		d := &v.Data[i]
-		if history.IsReadable(d) {
+		if history.IsReadable(d) && !history.HasNoWrites(d) {
 			return nil
 		}
 		switch {

@@ -23,9 +23,10 @@ func OtherHistories(v *restore.View) []history.History {
 	return slices.DeleteFunc(histories, func(h history.History) bool { return !IsExternal(v) && slices.Contains(h, MemberData(v)) })
 }
 
-// MayHaveWrites reports whether clients have written to a history, or still can until its members stop. A cluster without writes has revision 1.
-func MayHaveWrites(v *restore.View, h history.History) bool {
-	return slices.ContainsFunc(h, func(d *v1alpha1.RestoreData) bool { return history.MaxRevision(d) != 1 || v.HasServed(d.Member) })
+// MayHaveWrites reports whether clients may have written to a history. A cluster without writes has revision 1. If clients write to a serving
+// history before its members stop, the second survey finds those writes.
+func MayHaveWrites(h history.History) bool {
+	return slices.ContainsFunc(h, func(d *v1alpha1.RestoreData) bool { return history.MaxRevision(d) != 1 || restore.IsTrue(d.V2Keys) })
 }
 
 // DescribeHistory names the members of a history, its revision, and the time of its last write.

@@ -40,7 +40,7 @@ func TestSplitRefused(t *testing.T) {
 			w.on["main-0"], w.on["main-1"] = at("main-0", 3, 9, 1, serving), at("main-1", 3, 9, 1, serving)
 			serves := restore.Live{Answers: true, Serves: true, Revision: 1}
 			w.Live = map[string]restore.Live{"main-0": serves, "main-1": serves, "main-2": {Revision: 190}}
-		}, command + " --allow-data-loss"},
+		}, command},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.world.Confirmed = true
@@ -64,7 +64,7 @@ func TestSplitHealed(t *testing.T) {
 	w.Request.Member, w.Request.AllowDataLoss = "main-2", new(true)
 	_, d = w.run(t)
 	want(t, nil, d, decision.KindWait, v1alpha1.TaskReasonFinishNotConfirmed,
-		"is unknown (writes made after the restored data was saved); all writes to the separate cluster of main-0, main-1 (revision 378, still accepting writes) would be left out")
+		"the loss is at least 377 writes; all writes to the separate cluster of main-0, main-1 (revision 378, still accepting writes) would be left out")
 	w.Confirmed = true
 	w.until(t, restore.StopMembers)
 	w.Set.Gated = false

@@ -33,6 +33,14 @@ func IsEmpty(d *v1alpha1.RestoreData) bool {
 	return withoutWAL || (IsUsable(d) && d.Term == 1 && d.Revision == 1)
 }
 
+// HasNoWrites reports whether a member has certainly never accepted a write. Such a member may have had a leader, and may have the users and roles
+// that a chart creates at each installation, because those requests make no revision.
+func HasNoWrites(d *v1alpha1.RestoreData) bool {
+	// A running member does not report the end of its WAL. DataPath shows that a worker has read the WAL.
+	isWALKnown := !IsFromLiveStatus(d) || d.DataPath != "" || d.Term == 1
+	return IsUsable(d) && MaxRevision(d) == 1 && isWALKnown && !restore.IsTrue(d.V2Keys)
+}
+
 // MayBeVoter reports whether the data can belong to one of the voters. It compares IDs, because a member that was replaced while it was down has the
 // name of its successor. It returns true if an ID is unknown.
 func MayBeVoter(d *v1alpha1.RestoreData, voters []v1alpha1.RestoreVoter) bool {
@@ -57,4 +65,9 @@ func isComparable(d *v1alpha1.RestoreData) bool {
 func AppliedIndex(d *v1alpha1.RestoreData) int64 { return d.Index - d.Unapplied }
 
 // MaxRevision returns the highest revision that the data can reach when the rest of its WAL is applied.
-func MaxRevision(d *v1alpha1.RestoreData) int64 { return d.Revision + d.Unapplied }
+func MaxRevision(d *v1alpha1.RestoreData) int64 {
+	if d.Term == 1 { // A cluster has no leader in term 1, so the entries only list the members.
+		return d.Revision
+	}
+	return d.Revision + d.Unapplied
+}

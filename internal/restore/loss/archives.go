@@ -49,11 +49,11 @@ func isProvenNewer(v *restore.View, a *v1alpha1.RestoreArchive) bool {
 	}
 }
 
-// HasHigherArchive reports whether an archive has a higher revision than the source. The members may then have started empty, so a proof about
-// their own history does not show that nothing is lost.
+// HasHigherArchive reports whether an archive has a higher revision than the source, or an unknown revision. The members may then have started
+// empty, so a proof about their own history does not show that nothing is lost.
 func HasHigherArchive(v *restore.View) bool {
 	_, highest := datasource.Revisions(v)
-	return slices.ContainsFunc(datasource.OtherArchives(v), func(a *v1alpha1.RestoreArchive) bool { return a.Data.Revision > highest })
+	return slices.ContainsFunc(datasource.OtherArchives(v), func(a *v1alpha1.RestoreArchive) bool { return a.Data.Revision > highest || a.Data.Revision == 0 })
 }
 
 // MentionArchives names the archives that may have later writes than the source, although that is not proven, and the command that restores the
@@ -63,17 +63,28 @@ func MentionArchives(v *restore.View) string {
 	if datasource.Exists(v) {
 		_, highest := datasource.Revisions(v)
 		all, lead = slices.DeleteFunc(all, func(a *v1alpha1.RestoreArchive) bool {
-			return isProvenNewer(v, a) || (datasource.IsArchiveRestorable(a) && history.MaxRevision(&a.Data) <= highest)
+			return isProvenNewer(v, a) || (datasource.IsArchiveRestorable(a) && history.MaxRevision(&a.Data) <= highest && !isFromLaterCluster(v, a))
 		}), "later writes may be in "
 	}
+	overlooked := advice.Prefixed("an archive with newer data may have been overlooked: ", v.ArchivesUnlisted)
 	if len(all) == 0 {
-		return advice.Prefixed("an archive with newer data may have been overlooked: ", v.ArchivesUnlisted)
+		return overlooked
 	}
 	var names []string
 	for _, a := range all {
 		names = append(names, describeArchive(a))
 	}
-	return lead + strings.Join(names, " or ") + ". To restore that data, run " + datasource.ArchiveCommand(v, all[0]).Quoted()
+	return lead + strings.Join(names, " or ") + ". To restore that data, run " + datasource.ArchiveCommand(v, all[0]).Quoted() + advice.Prefixed("; ", overlooked)
+}
+
+// isFromLaterCluster reports whether an archive has another history than the source, and was written to later. A low revision then proves
+// nothing, because a reinstalled cluster begins at revision 1.
+func isFromLaterCluster(v *restore.View, a *v1alpha1.RestoreArchive) bool {
+	if v = datasource.WithArchiveAsMember(v); datasource.IsExternal(v) {
+		return false
+	}
+	source := datasource.MemberData(v)
+	return source.WrittenAt.Before(a.Data.WrittenAt) && !datasource.HaveOneHistory(&a.Data, source)
 }
 
 func describeArchive(a *v1alpha1.RestoreArchive) string {

@@ -17,8 +17,9 @@ import (
 func findOnVolumes(v *restore.View) (all []Omission) {
 	leftOut := datasource.OtherHistories(v)
 	for _, h := range leftOut {
-		if datasource.MayHaveWrites(v, h) {
+		if datasource.MayHaveWrites(h) {
 			all = append(all, Omission{
+				Writes: countSeparateWrites(v, h...),
 				What:   "all writes to the separate cluster of " + datasource.DescribeHistory(v, h) + " would be left out, and remain only on the old volumes",
 				Remedy: "restore that cluster's data with --from member=" + h[0].Member,
 			})
@@ -44,6 +45,8 @@ func findOnVolumes(v *restore.View) (all []Omission) {
 func findInMember(v *restore.View, d *v1alpha1.RestoreData) Omission {
 	isSource := !datasource.IsExternal(v) && d == datasource.MemberData(v)
 	switch {
+	case history.HasNoWrites(d):
+		return Omission{}
 	case d.State == v1alpha1.RestoreDataUnknown:
 		return Omission{
 			What: fmt.Sprintf("the data of %s is unknown (%s), and may have later writes than %s", d.Member, d.Message, datasource.Name(v)), Remedy: "make that member's data readable",
@@ -57,7 +60,7 @@ func findInMember(v *restore.View, d *v1alpha1.RestoreData) Omission {
 	// A separate cluster has its own writes even if its revision is lower. Revision 1 means that there are no writes. Higher revisions are handled
 	// below.
 	case !datasource.IsExternal(v) && isSplitFromSource(v, d) && history.MaxRevision(d) != 1 && history.MaxRevision(d) <= history.MaxRevision(datasource.MemberData(v)):
-		return Omission{What: d.Member + " has the data of a separate cluster, whose writes remain only on the old volumes"}
+		return Omission{Writes: countSeparateWrites(v, d), What: d.Member + " has the data of a separate cluster, whose writes remain only on the old volumes"}
 	case isSource || !mayBeNewer(v, d):
 		return Omission{}
 	}
@@ -76,6 +79,8 @@ func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
 		has, remedy = d.Member+" has damaged data in which any key may be missing or old", ""
 	case history.IsRecoverable(d):
 		has = d.Member + " has damaged data that can be recovered"
+	case history.MaxRevision(d) == 1:
+		has, remedy = d.Member+" has no keys, but its WAL could not be read while etcd is running", ""
 	case d.Revision == 0:
 		has = "a running etcd uses the data of " + d.Member
 	case restore.IsTrue(d.Alarmed):

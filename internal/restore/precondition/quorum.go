@@ -35,8 +35,10 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 		return nil
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
 		accept := " with --allow-data-loss"
-		if v.Request.Source == v1alpha1.RestoreFromArchive {
-			accept = "" // The next restore compares the archive with the members' data, and asks for the flag only if a write would be lost.
+		// The next restore compares an archive with the members' data, and asks for the flag only if a write would be lost. A cluster at revision 1
+		// has no write to lose.
+		if v.Request.Source == v1alpha1.RestoreFromArchive || v.Published == 1 {
+			accept = ""
 		}
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. You can still replace the cluster's data with %s, for example if the cluster has started empty. "+
@@ -76,7 +78,7 @@ func adviseComparingData(v *restore.View) string {
 	const unless = ". If the serving members have lost their volumes and may have started empty, first "
 	for _, m := range v.All() {
 		switch d := restore.DataOf(v.Data, m.Name); {
-		case v.HasServed(m.Name):
+		case v.HasServed(m.Name), d != nil && history.HasNoWrites(d):
 		case d == nil:
 			return unless + fmt.Sprintf("compare the data: %s", advice.Plugin("plan restore").For(v.Cluster).With("--from", "member="+m.Name))
 		case history.IsReadable(d) || d.State == v1alpha1.RestoreDataUnknown:

@@ -33,7 +33,7 @@ func refuseToChooseSide(v *restore.View) *decision.Decision {
 		sides = append(sides, datasource.DescribeHistory(v, h))
 	}
 	command := advice.Plugin("restore").For(v.Cluster).With("--from", "member="+histories[0][0].Member)
-	if slices.ContainsFunc(histories[1:], func(h history.History) bool { return datasource.MayHaveWrites(v, h) }) {
+	if slices.ContainsFunc(histories[1:], datasource.MayHaveWrites) {
 		command = command.With("--allow-data-loss")
 	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonSplitCluster,

@@ -20,8 +20,9 @@ import (
 func IsSufficient(v *restore.View) bool {
 	// Do not start the members instead of restoring a requested snapshot. The task would report success with other data, which may be empty.
 	// If the StatefulSet has replicas, the task never starts members. A sufficient quorum then leads to a refusal that points out the intact
-	// data, unless the user has accepted the loss of that data.
-	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && (v.Set.Replicas == 0 || restore.IsTrue(v.Request.AllowDataLoss))
+	// data, unless the user has accepted the loss of that data, or the members have never had a write.
+	mayReplace := v.Set.Replicas == 0 || restore.IsTrue(v.Request.AllowDataLoss) || !slices.ContainsFunc(history.Group(v.Data), datasource.MayHaveWrites)
+	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && mayReplace
 	names, replicas := FindQuorum(v)
 	// Members whose hashes differ would serve different data, so they need a restore from one source.
 	if wantsSnapshot || len(names) == 0 || !history.IsUsable(datasource.MemberData(v)) || loss.IsDisputed(v) {

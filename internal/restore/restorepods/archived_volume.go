@@ -15,10 +15,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// An archived volume is an old volume that a task has retained. A user can restore its data with --from archive=VOLUME. A pod can mount a volume
+// An archived volume is an old volume that a task or a StorageClass has retained. A user can restore its data with --from archive=VOLUME. A pod can mount a volume
 // only through a PVC, so this file checks the volume, and binds the volume to a temporary PVC.
 
 // explainUnusableArchive says why the requested archived volume cannot be restored. The text is empty if the volume is usable, is already in use
@@ -48,6 +49,7 @@ func (c *Client) explainUnusableArchive(ctx context.Context, r *objects) (why st
 		record = v1alpha1.ArchiveRecord{} // Ignore an invalid record. The data itself is checked too.
 	}
 	key := r.cluster.Key
+	former, _ := safety.FormerClaimOf(pv.Annotations, ptr.Deref(pv.Spec.ClaimRef, corev1.ObjectReference{}).Name)
 	switch ref := pv.Spec.ClaimRef; {
 	// Volumes have no namespace. Without this check, a user who may restore in one namespace could read the data of another namespace.
 	case ref == nil || ref.Namespace != key.Namespace:
@@ -56,6 +58,8 @@ func (c *Client) explainUnusableArchive(ctx context.Context, r *objects) (why st
 		return fmt.Sprintf("volume %s is %s with reclaim policy %s. Only a retained volume that no PVC uses can be restored", volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy), false, nil
 	case record.Cluster.Name != "" && record.Cluster.Name != key.Name:
 		return fmt.Sprintf("volume %s has data of another cluster, %s %s", volume, record.Cluster.Kind, record.Cluster.Name), true, nil
+	case former.Cluster != "" && former.Cluster != key.Name:
+		return fmt.Sprintf("volume %s has data of another cluster, %s", volume, former.Cluster), true, nil
 	}
 	return "", false, nil
 }
@@ -81,16 +85,6 @@ func (c *Client) claimArchive(ctx context.Context, r *objects, a *v1alpha1.Resto
 		return "", kubeclient.Refuse(fmt.Errorf("volume %s is %s with reclaim policy %s. Only a retained volume that no PVC uses can be restored",
 			volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy))
 	}
-	// A volume that no task has archived is recognized only by the name of its former PVC, which Reserve overwrites.
-	if pv.Annotations[v1alpha1.AnnotationArchive] == "" && a.Cluster == r.cluster.Key.Name {
-		record := v1alpha1.ArchiveRecord{
-			Cluster: r.t.Spec.ClusterRef, Member: a.Data.Member, Time: ptr.Deref(pv.Status.LastPhaseTransitionTime, r.t.CreationTimestamp),
-			NoSuccessor: v1alpha1.ArchiveNotVerified,
-		}
-		if err := c.volumes.LabelArchive(ctx, r.t.Namespace, volume, record); err != nil {
-			return "", err
-		}
-	}
 	made := &corev1.PersistentVolumeClaim{
 		ObjectMeta: meta,
 		Spec: corev1.PersistentVolumeClaimSpec{
@@ -103,7 +97,7 @@ func (c *Client) claimArchive(ctx context.Context, r *objects, a *v1alpha1.Resto
 		return "", fmt.Errorf("trying PVC %s/%s for the kept volume %s: %w", r.t.Namespace, name, volume, err)
 	}
 	// A released volume still refers to its deleted PVC, and cannot be bound until that reference is changed.
-	if err := c.volumes.Reserve(ctx, pv, r.t.Namespace, name, ""); err != nil {
+	if err := c.volumes.ReserveArchive(ctx, pv, r.t.Namespace, name, a.Cluster); err != nil {
 		return "", err
 	}
 	if _, err := c.api.Core.PersistentVolumeClaims(r.t.Namespace).Create(ctx, made, kubeclient.CreateOptions()); err != nil {

@@ -16,9 +16,10 @@ import (
 // This file adds archives to the restore model, so that the model knows when a better source existed.
 
 // retainedData is the retained data of a voter. isCopied means that the voter has continued on a copy, which is lost.
+// isUnrecorded means that only the StorageClass has kept the volumes.
 type retainedData struct {
 	remains
-	isCopied bool
+	isCopied, isUnrecorded bool
 }
 
 // listArchives returns both volumes of each archived voter. The recorded revision is older than the data.
@@ -61,7 +62,7 @@ func archiveDisasters() iter.Seq[disaster] {
 	for _, had := range []int64{acknowledged, laggingAt} {
 		sound, gone := remains{had, fileSound, fileSound}, remains{had, fileGone, fileGone}
 		fates = append(fates, fate{remains: sound}, fate{remains: gone}, fate{gone, retainedData{remains: sound}},
-			fate{gone, retainedData{remains: remains{had, fileUnreadable, fileUnreadable}}}, fate{gone, retainedData{remains{snapshotAt, fileSound, fileSound}, true}})
+			fate{gone, retainedData{remains: remains{had, fileUnreadable, fileUnreadable}}}, fate{gone, retainedData{remains: remains{snapshotAt, fileSound, fileSound}, isCopied: true}})
 	}
 	return func(yield func(disaster) bool) {
 		n := len(fates)

@@ -53,6 +53,7 @@ type disasterAPI struct {
 	set     *appsv1.StatefulSet
 	claims  []corev1.PersistentVolumeClaim
 	members []v1alpha1.EtcdMember
+	volumes []corev1.PersistentVolume
 	// shape names these objects.
 	shape    string
 	clusters map[string]model.Cluster
@@ -89,6 +90,8 @@ func (a *disasterAPI) answer(r *http.Request) any {
 		return &corev1.PersistentVolumeClaimList{Items: a.claims}
 	case name == "etcdmembers":
 		return v1alpha1.EtcdMemberList{Items: a.members}
+	case name == "persistentvolumes":
+		return &corev1.PersistentVolumeList{Items: a.volumes}
 	case name == "pods":
 		return &corev1.PodList{}
 	}

@@ -25,6 +25,8 @@ type outcome struct {
 	started  bool
 	voters   []string
 	revision int64
+	// asked is the message that the user has confirmed.
+	asked string
 	// statements are the one that was confirmed, and the last one.
 	statements []v1alpha1.RestoreStatement
 }
@@ -85,6 +87,7 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 			if !strings.Contains(next.Message, "kubectl etcdmember rollout finish main -n ns") {
 				a.t.Fatalf("%+v from %s: the task waits for a confirmation, and does not print the command: %s", *d, from, next.Message)
 			}
+			out.asked = next.Message
 			t.Spec.Finish, out.statements = new(true), append(out.statements, *statement.Build(&e.view))
 		case step.Name == restore.SurveyData:
 			each(step.Argument, func(m *restore.Member) {
@@ -95,7 +98,7 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 			e.recordSurvey(step.Argument == restore.WhileStopped)
 			each("", func(m *restore.Member) { m.Reader = restore.Worker{} })
 			if step.Argument != restore.WhileStopped && len(status.Archives) == 0 {
-				e.selectArchives(d.listArchives())
+				e.selectArchives(a.listArchives(d))
 			}
 		case step.Name == restore.SurveyArchives:
 			o.ArchiveReaders = d.readArchives()

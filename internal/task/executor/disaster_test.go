@@ -172,6 +172,8 @@ func (d *disaster) report(ordinal int) restore.Found {
 		f.Layout.WAL, f.Written, f.ClusterID, f.MemberID = "wal/etcd", time.Unix(r.had, 0), "c"+letter, fmt.Sprint(letter, ordinal)
 	}
 	switch {
+	case r.db == fileReinstalled:
+		return d.reportReinstalled(ordinal)
 	case r.db == fileUnreadable:
 		return restore.Found{Err: "input/output error"}
 	case r.db == fileGone && r.wal == fileGone:

@@ -222,7 +222,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
 		Live: map[string]restore.Live{}, LastProgress: lastProgressAt(t), KeepsVolumes: len(st.Archives) > 0,
 		LargestDB: estimate.LargestDatabase(c, t), SnapshotLocation: t.Annotations[v1alpha1.AnnotationSnapshotLocation],
-		LoginSecret: c.Access.LoginSecret,
+		Access: c.Access,
 	}
 	if unlisted := meta.FindStatusCondition(st.Conditions, conditionArchivesListed); unlisted != nil {
 		v.ArchivesUnlisted = unlisted.Message

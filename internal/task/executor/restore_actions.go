@@ -31,8 +31,8 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		step.ReleaseDruid:  e.releaseDruid,
 		step.CreatePod:     e.createPod,
 		step.DeletePod:     func(ctx ctx, s chosen) error { return e.pods.DeletePod(ctx, t.Namespace, podOf(c, s.Member), s.UID) },
-		step.CompareHashes: e.compareWithSource,
-		step.ProbeWrites:   func(ctx ctx, _ chosen) error { return e.databases.probeWrites(ctx, c, probeKey+string(t.UID)) },
+		step.CompareHashes: e.namingLoginFix(e.compareWithSource),
+		step.ProbeWrites:   e.namingLoginFix(func(ctx ctx, _ chosen) error { return e.databases.probeWrites(ctx, c, probeKey+string(t.UID)) }),
 		step.ReleaseMember: func(ctx ctx, s chosen) error { return r.ReleasePlaced(ctx, c, t, s.Member) },
 		step.HoldMember:    func(ctx ctx, s chosen) error { return r.HoldUnplaced(ctx, c, t, s.Member) },
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -50,23 +51,32 @@ func (e *restoreEngine) findArchives(ctx context.Context) {
 		return
 	}
 	all, err := e.restorer.listArchives(ctx, e.c)
+	if skipped := e.selectArchives(all); len(skipped) > 0 {
+		err = errors.Join(err, fmt.Errorf("a task reads at most %d archives, and has not read %s", maxSurveyedArchives, strings.Join(skipped, ", ")))
+	}
 	if err != nil {
 		meta.SetStatusCondition(&e.t.Status.Conditions, metav1.Condition{
 			Type: conditionArchivesListed, Status: metav1.ConditionFalse, Reason: v1alpha1.TaskReasonNotObserved, Message: truncate(err.Error(), 1024),
 			ObservedGeneration: e.t.Generation, LastTransitionTime: metav1.NewTime(e.now()),
 		})
 	}
-	e.selectArchives(all)
 }
 
-// selectArchives records the requested archive, and the archives that are worth reading.
-func (e *restoreEngine) selectArchives(all []model.Archive) {
+// selectArchives records the requested archive, and the archives that are worth reading. It returns the archives for which the status has no room.
+func (e *restoreEngine) selectArchives(all []model.Archive) (skipped []string) {
 	status, v := e.restoreStatus(), e.view
 	v.Data = status.Data
 	candidates := safety.ArchiveCandidates(e.c, all, func(m *model.Member) bool {
 		d := restore.DataOf(v.Data, m.Name)
 		return d != nil && history.IsReadable(d) && !history.IsEmpty(d)
 	})
+	// A snapshot or an archive can be from before an earlier restore. Volumes that only their StorageClass has kept may then be newer, whatever
+	// their age.
+	if v.Request.Source != v1alpha1.RestoreFromSurvivor {
+		candidates = append(candidates, slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool {
+			return a.Recorded || a.State != model.ArchiveKept || a.SharedWith != ""
+		})...)
+	}
 	// If the members have every write of their own history, an archive only matters if that history has started empty.
 	var complete int64
 	if datasource.Exists(&v) && !datasource.IsExternal(&v) && (restart.IsSufficient(&v) || loss.IsProvenComplete(&v)) {
@@ -78,7 +88,11 @@ func (e *restoreEngine) selectArchives(all []model.Archive) {
 	var taken []string
 	for _, a := range slices.Concat(slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool { return !isRequested(a) }), candidates) {
 		isOutdated := a.Revision > 0 && ((complete > 1 && a.Revision <= complete) || history.MayHaveRestoreBetween(a.Revision, datasource.HighestKnownRevision(&v)))
-		if slices.Contains(taken, a.Name) || (isOutdated && !isRequested(a)) || len(status.Archives) == maxSurveyedArchives {
+		if slices.Contains(taken, a.Name) || (isOutdated && !isRequested(a)) {
+			continue
+		}
+		if len(status.Archives) == maxSurveyedArchives {
+			skipped, taken = append(skipped, a.Name), append(taken, a.Name)
 			continue
 		}
 		record := describeUnreadArchive(a, safety.ArchiveCompanions(all, a, len(v.Members[0].Claims)), isRequested(a))
@@ -86,6 +100,7 @@ func (e *restoreEngine) selectArchives(all []model.Archive) {
 		record.Final = onlyTrue(isCandidate && safety.IsFinalArchive(a))
 		status.Archives, taken = append(status.Archives, record), append(taken, restore.VolumesOf(&record)...)
 	}
+	return skipped
 }
 
 func describeUnreadArchive(a model.Archive, companions []model.Archive, isRequested bool) v1alpha1.RestoreArchive {

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -27,7 +28,7 @@ func liveStateOf(m *model.Member, objects *restore.Objects) restore.Live {
 	l := restore.Live{
 		Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked, Why: cmp.Or(live.Err, live.ServeErr),
 		Denied: live.Refused, LoginNeedsQuorum: live.LoginUnanswered, Ready: pod.Ready == "True", Stuck: pod.Stuck(),
-		ClusterID: m.ClusterID.Value, Revision: m.Revision.Value, Listed: len(live.List),
+		ClusterID: m.ClusterID.Value, Revision: m.Revision.Value, Listed: len(live.List), NeedsPassword: live.NeedsLogin,
 	}
 	if pod.Phase == "Pending" {
 		l.Stuck = cmp.Or(l.Stuck, pod.Message, pod.Trouble.Message)
@@ -59,6 +60,18 @@ func (e *restoreEngine) refusingIfDenied(execute func(context.Context, step.Step
 		mayEnd := preparing && chosen.Name != step.CreatePod
 		if kubeclient.IsRefusal(err) && mayEnd && e.now().Sub(e.lastStepAt()) > engine.ObstacleGrace {
 			e.restoreStatus().Refusal = &v1alpha1.RestoreRefusal{Reason: v1alpha1.TaskReasonDenied, Message: truncate(err.Error(), 4096), Rule: safety.RuleTryFirst}
+		}
+		return err
+	}
+}
+
+// namingLoginFix wraps a step that needs etcd's role root. Newer versions of etcd report their status to any user, so only such a step shows that the
+// restored data does not accept the controller's credentials.
+func (e *restoreEngine) namingLoginFix(execute func(context.Context, step.Step) error) func(context.Context, step.Step) error {
+	return func(ctx context.Context, chosen step.Step) error {
+		err := execute(ctx, chosen)
+		if etcd.IsPermissionDenied(err) {
+			return fmt.Errorf("%w. The data is restored. %s", err, statement.AdviseOnLogin(&e.view))
 		}
 		return err
 	}

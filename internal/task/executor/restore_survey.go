@@ -93,7 +93,7 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 		data.Node, data.DBSize = m.Pod.Node, resource.NewQuantity(c.DBSize.Value, resource.BinarySI)
 		data.Term, data.Index, data.Revision = c.RaftTerm.Value, c.RaftIndex.Value, c.Revision.Value
 		if found := (restore.Found{}); json.Unmarshal([]byte(m.Reader.Result), &found) == nil {
-			data.DataPath, data.WALPath = found.Layout.Data, found.Layout.WAL
+			data.DataPath, data.WALPath, data.Origin = found.Layout.Data, found.Layout.WAL, truncate(found.Origin, 16)
 			data.Index, data.KnownIDs = max(data.Index, int64(found.Index)), knownIDs(&found)
 		}
 		data.Unapplied, data.Learner = max(0, data.Index-c.RaftAppliedIndex.Or(data.Index)), onlyTrue(c.Live.Value.Learner)

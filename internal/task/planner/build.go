@@ -191,7 +191,8 @@ func stoppedMembers(c *model.Cluster, members []v1alpha1.TaskMember) ([]v1alpha1
 			"Pass that member's --data-dir, --name and --initial-advertise-peer-urls, and the full --initial-cluster", c.Key.Argument(), c.Key.Namespace)
 	}
 	return nil, failure.Refusef("%s in namespace %s is scaled to zero, and has neither an EtcdMember nor a PVC, so the members are unknown. "+
-		"For a StatefulSet, restore a snapshot with --from. For an Etcd resource, set the intended number of replicas, and run the command again", c.Key.Argument(), c.Key.Namespace)
+		"For a StatefulSet, restore a snapshot with --from, or an archive that %s shows. For an Etcd resource, set the intended number of replicas, "+
+		"and run the command again", c.Key.Argument(), c.Key.Namespace, advice.Plugin("archive list").For(c.Key).Quoted())
 }
 
 // SetNotAfter sets the time by which a task must start. The zero time sets no limit.

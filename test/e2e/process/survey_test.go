@@ -64,6 +64,33 @@ func (c *rawCluster) survey(members ...*rawMember) (all []restore.Found) {
 	return all
 }
 
+// TestSurveyOfNewCluster kills members whose databases lag behind their WALs. Adding a user is no write, but a key that is only in the WAL is one.
+func TestSurveyOfNewCluster(t *testing.T) {
+	t.Parallel()
+	c := startWhole(t, "etcd37", "--backend-batch-interval=1h")
+	client := c.client(c.members...)
+	survey := func(m *rawMember) restore.Found {
+		c.ready(m)
+		c.stop(m, syscall.SIGKILL)
+		return rebuild.Survey(t.Context(), m.paths.Data)
+	}
+	e2e.Eventually(t, e2e.Settled, func() error {
+		_, err := client.UserAdd(t.Context(), "root", "secret")
+		return err
+	})
+	e2e.Eventually(t, e2e.Settled, func() error {
+		_, err := client.Grant(t.Context(), 600)
+		return err
+	})
+	if found := survey(c.members[0]); !found.Sound || found.Revision != 1 || found.Unapplied != 0 {
+		t.Errorf("a member without a write: %+v", found)
+	}
+	c.writeKeys(1, c.members[1:]...)
+	if found := survey(c.members[1]); !found.Sound || found.Revision+found.Unapplied < 2 {
+		t.Errorf("a member with a write: %+v", found)
+	}
+}
+
 // TestBootstrapsAgain: two members lose their volumes while the third is down. With state "new" they get their old IDs and overtake it, and only the first
 // request of the logs tells the clusters apart. With state "existing", which doctor advises, they begin no cluster.
 func TestBootstrapsAgain(t *testing.T) {

@@ -64,6 +64,9 @@ func (ck *Checker) reportMissingHash(m model.Member) {
 		ck.effects.IsCorrupt = true
 		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, l.HashErr, ck.advisor.ReplaceDiffering("save a snapshot of every other member. "+
 			"Then replace this member while the other members have quorum", m))
+	case l.Cure != "" && (l.Serves || l.Denied):
+		ck.found.Add(finding.HashesNotCompared, finding.Warning, m.Name, "the keys were not compared: "+l.HashErr,
+			advice.Do("this does not mean that the data differs. To compare the keys, "+l.Cure))
 	case l.Serves, l.Denied:
 		// The user requested a comparison, so the cluster must not be called Healthy while this member's data is unchecked.
 		ck.found.Add(finding.HashesNotCompared, finding.Warning, m.Name, "the keys were not compared: "+l.HashErr,

@@ -140,3 +140,10 @@ func (fs *Facts) HasEmptyClaim(m model.Member) bool {
 	isNew := fs.IsClaimYoung(c) || m.HasServedBeforeClaim() || fs.Cluster.HasLateClaim(&m)
 	return m.PodState.Known() && isNew && !WasClaimUsedBefore(m) && !served
 }
+
+// MayHaveWrites reports whether a member has or may have accepted a write. The result is false only if the member has just reported etcd's first
+// revision, and has never published a higher one.
+func MayHaveWrites(m model.Member) bool {
+	isAtFirstRevision := m.Revision.Source == model.SourceLive && m.Revision.Value == 1
+	return !isAtFirstRevision || m.RaftIndex.Value > m.RaftAppliedIndex.Value || max(m.LostRevision, m.HighestRevision.Value) > 1
+}

@@ -1,9 +1,6 @@
 package members
 
 import (
-	"regexp"
-	"slices"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
@@ -58,8 +55,9 @@ func (ev *Evaluator) isPodConclusive(m state.Member) bool {
 func (ev *Evaluator) evaluateUnobserved(m *state.Member) state.Vote {
 	m.Basis, m.Role = model.SourcePod, ev.readLeaseRole(*m.Member)
 	message, next := ev.Route.Message(m.Ready.Value.Message), advice.Steps(nil)
-	if denial := secretDenied.FindStringSubmatch(message); denial != nil {
-		message, next = "the controller lacks permission to get Secret "+denial[1]+", which is needed to query etcd", ev.grantSecrets(denial[1], denial[2])
+	if secret, grant := advice.GrantSecrets(ev.Cluster.Key, message, ev.Cluster.Access.Secrets()); grant != nil {
+		message = "the controller lacks permission to get Secret " + secret + ", which is needed to query etcd"
+		next = advice.Do("grant the controller that permission", grant...)
 	}
 	// etcd is ready on a working node, and has not denied access. The network between the controller and the pod is the remaining suspect.
 	if m.PodState.Value.Etcd.Ready && !facts.IsObserverDenied(*m.Member) && !advice.NoPodsRequested(*m.Member) && ev.DescribeLostNode(*m.Member) == "" {
@@ -67,18 +65,4 @@ func (ev *Evaluator) evaluateUnobserved(m *state.Member) state.Vote {
 	}
 	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "only the pod was checked: "+message, next)
 	return ev.evaluatePod(m)
-}
-
-var secretDenied = regexp.MustCompile(`secrets "([^"]+)" is forbidden: User "system:serviceaccount:([^"]+)"`)
-
-// grantSecrets returns the advice that permits a service account to read the cluster's client Secrets.
-func (ev *Evaluator) grantSecrets(denied, account string) advice.Steps {
-	secrets := append(ev.Cluster.Access.Secrets(), denied)
-	slices.Sort(secrets)
-	role := "etcdmember-secrets-" + ev.Cluster.Key.Name + "-" + denied // A Role for the Secret from before a rotation may exist.
-	args := []string{role, "--verb=get", "--resource=secrets"}
-	for _, name := range slices.Compact(secrets) {
-		args = append(args, "--resource-name="+name)
-	}
-	return advice.Do("grant the controller that permission", ev.advisor.Kubectl("create role", args...), ev.advisor.Kubectl("create rolebinding", role, "--role="+role, "--serviceaccount="+account))
 }

@@ -41,6 +41,9 @@ func (adv *Advisor) KeepOnlyCopy(m model.Member) advice.Steps {
 
 // KeepDataOf returns the steps that keep the data of a member while younger members may serve an empty cluster.
 func (adv *Advisor) KeepDataOf(m model.Member, younger []string) advice.Steps {
+	if !facts.MayHaveWrites(m) {
+		return advice.Do("do not restore the data of " + m.Name + ", which has never accepted a write. Compare the data that is served with what clients expect")
+	}
 	keep := advice.Do("do not delete anything. Stop the clients, because " + plural.Enumerate(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data")
 	var save advice.Steps
 	if m.PodState.Value.Etcd.Ready || facts.HasResponded(m) {
@@ -51,7 +54,11 @@ func (adv *Advisor) KeepDataOf(m model.Member, younger []string) advice.Steps {
 	if !restorable || adv.diagnoser.Diagnose(m).Name == diagnosis.DataDamaged {
 		return keep.Then(save).Then(adv.CompareMembers())
 	}
-	restore := adv.startTask(adv.listRepairPrerequisites(), "restore", "--from "+advice.Quote("member="+m.Name)+" --allow-data-loss")
+	flags := "--from " + advice.Quote("member="+m.Name)
+	if len(adv.SelectOthers(m, facts.MayHaveWrites)) > 0 {
+		flags += " --allow-data-loss"
+	}
+	restore := adv.startTask(adv.listRepairPrerequisites(), "restore", flags)
 	if m.PodState.Value.Etcd.Ready { // Only the files show that the members have different histories, and restore reads no member that serves.
 		save = save.Do("stop all members. To do so, " + adv.describeScaleToZero())
 	}

@@ -82,7 +82,7 @@ func (adv *Advisor) PreferRebuild(next advice.Steps) advice.Steps {
 func (adv *Advisor) RestoreBackup(verb string) advice.Steps {
 	const lost = "all members have lost their volumes. "
 	// A restore compares an archive with etcd-druid's backup, but does not know about scheduled snapshots.
-	if archives, _ := adv.findArchives(); len(archives) > 0 && !isLeftBehind(archives[0]) && adv.Cluster.Backups.Known() {
+	if archives, _ := adv.findArchives(); len(archives) > 0 && !adv.isLeftBehind(archives[0]) && adv.Cluster.Backups.Known() {
 		return advice.Lead(lost+"Restore the cluster", adv.Restore(verb, fromArchive+archives[0].Name))
 	}
 	if adv.Cluster.Backups.Known() {
@@ -107,8 +107,11 @@ func LocateSnapshots(s model.SnapshotSchedule) string {
 const fromArchive = "--from archive="
 
 // isLeftBehind reports whether the member has probably continued after the archive was made, so that other data is likely to be newer. Only a task that
-// gives the member another volume records the member's ID.
-func isLeftBehind(a model.Archive) bool { return a.Successor != "" || a.MemberID != "" }
+// gives the member another volume records the member's ID. A cluster that was scaled in has also continued.
+func (adv *Advisor) isLeftBehind(a model.Archive) bool {
+	isScaledIn := adv.Cluster.Wanted.Or(0) > 0 && !adv.Cluster.IsDesired(strings.TrimPrefix(a.Member, adv.Cluster.MemberPrefix+"-"))
+	return a.Successor != "" || a.MemberID != "" || isScaledIn
+}
 
 // findArchives returns the archives that may have newer data than the members, and a sentence that names them. Both are empty if there is no such
 // archive, or if no restore can run.

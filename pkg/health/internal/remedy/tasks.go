@@ -105,7 +105,7 @@ func (adv *Advisor) Restore(verb, flags string) advice.Steps {
 	if len(archives) == 0 {
 		return adv.restoreFrom(verb, flags)
 	}
-	if (flags == "" && !isLeftBehind(archives[0]) && !adv.CanServe()) || flags == "--from "+adv.SomeSnapshot() {
+	if (flags == "" && !adv.isLeftBehind(archives[0]) && !adv.CanServe()) || flags == "--from "+adv.SomeSnapshot() {
 		flags = fromArchive + archives[0].Name
 	}
 	return advice.Lead(". "+sentence, adv.restoreFrom(verb, flags))
@@ -123,7 +123,8 @@ func (adv *Advisor) restoreFrom(verb, flags string) advice.Steps {
 	// lacks.
 	if strings.Contains(flags, "--from") && adv.CanServe() {
 		first = append(first, adv.describeScaleToZero())
-		if !strings.HasPrefix(flags, fromArchive) { // A restore compares an archive with the members, and may find no loss.
+		// A restore compares an archive with the members, and may find no loss.
+		if !strings.HasPrefix(flags, fromArchive) && adv.HasMember(facts.MayHaveWrites) {
 			flags += " --allow-data-loss"
 		}
 	}

@@ -1,0 +1,45 @@
+package loss
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// The other side of a split has its own writes, even if its revision is lower than the source's revision. If that side has started empty, all its
+// writes are left out. Otherwise both sides may share their first writes, and only the lead in revisions is certainly lost.
+
+// countSeparateWrites returns the number of writes of another history that the source certainly lacks.
+func countSeparateWrites(v *restore.View, side ...*v1alpha1.RestoreData) (writes int64) {
+	for _, d := range side {
+		writes = max(writes, countMissingWrites(v, d.Revision))
+		if !datasource.IsExternal(v) && sharesNoWrite(d, datasource.MemberData(v)) {
+			writes = max(writes, d.Revision-1) // Every cluster starts at revision 1.
+		}
+	}
+	return writes
+}
+
+// sharesNoWrite reports whether d has started empty, and the source was not made from d.
+func sharesNoWrite(d, source *v1alpha1.RestoreData) bool {
+	// Members that start again with the same flags get the same IDs. Their WAL then has another beginning, or the source's WAL has lost its beginning.
+	hasOwnWAL := d.Origin != "" && d.Origin != source.Origin && (source.Origin != "" || !history.IsFromLiveStatus(source))
+	if !history.AreDifferent(d.ClusterID, source.ClusterID) && !hasOwnWAL {
+		return false
+	}
+	if revision, equal := history.CompareHashes(d, source); equal && revision > 1 {
+		return false
+	}
+	// A restore task replaces the data of all voters, so the data of a voter is younger than that restore.
+	isVoter := slices.ContainsFunc(source.Voters, func(voter v1alpha1.RestoreVoter) bool { return voter.Name == d.Member })
+	followsRestore := isVoter && history.MayHaveRestoreBetween(d.Revision, source.Revision)
+	return hasEntryForEachRevision(d) && (hasEntryForEachRevision(source) || followsRestore)
+}
+
+// hasEntryForEachRevision distinguishes a cluster that has started empty from a cluster that has started with a snapshot and a new log.
+func hasEntryForEachRevision(d *v1alpha1.RestoreData) bool {
+	return d.Revision <= history.AppliedIndex(d)
+}

@@ -1,0 +1,150 @@
+package executor
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
+	"github.com/etcdmember/kubectl-etcdmember/test/kubetest"
+)
+
+// This file adds a reinstallation to the restore model. The cluster was never adopted, and only its StorageClass has kept the old volumes.
+
+// fileReinstalled is the state of a member that has started an empty cluster under the old IDs. remains.had is then that cluster's revision.
+const fileReinstalled fileState = "reinstalled"
+
+func (d *disaster) reportReinstalled(ordinal int) restore.Found {
+	revision := d.voters[ordinal].had
+	f := restore.Found{
+		Sound: true, ClusterID: "ca", MemberID: fmt.Sprint("a", ordinal), Origin: "again", Term: 2, Index: uint64(revision + notWrites), Revision: revision,
+		Layout: restore.Layout{Data: "data/etcd", WAL: "wal/etcd"}, Written: time.Unix(2*acknowledged, 0),
+	}
+	f.Voters, f.IDs = listed("a", len(d.voters))
+	return f
+}
+
+// listArchives returns the archives that the controller finds. The product's reader has to recognize the volumes that no task has recorded.
+func (a *disasterAPI) listArchives(d *disaster) []model.Archive {
+	a.volumes = nil
+	all := slices.DeleteFunc(d.listArchives(), func(kept model.Archive) bool {
+		if !d.archives[ordinalOf(kept.Name)].isUnrecorded {
+			return false
+		}
+		template, _, _ := strings.Cut(kept.Name, "-")
+		pv := kubetest.RetainedVolume(kept.Name, model.ClaimName(template, kept.Member), "deleted")
+		pv.Status.Phase = corev1.VolumeReleased
+		a.volumes = append(a.volumes, *pv)
+		return true
+	})
+	if len(a.volumes) == 0 {
+		return all
+	}
+	set, err := a.server.Read(a.t.Context(), source.ReadOptions{Namespace: "ns", StatefulSets: []model.Key{disasterKey}, Pods: true, Now: time.Now})
+	if err != nil {
+		a.t.Fatal(err)
+	}
+	found, _, err := a.server.Archives(a.t.Context(), "ns", set.Clusters(disasterKey))
+	if err != nil {
+		a.t.Fatal(err)
+	}
+	return append(all, found...)
+}
+
+// reinstallations are stopped clusters of three voters. The new cluster has no write, or two writes.
+func reinstallations() iter.Seq[disaster] {
+	kept := func(had int64, state fileState) retainedData {
+		return retainedData{remains: remains{had, state, state}, isUnrecorded: true}
+	}
+	ofEarlierRoll := retainedData{remains: remains{snapshotAt, fileSound, fileSound}, isCopied: true}
+	fates := []retainedData{kept(acknowledged, fileSound), kept(laggingAt, fileSound), kept(acknowledged, fileUnreadable), ofEarlierRoll}
+	return func(yield func(disaster) bool) {
+		for _, revision := range []int64{1, 3} {
+			for _, first := range fates {
+				for _, second := range fates {
+					voters := slices.Repeat([]remains{{revision, fileReinstalled, fileReinstalled}}, 3)
+					if !yield(disaster{voters: voters, archives: map[int]retainedData{0: first, 2: second}}) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestRestoreModelAfterReinstallation(t *testing.T) {
+	t.Parallel()
+	api, faults := newDisasterAPI(t), map[string]int{}
+	for d := range reinstallations() {
+		api.show(&d)
+		c, newWrites := api.cluster(&d), d.voters[0].had-1
+		best, sources := int64(0), []string{fromAuto, memberNamed(1), fromFile, fromClaim, fromBackup}
+		for ordinal, a := range d.archives {
+			if best = max(best, a.gives()); a.sound() {
+				sources = append(sources, fmt.Sprint("archive=data-", ordinal))
+			}
+		}
+		for _, from := range sources {
+			out := api.restore(&d, c, from, false)
+			fault := func(is bool, what string) {
+				if !is {
+					return
+				}
+				if faults[what]++; faults[what] <= 2 {
+					t.Errorf("%s\n%+v, from %s\n%+v", what, d, from, out)
+				}
+			}
+			if newWrites > 0 {
+				if strings.HasPrefix(from, "archive=") {
+					fault(out.refused != v1alpha1.TaskReasonNewerData, "the new cluster's writes are left out unasked")
+					out = api.restore(&d, c, from, true)
+					fault(out.refused != "" || out.statements[0].LostWrites < newWrites, "it does not state the new cluster's writes as the least loss")
+					fault(out.refused == "" && out.statements[0].LostWrites > max(newWrites, best-out.revision), "it states more than is lost")
+				} else if out.refused == "" {
+					fault(best > out.revision && !strings.Contains(out.asked, "--from archive="), "it does not name an archive that may be newer")
+				}
+				continue
+			}
+			fault(strings.Contains(out.message, "--from member="), "it advises a member that has no write")
+			if out.refused != "" {
+				advised := advisesArchive.FindStringSubmatch(out.message)
+				if fault(advised == nil, "it refuses without naming an archive"); advised == nil {
+					continue
+				}
+				out = api.restore(&d, c, advised[1], false)
+				if fault(out.refused != "", "the advised command is refused"); out.refused != "" {
+					continue
+				}
+			}
+			fault(out.revision < best, "newer data is left out unasked")
+			fault(out.statements[0].Loss == v1alpha1.LossNone && out.revision < acknowledged, "it says that nothing is lost")
+			for ordinal, a := range d.archives {
+				fault(!a.sound() && !strings.Contains(out.asked, fmt.Sprintf("archive data-%d of main-%[1]d (not read)", ordinal)), "it does not name an unread archive")
+			}
+		}
+	}
+}
+
+// TestRetainedVolumesFromBeforeRestore checks that a return to earlier data reads the retained volumes of that time, or names those that it cannot read.
+func TestRetainedVolumesFromBeforeRestore(t *testing.T) {
+	all := []model.Archive{{Name: "left-out", Cluster: disasterKey, Recorded: true, NoSuccessor: v1alpha1.ArchiveLeftOut, Time: time.Unix(1e6, 0)}}
+	for i := range maxSurveyedArchives + 2 {
+		all = append(all, model.Archive{Name: fmt.Sprint("retained-", i), State: model.ArchiveKept, Cluster: disasterKey, Time: time.Unix(int64(100*i), 0)})
+	}
+	for from, want := range map[string][2]int{fromAuto: {0, 0}, fromFile: {maxSurveyedArchives, 2}, "archive=retained-0": {maxSurveyedArchives, 2}} {
+		e := &restoreEngine{pass: &pass{t: &v1alpha1.EtcdMemberTask{}, c: &model.Cluster{Key: disasterKey}}}
+		e.view.Request, e.view.Members = *requestOf(from, false), []restore.Member{{Name: "main-0"}}
+		skipped := e.selectArchives(all)
+		if got := [2]int{len(e.restoreStatus().Archives), len(skipped)}; got != want {
+			t.Errorf("from %s: got %v archives that are read and skipped, want %v", from, got, want)
+		}
+	}
+}
