@@ -178,6 +178,8 @@ func (w *taskFollower) logWait(t, last *v1alpha1.EtcdMemberTask) {
 		w.waitingSince = w.Now()
 	}
 	needsUser := st.Phase == v1alpha1.TaskPaused || st.Reason == v1alpha1.TaskReasonFinishNotConfirmed
+	// A restore that cannot log in gives up soon, so the user needs the fix at once.
+	needsUser = needsUser || (t.Spec.Config.Restore != nil && st.Reason == v1alpha1.TaskReasonNoAccess)
 	// A user who starts to follow a waiting task wants to know the cause at once.
 	isDue := w.wide || needsUser || w.last == nil || w.Now().Sub(w.waitingSince) >= usualWait
 	if line := printer.PhaseLine(t); isDue && !slices.Contains(w.printedCauses, withoutCounts(line)) {

@@ -166,6 +166,8 @@ func (p *pass) recordStepFailure(ctx context.Context, step step.Step, err error)
 	switch {
 	case reason == v1alpha1.TaskReasonEvictionRefused:
 		message = strings.TrimSuffix(message, ".") + ". Do not delete the pod. The task retries until the eviction is allowed"
+	case errors.As(err, &loginError{}):
+		reason = v1alpha1.TaskReasonNoAccess
 	case !errors.As(err, &defragmentationError{}): // A failed defragmentation has its own advice.
 		message = withRetryAdvice(message)
 	}

@@ -65,13 +65,16 @@ func (e *restoreEngine) refusingIfDenied(execute func(context.Context, step.Step
 	}
 }
 
+// loginError is the failure of a step that needs other credentials. Its message says how to provide them.
+type loginError struct{ error }
+
 // namingLoginFix wraps a step that needs etcd's role root. Newer versions of etcd report their status to any user, so only such a step shows that the
 // restored data does not accept the controller's credentials.
 func (e *restoreEngine) namingLoginFix(execute func(context.Context, step.Step) error) func(context.Context, step.Step) error {
 	return func(ctx context.Context, chosen step.Step) error {
 		err := execute(ctx, chosen)
 		if etcd.IsPermissionDenied(err) {
-			return fmt.Errorf("%w. The data is restored. %s", err, statement.AdviseOnLogin(&e.view))
+			return loginError{fmt.Errorf("%w. The data is restored. %s", err, statement.AdviseOnLogin(&e.view))}
 		}
 		return err
 	}

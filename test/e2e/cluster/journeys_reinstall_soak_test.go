@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -59,12 +60,13 @@ func TestJourneyOtherCertificate(t *testing.T) {
 		j.Lab.Kubectl(t, strings.Fields(command[1])...)
 	}
 	doctor := j.advised(message("Name a client certificate"), "doctor")
+	time.Sleep(3 * time.Second) // The command polls the task.
 	follow(j.run(doctor+" "+e2e.Patiently, 1, "To compare the keys, name the certificate"), `annotate sts .*? --field-manager=\w+`)
 	grant := message("lacks permission to get Secret " + root)
 	follow(grant, `create role [^']*`)
 	follow(grant, `create rolebinding [^']*`)
-	if r := <-ended; r.Code != 0 {
-		t.Errorf("the restore ends with exit code %d", r.Code)
+	if r := <-ended; r.Code != 0 || !strings.Contains(r.Stderr, "Name a client certificate") {
+		t.Errorf("the restore ends with exit code %d, or does not print the fix", r.Code)
 	}
 	j.Wake(t)
 	j.wantKey("kept")

@@ -53,13 +53,13 @@ func TestJourneyFromRetainedVolumes(t *testing.T) {
 		volumes := j.loseClaims()
 		j.Wake(j.t)
 		j.Hibernate(j.t)
-		j.run("archive list "+j.Ref, 0, volumes...)
+		j.run("archive list "+j.Ref, 0, slices.Clone(volumes)...)
 
 		command := j.advised(j.run("restore "+j.Ref+" --yes --timeout=10m", 3, "is newer than the data of"), "restore")
 		j.run(command+" --yes --timeout=10m", 0, "the cluster is restored")
 		j.Wake(j.t)
 		j.wantKey("kept")
-		j.run("archive list "+j.Ref, 0, volumes...)
+		j.run("archive list "+j.Ref, 0, slices.Clone(volumes)...)
 		for _, volume := range volumes {
 			j.run("archive delete "+volume+" --yes", 3, "no label and no task shows")
 		}
