@@ -69,7 +69,8 @@ func surveyData(v *restore.View, stopped bool) *decision.Decision {
 func mustReadVolumes(v *restore.View, m *restore.Member) bool {
 	l := v.Live[m.Name]
 	mayBeLeftOut := l.Serves && v.Request.Member != "" && !v.Live[v.Request.Member].Serves
-	return mayBeLeftOut || !m.Declared.Certain || v.Request.Source != v1alpha1.RestoreFromSurvivor || (!l.Serves && v.Published > l.Revision)
+	mayHaveUnapplied := !l.Serves && v.Published > l.Revision
+	return !m.Declared.Certain || v.Request.Source != v1alpha1.RestoreFromSurvivor || mayHaveUnapplied || mayBeLeftOut
 }
 
 // awaitReaders waits for the workers that read the members' data. It does not depend on the members' responses.
