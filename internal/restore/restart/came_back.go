@@ -35,6 +35,7 @@ func FindLoss(v *restore.View) *Loss {
 			}
 		case history.AreDifferent(l.ClusterID, string(d.ClusterID)):
 			loss.Evidence = cmp.Or(loss.Evidence, fmt.Sprintf("%s serves cluster %s, but had the data of cluster %s", d.Member, l.ClusterID, d.ClusterID))
+		case history.HasNoWrites(d): // The survey does not say which entries such a member has applied.
 		// A snapshot that is restored starts a new log, so the index stays low even after clients have raised the revision.
 		case l.AppliedIndex < history.AppliedIndex(d):
 			loss.Evidence = cmp.Or(loss.Evidence, fmt.Sprintf("%s is at raft entry %d, but had applied entry %d", d.Member, l.AppliedIndex, history.AppliedIndex(d)))
