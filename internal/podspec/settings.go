@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -27,6 +28,8 @@ type Settings struct {
 	Layout model.DeclaredLayout
 	// PeerURLs are nil if they are unknown.
 	PeerURLs []string
+	// ProvisionalFor is how long after the container's start a script may still stop etcd, and start it again. It is 0 if etcd starts only once.
+	ProvisionalFor time.Duration
 
 	places places
 	mounts []corev1.VolumeMount
@@ -64,7 +67,8 @@ func read(p Pod, annotation string) Settings {
 	maps.Copy(host, env)
 	s := newShell(p, host)
 	s.unread = !complete
-	found := s.follow(env.expandAll(slices.Concat(p.Container.Command, p.Container.Args)))
+	words := env.expandAll(slices.Concat(p.Container.Command, p.Container.Args))
+	found := s.follow(words)
 	// Only the command proves that nothing changes the flags on their way to etcd.
 	certain := complete && len(p.Container.Command) > 0 && len(s.starts) == 1 && !s.scripted
 	host["HOSTNAME"] = p.Name
@@ -76,6 +80,7 @@ func read(p Pod, annotation string) Settings {
 	maps.Copy(found.effective, declared)
 	settings := p.settings(found, env, certain || annotated)
 	settings.Layout.Annotated = annotated
+	settings.ProvisionalFor = s.provisionalTime(words)
 	return settings
 }
 

@@ -38,6 +38,9 @@ type shell struct {
 	// scripted is true if a script was read. ended is true if the current branch has left the shell.
 	scripted, ended bool
 	steps           int
+	// execs counts the starts of etcd that replace the shell. hasUnreadScript is true if a script is called that cannot be followed.
+	execs                                           int
+	hasBackgroundJob, inBackground, hasUnreadScript bool
 }
 
 func newShell(p Pod, env variables) *shell {
@@ -81,6 +84,7 @@ func mergeStarts(starts []start, required ...string) start {
 
 // addUnknownStart records a start with unknown flags, for a script that cannot be followed.
 func (s *shell) addUnknownStart() {
+	s.hasUnreadScript = true
 	s.starts = append(s.starts, s.startWith([]string{"--" + flagDataDir, unknown, "--" + flagPeerURLs, unknown}, false))
 }
 
@@ -106,6 +110,9 @@ func (s *shell) run(words []string) {
 			s.starts = append(s.starts, s.startWith(args, true))
 		}
 	case program == "exec":
+		if len(args) > 0 && path.Base(args[0]) == "etcd" && !s.inBackground {
+			s.execs++
+		}
 		s.run(args)
 		s.ended = s.ended || len(args) > 0
 	case program == "read", program == "unset":
@@ -181,7 +188,11 @@ func (s *shell) runShell(args []string) {
 func (s *shell) runFile(name string, args []string) {
 	if text, ok := s.file(name); ok {
 		s.runScript(text, args)
-	} else if s.scripted && slices.ContainsFunc(args, func(word string) bool { return strings.HasPrefix(word, "--") }) {
+		return
+	}
+	// A file of variables, which the script reads with "source", rarely starts anything.
+	s.hasUnreadScript = s.hasUnreadScript || (args != nil && path.Ext(name) == ".sh")
+	if s.scripted && slices.ContainsFunc(args, func(word string) bool { return strings.HasPrefix(word, "--") }) {
 		s.others = append(s.others, s.startWith(args, false))
 	}
 }

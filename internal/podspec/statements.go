@@ -19,7 +19,10 @@ func (s *shell) statement(st *syntax.Stmt) {
 		return
 	}
 	if st.Background {
+		outer := s.inBackground
+		s.hasBackgroundJob, s.inBackground = true, true
 		s.branches([]*syntax.Stmt{{Cmd: st.Cmd}}, nil)
+		s.inBackground = outer
 		return
 	}
 	switch c := st.Cmd.(type) {

@@ -27,7 +27,7 @@ var waitReasons = map[WaitClass][]string{
 		v1alpha1.TaskReasonMeasuring, v1alpha1.TaskReasonPreparingJoin, v1alpha1.TaskReasonProvingStorage,
 		v1alpha1.TaskReasonRebuilding, v1alpha1.TaskReasonRemovingProof, v1alpha1.TaskReasonRevisionAging, v1alpha1.TaskReasonSetDeleting,
 		v1alpha1.TaskReasonSoaking, v1alpha1.TaskReasonStarting, v1alpha1.TaskReasonStopping, v1alpha1.TaskReasonSurveying,
-		v1alpha1.TaskReasonTryingImages, v1alpha1.TaskReasonTryingTransfer,
+		v1alpha1.TaskReasonSettling, v1alpha1.TaskReasonTryingImages, v1alpha1.TaskReasonTryingTransfer,
 	},
 	WaitForOthers: {
 		v1alpha1.TaskReasonClaimInUse, v1alpha1.TaskReasonClaimsNotRead, v1alpha1.TaskReasonNotObserved, v1alpha1.TaskReasonOtherOperation,

@@ -28,7 +28,7 @@ const passingCause = 4 * time.Second
 
 // progressReasons are the waits that are part of the work. Only the heartbeat reports them.
 var progressReasons = []string{
-	v1alpha1.TaskReasonCopying, v1alpha1.TaskReasonRejoining, v1alpha1.TaskReasonSoaking, v1alpha1.TaskReasonPreparingJoin,
+	v1alpha1.TaskReasonCopying, v1alpha1.TaskReasonRejoining, v1alpha1.TaskReasonSoaking, v1alpha1.TaskReasonSettling, v1alpha1.TaskReasonPreparingJoin,
 	v1alpha1.TaskReasonRebuilding, v1alpha1.TaskReasonStarting, v1alpha1.TaskReasonSurveying, v1alpha1.TaskReasonProvingStorage,
 	v1alpha1.TaskReasonTryingTransfer,
 }

@@ -27,6 +27,8 @@ type Workload struct {
 	// keyed by member.
 	Hooks        map[string]StopHooks
 	Measurements map[string]Measurement
+	// Provisional says how long after the start of a container its script may still restart etcd. The key is the name of the member's pod.
+	Provisional map[string]time.Duration
 	// Restarts is keyed by the name of the member's pod.
 	Restarts map[string]Restart
 	Owner    Owner
@@ -184,3 +186,10 @@ const initialWALSize = 2 * 64 << 20
 
 // CopyRoom returns the free space, in bytes, that a member needs to copy a database of the given size from the other members.
 func CopyRoom(database int64) int64 { return database + initialWALSize }
+
+const (
+	// ShortProvisionalStart is the time in which a start script runs etcd for a few requests, such as a check of the membership.
+	ShortProvisionalStart = 20 * time.Second
+	// LongProvisionalStart also covers a script that repeats a failing request for a minute.
+	LongProvisionalStart = 90 * time.Second
+)

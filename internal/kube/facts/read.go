@@ -116,6 +116,11 @@ func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model
 			set = upgraded
 		}
 	}
+	if w.Keeper == "" { // The agent and etcd-druid's wrapper start etcd without a script.
+		if w.Provisional, err = c.readProvisional(ctx, cluster, &set.Set); err != nil {
+			return err
+		}
+	}
 	if w.Restarts, err = c.readRestarts(ctx, cluster, t, &set.Set, pods.Value); err != nil {
 		return err
 	}
@@ -128,6 +133,21 @@ func (c *Client) readPods(ctx context.Context, w *model.Workload, cluster *model
 		return nil
 	}
 	return c.tryNextPods(ctx, w, cluster, t, set, pods.Value)
+}
+
+// readProvisional reads for how long the start script of each pod may run a provisional etcd.
+func (c *Client) readProvisional(ctx context.Context, cluster *model.Cluster, set *appsv1.StatefulSet) (map[string]time.Duration, error) {
+	settings, err := c.sets.ReadSettings(ctx, set, slices.Collect(cluster.DesiredPods()))
+	var all map[string]time.Duration
+	for pod, s := range settings {
+		if s.ProvisionalFor > 0 {
+			if all == nil {
+				all = map[string]time.Duration{}
+			}
+			all[pod] = s.ProvisionalFor
+		}
+	}
+	return all, err
 }
 
 // readNodeStates reads the nodes of the task's members. The result is unknown without permission to read nodes.

@@ -43,6 +43,7 @@ func (b *viewBuilder) addMembers() {
 		b.addMeasurement(&m)
 		b.addDefragmentationFailure(&m)
 		b.addRestartFacts(&m, from)
+		b.addProvisionalTime(&m, from)
 		b.addTiming(&m, from)
 		b.Members = append(b.Members, m)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -95,6 +96,21 @@ func (b *viewBuilder) addRestartFacts(m *view.Member, from *model.Member) {
 	grows := b.Storage.Copy && from.Claim.Known() && b.deriveTarget().size > from.Claim.Value.Requested
 	// A member with a full volume cannot become healthy until the volume is larger. OutOfRoom lets the task copy that member anyway.
 	m.OutOfRoom = down && grows && (crashes || hasJustCrashed(from.PodState.Value.Etcd, b.Now))
+}
+
+// addProvisionalTime adds for how long the member's start script may still restart etcd.
+func (b *viewBuilder) addProvisionalTime(m *view.Member, from *model.Member) {
+	if b.objects == nil || b.objects.Provisional[from.Pod] == 0 {
+		return
+	}
+	m.ProvisionalFor = estimate.StartTimeout(b.objects.Provisional[from.Pod], b.LargestDB)
+	pod, created := from.PodState.Value, b.cluster.Set.Value.Created
+	m.ProvisionalUntil = pod.Etcd.Since.Add(m.ProvisionalFor)
+	// The requests of a script succeed at once in a new cluster, which has no authentication yet.
+	isCreatedWithSet := func(t time.Time) bool { return !t.Before(created) && t.Sub(created) < 5*time.Second }
+	if pod.Etcd.Restarts == 0 && isCreatedWithSet(pod.Created) && isCreatedWithSet(from.Claim.Value.Created) {
+		m.ProvisionalUntil = pod.Etcd.Since.Add(model.ShortProvisionalStart)
+	}
 }
 
 // hasJustCrashed reports whether a container runs only because the kubelet is trying it again.

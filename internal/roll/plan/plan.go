@@ -5,6 +5,7 @@ package plan
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
@@ -36,17 +37,22 @@ func Simulate(v view.View) (steps []step.Step, end decision.Decision) {
 	isNew := !v.Task.Begun
 	s := procedure.NewState(&v)
 	mayCure := s.Procedure != nil && mayReviveMembers(s)
+	// settling is the time that the next step waits for start scripts.
+	var settling time.Duration
 	for range maxDecisions {
-		d := engine.DecideForPlan(v, isNew)
+		d, now := engine.DecideForPlan(v, isNew), v.Now
 		switch {
 		case d.Kind == decision.KindAct, d.Kind == decision.KindWait && d.Step.Name == step.AwaitFinish:
 			// An upgrade's wait for the user's confirmation is shown as a step, so that the plan also shows what follows.
-			d.Step.Takes = estimateStep(s, d.Step)
+			d.Step.Takes, settling = estimateStep(s, d.Step)+settling, 0
 			steps = append(steps, d.Step)
 			simulations[d.Step.Name](s, s.Member(d.Step.Member), d.Step)
 			v.Task.Begun = v.Task.Begun || d.Kind == decision.KindAct
 		case d.Kind == decision.KindWait && simulateWait(s, d):
 			// The awaited event was simulated, so decide again.
+			if d.Reason == v1alpha1.TaskReasonSettling {
+				settling += v.Now.Sub(now)
+			}
 		case d.Kind == decision.KindWait && d.NeedsPerson && isNew && !mayCure:
 			// The real task would take the steps so far, and then wait for a repair while it has the cluster's lock. The steps are dropped, because a
 			// refused task takes none. If the task itself may be the repair (mayCure), the plan shows the steps and the wait instead.

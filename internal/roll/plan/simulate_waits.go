@@ -36,6 +36,8 @@ func simulateWait(s *state.State, d decision.Decision) bool {
 		s.Now = s.Now.Add(*s.Task.Compact)
 	case v1alpha1.TaskReasonSoaking:
 		s.Now = s.Now.Add(s.Task.Soak)
+	case v1alpha1.TaskReasonSettling:
+		s.Now = s.ListProvisionalVoters(s.FindCurrentOrNext())[0].ProvisionalUntil
 	default:
 		m, err := s.FindMemberInProgress()
 		// A wait that cites a safety rule is a failed precondition, and not ordinary progress. A plan cannot assume that its cause goes away.
@@ -70,6 +72,7 @@ func willWaitEnd(s *state.State, reason string, m *view.Member) bool {
 // simulateReturn gives a member the state that it has when it is back.
 func simulateReturn(s *state.State, m *view.Member) {
 	s.Now = s.Now.Add(restart.StuckAfter)
+	m.ProvisionalUntil = s.Now.Add(m.ProvisionalFor - m.Restart.ReadyTakes)
 	if m.OutOfRoom {
 		simulateRecovery(s, m)
 	}

@@ -128,7 +128,7 @@ func checkMemberIsAsRequested(s *state.State, m *view.Member) *decision.Decision
 }
 
 // ensureMemberHasSoaked requires that the member has voted without interruption for the soak time. If another member follows, the soak starts only
-// when the new pod is ready, because a start script may run a temporary etcd until then.
+// when the new pod is ready, because the member counts for neither its Service nor its PodDisruptionBudget until then.
 func ensureMemberHasSoaked(s *state.State, m *view.Member) *decision.Decision {
 	newPod := s.HasEffect(effect.CopiesVolumes | effect.AppliesTemplate | effect.ReplacesData | effect.ExpandsVolumes)
 	// A task that is to pause or end still finishes its member, and must not wait for a pod that may never be ready.

@@ -31,7 +31,7 @@
 //     admission policy is confirmed. A rejoin retains the volumes. A replacement that creates the PVCs also tests the new volumes, holds the pod,
 //     and denies other evictions if its learner would count as ready.
 //  5. In restart.RemovePod, for effect.EvictsPod: PodWillBeRecreated, MembershipIsStable, OtherMembersAreStable, ClaimsAreFree,
-//     QuorumWithoutMember, MemberCanRejoin and MemberIsNotLeader.
+//     QuorumWithoutMember, QuorumHasSettled, MemberCanRejoin and MemberIsNotLeader.
 //     MemberCanRejoin checks that etcd's version can add the member again. MemberCanReturn, below, concerns the replacement pod.
 //     A pod that is not ready is deleted instead, so no PDB applies. A single member's pod is also deleted if downtime is allowed and its PDB
 //     never allows an eviction.
@@ -143,6 +143,7 @@ func init() {
 		{"MemberIsRemovable", safety.RuleOneHistory, effect.EditsMemberList, once(checkMemberIsRemovable)},
 		{"ClaimsAreFree", safety.RuleRetainData, disruptions, once(checkClaimsAreFree)},
 		{"QuorumWithoutMember", safety.RuleKeepQuorum, disruptions, once(checkQuorumWithoutMember)},
+		{"QuorumHasSettled", safety.RuleKeepQuorum, stops, once(checkQuorumHasSettled)},
 		{"MemberCanRejoin", safety.RuleAvoidBadVersions, disruptions, once(checkMemberCanRejoin)},
 		{"MemberCanBegin", safety.RuleLeaderLast, effect.BeginsMember, once(checkMemberCanBegin)},
 		{"MemberIsNotLeader", safety.RuleLeaderLast, stops, once(ensureMemberIsNotLeader)},

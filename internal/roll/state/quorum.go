@@ -46,6 +46,18 @@ func (s *State) IsNeededForQuorum(m *view.Member) bool {
 	return !membership.QuorumWithout(s.CountHealthyWithout(m), s.Membership.Voters)
 }
 
+// ListProvisionalVoters returns the healthy voters other than m whose start script may still restart etcd. The voter for which that ends soonest
+// comes first.
+func (s *State) ListProvisionalVoters(m *view.Member) (voters []*view.Member) {
+	for i := range s.Members {
+		if o := &s.Members[i]; o != m && member.IsHealthyVoter(o) && s.Now.Before(o.ProvisionalUntil) {
+			voters = append(voters, o)
+		}
+	}
+	slices.SortStableFunc(voters, func(a, b *view.Member) int { return a.ProvisionalUntil.Compare(b.ProvisionalUntil) })
+	return voters
+}
+
 // FaultTolerance returns how many of the desired members can be down while the others still form a quorum.
 // The result describes the configured size, regardless of the member list and health. Use IsNeededForQuorum before stopping a member.
 func (s *State) FaultTolerance() int { return s.Wanted - model.Quorum(s.Wanted) }

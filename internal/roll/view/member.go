@@ -70,6 +70,10 @@ type Member struct {
 	Locator model.Locator
 	// Restart has the facts that decide whether the member can come back after a stop.
 	Restart model.Restart
+	// ProvisionalFor is how long after a start of the container its script may still restart etcd. It is 0 if no script does that.
+	// ProvisionalUntil is when that time ends for the running container.
+	ProvisionalFor   time.Duration
+	ProvisionalUntil time.Time
 	// Attachable is true if its new volume must be attached to a node. SingleMount is true if no second pod can mount its volume.
 	Attachable, SingleMount bool
 	// OutOfRoom is true if the member crashes and the task copies the member to a larger volume. The old volume is then assumed to be full.

@@ -92,30 +92,43 @@ func (h *etcdActuator) advanceLogForSilentMember(ctx context.Context, c *model.C
 // catchUpWithin is how long one call of promote waits for the learner. Under load, a learner is always slightly behind.
 const catchUpWithin = 2 * time.Second
 
+// promote makes a learner a voter, if the learner has caught up. If the learner did not respond when the step was chosen, only the leader checks that.
 func (h *etcdActuator) promote(ctx context.Context, c *model.Cluster, leader, learner, id string) error {
+	member, err := etcd.ParseID(id)
+	if err != nil {
+		return fmt.Errorf("promoting a learner: %w", err)
+	}
 	return h.onMember(ctx, c, leader, func(client *etcd.Client) error {
 		before, err := client.Status(ctx)
 		if err != nil || !before.IsLeader() {
 			return err // The next pass finds the current leader.
 		}
-		p, now := membership.Promotion{Cluster: before.ClusterID.String(), Committed: before.RaftIndex}, &etcd.Status{}
-		err = h.onMember(ctx, c, learner, func(own *etcd.Client) error {
-			return wait.PollUntilContextTimeout(ctx, afterStep, catchUpWithin, true, func(context.Context) (done bool, err error) {
-				if now, err = own.Status(ctx); err == nil {
-					p.LearnerCluster, p.Applied = now.ClusterID.String(), now.RaftAppliedIndex
-				}
-				return p.CaughtUp(), err
-			})
-		})
-		if otherMember := err == nil && now.MemberID.String() != id; otherMember || wait.Interrupted(err) {
-			return ctx.Err()
+		if m := c.Member(learner); m == nil || m.Live.Value.Err == "" {
+			if caughtUp, err := h.awaitCatchUp(ctx, c, learner, member, before); !caughtUp {
+				return err
+			}
 		}
-		if err = cmp.Or(err, p.Check()); err == nil {
-			err = client.PromoteMember(ctx, now.MemberID)
+		if err := client.PromoteMember(ctx, member); !etcd.IsNotLearner(err) && !etcd.IsLearnerNotReady(err) {
+			return err
 		}
-		if etcd.IsNotLearner(err) || etcd.IsLearnerNotReady(err) {
-			return nil
-		}
-		return err
+		return nil
 	})
+}
+
+// awaitCatchUp reports whether the learner has the ID, and has applied everything that is committed according to the leader's status.
+func (h *etcdActuator) awaitCatchUp(ctx context.Context, c *model.Cluster, learner string, id etcd.ID, leader *etcd.Status) (bool, error) {
+	p, now := membership.Promotion{Cluster: leader.ClusterID.String(), Committed: leader.RaftIndex}, &etcd.Status{}
+	err := h.onMember(ctx, c, learner, func(own *etcd.Client) error {
+		return wait.PollUntilContextTimeout(ctx, afterStep, catchUpWithin, true, func(context.Context) (done bool, err error) {
+			if now, err = own.Status(ctx); err == nil {
+				p.LearnerCluster, p.Applied = now.ClusterID.String(), now.RaftAppliedIndex
+			}
+			return p.CaughtUp(), err
+		})
+	})
+	if otherMember := err == nil && now.MemberID != id; otherMember || wait.Interrupted(err) {
+		return false, ctx.Err()
+	}
+	err = cmp.Or(err, p.Check())
+	return err == nil, err
 }

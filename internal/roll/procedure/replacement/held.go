@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/membership"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
@@ -202,11 +203,20 @@ func AwaitVoter(s *state.State, m *view.Member) *decision.Decision {
 		return restart.AwaitPod(s, m)
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
-	case s.HasEffect(effect.JoinsMember) && m.Listed == view.Learner && m.Answers:
+	case isPromotable(s, m):
 		return cmp.Or(precondition.Check(s, effect.ChangesHarmlessly, m), decision.Act(step.Step{Name: step.PromoteLearner, Member: m.Name, UID: m.ID},
 			"promote %s when it has caught up with the leader", m.Name))
 	}
 	return restart.FinishMember(s, m)
+}
+
+// isPromotable reports whether the task may ask the leader to promote the member.
+func isPromotable(s *state.State, m *view.Member) bool {
+	// A start script may keep etcd on loopback until a request succeeds that only voters accept. The leader alone then checks that the learner has
+	// caught up. That check is weaker than ours, so the other voters must be a quorum even with one more voter in the list (rule 1).
+	mayBeOnLoopback := m.ProvisionalFor > 0 && m.Pod.Class == view.PodAlive && !m.Unknown
+	isExpendable := membership.QuorumWithout(s.CountHealthyVoters(), s.Membership.Voters+1)
+	return s.HasEffect(effect.JoinsMember) && m.Listed == view.Learner && (m.Answers || (mayBeOnLoopback && isExpendable))
 }
 
 // refuseLearnerRemoved ends a task whose member can never join, because etcd does not accept a removed ID again.

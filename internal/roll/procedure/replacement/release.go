@@ -94,8 +94,7 @@ func explainFailure(s *state.State, m *view.Member) string {
 // shouldGiveUp reports whether an aborted task has waited long enough for the member.
 func shouldGiveUp(s *state.State, m *view.Member) bool {
 	// Nothing else would promote the task's learner, so the task tries that once before it gives up.
-	awaitsPromotion := m.Listed == view.Learner && m.Answers && m.Join.LastStep != step.PromoteLearner
-	promotable := awaitsPromotion && s.HasEffect(effect.JoinsMember) && precondition.Check(s, effect.ChangesHarmlessly, m) == nil
+	promotable := isPromotable(s, m) && m.Join.LastStep != step.PromoteLearner && precondition.Check(s, effect.ChangesHarmlessly, m) == nil
 	abortedUnhealthy := s.Task.Desired == v1alpha1.DesiredAborted && !member.IsHealthyVoter(m)
 	return m.Join.LeftHeld || (abortedUnhealthy && !promotable && !s.IsAwaitingReturn(m))
 }

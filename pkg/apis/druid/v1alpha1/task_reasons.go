@@ -62,6 +62,7 @@ const (
 	TaskReasonDefragmenting    = "Defragmenting"
 	TaskReasonMeasuring        = "Measuring"
 	TaskReasonTryingImages     = "TryingImages"
+	TaskReasonSettling         = "Settling"
 	TaskReasonSoaking          = "Soaking"
 	TaskReasonRevisionAging    = "RevisionAging"
 	TaskReasonMemberPending    = "MemberPending"
