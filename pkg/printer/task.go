@@ -165,7 +165,11 @@ func writeEvidence(b *strings.Builder, e *v1alpha1.TaskEvidence, before *v1alpha
 		line("Linearizable reads", "%d, %s failed", *e.Samples, failures)
 	}
 	if e.LongestGap != nil {
-		line("Longest gap", "%s", e.LongestGap.Duration)
+		scope := ""
+		if before != nil && len(before.Voters) == 1 {
+			scope = ", on a direct connection. A Service also waits until the pod is ready"
+		}
+		line("Longest gap", "%s%s", e.LongestGap.Duration, scope)
 	}
 	if e.LongestUnobserved != nil {
 		line("Longest time unobserved", "%s", e.LongestUnobserved.Duration)

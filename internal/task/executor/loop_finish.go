@@ -27,6 +27,10 @@ func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, messag
 	if p.refresh != nil && t.Status.StartedAt != nil {
 		p.refresh(ctx, task.Key(t))
 	}
+	if p.kind.serves {
+		p.observers.follow(t, p.c)
+		message += describeLostQuorum(t.Status.Evidence) + describeServiceOutage(t, p.c, p.now())
+	}
 	message += stillDownMessage(t, p.c)
 	t.Status.FinishedAt = &metav1.Time{Time: p.now()}
 	if err := p.save(ctx, phase, "", reason, message); err != nil {

@@ -2,11 +2,52 @@ package executor
 
 import (
 	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// describeLostQuorum returns a suffix for the final message of a task during which the cluster had no quorum, and otherwise an empty string. The
+// downtime of a single member is announced, and is no loss of quorum.
+func describeLostQuorum(e *v1alpha1.TaskEvidence) string {
+	if e == nil || e.MinimumVoters == nil || e.LongestGap == nil || ptr.Deref(e.Failures, 0) == 0 {
+		return ""
+	}
+	// A transfer of leadership can fail one sample within a fraction of this time.
+	if quorum := ptr.Deref(e.Quorum, 0); quorum < 2 || *e.MinimumVoters >= quorum || e.LongestGap.Duration < sampleTimeout {
+		return ""
+	}
+	return fmt.Sprintf(". The cluster was without a quorum during the task. No member served clients for up to %s", e.LongestGap.Round(100*time.Millisecond))
+}
+
+// describeServiceOutage returns a suffix for the final message of a task that has restarted a single member, and otherwise an empty string. The
+// observer connects to the member directly, but a Service sends clients only to a ready pod. c may be nil.
+func describeServiceOutage(t *v1alpha1.EtcdMemberTask, c *model.Cluster, now time.Time) string {
+	if c == nil || c.Wanted.Or(0) != 1 {
+		return ""
+	}
+	for _, s := range slices.Backward(t.Status.Steps) {
+		if !step.Name(s.Name).Disrupts() {
+			continue
+		}
+		switch pod, stopped := podState(c, s.Member), s.RecordedAt.Time; {
+		case pod == nil || pod.UID == string(t.Status.RecordOf(s.Member).OldPodUID):
+		case pod.Ready != "True":
+			return fmt.Sprintf(". The pod of %s is not ready yet, so the Service has been down for %s so far", s.Member, estimate.Format(now.Sub(stopped)))
+		default:
+			return fmt.Sprintf(". The Service was down for about %s, until the pod of %s was ready", estimate.Format(pod.ReadySince.Sub(stopped)), s.Member)
+		}
+		break
+	}
+	return ""
+}
 
 // stillDownMessage returns a suffix for the final message of a task that leaves the current member down, and otherwise an empty string. c is the
 // last observation, and may be nil.

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -48,5 +50,50 @@ func TestRefreshBeforeEnd(t *testing.T) {
 	s.finish(e)
 	if refreshed != 1 {
 		t.Errorf("it was refreshed %d times, and is %s", refreshed, s.task.Status.Phase)
+	}
+}
+
+func TestResultStatesLostQuorum(t *testing.T) {
+	for name, c := range map[string]struct {
+		voters, quorum int32
+		failures       int64
+		gap            time.Duration
+		want           string
+	}{
+		"lost":              {0, 2, 4, 5123 * time.Millisecond, ". The cluster was without a quorum during the task. No member served clients for up to 5.1s"},
+		"kept":              {2, 2, 0, 300 * time.Millisecond, ""},
+		"a new leader":      {0, 2, 1, 500 * time.Millisecond, ""},
+		"a member was slow": {1, 2, 0, 2 * time.Second, ""},
+		"a single member":   {0, 1, 9, 7 * time.Second, ""},
+	} {
+		e := &v1alpha1.TaskEvidence{MinimumVoters: &c.voters, Quorum: &c.quorum, Failures: &c.failures, LongestGap: &metav1.Duration{Duration: c.gap}}
+		if got := describeLostQuorum(e); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestResultStatesOutageOfService(t *testing.T) {
+	stopped := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	task := &v1alpha1.EtcdMemberTask{}
+	task.Status.Members = []memberStatus{{Name: "main-0", OldPodUID: "old"}}
+	task.Status.Steps = []v1alpha1.TaskStep{{Name: "DeleteOnlyPod", Member: "main-0", RecordedAt: v1alpha1.NewMicroTime(stopped)}, {Name: "FinishMember", Member: "main-0"}}
+	for name, c := range map[string]struct {
+		replicas int
+		pod      model.Pod
+		want     string
+	}{
+		"ready":         {1, model.Pod{Ready: "True", ReadySince: stopped.Add(70 * time.Second)}, ". The Service was down for about 70s, until the pod of main-0 was ready"},
+		"not ready":     {1, model.Pod{Ready: "False"}, ". The pod of main-0 is not ready yet, so the Service has been down for 80s so far"},
+		"not restarted": {1, model.Pod{UID: "old", Ready: "True"}, ""},
+		"three members": {3, model.Pod{Ready: "False"}, ""},
+	} {
+		cluster := &model.Cluster{
+			Wanted:  model.Known(c.replicas, model.SourceWorkload, stopped),
+			Members: []model.Member{{Name: "main-0", PodState: model.Known(c.pod, model.SourceWorkload, stopped)}},
+		}
+		if got := describeServiceOutage(task, cluster, stopped.Add(80*time.Second)); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -246,7 +247,31 @@ func (s *summary) downtime() string {
 	case voters < 3:
 		return "the cluster is down while a pod restarts, for about " + estimate.Format(s.outage())
 	}
-	return fmt.Sprintf("none: one member is out at a time, and %d of %d keep the quorum", voters-1, voters) + s.blockedClients()
+	serving, quorum := s.countFewestServing(), s.view.Membership.Quorum()
+	if serving < quorum {
+		return fmt.Sprintf("only %d of %d members serve while one member is out, and quorum is %d", serving, voters, quorum)
+	}
+	text := fmt.Sprintf("none: one member is out at a time, and %d of %d keep the quorum", serving, voters)
+	if serving == quorum && serving < voters-1 {
+		text += ". Other members are down already, so one more failure stops the cluster"
+	}
+	return text + s.blockedClients()
+}
+
+// countFewestServing returns the lowest number of healthy voters while a member is out. A member is expected to be healthy after its turn.
+func (s *summary) countFewestServing() int {
+	healthy := map[string]bool{}
+	for i := range s.view.Members {
+		if m := &s.view.Members[i]; member.IsHealthyVoter(m) {
+			healthy[m.Name] = true
+		}
+	}
+	fewest := len(healthy)
+	for _, name := range s.disrupted() {
+		healthy[name] = true
+		fewest = min(fewest, len(healthy)-1)
+	}
+	return fewest
 }
 
 // blockedClients announces a noticeable defragmentation. The member keeps its connections open meanwhile, so its clients do not move to another member.

@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -32,7 +33,7 @@ func TestSummaryOfDowntime(t *testing.T) {
 		},
 		"nothing stops": {1, step.GrowClaim, "none"},
 	} {
-		v := &view.View{Membership: view.Membership{Voters: c.voters}, Members: []view.Member{{Name: "main-0"}}}
+		v := &view.View{Membership: view.Membership{Voters: c.voters}, Members: healthyVoters(c.voters)}
 		steps := []step.Step{{Name: c.step, Member: "main-0"}, {Name: step.BeginSoak, Member: "main-0", Takes: 12 * time.Second}}
 		if c.step == step.DefragmentMember {
 			steps = []step.Step{{Name: c.step, Member: "main-0", Takes: 12 * time.Second}}
@@ -134,4 +135,38 @@ func TestAfterwards(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
+}
+
+func TestSummaryCountsServingMembers(t *testing.T) {
+	const noMargin = ". Other members are down already, so one more failure stops the cluster"
+	for name, c := range map[string]struct {
+		voters, down  int
+		stopped, want string
+	}{
+		"two of five are down":       {5, 2, "0", "none: one member is out at a time, and 3 of 5 keep the quorum" + noMargin},
+		"two of seven are down":      {7, 2, "0", "none: one member is out at a time, and 5 of 7 keep the quorum"},
+		"a healthy member stops":     {5, 1, "4", "none: one member is out at a time, and 3 of 5 keep the quorum" + noMargin},
+		"the broken member is first": {3, 1, "0 1 2", "none: one member is out at a time, and 2 of 3 keep the quorum"},
+		"there is no quorum":         {3, 2, "0 1", "only 1 of 3 members serve while one member is out, and quorum is 2"},
+	} {
+		v := &view.View{Membership: view.Membership{Known: true, Voters: c.voters}, Members: healthyVoters(c.voters)}
+		for i := range c.down {
+			v.Members[i].Serves = false
+		}
+		var steps []step.Step
+		for _, ordinal := range strings.Fields(c.stopped) {
+			steps = append(steps, step.Step{Name: step.EvictPod, Member: "main-" + ordinal})
+		}
+		p := document.NewTaskPlan(&v1alpha1.EtcdMemberTask{}, steps, decision.Decision{Kind: decision.KindDone}, time.Time{})
+		if got := (&summary{plan: &p, view: v}).downtime(); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func healthyVoters(n int) (members []view.Member) {
+	for i := range n {
+		members = append(members, view.Member{Name: fmt.Sprint("main-", i), Listed: view.Voter, Answers: true, Votes: true, Serves: true, Pod: view.Pod{Exists: true}})
+	}
+	return members
 }
