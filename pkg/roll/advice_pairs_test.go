@@ -101,3 +101,31 @@ func TestMemberWithoutDataBlocksOtherChanges(t *testing.T) {
 		}
 	}
 }
+
+// TestRepairsDoNotPointToEachOther also covers members that have crashed only a few times, so that their loss of data is not proven yet.
+func TestRepairsDoNotPointToEachOther(t *testing.T) {
+	advised := func(name, keeper string, crashLoops bool, broken map[string][]string) string {
+		v := replacementAmong(t, "3.6.16", name, broken)
+		v.Workload.Keeper = keeper
+		for i := range v.Members {
+			v.Members[i].Pod.CrashLoops = v.Members[i].Pod.CrashLoops && crashLoops
+		}
+		_, end := roll.Plan(v)
+		if command := advisedRepair.FindStringSubmatch(end.Message); command != nil && command[1] == "replace" {
+			return command[2]
+		}
+		return ""
+	}
+	for first := range breakages {
+		for second := range breakages {
+			for _, keeper := range []string{"", "Agent"} {
+				for _, crashLoops := range []bool{false, true} {
+					broken := map[string][]string{"main-1": {first}, "main-3": {second}}
+					if advised("main-1", keeper, crashLoops, broken) == "main-3" && advised("main-3", keeper, crashLoops, broken) == "main-1" {
+						t.Errorf("%v, keeper %q, crash loops %t: each replacement advises the other", broken, keeper, crashLoops)
+					}
+				}
+			}
+		}
+	}
+}

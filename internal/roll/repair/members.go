@@ -36,6 +36,8 @@ func adviseOnMembers(s *state.State) (safety.Repair, string) {
 	isOwn := func(m *view.Member) bool { return s.Task.Type == view.Replace && m.Task }
 	own := s.Find(isOwn)
 	m := cmp.Or(s.Find(func(m *view.Member) bool { return isBroken(s, m) && !isOwn(m) }), s.Find(func(m *view.Member) bool { return isBroken(s, m) }))
+	// The replacement of m would then be refused with the advice to run this task.
+	isMutual := m != nil && own != nil && m != own && s.BlocksRepairOfOthers(own)
 	switch {
 	case m == nil:
 		return safety.Repair{}, ""
@@ -47,7 +49,9 @@ func adviseOnMembers(s *state.State) (safety.Repair, string) {
 	case own != nil && !own.Answers && own.Listed != view.NotListed && s.FindVoterBlockingAdd(own) != nil:
 		// Replacing the other member would be refused for the same reason.
 		return safety.Repair{}, adviseRemoval(s, s.FindVoterBlockingAdd(own))
-	case s.IsFull(), isOwn(m), m.Pod.LacksImage, m.Pod.LacksConfig, m.MayHaveOriginalData:
+	case isMutual && isCrashLoopAhead(s, m):
+		return safety.Repair{}, ""
+	case s.IsFull(), isOwn(m), isMutual, m.Pod.LacksImage, m.Pod.LacksConfig, m.MayHaveOriginalData:
 		// A new volume would not help, or replace would be refused.
 		return safety.Repair{}, fmt.Sprintf("%s does not come back without a fix. For the cause and the fix, run %s", m.Name, doctorCommand(s))
 	case m.LostData:
@@ -63,6 +67,12 @@ func adviseOnMembers(s *state.State) (safety.Repair, string) {
 	return safety.Repair{Type: safety.RepairByReplace, Member: m.Name}, fmt.Sprintf(
 		"%s does not come back without a fix. For the cause, run %s.%s If the member has lost its data or its node, run %s%s",
 		m.Name, doctorCommand(s), template, ReplaceCommand(s, m).Quoted(), mentionEndOfTask(s))
+}
+
+// isCrashLoopAhead reports whether a few more crashes will show that waiting does not help the member. A repair of another member then continues.
+func isCrashLoopAhead(s *state.State, m *view.Member) bool {
+	crashes := m.Pod.Class == view.PodDead && !m.Pod.LacksImage && !m.Pod.LacksConfig
+	return crashes && !m.Pod.CrashLoops && m.Listed == view.Voter && s.Workload.Keeper == ""
 }
 
 // AdviseOnPod says what to do for a member whose pod cannot start for a cause that new volumes do not remove. It returns an empty string if no such

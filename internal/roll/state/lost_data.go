@@ -25,6 +25,13 @@ func (s *State) MayRepairBefore(other *view.Member) bool {
 	return wasDown || (member.HasTerminatingClaim(m) && other.Serves)
 }
 
+// BlocksRepairOfOthers reports whether m may be without data, but may also still come back. The replacement of another member waits for such a
+// member.
+func (s *State) BlocksRepairOfOthers(m *view.Member) bool {
+	mayLackData := member.HasFreshClaim(m) || m.Listed != view.Voter
+	return !member.IsHealthyVoter(m) && mayLackData && !s.isBeyondRecovery(m)
+}
+
 // isBeyondRecovery reports whether waiting cannot bring a member back with its own data.
 func (s *State) isBeyondRecovery(m *view.Member) bool {
 	switch {
