@@ -48,6 +48,12 @@ func TestWhatCounts(t *testing.T) {
 		})
 	}
 	raised, stranger := warn("alarm raised (alarm=NOSPACE)"), warn(`rejected connection: tls: "10.0.0.9" does not match any of DNSNames`)
+	rejected := func(name string) func(*model.Cluster) {
+		return func(c *model.Cluster) {
+			c.Access.Service = "main"
+			hangs(0, strings.Repeat(warn(`rejected connection: tls: "10.0.0.9" does not match any of DNSNames ["`+name+`"] (lookup `+name+` on 10.96.0.10:53: no such host)`), 20))(c)
+		}
+	}
 	flood := ""
 	for i := range 40 {
 		flood += warn("gremlin " + strings.Repeat("x", i))
@@ -72,9 +78,11 @@ func TestWhatCounts(t *testing.T) {
 				m.Claim.Value.Created, m.Transitions = now.Add(-9*time.Minute), []model.Transition{{State: "Started", Time: now.Add(-8 * time.Minute)}}
 			}), claim(2, func(c *model.Claim) { c.Created = now })), Healthy, "the PVC of main-2 has replaced", "PVC of main-0",
 		},
-		"a rejected local connection": {byPods(3, hangs(0, warn(`rejected connection: tls: "::1" does not match any of DNSNames`))), Degraded, "not ready", "certificate"},
-		"what those log that serve":   {byPods(3, hangs(0, stranger), logging(1, false, stranger)), Degraded, "main-0: not ready", "main-0: a certificate"},
-		"a peer that DNS had not yet": {byPods(3, logging(1, false, stranger)), Healthy, "", "certificate"},
+		"a rejected local connection":       {byPods(3, hangs(0, warn(`rejected connection: tls: "::1" does not match any of DNSNames`))), Degraded, "not ready", "certificate"},
+		"what those log that serve":         {byPods(3, hangs(0, stranger), logging(1, false, stranger)), Degraded, "main-0: not ready", "main-0: a certificate"},
+		"crashing peers lack a DNS record":  {byPods(3, rejected("main-1.main"), endsWith(1, 1, ""), endsWith(2, 1, "")), Unhealthy, "", "certificate"},
+		"a certificate for another Service": {byPods(3, rejected("main-1.old"), endsWith(1, 1, ""), endsWith(2, 1, "")), Unhealthy, "a certificate lacks the name", "resolve"},
+		"a peer that DNS had not yet":       {byPods(3, logging(1, false, stranger)), Healthy, "", "certificate"},
 		"a server certificate that etcd's own gateway can't use": {
 			byPods(3, logging(1, false, strings.Repeat(warn(`grpc: addrConn.createTransport failed to connect to {Addr: 0.0.0.0:2379}: remote error: tls: bad certificate`), 20))),
 			Healthy, "Notice EtcdComplains", "Warning",

@@ -22,6 +22,8 @@ type Clue struct {
 	isFinal bool
 	// isFromKubelet is true for the kubelet's own messages, and false for the output of a container or a probe.
 	isFromKubelet bool
+	// isAboutDNS is true if etcd has rejected a peer only because the name in the peer's certificate does not resolve.
+	isAboutDNS bool
 }
 
 // These are the sources of clues, as a finding names them. A finding describes the container's state anyway, so that source is not quoted.
@@ -124,6 +126,9 @@ func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
 	if probe := inferKillingProbe(d.Member, c); ended && d.KilledBy == "" && probe != "" {
 		d.KilledBy = probe
 		add(fromState, model.LogWarning, "failed "+probe+" probe")
+	}
+	for i := range all {
+		all[i].isAboutDNS = dg.isPeerRecordMissing(d.Member, all[i].Text)
 	}
 	return slices.DeleteFunc(all, func(c Clue) bool {
 		return c.Level < model.LogFatal && (phrase.Regexp(harmlessPattern).MatchString(c.Text) || dg.isRefuted(d.Member, c))

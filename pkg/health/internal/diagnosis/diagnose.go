@@ -191,7 +191,7 @@ func (d *Diagnosis) Match(clues []Clue, allowed func(Cause) bool) bool {
 		}
 		var best *Clue
 		for k, clue := range clues {
-			if clue.isFromKubelet && c.Traits&ByKubelet == 0 {
+			if (clue.isFromKubelet && c.Traits&ByKubelet == 0) || (clue.isAboutDNS && c.Name == CertificateNames) {
 				continue
 			}
 			mayBeError := clue.Level > model.LogInfo || (clue.isFinal && d.hasExitedWithError()) || c.Traits&LoggedAsInfo != 0

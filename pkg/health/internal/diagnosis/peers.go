@@ -1,7 +1,9 @@
 package diagnosis
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
@@ -50,6 +52,19 @@ func (dg *Diagnoser) IsAnyOtherDown(m model.Member) bool {
 	return len(dg.SelectOthers(m, func(o model.Member) bool {
 		unready := o.PodState.Known() && !o.PodState.Value.Etcd.Ready
 		return o.NoPod || unready
+	})) > 0
+}
+
+// isPeerRecordMissing reports whether a message rejects a certificate that has the right name for a member that is down. etcd resolves the names in
+// a peer's certificate to check the peer's address, and a pod that is not ready often has no DNS record.
+func (dg *Diagnoser) isPeerRecordMissing(m model.Member, message string) bool {
+	if !strings.Contains(message, "DNSNames") || !matchesAnyCause(message, NamesUnresolved) {
+		return false
+	}
+	domain := `\.` + regexp.QuoteMeta(dg.Cluster.Access.Service) + `(?:\.` + regexp.QuoteMeta(dg.Cluster.Key.Namespace) + `(?:\.svc[\w.-]*)?)?[^\w.-]`
+	return len(dg.SelectOthers(m, func(o model.Member) bool {
+		isDown := o.NoPod || (o.PodState.Known() && !o.PodState.Value.Etcd.Ready)
+		return isDown && regexp.MustCompile(`[" ]`+regexp.QuoteMeta(o.Pod)+domain).MatchString(message)
 	})) > 0
 }
 
