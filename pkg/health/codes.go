@@ -78,6 +78,7 @@ const (
 	ReplicasDiffer         = finding.ReplicasDiffer
 	RolloutPending         = finding.RolloutPending
 	RolloutFails           = finding.RolloutFails
+	UpdateStrategyLeft     = finding.UpdateStrategyLeft
 	StatefulSetWaits       = finding.StatefulSetWaits
 	ProbeFailsOnAlarm      = finding.ProbeFailsOnAlarm
 	BootstrapsAgain        = finding.BootstrapsAgain

@@ -28,3 +28,14 @@ func TestBootstrapsAgain(t *testing.T) {
 		t.Errorf("the verdict is %s", got)
 	}
 }
+
+func TestUpdateStrategyLeft(t *testing.T) {
+	onDelete := func(c *model.Cluster) { c.Key.Kind, c.Set.Value.UpdateStrategy = model.KindStatefulSet, "OnDelete" }
+	left := func(c *model.Cluster) { c.Set.Value.StrategyLeft = true }
+	if got := findingsOf(asked(3, onDelete, left), UpdateStrategyLeft); !strings.HasPrefix(got, "Warning : a task has left") || !strings.Contains(got, "roll-pods") {
+		t.Errorf("a strategy that a task has left gives %q", got)
+	}
+	if got := findingsOf(asked(3, onDelete), UpdateStrategyLeft); got != "" {
+		t.Errorf("the user's own strategy gives %q", got)
+	}
+}

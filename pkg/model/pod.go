@@ -39,6 +39,8 @@ type StatefulSet struct {
 	ClaimClass string `json:",omitempty"`
 	// Quota is the template's --quota-backend-bytes. It is 0 if the template does not show one.
 	Quota int64 `json:",omitempty"`
+	// StrategyLeft is true if a task has ended and left the update strategy OnDelete, and nobody has set the strategy since.
+	StrategyLeft bool `json:",omitempty"`
 	// NoClaims is true if the StatefulSet has no volume claim template.
 	NoClaims bool
 	// Trouble is the last warning event about a failure to create a pod.

@@ -37,13 +37,19 @@ func describeAfterwards(t *v1alpha1.EtcdMemberTask) string {
 		return slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return slices.Contains(names, step.Name(s.Name)) })
 	}
 	isSetMissing := slices.ContainsFunc(t.Status.Left, func(l v1alpha1.TaskLeftover) bool { return l.Name == string(step.CreateSet) })
+	const onDelete = "the StatefulSet's updateStrategy is OnDelete. If you apply your manifest or chart before all members are done, set OnDelete there first"
+	isStrategyLeft := t.Spec.Config.RollVolumes != nil && isRecorded(step.HoldStrategy) && !isRecorded(step.RestoreStrategy)
 	switch {
+	case planned != "" && t.Status.Phase == v1alpha1.TaskSucceeded && isStrategyLeft:
+		return planned + ". However, " + onDelete
 	case planned == "", t.Status.Phase == v1alpha1.TaskSucceeded:
 		return planned
 	case t.Status.StartedAt == nil, isSetMissing, isRecorded(step.YieldTemplate):
 		return "" // The task's message or its leftovers say what has happened in these cases.
 	case isRecorded(step.CreateSet):
 		return "the task has already recreated the StatefulSet, so " + planned
+	case isStrategyLeft:
+		return onDelete
 	case t.Spec.Config.RollVolumes != nil && !isRecorded(step.OrphanSet, step.SetCapacity):
 		return "this task requires no change to the manifest, because the task has not changed the volume claim templates"
 	}

@@ -20,11 +20,14 @@ func TestAfterwards(t *testing.T) {
 		steps, want string
 		change      func(*v1alpha1.EtcdMemberTask)
 	}{
-		"success":                            {phase: v1alpha1.TaskSucceeded, steps: "OrphanSet CreateSet", want: planned},
-		"running":                            {phase: v1alpha1.TaskRunning, steps: "OrphanSet CreateSet"},
-		"abort after the recreation":         {phase: v1alpha1.TaskAborted, steps: "OrphanSet CreateSet EvictPod", want: recreated},
-		"failure after the recreation":       {phase: v1alpha1.TaskFailed, steps: "OrphanSet CreateSet", want: recreated},
-		"abort of a copy":                    {phase: v1alpha1.TaskAborted, steps: "EvictPod SwitchVolumes", want: unchanged},
+		"success":                      {phase: v1alpha1.TaskSucceeded, steps: "OrphanSet CreateSet", want: planned},
+		"running":                      {phase: v1alpha1.TaskRunning, steps: "OrphanSet CreateSet"},
+		"abort after the recreation":   {phase: v1alpha1.TaskAborted, steps: "OrphanSet CreateSet EvictPod", want: recreated},
+		"failure after the recreation": {phase: v1alpha1.TaskFailed, steps: "OrphanSet CreateSet", want: recreated},
+		"abort of a copy":              {phase: v1alpha1.TaskAborted, steps: "EvictPod SwitchVolumes", want: unchanged},
+		"abort of a move": {phase: v1alpha1.TaskAborted, steps: "HoldStrategy EvictPod",
+			want: "the StatefulSet's updateStrategy is OnDelete. If you apply your manifest or chart before all members are done, set OnDelete there first"},
+		"abort that restores the strategy":   {phase: v1alpha1.TaskAborted, steps: "HoldStrategy EvictPod RestoreStrategy", want: unchanged},
 		"deletion with an unknown effect":    {phase: v1alpha1.TaskAborted, steps: "OrphanSet"},
 		"only the Etcd is changed":           {phase: v1alpha1.TaskAborted, steps: "SetCapacity"},
 		"the template is left to etcd-druid": {phase: v1alpha1.TaskAborted, steps: "OrphanSet CreateSet YieldTemplate OrphanSet CreateSet"},

@@ -27,7 +27,7 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 		key.Kind = model.KindEtcd
 		_, druid := clusters[key]
 		if replicas, _ := o.replicas(); (plain || druid) && int(o.Status.Value.Replicas.Value) < replicas {
-			r.warnings(ctx, "StatefulSet", o.Metadata)
+			r.warnings(ctx, "StatefulSet", o.Metadata.objectMeta)
 		}
 	}
 	claims := map[string]string{}

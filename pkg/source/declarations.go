@@ -18,6 +18,6 @@ func (s *Set) completeDeclarations(ctx context.Context) {
 		complete(v1alpha1.ClusterKindEtcd, &s.etcds[i].Metadata)
 	}
 	for i := range s.statefulSets {
-		complete(v1alpha1.ClusterKindStatefulSet, &s.statefulSets[i].Metadata)
+		complete(v1alpha1.ClusterKindStatefulSet, &s.statefulSets[i].Metadata.objectMeta)
 	}
 }

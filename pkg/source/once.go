@@ -26,7 +26,7 @@ func (s *Set) deduplicate() {
 	s.etcds = deduplicateKind(s, "Etcd", s.etcds, func(o *etcdObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
 	s.tasks = deduplicateKind(s, "EtcdOpsTask", s.tasks, func(o *taskObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
 	s.memberTasks = deduplicateKind(s, kindEtcdMemberTask, s.memberTasks, func(o *memberTaskObject) (*objectMeta, time.Time) { return &o.Metadata.objectMeta, time.Time{} })
-	s.statefulSets = deduplicateKind(s, "StatefulSet", s.statefulSets, func(o *statefulSetObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
+	s.statefulSets = deduplicateKind(s, "StatefulSet", s.statefulSets, func(o *statefulSetObject) (*objectMeta, time.Time) { return &o.Metadata.objectMeta, time.Time{} })
 	s.claims = deduplicateKind(s, "PersistentVolumeClaim", s.claims, func(o *claimObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
 	s.budgets = deduplicateKind(s, "PodDisruptionBudget", s.budgets, func(o *budgetObject) (*objectMeta, time.Time) { return &o.Metadata, time.Time{} })
 	s.cronJobs = deduplicateKind(s, "CronJob", s.cronJobs, func(o *cronJobObject) (*objectMeta, time.Time) {

@@ -48,3 +48,29 @@ func TestTypedPreStopHook(t *testing.T) {
 		}
 	}
 }
+
+// TestStrategyLeft checks, for a server and for a file, that OnDelete counts as left by a task only until somebody sets the strategy.
+func TestStrategyLeft(t *testing.T) {
+	const left = v1alpha1.AnnotationOriginalStrategy
+	for name, c := range map[string]struct {
+		annotation, strategy, managed string
+		want                          bool
+	}{
+		"left":              {left, "OnDelete", `{"f:replicas": {}, "f:updateStrategy": {}}`, true},
+		"chosen afterwards": {left, "OnDelete", `{"f:updateStrategy": {"f:type": {}}}`, false},
+		"reverted":          {left, "RollingUpdate", `{}`, false},
+		"never overridden":  {"other", "OnDelete", `{}`, false},
+	} {
+		raw := []byte(`{"metadata": {"annotations": {"` + c.annotation + `": "{}"}, "managedFields": [{"fieldsV1": {"f:spec": ` + c.managed + `}}]},
+			"spec": {"updateStrategy": {"type": "` + c.strategy + `"}}}`)
+		var typed appsv1.StatefulSet
+		var fromFile, fromServer statefulSetObject
+		if err := errors.Join(json.Unmarshal(raw, &typed), json.Unmarshal(raw, &fromFile)); err != nil {
+			t.Fatal(err)
+		}
+		typedStatefulSet(&typed, &fromServer)
+		if server, file := fromServer.set().StrategyLeft, fromFile.set().StrategyLeft; server != c.want || file != c.want {
+			t.Errorf("%s: got %t for a server and %t for a file, want %t", name, server, file, c.want)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package source
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
@@ -174,8 +175,33 @@ func (o *etcdObject) backups() (model.Backups, bool) {
 	return backups, true
 }
 
+// statefulSetMeta is the metadata of a StatefulSet.
+type statefulSetMeta struct {
+	objectMeta
+	ManagedFields lax[[]lax[managedSetFields]] `json:"managedFields"`
+}
+
+// managedSetFields has the fields of one field manager that say whether the manager has chosen the update strategy.
+type managedSetFields struct {
+	Fields lax[struct {
+		Spec lax[struct {
+			UpdateStrategy lax[struct {
+				Type lax[struct{}] `json:"f:type"`
+			}] `json:"f:updateStrategy"`
+		}] `json:"f:spec"`
+	}] `json:"fieldsV1"`
+}
+
+// isStrategyLeft reports whether a task has left OnDelete. A task gives up its ownership of the field, so a manager of the field has set it later.
+func (o *statefulSetObject) isStrategyLeft() bool {
+	isChosen := slices.ContainsFunc(o.Metadata.ManagedFields.Value, func(m lax[managedSetFields]) bool {
+		return m.Value.Fields.Value.Spec.Value.UpdateStrategy.Value.Type.OK
+	})
+	return o.Spec.Value.UpdateStrategy.Value.Type.Value == "OnDelete" && o.Metadata.Annotations.Value[v1alpha1.AnnotationOriginalStrategy] != "" && !isChosen
+}
+
 type statefulSetObject struct {
-	Metadata objectMeta `json:"metadata"`
+	Metadata statefulSetMeta `json:"metadata"`
 	Spec     lax[struct {
 		Replicas lax[number] `json:"replicas"`
 		Ordinals lax[struct {
@@ -239,6 +265,7 @@ func (o *statefulSetObject) set() model.StatefulSet {
 		Template:       runs.model(),
 		Bootstraps:     o.settings().bootstraps,
 		Quota:          o.settings().quota,
+		StrategyLeft:   o.isStrategyLeft(),
 		NoClaims:       len(spec.VolumeClaimTemplates.Value) == 0,
 	}
 	set.Template.NeverCompacts = o.settings().neverCompacts

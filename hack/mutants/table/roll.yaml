@@ -56,6 +56,34 @@ mutants:
   new: 'case false && s.Now.Sub(r.LastStepAt) > quorumTimeout:'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$/^replace_join$'}
+- rule: 1
+  description: a provisional etcd counts for the quorum
+  file: internal/roll/precondition/start_script.go
+  old: 's.CountHealthyWithout(m)-len(provisional)'
+  new: 's.CountHealthyWithout(m)'
+  tests:
+  - {package: ./pkg/roll, run: '^TestProvisionalEtcd$'}
+- rule: 1
+  description: a script cannot stop a provisional etcd in the background
+  file: internal/podspec/provisional.go
+  old: 's.execs < starts &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/podspec, run: '^TestProvisionalTime$'}
+- rule: 1
+  description: a restarted container has the short provisional time of a new cluster
+  file: internal/roll/builder/pods.go
+  old: 'pod.Etcd.Restarts == 0 && isCreatedWithSet'
+  new: 'isCreatedWithSet'
+  tests:
+  - {package: ./pkg/roll, run: '^TestProvisionalTimeBeginsWithContainer$'}
+- rule: 1
+  description: a learner on loopback is promoted although the quorum would need its vote
+  file: internal/roll/procedure/replacement/held.go
+  old: 's.Membership.Voters+1)'
+  new: 's.Membership.Voters)'
+  tests:
+  - {package: ./pkg/roll, run: '^TestLearnerOnLoopback$'}
 - rule: 2
   description: a learner that was never started is none
   file: internal/roll/precondition/membership.go
@@ -1136,6 +1164,13 @@ mutants:
   new: 'if s.Workload.Template.State != model.TemplateOld {'
   tests:
   - {package: ./internal/task/executor, run: '^TestUpgradeAbortedAfterOldManifest$'}
+- rule: 14
+  description: no task restores a strategy that was left
+  file: internal/roll/cleanup/cleanup.go
+  old: '(s.Workload.StrategyHeld || inherits)'
+  new: '(s.Workload.StrategyHeld || (inherits && false))'
+  tests:
+  - {package: ./pkg/roll, run: '^TestStrategyLeft$'}
 - rule: 15
   description: a single member is stopped although its files were deleted
   file: internal/roll/precondition/data_files.go
@@ -1164,6 +1199,13 @@ mutants:
   new: 'EvictPod:       {traits: Disrupts | Rechecked},'
   tests:
   - {package: ./internal/task/executor, run: '^TestTasks$'}
+- rule: 15
+  description: a strategy that was left is restored while pods are outdated
+  file: internal/roll/state/workload.go
+  old: '(s.Storage.RejoinRequested || s.Workload.StrategyLeft)'
+  new: 's.Storage.RejoinRequested'
+  tests:
+  - {package: ./pkg/roll, run: '^TestStrategyLeft$'}
 - rule: 16
   description: a replaced member gets its claim from a template that differs
   file: internal/roll/builder/join.go
@@ -1185,6 +1227,20 @@ mutants:
   new: 's.KeepTemplate = b.explainFixedTemplate() != "" || ptr.Deref(r.KeepTemplate, b.cluster.ClaimIntent != model.ClaimIntent{})'
   tests:
   - {package: ./pkg/roll, run: '^TestGates'}
+- rule: 18
+  description: the OnDelete of a user is taken for a strategy that was left
+  file: pkg/source/workload.go
+  old: '!= "" && !isChosen'
+  new: '!= "" && (!isChosen || true)'
+  tests:
+  - {package: ./pkg/source, run: '^TestStrategyLeft$'}
+- rule: 19
+  description: two replacements advise each other
+  file: internal/roll/repair/members.go
+  old: 'm != own && s.BlocksRepairOfOthers(own)'
+  new: 'm != own && false'
+  tests:
+  - {package: ./pkg/roll, run: '^TestRepairsDoNotPointToEachOther$'}
 - rule: 20
   description: a roll accepts a revision that has gone back
   file: internal/roll/precondition/member_done.go

@@ -136,18 +136,22 @@ func (c *Client) changeManagers(ctx context.Context, namespace, name string, cha
 // server-side apply with a different number of replicas would conflict. A refused request is ignored, so that the step that starts the
 // members still succeeds.
 func (c *Client) DisownReplicas(ctx context.Context, namespace, name string) error {
-	taken := fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"), fieldpath.MakePathOrDie("spec", "template", "spec", "schedulingGates"))
-	err := c.changeManagers(ctx, namespace, name, func(set *Manifest) (managers []metav1.ManagedFieldsEntry, err error) {
+	err := c.disown(ctx, namespace, name, fieldpath.MakePathOrDie("spec", "replicas"), fieldpath.MakePathOrDie("spec", "template", "spec", "schedulingGates"))
+	if kubeclient.IsRefusal(err) {
+		return nil
+	}
+	return err
+}
+
+// disown drops our ownership of the fields, and of everything below them.
+func (c *Client) disown(ctx context.Context, namespace, name string, fields ...fieldpath.Path) error {
+	return c.changeManagers(ctx, namespace, name, func(set *Manifest) (managers []metav1.ManagedFieldsEntry, err error) {
 		managers = set.Object.GetManagedFields()
 		ours := slices.IndexFunc(managers, isOurs)
 		if ours < 0 {
 			return nil, nil
 		}
-		managers[ours], err = withFields(managers[ours], ownedBy(managers[ours]).RecursiveDifference(taken))
+		managers[ours], err = withFields(managers[ours], ownedBy(managers[ours]).RecursiveDifference(fieldpath.NewSet(fields...)))
 		return managers, err
 	})
-	if kubeclient.IsRefusal(err) {
-		return nil
-	}
-	return err
 }

@@ -332,7 +332,7 @@ func (c *Client) ForgetManifest(ctx context.Context, cluster *model.Cluster, t *
 	if m, err := decode(text); err == nil {
 		// CreateSet and RestoreStrategy do this too, but may have been interrupted. A permanent refusal must not keep the task
 		// from finishing.
-		err := cmp.Or(ReleaseVolumes(ctx, c.api.Core, &m.Set), c.restoreFieldManagers(ctx, m, namespace, cluster.Key.Name))
+		err := cmp.Or(ReleaseVolumes(ctx, c.api.Core, &m.Set), c.restoreFieldManagers(ctx, m, namespace, cluster.Key.Name), c.leaveStrategy(ctx, m, cluster.Key))
 		permanent := apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || kubeclient.IsDenied(err)
 		if err != nil && !permanent {
 			return err

@@ -24,7 +24,7 @@ func (b *viewBuilder) addWorkload() {
 			w.Set = view.SetDeleting
 		}
 		w.Parallel, w.RollingUpdate = set.PodManagement == "Parallel", set.UpdateStrategy != "OnDelete"
-		w.Partitioned = w.RollingUpdate && set.Partition > 0
+		w.Partitioned, w.StrategyLeft = w.RollingUpdate && set.Partition > 0, set.StrategyLeft
 		w.Seen, w.Denied = set.ObservedGeneration >= set.Generation, set.Trouble.Message
 	} else if c.NoSet {
 		w.Set = view.SetAbsent

@@ -19,7 +19,9 @@ func NextStep(s *state.State) *decision.Decision {
 	if c := s.Storage.Canary; c != view.CanaryNone && c != view.CanaryLeaving {
 		return decision.Act(step.Step{Name: step.RemoveProof}, "delete the test volumes and their pods")
 	}
-	if s.Workload.StrategyHeld && s.ExplainKeepingOnDelete() == "" {
+	// Whether pods are outdated is known only after the StatefulSet's controller has seen the latest template.
+	inherits := s.Workload.StrategyLeft && s.Workload.Seen && s.Workload.Gone == "" && s.HasEffect(effect.RestartsPods)
+	if (s.Workload.StrategyHeld || inherits) && s.ExplainKeepingOnDelete() == "" {
 		return workload.RestoreStrategy(s)
 	}
 	// etcd-druid is resumed only after the StatefulSet is in order, because etcd-druid cannot change claim templates. The PDB is deleted last, so
@@ -47,7 +49,7 @@ func awaitStoppedMember(s *state.State) *decision.Decision {
 
 // DescribeLeftovers says what the task could not clean up, in sentences to append to a message.
 func DescribeLeftovers(s *state.State) string {
-	if why := s.ExplainKeepingOnDelete(); why != "" && (s.Workload.StrategyHeld || s.Workload.StrategyLost) {
+	if why := s.ExplainKeepingOnDelete(); why != "" && (s.Workload.StrategyHeld || s.Workload.StrategyLost || s.Workload.StrategyLeft) {
 		return ". The StatefulSet's updateStrategy stays OnDelete, because " + why
 	}
 	if !s.Workload.StrategyLost {

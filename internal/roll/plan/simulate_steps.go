@@ -65,7 +65,7 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 		s.Workload.StrategyHeld, s.Workload.RollingUpdate = true, false
 	},
 	step.RestoreStrategy: func(s *state.State, _ *view.Member, _ step.Step) {
-		s.Workload.StrategyHeld, s.Workload.RollingUpdate = false, true
+		s.Workload.StrategyHeld, s.Workload.StrategyLeft, s.Workload.RollingUpdate = false, false, true
 	},
 
 	step.BeginMember: func(s *state.State, m *view.Member, _ step.Step) {

@@ -44,9 +44,9 @@ func (s *State) ExplainKeepingOnDelete() string {
 	switch {
 	case s.WouldRolloutDowngrade():
 		return "the pod template has the old image again. Set the new image before any pod restarts"
-	case s.Storage.RejoinRequested && !s.Workload.Druid && s.HasOutdatedPod():
+	case (s.Storage.RejoinRequested || s.Workload.StrategyLeft) && !s.Workload.Druid && s.HasOutdatedPod():
 		return "some members have an older pod template, and the new template may not fit the nodes of their volumes. " +
-			"Move those members or run roll-pods before you set RollingUpdate again"
+			"Move those members or run roll-pods. Until then, do not apply a manifest or chart that sets RollingUpdate"
 	}
 	return ""
 }

@@ -52,6 +52,8 @@ type Workload struct {
 	// StrategyHeld is true if the task has set the update strategy to OnDelete, and must restore the original strategy. StrategyLost is true if the
 	// original strategy was not saved.
 	StrategyHeld, StrategyLost bool
+	// StrategyLeft is true if an earlier task has ended and left OnDelete.
+	StrategyLeft bool
 	// ClaimTemplates is how many PVCs a member needs.
 	ClaimTemplates int
 	// Template is the pod template, for Upgrade.

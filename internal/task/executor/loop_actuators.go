@@ -67,6 +67,7 @@ type setChanger interface {
 	CreateSet(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	HoldStrategy(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error
 	RestoreStrategy(ctx context.Context, namespace, name, uid, strategy string, t *v1alpha1.EtcdMemberTask) error
+	RestoreLeftStrategy(ctx context.Context, namespace, name, uid string) error
 	ForgetManifest(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	// ChangeImage sets etcd's new image and flags in the pod template. RestoreImage reverts that change.
 	ChangeImage(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error

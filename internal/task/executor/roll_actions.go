@@ -45,6 +45,9 @@ func (e *rollEngine) actions() map[step.Name]action {
 		step.HoldStrategy: {record: e.recordStrategy, execute: func(ctx ctx, s chosen) error { return e.sets.HoldStrategy(ctx, c, t, s.UID) }},
 		step.RestoreStrategy: {
 			execute: func(ctx ctx, s chosen) error {
+				if e.view.Workload.StrategyLeft {
+					return e.sets.RestoreLeftStrategy(ctx, ns, c.Key.Name, s.UID)
+				}
 				return e.sets.RestoreStrategy(ctx, ns, c.Key.Name, s.UID, t.Status.Workload.UpdateStrategy, t)
 			},
 			// Until this step is done, OnDelete counts as set by the task.

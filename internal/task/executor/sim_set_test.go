@@ -141,6 +141,10 @@ func (s *sim) RestoreStrategy(_ context.Context, _, _, uid, strategy string, t *
 	})
 }
 
+func (s *sim) RestoreLeftStrategy(context.Context, string, string, string) error {
+	panic("the simulation runs one task, so no earlier task can have left a strategy")
+}
+
 func (s *sim) ForgetManifest(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
 	return s.call(func() error {
 		if s.set != nil {

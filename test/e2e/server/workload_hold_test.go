@@ -8,6 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
@@ -47,6 +49,20 @@ func testHoldStrategy(t *testing.T, w *workloads) {
 		}
 	}
 	e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster, w.task))
+
+	// A task that ends with OnDelete leaves the original strategy for a later task, and owns nothing that would conflict with an apply.
+	later := statefulset.New(e2e.MustGet[*kubeclient.Clients](t)(kubeclient.New(w.Config)))
+	for _, restore := range []func(){func() { e2e.NoError(t, later.RestoreLeftStrategy(ctx, w.namespace, "main", uid)) }, apply} {
+		e2e.NoError(t, w.clients.HoldStrategy(ctx, w.cluster, w.task, uid))
+		e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster, w.task))
+		if got := strategy()["type"]; got != "OnDelete" {
+			t.Fatalf("the task has left the strategy %s", got)
+		}
+		restore()
+		if d := cmp.Diff(before, strategy()); d != "" {
+			t.Fatalf("restored after the task (-want +got):\n%s", d)
+		}
+	}
 	set(t, source, map[string]any{"type": "OnDelete"}, "spec", "updateStrategy")
 	apply()
 }

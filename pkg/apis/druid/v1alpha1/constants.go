@@ -90,6 +90,9 @@ const (
 	// AnnotationOwnerPaused declares that the operator or GitOps tool that reconciles a StatefulSet is paused. The value is the
 	// StatefulSet's UID, so the declaration expires when a task recreates the StatefulSet.
 	AnnotationOwnerPaused = "etcdmember.github.io/owner-paused"
+	// AnnotationOriginalStrategy has the StatefulSet's own update strategy as JSON, after a task has ended and left OnDelete in place. A later task
+	// restores that strategy, and removes the annotation.
+	AnnotationOriginalStrategy = "etcdmember.github.io/original-update-strategy"
 	// AnnotationEtcdFlags, on a StatefulSet, declares flags that etcd gets in a way that tasks can't read, such as from a script in the image.
 	// Tasks use --data-dir, --wal-dir and --initial-advertise-peer-urls. $(HOSTNAME) and the container's variables are replaced.
 	AnnotationEtcdFlags = "etcdmember.github.io/etcd-flags"

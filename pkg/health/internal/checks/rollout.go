@@ -60,6 +60,19 @@ func (ck *Checker) checkRollout(s model.StatefulSet) {
 	}
 }
 
+// checkStrategyLeft reports an update strategy that a task could not restore (rule 14).
+func (ck *Checker) checkStrategyLeft(s model.StatefulSet) {
+	if _, isRunning := ck.FindActiveTask(); !s.StrategyLeft || isRunning {
+		return
+	}
+	next := advice.Lead("let a task restore the strategy. No pod restarts", ck.advisor.Roll("roll-pods", ""))
+	if old, _ := ck.ListOutdatedPods(); len(old) > 0 {
+		next = advice.Do("do not apply a manifest or chart that sets RollingUpdate yet. Repeat the unfinished command for " + strings.Join(old, ", ") +
+			", and that task restores the strategy").Then(advice.Lead("if those pods can stay on their nodes, replace them instead", ck.advisor.Roll("roll-pods", "")))
+	}
+	ck.found.Add(finding.UpdateStrategyLeft, finding.Warning, "", "a task has left updateStrategy OnDelete: Kubernetes does not roll out changes of the pod template", next)
+}
+
 // reportPartition reports an update that waits for a person, and not for a pod.
 func (ck *Checker) reportPartition(s model.StatefulSet, old []string) {
 	mixed := ck.describeMixedImages()

@@ -57,6 +57,7 @@ func (ck *Checker) checkStatefulSet() {
 			advice.Do("do not restart any pod. Find out who deleted the StatefulSet, and which finalizer blocks the deletion", ck.advisor.Kubectl("get statefulset", ck.Cluster.Key.Name, "-o", "yaml")))
 	}
 	ck.checkRollout(s)
+	ck.checkStrategyLeft(s)
 	ck.checkOrderedCreation(s)
 	ck.checkInitialClusterState(s)
 }

@@ -80,6 +80,7 @@ const (
 	ReplicasDiffer         Code = "ReplicasDiffer"
 	RolloutPending         Code = "RolloutPending"
 	RolloutFails           Code = "RolloutFails"
+	UpdateStrategyLeft     Code = "UpdateStrategyLeft"
 	StatefulSetWaits       Code = "StatefulSetWaits"
 	ProbeFailsOnAlarm      Code = "ProbeFailsOnAlarm"
 	BootstrapsAgain        Code = "BootstrapsAgain"
