@@ -216,7 +216,8 @@ func isPromotable(s *state.State, m *view.Member) bool {
 	// caught up. That check is weaker than ours, so the other voters must be a quorum even with one more voter in the list (rule 1).
 	mayBeOnLoopback := m.ProvisionalFor > 0 && m.Pod.Class == view.PodAlive && !m.Unknown
 	isExpendable := membership.QuorumWithout(s.CountHealthyVoters(), s.Membership.Voters+1)
-	return s.HasEffect(effect.JoinsMember) && m.Listed == view.Learner && (m.Answers || (mayBeOnLoopback && isExpendable))
+	isOurLearner := s.HasEffect(effect.JoinsMember) && m.Listed == view.Learner
+	return isOurLearner && (m.Answers || (mayBeOnLoopback && isExpendable))
 }
 
 // refuseLearnerRemoved ends a task whose member can never join, because etcd does not accept a removed ID again.
