@@ -542,8 +542,8 @@ mutants:
 - rule: 6
   description: a task ends, and leaves its set OnDelete
   file: internal/roll/cleanup/cleanup.go
-  old: 'if s.Workload.StrategyHeld && s.ExplainKeepingOnDelete() == "" {'
-  new: 'if s.Workload.StrategyHeld && s.Workload.Orphaned {'
+  old: 'if (s.Workload.StrategyHeld || inherits) && s.ExplainKeepingOnDelete() == "" {'
+  new: 'if (s.Workload.StrategyHeld || inherits) && s.Workload.Orphaned {'
   tests:
   - {package: ./pkg/roll, run: '^TestSet$'}
 - rule: 6

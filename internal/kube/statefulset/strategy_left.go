@@ -34,9 +34,11 @@ func (c *Client) leaveStrategy(ctx context.Context, kept *Manifest, cluster mode
 	if err != nil || set == nil || set.Strategy() != onDelete {
 		return err
 	}
-	isOverride := slices.ContainsFunc(set.Object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool {
-		return isOurs(e) && ownedBy(e).Has(fieldpath.MakePathOrDie("spec", "updateStrategy", "type"))
+	managers := slices.DeleteFunc(set.Object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool {
+		return !ownedBy(e).Has(fieldpath.MakePathOrDie("spec", "updateStrategy", "type"))
 	})
+	// If the owner has applied OnDelete too, the strategy is the owner's choice.
+	isOverride := len(managers) == 1 && isOurs(managers[0])
 	// Without stored managers, we own every field of a recreated StatefulSet, including an OnDelete that the user has chosen.
 	if !isOverride || (kept.Strategy() == onDelete && len(kept.managers()) == 0) {
 		return nil

@@ -34,7 +34,7 @@ func TestJourneyMoveLeavesOnDelete(t *testing.T) {
 	const rejoin = " --method rejoin --renew"
 	j.run("roll-volumes "+j.Ref+rejoin+" --soak=20s --wait=false --yes "+e2e.Patiently, 0)
 	j.awaitTask(".status.members[*].votingSince", "Z")
-	if out := j.run("rollout abort "+j.Ref+taskFlags, 0, "updateStrategy stays OnDelete"); strings.Contains(out, "no change to the manifest") {
+	if out := j.run("rollout abort "+j.Ref+" --yes --timeout=5m", 0, "updateStrategy stays OnDelete"); strings.Contains(out, "no change to the manifest") {
 		t.Error("the result says that the manifest needs no change")
 	}
 	wantNoOwnership()

@@ -54,13 +54,15 @@ func TestRollsWithHabits(t *testing.T) {
 			s.makeGarbage(t)
 			j := beginJourney(t, s.Cluster)
 			writes, first := j.Record(t), j.Pods()[0]
+			// Every member restarts before the first change of the membership, which avoids a defect of etcd 3.6 in new clusters.
+			// docs/get-started/compatibility.md describes that defect.
+			j.outdatePods()
+			j.rollKeepingQuorum("roll-pods "+j.Ref, "the newest pod template")
 			j.rollKeepingQuorum("replace " + j.Ref + " " + first)
 			j.rollKeepingQuorum("defrag "+j.Ref, "been defragmented")
 			j.rollKeepingQuorum("move-leader " + j.Ref)
 			j.rollKeepingQuorum("roll-volumes "+j.Ref+" --method copy --renew", "Method: copy")
 			j.rollKeepingQuorum("roll-volumes "+j.Ref+" --method rejoin --renew", "Method: rejoin")
-			j.outdatePods()
-			j.rollKeepingQuorum("roll-pods "+j.Ref, "the newest pod template")
 			j.WaitReady(t)
 			writes.Check(t)
 		})
