@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -31,6 +32,8 @@ type Settings struct {
 	Scripted bool
 	// ErasesData is true if a recognized script erases the data when the member starts without a healthy majority.
 	ErasesData bool
+	// ProvisionalFor is how long after the container's start a script may still stop etcd, and start it again. It is 0 if etcd starts only once.
+	ProvisionalFor time.Duration
 
 	places places
 	mounts []corev1.VolumeMount
@@ -68,7 +71,8 @@ func read(p Pod, annotation string) Settings {
 	maps.Copy(host, env)
 	s := newShell(p, host)
 	s.unread = !complete
-	found := s.follow(env.expandAll(slices.Concat(p.Container.Command, p.Container.Args)))
+	words := env.expandAll(slices.Concat(p.Container.Command, p.Container.Args))
+	found := s.follow(words)
 	// Only the command proves that nothing changes the flags on their way to etcd.
 	certain := complete && len(p.Container.Command) > 0 && len(s.starts) == 1 && !s.scripted
 	host["HOSTNAME"] = p.Name
@@ -83,6 +87,7 @@ func read(p Pod, annotation string) Settings {
 	// The images of the etcd project have no entrypoint script.
 	isDirect := !s.scripted && (len(s.starts) == 1 || (len(p.Container.Command) == 0 && etcdImages.MatchString(p.Container.Image)))
 	settings.Scripted, settings.ErasesData = !isDirect || p.hasInitContainerOnClaim(), found.erasesWithoutMajority(complete)
+	settings.ProvisionalFor = s.provisionalTime(words)
 	return settings
 }
 

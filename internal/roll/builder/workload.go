@@ -25,6 +25,7 @@ func (b *viewBuilder) addWorkload() {
 		}
 		w.Parallel, w.RollingUpdate = set.PodManagement == "Parallel", set.UpdateStrategy != "OnDelete"
 		w.Partitioned, w.Script = w.RollingUpdate && set.Partition > 0, safety.FindErasingScript(c)
+		w.StrategyLeft = set.StrategyLeft
 		w.Seen, w.Denied = set.ObservedGeneration >= set.Generation, set.Trouble.Message
 	} else if c.NoSet {
 		w.Set = view.SetAbsent
