@@ -102,6 +102,13 @@ func TestLive(t *testing.T) {
 		"etcd answers, and its readiness probe has not run yet": {
 			cluster: asked(1, pod(0, unready(20*time.Second))), verdict: Healthy, quorum: "Held 1/1 1", health: "H", leader: "etcd-main-0",
 		},
+		"a provisional etcd answers, and its script keeps failing": {
+			cluster: asked(1, pod(0, failsInScript(70*time.Second))),
+			verdict: Degraded, reason: ContainerNotReady, quorum: "Held 1/1 1", health: "H", leader: "etcd-main-0", codes: "ContainerNotReady",
+		},
+		"etcd answers after a start that has failed at once": {
+			cluster: asked(1, pod(0, failsInScript(time.Second))), verdict: Healthy, quorum: "Held 1/1 1", health: "H", leader: "etcd-main-0",
+		},
 		"all is well": {
 			cluster: asked(3), verdict: Healthy, quorum: "Held 3/3 2", health: "HHH", leader: "etcd-main-0",
 		},
@@ -433,5 +440,23 @@ func TestCorruptMajorityIsRestored(t *testing.T) {
 	r := Judge(cluster(3, at(1, corrupt), at(2, corrupt)), Options{Now: now})
 	if i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Code == DataCorrupt }); i < 0 || !strings.Contains(r.Findings[i].Advice, "plan restore") {
 		t.Errorf("want the advice to restore: %+v", r.Findings)
+	}
+}
+
+// failsInScript gives a pod a last run that has failed after some time, and a current run of ten seconds. The pod was never ready.
+func failsInScript(after time.Duration) func(*model.Pod) {
+	return func(p *model.Pod) {
+		unready(10 * time.Second)(p)
+		p.ReadySince = p.Etcd.Since.Add(-after)
+		p.Etcd.Restarts, p.Etcd.Last = 1, model.Termination{Reason: "Error", ExitCode: 1, Started: p.ReadySince, Time: p.Etcd.Since}
+	}
+}
+
+func TestScriptWithoutLogin(t *testing.T) {
+	c := asked(3, pod(0, failsInScript(70*time.Second)))
+	entries := []model.LogEntry{{Level: model.LogError, Text: "Failed to enable etcd authentication"}}
+	c.Members[0].Logs = []model.Log{{Container: c.Members[0].PodState.Value.Etcd.Name, Previous: true, Entries: entries}}
+	if got := fmt.Sprint(Judge(c, Options{Now: now}).Findings); !strings.Contains(got, "ETCDCTL_USER") {
+		t.Errorf("the findings lack the fix: %s", got)
 	}
 }

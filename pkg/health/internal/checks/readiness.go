@@ -2,6 +2,7 @@ package checks
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -23,7 +24,9 @@ func (ck *Checker) checkPodReadiness() {
 		if p.Ready == "True" {
 			ready++
 		}
-		if c := ck.findUnreadyContainer(m); c.Name != "" {
+		if isStuckInStartScript(m) {
+			ck.reportStuckStartScript(m)
+		} else if c := ck.findUnreadyContainer(m); c.Name != "" {
 			names[c.Name] = append(names[c.Name], m.Name)
 			example[c.Name] = m
 		}
@@ -74,4 +77,29 @@ func (ck *Checker) findUnreadyContainer(m state.Member) model.Container {
 		return p.Etcd // The member has responded, so the probe is wrong.
 	}
 	return model.Container{}
+}
+
+// isStuckInStartScript reports whether a member responds, although its container's last run has failed after a long time without becoming ready.
+// A start script that runs a provisional etcd causes that. Each restart begins a new grace period, so findUnreadyContainer does not see the member.
+func isStuckInStartScript(m state.Member) bool {
+	p := m.PodState.Value
+	last := p.Etcd.Last
+	respondsUnready := m.Health == state.Healthy && p.Ready == "False" && !p.Etcd.Ready && p.Deleting.IsZero()
+	ranUnready := !last.Started.IsZero() && last.Time.Sub(facts.Later(last.Started, p.ReadySince)) > facts.StartGrace/2
+	return respondsUnready && ranUnready && last.ExitCode > 0 && last.ExitCode < 128
+}
+
+// failedLogin matches the last message of Bitnami's scripts if their etcdctl does not log in, and etcd requires a login.
+var failedLogin = regexp.MustCompile(`Failed to enable etcd authentication|Timed out waiting for RBAC`)
+
+func (ck *Checker) reportStuckStartScript(m state.Member) {
+	c := m.PodState.Value.Etcd
+	message := "etcd responds, but may be only a provisional etcd of the start script, which clients cannot reach. The pod has been unready" +
+		ck.DescribeDuration(m.PodState.Value.ReadySince) + ", and the container " + ck.DescribeContainer(c)
+	next := advice.Do("do not restart the other members. Read why the container's last run has failed", ck.advisor.ReadLogs(m.Pod, c.Name, "-p"))
+	if facts.HasLogged(*m.Member, func(e model.LogEntry) bool { return failedLogin.MatchString(e.Text) }) {
+		message += ". Bitnami's script has failed to query etcd without a login"
+		next = ck.advisor.LetScriptLogIn(*m.Member)
+	}
+	ck.found.Add(finding.ContainerNotReady, finding.Warning, m.Name, message, next)
 }

@@ -66,6 +66,12 @@ func (adv *Advisor) editPods(d diagnosis.Diagnosis, change string) advice.Steps 
 	}
 }
 
+// LetScriptLogIn advises how Bitnami's start script gets past an etcd that requires a login for the script's queries.
+func (adv *Advisor) LetScriptLogIn(m model.Member) advice.Steps {
+	return adv.editPods(diagnosis.Diagnosis{Member: m, Container: m.PodState.Value.Etcd},
+		"if the container keeps failing, give the container the variable ETCDCTL_USER with the value root:PASSWORD (chart value extraEnvVars)")
+}
+
 // patchPods continues a sentence with the commands that patch the pod template, and restart only the failing pods.
 func (adv *Advisor) patchPods(d diagnosis.Diagnosis, patch string) advice.Steps {
 	note, strategy := "", ""
