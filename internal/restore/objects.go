@@ -134,12 +134,12 @@ type Worker struct {
 	Message string
 	// Made is the report of a worker that builds new data.
 	Made Made
-	// Attaching is true if the pod has a node, and is waiting for its volumes.
-	Attaching bool
+	// Start is how far the pod's start has come.
+	Start model.PodStart
 	// Failures is the number of times that the pod has failed.
 	Failures int
-	// CannotStart is true if the pod will not run until a person helps. Unschedulable is true if no node currently fits the pod.
-	CannotStart, Unschedulable bool
+	// CannotStart is true if the pod will not run until a person helps.
+	CannotStart bool
 	// NoRoom is true if the pod failed because its volume is too small.
 	NoRoom  bool
 	Node    string

@@ -51,8 +51,9 @@ type Copier struct {
 	// Stale is true if the copier must be recreated. A stale copier is being deleted, was evicted, is not on the member's node, or received
 	// a last-pass request for a different member pod.
 	Stale bool
-	// Pending explains why the copier is not running.
+	// Pending explains why the copier is not running. Start is set while Pending is.
 	Pending  string
+	Start    PodStart
 	Progress Fact[CopyProgress]
 	// InSync is true if as little work as possible is left for the last pass, so the member can be stopped.
 	InSync bool

@@ -175,7 +175,7 @@ type Proof struct {
 	Incomplete bool
 	// Left is true if a test PVC or pod exists. Leaving is true if all remaining test objects are being deleted.
 	Left, Leaving bool
-	// Late is true if the test has run for as long as a cloud provider needs to create and attach a volume.
+	// Late is true if the start of a test pod is overdue.
 	Late bool
 	// Message describes what the test objects are waiting for.
 	Message string

@@ -123,6 +123,11 @@ func TestGatesDuringTask(t *testing.T) {
 		m.Copy.Pod, m.Copy.Copier.Requested = model.HeldPod{UID: "pod", Held: true, Deleting: true, Ended: true}, "pod"
 		m.Copy.Guarded, m.Copy.GuardConfirmed, m.Answers, m.Pod.Terminating, m.Pod.Node = true, true, false, true, "a"
 	}
+	attaching := func(v *roll.View, m *roll.Member) {
+		c := &m.Copy.Copier
+		c.Pending, c.Start, c.InSync = "not mounted", model.PodStart{Stage: model.StartStageAttachment, Since: now, Slow: true}, false
+		v.Now = now.Add(7 * time.Minute)
+	}
 	for name, c := range map[string]struct {
 		shape       string
 		change      func(*roll.View, *roll.Member)
@@ -143,6 +148,12 @@ func TestGatesDuringTask(t *testing.T) {
 			m.Copy.Copier.Pending, v.Now = "1 Too many pods", now.Add(time.Hour)
 		},
 			"Free up capacity on that node", "StorageClass"},
+		"a slow attachment": {copying, attaching, "=> Wait", "AbandonCopy"},
+		"a slow attachment while the member is down": {copying, func(v *roll.View, m *roll.Member) { lastPass(m); attaching(v, m) },
+			"has not started within 3m0s", "SwitchVolumes"},
+		"no VolumeSnapshotClass": {"task archive=VolumeSnapshot begun\nmember main-1 snapshot=Pending\n", func(_ *roll.View, m *roll.Member) {
+			m.Claims[0].SnapshotMessage = "Failed to set default snapshot class with error cannot find default snapshot class"
+		}, "NoVolumeSnapshots", "is being taken"},
 		"a restart for the file system": {"task rollVolumes expand begun keep-template\nmember main-1 begun resize=NeedsPod\n",
 			func(_ *roll.View, m *roll.Member) { m.Restart.NoNodeForOld = "cordoned" }, "Wait, rule 15, Unschedulable", "EvictPod"},
 		"aborted before a rolling update": {

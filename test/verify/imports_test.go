@@ -46,7 +46,7 @@ var mayImport = map[string][]string{
 	"internal/kube/snapshotjob":              {"internal/data/location", "internal/kube/kubeclient", "internal/kube/worker", "pkg/apis", "pkg/etcd", "pkg/model"},
 	"internal/kube/statefulset":              {"internal/kube/declarations", "internal/kube/kubeclient", "internal/member/bootstrap", "internal/podspec", "internal/safety", "pkg/apis", "pkg/etcd", "pkg/model"},
 	"internal/kube/volumes":                  {"internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
-	"internal/kube/worker":                   {"pkg/etcd", "internal/inspect/logs", "internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
+	"internal/kube/worker":                   {"internal/kube/volumes", "pkg/etcd", "internal/inspect/logs", "internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/restore/restorepods":           {"pkg/etcd", "internal/data/transfer", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/nextpod", "internal/kube/placement", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/restore", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/advice":                        {"pkg/model"}, // every package may import it
 	"internal/estimate":                      {"pkg/apis", "pkg/model"},

@@ -59,8 +59,8 @@ mutants:
 - rule: 7
   description: a volume that is being attached counts as unreadable
   file: internal/restore/decide/step_survey.go
-  old: 'reader.Attaching &&'
-  new: 'false &&'
+  old: 'if pod.Lost {'
+  new: 'if true {'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7

@@ -74,7 +74,12 @@ func (c *Client) ReadArchive(ctx context.Context, a model.Archive, agent string,
 	// Clean up even if the command was interrupted.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 	defer cancel()
-	return data, errors.Join(err, r.remove(ctx))
+	removeErr := r.remove(ctx)
+	if err == nil && ctx.Err() != nil && removeErr != nil { // A slow detachment says nothing about the data.
+		tell(fmt.Sprintf("warning: %v. The next run of the command deletes the remaining temporary objects", removeErr))
+		return data, nil
+	}
+	return data, errors.Join(err, removeErr)
 }
 
 func temporaryName(a model.Archive) string { return kubeclient.Shorten(a.Name, "-verify") }
@@ -181,8 +186,9 @@ func (r *archiveReading) waitForResult(ctx context.Context, uid types.UID) (data
 		if err != nil {
 			return false, err
 		}
-		why := worker.WhyPending(pod, nil, warnings)
-		if time.Since(began) > worker.MountWithin {
+		pending := r.workers.ReadPending(ctx, pod, warnings)
+		why := pending.Message
+		if pending.IsOverdue(time.Now()) {
 			return false, fmt.Errorf("the volume can't be read: %s", why)
 		}
 		if time.Since(began) > reportPendingAfter && why != told {

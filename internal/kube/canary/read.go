@@ -42,13 +42,8 @@ func (c *Client) Read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (model.Pr
 		return model.Proof{}, err
 	}
 	p := model.Proof{Left: true}
-	volumes := map[string]*corev1.PersistentVolumeClaim{}
 	for i := range claims {
 		p.Pods = max(p.Pods, canaryPodCount(&claims[i]))
-		p.Late = p.Late || time.Since(claims[i].CreationTimestamp.Time) > worker.MountWithin
-		if claims[i].Status.Phase != corev1.ClaimBound {
-			volumes[claims[i].Labels[v1alpha1.LabelProofPod]] = &claims[i]
-		}
 	}
 	there := 0
 	var waiting []string
@@ -70,10 +65,15 @@ func (c *Client) Read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (model.Pr
 					return model.Proof{}, err
 				}
 			}
-			waiting = append(waiting, fmt.Sprintf("in %s, %s", where, worker.WhyPending(pod, volumes[pod.Name], warnings)))
+			pending := c.workers.ReadPending(ctx, pod, warnings)
+			p.Late = p.Late || pending.IsOverdue(time.Now())
+			waiting = append(waiting, fmt.Sprintf("in %s, %s", where, pending.Message))
 		}
 	}
 	p.Incomplete = there < p.Pods
+	if p.Incomplete && len(claims) > 0 { // Pods that fail are created again, so the PVCs show how long that has lasted.
+		p.Late = p.Late || model.PodStart{Since: claims[0].CreationTimestamp.Time}.IsOverdue(time.Now())
+	}
 	if p.Incomplete && len(waiting) == 0 {
 		waiting = append(waiting, fmt.Sprintf("%d of %d pods exist", there, p.Pods))
 	}

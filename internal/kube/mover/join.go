@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -86,7 +87,7 @@ func (c *Client) ReadLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 			if err != nil {
 				return nil, err
 			}
-			l.Message = worker.WhyPending(pod, nil, warnings)
+			l.Message = c.workers.ReadPending(ctx, pod, warnings).Message
 			l.Exclusive = l.Exclusive || worker.RefusedMount.MatchString(l.Message)
 		}
 		if failure := lastFailure(pod); failure.DeniedRead != "" {
@@ -146,6 +147,9 @@ func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	pod := w.AgentPod(copyMeta(t, copierName(t, m.Pod)), joinContainer, agent, "join", "prepare", worker.NewDir, string(text))
 	pod.Spec.RestartPolicy, pod.Annotations[v1alpha1.AnnotationLastPass] = corev1.RestartPolicyOnFailure, job.Token()
 	claims, err := c.claimsOfNewVolumes(ctx, t, m, w)
+	if errors.Is(err, errAwaitsNode) {
+		return nil
+	}
 	if err != nil {
 		return err
 	}
@@ -181,7 +185,8 @@ func (c *Client) claimsOfNewVolumes(ctx context.Context, t *v1alpha1.EtcdMemberT
 		}
 		stand := volumes.NewStandIn(set, origins[i], copyMeta(t, volumes.CopyStandIn(t, move.Name)))
 		if node == "" {
-			scout := worker.IdlePod(w, nil, copyMeta(t, kubeclient.TaskName(t, m.Pod, "place", "pod")), worker.Place{})
+			// The scout has the helper pod's name, so that the task waits for the scout and deletes the scout like any helper pod.
+			scout := worker.IdlePod(w, nil, copyMeta(t, copierName(t, m.Pod)), worker.Place{})
 			placeLikeMember(scout, set, m.Pod)
 			if node, err = c.nodeFor(ctx, w, stand, scout); err != nil {
 				return nil, err

@@ -69,6 +69,9 @@ func podNamesOf(set *appsv1.StatefulSet) []string {
 	return slices.Collect(model.PodNames(set.Name, first, int(ptr.Deref(set.Spec.Replicas, 1))))
 }
 
+// errAwaitsNode means that the scout of nodeFor has no node yet. The scout stays, so that an autoscaler adds a node.
+var errAwaitsNode = errors.New("the pod that finds a node for the new volumes is not scheduled")
+
 // nodeFor returns the node for which the volume of a temporary PVC is provisioned. If the StorageClass binds immediately, the node is the
 // one that the scheduler chooses for scout, a pod without volumes. An empty result means that the first pod to mount the PVC determines the
 // node.
@@ -93,7 +96,7 @@ func (c *Client) nodeFor(ctx context.Context, w worker.Builder, stand *corev1.Pe
 		return scout.Spec.NodeName != "", err
 	})
 	if err == nil && !scheduled {
-		err = fmt.Errorf("finding a node for the volume of PVC %s/%s: %s", stand.Namespace, stand.Name, worker.WhyPending(scout, nil, nil))
+		return "", errAwaitsNode
 	}
 	return scout.Spec.NodeName, errors.Join(err, c.api.Core.Pods(scout.Namespace).Delete(ctx, scout.Name, metav1.DeleteOptions{GracePeriodSeconds: new(int64)}))
 }

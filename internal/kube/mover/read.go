@@ -44,16 +44,12 @@ func (c *Client) ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 		return nil, err
 	}
 	state := &model.Copy{Pod: member, Copier: c.readCopier(ctx, copier, member)}
-	var unbound *corev1.PersistentVolumeClaim
 	var shared string
 	for _, move := range m.Claims {
 		own, _, err := c.readBoundClaim(ctx, t.Namespace, move.Name)
 		stand, object, standErr := c.readBoundClaim(ctx, t.Namespace, volumes.CopyStandIn(t, move.Name))
 		if err := errors.Join(err, standErr); err != nil {
 			return nil, err
-		}
-		if object != nil && !stand.Bound {
-			unbound = object
 		}
 		mountFailed := object != nil && object.Annotations[worker.AnnotationSingleMount] != ""
 		own.Exclusive = own.Exclusive || mountFailed || needsWritableClaims(copier)
@@ -77,12 +73,15 @@ func (c *Client) ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 	switch s := &state.Copier; {
 	case copier == nil:
 		s.Completed = m.copiedAfter(records)
-	case s.Pending == "" && !s.Stale && !worker.Mounted(copier):
+	case s.Pending != "":
+		s.Start = c.workers.ReadPending(ctx, copier, nil).PodStart
+	case !s.Stale && !worker.Mounted(copier):
 		warnings, err := c.api.Warnings(ctx, t.Namespace)
 		if err != nil {
 			return nil, err
 		}
-		s.Pending = worker.WhyPending(copier, unbound, warnings)
+		pending := c.workers.ReadPending(ctx, copier, warnings)
+		s.Pending, s.Start = pending.Message, pending.PodStart
 		if canReceiveRequest(copier) && worker.RefusedMount.MatchString(s.Pending) {
 			s.Stale = true
 			for i := range state.Claims {

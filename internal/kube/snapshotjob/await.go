@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 var jobResource = batchv1.SchemeGroupVersion.WithResource("jobs")
@@ -64,8 +65,9 @@ func (c *Client) evaluateJob(ctx context.Context, job *batchv1.Job, pods []corev
 	}
 	warnings, err := c.api.Warnings(ctx, job.Namespace)
 	if len(pods) > 0 {
-		return worker.Outcome{Message: worker.WhyPending(&pods[0], nil, warnings)}, age > worker.MountWithin, err
+		pending := c.workers.ReadPending(ctx, &pods[0], warnings)
+		return worker.Outcome{Message: pending.Message}, pending.IsOverdue(now), err
 	}
 	o.Message = fmt.Sprintf("Job %s has no pod: %s", job.Name, cmp.Or(warnings[job.UID], "the Job controller has not created one"))
-	return o, warnings[job.UID] != "" || age > worker.MountWithin, err
+	return o, warnings[job.UID] != "" || model.PodStart{Since: job.CreationTimestamp.Time}.IsOverdue(now), err
 }

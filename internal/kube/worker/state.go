@@ -8,7 +8,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
@@ -100,31 +99,6 @@ func isPastCreating(s corev1.ContainerState) bool {
 		return s.Waiting.Reason != "" && s.Waiting.Reason != "ContainerCreating" && s.Waiting.Reason != "PodInitializing"
 	}
 	return false
-}
-
-// MountWithin is how long a worker may take to get its volumes.
-const MountWithin = 3 * time.Minute
-
-// WhyPending explains what a pod is waiting for. unbound is an unbound PVC of the pod, or nil.
-func WhyPending(pod *corev1.Pod, unbound *corev1.PersistentVolumeClaim, warnings map[types.UID]string) string {
-	if unbound != nil && warnings[unbound.UID] != "" {
-		return fmt.Sprintf("PVC %s has no volume yet: %s", unbound.Name, warnings[unbound.UID])
-	}
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			return fmt.Sprintf("pod %s can't be scheduled: %s", pod.Name, c.Message)
-		}
-	}
-	switch {
-	case unbound != nil:
-		return fmt.Sprintf("PVC %s has no volume yet", unbound.Name)
-	case strings.Contains(warnings[pod.UID], IdleCommand), strings.HasPrefix(warnings[pod.UID], "Readiness probe"):
-		// An idle pod is meant to fail, and a working pod to be unready. The Event can arrive before the pod's status shows that the pod has run.
-		return fmt.Sprintf("pod %s is about to report that its volume is mounted", pod.Name)
-	case warnings[pod.UID] != "":
-		return fmt.Sprintf("pod %s has not mounted its volume yet: %s", pod.Name, warnings[pod.UID])
-	}
-	return fmt.Sprintf("pod %s has not mounted its volume yet", pod.Name)
 }
 
 // LastWords returns the likely reason why a program has exited. That is the last error in the log, or else the last line.

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 )
 
 func TestMounted(t *testing.T) {
@@ -43,19 +42,6 @@ func TestLastWords(t *testing.T) {
 	} {
 		if got := LastWords(log); got != want {
 			t.Errorf("%q: %q, want %q", log, got, want)
-		}
-	}
-}
-
-func TestWhyPendingHidesTheIdleCommand(t *testing.T) {
-	pod := &corev1.Pod{}
-	pod.Name, pod.UID = "canary", "uid"
-	for _, c := range []struct{ warning, want string }{
-		{"OCI runtime create failed: stat " + IdleCommand + ": no such file or directory", "pod canary is about to report that its volume is mounted"},
-		{"MountVolume.SetUp failed", "pod canary has not mounted its volume yet: MountVolume.SetUp failed"},
-	} {
-		if got := WhyPending(pod, nil, map[types.UID]string{pod.UID: c.warning}); got != c.want {
-			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}
 }

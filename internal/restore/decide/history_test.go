@@ -241,12 +241,16 @@ func TestMarkAlarms(t *testing.T) {
 // TestSlowVolume: Kubernetes takes 6 minutes to move a volume from a dead node, and its data may be the newest.
 func TestSlowVolume(t *testing.T) {
 	w := newWorld(sound("main-0", 7, 100))
-	w.Members[0].Reader = restore.Worker{Exists: true, Attaching: true, Created: w.Now.Add(-7 * time.Minute)}
-	if d := Next(&w.View); d.Reason != v1alpha1.TaskReasonSurveying {
-		t.Errorf("%s: %s", d.Reason, d.Message)
-	}
-	if w.Now = w.Now.Add(attachTimeout); Next(&w.View).Step.Name != restore.RecordSurvey {
-		t.Errorf("it waits for ever: %+v", Next(&w.View))
+	created := w.Now.Add(-7 * time.Minute)
+	for _, start := range []model.PodStart{{Stage: model.StartStageAttachment, Since: created, Slow: true}, {Stage: model.StartStageImage, Since: w.Now}} {
+		v := w.View
+		v.Members[0].Reader = restore.Worker{Exists: true, Start: start, Created: created}
+		if d := Next(&v); d.Reason != v1alpha1.TaskReasonSurveying {
+			t.Errorf("the task does not wait for %s: %s: %s", start.Stage, d.Reason, d.Message)
+		}
+		if v.Now = v.Now.Add(4 * time.Minute); Next(&v).Step.Name != restore.RecordSurvey {
+			t.Errorf("the task waits for %s without end: %+v", start.Stage, Next(&v))
+		}
 	}
 }
 

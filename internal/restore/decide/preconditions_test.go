@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // TestGuard: newer data is never passed over by mistake, and nothing is stopped for what can't succeed. The survivor has revision 200.
@@ -145,7 +146,7 @@ func TestUnmounted(t *testing.T) {
 	if d := Next(&w.View); d.Kind != decision.KindWait || d.Reason != v1alpha1.TaskReasonSurveying {
 		t.Errorf("%s: %s", d.Reason, d.Message)
 	}
-	w.Now = w.Now.Add(readerStartTimeout + 1)
+	w.Now = w.Now.Add(model.PodStart{}.Timeout() + 1)
 	steps, d := w.run(t)
 	want(t, steps, d, decision.KindRefuse, v1alpha1.TaskReasonNoSource, "main-0: unknown", "RecordSurvey", "RemoveWorkers")
 

@@ -16,12 +16,8 @@ import (
 // Members that are down cannot report their data, so workers read their volumes. The survey before the stop lets the user confirm a source. If
 // the source is a member's data, a second survey follows the stop, because running members may have changed their data.
 
-// readerStartTimeout is how long a worker may take to begin reading a member's data. After that time, the data counts as unknown. The usual cause is
-// a dead node.
-const readerStartTimeout = 3 * time.Minute
-
-// attachTimeout replaces readerStartTimeout while a worker waits for its volume. Kubernetes detaches a volume from a dead node only after 6 minutes.
-const attachTimeout = 10 * time.Minute
+// readTimeout is how long a worker may take to read a member's data from a mounted volume. After that time, the data counts as unknown.
+const readTimeout = 30 * time.Minute
 
 // These values tell surveyData which survey to take.
 const (
@@ -91,11 +87,15 @@ func awaitReaders(v *restore.View) *decision.Decision {
 // isReaderOverdue reports whether the task stops waiting for a worker that reads data. A running worker gets more time, because reading a large
 // database from a slow volume takes minutes.
 func isReaderOverdue(v *restore.View, reader restore.Worker, pod restore.Pod) bool {
-	age := v.Now.Sub(reader.Created)
-	if reader.Attaching && !pod.Lost { // A pod on a lost node keeps its volume until the pod is deleted.
-		return age > attachTimeout
+	start := reader.Start
+	start.Since = cmp.Or(start.Since, reader.Created)
+	if reader.Ready {
+		return v.Now.Sub(start.Since) > readTimeout
 	}
-	return (age > readerStartTimeout && !reader.Ready) || age > 10*readerStartTimeout
+	if pod.Lost { // A pod on a lost node keeps its volume until the pod is deleted.
+		start.Slow = false
+	}
+	return start.IsOverdue(v.Now)
 }
 
 // hasReaders reports whether any worker of the survey exists.

@@ -12,8 +12,11 @@ import (
 )
 
 const (
-	// archiveStartTimeout is how long a worker may take to begin reading an archive that is not the source. The cluster is down meanwhile.
-	archiveStartTimeout = 30 * time.Second
+	// otherArchivesTimeout is how long the workers may take to begin reading the archives that are not the source. The workers start together,
+	// and the cluster is down meanwhile.
+	otherArchivesTimeout = 2 * time.Minute
+	// archiveNodeTimeout replaces otherArchivesTimeout for a worker that fits no node.
+	archiveNodeTimeout = 30 * time.Second
 	// snapshotClaimTimeout is how long the task waits for the plugin to create the PVC of a VolumeSnapshot.
 	snapshotClaimTimeout = time.Minute
 )
@@ -30,7 +33,8 @@ func surveyArchives(v *restore.View) *decision.Decision {
 		}
 		pending = append(pending, a.Name)
 		reader := v.ArchiveReaders[a.Name]
-		isLate := a.Name != v.Request.ArchiveName && !reader.Ready && v.Now.Sub(reader.Created) > archiveStartTimeout
+		age := v.Now.Sub(reader.Created)
+		isLate := a.Name != v.Request.ArchiveName && !reader.Ready && (age > otherArchivesTimeout || (reader.Start.LacksNode() && age > archiveNodeTimeout))
 		switch {
 		case !reader.Exists:
 			missing = append(missing, a.Name)

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // tryTransfer proves before the stop that workers on the new volumes can connect to the sender (safety.RuleTryFirst). These workers also cause the
@@ -34,7 +35,8 @@ func tryTransfer(v *restore.View) *decision.Decision {
 			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoTransfer,
 				"the new data could not be sent to %s: %s. Check that TCP port 2380 is allowed between the pods of the restore, "+
 					"which have the label %s=%s. Then run the command again", m.Name, w.Message, v1alpha1.LabelComponent, v1alpha1.ComponentRestore)
-		case w.Unschedulable && v.Now.Sub(w.Created) > restore.TransientErrorTimeout:
+		case w.Start.LacksNode() && v.Now.Sub(w.Start.Since) > restore.TransientErrorTimeout,
+			w.Start.Stage == model.StartStageNode && w.Start.IsOverdue(v.Now):
 			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonUnschedulable,
 				"%s could not run with a new volume: %s. Add a node, or relax the affinity and the spread constraints "+
 					"of the pod template. Then run the command again", m.Name, w.Message)

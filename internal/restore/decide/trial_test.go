@@ -10,6 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // tryTransfer takes steps until the task ends or waits. The pod of main-0 becomes what is given, and the others become ready.
@@ -53,7 +54,7 @@ func TestTriedBeforeTheStop(t *testing.T) {
 			}, ready, v1alpha1.TaskReasonDenied, "no image",
 		},
 		"the pods can't connect": {nil, restore.Worker{Exists: true, Failures: restore.MaxFailures, Message: "timed out"}, v1alpha1.TaskReasonNoTransfer, "main-0: timed out"},
-		"a zone is down":         {nil, restore.Worker{Exists: true, Created: start, Unschedulable: true, Message: "0/2 nodes"}, v1alpha1.TaskReasonUnschedulable, "0/2 nodes"},
+		"a zone is down":         {nil, restore.Worker{Exists: true, Created: start, Start: model.PodStart{Stage: model.StartStageNode, Since: start}, Message: "0/2 nodes"}, v1alpha1.TaskReasonUnschedulable, "0/2 nodes"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := oneSurvivor()

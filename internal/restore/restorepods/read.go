@@ -50,7 +50,7 @@ type objects struct {
 	workers      []corev1.Pod
 	cluster      *model.Cluster
 	t            *v1alpha1.EtcdMemberTask
-	warnings     map[types.UID]string
+	pending      map[types.UID]worker.Pending
 	nodes        map[string]*corev1.Node
 	nodesUnknown bool
 	agentImage   string
@@ -124,8 +124,13 @@ func (c *Client) readObjects(ctx context.Context, cluster *model.Cluster, t *v1a
 	r.selectOwnObjects(pods.Items, claims.Items)
 	// Warning events are needed only to explain why a worker does not start.
 	if len(r.workers) > 0 {
-		if r.warnings, err = c.api.Warnings(ctx, t.Namespace); err != nil {
+		warnings, err := c.api.Warnings(ctx, t.Namespace)
+		if err != nil {
 			return nil, err
+		}
+		r.pending = map[types.UID]worker.Pending{}
+		for i := range r.workers {
+			r.pending[r.workers[i].UID] = c.workers.ReadPending(ctx, &r.workers[i], warnings)
 		}
 	}
 	return r, c.readNodes(ctx, r)
@@ -288,19 +293,10 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	if own.CannotStart != "" {
 		w.CannotStart, w.Failures, w.Message = true, restore.MaxFailures, own.CannotStart
 	}
-	w.Unschedulable = isUnschedulable(pod)
-	// A pod whose containers have not started has no message of its own. Look for the cause in its PVCs and in the events.
+	w.Start = r.pending[pod.UID].PodStart
+	// A pod whose containers have not started has no message of its own.
 	if w.Message == "" && !w.Done && !w.Ready && !worker.Mounted(pod) {
-		var unbound *corev1.PersistentVolumeClaim
-		for _, v := range pod.Spec.Volumes {
-			if v.PersistentVolumeClaim != nil {
-				if claim := r.claim(v.PersistentVolumeClaim.ClaimName); claim != nil && claim.Status.Phase != corev1.ClaimBound {
-					unbound = claim
-				}
-			}
-		}
-		w.Message = worker.WhyPending(pod, unbound, r.warnings)
-		w.Attaching = w.Node != "" && !slices.ContainsFunc(pod.Status.InitContainerStatuses, func(s corev1.ContainerStatus) bool { return s.State.Waiting == nil })
+		w.Message = r.pending[pod.UID].Message
 	}
 	return w
 }

@@ -55,22 +55,6 @@ func TestSourceReports(t *testing.T) {
 	}
 }
 
-// TestWorkerAttaching: only a pod that has a node and has started no container waits for its volume.
-func TestWorkerAttaching(t *testing.T) {
-	waits := []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "PodInitializing"}}}}
-	runs := []corev1.ContainerStatus{{State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
-	for _, c := range []struct {
-		node string
-		init []corev1.ContainerStatus
-		want bool
-	}{{"node1", waits, true}, {"", nil, false}, {"node1", runs, false}} {
-		pod := &corev1.Pod{Spec: corev1.PodSpec{NodeName: c.node}, Status: corev1.PodStatus{InitContainerStatuses: c.init, ContainerStatuses: waits}}
-		if w := (&objects{}).worker(pod); w.Attaching != c.want {
-			t.Errorf("%+v: %+v", c, w)
-		}
-	}
-}
-
 // TestLostClaim: what a claim names that no longer exists is no data of the member.
 func TestLostClaim(t *testing.T) {
 	for phase, volume := range map[corev1.PersistentVolumeClaimPhase]string{corev1.ClaimBound: "pv", corev1.ClaimLost: ""} {

@@ -7,7 +7,6 @@ import (
 	"net"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -75,14 +74,6 @@ func (c *Client) EndTrial(ctx context.Context, cluster *model.Cluster, t *v1alph
 		}
 	}
 	return nil
-}
-
-// isUnschedulable reports whether no node fits a pod. It returns false while the pod's volumes are being provisioned.
-func isUnschedulable(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		// The scheduler also reports Unschedulable for a PVC with immediate binding that is not bound yet. Only the message shows the difference.
-		return c.Type == corev1.PodScheduled && c.Reason == corev1.PodReasonUnschedulable && !strings.Contains(c.Message, "unbound immediate")
-	})
 }
 
 // addHolders adds the pods and finalizers that would block the deletion of the members' PVCs. Pods in their grace period and workers of

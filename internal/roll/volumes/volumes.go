@@ -2,16 +2,18 @@
 package volumes
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 const (
-	// HelperStartTimeout is how long a helper pod may be pending. Cloud providers need up to two minutes to create and attach a volume.
-	HelperStartTimeout = 3 * time.Minute
+	// HelperTimeout is how long a helper pod may take for short work on volumes that are already attached to its node.
+	HelperTimeout = 3 * time.Minute
 	// HelperAttempts is how often a helper pod may fail for a temporary reason.
 	HelperAttempts = 5
 )
@@ -43,4 +45,21 @@ func originalPolicy(v view.Volumes, volume string) string {
 // ReleaseOntoOld returns the step that ends the hold, so that the member runs on its old volumes.
 func ReleaseOntoOld(m *view.Member) *decision.Decision {
 	return decision.Act(step.Step{Name: step.ReleaseMember, Member: m.Name, UID: m.Copy.Pod.UID}, "let %s run on its old volumes", m.Name)
+}
+
+// ExplainLateHelper says how long the member's helper pod has been pending, and why. It returns an empty string while the task still waits.
+// A member that the task has stopped does not wait for a cloud provider.
+func ExplainLateHelper(now time.Time, m *view.Member) string {
+	c := &m.Copy.Copier
+	start := c.Start
+	if m.Copy.Pod.Held {
+		start = model.PodStart{}
+	}
+	if start.Since.Before(m.Record.LastStepAt) {
+		start.Since = m.Record.LastStepAt
+	}
+	if c.Pending == "" || !start.IsOverdue(now) {
+		return ""
+	}
+	return fmt.Sprintf("has not started within %s: %s", start.Timeout(), c.Pending)
 }

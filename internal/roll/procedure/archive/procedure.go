@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"regexp"
 )
 
 // Procedure archives the data of all members of the task together.
@@ -67,6 +68,9 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 		advice.Plugin("archive list").In(s.Key.Namespace).Quoted()}
 }
 
+// neverTaken matches the errors of Kubernetes' snapshot controller for a missing VolumeSnapshotClass, and for a volume without a CSI driver.
+var neverTaken = regexp.MustCompile(`snapshot class|non-CSI volumes|CSI PersistentVolumeSource`)
+
 // keepClaim returns the next step that keeps the data of a PVC. It returns nil if the data is kept.
 func keepClaim(s *state.State, m *view.Member, c *view.Claim) *decision.Decision {
 	switch {
@@ -75,6 +79,10 @@ func keepClaim(s *state.State, m *view.Member, c *view.Claim) *decision.Decision
 			"Archive only the members that have volumes", c.Name, m.Name)
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotNone:
 		return decision.Act(step.Step{Name: step.SnapshotClaim, Member: m.Name, Claim: c.Name, UID: c.UID}, "take a VolumeSnapshot of PVC %s of %s", c.Name, m.Name)
+	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotPending && neverTaken.MatchString(c.SnapshotMessage):
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoVolumeSnapshots, "the VolumeSnapshot of PVC %s cannot be taken: %s. "+
+			"If the volume's CSI driver has a VolumeSnapshotClass, run the command again with --volume-snapshot-class NAME%s",
+			c.Name, c.SnapshotMessage, adviseSnapshotFile(s))
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotPending:
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonArchiving,
 			"the VolumeSnapshot of PVC %s is being taken%s", c.Name, advice.Prefixed(": ", c.SnapshotMessage))

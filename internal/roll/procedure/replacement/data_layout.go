@@ -64,7 +64,7 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 	}
 	for _, o := range peers {
 		switch l := o.Locator; {
-		case !l.Ended && s.Now.Sub(m.Record.LastStepAt) < volumes.HelperStartTimeout:
+		case !l.Ended && s.Now.Sub(m.Record.LastStepAt) < volumes.HelperTimeout:
 			return awaitLocator(o)
 		case !l.Found:
 			return decision.AbandonReplacement(m, fmt.Sprintf("the member's directories could not be read from its own volumes or from the volumes of %s: %s", o.Name, l.Message))

@@ -79,6 +79,8 @@ func testNewVolumes(s *state.State, m *view.Member) *decision.Decision {
 	case isSwitchUnderway(m), !unbound && tested:
 		// The switch deletes the temporary PVCs (StandIn), which must not be created again.
 		return nil
+	case !needsPod && c.Copier.Start.Stage == model.StartStageNode:
+		// With immediate binding, the temporary PVCs are created only when the pod has shown which node fits.
 	case missing || needsPod || (c.Copier.Completed != "" && unbound):
 		return decision.Act(step.Step{Name: step.PrepareVolumes, Member: m.Name}, "create new volumes for %s where its pod can run, and test them", m.Name)
 	}

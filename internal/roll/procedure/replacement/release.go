@@ -2,7 +2,6 @@ package replacement
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -80,13 +79,13 @@ func cleanUpUnreplaced(s *state.State, m *view.Member) *decision.Decision {
 // explainFailure says why a member that is before its point of no return cannot be replaced. It returns an empty string if the replacement may still
 // succeed.
 func explainFailure(s *state.State, m *view.Member) string {
-	switch c := &m.Copy.Copier; {
+	switch c, late := &m.Copy.Copier, volumes.ExplainLateHelper(s.Now, m); {
 	case m.Record.Failing != "": // A step has kept returning this error.
 		return m.Record.Failing
 	case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):
 		return "the new volumes can't be prepared: " + c.Failure
-	case c.Pending != "" && s.Now.Sub(m.Record.LastStepAt) > volumes.HelperStartTimeout:
-		return fmt.Sprintf("the pod that tests the new volumes has not started within %s: %s", volumes.HelperStartTimeout, c.Pending)
+	case late != "":
+		return "the pod that tests the new volumes " + late
 	}
 	return ""
 }

@@ -25,7 +25,7 @@ import (
 
 // explainFailure says why the member's copy cannot succeed. It returns an empty string if the copy may still succeed.
 func explainFailure(s *state.State, m *view.Member) string {
-	switch c := &m.Copy.Copier; {
+	switch c, late := &m.Copy.Copier, volumes.ExplainLateHelper(s.Now, m); {
 	case m.Restart.NodeLost && m.Copy.Pod.Held && !member.HasCurrentCopy(m):
 		// The copying pod runs on the member's node, so the last pass cannot be completed.
 		return member.ExplainLostNode(m)
@@ -36,9 +36,9 @@ func explainFailure(s *state.State, m *view.Member) string {
 	case c.Completed == "" && (c.Final || c.Failures >= volumes.HelperAttempts):
 		// Final means that another attempt would fail in the same way.
 		return c.Failure
-	case c.Pending != "" && s.Now.Sub(m.Record.LastStepAt) > volumes.HelperStartTimeout:
-		return fmt.Sprintf("the copying pod has not started within %s: %s. The pod must mount the old and new volumes on node %s%s",
-			volumes.HelperStartTimeout, c.Pending, cmp.Or(c.Node, "of the old volumes"), adviseOnPendingPod(c.Pending))
+	case late != "":
+		return fmt.Sprintf("the copying pod %s. The pod must mount the old and new volumes on node %s%s",
+			late, cmp.Or(c.Node, "of the old volumes"), adviseOnPendingPod(c.Pending))
 	}
 	return ""
 }
@@ -52,7 +52,7 @@ func isInLastPass(m *view.Member) bool {
 
 // lastPassTimeout is how long a member stays down for a last pass that does not end.
 func lastPassTimeout(s *state.State, m *view.Member) time.Duration {
-	return estimate.Timeout(volumes.HelperStartTimeout, cmp.Or(m.Copy.Copier.Progress.Value.Total, s.Storage.Size))
+	return estimate.Timeout(volumes.HelperTimeout, cmp.Or(m.Copy.Copier.Progress.Value.Total, s.Storage.Size))
 }
 
 const otherZone = ". Choose a StorageClass that is available on that node, or move the members to other nodes with --method rejoin"

@@ -186,6 +186,8 @@ const (
 // Volumes or backups do not meet the task's requirements.
 const (
 	TaskReasonNoClaims = "NoClaims"
+	// TaskReasonNoVolumeSnapshots means that a volume has no CSI driver, or that its driver has no suitable VolumeSnapshotClass.
+	TaskReasonNoVolumeSnapshots = "NoVolumeSnapshots"
 	// TaskReasonMemberRuns means that a volume cannot be archived, because the member is running and still changes the data.
 	TaskReasonMemberRuns = "MemberRuns"
 	TaskReasonNoVolume   = "NoVolume"
