@@ -59,6 +59,7 @@ func (s ErasingScript) Check(start, then string) *Objection {
 		then += ". Even then, " + PodsStillErase
 	}
 	return newObjection(RuleMemberComesBack, v1alpha1.TaskReasonStartErasesData,
-		"the start script erases the data of a member that starts without a healthy majority (%s), and %s. First %s. %s. For details, run %s",
+		"the start script erases the data of a member that starts without a healthy majority (%s), and %s. First %s. %s. "+
+			"When the cluster is healthy again, undo that change before you run 'helm upgrade'. For details, run %s",
 		ErasingVariable, start, s.TurnOff(), then, advice.Plugin("explain StartErasesData").Quoted())
 }

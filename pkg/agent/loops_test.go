@@ -102,10 +102,13 @@ func (w *world) watching() []*watch.FakeWatcher {
 	return w.watchers
 }
 
-func (w *world) create(uid string) {
+func (w *world) create(uid string, changes ...func(*v1alpha1.EtcdMember)) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.object = object(uid)
+	for _, change := range changes {
+		change(w.object)
+	}
 	w.version++
 	w.object.ResourceVersion = fmt.Sprint(100 + w.version)
 	for _, watcher := range w.watching() {
@@ -458,10 +461,7 @@ func TestLeaseMissing(t *testing.T) {
 
 func TestAnotherPodsEtcdMember(t *testing.T) {
 	run(t, "main-0", func(w *world) {
-		w.create("uid-1")
-		w.mu.Lock()
-		w.store(func(o *v1alpha1.EtcdMember) { o.Spec.PodName = "other-0" })
-		w.mu.Unlock()
+		w.create("uid-1", func(o *v1alpha1.EtcdMember) { o.Spec.PodName = "other-0" })
 		pass(time.Minute)
 		if writes, beats := w.count(); writes+beats != 0 {
 			t.Errorf("%d writes and %d beats to the EtcdMember of another pod", writes, beats)

@@ -34,7 +34,8 @@ func surveyArchives(v *restore.View) *decision.Decision {
 		pending = append(pending, a.Name)
 		reader := v.ArchiveReaders[a.Name]
 		age := v.Now.Sub(reader.Created)
-		isLate := a.Name != v.Request.ArchiveName && !reader.Ready && (age > otherArchivesTimeout || (reader.Start.LacksNode() && age > archiveNodeTimeout))
+		hasWaited := age > otherArchivesTimeout || (reader.Start.LacksNode() && age > archiveNodeTimeout)
+		isLate := a.Name != v.Request.ArchiveName && !reader.Ready && hasWaited
 		switch {
 		case !reader.Exists:
 			missing = append(missing, a.Name)

@@ -102,5 +102,5 @@ func warnOfScript(v *restore.View) string {
 		return ""
 	}
 	return "etcd starts through a script or an init container, which can change the data. No copy of the data exists, unless you have saved a current " +
-		"snapshot. To keep a copy as archives, do not confirm, and first run " + advice.Plugin("roll-volumes").For(v.Cluster).With("--method copy --renew").Quoted()
+		"snapshot, or have copied the volumes since the members stopped. To keep a copy as archives, do not confirm, and first run " + advice.Plugin("roll-volumes").For(v.Cluster).With("--method copy --renew").Quoted()
 }
