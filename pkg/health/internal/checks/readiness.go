@@ -102,4 +102,5 @@ func (ck *Checker) reportStuckStartScript(m state.Member) {
 		next = ck.advisor.LetScriptLogIn(*m.Member)
 	}
 	ck.found.Add(finding.ContainerNotReady, finding.Warning, m.Name, message, next)
+	ck.found.SetBrief("the container fails before it becomes ready")
 }
