@@ -1,6 +1,7 @@
 package worker
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -64,7 +65,8 @@ func (c *Client) ReadPending(ctx context.Context, pod *corev1.Pod, warnings map[
 		}
 	}
 	if !fitsNoNode {
-		return Pending{PodStart: model.PodStart{Since: since}, Message: fmt.Sprintf("pod %s is not scheduled yet%s", pod.Name, advice.Prefixed(": ", scheduled.Message))}
+		why := cmp.Or(scheduled.Message, warnings[pod.UID])
+		return Pending{PodStart: model.PodStart{Since: since}, Message: fmt.Sprintf("pod %s is not scheduled yet%s", pod.Name, advice.Prefixed(": ", why))}
 	}
 	p := Pending{PodStart: model.PodStart{Stage: model.StartStageNode, Since: since}}
 	if p.Slow = !isPinned(pod, bound) && c.mayGetNode(ctx, pod); p.Slow {
