@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -143,4 +144,31 @@ func TestJourneyErasingScriptWithoutQuorum(t *testing.T) {
 	j.run(restore, 0, "the existing pods still erase their data", "the cluster is restored")
 	j.WaitRestored(t)
 	wantKeys(t, j.Cluster, held)
+}
+
+// TestRestoreWithProvisionalEtcd starts the members as they are, and then restores them from one member. Each time, the first member's script
+// restarts etcd after the member has served.
+func TestRestoreWithProvisionalEtcd(t *testing.T) {
+	tier.In(t, tier.SoakShapes)
+	t.Parallel()
+	for name, options := range map[string]shapes.Options{
+		"provisional": {Kind: shapes.Chart, Provisional: 25 * time.Second},
+		"loopback":    {Kind: shapes.Chart, Loopback: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			j := beginJourney(t, shapes.Start(t, options))
+			writes, restore := startLedger(t, j.Cluster), "restore "+j.Ref+" --yes --timeout=10m"
+			writes.grown(t)
+			j.stop()
+			j.run(restore, 0, "nothing is lost")
+			writes.grown(t)
+			j.stop()
+			held := writes.acknowledged()
+			j.kubectl("delete", "pvc", j.Claims(j.Pods()[1])[0], j.Claims(j.Pods()[2])[0])
+			j.run(restore+" --allow-data-loss", 0, "the cluster is restored")
+			j.WaitRestored(t)
+			wantKeys(t, j.Cluster, held)
+		})
+	}
 }
