@@ -72,7 +72,7 @@ func (c *Cluster) Erase(t *testing.T, pod string) {
 		claim := e2e.MustGet[*corev1.PersistentVolumeClaim](t)(core.PersistentVolumeClaims(c.Namespace).Get(t.Context(), name, metav1.GetOptions{}))
 		volume := e2e.MustGet[*corev1.PersistentVolume](t)(core.PersistentVolumes().Get(t.Context(), claim.Spec.VolumeName, metav1.GetOptions{}))
 		// A subPath stays while a pod has it mounted.
-		c.Lab.Exec(t, "find", volume.Spec.Local.Path, "-mindepth", "1", "!", "-name", "lost+found", "!", "-name", "etcd", "-delete")
+		c.Lab.Exec(t, "find", lab.PathOf(volume), "-mindepth", "1", "!", "-name", "lost+found", "!", "-name", "etcd", "-delete")
 	}
 }
 

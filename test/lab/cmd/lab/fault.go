@@ -29,7 +29,7 @@ func newFault() *cobra.Command {
 			volumeFlag(cmd, f)
 			cmd.Flags().Int64Var(&f.Leave, "leave", 0, "how many bytes to leave free")
 		}),
-		newReadOnly(), newKill(), newStop(), newCorrupt(), newHeal(), newListFaults(),
+		newReadOnly(), newKill(), newStop(), newKillNode(), newAddNode(), newCorrupt(), newHeal(), newListFaults(),
 	)
 	return cmd
 }
@@ -148,6 +148,28 @@ func newStop() *cobra.Command {
 	cmd.Flags().BoolVar(&kill, "kill", kill, "kill it (signal 9) instead of telling it to end")
 	cmd.Flags().DurationVar(&f.For, "for", 0, "start it again after this time")
 	return cmd
+}
+
+func newKillNode() *cobra.Command {
+	return &cobra.Command{
+		Use:   "kill-node NODE",
+		Short: "Kill the kubelet and all pods of a node. Its volumes stay attached",
+		Args:  cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return inject(cmd, control.Fault{Kind: control.KillNode, Node: args[0]})
+		},
+	}
+}
+
+func newAddNode() *cobra.Command {
+	return &cobra.Command{
+		Use:   "add-node ZONE",
+		Short: "Let the spare node join the cluster in a zone, such as a",
+		Args:  cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return inject(cmd, control.Fault{Kind: control.AddNode, Zone: args[0]})
+		},
+	}
 }
 
 func newCorrupt() *cobra.Command {

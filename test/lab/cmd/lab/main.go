@@ -79,10 +79,12 @@ func newSandbox() *cobra.Command {
 
 func newVolumes() *cobra.Command {
 	var kubeconfig, dir string
+	var kubelets map[string]string
 	cmd := &cobra.Command{Use: "volumes", Args: cobra.NoArgs, RunE: func(cmd *cobra.Command, _ []string) error {
-		return storage.Run(cmd.Context(), kubeconfig, dir)
+		return storage.Run(cmd.Context(), kubeconfig, dir, kubelets)
 	}}
 	cmd.Flags().StringVar(&kubeconfig, "kubeconfig", "", "of the cluster")
 	cmd.Flags().StringVar(&dir, "dir", "", "where volumes are kept")
+	cmd.Flags().StringToStringVar(&kubelets, "kubelet", nil, "NODE=DIR, the root directory of a node's kubelet")
 	return cmd
 }

@@ -23,7 +23,7 @@ var controllers = []string{
 	"garbage-collector-controller", "namespace-controller", "pod-garbage-collector-controller",
 	"serviceaccount-controller", "serviceaccount-token-controller", "root-ca-certificate-publisher-controller",
 	"persistentvolume-binder-controller", "persistentvolume-protection-controller", "persistentvolumeclaim-protection-controller",
-	"persistentvolume-expander-controller",
+	"persistentvolume-expander-controller", "persistentvolume-attach-detach-controller",
 	"endpoints-controller", "endpointslice-controller", "disruption-controller",
 	"node-lifecycle-controller", "taint-eviction-controller", "ttl-controller", "ttl-after-finished-controller",
 	"clusterrole-aggregation-controller", "resourcequota-controller", "validatingadmissionpolicy-status-controller",

@@ -95,10 +95,13 @@ func (m *Manager) Heal(ctx context.Context, id string) error {
 
 // inject returns a function that undoes the fault, or nil for a one-time fault.
 func (m *Manager) inject(ctx context.Context, f control.Fault) (undo func(context.Context) error, err error) {
-	if f.Kind == control.Stop {
-		return m.stop(ctx, f)
-	}
 	switch f.Kind {
+	case control.Stop:
+		return m.stop(ctx, f)
+	case control.KillNode:
+		return m.killNode(ctx, f.Node)
+	case control.AddNode:
+		return m.addNode(ctx, f.Zone)
 	case control.Fill:
 		return m.fill(ctx, f)
 	case control.ReadOnly:

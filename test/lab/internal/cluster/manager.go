@@ -39,6 +39,8 @@ type Manager struct {
 	failed error
 	steps  []control.Step
 	images map[string]control.Image
+	// hasSpare is true once the containerd of the spare node runs.
+	hasSpare bool
 }
 
 // Manage runs the cluster until the process is killed. A partly started cluster keeps running for inspection.
@@ -183,9 +185,11 @@ func (m *Manager) nodesReady(ctx context.Context) error {
 
 // startVolumes starts the provisioner as a separate process, which tests can stop like any component.
 func (m *Manager) startVolumes() error {
-	return m.daemons.Start(proc.Daemon{Name: "volumes", Argv: []string{
-		filepath.Join(m.c.Layout.Bin(), "lab"), "sandbox", "volumes", "--kubeconfig", m.kubeconfig("lab-manager"), "--dir", m.c.Layout.Volumes(),
-	}})
+	argv := []string{filepath.Join(m.c.Layout.Bin(), "lab"), "sandbox", "volumes", "--kubeconfig", m.kubeconfig("lab-manager"), "--dir", m.c.Layout.Volumes()}
+	for _, n := range m.allNodes() {
+		argv = append(argv, "--kubelet", n.name+"="+filepath.Join(n.dir, "kubelet"))
+	}
+	return m.daemons.Start(proc.Daemon{Name: "volumes", Argv: argv})
 }
 
 func (m *Manager) step(name string, do func() error) error {
@@ -216,13 +220,16 @@ func (m *Manager) Status() control.Status {
 // Load imports an image on all nodes.
 func (m *Manager) Load(ctx context.Context, i control.Image) error {
 	m.mu.Lock()
-	has := m.images[i.Ref].Digest == i.Digest
+	has, nodes := m.images[i.Ref].Digest == i.Digest, m.nodes()
+	if m.hasSpare {
+		nodes = m.allNodes()
+	}
 	m.mu.Unlock()
 	if has {
 		return nil
 	}
 	group, ctx := errgroup.WithContext(ctx)
-	for _, n := range m.nodes() {
+	for _, n := range nodes {
 		group.Go(func() error { return n.load(ctx, i.Path) })
 	}
 	if err := group.Wait(); err != nil {

@@ -35,7 +35,7 @@ func (m *Manager) makeNetwork(ctx context.Context) error {
 	}
 	// Without a route, packets for Services would be refused before kube-proxy could translate them.
 	commands = append(commands, []string{"ip", "route", "add", serviceRange, "dev", "lab0"})
-	for i := range m.c.Nodes {
+	for i := range m.c.NodeNames() {
 		commands = append(commands, []string{"ip", "addr", "add", nodeAddress(i) + "/24", "dev", "lab0"})
 	}
 	for _, c := range commands {

@@ -22,7 +22,11 @@ type node struct {
 	dir     string
 }
 
-func (m *Manager) nodes() []node {
+// nodes returns the nodes that start with the lab.
+func (m *Manager) nodes() []node { return m.allNodes()[:m.c.Nodes] }
+
+// allNodes also returns the spare node, which comes last.
+func (m *Manager) allNodes() []node {
 	var nodes []node
 	for i, name := range m.c.NodeNames() {
 		nodes = append(nodes, node{name: name, address: nodeAddress(i), zone: string(rune('a' + i%26)), dir: m.c.Layout.Node(name)})
@@ -86,7 +90,6 @@ tlsPrivateKeyFile: %[4]s/kubelet-%[5]s.key
 clusterDomain: cluster.local
 clusterDNS: [%[6]s]
 resolvConf: %[7]s/resolv.conf
-enableControllerAttachDetach: false
 podLogsDir: %[7]s/pod-logs
 volumePluginDir: %[7]s/volume-plugins
 healthzPort: 0
@@ -156,8 +159,10 @@ func (m *Manager) startKubelet(n node) error {
 		"--config="+filepath.Join(n.dir, "kubelet.yaml"), "--kubeconfig="+m.kubeconfig("kubelet-"+n.name),
 		"--hostname-override="+n.name, "--node-ip="+n.address,
 		"--root-dir="+filepath.Join(n.dir, "kubelet"), "--cert-dir="+filepath.Join(n.dir, "kubelet-pki"),
-		"--node-labels=topology.kubernetes.io/zone="+n.zone,
 	)
+	if n.name != sandbox.SpareNode { // The zone of the spare node is chosen at each arrival.
+		d.Argv = append(d.Argv, "--node-labels=topology.kubernetes.io/zone="+n.zone)
+	}
 	bin := filepath.Join(n.dir, "bin")
 	if err := storage.WriteMount(bin); err != nil {
 		return fmt.Errorf("configuring %s: %w", n.name, err)

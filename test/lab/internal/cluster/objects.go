@@ -43,6 +43,7 @@ func (m *Manager) apply(ctx context.Context) error {
 		did(m.client.RbacV1().ClusterRoleBindings().Create(ctx, binding, create))
 		did(m.client.CoreV1().Services(metav1.NamespaceSystem).Create(ctx, dnsService(), create))
 		did(m.client.DiscoveryV1().EndpointSlices(metav1.NamespaceSystem).Create(ctx, dnsEndpoints(), create))
+		did(m.client.StorageV1().CSIDrivers().Create(ctx, storage.CloudDriverObject(), create))
 		for _, c := range storage.Classes() {
 			did(m.client.StorageV1().StorageClasses().Create(ctx, &c, create))
 		}

@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/control"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab/internal/storage"
 )
 
 // ballast is the file that fills a volume.
@@ -28,7 +29,7 @@ func (m *Manager) VolumeOf(ctx context.Context, namespace, claim string) (contro
 	if err != nil {
 		return control.Volume{}, err
 	}
-	v := control.Volume{Path: pv.Spec.Local.Path}
+	v := control.Volume{Path: storage.PathOf(pv)}
 	for _, t := range pv.Spec.NodeAffinity.Required.NodeSelectorTerms {
 		for _, e := range t.MatchExpressions {
 			v.Node = strings.Join(e.Values, ",")
@@ -55,7 +56,7 @@ func (m *Manager) volumeOf(ctx context.Context, namespace, claim string) (*corev
 		return nil, fmt.Errorf("looking for the volume of claim %s/%s: %w", namespace, claim, err)
 	}
 	// Only the lab's own volumes are ever written to.
-	if pv.Spec.Local == nil || filepath.Dir(pv.Spec.Local.Path) != m.c.Layout.Volumes() {
+	if filepath.Dir(storage.PathOf(pv)) != m.c.Layout.Volumes() {
 		return nil, fmt.Errorf("volume %s of claim %s/%s is not one of the lab's", pv.Name, namespace, claim)
 	}
 	return pv, nil
@@ -82,7 +83,7 @@ func (m *Manager) pathIn(ctx context.Context, f control.Fault) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return pv.Spec.Local.Path, nil
+	return storage.PathOf(pv), nil
 }
 
 // fill uses up the free space of a volume.

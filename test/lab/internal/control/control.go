@@ -49,6 +49,8 @@ const (
 	Fill      FaultKind = "Fill"
 	ReadOnly  FaultKind = "ReadOnly"
 	Stop      FaultKind = "Stop"
+	KillNode  FaultKind = "KillNode"
+	AddNode   FaultKind = "AddNode"
 )
 
 // The faults that happen once.
@@ -73,6 +75,9 @@ type Fault struct {
 	Processes []string `json:"processes,omitempty"`
 	// Component is the target of Stop.
 	Component string `json:"component,omitempty"`
+	// Node is the target of KillNode. Zone is where AddNode puts the spare node.
+	Node string `json:"node,omitempty"`
+	Zone string `json:"zone,omitempty"`
 	// Signal is the signal to send. Zero means SIGKILL for Kill, and SIGTERM for Stop.
 	Signal int `json:"signal,omitempty"`
 	// From limits a Partition to these pods of the same namespace.

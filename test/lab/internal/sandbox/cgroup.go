@@ -37,6 +37,26 @@ func PodCgroup(id, node, uid string) string {
 	return ""
 }
 
+// KillPods sends SIGKILL to all processes of a node's pods.
+func KillPods(id, node string) error {
+	root := filepath.Join(cgroupMount, NodeCgroup(id, node))
+	if !isV2(cgroupMount) {
+		root = filepath.Join(cgroupMount, "pids", NodeCgroup(id, node))
+	}
+	return filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.Name() != "cgroup.procs" {
+			return nil //nolint:nilerr // The cgroup of a container disappears with its processes.
+		}
+		text, _ := os.ReadFile(path)
+		for field := range strings.FieldsSeq(string(text)) {
+			if pid, _ := strconv.Atoi(field); pid > 0 {
+				_ = syscall.Kill(pid, syscall.SIGKILL) // The process may have ended.
+			}
+		}
+		return nil
+	})
+}
+
 // cgroupHierarchies are the mount points below which groups are made: one for cgroup v2, one per controller for v1.
 func cgroupHierarchies() ([]string, error) {
 	if _, err := os.Stat(filepath.Join(cgroupMount, "cgroup.controllers")); err == nil {

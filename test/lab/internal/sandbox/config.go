@@ -32,13 +32,16 @@ type Config struct {
 	Port int
 }
 
-// NodeNames are node1, node2 and so on.
+// SpareNode is a node that joins the cluster only on request.
+const SpareNode = "spare"
+
+// NodeNames returns node1, node2 and so on, followed by SpareNode.
 func (c Config) NodeNames() []string {
 	names := make([]string, c.Nodes)
 	for i := range names {
 		names[i] = fmt.Sprintf("node%d", i+1)
 	}
-	return names
+	return append(names, SpareNode)
 }
 
 // State holds the PIDs and the port of the lab, as seen from the host.

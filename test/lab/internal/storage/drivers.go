@@ -19,11 +19,13 @@ func folderOf(o controller.ProvisionOptions) string {
 	return o.PVName
 }
 
+const reachParameter = "reach"
+
 // reachOf selects the nodes that can mount a new volume, by a label of the selected node. All nodes share one file system, so "reach: zone"
 // and "reach: all" can imitate network storage.
 func reachOf(o controller.ProvisionOptions, node *corev1.Node) corev1.NodeSelectorRequirement {
 	labels := map[string]string{"zone": corev1.LabelTopologyZone, "all": corev1.LabelOSStable}
-	label := cmp.Or(labels[o.StorageClass.Parameters["reach"]], corev1.LabelHostname)
+	label := cmp.Or(labels[o.StorageClass.Parameters[reachParameter]], corev1.LabelHostname)
 	return corev1.NodeSelectorRequirement{Key: label, Operator: corev1.NodeSelectorOpIn, Values: []string{node.Labels[label]}}
 }
 

@@ -1,6 +1,7 @@
 // Package storage provisions and expands the lab's volumes. Each volume is a file system on a loop device, so sizes and expansions are
 // real, and a full volume returns "no space left on device". The volumes are `local` volumes, bound to the pod's node. For local volumes,
-// unlike hostPath volumes, the kubelet applies the fsGroup that a non-root container needs.
+// unlike hostPath volumes, the kubelet applies the fsGroup that a non-root container needs. The cloud driver offers the same file systems as
+// CSI volumes.
 package storage
 
 import (
@@ -50,7 +51,7 @@ const (
 	xfs         = "xfs"
 )
 
-// Classes are the storage classes: Standard, the default, can't grow, and Expandable can.
+// Classes returns the StorageClasses. Standard is the default, and only the volumes of Expandable can grow.
 func Classes() []storagev1.StorageClass {
 	wait, reclaim, yes, no := storagev1.VolumeBindingWaitForFirstConsumer, corev1.PersistentVolumeReclaimDelete, true, false
 	class := func(name, fs string, expandable *bool) storagev1.StorageClass {
@@ -65,11 +66,11 @@ func Classes() []storagev1.StorageClass {
 	}
 	standard := class(Standard, ext4, &no)
 	standard.Annotations = map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}
-	return []storagev1.StorageClass{standard, class(Expandable, xfs, &yes)}
+	return []storagev1.StorageClass{standard, class(Expandable, xfs, &yes), CloudClass(CloudUsual, usualDelays), CloudClass(CloudSlow, slowDelays)}
 }
 
-// Run provisions, deletes and grows volumes in dir until ctx ends.
-func Run(ctx context.Context, kubeconfig, dir string) error {
+// Run provisions, attaches, deletes and grows volumes in dir until ctx ends. kubelets has the root directory of each node's kubelet.
+func Run(ctx context.Context, kubeconfig, dir string, kubelets map[string]string) error {
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
 		return fmt.Errorf("reading the kubeconfig: %w", err)
@@ -85,6 +86,16 @@ func Run(ctx context.Context, kubeconfig, dir string) error {
 		return fmt.Errorf("making room for volumes: %w", err)
 	}
 	go newResizer(client, volumes).run(ctx)
+	attacher{client}.start(ctx)
+	for node, kubeletDir := range kubelets {
+		go func() {
+			if err := (nodePlugin{node: node}).serve(ctx, kubeletDir); err != nil {
+				klog.FromContext(ctx).Error(err, "The node cannot mount volumes of the cloud driver", "node", node)
+			}
+		}()
+	}
+	// Each PVC occupies a thread during its delay.
+	go controller.NewProvisionController(ctx, client, CloudDriver, cloudVolumes{volumes}, controller.LeaderElection(false), controller.Threadiness(32)).Run(ctx)
 	controller.NewProvisionController(ctx, client, Provisioner, volumes, controller.LeaderElection(false)).Run(ctx)
 	return ctx.Err()
 }
@@ -157,8 +168,8 @@ func (v loopVolumes) Provision(ctx context.Context, o controller.ProvisionOption
 // Delete removes a volume, including the data.
 func (v loopVolumes) Delete(ctx context.Context, pv *corev1.PersistentVolume) error {
 	folder := pv.Name
-	if local := pv.Spec.Local; local != nil && filepath.Dir(local.Path) == v.dir {
-		folder = filepath.Base(local.Path)
+	if path := PathOf(pv); filepath.Dir(path) == v.dir {
+		folder = filepath.Base(path)
 	}
 	mount := v.mount(folder)
 	if isMounted(mount) {
