@@ -30,6 +30,18 @@ const FetchedFile = ".fetched"
 // pod.
 const PodUIDVariable = "POD_UID"
 
+// RequestVariable is the environment variable with the file in which a worker finds a TargetRequest. A worker with this variable keeps running after
+// its first part. An older agent ignores the variable.
+const RequestVariable = "ETCDMEMBER_REQUEST"
+
+// TargetRequest tells the worker that has tried a member's new volume to build the member's data.
+type TargetRequest struct {
+	Job Job `json:"job"`
+	// Address is where the sender serves the database.
+	Address string    `json:"address"`
+	SentAt  time.Time `json:"sentAt"`
+}
+
 // Layout says where a member's data is on its volumes. Each path begins with the name of a PVC template.
 type Layout struct {
 	// Data is etcd's --data-dir.

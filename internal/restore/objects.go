@@ -83,7 +83,7 @@ type Member struct {
 	Restart model.Restart
 	// Reader surveys the old data. Checker tries the new volume and etcd's programs. Maker builds the new data.
 	Reader, Checker, Maker Worker
-	// Trial tries the volumes and the connection that Maker will need, before the members are stopped.
+	// Trial tries the volumes and the connection that Maker will need, before the members are stopped. The same pod becomes the Maker on request.
 	Trial Worker
 }
 
@@ -144,6 +144,8 @@ type Worker struct {
 	NoRoom  bool
 	Node    string
 	Created time.Time
+	// Requested is when a Trial worker was told to become the Maker. It is zero for any other worker.
+	Requested time.Time
 	// Announced is the last snapshot in the sidecar's Leases at the time when the pod was created. It is set only for the worker that reads
 	// the backup.
 	Announced model.Snapshot

@@ -9,7 +9,7 @@ import (
 
 // These steps exist only in restores. Steps also lists the steps that restores share with rolls.
 const (
-	// SurveyData creates workers that read the data of the members in the step's argument.
+	// SurveyData creates workers that read the data of the members in the step's argument. The first survey also begins to read the archives.
 	SurveyData step.Name = "SurveyData"
 	// SurveyArchives creates workers that read the pending archives.
 	SurveyArchives step.Name = "SurveyArchives"
@@ -31,7 +31,9 @@ const (
 	// TryTransfer creates workers on the new volumes that connect to the address in the step's argument. Without an argument, the step creates the worker
 	// that listens, for the step's member.
 	TryTransfer step.Name = "TryTransfer"
-	// EndTrial deletes the workers of TryTransfer.
+	// RecordTrial records that the workers of TryTransfer have succeeded. The workers keep running.
+	RecordTrial step.Name = "RecordTrial"
+	// EndTrial deletes the workers of CheckRebuild and TryTransfer. In a task of an earlier release, this step stands for RecordTrial.
 	EndTrial step.Name = "EndTrial"
 	// StopMembers adds the scheduling gate, and scales the StatefulSet to zero.
 	StopMembers step.Name = "StopMembers"
@@ -39,13 +41,13 @@ const (
 	ForgetPod step.Name = "ForgetPod"
 	// RebuildSource creates the worker that builds the sender's new data.
 	RebuildSource step.Name = "RebuildSource"
-	// RebuildTargets creates the workers that build the new data of the other members.
+	// RebuildTargets tells the Trial workers to build the new data of the other members, or creates workers that do so.
 	RebuildTargets step.Name = "RebuildTargets"
 	// CheckEmptyVolumes creates workers that read the old volumes which seem to be empty.
 	CheckEmptyVolumes step.Name = "CheckEmptyVolumes"
 	// RecordVolumes records the volumes that have the new data.
 	RecordVolumes step.Name = "RecordVolumes"
-	// RemoveWorkers deletes the workers.
+	// RemoveWorkers deletes the workers. With the argument OnlyReaders, the step deletes only the Readers of the members.
 	RemoveWorkers step.Name = "RemoveWorkers"
 	// PlaceVolumes binds a member's PVCs to the new volumes, and keeps the old volumes.
 	PlaceVolumes step.Name = "PlaceVolumes"
@@ -59,6 +61,9 @@ const (
 
 // WhileStopped is the argument of RecordSurvey after the members were stopped.
 const WhileStopped = "stopped=true"
+
+// OnlyReaders is an argument of RemoveWorkers.
+const OnlyReaders = "readers"
 
 const noEffect safety.Effect = 0
 
@@ -75,6 +80,7 @@ var Steps = map[step.Name]safety.Effect{
 	ReadAsOwner:    noEffect,
 	CheckRebuild:   safety.MakesVolume,
 	TryTransfer:    safety.MakesVolume,
+	RecordTrial:    noEffect,
 	EndTrial:       noEffect,
 
 	step.SuspendDruid: noEffect,

@@ -75,7 +75,14 @@ func (r *restorer) check(c *cobra.Command, _ []string) error {
 	if err := r.read(); err != nil {
 		return err
 	}
-	return r.fail(r.pod.Check(c.Context()))
+	if err := r.pod.Check(c.Context()); err != nil || os.Getenv(restore.RequestVariable) == "" {
+		return r.fail(err)
+	}
+	// A running pod keeps the volume attached. The open port tells the controller that the check has passed.
+	if err := accept(c.Context(), r.address); c.Context().Err() == nil {
+		return r.fail(err)
+	}
+	return nil
 }
 
 func (r *restorer) fetch(c *cobra.Command, args []string) error {
@@ -120,7 +127,12 @@ func (r *restorer) target(c *cobra.Command, _ []string) error {
 	if err := r.read(); err != nil {
 		return err
 	}
-	made, dir, err := r.pod.RunTarget(c.Context(), r.address)
+	return r.buildTarget(c.Context(), r.address)
+}
+
+// buildTarget builds a member's data from the database at the sender's address.
+func (r *restorer) buildTarget(ctx context.Context, sender string) error {
+	made, dir, err := r.pod.RunTarget(ctx, sender)
 	if err == nil {
 		err = r.mark(dir)
 	}

@@ -54,3 +54,30 @@ func TestTrial(t *testing.T) {
 		}
 	}
 }
+
+// TestTrialTakesRequest checks that a waiting pod stops listening, and fetches the database from the address in the request.
+func TestTrialTakesRequest(t *testing.T) {
+	dir := t.TempDir()
+	cert, key, err := transfer.NewCertificate(time.Now())
+	err = errors.Join(err, os.WriteFile(filepath.Join(dir, transfer.CertFile), cert, 0o600), os.WriteFile(filepath.Join(dir, transfer.KeyFile), key, 0o600))
+	peer, listenErr := net.Listen("tcp", "127.0.0.1:0")
+	config, configErr := transfer.Config(dir)
+	if err := errors.Join(err, listenErr, configErr); err != nil {
+		t.Fatal(err)
+	}
+	go func() { _ = transfer.Serve(t.Context(), peer, config, filepath.Join(dir, "missing")) }()
+	file, result := filepath.Join(dir, "request"), filepath.Join(dir, "result")
+	t.Setenv(restore.RequestVariable, file)
+	request, _ := json.Marshal(restore.TargetRequest{Job: restore.Job{Token: "task", Layout: restore.Layout{Data: "data"}}, Address: peer.Addr().String()})
+	time.AfterFunc(200*time.Millisecond, func() { _ = os.WriteFile(file, request, 0o600) })
+
+	// The second run is a restarted container, whose peer is gone.
+	for _, first := range []string{peer.Addr().String(), "127.0.0.1:0"} {
+		cmd := newRestoreCommand()
+		cmd.SilenceErrors, cmd.SilenceUsage = true, true
+		cmd.SetArgs([]string{"trial", "--certificate", dir, "--new", dir, "--result", result, "--address", "127.0.0.1:0", "--peer", first})
+		if err := cmd.ExecuteContext(t.Context()); err == nil || !strings.Contains(err.Error(), "fetching the snapshot from "+peer.Addr().String()) {
+			t.Errorf("got %v, want the failure of the download", err)
+		}
+	}
+}

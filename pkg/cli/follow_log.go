@@ -37,7 +37,7 @@ var progressReasons = []string{
 var minorSteps = []step.Name{
 	step.CreateBudget, step.DeleteBudget, step.RemoveProof, step.OrphanSet, step.RecordIntent, step.RetainVolume, step.RetainCopy, step.CompleteCopy,
 	step.SwitchVolumes, step.ResetReclaimPolicy, step.DiscardCopy, step.LocateData, step.EndMeasurement, step.DenyEvictions, step.GiveUp,
-	restore.RecordSurvey, restore.RecordBackup, restore.EndTrial, restore.RemoveWorkers, restore.CleanUp,
+	restore.RecordSurvey, restore.RecordBackup, restore.RecordTrial, restore.EndTrial, restore.RemoveWorkers, restore.CleanUp,
 }
 
 // logAt prints a line with the time from the task's creation until at, which is a time of the API server. The times come from several clocks,

@@ -17,7 +17,7 @@ mutants:
 - rule: 4
   description: members are stopped before a new volume was tried
   file: internal/restore/decide/step_try_sender.go
-  old: 'case !w.Done:'
+  old: 'case !hasPassed(w):'
   new: 'case false:'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
@@ -609,3 +609,17 @@ mutants:
   new: ''
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithArchives$'}
+- rule: 14
+  description: a restore waits without end for a pod that ignores its request
+  file: internal/restore/decide/phase_rebuilding.go
+  old: '(w.Failures > 0 || hasIgnored)'
+  new: '(w.Failures > 0 || (false && hasIgnored))'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestTrialWorkerStays$'}
+- rule: 21
+  description: a restore forgets an archive that its own pod is reading
+  file: internal/task/executor/restore_archives.go
+  old: 'if isRead && all[i].State == model.ArchiveInUse {'
+  new: 'if isRead && false {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestArchivesAreReadWithMembers$'}

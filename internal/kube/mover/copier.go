@@ -94,7 +94,7 @@ func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 			return nil
 		}
 		if canReceiveRequest(copier) {
-			return c.sendRequest(ctx, copier, member.UID)
+			return c.workers.SendRequest(ctx, copier, member.UID)
 		}
 	}
 	if copier == nil {
@@ -224,7 +224,7 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 	worker.PreemptNone(pod)
 	own.Args = append(own.Args, "--ready-address="+addReadinessProbe(pod))
 	if !onlyTry {
-		own.Args = append(own.Args, "--request="+addRequestVolume(pod))
+		own.Args = append(own.Args, "--request="+worker.AddRequestVolume(pod))
 	}
 	return pod
 }

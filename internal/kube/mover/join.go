@@ -128,7 +128,7 @@ func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 		return err
 	}
 	if tester != nil && job.MemberID != "" && isAwaitingLearnerID(tester) {
-		return c.sendRequest(ctx, tester, job.Token())
+		return c.workers.SendRequest(ctx, tester, job.Token())
 	}
 	set, w, agent, err := c.joinWorkers(ctx, t)
 	if err != nil {
@@ -162,7 +162,7 @@ func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	}
 	if own := &pod.Spec.Containers[0]; job.MemberID == "" && job.Layout.Data != "" {
 		own.Env = append(own.Env,
-			corev1.EnvVar{Name: model.JoinRequestEnv, Value: addRequestVolume(pod)},
+			corev1.EnvVar{Name: model.JoinRequestEnv, Value: worker.AddRequestVolume(pod)},
 			corev1.EnvVar{Name: model.JoinReadyAddressEnv, Value: addReadinessProbe(pod)})
 	}
 	worker.EnsureFSGroup(pod)

@@ -82,7 +82,7 @@ func NextWithoutQuery(v *restore.View) *decision.Decision {
 		return workload.SuspendAgain()
 	}
 	harmless := []string{
-		string(restore.RemoveWorkers), string(restore.CheckRebuild), string(restore.TryTransfer), string(restore.EndTrial), string(restore.RecordMembers),
+		string(restore.RemoveWorkers), string(restore.CheckRebuild), string(restore.TryTransfer), string(restore.RecordTrial), string(restore.RecordMembers),
 		v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,
 	}
 	d := decidePhase(v)

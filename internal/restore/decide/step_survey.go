@@ -49,7 +49,7 @@ func surveyData(v *restore.View, stopped bool) *decision.Decision {
 	case complete:
 		// Delete the workers, so that the second survey does not take their results for its own.
 		if hasReaders(v) {
-			return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have read the data")
+			return restore.ActWithArgument(restore.RemoveWorkers, restore.OnlyReaders, "delete the pods that have read the data")
 		}
 		return nil
 	case len(missing) > 0:

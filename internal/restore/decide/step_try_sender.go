@@ -31,11 +31,14 @@ func trySenderVolume(v *restore.View) *decision.Decision {
 	switch {
 	case !w.Exists:
 		return restore.Act(restore.CheckRebuild, sender, "", "try a new volume for %s, and check that the etcd binaries run", sender)
-	case !w.Done:
+	case !hasPassed(w):
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonProvingStorage, "%s", strings.TrimSuffix("trying a new volume for "+sender+": "+w.Message, ": "))
 	}
 	return nil
 }
+
+// hasPassed reports whether the Checker has found no problem. The Checker then keeps running, so that the volume stays attached. An older agent ends.
+func hasPassed(checker restore.Worker) bool { return checker.Ready || checker.Done }
 
 // buildFromExternalSource runs the worker that receives or reads an external source, and builds the sender's new data. The worker keeps running, and
 // later sends the data to the other workers.

@@ -19,11 +19,8 @@ func tryTransfer(v *restore.View) *decision.Decision {
 	if d := precondition.BeforeTryingTransfer.Check(v); d != nil {
 		return d
 	}
-	// A single member needs no transfer. Workers can be left if the controller crashed while it ended the trial.
+	// A single member needs no transfer.
 	if v.Tried || len(v.Members) == 1 {
-		if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Trial.Exists }) {
-			return endTrial()
-		}
 		return nil
 	}
 	sender := datasource.Sender(v)
@@ -47,7 +44,7 @@ func tryTransfer(v *restore.View) *decision.Decision {
 		}
 	}
 	// The other workers retry only for a while. After the checker has run on the sender's node, no image pull can delay the sender.
-	listensSoon := sender.Trial.Ready || (sender.Trial.Address != "" && sender.Checker.Done)
+	listensSoon := sender.Trial.Ready || (sender.Trial.Address != "" && hasPassed(sender.Checker))
 	switch {
 	case !sender.Trial.Exists:
 		return restore.Act(restore.TryTransfer, sender.Name, "", "create a pod that accepts connections in place of %s", sender.Name)
@@ -57,7 +54,7 @@ func tryTransfer(v *restore.View) *decision.Decision {
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonTryingTransfer,
 			"trying the new volumes, and the connection between their pods: %s", strings.Join(waiting, "; "))
 	}
-	return endTrial()
+	return restore.Act(restore.RecordTrial, "", "", "record that the new volumes and the connection between their pods work")
 }
 
 // tryTransferMeanwhile saves time by taking the steps of tryTransfer while trySender waits. The argument d is the decision of trySender. The trial
@@ -80,9 +77,4 @@ func tryTransferMeanwhile(v *restore.View, d *decision.Decision) *decision.Decis
 // isSourceOnKnownNode reports whether a member is the source, and the survey has found the node on which the member's checker will run.
 func isSourceOnKnownNode(v *restore.View, member string) bool {
 	return !datasource.IsExternal(v) && datasource.MemberData(v).Member == member && datasource.MemberData(v).Node != ""
-}
-
-// endTrial returns the step that deletes the workers of the trial.
-func endTrial() *decision.Decision {
-	return restore.Act(restore.EndTrial, "", "", "delete the pods that have tried the new volumes and their connection")
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	corev1 "k8s.io/api/core/v1"
 )
 
 func archiveReaderName(t *v1alpha1.EtcdMemberTask, archive string) string {
@@ -46,7 +47,8 @@ func (c *Client) ReleaseArchives(ctx context.Context, cluster *model.Cluster, t 
 	}
 	for _, claim := range r.claims {
 		isOfSource := func(volume string) bool { return ArchiveClaimMeta(t, volume).Name == claim.Name }
-		if claim.Labels[v1alpha1.LabelRestoreRole] != roleArchive || slices.ContainsFunc(restore.VolumesOf(r.requestedArchive()), isOfSource) {
+		// Deleting a PVC that is not bound yet would leave the archive reserved. Step CleanUp deletes such a PVC.
+		if claim.Labels[v1alpha1.LabelRestoreRole] != roleArchive || claim.Status.Phase == corev1.ClaimPending || slices.ContainsFunc(restore.VolumesOf(r.requestedArchive()), isOfSource) {
 			continue
 		}
 		err := c.api.Core.PersistentVolumeClaims(t.Namespace).Delete(ctx, claim.Name, *metav1.NewPreconditionDeleteOptions(string(claim.UID)))

@@ -23,22 +23,11 @@ func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v
 	if err == nil {
 		err = c.endTransfer(ctx, t)
 	}
-	if err != nil {
+	if err == nil {
+		err = c.deleteWorkers(ctx, r, func(*corev1.Pod) bool { return true })
+	}
+	if err != nil || !all {
 		return err
-	}
-	for i := range r.workers {
-		if p := &r.workers[i]; p.DeletionTimestamp == nil {
-			options := metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}
-			if p.Labels[v1alpha1.LabelRestoreRole] == roleSurvey && r.worker(p).Done {
-				options.GracePeriodSeconds = new(int64) // The pod has only read and has ended, so do not wait for its kubelet.
-			}
-			if err := c.api.Core.Pods(p.Namespace).Delete(ctx, p.Name, options); err != nil && !apierrors.IsNotFound(err) {
-				return fmt.Errorf("deleting pod %s/%s: %w", p.Namespace, p.Name, err)
-			}
-		}
-	}
-	if !all {
-		return nil
 	}
 	for i := range r.claims {
 		if p := &r.claims[i]; p.Labels[v1alpha1.LabelRestoreOf] == string(t.UID) && p.DeletionTimestamp == nil {
@@ -59,6 +48,38 @@ func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v
 		}
 	}
 	return nil
+}
+
+// RemoveReaders deletes the workers that have read the members' data.
+func (c *Client) RemoveReaders(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
+	r, err := c.readObjects(ctx, cluster, t)
+	if err != nil {
+		return err
+	}
+	return c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool { return hasRole(p, roleSurvey) && p.Labels[v1alpha1.LabelRestoreMember] != "" })
+}
+
+func (c *Client) deleteWorkers(ctx context.Context, r *objects, isSelected func(*corev1.Pod) bool) error {
+	for i := range r.workers {
+		p := &r.workers[i]
+		if p.DeletionTimestamp != nil || !isSelected(p) {
+			continue
+		}
+		options := metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}
+		if hasRole(p, roleSurvey) && r.worker(p).Done {
+			options.GracePeriodSeconds = new(int64) // The pod has only read and has ended, so do not wait for its kubelet.
+		}
+		if err := c.api.Core.Pods(p.Namespace).Delete(ctx, p.Name, options); err != nil && !apierrors.IsNotFound(err) {
+			return fmt.Errorf("deleting pod %s/%s: %w", p.Namespace, p.Name, err)
+		}
+	}
+	return nil
+}
+
+func hasRole(pod *corev1.Pod, role string) bool { return pod.Labels[v1alpha1.LabelRestoreRole] == role }
+
+func isWorkerOf(pod *corev1.Pod, role, member string) bool {
+	return hasRole(pod, role) && pod.Labels[v1alpha1.LabelRestoreMember] == member
 }
 
 // ReleaseVolumes resets the reclaim policy of the new volumes to the policy of their StorageClass. Other volumes are not changed.

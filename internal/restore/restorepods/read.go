@@ -226,12 +226,12 @@ func (r *objects) member(name string) restore.Member {
 		if w.Labels[v1alpha1.LabelRestoreMember] != name {
 			continue
 		}
-		switch w.Labels[v1alpha1.LabelRestoreRole] {
-		case roleSurvey:
+		switch role := w.Labels[v1alpha1.LabelRestoreRole]; {
+		case role == roleSurvey:
 			m.Reader = r.worker(w)
-		case roleCheck:
+		case role == roleCheck:
 			m.Checker = r.worker(w)
-		case roleTrial:
+		case role == roleTrial && requestedAt(w).IsZero():
 			if w.DeletionTimestamp == nil {
 				m.Trial = r.worker(w)
 			}
@@ -293,7 +293,7 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	if own.CannotStart != "" {
 		w.CannotStart, w.Failures, w.Message = true, restore.MaxFailures, own.CannotStart
 	}
-	w.Start = r.pending[pod.UID].PodStart
+	w.Start, w.Requested = r.pending[pod.UID].PodStart, requestedAt(pod)
 	// A pod whose containers have not started has no message of its own.
 	if w.Message == "" && !w.Done && !w.Ready && !worker.Mounted(pod) {
 		w.Message = r.pending[pod.UID].Message

@@ -3,6 +3,7 @@ package restorepods
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"net"
 	"slices"
@@ -10,10 +11,9 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -23,7 +23,8 @@ import (
 
 // The new data is transferred after all members have stopped. A blocked connection, a volume that cannot be provisioned, or a PVC that cannot be
 // deleted would then prolong the outage. This file finds those problems before the stop. In the trial, workers mount the new volumes and connect to
-// each other without sending data.
+// each other without sending data. The workers then stay, and later build the data, because a cloud needs most of a minute to detach a volume and to
+// attach the volume again.
 
 // TryTransfer creates the workers of the trial. If source is set, it creates the listening worker on the node where that member's new
 // volume was tried. If the address of that worker is set instead, it creates the other workers on their new volumes.
@@ -43,8 +44,9 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 		}
 		work := &pod.Spec.Containers[0]
 		work.Args = append(work.Args, fmt.Sprintf("--address=:%d", transferPort))
-		work.ReadinessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(transferPort)}}, PeriodSeconds: 1}
+		work.ReadinessProbe = listeningProbe()
 		if source == "" {
+			letStay(pod)
 			work.Args = append(work.Args, "--peer="+net.JoinHostPort(address, strconv.Itoa(transferPort)))
 			err = c.createMaker(ctx, r, pod, m.Name)
 		} else { // Do not mount the sender's new volume, which another worker may be using.
@@ -59,21 +61,56 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 	return nil
 }
 
-// EndTrial deletes the pods of TryTransfer. The volumes that were provisioned for them stay.
+// letStay makes a worker wait for a request after its first part. The worker is ready while it waits.
+func letStay(pod *corev1.Pod) {
+	request := worker.AddRequestVolume(pod)
+	work := &pod.Spec.Containers[0]
+	work.Env, work.ReadinessProbe = append(work.Env, corev1.EnvVar{Name: restore.RequestVariable, Value: request}), listeningProbe()
+}
+
+// listeningProbe makes a worker ready while the worker listens on the port of the transfer.
+func listeningProbe() *corev1.Probe {
+	return &corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(transferPort)}}, PeriodSeconds: 1}
+}
+
+// requestTarget tells a member's Trial worker to build the member's data. isSent is false if no such worker waits, or if the controller may not
+// patch pods.
+func (c *Client) requestTarget(ctx context.Context, r *objects, request restore.TargetRequest) (isSent bool, err error) {
+	i := slices.IndexFunc(r.workers, func(p corev1.Pod) bool { return isWorkerOf(&p, roleTrial, request.Job.Member.Name) })
+	if i < 0 {
+		return false, nil
+	}
+	pod := &r.workers[i]
+	if !requestedAt(pod).IsZero() {
+		return true, nil
+	}
+	if w := r.worker(pod); !w.Ready || w.Failures > 0 || pod.DeletionTimestamp != nil || !worker.HasRequestVolume(pod) {
+		return false, nil
+	}
+	text, err := json.Marshal(request)
+	if err == nil {
+		err = c.workers.SendRequest(ctx, pod, string(text))
+	}
+	if kubeclient.IsRefusal(err) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// requestedAt returns when a worker was told to build data. It returns the zero time if the worker has no request.
+func requestedAt(pod *corev1.Pod) time.Time {
+	var request restore.TargetRequest
+	_ = json.Unmarshal([]byte(pod.Annotations[v1alpha1.AnnotationLastPass]), &request) // Most workers have no such annotation.
+	return request.SentAt
+}
+
+// EndTrial deletes the pods of CheckRebuild and TryTransfer. The volumes that were provisioned for them stay.
 func (c *Client) EndTrial(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err != nil {
 		return err
 	}
-	for i := range r.workers {
-		if p := &r.workers[i]; p.Labels[v1alpha1.LabelRestoreRole] == roleTrial && p.DeletionTimestamp == nil {
-			err := c.api.Core.Pods(p.Namespace).Delete(ctx, p.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}})
-			if err != nil && !apierrors.IsNotFound(err) {
-				return fmt.Errorf("deleting pod %s/%s: %w", p.Namespace, p.Name, err)
-			}
-		}
-	}
-	return nil
+	return c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool { return hasRole(p, roleTrial) || hasRole(p, roleCheck) })
 }
 
 // addHolders adds the pods and finalizers that would block the deletion of the members' PVCs. Pods in their grace period and workers of

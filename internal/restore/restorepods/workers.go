@@ -12,7 +12,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
@@ -88,7 +87,8 @@ func (c *Client) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v1
 	r.mountNew(pod, job.Member.Name)
 	// Run on the node of the source's data, because the sender's worker must later mount the old and the new volume together.
 	worker.RunOn(pod, r.dataNode(dataOwner(job)))
-	return c.workers.Create(ctx, r.builder, pod)
+	letStay(pod)
+	return c.createTransferPod(ctx, r, pod)
 }
 
 // prepareRebuild reads the objects of a restore, and creates any missing temporary PVCs, certificate and NetworkPolicy. The sender's job, if
@@ -145,25 +145,41 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 		Name: restore.PodUIDVariable, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.uid"}},
 	})
 	// The sender listens only when the new data can be fetched, so its readiness tells the task that the data is built.
-	pod.Spec.Containers[0].ReadinessProbe = &corev1.Probe{
-		ProbeHandler:  corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(transferPort)}},
-		PeriodSeconds: 1,
+	pod.Spec.Containers[0].ReadinessProbe = listeningProbe()
+	if err := c.createMaker(ctx, r, pod, job.Member.Name); err != nil {
+		return err
 	}
-	return c.createMaker(ctx, r, pod, job.Member.Name)
+	// The earlier workers have kept the new volume attached until now.
+	isStopped := r.t.Status.Restore != nil && r.t.Status.Restore.Replicas != nil
+	return c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool {
+		return hasRole(p, roleCheck) || (isStopped && isWorkerOf(p, roleTrial, job.Member.Name))
+	})
 }
 
-// RebuildTargets creates the workers that build the other members' new data from the database at the sender's address.
+// RebuildTargets has workers build the other members' new data from the database at the sender's address. It creates a worker only for a member whose
+// Trial worker cannot take the job.
 func (c *Client) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error {
 	r, err := c.prepareRebuild(ctx, cluster, t, restore.Job{})
 	if err != nil {
 		return err
 	}
+	address = net.JoinHostPort(address, strconv.Itoa(transferPort))
 	for _, job := range jobs {
 		pod, err := r.newPod(job.Member.Name, roleTarget, &job)
 		if err != nil {
 			return err
 		}
-		pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--address="+net.JoinHostPort(address, strconv.Itoa(transferPort)))
+		isSent, err := c.requestTarget(ctx, r, restore.TargetRequest{Job: job, Address: address, SentAt: time.Now()})
+		if err != nil {
+			return err
+		}
+		if isSent {
+			continue
+		}
+		pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--address="+address)
+		if err := c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool { return isWorkerOf(p, roleTrial, job.Member.Name) }); err != nil {
+			return err
+		}
 		if err := c.createMaker(ctx, r, pod, job.Member.Name); err != nil {
 			return err
 		}
@@ -249,10 +265,13 @@ func (r *objects) newPod(member, role string, job *restore.Job) (*corev1.Pod, er
 	if role != roleSurvey && role != roleCheck && role != roleTrial {
 		work.Resources = *runs.Resources.DeepCopy()
 	}
+	version := ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Version
+	if role != roleSurvey {
+		work.Image = cmp.Or(r.t.Spec.Config.Restore.Image, restore.Image(runs.Image, version))
+	}
 	if job != nil {
-		version := ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Version
 		// Another image could write a storage format that the members cannot read. The worker must then check the version of etcd's programs.
-		if work.Image = cmp.Or(r.t.Spec.Config.Restore.Image, restore.Image(runs.Image, version)); work.Image != runs.Image {
+		if work.Image != runs.Image {
 			job.Version = cmp.Or(version, restore.MinorOfImage(runs.Image))
 		}
 		job.Namespace, job.Service = r.t.Namespace, r.set.Set.Spec.ServiceName

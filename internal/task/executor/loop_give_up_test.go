@@ -84,8 +84,9 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 		}
 	}
 	all["restore"], all["ordered restore"], all["start with the old data"] = newRestoreSim, newOrderedRestoreSim, newStartSim
-	all["restore from a backup"] = func(t testing.TB) *sim {
+	all["restore from a backup, with an older agent"] = func(t testing.TB) *sim {
 		s := newRestoreSim(t)
+		s.restore.hasOlderAgent = true
 		s.task.Spec.Config.Restore.Source, s.task.Spec.Config.Restore.AllowDataLoss = v1alpha1.RestoreFromBackup, new(true)
 		s.restore.archives = []model.Archive{{Name: "old", State: model.ArchiveKept, Cluster: task.Key(s.task), Member: "main-0"}}
 		return s
@@ -207,7 +208,10 @@ func TestEveryTaskEnds(t *testing.T) {
 		}
 	}
 	// These make no call, or the same as a step that is walked.
-	unwalked := []step.Name{step.LeaveHeld, step.NoteRevision, step.AwaitFinish, step.GiveUp, restore.RecordSurvey, restore.RecordBackup, restore.RecordMembers, restore.ReadAsOwner, restore.ForgetPod}
+	unwalked := []step.Name{
+		step.LeaveHeld, step.NoteRevision, step.AwaitFinish, step.GiveUp, restore.RecordSurvey, restore.RecordBackup, restore.RecordMembers, restore.RecordTrial,
+		restore.ReadAsOwner, restore.ForgetPod, restore.SurveyArchives,
+	}
 	for _, step := range slices.Concat(step.Names(), slices.Collect(maps.Keys((&restoreEngine{pass: &pass{Executor: &Executor{}}}).actions()))) {
 		if !walked[step] && !step.Records() && !slices.Contains(unwalked, step) {
 			t.Errorf("no task of this test takes step %s", step)

@@ -34,6 +34,7 @@ type restorer interface {
 	RetainRestored(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	PlaceVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	RemoveWorkers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error
+	RemoveReaders(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	ReleaseVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	TryTransfer(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, source, address string) error
 	EndTrial(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
@@ -274,7 +275,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	for _, s := range st.Steps {
 		name := step.Name(s.Name)
 		v.Started, v.Starting = v.Started || name == restore.StartMembers, name == restore.StartMembers && s.DoneAt == nil
-		v.Tried = name == restore.EndTrial || (v.Tried && name != restore.RecordMembers)
+		v.Tried = name == restore.RecordTrial || name == restore.EndTrial || (v.Tried && name != restore.RecordMembers)
 		v.Written = v.Written || (name == step.ProbeWrites && s.DoneAt != nil)
 		if name == restore.StartMembers {
 			v.StartedAt = s.RecordedAt.Time

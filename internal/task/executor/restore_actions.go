@@ -37,16 +37,11 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		step.HoldMember:    func(ctx ctx, s chosen) error { return r.HoldUnplaced(ctx, c, t, s.Member) },
 
 		restore.TryTransfer: func(ctx ctx, s chosen) error { return r.TryTransfer(ctx, c, t, s.Member, s.Argument) },
+		restore.RecordTrial: func(ctx, chosen) error { return nil }, // The record of the step is its only effect.
 		restore.EndTrial:    func(ctx ctx, _ chosen) error { return r.EndTrial(ctx, c, t) },
 
-		restore.SurveyData: func(ctx ctx, s chosen) error { return r.SurveyData(ctx, c, t, strings.Split(s.Argument, ",")) },
-		restore.RecordSurvey: func(ctx ctx, s chosen) error {
-			e.recordSurvey(s.Argument == restore.WhileStopped)
-			if s.Argument != restore.WhileStopped {
-				e.findArchives(ctx)
-			}
-			return e.saveStep(ctx, s)
-		},
+		restore.SurveyData:        e.surveyData,
+		restore.RecordSurvey:      e.finishSurvey,
 		restore.SurveyArchives:    e.surveyArchives,
 		restore.RecordArchives:    e.recordArchives,
 		restore.CheckEmptyVolumes: e.checkEmptyVolumes,
@@ -65,10 +60,17 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		restore.RebuildTargets: e.rebuildTargets,
 		restore.ReadAsOwner:    e.readAsOwner,
 		restore.RecordVolumes:  e.recordVolumes,
-		restore.RemoveWorkers:  func(ctx ctx, _ chosen) error { return r.RemoveWorkers(ctx, c, t, false) },
+		restore.RemoveWorkers:  e.removeWorkers,
 		restore.CleanUp:        func(ctx ctx, _ chosen) error { return r.RemoveWorkers(ctx, c, t, true) },
 		restore.PlaceVolumes:   func(ctx ctx, s chosen) error { return r.PlaceVolumes(ctx, c, t, s.Member) },
 	}
+}
+
+func (e *restoreEngine) removeWorkers(ctx context.Context, step step.Step) error {
+	if step.Argument == restore.OnlyReaders {
+		return e.restorer.RemoveReaders(ctx, e.c, e.t)
+	}
+	return e.restorer.RemoveWorkers(ctx, e.c, e.t, false)
 }
 
 func (e *restoreEngine) checkRebuild(ctx context.Context, step step.Step) error {

@@ -45,15 +45,31 @@ func (h *clusterActuator) listArchives(ctx context.Context, c *model.Cluster) ([
 	return all, err
 }
 
-// findArchives lists the archives once, after the survey of the members.
+// findArchives lists the archives, and records those that matter. Before the survey, every member counts as lost. The call after the survey replaces
+// that selection.
 func (e *restoreEngine) findArchives(ctx context.Context) {
-	if len(e.restoreStatus().Archives) > 0 {
-		return
-	}
+	status := e.restoreStatus()
 	all, err := e.restorer.listArchives(ctx, e.c)
-	if skipped := e.selectArchives(all); len(skipped) > 0 {
+	early := status.Archives
+	for i := range all {
+		isRead := slices.ContainsFunc(early, func(a v1alpha1.RestoreArchive) bool { return slices.Contains(restore.VolumesOf(&a), all[i].Name) })
+		if isRead && all[i].State == model.ArchiveInUse {
+			all[i].State = model.ArchiveKept // The task's own PVC uses the volume.
+		}
+	}
+	status.Archives = nil
+	skipped := e.selectArchives(all)
+	for _, a := range early {
+		// An interrupted step may have reserved the volume for a PVC that does not exist yet. Only reading the archive ends that reservation.
+		mayBeReserved := restore.IsTrue(a.Pending) && !e.view.ArchiveReaders[a.Name].Exists
+		if (mayBeReserved || err != nil) && restore.ArchiveNamed(status.Archives, a.Name) == nil && len(status.Archives) < maxSurveyedArchives {
+			status.Archives = append(status.Archives, a)
+		}
+	}
+	if len(skipped) > 0 {
 		err = errors.Join(err, fmt.Errorf("a task reads at most %d archives, and has not read %s", maxSurveyedArchives, strings.Join(skipped, ", ")))
 	}
+	meta.RemoveStatusCondition(&e.t.Status.Conditions, conditionArchivesListed)
 	if err != nil {
 		meta.SetStatusCondition(&e.t.Status.Conditions, metav1.Condition{
 			Type: conditionArchivesListed, Status: metav1.ConditionFalse, Reason: v1alpha1.TaskReasonNotObserved, Message: truncate(err.Error(), 1024),

@@ -20,6 +20,37 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// surveyData starts the pods that read the members' volumes. The first survey also starts the pods for every archive that may matter, so that all
+// volumes are attached at the same time.
+func (e *restoreEngine) surveyData(ctx context.Context, step step.Step) error {
+	err := e.restorer.SurveyData(ctx, e.c, e.t, strings.Split(step.Argument, ","))
+	if err != nil || len(e.view.Data) > 0 || e.view.Archive != "" || len(e.view.Archives) > 0 {
+		return err
+	}
+	if e.findArchives(ctx); len(e.restoreStatus().Archives) == 0 {
+		return nil
+	}
+	if err := e.saveStep(ctx, step); err != nil {
+		return err
+	}
+	return e.surveyArchives(ctx, step)
+}
+
+// finishSurvey records the members' data. After the first survey, that data decides which archives matter.
+func (e *restoreEngine) finishSurvey(ctx context.Context, step step.Step) error {
+	stopped, early := step.Argument == restore.WhileStopped, e.view.Archives
+	e.recordSurvey(stopped)
+	if stopped || (len(e.view.Data) > 0 && len(early) > 0) {
+		return e.saveStep(ctx, step)
+	}
+	e.findArchives(ctx)
+	isPending := func(a v1alpha1.RestoreArchive) bool { return restore.IsTrue(a.Pending) }
+	if err := e.saveStep(ctx, step); err != nil || len(early) == 0 || slices.ContainsFunc(e.restoreStatus().Archives, isPending) {
+		return err
+	}
+	return e.restorer.ReleaseArchives(ctx, e.c, e.t) // No step RecordArchives follows.
+}
+
 // recordSurvey records what the helper pods have found on the volumes, or what a running member reports.
 func (e *restoreEngine) recordSurvey(stopped bool) {
 	r := e.restoreStatus()

@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"time"
 	"context"
 	"encoding/json"
 	"slices"
@@ -32,6 +33,8 @@ type simRestore struct {
 	// template is the revision of the pod template, and revisions has the revision of each member's pod.
 	template  string
 	revisions map[string]string
+	// hasOlderAgent is true if the pods of the trial ignore the request to build the data.
+	hasOlderAgent bool
 	// hibernated: the Etcd has no replicas.
 	hibernated bool
 	// intact is true if every member still has its data, so that the task only starts the members. hash and hashErr are the result of reading
@@ -161,7 +164,7 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 			pod.Etcd = model.Container{Image: "etcd:typo", State: "Waiting", Reason: "ErrImagePull"}
 		}
 		c.Members = append(c.Members, model.Member{
-			Name: m.Name, Pod: m.Name, NoLease: true, PodState: known(pod), Claim: known(model.Claim{Volume: m.Claims[0].Volume}),
+			Name: m.Name, Pod: m.Name, NoLease: true, PodState: known(pod), Claim: known(model.Claim{Volume: m.Claims[0].Volume, Phase: "Bound"}),
 		})
 		if r.runsRestored(m) {
 			c.Backups.Value.Full.Revision = restoredRevision
@@ -243,7 +246,14 @@ func (r *simRestore) TryTransfer(_ context.Context, _ *model.Cluster, _ *v1alpha
 }
 
 func (r *simRestore) EndTrial(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
-	return r.s.call(func() error { r.each(func(m *restore.Member) { m.Trial = restore.Worker{} }); return nil })
+	return r.s.call(func() error {
+		r.each(func(m *restore.Member) {
+			if m.Trial, m.Checker = (restore.Worker{}), (restore.Worker{}); !m.Maker.Requested.IsZero() {
+				m.Maker = restore.Worker{}
+			}
+		})
+		return nil
+	})
 }
 
 func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string) error {
@@ -276,8 +286,12 @@ func (r *simRestore) RebuildTargets(context.Context, *model.Cluster, *v1alpha1.E
 	r.s.has(safety.MakesVolume)
 	return r.s.call(func() error {
 		r.each(func(m *restore.Member) {
-			if m.Claims[0].NewVolume = "new-" + m.Name; !m.Maker.Exists {
-				m.Maker = r.ended(restore.Found{})
+			switch m.Claims[0].NewVolume = "new-" + m.Name; {
+			case m.Maker.Exists:
+			case m.Trial.Exists && r.hasOlderAgent:
+				m.Maker, m.Trial = restore.Worker{Exists: true, Ready: true, Requested: r.s.clock.Add(-time.Minute)}, restore.Worker{}
+			default:
+				m.Maker, m.Trial = r.ended(restore.Found{}), restore.Worker{}
 			}
 		})
 		return nil
@@ -311,6 +325,10 @@ func (r *simRestore) RemoveWorkers(_ context.Context, _ *model.Cluster, _ *v1alp
 		r.BackupReader, r.Left = none, r.Left && !all
 		return nil
 	})
+}
+
+func (r *simRestore) RemoveReaders(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
+	return r.s.call(func() error { r.each(func(m *restore.Member) { m.Reader = restore.Worker{} }); return nil })
 }
 
 func (r *simRestore) ReleaseVolumes(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
