@@ -94,6 +94,9 @@ func pendingOnNode(pod *corev1.Pod, warning string) Pending {
 			mounted = later(mounted, s.State.Terminated.StartedAt.Time)
 		}
 	}
+	if strings.Contains(warning, " nodes are available") {
+		warning = "" // The scheduler's warning is from before the pod got its node.
+	}
 	p := Pending{PodStart: model.PodStart{Stage: model.StartStageAttachment, Since: since, Slow: true}}
 	if hasContainer || sandbox.Status == corev1.ConditionTrue {
 		p.PodStart = model.PodStart{Stage: model.StartStageImage, Since: mounted}

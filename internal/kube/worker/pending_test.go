@@ -106,6 +106,7 @@ func TestReadPending(t *testing.T) {
 		"a slow provisioner":          {[]startChange{nodeSelectedAt4, withWarning("claim", "code = DeadlineExceeded")}, 14, "DeadlineExceeded"},
 		"a failing provisioner":       {[]startChange{nodeSelectedAt4, withWarning("claim", "quota exceeded")}, 7, "no volume yet: quota exceeded"},
 		"an attachment":               {[]startChange{scheduledAt5, withWarning("pod", "Multi-Attach error")}, 15, "has not mounted its volume yet: Multi-Attach error"},
+		"an outdated warning":         {[]startChange{scheduledAt5, withWarning("pod", "0/3 nodes are available")}, 15, "has not mounted its volume yet."},
 		"an image after a late mount": {[]startChange{scheduledAt5, sandboxAt12}, 15, "waits for its image"},
 		"no sandbox condition":        {[]startChange{scheduledAt5, initContainerAt12}, 15, "waits for its image"},
 		"an idle pod has run":         {[]startChange{scheduledAt5, withWarning("pod", "stat "+IdleCommand+": no such file")}, 15, "about to report that its volume is mounted"},
@@ -116,7 +117,7 @@ func TestReadPending(t *testing.T) {
 		}
 		client := New(&kubeclient.Clients{Core: fake.NewClientset(append(s.others, &s.claim)...).CoreV1()})
 		got := client.ReadPending(t.Context(), &s.pod, s.warnings)
-		if last := minute(c.until).Time; got.IsOverdue(last) || !got.IsOverdue(last.Add(time.Second)) || !strings.Contains(got.Message, c.message) {
+		if last := minute(c.until).Time; got.IsOverdue(last) || !got.IsOverdue(last.Add(time.Second)) || !strings.Contains(got.Message+".", c.message) {
 			t.Errorf("%s: got %+v, want a wait until minute %d and %q", name, got, c.until, c.message)
 		}
 	}
