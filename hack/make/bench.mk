@@ -25,7 +25,7 @@ bench-copy: ## Measure a member's downtime in ROLLS (5) copies on a slow disk; b
 # PRODUCTION_COMMIT measures the programs of another commit.
 .PHONY: bench-production bench-by-hand
 bench-by-hand: BENCHMARK := ByHand
-bench-by-hand: ## Measure tasks beside scripts that do the same jobs, at PRODUCTION_MIB (1024); brings up the lab
+bench-by-hand: ## Measure tasks beside scripts that do the same jobs, at PRODUCTION_MIB (1024) on PRODUCTION_CLASS, such as lab-cloud-usual; brings up the lab
 bench-production: BENCHMARK := Production
 bench-production: ## Measure what clients see while commands run on a large cluster: PRODUCTION_CASES at PRODUCTION_MIB (2048); brings up the lab
 bench-production bench-by-hand:

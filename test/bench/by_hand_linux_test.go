@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -20,7 +21,9 @@ import (
 // BenchmarkByHand measures tasks beside scripts of kubectl and etcdctl that do the same job on the same cluster. A task counts from the start of
 // the command until its last member is done. Neither side soaks. A client writes meanwhile, because a join by hand can hang in an idle cluster.
 func BenchmarkByHand(b *testing.B) {
-	cluster := production.Start(b, production.Options{MiB: int(e2e.EnvNumber(b, "PRODUCTION_MIB", 1024)), Checkout: os.Getenv("PRODUCTION_CHECKOUT")})
+	cluster := production.Start(b, production.Options{
+		MiB: int(e2e.EnvNumber(b, "PRODUCTION_MIB", 1024)), StorageClass: os.Getenv("PRODUCTION_CLASS"), Checkout: os.Getenv("PRODUCTION_CHECKOUT"),
+	})
 	allowJoinByHand(&productionRun{B: b, Cluster: cluster})
 	const broken = "main-1"
 	loseVolume := func(r *productionRun) { r.LoseClaim(r.B, 1) }
@@ -61,6 +64,37 @@ func BenchmarkByHand(b *testing.B) {
 			b.ReportMetric(ours.Seconds()/byHand.Seconds(), "ratio")
 		})
 	}
+	b.Run("restore", func(b *testing.B) { compareRestores(&productionRun{B: b, Cluster: cluster}) })
+}
+
+// compareRestores measures the time until the first write, after two of three members were damaged. The script has a snapshot on every node, and
+// overwrites the members' volumes.
+func compareRestores(r *productionRun) {
+	b := r.B
+	firstWrite := func(restore func()) time.Duration {
+		r.WaitHealthy(b)
+		loseTwo(b, r.Lab, r.Etcd)
+		served, begun := make(chan time.Duration, 1), time.Now()
+		go func() { served <- serves(b, r.Etcd, begun) }()
+		restore()
+		return <-served
+	}
+	r.WaitHealthy(b)
+	r.FreeDiskSpace(b)
+	ours := firstWrite(func() { r.plugin("restore", "main", "--yes", "--allow-data-loss", "-o", "wide").MustSucceed(b) })
+
+	// The nodes do not see the machine's temporary directory.
+	file := filepath.Join(filepath.Dir(r.Plugin()), "snapshot.db")
+	b.Cleanup(func() { _ = os.Remove(file) })
+	r.plugin("snapshot", "main", "--to", file).MustSucceed(b)
+	e2e.NoError(b, os.Chmod(file, 0o644))
+	r.Lab.Kubectl(b, "label", "--overwrite", "namespace", r.Namespace, "pod-security.kubernetes.io/enforce=privileged") // for the script's hostPath
+	shell := r.Lab.Image(b, "scripted-etcd")
+	byHand := firstWrite(func() {
+		run(b, "env", "KUBECONFIG="+r.Lab.Kubeconfig(), "bash", "testdata/restore.sh", r.Lab.KubectlPath(), r.Namespace, file, shell)
+	})
+	fmt.Fprintf(b.Output(), "figures: restore by-hand=%.0fs ours=%.0fs ratio=%.2f\n", byHand.Seconds(), ours.Seconds(), ours.Seconds()/byHand.Seconds())
+	b.ReportMetric(ours.Seconds()/byHand.Seconds(), "ratio")
 }
 
 // lastMemberDoneAt returns when the newest task has finished its last member.

@@ -27,7 +27,6 @@ import (
 const (
 	// DefaultMiB is the default size of the database.
 	DefaultMiB   = 2048
-	initialClass = lab.ClassExpandable
 	clientSecret = "main-client-tls"
 )
 
@@ -39,6 +38,8 @@ type Options struct {
 	Version string
 	// Agent lets the agent run etcd, which a rejoin requires. Without the agent, the controller polls the members.
 	Agent bool
+	// StorageClass is the class of the first volumes. The default is lab.ClassExpandable.
+	StorageClass string
 	// DiskBytesPerSecond limits the reads and, separately, the writes of each volume. Zero sets no limit.
 	DiskBytesPerSecond int64
 	// Checkout is the absolute path of another checkout that has built programs in bin/. If Checkout is empty, this checkout is built.
@@ -65,14 +66,14 @@ type Cluster struct {
 // Start starts a cluster, which is deleted with all its volumes when the test ends.
 func Start(t testing.TB, o Options) *Cluster {
 	t.Helper()
-	o.MiB = cmp.Or(o.MiB, DefaultMiB)
+	o.MiB, o.StorageClass = cmp.Or(o.MiB, DefaultMiB), cmp.Or(o.StorageClass, lab.ClassExpandable)
 	l := lab.Get(t)
 	c := &Cluster{Lab: l, options: o, product: installProduct(t, l, o.Checkout)}
 	seed, namespace := seedFile(t, o.MiB), l.Namespace(t)
 	c.disks = l.SlowDisks(t, namespace, o.DiskBytesPerSecond, true)
 	c.Etcd = l.StartEtcd(t, namespace, lab.EtcdOptions{
 		Version: o.Version, TLS: true, Supervisor: o.Agent, AgentImage: c.product.agentImage, NoWait: true,
-		StorageClass: initialClass, Size: o.volumeSize(), QuotaBytes: int64(o.MiB*3/2+1024) << 20, Mutate: o.adaptStatefulSet,
+		StorageClass: o.StorageClass, Size: o.volumeSize(), QuotaBytes: int64(o.MiB*3/2+1024) << 20, Mutate: o.adaptStatefulSet,
 	})
 	begun := time.Now()
 	c.seedVolumes(t, seed)

@@ -151,7 +151,7 @@ func (c *Cluster) seedVolumes(t testing.TB, seed string) {
 				Annotations: map[string]string{"volume.kubernetes.io/selected-node": nodes.Items[i%len(nodes.Items)].Name},
 			},
 			Spec: corev1.PersistentVolumeClaimSpec{
-				StorageClassName: new(initialClass),
+				StorageClassName: &c.options.StorageClass,
 				AccessModes:      []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 				Resources:        corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(c.options.volumeSize())}},
 			},
