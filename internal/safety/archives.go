@@ -28,7 +28,7 @@ func ArchiveCandidates(c *model.Cluster, all []model.Archive, isReadable func(*m
 		byName[a.Name] = a
 	}
 	for _, a := range own {
-		_, isContinued := followSuccessors(a, byName, readable.Volumes)
+		_, _, isContinued := followSuccessors(a, byName, readable.Volumes)
 		hasOwnData := (a.State == model.ArchiveKept || a.State == model.ArchiveUnknown) && a.SharedWith == "" && !slices.Contains(readable.Volumes, a.Name)
 		hasLater := slices.ContainsFunc(candidates, func(later model.Archive) bool { return later.Member == a.Member && later.Snapshot == a.Snapshot })
 		// A later volume proves nothing on its own, because that volume may be an unfinished copy.

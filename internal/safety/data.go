@@ -105,11 +105,17 @@ func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objec
 	case a.Successor == "":
 		return h.checkHasData(dataVersion{a.ClusterID, a.Revision})
 	}
-	want, found := followSuccessors(a, kept, h.Volumes)
+	want, _, found := followSuccessors(a, kept, h.Volumes)
 	if !found {
 		return refuseDeletion("the volume that took over the data is not known to be in use, for example because a restore has replaced that volume")
 	}
 	return h.checkHasData(want)
+}
+
+// ListLinks returns the newer archives that connect an archive with a volume in use. Without these archives, the archive can never be pruned.
+func ListLinks(a model.Archive, kept map[string]model.Archive, h Heir) []string {
+	_, links, _ := followSuccessors(a, kept, h.Volumes)
+	return links
 }
 
 func refuseDeletion(message string, args ...any) *Objection {
@@ -124,7 +130,8 @@ type dataVersion struct {
 }
 
 // followSuccessors follows the chain of successors to a volume in use, and returns the cluster ID and the lowest revision that this volume must have.
-func followSuccessors(a model.Archive, kept map[string]model.Archive, used []string) (want dataVersion, found bool) {
+// links names the archives on the way.
+func followSuccessors(a model.Archive, kept map[string]model.Archive, used []string) (want dataVersion, links []string, found bool) {
 	for range len(kept) + 1 { // The loop is limited, because edited records may form a cycle.
 		otherCluster := want.clusterID != "" && a.ClusterID != "" && a.ClusterID != want.clusterID
 		wentBack := a.Revision > 0 && a.Revision < want.revision
@@ -133,11 +140,11 @@ func followSuccessors(a model.Archive, kept map[string]model.Archive, used []str
 		}
 		want = dataVersion{cmp.Or(a.RestoredClusterID, a.ClusterID, want.clusterID), cmp.Or(a.RestoredRevision, a.Revision, want.revision)}
 		if slices.Contains(used, a.Successor) {
-			return want, true
+			return want, links, true
 		}
-		a = kept[a.Successor]
+		a, links = kept[a.Successor], append(links, a.Successor)
 	}
-	return dataVersion{}, false
+	return dataVersion{}, nil, false
 }
 
 func (h Heir) checkHasData(want dataVersion) *Objection {

@@ -186,18 +186,8 @@ func (o *archivePruneOptions) selection(ctx context.Context) (due []model.Archiv
 
 // explainKept sets KeptBecause of each archive that pruning keeps. Archives that are newer than before are too young.
 func (o *archiveOptions) explainKept(ctx context.Context, client dynamic.Interface, all []model.Archive, reports map[model.Key]*health.Report, before time.Time) {
-	volumes := map[string]model.Archive{}
-	for _, a := range all {
-		if !a.Snapshot {
-			volumes[a.Name] = a
-		}
-	}
 	namespaces := map[string]archives.Owner{}
-	for i := range all {
-		a := &all[i]
-		if a.State == model.ArchiveDeleting {
-			continue
-		}
+	archives.ExplainKept(all, func(a model.Archive) archives.Owner {
 		owner, asked := namespaces[a.Cluster.Namespace]
 		if !asked && a.Cluster.Namespace != "" {
 			owner = o.readNamespace(ctx, client, a.Cluster.Namespace)
@@ -206,8 +196,8 @@ func (o *archiveOptions) explainKept(ctx context.Context, client dynamic.Interfa
 		if r := reports[a.Cluster]; r != nil {
 			owner.Found(r)
 		}
-		a.KeptBecause = archives.Keep(*a, volumes, owner, before)
-	}
+		return owner
+	}, before)
 }
 
 // readNamespace returns the facts about a namespace that pruning needs. The result is empty if the user may not read the namespace.

@@ -31,6 +31,32 @@ func (o *Owner) Found(r *health.Report) {
 	}
 }
 
+// ExplainKept sets KeptBecause of each archive that pruning keeps. Archives that are newer than before are too young.
+func ExplainKept(all []model.Archive, ownerOf func(model.Archive) Owner, before time.Time) {
+	volumes, isLink := map[string]model.Archive{}, map[string]bool{}
+	for _, a := range all {
+		if !a.Snapshot {
+			volumes[a.Name] = a
+		}
+	}
+	for i, a := range all {
+		if a.State == model.ArchiveDeleting {
+			continue
+		}
+		owner := ownerOf(a)
+		if all[i].KeptBecause = Keep(a, volumes, owner, before); all[i].KeptBecause != "" {
+			for _, name := range safety.ListLinks(a, volumes, owner.Heir) {
+				isLink[name] = true
+			}
+		}
+	}
+	for i, a := range all {
+		if isLink[a.Name] && !a.Snapshot && a.KeptBecause == "" && a.State != model.ArchiveDeleting {
+			all[i].KeptBecause = "an older archive is kept, and could never be pruned without this archive"
+		}
+	}
+}
+
 // Keep returns a short reason why pruning keeps an archive, or an empty string if the archive may be pruned. The map volumes contains all
 // archived volumes by name.
 //

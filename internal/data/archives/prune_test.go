@@ -1,6 +1,7 @@
 package archives
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -8,6 +9,33 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// TestExplainKept prunes after two rolls. The second roll was made while the cluster was hibernated, so its archive needs no revision.
+func TestExplainKept(t *testing.T) {
+	now := time.Now()
+	for name, c := range map[string]struct {
+		revision int64
+		// olderSuccessor is the volume that has taken over the data of the older archive.
+		olderSuccessor string
+		older, newer   string
+	}{
+		"both are pruned":              {11, "newer", "", ""},
+		"the older archive must wait":  {0, "newer", "with --live", "an older archive is kept"},
+		"the older archive is cut off": {11, "deleted", "not known to be in use", ""},
+	} {
+		all := []model.Archive{
+			{Name: "newer", UID: "1", State: model.ArchiveKept, Recorded: true, Time: now.Add(-time.Hour), Successor: "used"},
+			{Name: "older", UID: "2", State: model.ArchiveKept, Recorded: true, Time: now.Add(-2 * time.Hour), Successor: c.olderSuccessor, ClusterID: "c1", Revision: 10},
+		}
+		owner := Owner{Verdict: health.Healthy, Heir: safety.Heir{Volumes: []string{"used"}, ClusterID: "c1", Revision: c.revision}}
+		ExplainKept(all, func(model.Archive) Owner { return owner }, now)
+		for i, want := range []string{c.newer, c.older} {
+			if got := all[i].KeptBecause; (got == "") != (want == "") || !strings.Contains(got, want) {
+				t.Errorf("%s: archive %s is kept because %q, want %q", name, all[i].Name, got, want)
+			}
+		}
+	}
+}
 
 func TestKeep(t *testing.T) {
 	now, heir := time.Now(), safety.Heir{ClusterID: "c1", Revision: 11}
