@@ -19,6 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/druid"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
@@ -75,6 +76,20 @@ func (o *snapshotReadOptions) complete(ctx context.Context, args []string, kinds
 	}
 	o.schedule = schedule
 	return nil
+}
+
+// explainMissingLocation returns the error for a cluster without a known location of snapshots.
+func (o *snapshotReadOptions) explainMissingLocation(ctx context.Context) error {
+	if api, namespace, err := o.clients(); err == nil && o.cluster.name != "" && o.cluster.kind != model.KindStatefulSet {
+		ctx, cancel := context.WithTimeout(ctx, optionalRequestTimeout)
+		defer cancel()
+		key := model.Key{Namespace: namespace, Kind: model.KindEtcd, Name: o.cluster.name}
+		if store := druid.New(api).DescribeBackupStore(ctx, key); store != "" {
+			return fmt.Errorf("the backups of %s are in etcd-druid's store with %s, which this command cannot list. To see when the last backups were taken, run %s. "+
+				"To check them, run %s", key.Argument(), store, advice.Plugin("describe").For(key).Quoted(), advice.Plugin("backup verify").For(key).Quoted())
+		}
+	}
+	return errors.New("the location of the snapshots is unknown. Set --from, or name a cluster that has a snapshot CronJob that you can read")
 }
 
 var errWhichSnapshot = fmt.Errorf("name a cluster, or a file in --from; '%s' shows both", advice.Plugin("backup list"))
@@ -260,7 +275,7 @@ Exit codes:
 				return err
 			}
 			if o.from.Kind == "" {
-				return errors.New("the location of the snapshots is unknown. Set --from, or name a cluster that has a snapshot CronJob that you can read")
+				return o.explainMissingLocation(cmd.Context())
 			}
 			found, err := o.read(cmd.Context(), snapshotjob.List)
 			switch {
