@@ -12,6 +12,8 @@
 //   - The [CRDs] come from druid's published API module.
 //   - An Etcd gets a StatefulSet, Services, a PodDisruptionBudget, a ConfigMap, a ServiceAccount and Leases. Every reconciliation rewrites
 //     the PVC template, so the API server keeps rejecting a changed storageCapacity (ERR_SYNC_STATEFULSET).
+//   - The pods get spec.schedulingConstraints, and the update strategy is always RollingUpdate. A constraint that excludes the node of a
+//     member's volume therefore leaves that member's pod Pending.
 //   - If the StatefulSet is deleted while pods exist, it is recreated with the current PVC template and one replica for each entry in
 //     status.members, regardless of spec.replicas. A Lease without a holder therefore causes a pod to be deleted.
 //   - Annotations suspend or request a reconciliation. The automatic mode needs no annotation.

@@ -247,6 +247,8 @@ func (e *etcd) podTemplate(o Options) corev1.PodTemplateSpec {
 	pod := corev1.PodSpec{
 		ServiceAccountName:            e.Name,
 		ShareProcessNamespace:         &yes,
+		Affinity:                      e.Spec.SchedulingConstraints.Affinity,
+		TopologySpreadConstraints:     e.Spec.SchedulingConstraints.TopologySpreadConstraints,
 		TerminationGracePeriodSeconds: &grace,
 		HostAliases:                   []corev1.HostAlias{{IP: "127.0.0.1", Hostnames: []string{e.local()}}},
 		SecurityContext: &corev1.PodSecurityContext{

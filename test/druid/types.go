@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -42,14 +43,18 @@ type etcd struct {
 }
 
 type etcdSpec struct {
-	Replicas            int32              `json:"replicas"`
-	Labels              map[string]string  `json:"labels,omitempty"`
-	Annotations         map[string]string  `json:"annotations,omitempty"`
-	StorageCapacity     *resource.Quantity `json:"storageCapacity,omitempty"`
-	StorageClass        *string            `json:"storageClass,omitempty"`
-	VolumeClaimTemplate *string            `json:"volumeClaimTemplate,omitempty"`
-	MemberNamePrefix    *string            `json:"memberNamePrefix,omitempty"`
-	Etcd                struct {
+	Replicas              int32              `json:"replicas"`
+	Labels                map[string]string  `json:"labels,omitempty"`
+	Annotations           map[string]string  `json:"annotations,omitempty"`
+	StorageCapacity       *resource.Quantity `json:"storageCapacity,omitempty"`
+	StorageClass          *string            `json:"storageClass,omitempty"`
+	VolumeClaimTemplate   *string            `json:"volumeClaimTemplate,omitempty"`
+	MemberNamePrefix      *string            `json:"memberNamePrefix,omitempty"`
+	SchedulingConstraints struct {
+		Affinity                  *corev1.Affinity                  `json:"affinity,omitempty"`
+		TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
+	} `json:"schedulingConstraints"`
+	Etcd struct {
 		ClientURLTLS      *tlsConfig         `json:"clientUrlTls,omitempty"`
 		PeerURLTLS        *tlsConfig         `json:"peerUrlTls,omitempty"`
 		Quota             *resource.Quantity `json:"quota,omitempty"`
