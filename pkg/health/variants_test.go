@@ -26,6 +26,7 @@ func TestVariants(t *testing.T) {
 	all := inputs(t)
 	unschedulable := func(said string) func(*model.Cluster) {
 		return func(c *model.Cluster) {
+			c.Set.Value.UpdateStrategy = "OnDelete"
 			c.Members[1].VolumeNodes, c.Members[1].PodState.Value.Message = nil, "0/3 nodes are available: "+said+". preemption: not helpful."
 		}
 	}
@@ -45,17 +46,50 @@ func TestVariants(t *testing.T) {
 			}
 		}
 	}
+	// excluded is a rolling update whose new template excludes the node of the second member's volume.
+	excluded := func(change func(*model.Cluster)) func(*model.Cluster) {
+		return func(c *model.Cluster) {
+			unschedulable("1 node(s) didn't match Pod's node affinity/selector, 2 node(s) didn't match PersistentVolume's node affinity")(c)
+			c.Set.Value.UpdateStrategy, c.Set.Value.CurrentRevision, c.Set.Value.UpdateRevision = "RollingUpdate", "old", "new"
+			for i, revision := range []string{"old", "new", "new"} {
+				c.Members[i].PodState.Value.RevisionHash = revision
+			}
+			change(c)
+		}
+	}
+	unreached := func(readyFor time.Duration) func(*model.Cluster) {
+		return func(c *model.Cluster) {
+			m := &c.Members[0]
+			m.HasEtcdMember, m.PodState.Value.ReadySince = true, present.Add(-readyFor)
+			m.Published = model.Known(present, model.SourceObserver, present)
+			m.Heartbeat = m.Published
+			m.Ready = model.Known(model.Condition{Status: "Unknown", Reason: "NotAnswering", Message: "timeout"}, model.SourceObserver, present)
+		}
+	}
 	const pending, attached = "disk-pressure", "volume-still-attached"
 	for name, tc := range map[string]struct {
 		of        string
 		change    func(*model.Cluster)
 		want, not string
 	}{
-		"too little memory":         {pending, unschedulable("1 Insufficient memory, 2 node(s) had volume node affinity conflict"), "next: free memory on a node", "preemption"},
-		"anti-affinity":             {pending, unschedulable("1 node(s) had untolerated taint {control-plane: }, 2 node(s) didn't match pod anti-affinity rules"), "next: add a node, or move other pods", "toleration"},
-		"a taint alone":             {pending, unschedulable("3 node(s) had untolerated taint {dedicated: db}"), "does not tolerate taint dedicated", "describe pod"},
-		"its only node is cordoned": {pending, onlyNode(model.Node{Name: "b", Ready: "True", Leaving: true}), "kubectl uncordon b", "describe pod"},
-		"its only node is silent":   {pending, onlyNode(model.Node{Name: "b", Ready: "Unknown"}), "bring node b back", "restore"},
+		"too little memory":                           {pending, unschedulable("1 Insufficient memory, 2 node(s) had volume node affinity conflict"), "next: free memory on a node", "preemption"},
+		"anti-affinity":                               {pending, unschedulable("1 node(s) had untolerated taint {control-plane: }, 2 node(s) didn't match pod anti-affinity rules"), "next: add a node, or move other pods", "toleration"},
+		"the template excludes the node":              {pending, excluded(func(*model.Cluster) {}), "etcd-main-1 etcd-main-0 --method rejoin --renew", "etcdmember replace"},
+		"and the PVCs differ from their template":     {pending, excluded(func(c *model.Cluster) { c.ClaimIntent.Size = 1 << 30 }), "etcdmember replace etcd/etcd-main etcd-main-1", "rejoin"},
+		"and the template is old":                     {pending, excluded(func(c *model.Cluster) { c.Set.Value.CurrentRevision = "new" }), "Keep the PVC", "on purpose"},
+		"and undoing that would stop a second member": {pending, excluded(func(*model.Cluster) {}), "would restart etcd-main-2 first", "let the pod run there"},
+		"and the Pending pod is replaced first": {pending, excluded(func(c *model.Cluster) {
+			c.Members[1].PodState, c.Members[2].PodState = c.Members[2].PodState, c.Members[1].PodState
+		}), "let the pod run there", "would restart"},
+		"and a StatefulSet can have OnDelete": {pending, excluded(func(c *model.Cluster) { c.Key.Kind = model.KindStatefulSet }), "set updateStrategy to OnDelete. Otherwise", "Etcd's spec"},
+		"and another member is down": {pending, excluded(func(c *model.Cluster) {
+			c.Members[2].PodState.Value = c.Members[1].PodState.Value
+		}), "add a node where the volume is", "on purpose"},
+		"the controller cannot reach a new pod": {pending, unreached(10 * time.Second), "only just become ready", "network policies"},
+		"the controller cannot reach a pod":     {pending, unreached(time.Hour), "Check the network policies", "only just become ready"},
+		"a taint alone":                         {pending, unschedulable("3 node(s) had untolerated taint {dedicated: db}"), "does not tolerate taint dedicated", "describe pod"},
+		"its only node is cordoned":             {pending, onlyNode(model.Node{Name: "b", Ready: "True", Leaving: true}), "kubectl uncordon b", "describe pod"},
+		"its only node is silent":               {pending, onlyNode(model.Node{Name: "b", Ready: "Unknown"}), "bring node b back", "restore"},
 		"its class does not exist": {pending, func(c *model.Cluster) {
 			claim := &c.Members[1].Claim.Value
 			claim.Phase, claim.StorageClass, claim.Trouble = "Pending", "fast", model.Event{Reason: "ProvisioningFailed", Message: `storageclass.storage.k8s.io "fast" not found`}

@@ -49,3 +49,10 @@ mutants:
   new: 'if false &&'
   tests:
   - {package: ./pkg/health, run: '^TestSplitKeepsSurvivors$'}
+- rule: 19
+  description: a change of the pod template is advised although the rolling update would break quorum
+  file: pkg/health/internal/members/pending_pod.go
+  old: 'if r.mayChangeTemplate {'
+  new: 'if r.mayChangeTemplate && false {'
+  tests:
+  - {package: ./pkg/health, run: '^TestVariants$'}

@@ -6,6 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"time"
 )
 
 // Without access to etcd, a member is evaluated by what needs no user: the pod and, with --live, a linearizable read. The missing access is
@@ -51,6 +52,9 @@ func (ev *Evaluator) isPodConclusive(m state.Member) bool {
 	return m.Reason == reasonNotReady && ev.diagnoser.Diagnose(*m.Member).Name != ""
 }
 
+// reachableAfter is how long the controller may need to reach a pod that has become ready. DNS caches the absence of the pod's name for 30 seconds.
+const reachableAfter = time.Minute
+
 // evaluateUnobserved evaluates a member by its pod, because the controller cannot observe the member.
 func (ev *Evaluator) evaluateUnobserved(m *state.Member) state.Vote {
 	m.Basis, m.Role = model.SourcePod, ev.readLeaseRole(*m.Member)
@@ -62,6 +66,9 @@ func (ev *Evaluator) evaluateUnobserved(m *state.Member) state.Vote {
 	// etcd is ready on a working node, and has not denied access. The network between the controller and the pod is the remaining suspect.
 	if m.PodState.Value.Etcd.Ready && !facts.IsObserverDenied(*m.Member) && !advice.NoPodsRequested(*m.Member) && ev.DescribeLostNode(*m.Member) == "" {
 		next = advice.Do("let " + ev.ControllerName() + " reach the client port of the pods. Check the network policies")
+		if ev.Now.Sub(m.PodState.Value.ReadySince) < reachableAfter {
+			next = advice.Do("check again in a minute, because the pod has only just become ready")
+		}
 	}
 	ev.found.Add(finding.MemberNotAsked, finding.Notice, m.Name, "only the pod was checked: "+message, next)
 	return ev.evaluatePod(m)

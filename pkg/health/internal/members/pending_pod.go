@@ -112,7 +112,14 @@ func (ev *Evaluator) findBlocker(m model.Member) blocker {
 				}
 			}
 			fill := strings.NewReplacer("$1", found[len(found)-1]).Replace
-			return blocker{fill(r.cause), phrase.OneLine(strings.TrimSuffix(said, ".")) + where, advice.Do(fill(r.next[0].Text), r.next[0].Commands...)}
+			next := advice.Do(fill(r.next[0].Text), r.next[0].Commands...)
+			if r.mayChangeTemplate {
+				next = ev.advisor.GuardTemplateChange(m, next)
+			}
+			if r.pattern.String() == volumeElsewhere {
+				next = next.Then(ev.advisor.MoveToOtherNodes(m))
+			}
+			return blocker{fill(r.cause), phrase.OneLine(strings.TrimSuffix(said, ".")) + where, next}
 		}
 	}
 	return blocker{}
@@ -136,38 +143,40 @@ var schedulerReasons = []struct {
 	pattern *regexp.Regexp
 	cause   string
 	next    advice.Steps
+	// mayChangeTemplate is true if next suggests a change of the pod template.
+	mayChangeTemplate bool
 }{
 	{
 		regexp.MustCompile(`Insufficient ([\w./-]*\w)`), "no eligible node has enough $1",
-		advice.Do("free $1 on a node that can use the volume, or add such a node. A priority class lets etcd preempt other pods. Keep the PVC"),
+		advice.Do("free $1 on a node that can use the volume, or add such a node. A priority class lets etcd preempt other pods. Keep the PVC"), true,
 	},
 	{regexp.MustCompile(`Too many pods`), "the eligible nodes are at their pod limit", advice.Do("move other pods away, or add a node that can use the " +
-		"volume. Keep the PVC")},
+		"volume. Keep the PVC"), false},
 	{
 		regexp.MustCompile(`exceed max volume count`), "the eligible nodes cannot attach more volumes",
-		advice.Do("move other pods with volumes away, or add a node that can use the volume. Keep the PVC"),
+		advice.Do("move other pods with volumes away, or add a node that can use the volume. Keep the PVC"), false,
 	},
-	{regexp.MustCompile(`free ports`), "the pod's host port is in use", advice.Do("stop the other pod that uses this port, or add a node")},
-	{regexp.MustCompile(`enough free storage`), "no node has free space for the volume", advice.Do("free or add capacity in the PVC's StorageClass")},
+	{regexp.MustCompile(`free ports`), "the pod's host port is in use", advice.Do("stop the other pod that uses this port, or add a node"), false},
+	{regexp.MustCompile(`enough free storage`), "no node has free space for the volume", advice.Do("free or add capacity in the PVC's StorageClass"), false},
 	{
 		regexp.MustCompile(`taint \{node.kubernetes.io/([a-z]+-pressure|not-ready|unreachable|network-unavailable)`), "a node that the pod needs has taint $1",
-		advice.Do("repair that node, and keep the PVC. The pod then starts automatically", advice.Kubectl("get nodes")),
+		advice.Do("repair that node, and keep the PVC. The pod then starts automatically", advice.Kubectl("get nodes")), false,
 	},
 	{regexp.MustCompile(`were unschedulable`), "a node that the pod needs is cordoned", advice.Do("uncordon that node. Do not drain any other node until "+
-		"this member is back. Find the node", advice.Kubectl("get nodes"))},
+		"this member is back. Find the node", advice.Kubectl("get nodes")), false},
 	{
 		regexp.MustCompile(volumeElsewhere), "the volume is in a zone or on a node where the pod cannot run",
-		advice.Do("add a node where the volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep the PVC"),
+		advice.Do("add a node where the volume is, or let the pod run there (node selector, tolerations, anti-affinity). Keep the PVC"), true,
 	},
 	{
 		regexp.MustCompile(`anti-affinity`), "the pod's anti-affinity needs a node without another member or matching pod",
-		advice.Do("add a node, or move other pods that the rule matches (such as a Job's). Alternatively, make the rule preferred instead of required"),
+		advice.Do("add a node, or move other pods that the rule matches (such as a Job's). Alternatively, make the rule preferred instead of required"), true,
 	},
 	{regexp.MustCompile(`topology spread`), "no node meets the pod's topology spread constraints", advice.Do("add a node in the zone that lacks a member, with " +
-		"the label of the topology key. Alternatively, relax the constraint")},
-	{regexp.MustCompile(`node affinity|node selector`), "no node matches the pod's node selector or affinity", advice.Do("label a node, or correct the selector", advice.Kubectl("get nodes --show-labels"))},
-	{regexp.MustCompile(`taint \{([^:}]+)`), "the pod does not tolerate taint $1", advice.Do("add a node without that taint, remove the taint, or give the pod a toleration")},
-	{regexp.MustCompile(`no nodes available`), "there is no node", advice.Do("add a node")},
+		"the label of the topology key. Alternatively, relax the constraint"), true},
+	{regexp.MustCompile(`node affinity|node selector`), "no node matches the pod's node selector or affinity", advice.Do("label a node, or correct the selector", advice.Kubectl("get nodes --show-labels")), true},
+	{regexp.MustCompile(`taint \{([^:}]+)`), "the pod does not tolerate taint $1", advice.Do("add a node without that taint, remove the taint, or give the pod a toleration"), true},
+	{regexp.MustCompile(`no nodes available`), "there is no node", advice.Do("add a node"), false},
 }
 
 // findBlockerOnNode returns what blocks a pod that has been scheduled.
