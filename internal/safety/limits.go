@@ -16,6 +16,8 @@ import (
 type Limits struct {
 	Quotas []corev1.ResourceQuota
 	Ranges []corev1.LimitRange
+	// QuotasUnread is true if the ResourceQuotas could not be listed.
+	QuotasUnread bool
 }
 
 // ClaimChange replaces or expands a PVC. Old is the zero value if there is no old PVC.

@@ -249,6 +249,13 @@ func (v Volume) explainTooSmall() string {
 	return ""
 }
 
+// FullLog is the size of a WAL that has fully grown. etcd keeps five segments, and preallocates a sixth.
+const FullLog = 6 * 64 << 20
+
+// SizeForFullLog returns the size of a volume that holds a fully grown WAL, and the database during a defragmentation. It allows a tenth for the file
+// system.
+func SizeForFullLog(database int64) int64 { return (FullLog + 2*database) * 10 / 9 }
+
 // checkStaticVolumeAvailable fails if a StorageClass without a provisioner has no suitable volume left.
 func (v Volume) checkStaticVolumeAvailable() *Objection {
 	switch largest, known := v.Class.Available.Get(); {

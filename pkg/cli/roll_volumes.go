@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -44,8 +45,8 @@ With --method rejoin, the member starts with an empty volume and receives the da
 to another node or zone. Rejoining requires at least three members.
 
 Without --method, the volumes are expanded in place if only the size grows and the storage class allows expansion. Otherwise, the
-members rejoin if the pods have the agent or etcd-druid's backup sidecar, the cluster has a PodDisruptionBudget, and --max-downtime
-is not set. In all other cases, the volumes are copied. The plan shows which method was chosen.`,
+volumes are copied. If a copy might not work, for example because a member has to leave its node, members that have the agent or
+etcd-druid's backup sidecar rejoin instead. The plan shows which method was chosen, and why.`,
 		example: `  # Move to another storage class and a larger size
   kubectl etcdmember roll-volumes main --storage-class fast --size 25Gi
 
@@ -79,8 +80,7 @@ is not set. In all other cases, the volumes are copied. The plan shows which met
 				"Replace only the volumes of members that have a volume whose provisioner differs from the current provisioner of the StorageClass. "+
 					"Implies --renew.")
 			fs.StringVar(&method, "method", "", "How the data reaches a new volume: copy or rejoin. "+
-				"Defaults to rejoin if the pods have the agent or a backup sidecar, the cluster has a PodDisruptionBudget, and --max-downtime is not set. "+
-				"Otherwise defaults to copy.")
+				"By default, volumes that cannot be expanded are copied. If a copy might not work, members with the agent or a backup sidecar rejoin instead.")
 			fs.BoolVar(&keepTemplate, "keep-template", false, "Change only the PVCs, and not the volume claim templates. "+
 				"Defaults to true if an operator or a GitOps tool owns the templates, if the templates cannot be changed, or if an earlier roll has kept them.")
 			fs.DurationVar(&maxDowntime, "max-downtime", 0, "Maximum predicted downtime of a member whose volume is copied, for example 30s. "+
@@ -169,18 +169,16 @@ func parseCreatedBefore(text string, now time.Time) (*time.Time, error) {
 	return nil, fmt.Errorf("invalid --created-before %q: use a date like 2026-12-01, or a time like 2026-12-01T15:04:05Z", text)
 }
 
-// lowSpaceWarning returns a warning if the size is too small for a fully grown WAL plus a defragmentation, and otherwise an empty string. etcd
-// keeps five WAL segments and preallocates a sixth.
+// lowSpaceWarning returns a warning if the size is too small for a fully grown WAL plus a defragmentation, and otherwise an empty string.
 func lowSpaceWarning(c *model.Cluster, size int64) string {
-	const mebi, fullLog = 1 << 20, 6 * 64 << 20
+	const mebi = 1 << 20
 	var database int64
 	for i := range c.Members {
 		database = max(database, c.Members[i].DBSize.Or(0))
 	}
-	// Allow 10% for the overhead of the file system.
-	if safe := (fullLog + 2*database) * 10 / 9; size < safe {
+	if safe := safety.SizeForFullLog(database); size < safe {
 		return fmt.Sprintf(". The new volumes may fill up, which stops etcd. The WAL grows to %dMi, and defragmenting needs a copy of the database. Use at least %dMi",
-			fullLog/mebi, safe/mebi+1)
+			safety.FullLog/mebi, safe/mebi+1)
 	}
 	return ""
 }

@@ -42,7 +42,7 @@ func TestNextPod(t *testing.T) {
 		"a downgrade":                 {image("etcd:3.6.16", "etcd:3.5.35"), done, func(m *roll.Member) { m.Downgrade = "3.5.0" }},
 		"back to the others' version": {image("etcd:3.7.3", "etcd:3.6.16"), done, func(m *roll.Member) { m.Version = "3.7.3" }},
 	} {
-		configs := []v1alpha1.TaskConfig{pods, copying, rollVolumes("fast", ""), {Replace: &v1alpha1.Replace{}}}
+		configs := []v1alpha1.TaskConfig{pods, copying, byRejoin(rollVolumes("fast", "")), {Replace: &v1alpha1.Replace{}}}
 		if c.change != nil {
 			configs = configs[:1]
 		}

@@ -35,6 +35,12 @@ func rollVolumes(class, size string) v1alpha1.TaskConfig {
 	return v1alpha1.TaskConfig{RollVolumes: r}
 }
 
+// byRejoin makes a roll of volumes request the method Rejoin.
+func byRejoin(config v1alpha1.TaskConfig) v1alpha1.TaskConfig {
+	config.RollVolumes.Method = v1alpha1.RollByRejoin
+	return config
+}
+
 func observe(config v1alpha1.TaskConfig) *observed {
 	o := &observed{
 		c: &model.Cluster{

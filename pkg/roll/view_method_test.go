@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 )
 
-// TestMethod: what worked by growing or rejoining keeps its method, and all else is copied.
+// TestMethod checks the method, and what happens to the claim templates.
 func TestMethod(t *testing.T) {
 	const rejoin, grow, copied = v1alpha1.VolumesReplaced, v1alpha1.VolumesExpanded, v1alpha1.VolumesCopied
 	fast := model.ClaimIntent{StorageClass: "fast"}
@@ -29,7 +29,7 @@ func TestMethod(t *testing.T) {
 		templates bool
 		refusal   string
 	}{
-		"all that rejoining needs": {class: "fast", change: func(*observed) {}, method: rejoin, templates: true},
+		"all that rejoining needs": {class: "fast", change: func(*observed) {}, method: copied, templates: true},
 		"only larger":              {size: "20Gi", change: expandable, method: grow, templates: true},
 		"larger, by copy":          {size: "20Gi", change: func(o *observed) { request(o).Method = v1alpha1.RollByCopy }, method: copied, templates: true},
 		"larger, by rejoin":        {size: "20Gi", change: func(o *observed) { request(o).Method = v1alpha1.RollByRejoin }, method: rejoin, templates: true},
@@ -47,9 +47,9 @@ func TestMethod(t *testing.T) {
 		"templates are kept":          {class: "fast", change: func(o *observed) { request(o).KeepTemplate = new(true) }, method: copied, intent: fast},
 		"templates are kept, larger":  {size: "20Gi", change: func(o *observed) { expandable(o); request(o).KeepTemplate = new(true) }, method: grow, intent: model.ClaimIntent{Size: 20 * gi}},
 		"an earlier roll kept them":   {size: "5Gi", change: func(o *observed) { o.c.ClaimIntent = fast }, method: copied, intent: model.ClaimIntent{StorageClass: "fast", Size: 5 * gi}},
-		"back to the template":        {class: "slow", size: "10Gi", change: func(o *observed) { o.c.ClaimIntent, request(o).Renew = fast, new(true) }, method: rejoin},
-		"they are no longer kept":     {size: "5Gi", change: func(o *observed) { o.c.ClaimIntent, request(o).KeepTemplate = fast, new(false) }, method: rejoin, templates: true},
-		"druid, smaller":              {size: "5Gi", change: druid, method: rejoin, templates: true},
+		"back to the template":        {class: "slow", size: "10Gi", change: func(o *observed) { o.c.ClaimIntent, request(o).Renew = fast, new(true) }, method: copied},
+		"they are no longer kept":     {size: "5Gi", change: func(o *observed) { o.c.ClaimIntent, request(o).KeepTemplate = fast, new(false) }, method: copied, templates: true},
+		"druid, smaller":              {size: "5Gi", change: druid, method: copied, templates: true},
 		"druid, another class":        {class: "fast", change: druid, method: copied, intent: fast},
 		"druid, a pinned size":        {size: "5Gi", change: func(o *observed) { druid(o); o.w.SizePinned = true }, method: copied, intent: model.ClaimIntent{Size: 5 * gi}},
 		"druid, an attributes class":  {change: func(o *observed) { druid(o); request(o).VolumeAttributesClassName = "x" }, method: grow, intent: model.ClaimIntent{AttributesClass: "x"}},
@@ -63,6 +63,99 @@ func TestMethod(t *testing.T) {
 				t.Errorf("method %s, intent %+v, templates %q, refusal %q; the decision is %+v", s.Method(), s.Intent, v.Workload.Wrong, s.Immutable, roll.Decide(v))
 			}
 		})
+	}
+}
+
+// TestDefaultMethod checks that each kind of roll that needs a rejoin gets one without --method, and that its plan finishes.
+func TestDefaultMethod(t *testing.T) {
+	restart := func(r model.Restart) func(*observed) {
+		return func(o *observed) { o.w.Restarts = map[string]model.Restart{"main-1": r} }
+	}
+	class := func(c model.StorageClass) func(*observed) {
+		return func(o *observed) { o.w.Classes.Value["fast"] = c }
+	}
+	down := func(o *observed, i int) {
+		o.silent(i, model.Live{Err: "connection refused", Reached: true})
+		o.c.Members[i].PodState.Value.Ready = "False"
+	}
+	shrink := func(to string) func(*observed) {
+		return func(o *observed) { o.t.Spec.Config.RollVolumes.Size = new(resource.MustParse(to)) }
+	}
+	for name, c := range map[string]struct {
+		change func(*observed)
+		// why is a part of the reason to rejoin. It is empty if the volumes are copied.
+		why string
+	}{
+		"an ordinary roll":              {func(*observed) {}, ""},
+		"a smaller volume":              {shrink("1Gi"), ""},
+		"too small for a full WAL":      {shrink("300Mi"), "may not fit on the new volume"},
+		"a local volume must move":      {restart(model.Restart{NoNodeForOld: "node a is cordoned"}), "main-1 has to leave its node"},
+		"a zonal volume must move":      {restart(model.Restart{OtherNode: "b"}), "main-1 has to leave its node"},
+		"a class for other zones":       {func(o *observed) { o.w.Unmountable = map[string]string{"main-1": "a"} }, "main-1 has to leave its node"},
+		"a class without a provisioner": {class(model.StorageClass{Static: true, Available: told(20 * gi)}), "may not be available on the node"},
+		"an unknown driver":             {class(model.StorageClass{Provisioner: "local.example.com"}), "may not be available on the node"},
+		"a cloud's driver":              {class(model.StorageClass{Provisioner: "ebs.csi.aws.com"}), ""},
+		"no second mount":               {func(o *observed) { o.c.Members[2].Claim.Value.SingleMount = true }, "no second pod can mount the volume of main-2"},
+		"an unknown data directory":     {restart(model.Restart{Data: model.DataPlace{Unknown: "a script sets it"}}), "the data directory of main-1 is unknown"},
+		"a member is down":              {func(o *observed) { down(o, 2) }, "main-2 is not a healthy voter"},
+		"a PVC is being deleted":        {func(o *observed) { o.c.Members[2].Claim.Value.Deleting = now }, "main-2 is not a healthy voter"},
+		"a peer URL has a pod's address": {func(o *observed) {
+			l := list(0, 1, 2)
+			l[1].PeerURLs = []string{"https://10.0.0.1:2380"}
+			o.lists(l)
+			o.c.Members[1].URLs = l[1].PeerURLs
+		}, "a copy would not finish (the peer URL of main-1"},
+		"the user cannot read nodes": {restart(model.Restart{NodesUnread: true}), ""},
+		"the controller cannot read nodes": {func(o *observed) {
+			restart(model.Restart{NodesUnread: true})(o)
+			o.t.CreationTimestamp = metav1.NewTime(now)
+		}, "lacks permission to read the node"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := observe(rollVolumes("fast", ""))
+			c.change(o)
+			v := roll.NewView(o.c, o.w, o.t, now)
+			_, end := roll.Plan(v)
+			if s := v.Storage; s.Copy != (c.why == "") || s.MayRejoin != s.Copy || !strings.Contains(s.WhyNotCopy, c.why) || end.Kind != roll.Done {
+				t.Errorf("the method is %s, because %q. The plan ends with %s: %s", s.Method(), s.WhyNotCopy, end.Kind, end.Message)
+			}
+		})
+	}
+}
+
+// TestDefaultMethodAfterWait checks that a member which a rolling update restarts does not make the plan show a rejoin.
+func TestDefaultMethodAfterWait(t *testing.T) {
+	o := observe(rollVolumes("fast", ""))
+	o.c.Set.Value.UpdateStrategy, o.c.Members[0].PodState.Value.RevisionHash = "RollingUpdate", "r0"
+	o.silent(2, model.Live{Err: "connection refused", Reached: true})
+	v := roll.NewView(o.c, o.w, o.t, now)
+	if d := roll.Decide(v); !v.Storage.MayRejoin || d.Reason != v1alpha1.TaskReasonOtherOperation {
+		t.Errorf("the method is %s, because %q. The decision is %+v", v.Storage.Method(), v.Storage.WhyNotCopy, d)
+	}
+}
+
+// TestMoveUnderDruid begins with a rolling update that has left a pod without a node.
+func TestMoveUnderDruid(t *testing.T) {
+	o := observe(v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Method: v1alpha1.RollByRejoin, Renew: new(true)}})
+	o.druid(model.Etcd{StatusMembers: 3, LastOperation: model.Operation{State: "Succeeded"}})
+	o.c.Set.Value.UpdateStrategy, o.c.Members[0].PodState.Value.RevisionHash = "RollingUpdate", "r0"
+	o.silent(2, model.Live{Err: "the pod has no address"})
+	if d := roll.Decide(roll.NewView(o.c, o.w, o.t, now)); d.Reason != v1alpha1.TaskReasonOtherOperation {
+		t.Errorf("the task does not wait for a rolling update that makes progress: %+v", d)
+	}
+	pod := &o.c.Members[2].PodState.Value
+	pod.Phase, pod.Ready, pod.Etcd = "Pending", "False", model.Container{}
+	o.c.Etcd.Value.LastOperation.State = "Requeue" // etcd-druid may be waiting for that pod.
+	steps, end := roll.Plan(roll.NewView(o.c, o.w, o.t, now))
+	var order []string
+	for _, s := range steps {
+		if s.Name == roll.HoldStrategy || s.Name == roll.DeleteClaim || s.Name == roll.ReleaseDruid {
+			order = append(order, strings.TrimSpace(string(s.Name)+" "+s.Member))
+		}
+	}
+	const want = "HoldStrategy, DeleteClaim main-2, DeleteClaim main-1, DeleteClaim main-0, ReleaseDruid"
+	if got := strings.Join(order, ", "); got != want || end.Kind != roll.Done {
+		t.Errorf("got %s, and then %+v. Want %s", got, end, want)
 	}
 }
 

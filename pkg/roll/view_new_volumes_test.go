@@ -30,7 +30,7 @@ func TestTemplateUndoesNothing(t *testing.T) {
 		if s := view(v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}).Storage; (s.Join == roll.JoinByKeeper) != differs {
 			t.Errorf("%q: replace has %+v", words, s)
 		}
-		if v := view(config); v.Storage.Copy != differs || !v.Members[2].Claims[0].Right || roll.Decide(v).Kind != roll.Act {
+		if v := view(config); !v.Storage.Copy || v.Storage.MayRejoin == differs || !v.Members[2].Claims[0].Right || roll.Decide(v).Kind != roll.Act {
 			t.Errorf("%q: a roll has %+v: %+v", words, v.Storage, roll.Decide(v))
 		}
 		config.RollVolumes.Method = v1alpha1.RollByRejoin

@@ -304,7 +304,7 @@ func TestLook(t *testing.T) {
 		"a WAL of its own, of another class": {volumes, func(o *observed) { wal(o, "slow") }, want{
 			"main-1.claims": 2, "main-1.wal.right": false, "main-1.wal.wrong": "the StorageClass is slow instead of the requested class fast"}},
 		"a WAL's size is its own": {bigger, func(o *observed) { elastic(o); wal(o, "elastic") }, want{"main-1.wal.right": true, "expand": true}},
-		"OrderedReady":            {bigger, func(o *observed) { o.w.ClaimTemplates[0].Size = 20 * gi; o.c.Set.Value.PodManagement = "OrderedReady" }, want{"right": false, "wrong": "podManagementPolicy is OrderedReady, not Parallel"}},
+		"OrderedReady":            {byRejoin(rollVolumes("", "20Gi")), func(o *observed) { o.w.ClaimTemplates[0].Size = 20 * gi; o.c.Set.Value.PodManagement = "OrderedReady" }, want{"right": false, "wrong": "podManagementPolicy is OrderedReady, not Parallel"}},
 		"used is more": {rollVolumes("fast", "5Gi"), func(o *observed) {
 			o.c.Members[1].Volume = told(model.Volume{Capacity: 10 * gi, Available: 4 * gi, AvailableKnown: true})
 		}, want{"small": "main-1 uses 6Gi, and the new volumes would have 5Gi. Request a larger size", "main-1.free": 4 * gi}},
@@ -338,7 +338,7 @@ func TestLook(t *testing.T) {
 			"backup": "the state of the backups is unknown: bad holder"}},
 
 		// druid.
-		"druid, its class":               {renew(rollVolumes("slow", "")), func(o *observed) { o.druid(model.Etcd{}) }, want{"immutable": ""}},
+		"druid, its class":               {byRejoin(renew(rollVolumes("slow", ""))), func(o *observed) { o.druid(model.Etcd{}) }, want{"immutable": ""}},
 		"druid, its size":                {bigger, func(o *observed) { o.druid(model.Etcd{StorageCapacity: 20 * gi}) }, want{"capacity": true}},
 		"druid, another size":            {bigger, func(o *observed) { o.druid(model.Etcd{StorageCapacity: 10 * gi}) }, want{"capacity": false}},
 		"druid, no size is asked for":    {renew(rollVolumes("", "")), func(o *observed) { o.druid(model.Etcd{}) }, want{"capacity": true}},

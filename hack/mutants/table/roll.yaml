@@ -1018,6 +1018,27 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestPeersReachEachOther$'}
 - rule: 13
+  description: the default method copies although a dry run of the copy is denied
+  file: internal/task/executor/roll_method.go
+  old: 'why := e.explainDeniedCopy(ctx, w, t, steps)'
+  new: 'why := e.explainDeniedCopy(ctx, w, t, nil)'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestDefaultMethodIsTried$'}
+- rule: 13
+  description: the default method copies although the trial of the agent had no result
+  file: internal/task/executor/roll_method.go
+  old: 'case trial.Failure != "", trial.Skipped != "":'
+  new: 'case trial.Failure != "":'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestDefaultMethodIsTried$'}
+- rule: 13
+  description: the default method copies a member that has to leave its node
+  file: internal/roll/builder/default_method.go
+  old: 'r.OtherNode != "", '
+  new: ''
+  tests:
+  - {package: ./pkg/roll, run: '^TestDefaultMethod$'}
+- rule: 13
   description: data is copied although etcd's start alone exceeds --max-downtime
   file: internal/roll/precondition/copy.go
   old: 'if !limited || limit == 0 || least <= limit {'
@@ -1263,6 +1284,20 @@ mutants:
   tests:
   - {package: ./internal/task/executor, run: '^TestBaseline$'}
 - rule: 22
+  description: etcd-druid is resumed early although a pod is outdated
+  file: internal/roll/workload/druid.go
+  old: 'isSetFinal && !s.HasOutdatedPod()'
+  new: 'isSetFinal'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestDruidResumesBeforeLastComparison$'}
+- rule: 22
+  description: etcd-druid is resumed early although its spec was changed
+  file: internal/roll/builder/druid.go
+  old: 'e.ObservedGeneration <= ownChanges'
+  new: 'e.ObservedGeneration <= ownChanges+1'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestDruidResumesBeforeLastComparison$'}
+- rule: 22
   description: a comparison counts for ever
   file: internal/roll/precondition/comparison.go
   old: 's.Now.Sub(c.ComparedAt.Time) > maxComparisonAge:'
@@ -1297,6 +1332,13 @@ mutants:
   new: 'if false {'
   tests:
   - {package: ./pkg/roll, run: '^TestNextPod$'}
+- rule: 26
+  description: a move under etcd-druid waits for the rolling update that it must unblock
+  file: internal/roll/builder/workload.go
+  old: 'return b.Storage.RejoinRequested && m.Task &&'
+  new: 'return b.Storage.RejoinRequested && !b.Workload.Druid &&'
+  tests:
+  - {package: ./pkg/roll, run: '^TestMoveUnderDruid$'}
 - rule: 26
   description: a task that would wait for a repair is not refused
   file: internal/roll/plan/plan.go

@@ -39,7 +39,9 @@ func (c *Client) readRestarts(ctx context.Context, cluster *model.Cluster, t *v1
 	for i := range cluster.Members {
 		m := &cluster.Members[i]
 		facts := reader.Addresses(m.Pod)
-		if fresh, concerned := newVolumesOf(t, m.Name); concerned && m.PodState.Value.Node != "" {
+		// A pod without a node is only read for the plan, which warns if the member would share a node with other members.
+		needsNode := m.PodState.Value.Node != "" || (m.PodState.Known() && t.UID == "")
+		if fresh, concerned := newVolumesOf(t, m.Name); concerned && needsNode {
 			if facts, err = reader.Read(ctx, m.Pod, presentVolumes(m), fresh); err != nil {
 				return nil, err
 			}

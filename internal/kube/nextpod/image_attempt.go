@@ -19,6 +19,8 @@ import (
 const (
 	// labelTrial has the key of the trial that a pod belongs to.
 	labelTrial = "etcdmember.github.io/image-trial"
+	// annotationSubject marks the pods that try something else than the replacement pods.
+	annotationSubject = "etcdmember.github.io/image-trial-of"
 	// annotationAttempt numbers the pods of a trial.
 	annotationAttempt = "etcdmember.github.io/attempt"
 	// annotationFailures counts the attempts that have failed in a row before this pod, and annotationFailure has the last error.

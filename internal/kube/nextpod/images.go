@@ -1,6 +1,7 @@
 package nextpod
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,28 +20,48 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// ImageTester tries the images of the members' replacement pods, with one idle pod on each node. These pods hold the whole state of a trial, so
-// another controller can continue it.
+// ImageTester tries the images of the members' replacement pods, or the agent's image, with one idle pod on each node. These pods hold the whole state
+// of a trial, so another controller can continue it.
 type ImageTester struct {
-	api     *kubeclient.Clients
-	sets    *statefulset.Client
+	api  *kubeclient.Clients
+	sets *statefulset.Client
+}
+
+// subject is what a trial tries.
+type subject struct {
+	// name is the value of annotationSubject. It is empty for the replacement pods.
+	name    string
 	workers *worker.Client
+	build   func(w worker.Builder, meta metav1.ObjectMeta, node string) *corev1.Pod
 }
 
 // NewImageTester returns an ImageTester.
 func NewImageTester(api *kubeclient.Clients) *ImageTester {
-	asMember := *api
-	asMember.AgentPullSecret = "" // The replacement pod does not have this Secret.
-	return &ImageTester{api: api, sets: statefulset.New(api), workers: worker.New(&asMember)}
+	return &ImageTester{api: api, sets: statefulset.New(api)}
 }
 
 // TryImages starts or continues a trial on each of the nodes, and returns the results so far by node, without waiting. The task's pods from
-// other trials are deleted.
+// other trials of replacement pods are deleted.
 func (c *ImageTester) TryImages(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, nodes []string) (map[string]model.ImageTrial, error) {
+	asMember := *c.api
+	asMember.AgentPullSecret = "" // The replacement pod does not have this Secret.
+	return c.try(ctx, cluster, t, nodes, subject{workers: worker.New(&asMember), build: worker.ImagePod})
+}
+
+// TryAgent is like TryImages, for the agent's image in a helper pod. If agent is empty, the image is taken from the members' pod template.
+func (c *ImageTester) TryAgent(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, agent string, nodes []string) (map[string]model.ImageTrial, error) {
+	build := func(w worker.Builder, meta metav1.ObjectMeta, node string) *corev1.Pod {
+		return worker.AgentImagePod(w, meta, node, cmp.Or(agent, w.AgentImage()))
+	}
+	return c.try(ctx, cluster, t, nodes, subject{name: "agent", workers: worker.New(c.api), build: build})
+}
+
+func (c *ImageTester) try(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, nodes []string, of subject) (map[string]model.ImageTrial, error) {
 	builder, err := c.builder(ctx, cluster, t)
 	var existing []corev1.Pod
 	if err == nil {
 		existing, err = c.list(ctx, t)
+		existing = slices.DeleteFunc(existing, func(p corev1.Pod) bool { return p.Annotations[annotationSubject] != of.name })
 	}
 	results := map[string]model.ImageTrial{}
 	var current []string
@@ -49,7 +70,7 @@ func (c *ImageTester) TryImages(ctx context.Context, cluster *model.Cluster, t *
 			break
 		}
 		var name string
-		name, results[node], err = c.tryOnNode(ctx, t, builder, node, existing)
+		name, results[node], err = c.tryOnNode(ctx, t, of, builder, node, existing)
 		current = append(current, name)
 	}
 	if isUnavailable(err) {
@@ -93,8 +114,11 @@ func (c *ImageTester) builder(ctx context.Context, cluster *model.Cluster, t *v1
 }
 
 // tryOnNode returns the name of the pod that has the trial on a node, and the result so far.
-func (c *ImageTester) tryOnNode(ctx context.Context, t *v1alpha1.EtcdMemberTask, builder worker.Builder, node string, existing []corev1.Pod) (string, model.ImageTrial, error) {
-	pod := worker.ImagePod(builder, kubeclient.TaskOwned(t, "images"), node)
+func (c *ImageTester) tryOnNode(ctx context.Context, t *v1alpha1.EtcdMemberTask, of subject, builder worker.Builder, node string, existing []corev1.Pod) (string, model.ImageTrial, error) {
+	pod := of.build(builder, kubeclient.TaskOwned(t, "images"), node)
+	if of.name != "" {
+		pod.Annotations[annotationSubject] = of.name
+	}
 	key := trialKey(t, pod)
 	last := lastAttempt(existing, key, time.Now())
 	if last.pod != nil && !last.needsRetry() {
@@ -105,7 +129,7 @@ func (c *ImageTester) tryOnNode(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	pod.Labels[labelTrial] = key
 	pod.Annotations[annotationAttempt] = strconv.Itoa(number)
 	pod.Annotations[annotationFailures], pod.Annotations[annotationFailure] = strconv.Itoa(failures), failure
-	switch err := c.workers.Create(ctx, builder, pod); {
+	switch err := of.workers.Create(ctx, builder, pod); {
 	case err == nil:
 		pod.CreationTimestamp = metav1.Now()
 		return pod.Name, newAttempt(pod, time.Now()).result(), nil
@@ -120,7 +144,7 @@ func (c *ImageTester) tryOnNode(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 
 // trialKey identifies what a pod tries, so that a corrected template starts a new trial.
 func trialKey(t *v1alpha1.EtcdMemberTask, pod *corev1.Pod) string {
-	tried := fmt.Sprintf("%s %s %v", pod.Spec.NodeName, pod.Spec.ServiceAccountName, pod.Spec.ImagePullSecrets)
+	tried := fmt.Sprintf("%s %s %v%s", pod.Spec.NodeName, pod.Spec.ServiceAccountName, pod.Spec.ImagePullSecrets, pod.Annotations[annotationSubject])
 	for _, container := range pod.Spec.Containers {
 		tried += fmt.Sprintf(" %s %s", container.Image, container.ImagePullPolicy)
 	}

@@ -101,6 +101,40 @@ func (w *imageWorld) forbid(verb string) {
 	})
 }
 
+// TestTryAgent checks that the trials of the agent and of the replacement pod leave each other's pods alone.
+func TestTryAgent(t *testing.T) {
+	w := newImageWorld(t)
+	sets := dynamicfake.NewSimpleDynamicClient(runtime.NewScheme(), kubetest.Parse(t, w.set))
+	tester := NewImageTester(&kubeclient.Clients{Core: w.core.CoreV1(), Dynamic: sets})
+	tryAgent := func() string {
+		results, err := tester.TryAgent(t.Context(), &model.Cluster{Key: model.Key{Namespace: "ns", Name: "main"}}, w.task, "agent:1", []string{"a"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return results["a"].Pod
+	}
+	name := tryAgent()
+	if spec := w.onlyPod().Spec; len(spec.Containers) != 1 || spec.Containers[0].Image != "agent:1" || spec.NodeName != "a" {
+		t.Errorf("the pod has %+v", spec)
+	}
+	wantPods := func(want int) {
+		t.Helper()
+		if list, err := w.core.CoreV1().Pods("ns").List(t.Context(), metav1.ListOptions{}); err != nil || len(list.Items) != want {
+			t.Fatalf("got %d pods (%v), want %d", len(list.Items), err, want)
+		}
+	}
+	w.try()
+	wantPods(2)
+	if again := tryAgent(); again != name {
+		t.Errorf("the trial has moved from pod %s to %s", name, again)
+	}
+	wantPods(2)
+	if err := tester.EndImageTrials(t.Context(), w.task); err != nil {
+		t.Fatal(err)
+	}
+	wantPods(0)
+}
+
 func describeTrial(trial model.ImageTrial) string {
 	switch {
 	case trial.Pod != "":

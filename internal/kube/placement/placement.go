@@ -47,6 +47,9 @@ func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (mo
 		withFresh, err = r.choose(ctx, pod, own, fresh)
 	}
 	facts.NoNodeForOld, facts.NoNodeForNew, facts.Neighbours = withOld.failure, withFresh.failure, r.neighbours(pod, withFresh.nodes)
+	if pod.Spec.NodeName == "" && withOld.failure == "" {
+		facts.Neighbours = 0 // The pod is about to get a node, and does not have to leave its volume.
+	}
 	facts.RequestsUnchecked = cmp.Or(withOld.skipped, withFresh.skipped)
 	if fit := slices.Concat(withOld.nodes, withFresh.nodes); len(fit) > 0 && !slices.Contains(fit, pod.Spec.NodeName) {
 		facts.OtherNode = fit[0]

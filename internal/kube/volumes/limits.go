@@ -13,6 +13,8 @@ import (
 func (c *Client) ReadLimits(ctx context.Context, namespace string) (l safety.Limits) {
 	if list, err := c.api.Core.ResourceQuotas(namespace).List(ctx, metav1.ListOptions{}); err == nil {
 		l.Quotas = list.Items
+	} else {
+		l.QuotasUnread = true
 	}
 	if list, err := c.api.Core.LimitRanges(namespace).List(ctx, metav1.ListOptions{}); err == nil {
 		l.Ranges = list.Items

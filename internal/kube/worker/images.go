@@ -37,6 +37,16 @@ func ImagePod(w Builder, meta metav1.ObjectMeta, node string) *corev1.Pod {
 	return pod
 }
 
+// AgentImagePod is like ImagePod, for the agent's image. The pod has the requests of a helper pod, so a node without the capacity for a helper pod
+// rejects this pod too.
+func AgentImagePod(w Builder, meta metav1.ObjectMeta, node, agent string) *corev1.Pod {
+	pod := ImagePod(w, meta, node)
+	pod.Spec.Containers = pod.Spec.Containers[:1]
+	own := &pod.Spec.Containers[0]
+	own.Image, own.ImagePullPolicy, own.Resources = agent, "", workerResources(w.Etcd.Resources)
+	return pod
+}
+
 // Pull says how far the kubelet is with the images of an idle pod.
 type Pull struct {
 	// Done is true if the node has all images. DoneAt is when the last container ended, and is zero if the kubelet does not report that.

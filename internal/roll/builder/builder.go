@@ -18,11 +18,29 @@ import (
 // NewView combines what was observed of a cluster with what the task has recorded. A fact that no source has reported is unknown in the View.
 func NewView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time) view.View {
 	v := buildView(c, w, t, now, false)
-	// Whether to copy depends on the preconditions of the preferred method, and those need a View. The method in turn changes other facts, so the
-	// View is built a second time.
-	if shouldCopyInstead(procedure.NewState(&v), t) {
-		return buildView(c, w, t, now, true)
+	if w == nil || !isMethodOpen(&v, t) {
+		return v
 	}
+	// Whether to copy depends on the preconditions of each method, and those need a View. The method in turn changes other facts, so the View is
+	// built a second time.
+	switch {
+	case mustCopy(procedure.NewState(&v)):
+		return buildView(c, w, t, now, true)
+	case v.Storage.Expand:
+		return v
+	}
+	copying := buildView(c, w, t, now, true)
+	if v.Storage.WhyNotCopy = explainUncertainCopy(&copying, &v); v.Storage.WhyNotCopy != "" {
+		return v
+	}
+	copying.Storage.MayRejoin = true
+	return copying
+}
+
+// NewRejoinView replaces a View that has Storage.MayRejoin, if the caller has found a reason why the copy might not work.
+func NewRejoinView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time, whyNotCopy string) view.View {
+	v := buildView(c, w, t, now, false)
+	v.Storage.WhyNotCopy = whyNotCopy
 	return v
 }
 

@@ -50,6 +50,11 @@ func (b *viewBuilder) addDruid(e model.Etcd) {
 	}
 	// An annotation names the task that has suspended etcd-druid. If that annotation was removed, the task's own record decides.
 	w.SuspendedByUs = (e.SuspendedBy != "" && e.SuspendedBy == string(b.task.UID)) || (e.SuspendedBy == "" && w.HadUnprotected)
+	ownChanges := int64(0)
+	if b.isRecorded(step.SetCapacity) {
+		ownChanges = 1
+	}
+	w.DruidIdle = e.LastOperation.State == "Succeeded" && e.Generation-e.ObservedGeneration <= ownChanges
 	r := b.task.Spec.Config.RollVolumes
 	w.CapacitySet = r == nil || r.Size == nil || b.Storage.KeepTemplate || e.StorageCapacity == b.deriveTarget().size
 	if r != nil && b.objects != nil {
@@ -128,11 +133,12 @@ func isFailingOnTemplates(e model.Etcd) bool {
 		})
 }
 
-// mayUnblockDruid reports whether etcd-druid may be blocked by the problem that the task fixes, which is a broken member or a full database (rule 2).
+// mayUnblockDruid reports whether etcd-druid may be blocked by the problem that the task fixes, which is a broken member, a member that has to
+// move, or a full database (rule 2).
 func (b *viewBuilder) mayUnblockDruid(op model.Operation) bool {
 	return (op.State == "Error" || op.State == "Requeue") && b.Find(func(m *view.Member) bool {
 		replacesBroken := b.Task.Type == view.Replace && m.Task && !member.IsHealthyWithoutAlarm(m)
 		defragmentsFull := b.Task.Type == view.Defragment && slices.Contains(m.Alarms, view.AlarmNoSpace)
-		return replacesBroken || defragmentsFull
+		return replacesBroken || defragmentsFull || b.movesUnscheduled(m)
 	}) != nil
 }

@@ -69,15 +69,6 @@ func (b *viewBuilder) readRequest() model.ClaimIntent {
 	return asked
 }
 
-// ListClaimChanges returns the old and the new settings of the PVCs of each member that the task names.
-func ListClaimChanges(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask) map[string][]safety.ClaimChange {
-	changes := map[string][]safety.ClaimChange{}
-	for _, claim := range (&viewBuilder{cluster: c, objects: w, task: t}).listNewClaims() {
-		changes[claim.member.Name] = append(changes[claim.member.Name], safety.ClaimChange{Old: claim.Old, New: claim.Derive()})
-	}
-	return changes
-}
-
 // listNewClaims returns the new PVCs of the members that the task names.
 func (b *viewBuilder) listNewClaims() (all []newClaim) {
 	for _, named := range b.task.Spec.Members {

@@ -15,14 +15,16 @@ import (
 // The time that one member has needed predicts the time for the next member. This file reads those times from the recorded steps, so that a
 // task can stop before it exceeds --max-downtime or triggers a liveness probe.
 
-// addTiming adds the facts about a member that only estimates use.
+// addTiming adds the facts about a member that decide how long a copy or a defragmentation takes.
 func (b *viewBuilder) addTiming(m *view.Member, from *model.Member) {
 	m.SingleMount = from.Claim.Value.SingleMount
 	provisioner := from.Claim.Value.Provisioner
 	if b.objects != nil {
+		old := cmp.Or(provisioner, b.objects.Classes.Value[from.Claim.Value.StorageClass].Provisioner) // The user may lack permission to read the volume.
 		// The estimate concerns the new volume, whose class may have another provisioner than the old volume.
 		class := cmp.Or(b.deriveTarget().class, from.Claim.Value.StorageClass)
-		provisioner = cmp.Or(b.objects.Classes.Value[class].Provisioner, provisioner)
+		provisioner = cmp.Or(b.objects.Classes.Value[class].Provisioner, old)
+		m.OtherDriver = provisioner != old
 	}
 	m.Attachable = estimate.IsAttachable(provisioner)
 	m.Record.Down, m.Record.LastPass = measureCopy(b.task.Status.Steps, m)

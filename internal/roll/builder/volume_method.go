@@ -5,16 +5,12 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Volumes can be changed in three ways. Unless the user names a method, expansion is preferred, because it usually stops no member. Otherwise,
-// members rejoin on empty volumes, or their volumes are copied if rejoining is unsuitable. The claim templates stay unchanged if the
-// workload's owner would reject or revert a change.
+// default_method.go chooses between a copy and a rejoin. The claim templates stay unchanged if the workload's owner would reject or revert a change.
 
 // chooseVolumeMethod decides how volumes are changed, and whether the claim templates are kept. Both choices are fixed once the task has begun.
 func (b *viewBuilder) chooseVolumeMethod(copies bool) {
@@ -40,18 +36,6 @@ func readMethod(t *v1alpha1.EtcdMemberTask) v1alpha1.VolumeMethod {
 		return ""
 	}
 	return t.Status.Workload.Method
-}
-
-// shouldCopyInstead reports whether a task that does not name a method should copy, because expanding or rejoining is refused. A copy also replaces a
-// rejoin if the cluster has no PodDisruptionBudget, because rejoining takes long, or if the user has limited the downtime.
-func shouldCopyInstead(s *state.State, t *v1alpha1.EtcdMemberTask) bool {
-	chosen := readMethod(t) != "" || t.Status.StartedAt != nil
-	if r := t.Spec.Config.RollVolumes; r == nil || r.Method != "" || chosen || s.Workload.Gone != "" {
-		return false
-	}
-	d := precondition.Preflight(s)
-	refused, noBudget := d != nil && d.Kind == decision.KindRefuse, s.Unread == "" && len(s.Workload.Budgets) == 0
-	return refused || (!s.Storage.Expand && (noBudget || s.Task.MaxDowntime > 0))
 }
 
 // canExpand reports whether the request can be met by expanding the existing PVCs, or by changing their attributes class.

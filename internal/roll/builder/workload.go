@@ -200,7 +200,11 @@ func (b *viewBuilder) describeSetOperation(set model.StatefulSet) string {
 		return "the StatefulSet was changed, and its controller has not observed the change yet"
 	case b.Task.Type != view.RollPods && !b.mayUnblockRollout() && set.UpdateStrategy != "OnDelete" && b.HasOutdatedPod():
 		// RollPods refuses a rolling update in its own precondition.
-		return "the StatefulSet's controller is replacing pods, because its template was changed"
+		operation := "the StatefulSet's controller is replacing pods, because its template was changed"
+		if m := b.Find(isUnscheduled); m != nil {
+			operation += ", and the pod of " + m.Name + " has no node yet"
+		}
+		return operation
 	case set.Replicas != b.Wanted:
 		return fmt.Sprintf("the StatefulSet requests %d replicas, but the cluster should have %d members", set.Replicas, b.Wanted)
 	}
@@ -210,7 +214,12 @@ func (b *viewBuilder) describeSetOperation(set model.StatefulSet) string {
 // mayUnblockRollout reports whether a rolling update may be waiting for a member that the task repairs or moves. After a change of the node selector,
 // the first updated pod fits no node that has its volume.
 func (b *viewBuilder) mayUnblockRollout() bool {
-	isUnschedulable := func(m *view.Member) bool { return m.Task && m.Pod.Pending && m.Pod.Node == "" }
-	mayMove := b.Storage.RejoinRequested && !b.Workload.Druid
-	return b.Task.Type == view.Replace || (mayMove && (b.Task.Begun || b.Find(isUnschedulable) != nil))
+	return b.Task.Type == view.Replace || (b.Storage.RejoinRequested && b.Task.Begun) || b.Find(b.movesUnscheduled) != nil
 }
+
+// movesUnscheduled reports whether the user has requested new volumes on any node for a member whose pod has no node.
+func (b *viewBuilder) movesUnscheduled(m *view.Member) bool {
+	return b.Storage.RejoinRequested && m.Task && isUnscheduled(m)
+}
+
+func isUnscheduled(m *view.Member) bool { return m.Pod.Pending && m.Pod.Node == "" }

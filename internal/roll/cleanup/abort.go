@@ -32,6 +32,9 @@ func Abort(s *state.State) *decision.Decision {
 	if s.Task.Type == view.RollVolumes && left == "" && !s.AreMembersFinished() {
 		message += ". Members whose volumes were not changed yet stay on their old volumes. If you still want to change those volumes, run the original command again"
 	}
+	if s.Workload.Druid && s.Storage.RejoinRequested && s.HasOutdatedPod() {
+		message += ". etcd-druid does not keep OnDelete, so the rolling update continues. If a pod then stays Pending, run " + advice.Plugin("doctor").For(s.Key).Quoted()
+	}
 	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted, Message: message + left + DescribeLeftovers(s)}
 }
 
@@ -41,6 +44,11 @@ func endForHibernation(s *state.State, left string) *decision.Decision {
 	if s.AreMembersFinished() && s.Task.Compared && s.Task.Unequal == "" {
 		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded,
 			Message: DescribeResult(s) + ". The cluster is being hibernated" + left}
+	}
+	// The task has resumed etcd-druid before the last comparison, and running the command again would change nothing.
+	if s.HaveAllRejoined() && !s.Task.Compared {
+		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded,
+			Message: DescribeResult(s) + ". The cluster is being hibernated, so the members' data was not compared, and 'archive prune' may keep old volumes" + left}
 	}
 	again := "when the cluster is no longer hibernated"
 	if s.Task.Type == view.RollVolumes {

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -38,6 +39,9 @@ func finishTask(s *state.State) *decision.Decision {
 	}
 	if needsFinalComparison(s) && !s.Task.Compared && s.HasMemberInPhase(v1alpha1.TaskMemberDone) {
 		if d := precondition.Check(s, effect.ChangesHarmlessly, nil); d != nil {
+			return d
+		}
+		if d := cleanup.NextStep(s); d != nil && workload.MayResumeDruidEarly(s) {
 			return d
 		}
 		return decision.Act(step.Step{Name: step.CompareHashes}, "compare the members' data hashes at one revision")
@@ -81,6 +85,12 @@ func finishTask(s *state.State) *decision.Decision {
 // needsFinalComparison reports whether the members' hashes are compared at the end of the task.
 func needsFinalComparison(s *state.State) bool {
 	return s.HasEffect(effect.CopiesVolumes|effect.ReplacesData|effect.UpgradesImage) && !s.IsHibernatedCopy()
+}
+
+// HasSkippedFinalComparison reports whether all members have rejoined, and a hibernation has ended the task before their data was compared.
+func HasSkippedFinalComparison(v view.View) bool {
+	s := procedure.NewState(&v)
+	return (s.Hibernating || s.Hibernated) && s.Procedure != nil && s.HaveAllRejoined() && !s.Task.Compared
 }
 
 // describeOutvoted names the members whose data differed from the majority's, in sentences to append to a message.

@@ -61,7 +61,7 @@ func noteDruid(v view.View) (notes []string) {
 	}
 	suspends := index(step.SuspendDruid)
 	if suspends >= 0 || index(step.UnprotectDruid) >= 0 {
-		notes = append(notes, "etcd-druid's protection of the cluster's objects is off until the task ends, for all users")
+		notes = append(notes, "etcd-druid's protection of the cluster's objects is off during the task, for all users")
 	}
 	if suspends < 0 {
 		return notes

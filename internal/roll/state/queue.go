@@ -121,6 +121,11 @@ func (s *State) HasBegunAnyMember() bool {
 	return s.HasMemberInPhase(v1alpha1.TaskMemberInProgress) || s.HasMemberInPhase(v1alpha1.TaskMemberDone)
 }
 
+// HaveAllRejoined reports whether the task has given members the leader's data, and no member is left.
+func (s *State) HaveAllRejoined() bool {
+	return s.HasEffect(effect.ReplacesData) && s.AreMembersFinished() && s.HasMemberInPhase(v1alpha1.TaskMemberDone)
+}
+
 // AreMembersFinished reports whether each member of the task is done or skipped.
 func (s *State) AreMembersFinished() bool {
 	return !s.HasMemberInPhase(v1alpha1.TaskMemberPending) && !s.HasMemberInPhase(v1alpha1.TaskMemberInProgress)

@@ -76,6 +76,8 @@ type Member struct {
 	ProvisionalUntil time.Time
 	// Attachable is true if its new volume must be attached to a node. SingleMount is true if no second pod can mount its volume.
 	Attachable, SingleMount bool
+	// OtherDriver is true if the new volume has another provisioner than the old volume.
+	OtherDriver bool
 	// OutOfRoom is true if the member crashes and the task copies the member to a larger volume. The old volume is then assumed to be full.
 	OutOfRoom bool
 	// LostData is true if etcd crashes on a PVC that has replaced the one with the member's data.

@@ -25,6 +25,10 @@ type Storage struct {
 	Expand bool
 	// Copy is true if members get new volumes with a copy of their old volumes.
 	Copy bool
+	// MayRejoin is true if the task has not begun, and the members rejoin in case the controller finds that it cannot copy.
+	MayRejoin bool
+	// WhyNotCopy says why the members rejoin although the user has named no method. It is empty once the task has begun.
+	WhyNotCopy string
 	// Requested has the settings that the user has named.
 	Requested model.ClaimIntent
 	// RejoinRequested is true if the user has named the method rejoin, which is how members move to other nodes.

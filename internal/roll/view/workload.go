@@ -19,6 +19,8 @@ type Workload struct {
 	CapacitySet   bool
 	// SuspendedByUs is true if this task has suspended etcd-druid or turned off its protection, and must undo that.
 	SuspendedByUs bool
+	// DruidIdle is true if etcd-druid's last operation has succeeded, and only the task has changed the Etcd's spec since.
+	DruidIdle bool
 	// Unprotected is true if others may change etcd-druid's objects. HadSuspended and HadUnprotected are true if the task has recorded setting the
 	// respective annotation.
 	Unprotected, HadSuspended, HadUnprotected bool

@@ -67,6 +67,14 @@ func ReleaseDruid(s *state.State) *decision.Decision {
 	return decision.Act(step.Step{Name: step.ReleaseDruid}, "resume etcd-druid's reconciliation of the cluster")
 }
 
+// MayResumeDruidEarly reports whether the task may resume etcd-druid before the last comparison, which only reads and can take minutes. etcd-druid must
+// have no pod to replace, because the members would then restart before their data was compared (rule 22).
+func MayResumeDruidEarly(s *state.State) bool {
+	w := &s.Workload
+	isSetFinal := w.Right && !w.SizeDiffers && w.Seen
+	return w.Suspended && w.DruidIdle && isSetFinal && !s.HasOutdatedPod()
+}
+
 // recreateAfter is how old a StatefulSet must be before the task deletes the StatefulSet again. If two deletions follow within seconds, the garbage
 // collector deletes the pods (kubernetes#131284).
 const recreateAfter = 30 * time.Second

@@ -30,6 +30,7 @@ type actuators struct {
 	guard      rolloutGuard
 	archivist  archivist
 	images     imageTester
+	copyTester copyTester
 }
 
 // clusterReader observes a cluster without changing anything.

@@ -74,7 +74,7 @@ func (h *clusterActuator) parts() actuators {
 		reader: h, comparer: &h.etcdActuator, guard: h, databases: &h.etcdActuator, membership: &h.etcdActuator,
 		pods: memberpods.New(h.api), sets: statefulset.New(h.api), budgets: budgets.New(h.api), druid: druid.New(h.api),
 		storage: canary.New(h.api), measurer: measure.New(h.api, h.agentImage), claims: claims, archivist: claims, copier: moves, joiner: moves,
-		images: nextpod.NewImageTester(h.api),
+		images: nextpod.NewImageTester(h.api), copyTester: h,
 	}
 }
 

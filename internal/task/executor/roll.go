@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"k8s.io/utils/ptr"
 )
 
 // rollEngine carries out the decisions of package roll, on a cluster that serves.
@@ -26,6 +27,9 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (de
 		return decision.Decision{}, observeError{err}
 	}
 	e.c, e.view = c, builder.NewView(c, w, t, e.now())
+	if wait, err := e.settleMethod(ctx, w, t); wait != nil || err != nil {
+		return ptr.Deref(wait, decision.Decision{}), err
+	}
 	if s := e.view.Storage; e.view.Task.Type == view.RollVolumes {
 		e.choices.Method = s.Method()
 		if s.KeepTemplate {
@@ -44,7 +48,7 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (de
 		return d, err
 	}
 	if d.Kind == decision.KindAct && !e.view.Task.Begun {
-		t.Status.Baseline = baselineOf(&e.view)
+		t.Status.Baseline, d = baselineOf(&e.view), e.mentionRejoin(d)
 	}
 	if t != e.t { // A recorded step is being checked again.
 		return d, nil
@@ -81,6 +85,9 @@ func (e *rollEngine) conclude(ctx context.Context, d decision.Decision) (v1alpha
 	if e.view.Hibernated && e.view.Storage.Copy && finalPhase(d) == v1alpha1.TaskSucceeded {
 		e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated,
 			"each copy was compared with its old volume. No member was queried for its ID, revision or hash")
+	}
+	if engine.HasSkippedFinalComparison(e.view) && finalPhase(d) == v1alpha1.TaskSucceeded {
+		e.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonHibernated, "the cluster was hibernated before the members' data was compared")
 	}
 	if e.hasOnlyCompared(d) {
 		return v1alpha1.TaskRejected, nil

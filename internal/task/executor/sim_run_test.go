@@ -168,8 +168,9 @@ type everyActuator interface {
 	rolloutGuard
 	archivist
 	imageTester
+	copyTester
 }
 
 func actuatorsOf(a everyActuator) actuators {
-	return actuators{a, a, a, a, a, a, a, a, a, a, a, a, a, a, a, a}
+	return actuators{a, a, a, a, a, a, a, a, a, a, a, a, a, a, a, a, a}
 }

@@ -80,9 +80,10 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	}
 	assumed := assumeClasses(c, w, t)
 	v := builder.NewView(c, w, t, now)
+	limits := p.applyLimits(ctx, &v, c, w, t)
 	v.Local = p.Local
 	whyCopy := explainCopy(&v, c, w, t, now)
-	if r := t.Spec.Config.RollVolumes; r != nil && v.Storage.Copy && (!assumed || r.StorageClassName != "") {
+	if r, onlyCopies := t.Spec.Config.RollVolumes, v.Storage.Copy && !v.Storage.MayRejoin; onlyCopies && (!assumed || r.StorageClassName != "") {
 		r.Method = v1alpha1.RollByCopy // Pin the reviewed method, even if rejoining becomes possible.
 	}
 	steps, end := plan.Simulate(v)
@@ -91,7 +92,6 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	}
 	// A task that gives way may free some of the quota, and with assumed classes the controller may only expand the volumes.
 	isNeedKnown := len(ending) == 0 && !(assumed && v.Storage.Copy && t.Spec.Config.RollVolumes.Method == "")
-	limits := p.explainLimits(ctx, &v, c, w, t)
 	if limits != "" && isNeedKnown {
 		steps, end = nil, withRefusal(end, limits)
 	} else if limits != "" {

@@ -169,16 +169,18 @@ func (s *summary) method() string {
 		if s.plan.Task.Spec.Config.RequestsRejoin() {
 			return "rejoin, since that method was requested. " + effect
 		}
-		return "rejoin, since the pods support rejoining. " + effect + ". With --method copy, each member has a shorter downtime"
+		return "rejoin, since " + v.Storage.WhyNotCopy + ". " + effect
+	case v.Storage.MayRejoin:
+		return "copy, since that is the default. Each member keeps its ID and its data. If the controller finds that it cannot copy, the members rejoin instead"
 	}
 	return "copy, since " + s.whyCopy + ". Each member keeps its ID and its data"
 }
 
-// explainCopy says why a task copies the volumes. It returns an empty string if the task does not copy. The task must still have the method
-// that was requested.
+// explainCopy says why a task has to copy the volumes. It returns an empty string if the task does not copy, or may also rejoin. The task must still
+// have the method that was requested.
 func explainCopy(v *view.View, c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, now time.Time) string {
 	switch r := t.Spec.Config.RollVolumes; {
-	case r == nil || !v.Storage.Copy:
+	case r == nil || !v.Storage.Copy || v.Storage.MayRejoin:
 		return ""
 	case v.Hibernated:
 		return "the cluster is hibernated"
@@ -350,7 +352,16 @@ func (s *summary) kept() string {
 	return "the old volumes, until you delete them with 'archive prune'"
 }
 
+// afterwards says what the user has to change in the manifest after the task.
 func (s *summary) afterwards() string {
+	text := s.describeManifestChanges()
+	if v := s.view; v.Storage.MayRejoin && !v.Workload.Parallel && !v.Workload.Druid {
+		text += ". If the members have rejoined, set podManagementPolicy: Parallel"
+	}
+	return text
+}
+
+func (s *summary) describeManifestChanges() string {
 	config, where := s.plan.Task.Spec.Config, "in the StatefulSet's manifest or Helm values, set "
 	if s.view.Workload.Druid {
 		where = "in the Etcd's manifest, set "

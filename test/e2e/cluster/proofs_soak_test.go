@@ -44,7 +44,7 @@ func TestProofWrongLeader(t *testing.T) {
 	r.says(t, moveClass+" --method=copy --compare-first", 3, "DataDiffers")
 	untouched()
 	r.says(t, advice+unattended, 0, "differed from the majority's data")
-	r.says(t, moveClass, 0, "Method: rejoin")
+	r.says(t, moveClass+" --method=rejoin", 0, "Method: rejoin")
 	for _, pod := range r.etcd.Pods() {
 		r.wantValue(t, pod, soundValue)
 	}

@@ -27,8 +27,10 @@ import (
 // rollWithin is far beyond what a roll of three members takes on a busy machine.
 const rollWithin = 10 * time.Minute
 
-// renew is a roll of volumes to such as they are, with that many seconds of soak.
-func renew(soak int) string { return fmt.Sprintf(`{"rollVolumes":{"renew":true,"soak":"%ds"}}`, soak) }
+// renew lets the members rejoin on volumes such as they have, with that many seconds of soak.
+func renew(soak int) string {
+	return fmt.Sprintf(`{"rollVolumes":{"method":"Rejoin","renew":true,"soak":"%ds"}}`, soak)
+}
 
 // of restricts a task to these members.
 func of(members ...string) func(*v1alpha1.EtcdMemberTask) {
@@ -213,7 +215,7 @@ func besideKills(t *testing.T) {
 	r.beside(t, "the controller is killed", 1, func(t *testing.T, before map[string]*corev1.PersistentVolumeClaim) {
 		seed := seeds.One(t)
 		random := rand.New(rand.NewPCG(seed, 0))
-		task := r.ask(t, `{"rollVolumes":{"storageClassName":"`+besideClass+`","size":"`+besideSize+`","soak":"1s"}}`)
+		task := r.ask(t, `{"rollVolumes":{"method":"Rejoin","storageClassName":"`+besideClass+`","size":"`+besideSize+`","soak":"1s"}}`)
 		last, after := int32(0), []string(nil)
 		task = r.follow(t, task.Name, rollWithin, func(task *v1alpha1.EtcdMemberTask) {
 			n := len(task.Status.Steps)

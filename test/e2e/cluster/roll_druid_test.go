@@ -67,11 +67,11 @@ func TestRollDruid(t *testing.T) {
 		name, config, size string
 		etcdFirst          bool
 	}
-	rolls := []druidRoll{{name: "another size", config: `{"rollVolumes": {"size": "384Mi", "soak": "1s"}}`, size: "384Mi"}}
+	rolls := []druidRoll{{name: "another size", config: `{"rollVolumes": {"method": "Rejoin", "size": "384Mi", "soak": "1s"}}`, size: "384Mi"}}
 	if e2e.Soaking() {
 		rolls = append(rolls,
-			druidRoll{name: "anew", config: `{"rollVolumes": {"renew": true, "soak": "1s"}}`, size: "384Mi"},
-			druidRoll{name: "storageCapacity was changed first", config: `{"rollVolumes": {"size": "448Mi", "soak": "1s"}}`, size: "448Mi", etcdFirst: true})
+			druidRoll{name: "anew", config: `{"rollVolumes": {"method": "Rejoin", "renew": true, "soak": "1s"}}`, size: "384Mi"},
+			druidRoll{name: "storageCapacity was changed first", config: `{"rollVolumes": {"method": "Rejoin", "size": "448Mi", "soak": "1s"}}`, size: "448Mi", etcdFirst: true})
 	}
 	for _, roll := range rolls {
 		t.Run(roll.name, func(t *testing.T) {

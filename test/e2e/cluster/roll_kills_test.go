@@ -30,7 +30,7 @@ func TestRollKills(t *testing.T) {
 	w, begun, done := r.write(t), time.Now(), 0
 	for n := 0; done < kills; n++ {
 		before, class := r.claims(t), []string{lab.ClassExpandable, lab.ClassStandard}[n%2]
-		task := r.ask(t, `{"rollVolumes":{"storageClassName":"`+class+`","soak":"1s"}}`)
+		task := r.ask(t, `{"rollVolumes":{"method":"Rejoin","storageClassName":"`+class+`","soak":"1s"}}`)
 		// Each kill can make the task repeat a step, so the task's deadline must leave time without kills.
 		const withKills, withoutKills = 15 * time.Minute, 10 * time.Minute
 		ctx, stop := context.WithTimeout(t.Context(), withKills)

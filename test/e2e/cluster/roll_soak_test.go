@@ -43,7 +43,7 @@ func TestRollSoak(t *testing.T) {
 			before, recorder, class := r.claims(t), r.record(t), classes[n%2]
 			requests := r.requests(t)
 			begun := time.Now()
-			task := r.ask(t, `{"rollVolumes":{"storageClassName":"`+class+`","soak":"1s"}}`)
+			task := r.ask(t, `{"rollVolumes":{"method":"Rejoin","storageClassName":"`+class+`","soak":"1s"}}`)
 			last, kills := int32(0), 0
 			task = r.follow(t, task.Name, 2*rollWithin, func(task *v1alpha1.EtcdMemberTask) {
 				all := task.Status.Steps

@@ -296,4 +296,4 @@ func evidence(t *testing.T, task *v1alpha1.EtcdMemberTask) {
 	t.Logf("evidence: %s", text)
 }
 
-const rollToExpandable = `{"rollVolumes": {"storageClassName": "lab-expandable", "size": "384Mi", "soak": "2s"}}`
+const rollToExpandable = `{"rollVolumes": {"method": "Rejoin", "storageClassName": "lab-expandable", "size": "384Mi", "soak": "2s"}}`

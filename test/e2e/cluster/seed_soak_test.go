@@ -158,8 +158,9 @@ func testSeedWriters(t *testing.T) {
 	writes := startLedger(t, s.Cluster)
 	s.wantObserved(t)
 	roll := []string{"roll-volumes", s.Ref, "--size", "320Mi", "--soak=1s"}
-	s.Plugin(t, append([]string{"plan", e2e.Patiently}, roll...)...).Contains(t, 0, "protection of the cluster's objects is off", "A shoot's reconciliation waits")
-	after, end := s.during(t, roll...)
+	rejoin := append(slices.Clone(roll), "--method=rejoin")
+	s.Plugin(t, append([]string{"plan", e2e.Patiently}, rejoin...)...).Contains(t, 0, "protection of the cluster's objects is off", "A shoot's reconciliation waits")
+	after, end := s.during(t, rejoin...)
 	after("DeleteClaim")
 	s.ReplaceAnnotations(t)
 	// testSeedEmptyConfiguration covers a hibernation before the annotations are back.
@@ -186,7 +187,7 @@ func testSeedEmptyConfiguration(t *testing.T) {
 	writes := startLedger(t, s.Cluster)
 	s.wantObserved(t)
 	s.Storage.Size = "320Mi" // The owner requests the new size when the cluster wakes up.
-	after, _ := s.during(t, "roll-volumes", s.Ref, "--size", s.Storage.Size)
+	after, _ := s.during(t, "roll-volumes", s.Ref, "--size", s.Storage.Size, "--method=rejoin")
 	after("DeleteClaim")
 	s.PatchEtcd(t, map[string]any{"replicas": 0})
 	e2e.WaitFor(t, e2e.Settled, "the configuration lists no member", func(ctx context.Context) error {

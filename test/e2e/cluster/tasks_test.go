@@ -56,7 +56,7 @@ func TestTaskCommands(t *testing.T) {
 
 	// Who leads comes last; which of the others is first, nobody cares.
 	leads := leader()
-	p := plan(0, "roll-volumes", "main", "--renew")
+	p := plan(0, "roll-volumes", "main", "--renew", "--method=rejoin")
 	if deleted := strings.Fields(kinds(p, "DeleteClaim")); len(deleted) != 3 || deleted[2] != leads || kinds(p, "TransferLeader") != leads || p.End.Kind != "Done" {
 		t.Fatalf("%s leads, and the plan is %+v", leads, p)
 	}
@@ -78,7 +78,7 @@ func TestTaskCommands(t *testing.T) {
 
 	before := r.claims(t)
 	out := plugin("roll-volumes", "main", "main-2", "--renew", "--soak=1s", e2e.Patiently, "--yes", "--timeout=5m")
-	out.Contains(t, 0, "main-2: done in ", " (1 of 1 members done)", "Evidence:", "Linearizable reads:", "equal on all members: hash ", "Archives, kept until you delete them:")
+	out.Contains(t, 0, "copy, since that is the default", "main-2: StartCopy", "main-2: done in ", " (1 of 1 members done)", "Evidence:", "Linearizable reads:", "equal on all members: hash ", "Archives, kept until you delete them:")
 	after := r.claims(t)
 	for name, c := range before {
 		kept := "main-2  RetainVolume  " + c.Spec.VolumeName
