@@ -90,7 +90,8 @@ func needsFinalComparison(s *state.State) bool {
 // HasSkippedFinalComparison reports whether all members have rejoined, and a hibernation has ended the task before their data was compared.
 func HasSkippedFinalComparison(v view.View) bool {
 	s := procedure.NewState(&v)
-	return (s.Hibernating || s.Hibernated) && s.Procedure != nil && s.HaveAllRejoined() && !s.Task.Compared
+	hibernates := s.Hibernating || s.Hibernated
+	return hibernates && s.Procedure != nil && s.HaveAllRejoined() && !s.Task.Compared
 }
 
 // describeOutvoted names the members whose data differed from the majority's, in sentences to append to a message.
