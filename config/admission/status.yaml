@@ -18,6 +18,10 @@ spec:
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
       resources: [etcdmembers/status]
+  matchConditions:
+  # etcd-druid may install its own kind EtcdMember, whose objects this policy leaves alone. A write to the status cannot change the spec.
+  - name: of-this-project
+    expression: object.?spec.?clusterRef.hasValue()
   variables:
   - name: pod
     expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "6"
+    etcdmember.github.io/schema-version: "7"
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
   name: etcdmembertasks.druid.gardener.cloud
@@ -596,6 +596,13 @@ spec:
                       description: name is the EtcdMember's name.
                       maxLength: 63
                       minLength: 1
+                      type: string
+                    notAfter:
+                      description: |-
+                        notAfter is the latest time at which a task that changes one member at a time may begin with this member. If the member's turn comes
+                        later, the task fails with reason Expired, and leaves the remaining members unchanged.
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                       type: string
                     uid:
                       description: uid is the EtcdMember's UID. If a member of a hibernated

@@ -10,6 +10,7 @@ resources:
 - viewer.yaml
 - admin.yaml
 - live.yaml
+- actor.yaml
 - operator.yaml
 - operator-restricted.yaml
 - restorer.yaml

@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 )
 
@@ -55,6 +56,9 @@ func (o *CRDInstaller) check(want, live *unstructured.Unstructured) error {
 	}
 	owner, builtin := ownerOf(live), ownerOf(want)
 	switch {
+	case owner.state == crdForeign && lacksOurSpec(live):
+		return failure.Refusef("%s belongs to another project, and nothing was changed: %s. %s. To install or upgrade the roles and policies, run %s",
+			name, owner.origin(), adopt.ForeignLimits, advice.Plugin("install --without=crds").Quoted())
 	case owner.state == crdForeign:
 		return failure.Refusef("%s belongs to another project, and nothing was changed: %s. The plugin still reads the fields that it knows. To compare the schemas, run "+crdDiff+". To install this plugin's version, ask the owner "+
 			"to remove the installed CRD first", name, owner.origin())

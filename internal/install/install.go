@@ -18,6 +18,8 @@ type Installer struct {
 	Pod               manifests.Pod
 	// ReadSecrets lets the controller read Secrets in all namespaces.
 	ReadSecrets bool
+	// HasForeignMembers is set by Apply and Diff if another project defines the kind EtcdMember.
+	HasForeignMembers bool
 
 	crds  CRDInstaller
 	items []*object
@@ -50,6 +52,7 @@ func (o *Installer) Apply(ctx context.Context) error {
 
 // prepare determines the changes, and returns an error if any change would fail or is not allowed.
 func (o *Installer) prepare(ctx context.Context) error {
+	o.checkForeignMembers(ctx)
 	objects, err := o.Objects()
 	if err != nil {
 		return err

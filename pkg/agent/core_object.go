@@ -106,7 +106,10 @@ func (f *memberFacts) hasOnlyOutdatedRecord(published []v1alpha1.Transition) boo
 // omits. If the member has not responded yet, all fields are inherited. Otherwise only the fields that observations do not set are
 // inherited.
 func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
-	published := &object.Status
+	published := object.Status.DeepCopy()
+	if action.IsWaiting(published.Action) {
+		published.Action = nil // The action has not started, so its deadline still applies.
+	}
 	// These two fields are inherited from any publisher, because a used permit stays used and the member was in that cluster.
 	if f.known.BootstrapPermitUsed == "" {
 		f.known.BootstrapPermitUsed = published.BootstrapPermitUsed
@@ -116,7 +119,7 @@ func (f *memberFacts) takeOver(object *v1alpha1.EtcdMember) {
 	}
 	if published.PublishedBy == nil || published.PublishedBy.Type != v1alpha1.PublisherAgent {
 		if f.known.Action == nil && published.Action != nil {
-			f.known.Action = published.Action.DeepCopy() // Do not repeat an action that the controller has handled.
+			f.known.Action = published.Action // Do not repeat an action that the controller has handled.
 		}
 		return
 	}

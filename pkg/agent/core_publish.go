@@ -214,6 +214,8 @@ func (c *core) actionStatus() *v1alpha1.MemberActionStatus {
 		return published.DeepCopy()
 	case c.known.Action != nil && action.NeedsTask(c.known.Action.Type):
 		return nil
+	case asked != nil && action.IsWaiting(published) && !action.HasBegun(asked, c.known.Action):
+		return nil // The result of an earlier action must not replace the controller's answer.
 	}
 	return c.known.Action.DeepCopy()
 }

@@ -68,9 +68,9 @@ func significantChange(want, seen *v1alpha1.EtcdMemberStatus) string {
 	return ""
 }
 
-// isLeftToController reports whether the agent publishes no action status, and the published status belongs to an action that needs a task.
+// isLeftToController reports whether the agent publishes no action status, and the controller has published the current one.
 func isLeftToController(want, seen *v1alpha1.MemberActionStatus) bool {
-	return want == nil && seen != nil && action.NeedsTask(seen.Type)
+	return want == nil && seen != nil && (action.NeedsTask(seen.Type) || action.IsWaiting(seen))
 }
 
 func sameTransitions(a, b []v1alpha1.Transition) bool { return slices.EqualFunc(a, b, lifecycle.Same) }

@@ -30,7 +30,7 @@ type helpGroup struct {
 var commandGroups = []helpGroup{
 	{"Get started", []string{"install", "uninstall", "crd"}},
 	{"Inspect", []string{"status", "doctor", "clusters", "describe", "timeline", "explain", "report"}},
-	{"Change", []string{"roll-volumes", "roll-pods", "upgrade", "defrag", "move-leader", "remove-member", "plan", "rollout", "campaign", "adopt"}},
+	{"Change", []string{"roll-volumes", "roll-pods", "upgrade", "defrag", "move-leader", "remove-member", "act", "plan", "rollout", "campaign", "adopt"}},
 	{"Recover", []string{"archive", "restore", "replace", "snapshot", "backup", "rescue"}},
 }
 

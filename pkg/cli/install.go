@@ -213,7 +213,9 @@ func (o *installOptions) run(ctx context.Context) error {
 		o.Report.Printf("The controller may read Secrets in all namespaces, so renaming a Secret does not interrupt access to etcd. " +
 			"To revoke this permission, install again with --read-secrets=false.")
 	}
-	o.reportUnreached(ctx)
+	if !o.HasForeignMembers {
+		o.reportUnreached(ctx)
+	}
 	return ctx.Err()
 }
 

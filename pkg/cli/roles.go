@@ -37,15 +37,25 @@ func (o *taskCommand) withRoles(ctx context.Context, err error, t *v1alpha1.Etcd
 		commands = append(commands, advice.Plugin("install").String())
 	}
 	if access, failed := newAccessReviewer(o.Factory); failed == nil {
-		user := access.userName(ctx)
-		if m := forbiddenUser.FindStringSubmatch(err.Error()); m != nil {
-			user = m[1]
-		}
-		for _, role := range missingRoles(ctx, access, t) {
-			bind := advice.Kubectl("create rolebinding", bindingName(role, user)).In(t.Namespace)
-			commands = append(commands, bind.With("", "--clusterrole="+role, "--user="+user).String())
-		}
+		commands = append(commands, access.bindCommands(ctx, err, t.Namespace, missingRoles(ctx, access, t))...)
 	}
+	return withAdminCommands(err, commands)
+}
+
+// bindCommands returns the commands that bind ClusterRoles to the user whose request was denied.
+func (a accessReviewer) bindCommands(ctx context.Context, denial error, namespace string, roles []string) (commands []string) {
+	user := a.userName(ctx)
+	if m := forbiddenUser.FindStringSubmatch(denial.Error()); m != nil {
+		user = m[1]
+	}
+	for _, role := range roles {
+		bind := advice.Kubectl("create rolebinding", bindingName(role, user)).In(namespace)
+		commands = append(commands, bind.With("", "--clusterrole="+role, "--user="+user).String())
+	}
+	return commands
+}
+
+func withAdminCommands(err error, commands []string) error {
 	if len(commands) == 0 {
 		return err
 	}

@@ -67,6 +67,7 @@ can also manage EtcdMembers, the resources in which members publish their state.
 		newExplainCommand(f),
 		newReportCommand(f),
 		newPlanCommand(f),
+		newActCommand(f),
 		newRolloutCommand(f),
 		newCampaignCommand(f),
 		newInstallCommand(f),

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -28,8 +27,8 @@ import (
 )
 
 // ActionReconciler handles spec.action for members that have no agent. Verify and StepDown are carried out through etcd's API. Hold fails
-// with a message that names the command to use instead. For Archive and Defragment on any member, the reconciler creates EtcdMemberTasks,
-// which a TaskReconciler carries out.
+// with a message that names the command to use instead. For Archive, Defragment and RollVolume on any member, the reconciler creates
+// EtcdMemberTasks, which a TaskReconciler carries out. If an agent does not start an action, the reconciler reports that the action waits.
 type ActionReconciler struct {
 	Heartbeats *Heartbeats
 	// Dialer opens connections to members. If Dialer is nil, TCP is used from within the cluster.
@@ -56,6 +55,9 @@ func (r *ActionReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 	if err != nil {
 		return fmt.Errorf("setting up the reconciler of actions: %w", err)
 	}
+	if err := (&core.ActionAnswerer{Heartbeats: r.Heartbeats, RunsActions: true}).SetupWithManager(mgr); err != nil {
+		return err
+	}
 	return actiontask.Setup(mgr, core.MembersOf)
 }
 
@@ -71,7 +73,7 @@ func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Requ
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	key := core.KeyOf(m.Namespace, m.Spec.ClusterRef)
-	if !r.hasNoAgent(ctx, key, m) {
+	if core.MayHaveAgent(ctx, r.cache, r.Heartbeats, m) {
 		return reconcile.Result{RequeueAfter: DefaultSamplingInterval}, nil // The agent might be removed later.
 	}
 	// Read from the API server. The cache may not have the last result yet, and an action must run only once.
@@ -80,7 +82,7 @@ func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Requ
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	asked := m.Spec.Action
-	begun := m.Status.Action != nil && m.Status.Action.ID == asked.ID
+	begun := action.HasBegun(asked, m.Status.Action)
 	if result, expired := action.Expired(asked, time.Now()); expired && !begun {
 		return reconcile.Result{}, r.publishResult(ctx, m, result)
 	}
@@ -97,21 +99,6 @@ func (r *ActionReconciler) Reconcile(ctx context.Context, request reconcile.Requ
 		return reconcile.Result{}, err
 	}
 	return reconcile.Result{}, r.publishResult(ctx, m, result)
-}
-
-// hasNoAgent reports whether the member has no agent that will handle the action.
-func (r *ActionReconciler) hasNoAgent(ctx context.Context, key model.Key, m *v1alpha1.EtcdMember) bool {
-	if core.HasAgent(r.Heartbeats, m) {
-		return core.AgentRemoved(ctx, r.cache, key, m)
-	}
-	set := &appsv1.StatefulSet{}
-	if key.Kind != model.KindStatefulSet || r.cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set) != nil || !core.HasAgentIn(set) {
-		return true
-	}
-	// The template may contain an agent, which must receive a Hold that was requested before the agent started. So treat the agent as
-	// absent only if etcd has been running without an agent.
-	seen := m.Status.Observation
-	return seen != nil && seen.EtcdStartedAt != nil && seen.AnsweredAt != nil && time.Since(seen.EtcdStartedAt.Time) > r.Heartbeats.LostAfter
 }
 
 // unsupportedActionMessage explains why the controller cannot carry out a member's action, and what to use instead. The result is empty if the

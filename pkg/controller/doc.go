@@ -3,7 +3,7 @@
 //   - MembersReconciler keeps one EtcdMember for each replica, and removes scaled-in members from etcd's membership;
 //   - BootstrapReconciler gives bootstrap permits, and keeps the bootstrap record;
 //   - ObserverReconciler publishes the status of members that have no agent;
-//   - ActionReconciler answers spec.action of these members, and creates tasks for the actions Archive and Defragment of all members;
+//   - ActionReconciler answers spec.action of these members, and creates tasks for Archive, Defragment and RollVolume of all members;
 //   - PublisherReconciler reports members whose agent is lost;
 //   - ConditionsReconciler writes the health of the cluster to each member;
 //   - Metrics exports what these know about clusters, members and tasks;

@@ -65,6 +65,9 @@ type Cluster struct {
 	// Unmanaged describes how the members were found if neither an Etcd nor a StatefulSet runs them. Such a cluster has no desired number
 	// of members. Unmanaged is empty for all other clusters.
 	Unmanaged Unmanaged
+	// HasForeignMembers is true if the cluster's EtcdMembers belong to another project, such as etcd-druid. Their status provides facts, but
+	// Member.HasEtcdMember is false for them.
+	HasForeignMembers bool
 	// Owner is the owner of the pods of an Unmanaged cluster, as KIND/NAME. Owner is empty for static pods and for pods without an owner.
 	Owner string
 	// Outside says where etcd runs if the cluster is NotInPods.

@@ -166,6 +166,9 @@ func (b *builder) etcdMembers() {
 		c.Problems = append(c.Problems, problems...)
 		lease, ok := heartbeats[c.Key.Namespace+"/"+v1alpha1.HeartbeatLeaseName(m.Name)]
 		switch {
+		case o.isForeign():
+			c.HasForeignMembers = true
+			completeForeign(&m)
 		case m.Published.Source == model.SourceObserver:
 			m.Heartbeat = m.Published // an observer renews no Lease
 		case ok:

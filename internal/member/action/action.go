@@ -30,20 +30,25 @@ const (
 	ReasonFailed       = "Failed"
 	ReasonVerified     = "Verified"
 
+	// The controller publishes these reasons while nothing has started the action.
+	ReasonQueued          = "Queued"
+	ReasonWaitingForAgent = "WaitingForAgent"
+
 	// These reasons are only for actions that run a task. Such an action also reports the reasons of its task.
-	ReasonQueued       = "Queued"
-	ReasonArchived     = "Archived"
-	ReasonDefragmented = "Defragmented"
-	ReasonSkipped      = "Skipped"
-	ReasonWithdrawn    = "Withdrawn"
-	ReasonNotInstalled = "NotInstalled"
-	ReasonUnchecked    = "StoredBeforePolicy"
+	ReasonArchived          = "Archived"
+	ReasonDefragmented      = "Defragmented"
+	ReasonRolled            = "Rolled"
+	ReasonOtherMemberFailed = "OtherMemberFailed"
+	ReasonSkipped           = "Skipped"
+	ReasonWithdrawn         = "Withdrawn"
+	ReasonNotInstalled      = "NotInstalled"
+	ReasonUnchecked         = "StoredBeforePolicy"
 )
 
 // NeedsTask reports whether an EtcdMemberTask carries out actions of this type. Only the controller handles such actions, even if the
 // member has an agent.
 func NeedsTask(t v1alpha1.MemberActionType) bool {
-	return t == v1alpha1.MemberActionArchive || t == v1alpha1.MemberActionDefragment
+	return t == v1alpha1.MemberActionArchive || t == v1alpha1.MemberActionDefragment || t == v1alpha1.MemberActionRollVolume
 }
 
 // AwaitsTask reports whether a member has an unfinished action that needs a task.
@@ -57,7 +62,7 @@ type Result struct {
 	Reason, Message string
 	// Hash is the result of Verify. It is nil if no hash was computed.
 	Hash *etcd.Hash
-	// Task is the name of the action's EtcdMemberTask, and Location is where Archive has kept the data. Both may be empty.
+	// Task is the name of the action's EtcdMemberTask, and Location is where the task has kept the data. Both may be empty.
 	Task, Location string
 }
 
@@ -96,6 +101,16 @@ func (r Result) Status(asked *v1alpha1.MemberAction, last *v1alpha1.MemberAction
 // Finished reports whether last is the final status of the requested action.
 func Finished(asked *v1alpha1.MemberAction, last *v1alpha1.MemberActionStatus) bool {
 	return last != nil && last.ID == asked.ID && last.State != v1alpha1.OutcomeInProgress
+}
+
+// IsWaiting reports whether a status only says that nothing has started the action yet. It returns false for nil.
+func IsWaiting(s *v1alpha1.MemberActionStatus) bool {
+	return s != nil && s.State == v1alpha1.OutcomeInProgress && (s.Reason == ReasonQueued || s.Reason == ReasonWaitingForAgent)
+}
+
+// HasBegun reports whether last shows that the requested action has started or finished.
+func HasBegun(asked *v1alpha1.MemberAction, last *v1alpha1.MemberActionStatus) bool {
+	return last != nil && last.ID == asked.ID && !IsWaiting(last)
 }
 
 // Expired reports whether the deadline for starting an action has passed, and if so, returns the failed result.

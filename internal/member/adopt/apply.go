@@ -59,6 +59,9 @@ func (a *Adopter) applyOne(ctx context.Context, item change) (*unstructured.Unst
 	}
 	after, err := kubeapi.Apply(ctx, a.Client.Resource(item.resource).Namespace(a.Namespace), item.before, want,
 		metav1.ApplyOptions{FieldManager: a.FieldManager, Force: a.ForceConflicts, DryRun: a.DryRun.Options()})
+	if IsSpecUnknown(err) {
+		return nil, RefuseForeign("create " + kubeapi.ObjectName(want) + " in namespace " + a.Namespace)
+	}
 	if apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) {
 		return nil, failure.Refusef("%s in namespace %s was not changed, because other managers own some of its fields: %w. "+
 			"Take over the fields with --force-conflicts only if their owners agree", kubeapi.ObjectName(want), a.Namespace, err)

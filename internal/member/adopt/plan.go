@@ -146,6 +146,9 @@ func checkMember(c *Cluster, m Member, before *unstructured.Unstructured) error 
 		return nil
 	}
 	name := kubeapi.ObjectName(before)
+	if _, isOurs, _ := unstructured.NestedFieldNoCopy(before.Object, "spec", "clusterRef"); !isOurs {
+		return RefuseForeign("use " + name + " in namespace " + c.Key.Namespace)
+	}
 	if !refersTo(before, c) {
 		kind, _, _ := unstructured.NestedString(before.Object, "spec", "clusterRef", "kind")
 		of, _, _ := unstructured.NestedString(before.Object, "spec", "clusterRef", "name")

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -18,8 +19,12 @@ import (
 // addMembers adds the members that were observed, that the workload requests, or that the task names.
 func (b *viewBuilder) addMembers() {
 	named, records := map[string]bool{}, map[string]v1alpha1.TaskMemberStatus{}
+	deadlines := map[string]time.Time{}
 	for _, m := range b.task.Spec.Members {
 		named[m.Name] = true
+		if m.NotAfter != nil {
+			deadlines[m.Name] = m.NotAfter.Time
+		}
 	}
 	for _, m := range b.task.Status.Members {
 		records[m.Name] = m
@@ -29,7 +34,7 @@ func (b *viewBuilder) addMembers() {
 		from := &b.cluster.Members[i]
 		seen[from.Pod] = true
 		m := b.buildMember(from)
-		m.Wanted, m.Task = b.cluster.IsDesired(from.Pod), named[from.Name]
+		m.Wanted, m.Task, m.NotAfter = b.cluster.IsDesired(from.Pod), named[from.Name], deadlines[from.Name]
 		if b.cluster.Unmanaged != "" {
 			m.Wanted, m.ClaimsUnknown = true, false
 			if b.cluster.Unmanaged != model.OwnPods {

@@ -1,6 +1,9 @@
 package engine
 
 import (
+	"fmt"
+	"time"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
@@ -8,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // Only one member is in progress at a time, so that the other members keep the quorum. This file chooses that member, and passes it to the
@@ -45,6 +49,10 @@ func chooseNextMember(s *state.State) *decision.Decision {
 
 // beginMember makes m the member in progress, once the preconditions allow disrupting m.
 func beginMember(s *state.State, m *view.Member) *decision.Decision {
+	if member.IsPending(m) && !m.NotAfter.IsZero() && s.Now.After(m.NotAfter) {
+		return decision.GiveUp(view.Obstacle{Reason: v1alpha1.TaskReasonExpired, Message: fmt.Sprintf(
+			"the turn of %s has not come by its deadline, %s, so the remaining members were not changed", m.Name, m.NotAfter.UTC().Format(time.RFC3339))})
+	}
 	begin := decision.Act(step.Step{Name: step.BeginMember, Member: m.Name, UID: m.Pod.UID}, "begin with %s", m.Name)
 	// An expansion or a hibernated copy needs no quorum, and a larger volume may be what an unhealthy member needs. A member that is known to be
 	// missing from the member list still gets the usual checks.

@@ -14,6 +14,8 @@ type Member struct {
 	Name string
 	// Wanted is true if the workload requests the member.
 	Wanted bool
+	// NotAfter is the latest time at which the task may begin with the member. The zero time sets no limit.
+	NotAfter time.Time
 	// Task is true if the task names the member.
 	Task bool
 

@@ -1,9 +1,11 @@
 package actiontask
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -19,6 +21,7 @@ import (
 // An EtcdMember does not say who has set its action, or when. Under an older policy, a user with the verb act can write anything to the spec and
 // the metadata, but nothing to the status. So the controller records in the status of each member that the policy is in force, together with the
 // action that is stored at that moment. Every later action has passed the policy, even if it is set while the controller is down.
+// A policy checks only the types that it knows, so the same is done again for each type that a later version adds.
 
 const (
 	policyName = "etcdmember-members"
@@ -28,80 +31,127 @@ const (
 	maxClockSkew = time.Minute
 )
 
-// policy finds out whether the admission policy checks the verbs for Archive and Defragment.
+// probedTypes has one type for each version of the policy, oldest first. Archive also stands for Defragment.
+var probedTypes = []v1alpha1.MemberActionType{v1alpha1.MemberActionArchive, v1alpha1.MemberActionRollVolume}
+
+// isInFirstPolicy reports whether every policy that checks the verbs of tasks does so for this type.
+func isInFirstPolicy(typ v1alpha1.MemberActionType) bool {
+	return typ == v1alpha1.MemberActionArchive || typ == v1alpha1.MemberActionDefragment
+}
+
+// isRecorded reports whether a member's status confirms the policy for a type of action.
+func isRecorded(m *v1alpha1.EtcdMember, typ v1alpha1.MemberActionType) bool {
+	record := m.Status.ActionPolicy
+	return record != nil && (isInFirstPolicy(typ) || slices.Contains(record.AdditionalTypes, typ))
+}
+
+func isRecordComplete(m *v1alpha1.EtcdMember) bool {
+	return !slices.ContainsFunc(probedTypes, func(typ v1alpha1.MemberActionType) bool { return !isRecorded(m, typ) })
+}
+
+// policy finds out for which types of action the admission policy checks the task's verb.
 type policy struct {
 	client client.Client
 
-	mu sync.Mutex
+	mu      sync.Mutex
+	results map[v1alpha1.MemberActionType]probeResult
+}
+
+type probeResult struct {
 	// inForceSince is when a probe first found the policy in force. It is zero if the last probe did not find the policy.
 	inForceSince time.Time
 	// missingAt is when the policy was last found missing.
 	missingAt time.Time
 }
 
-// probe reports whether the policy is in force, by a dry run that only the updated policy denies as invalid.
-func (p *policy) probe(ctx context.Context, m *v1alpha1.EtcdMember) (bool, error) {
-	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"true"}}}`, v1alpha1.AnnotationActionPolicyProbe)
+// probe reports whether the policy is in force for a type, by a dry run that only such a policy denies as invalid.
+func (p *policy) probe(ctx context.Context, m *v1alpha1.EtcdMember, typ v1alpha1.MemberActionType) (bool, error) {
+	annotation := v1alpha1.AnnotationActionTypeProbe
+	if isInFirstPolicy(typ) {
+		annotation, typ = v1alpha1.AnnotationActionPolicyProbe, v1alpha1.MemberActionArchive
+	}
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, annotation, typ)
 	err := p.client.Patch(ctx, m.DeepCopy(), client.RawPatch(types.MergePatchType, patch), client.DryRunAll)
 	inForce := apierrors.IsInvalid(err) && strings.Contains(err.Error(), "'"+policyName+"'")
 	if err != nil && !apierrors.IsInvalid(err) && !apierrors.IsForbidden(err) {
 		return false, fmt.Errorf("checking policy %s with a dry run for EtcdMember %s/%s: %w", policyName, m.Namespace, m.Name, err)
 	}
-	p.remember(inForce)
+	p.remember(typ, inForce)
 	return inForce, nil
 }
 
-func (p *policy) remember(inForce bool) {
+func (p *policy) remember(typ v1alpha1.MemberActionType, inForce bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if !inForce {
-		p.inForceSince, p.missingAt = time.Time{}, time.Now()
-	} else if p.inForceSince.IsZero() {
-		p.inForceSince = time.Now()
+		p.results[typ] = probeResult{missingAt: time.Now()}
+	} else if p.results[typ].inForceSince.IsZero() {
+		p.results[typ] = probeResult{inForceSince: time.Now()}
 	}
 }
 
-// confirmedSince returns since when the policy is known to be in force, or the zero time. It shares one probe among all members.
-func (p *policy) confirmedSince(ctx context.Context, m *v1alpha1.EtcdMember) (time.Time, error) {
-	since, missingAt := p.lastResult()
-	if !since.IsZero() || time.Since(missingAt) < probeInterval {
-		return since, nil
+// confirmedSince returns since when the policy is known to be in force for a type, or the zero time. It shares one probe among all members.
+func (p *policy) confirmedSince(ctx context.Context, m *v1alpha1.EtcdMember, typ v1alpha1.MemberActionType) (time.Time, error) {
+	if last := p.lastResult(typ); !last.inForceSince.IsZero() || time.Since(last.missingAt) < probeInterval {
+		return last.inForceSince, nil
 	}
-	_, err := p.probe(ctx, m)
-	since, _ = p.lastResult()
-	return since, err
+	_, err := p.probe(ctx, m, typ)
+	return p.lastResult(typ).inForceSince, err
 }
 
-func (p *policy) lastResult() (inForceSince, missingAt time.Time) {
+func (p *policy) lastResult(typ v1alpha1.MemberActionType) probeResult {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.inForceSince, p.missingAt
+	return p.results[typ]
 }
 
-// record writes status.actionPolicy of a member, and updates m. It leaves the field nil if the policy or the CustomResourceDefinition is outdated.
+// record completes status.actionPolicy of a member, and updates m. It omits the types for which the policy or the CustomResourceDefinition is
+// outdated.
 func (p *policy) record(ctx context.Context, m *v1alpha1.EtcdMember) error {
-	since, err := p.confirmedSince(ctx, m)
-	if since.IsZero() {
-		return err
+	record := cmp.Or(m.Status.ActionPolicy.DeepCopy(), &v1alpha1.MemberActionPolicy{ConfirmedAt: metav1.Now()})
+	var added []v1alpha1.MemberActionType
+	for _, typ := range probedTypes {
+		if isRecorded(m, typ) {
+			continue
+		}
+		since, err := p.confirmedSince(ctx, m, typ)
+		if err != nil {
+			return err
+		}
+		if since.IsZero() {
+			break
+		}
+		// A later confirmation concerns only its own type, so a waiting action of another type still runs after an upgrade.
+		isNewerThanPolicy := m.CreationTimestamp.After(since.Add(maxClockSkew))
+		if stored := m.Spec.Action; stored != nil && !isNewerThanPolicy && (isInFirstPolicy(typ) || stored.Type == typ) {
+			record.UncheckedAction = stored.ID
+		}
+		if added = append(added, typ); !isInFirstPolicy(typ) {
+			record.AdditionalTypes = append(record.AdditionalTypes, typ)
+		}
 	}
-	confirmed := v1alpha1.MemberActionPolicy{ConfirmedAt: metav1.Now()}
-	isNewerThanPolicy := m.CreationTimestamp.After(since.Add(maxClockSkew))
-	if m.Spec.Action != nil && !isNewerThanPolicy {
-		confirmed.UncheckedAction = m.Spec.Action.ID
+	if len(added) == 0 {
+		return nil
 	}
+	if err := p.write(ctx, m, record); err != nil {
+		return fmt.Errorf("writing status.actionPolicy of EtcdMember %s/%s: %w", m.Namespace, m.Name, err)
+	}
+	for _, typ := range added {
+		if !isRecorded(m, typ) {
+			p.remember(typ, false) // An older CustomResourceDefinition drops the field, so writing it to the other members would be useless.
+		}
+	}
+	return nil
+}
+
+func (p *policy) write(ctx context.Context, m *v1alpha1.EtcdMember, record *v1alpha1.MemberActionPolicy) error {
 	// The resource version ensures that the record names the action that is really stored.
 	patch, err := json.Marshal(map[string]any{
 		"metadata": map[string]any{"resourceVersion": m.ResourceVersion},
-		"status":   map[string]any{"actionPolicy": confirmed},
+		"status":   map[string]any{"actionPolicy": record},
 	})
-	if err == nil {
-		err = p.client.Status().Patch(ctx, m, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(v1alpha1.FieldManagerActions))
-	}
 	if err != nil {
-		return fmt.Errorf("writing status.actionPolicy of EtcdMember %s/%s: %w", m.Namespace, m.Name, err)
+		return err
 	}
-	if m.Status.ActionPolicy == nil {
-		p.remember(false) // An older CustomResourceDefinition drops the field, so writing it to the other members would be useless.
-	}
-	return nil
+	return p.client.Status().Patch(ctx, m, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(v1alpha1.FieldManagerActions))
 }

@@ -1,13 +1,13 @@
 package actiontask
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -39,13 +39,13 @@ type reconciler struct {
 func Setup(mgr manager.Manager, listMembers ListMembers) error {
 	r := &reconciler{
 		cache: mgr.GetCache(), live: mgr.GetAPIReader(), client: mgr.GetClient(), answers: answer.NewWriter(mgr),
-		policy: &policy{client: mgr.GetClient()}, listMembers: listMembers,
+		policy: &policy{client: mgr.GetClient(), results: map[v1alpha1.MemberActionType]probeResult{}}, listMembers: listMembers,
 	}
 	toCluster := handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []model.Key {
 		if t, ok := o.(*v1alpha1.EtcdMemberTask); ok {
 			return []model.Key{task.Key(t)}
 		}
-		if m, ok := o.(*v1alpha1.EtcdMember); ok && (m.Status.ActionPolicy == nil || hasOpenAction(m)) {
+		if m, ok := o.(*v1alpha1.EtcdMember); ok && needsReconcile(m) {
 			return []model.Key{clusterOf(m)}
 		}
 		return nil
@@ -61,7 +61,10 @@ func Setup(mgr manager.Manager, listMembers ListMembers) error {
 	return nil
 }
 
-func hasOpenAction(m *v1alpha1.EtcdMember) bool { return action.AwaitsTask(m) || isWithdrawn(m) }
+// needsReconcile reports whether a member has an open action, or lacks a record of the policy. It is false for etcd-druid's own EtcdMembers.
+func needsReconcile(m *v1alpha1.EtcdMember) bool {
+	return !m.IsForeign() && (!isRecordComplete(m) || action.AwaitsTask(m) || isWithdrawn(m))
+}
 
 // isWithdrawn reports whether status.action is about an unfinished action that was removed from the spec.
 func isWithdrawn(m *v1alpha1.EtcdMember) bool {
@@ -72,143 +75,213 @@ func isWithdrawn(m *v1alpha1.EtcdMember) bool {
 	return asked == nil || asked.ID != last.ID || asked.Type != last.Type
 }
 
+// pass is one reconciliation of a cluster's actions.
+type pass struct {
+	*reconciler
+	cluster model.Key
+	// members are all EtcdMembers of the cluster, with the changes of this pass.
+	members []*v1alpha1.EtcdMember
+	// again is the delay until the next pass, or 0 if only an event causes one.
+	again time.Duration
+}
+
 // Reconcile advances the actions of a cluster's members, oldest first. It creates at most one task.
 func (r *reconciler) Reconcile(ctx context.Context, cluster model.Key) (reconcile.Result, error) {
 	members, err := r.listMembers(ctx, r.cache, cluster)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	now := time.Now()
-	slices.SortStableFunc(members, func(a, b v1alpha1.EtcdMember) int { return queuedAt(&a, now).Compare(queuedAt(&b, now)) })
-	var result reconcile.Result
-	var errs []error
+	p := &pass{reconciler: r, cluster: cluster}
 	for i := range members {
-		m := &members[i]
+		p.members = append(p.members, &members[i])
+	}
+	var errs []error
+	note := func(err error) {
 		// The change that causes a conflict also causes the next reconcile.
-		err := r.reconcileMember(ctx, m)
 		if err != nil && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err) {
 			errs = append(errs, err)
 		}
-		if m.Status.ActionPolicy == nil || hasOpenAction(m) {
-			result.RequeueAfter = probeInterval // Neither a new policy nor a deadline causes an event.
+	}
+	var unprepared []*v1alpha1.EtcdMember
+	for _, m := range p.members {
+		if err := p.prepare(ctx, m); err != nil {
+			note(err)
+			unprepared = append(unprepared, m)
+		}
+		if needsReconcile(m) {
+			p.again = probeInterval // Neither a new policy nor a deadline causes an event.
+		}
+	}
+	for _, g := range groupsOf(p.members, time.Now()) {
+		if !slices.ContainsFunc(g, func(m *v1alpha1.EtcdMember) bool { return slices.Contains(unprepared, m) }) {
+			note(p.advance(ctx, g))
 		}
 	}
 	if len(errs) > 0 {
 		return reconcile.Result{}, errors.Join(errs...)
 	}
-	return result, nil
+	return reconcile.Result{RequeueAfter: p.again}, nil
 }
 
-// queuedAt returns when a member's action was first answered, or now if it was not answered yet.
-func queuedAt(m *v1alpha1.EtcdMember, now time.Time) time.Time {
-	if last := m.Status.Action; last != nil && last.State == v1alpha1.OutcomeInProgress && last.StartedAt != nil {
-		return last.StartedAt.Time
+// prepare records the policy in a member's status, and ends the member's previous action.
+func (p *pass) prepare(ctx context.Context, m *v1alpha1.EtcdMember) error {
+	if err := p.policy.record(ctx, m); err != nil || !isWithdrawn(m) {
+		return err
 	}
-	return now
-}
-
-func (r *reconciler) reconcileMember(ctx context.Context, m *v1alpha1.EtcdMember) error {
-	if m.Status.ActionPolicy == nil {
-		if err := r.policy.record(ctx, m); err != nil {
-			return err
-		}
-	}
-	if isWithdrawn(m) {
-		if err := r.withdraw(ctx, m); err != nil || isWithdrawn(m) {
-			return err // A new action waits until the task of the withdrawn action has ended.
-		}
-	}
-	if !action.AwaitsTask(m) {
-		return nil
-	}
-	return r.advance(ctx, m)
+	return p.withdraw(ctx, m)
 }
 
 // withdraw ends an action that was removed from the spec. A task that has started continues, because to abort a task requires the task's verb.
-func (r *reconciler) withdraw(ctx context.Context, m *v1alpha1.EtcdMember) error {
+func (p *pass) withdraw(ctx context.Context, m *v1alpha1.EtcdMember) error {
 	last := m.Status.Action
 	asked := &v1alpha1.MemberAction{ID: last.ID, Type: last.Type}
-	t, err := r.findTask(ctx, m, asked.ID, last.Task)
-	if err != nil {
-		return err
-	}
-	if t != nil && !isWaitingToStart(t) {
-		return r.publish(ctx, m, asked, resultOf(t))
-	}
-	return r.cancel(ctx, m, asked, t, action.Failed(action.ReasonWithdrawn, "The action was removed before its task started."))
-}
-
-// advance follows the task of a member's action, or creates that task if the cluster has no other.
-func (r *reconciler) advance(ctx context.Context, m *v1alpha1.EtcdMember) error {
-	asked, wanted := m.Spec.Action, newTask(m, time.Now())
-	name, wasCreated := wanted.Name, false
-	if last := m.Status.Action; last != nil && last.ID == asked.ID && last.Task != "" {
-		name, wasCreated = last.Task, last.Reason != action.ReasonQueued
-	}
-	t, err := r.findTask(ctx, m, asked.ID, name)
-	if err != nil {
-		return err
-	}
-	if t == nil && wasCreated {
-		return r.publish(ctx, m, asked, action.Failed(v1alpha1.TaskReasonDeleted, "Task "+name+" was deleted, so the result of the action is unknown."))
-	}
-	if late, isExpired := action.Expired(asked, time.Now()); isExpired && (t == nil || isWaitingToStart(t)) {
-		return r.cancel(ctx, m, asked, t, late)
-	}
-	if t != nil {
-		return r.publish(ctx, m, asked, resultOf(t))
-	}
-	if result, isRefused := refusal(m); isRefused {
-		return r.publish(ctx, m, asked, result)
-	}
-	return r.enqueue(ctx, m, wanted)
-}
-
-// enqueue creates the task of a member's action, or reports which other task the action waits for.
-func (r *reconciler) enqueue(ctx context.Context, m *v1alpha1.EtcdMember, t *v1alpha1.EtcdMemberTask) error {
-	asked := m.Spec.Action
-	queued := action.InProgress(action.ReasonQueued, "The task is about to be created.")
-	queued.Task = t.Name
-	// The cache may lack a task that was just created, and the executor would reject a second task.
-	for _, reader := range []client.Reader{r.cache, r.live} {
-		tasks := &v1alpha1.EtcdMemberTaskList{}
-		if err := reader.List(ctx, tasks, client.InNamespace(m.Namespace)); err != nil {
-			return fmt.Errorf("listing the EtcdMemberTasks in namespace %s: %w", m.Namespace, err)
-		}
-		if other := task.Holder(task.On(tasks.Items, clusterOf(m).Kind, clusterOf(m).Name)); other != nil {
-			queued.Message = "The action waits until task " + other.Name + " has ended."
-			return r.publish(ctx, m, asked, queued)
-		}
-	}
-	if inForce, err := r.policy.probe(ctx, m); err != nil {
-		return err
-	} else if !inForce {
-		return r.publish(ctx, m, asked, notInstalled("admission policy "+policyName+" is missing or outdated"))
-	}
-	// This write records the task's name first (safety rule 6), and fails if the action was removed meanwhile.
-	if err := r.answers.WriteIfUnchanged(ctx, m, asked, queued); err != nil {
-		return err
-	}
-	switch err := r.client.Create(ctx, t, client.FieldOwner(v1alpha1.FieldManagerController)); {
-	case apierrors.IsForbidden(err):
-		return r.publish(ctx, m, asked, notInstalled(fmt.Sprintf("the controller lacks a permission (%v)", err)))
-	case apierrors.IsAlreadyExists(err):
-		return r.publish(ctx, m, asked, action.Failed(action.ReasonFailed, "Another task already has the name "+t.Name+", so "+requestAgain))
+	t, err := p.getTask(ctx, m, asked.ID, last.Task)
+	switch {
 	case err != nil:
-		return fmt.Errorf("creating task %s/%s for action %s of EtcdMember %s: %w", t.Namespace, t.Name, asked.ID, m.Name, err)
+		return err
+	case t == nil || isWaitingToStart(t):
+		return p.cancel(ctx, m, asked, t, action.Failed(action.ReasonWithdrawn, "The action was removed before its task started."))
+	case m.Spec.Action != nil && m.Spec.Action.ID != asked.ID:
+		return nil // The status is needed for the answer to the new action.
 	}
-	return r.publish(ctx, m, asked, resultOf(t))
+	return p.answers.WriteIfDifferent(ctx, m, asked, resultOf(t, m.Name))
 }
 
-// findTask returns the named task if it belongs to this action of the member. It returns nil if there is no such task.
-func (r *reconciler) findTask(ctx context.Context, m *v1alpha1.EtcdMember, actionID, name string) (*v1alpha1.EtcdMemberTask, error) {
+// advance follows the tasks of a group's members, and queues the members that have no task.
+func (p *pass) advance(ctx context.Context, g group) error {
+	var queued group
+	for _, m := range g {
+		needsTask, err := p.follow(ctx, m)
+		if err != nil {
+			return err // The other members must not start without this one.
+		}
+		if needsTask {
+			queued = append(queued, m)
+		}
+	}
+	if len(queued) == 0 {
+		return nil
+	}
+	if failed := queued.findFailed(p.members); failed != nil {
+		return p.publishAll(ctx, queued, otherMemberFailed(failed))
+	}
+	return p.enqueue(ctx, queued)
+}
+
+// follow publishes the progress of a member's task, or why the action cannot start. needsTask is true if there is neither to publish.
+func (p *pass) follow(ctx context.Context, m *v1alpha1.EtcdMember) (needsTask bool, err error) {
+	if !action.AwaitsTask(m) {
+		return false, nil // This pass has cancelled the shared task.
+	}
+	asked := m.Spec.Action
+	t, err := p.findTask(ctx, m)
+	if err != nil {
+		return false, err
+	}
+	late, isExpired := action.Expired(asked, time.Now())
+	result, isRefused := refusal(m)
+	switch last := m.Status.Action; {
+	case t == nil && action.HasBegun(asked, last) && last.Task != "":
+		result = action.Failed(v1alpha1.TaskReasonDeleted, "Task "+last.Task+" was deleted, so the result of the action is unknown.")
+	case isExpired && (t == nil || isWaitingToStart(t)):
+		return false, p.cancel(ctx, m, asked, t, late)
+	case t != nil:
+		result = resultOf(t, m.Name)
+	case !isRefused:
+		return true, nil
+	}
+	return false, p.answers.WriteIfDifferent(ctx, m, asked, result)
+}
+
+// enqueue creates the task of a group, or reports what the group waits for.
+func (p *pass) enqueue(ctx context.Context, g group) error {
+	asked, t := g[0].Spec.Action, newTask(g, time.Now())
+	waitsFor, err := p.explainWait(ctx, g)
+	if err != nil {
+		return err
+	}
+	// A new action is probed even if it must wait, because an older policy could be replaced meanwhile.
+	if waitsFor == "" || slices.ContainsFunc(g, func(m *v1alpha1.EtcdMember) bool { return !isAnswered(m) }) {
+		if inForce, err := p.policy.probe(ctx, g[0], asked.Type); err != nil {
+			return err
+		} else if !inForce {
+			return p.publishAll(ctx, g, notInstalled("admission policy "+policyName+" is missing or outdated"))
+		}
+	}
+	queued := action.InProgress(action.ReasonQueued, cmp.Or(waitsFor, "The task is about to be created."))
+	queued.Task = t.Name
+	if waitsFor != "" {
+		return p.publishAll(ctx, g, queued)
+	}
+	// These writes record the task's name first (safety rule 6), and fail if an action was removed meanwhile.
+	for _, m := range g {
+		if err := p.answers.WriteIfUnchanged(ctx, m, m.Spec.Action, queued); err != nil {
+			return err
+		}
+	}
+	switch err := p.client.Create(ctx, t, client.FieldOwner(v1alpha1.FieldManagerController)); {
+	case apierrors.IsForbidden(err):
+		return p.publishAll(ctx, g, notInstalled(fmt.Sprintf("the controller lacks a permission (%v)", err)))
+	case apierrors.IsAlreadyExists(err):
+		return p.publishAll(ctx, g, action.Failed(action.ReasonFailed, "Another task already has the name "+t.Name+", so "+requestAgain))
+	case apierrors.IsInvalid(err):
+		return p.publishAll(ctx, g, action.Failed(action.ReasonFailed, fmt.Sprintf("No task was created: %v", err)))
+	case err != nil:
+		return fmt.Errorf("creating task %s/%s for action %s of EtcdMember %s: %w", t.Namespace, t.Name, asked.ID, g[0].Name, err)
+	}
+	return p.publishAll(ctx, g, resultOf(t, ""))
+}
+
+// explainWait says why the task of a group cannot be created now. It returns an empty string if the task can be created.
+func (p *pass) explainWait(ctx context.Context, g group) (string, error) {
+	if g.isGathering(p.members, time.Now()) {
+		p.again = time.Second
+		return "The action waits a few seconds for other members to request the same roll.", nil
+	}
+	// The cache may lack a task that was just created, and the executor would reject a second task.
+	for _, reader := range []client.Reader{p.cache, p.live} {
+		tasks, err := p.listTasks(ctx, reader)
+		if err != nil {
+			return "", err
+		}
+		if other := task.Holder(tasks); other != nil {
+			return "The action waits until task " + other.Name + " has ended.", nil
+		}
+		if slices.ContainsFunc(g, func(m *v1alpha1.EtcdMember) bool { return findCurrentTask(tasks, m) != nil }) {
+			return "The controller is reading the action's task.", nil
+		}
+	}
+	return "", nil
+}
+
+func (p *pass) listTasks(ctx context.Context, reader client.Reader) ([]v1alpha1.EtcdMemberTask, error) {
+	tasks := &v1alpha1.EtcdMemberTaskList{}
+	if err := reader.List(ctx, tasks, client.InNamespace(p.cluster.Namespace)); err != nil {
+		return nil, fmt.Errorf("listing the EtcdMemberTasks in namespace %s: %w", p.cluster.Namespace, err)
+	}
+	return task.On(tasks.Items, p.cluster.Kind, p.cluster.Name), nil
+}
+
+// findTask returns the task of a member's current action, or nil if there is none.
+func (p *pass) findTask(ctx context.Context, m *v1alpha1.EtcdMember) (*v1alpha1.EtcdMemberTask, error) {
+	if last := m.Status.Action; isAnswered(m) {
+		if t, err := p.getTask(ctx, m, last.ID, last.Task); t != nil || err != nil {
+			return t, err
+		}
+	}
+	tasks, err := p.listTasks(ctx, p.cache)
+	return findCurrentTask(tasks, m), err
+}
+
+// getTask returns the named task if it belongs to this action of the member. It returns nil if there is no such task.
+func (p *pass) getTask(ctx context.Context, m *v1alpha1.EtcdMember, actionID, name string) (*v1alpha1.EtcdMemberTask, error) {
 	if name == "" {
 		return nil, nil
 	}
 	t, key := &v1alpha1.EtcdMemberTask{}, client.ObjectKey{Namespace: m.Namespace, Name: name}
-	err := r.cache.Get(ctx, key, t)
+	err := p.cache.Get(ctx, key, t)
 	if apierrors.IsNotFound(err) {
-		err = r.live.Get(ctx, key, t)
+		err = p.live.Get(ctx, key, t)
 	}
 	switch {
 	case client.IgnoreNotFound(err) != nil:
@@ -219,26 +292,30 @@ func (r *reconciler) findTask(ctx context.Context, m *v1alpha1.EtcdMember, actio
 	return t, nil
 }
 
-func isWaitingToStart(t *v1alpha1.EtcdMemberTask) bool {
-	return t.Status.StartedAt == nil && !t.Status.Phase.Finished()
+// cancel fails an action that has not started, deletes its task, and fails the other actions of that task. t is nil if the action has no task.
+func (p *pass) cancel(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, t *v1alpha1.EtcdMemberTask, result action.Result) error {
+	if t == nil {
+		return p.answers.WriteIfDifferent(ctx, m, asked, result)
+	}
+	// The precondition fails if the task has started meanwhile.
+	if err := p.client.Delete(ctx, t, client.Preconditions{UID: &t.UID, ResourceVersion: &t.ResourceVersion}); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("deleting task %s/%s, which action %s no longer needs: %w", t.Namespace, t.Name, asked.ID, err)
+	}
+	if err := p.answers.WriteIfDifferent(ctx, m, asked, result); err != nil {
+		return err
+	}
+	others := slices.DeleteFunc(slices.Clone(p.members), func(other *v1alpha1.EtcdMember) bool {
+		return !action.AwaitsTask(other) || !isAnswered(other) || other.Status.Action.Task != t.Name
+	})
+	return p.publishAll(ctx, others, otherMemberFailed(m))
 }
 
-// cancel fails an action that has not started, and deletes its task. t is nil if the action has no task.
-func (r *reconciler) cancel(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, t *v1alpha1.EtcdMemberTask, result action.Result) error {
-	if t != nil {
-		// The precondition fails if the task has started meanwhile.
-		if err := r.client.Delete(ctx, t, client.Preconditions{UID: &t.UID, ResourceVersion: &t.ResourceVersion}); client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("deleting task %s/%s, which action %s no longer needs: %w", t.Namespace, t.Name, asked.ID, err)
+// publishAll writes the same result for the current action of each member.
+func (p *pass) publishAll(ctx context.Context, members []*v1alpha1.EtcdMember, result action.Result) error {
+	for _, m := range members {
+		if err := p.answers.WriteIfDifferent(ctx, m, m.Spec.Action, result); err != nil {
+			return err
 		}
 	}
-	return r.publish(ctx, m, asked, result)
-}
-
-// publish writes the result of an action, unless status.action already has that result.
-func (r *reconciler) publish(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, result action.Result) error {
-	last, next := m.Status.Action, result.Status(asked, m.Status.Action, time.Now())
-	if equality.Semantic.DeepEqual(last, next) {
-		return nil
-	}
-	return r.answers.WriteIfUnchanged(ctx, m, asked, result)
+	return nil
 }

@@ -12,8 +12,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// firstAgentSchema is the schema version of the first agents that leave Archive and Defragment to the controller.
-const firstAgentSchema = 5
+// firstAgentSchema has the schema version of the first agents that leave a type of action to the controller.
+var firstAgentSchema = map[v1alpha1.MemberActionType]int32{
+	v1alpha1.MemberActionArchive: 5, v1alpha1.MemberActionDefragment: 5, v1alpha1.MemberActionRollVolume: 7,
+}
 
 const requestAgain = "request the action again with a new id."
 
@@ -23,12 +25,12 @@ func refusal(m *v1alpha1.EtcdMember) (result action.Result, isRefused bool) {
 	switch a := asked.Archive; {
 	case a != nil && a.Mode != v1alpha1.MemberArchiveRetainVolume && a.Mode != v1alpha1.MemberArchiveVolumeSnapshot:
 		return action.Failed(action.ReasonNotSupported, fmt.Sprintf("The archive mode %s is deprecated and keeps no data. Use the mode RetainVolume or VolumeSnapshot.", a.Mode)), true
-	case m.Status.ActionPolicy == nil:
+	case !isRecorded(m, asked.Type):
 		return notInstalled("admission policy " + policyName + " or the CustomResourceDefinition of EtcdMember is missing or outdated"), true
 	case m.Status.ActionPolicy.UncheckedAction == asked.ID:
 		return action.Failed(action.ReasonUnchecked, "The action was stored before the controller had confirmed the admission policy that "+advice.Plugin("install").Quoted()+
 			" adds, so its author's permissions may not have been checked. The policy is now in force, so "+requestAgain), true
-	case publisher != nil && publisher.Type == v1alpha1.PublisherAgent && publisher.SchemaVersion < firstAgentSchema:
+	case publisher != nil && publisher.Type == v1alpha1.PublisherAgent && publisher.SchemaVersion < firstAgentSchema[asked.Type]:
 		// That agent fails the action itself, and would overwrite the result of a task.
 		return action.Failed(action.ReasonNotSupported, fmt.Sprintf("The agent of %s is too old for the action %s. Upgrade the agent, and %s", m.Name, asked.Type, requestAgain)), true
 	}
@@ -40,16 +42,24 @@ func notInstalled(cause string) action.Result {
 		cause, advice.Plugin("install").Quoted(), requestAgain))
 }
 
-// resultOf translates the status of an action's task.
-func resultOf(t *v1alpha1.EtcdMemberTask) action.Result {
+// otherMemberFailed is the result of a RollVolume that does not start, because the same action of another member has ended without success.
+func otherMemberFailed(other *v1alpha1.EtcdMember) action.Result {
+	return action.Failed(action.ReasonOtherMemberFailed, fmt.Sprintf("The volume was not changed, because the same action of %s has ended with reason %s. "+
+		"When that is resolved, %s", other.Name, other.Status.Action.Reason, requestAgain))
+}
+
+// resultOf translates the status of an action's task for one of the task's members.
+func resultOf(t *v1alpha1.EtcdMemberTask, member string) action.Result {
 	var result action.Result
 	switch phase := t.Status.Phase; {
 	case phase == "":
 		result = action.InProgress(action.ReasonBegun, "Task "+t.Name+" was created.")
+	case t.Spec.Config.RollVolumes != nil:
+		result = rolled(t, member)
 	case !phase.Finished():
 		result = action.InProgress(action.ReasonBegun, "Task "+t.Name+" is "+task.PhaseLine(t))
 	case phase != v1alpha1.TaskSucceeded:
-		result = action.Failed(cmp.Or(t.Status.Reason, action.ReasonFailed), "Task "+t.Name+" ended as "+task.PhaseLine(t))
+		result = failed(t, "")
 	case t.Spec.Config.Archive != nil:
 		result = archived(t)
 	default:
@@ -59,16 +69,33 @@ func resultOf(t *v1alpha1.EtcdMemberTask) action.Result {
 	return result
 }
 
-func archived(t *v1alpha1.EtcdMemberTask) action.Result {
-	member := t.Spec.Members[0].Name
+// failed is the result of a task that has not succeeded. lead is a sentence that precedes the task's message, and may be empty.
+func failed(t *v1alpha1.EtcdMemberTask, lead string) action.Result {
+	if t.Status.Reason == v1alpha1.TaskReasonSingleMember {
+		typ, _ := task.TypeOf(t.Spec.Config)
+		lead += "An action cannot allow downtime, so use the command " + typ.Command() + " instead. "
+	}
+	return action.Failed(cmp.Or(t.Status.Reason, action.ReasonFailed), lead+"Task "+t.Name+" ended as "+task.PhaseLine(t))
+}
+
+// locationOf lists the archives of a member, separated by commas.
+func locationOf(t *v1alpha1.EtcdMemberTask, member string) string {
 	var names []string
 	for _, a := range t.Status.Archives {
-		names = append(names, a.Location)
+		if a.Member == member {
+			names = append(names, a.Location)
+		}
 	}
-	if len(names) == 0 {
+	return strings.Join(names, ",")
+}
+
+func archived(t *v1alpha1.EtcdMemberTask) action.Result {
+	member := t.Spec.Members[0].Name
+	location := locationOf(t, member)
+	if location == "" {
 		return action.Failed(action.ReasonFailed, fmt.Sprintf("Task %s found no volume of %s, so no data was archived.", t.Name, member))
 	}
-	location, list := strings.Join(names, ","), advice.Plugin("archive list").In(t.Namespace).Quoted()
+	list := advice.Plugin("archive list").In(t.Namespace).Quoted()
 	message := fmt.Sprintf("The data of %s is kept in VolumeSnapshot %s. See %s.", member, location, list)
 	if t.Spec.Config.Archive.Mode == v1alpha1.ArchiveRetainVolume {
 		message = fmt.Sprintf("Volume %s of %s now outlives its PVC. This is not a copy, so the data keeps changing until the PVC is deleted. "+

@@ -3,6 +3,7 @@ package actiontask
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -17,26 +18,62 @@ func clusterOf(m *v1alpha1.EtcdMember) model.Key {
 	return model.Key{Namespace: m.Namespace, Kind: model.Kind(m.Spec.ClusterRef.Kind), Name: m.Spec.ClusterRef.Name}
 }
 
-// newTask returns the task for a member's action. The name depends only on the request, so a restarted controller creates no second task.
-func newTask(m *v1alpha1.EtcdMember, now time.Time) *v1alpha1.EtcdMemberTask {
-	asked := m.Spec.Action
-	config := v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{}}
-	if asked.Archive != nil {
-		config = v1alpha1.TaskConfig{Archive: &v1alpha1.Archive{Mode: v1alpha1.ArchiveMode(asked.Archive.Mode)}}
+// newTask returns the task for a group's action. The name depends only on the requests, so a restarted controller creates no second task.
+func newTask(g group, now time.Time) *v1alpha1.EtcdMemberTask {
+	asked, notAfter := g[0].Spec.Action, now.Add(startWithin)
+	var members []v1alpha1.TaskMember
+	var generations, requests []string
+	for _, m := range slices.SortedFunc(slices.Values(g), func(a, b *v1alpha1.EtcdMember) int { return model.CompareNatural(a.Name, b.Name) }) {
+		deadline := m.Spec.Action.NotAfter
+		if deadline != nil && deadline.Time.Before(notAfter) {
+			notAfter = deadline.Time
+		}
+		member := v1alpha1.TaskMember{Name: m.Name, UID: v1alpha1.UID(m.UID)}
+		if asked.RollVolume != nil {
+			member.NotAfter = deadline // The member's turn can come long after the task has started.
+		}
+		members, generations = append(members, member), append(generations, generationOf(m))
+		// With the generation, an ID that is used again does not find the result of its earlier task.
+		requests = append(requests, fmt.Sprintf("%s/%d/%s", m.UID, m.Generation, asked.ID))
 	}
-	notAfter := now.Add(startWithin)
-	if asked.NotAfter != nil && asked.NotAfter.Time.Before(notAfter) {
-		notAfter = asked.NotAfter.Time
-	}
-	t := task.New(clusterOf(m), []v1alpha1.TaskMember{{Name: m.Name, UID: v1alpha1.UID(m.UID)}}, config, task.Options{NotAfter: notAfter})
-	t.Annotations = map[string]string{v1alpha1.AnnotationAction: asked.ID}
-	// With the generation, an ID that is used again does not find the result of its earlier task.
-	task.SetName(t, fmt.Sprintf("%s/%d/%s", m.UID, m.Generation, asked.ID))
+	t := task.New(clusterOf(g[0]), members, configOf(asked), task.Options{NotAfter: notAfter})
+	t.Annotations = map[string]string{v1alpha1.AnnotationAction: asked.ID, v1alpha1.AnnotationActionGenerations: strings.Join(generations, ",")}
+	task.SetName(t, strings.Join(requests, ","))
 	return t
 }
 
-// isTaskOf reports whether a task was created for this action of the member.
+func configOf(asked *v1alpha1.MemberAction) v1alpha1.TaskConfig {
+	switch {
+	case asked.Archive != nil:
+		return v1alpha1.TaskConfig{Archive: &v1alpha1.Archive{Mode: v1alpha1.ArchiveMode(asked.Archive.Mode)}}
+	case asked.RollVolume != nil:
+		return v1alpha1.TaskConfig{RollVolumes: asked.RollVolume.DeepCopy()}
+	}
+	return v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{}}
+}
+
+func generationOf(m *v1alpha1.EtcdMember) string { return fmt.Sprintf("%s=%d", m.Name, m.Generation) }
+
+// isTaskOf reports whether a task was created for an action of the member with this ID.
 func isTaskOf(t *v1alpha1.EtcdMemberTask, m *v1alpha1.EtcdMember, actionID string) bool {
-	member := v1alpha1.TaskMember{Name: m.Name, UID: v1alpha1.UID(m.UID)}
-	return t.Annotations[v1alpha1.AnnotationAction] == actionID && slices.Equal(t.Spec.Members, []v1alpha1.TaskMember{member})
+	isMember := func(named v1alpha1.TaskMember) bool { return named.Name == m.Name && named.UID == v1alpha1.UID(m.UID) }
+	return t.Annotations[v1alpha1.AnnotationAction] == actionID && slices.ContainsFunc(t.Spec.Members, isMember)
+}
+
+// findCurrentTask returns the task that was created for the member's current action, or nil. It does not need the task's name from
+// status.action, which an agent can remove. Tasks of older controllers lack the generations, and are recognized by their names.
+func findCurrentTask(tasks []v1alpha1.EtcdMemberTask, m *v1alpha1.EtcdMember) *v1alpha1.EtcdMemberTask {
+	name := newTask(group{m}, time.Time{}).Name
+	for i := range tasks {
+		t := &tasks[i]
+		generations := strings.Split(t.Annotations[v1alpha1.AnnotationActionGenerations], ",")
+		if isTaskOf(t, m, m.Spec.Action.ID) && (t.Name == name || slices.Contains(generations, generationOf(m))) {
+			return t
+		}
+	}
+	return nil
+}
+
+func isWaitingToStart(t *v1alpha1.EtcdMemberTask) bool {
+	return t.Status.StartedAt == nil && !t.Status.Phase.Finished()
 }

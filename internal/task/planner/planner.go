@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
@@ -70,6 +71,9 @@ func (p Planner) Plan(ctx context.Context, c *model.Cluster, r Request) (documen
 func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (document.TaskPlan, *view.View, error) {
 	now := p.Now()
 	typ, _ := task.TypeOf(t.Spec.Config)
+	if c.HasForeignMembers && !p.Local {
+		return document.TaskPlan{}, nil, adopt.RefuseForeign(typ.Does() + " " + c.Key.Argument() + " in namespace " + c.Key.Namespace)
+	}
 	c, ending := withoutEndingTasks(c, t)
 	if other := OtherTask(c, typ); other != nil {
 		return document.NewTaskPlan(t, nil, *other, now), nil, nil

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -37,6 +38,14 @@ func (w Writer) Write(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alph
 // WriteIfUnchanged is like Write, but returns a conflict if the EtcdMember has changed since m was read.
 func (w Writer) WriteIfUnchanged(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, result action.Result) error {
 	return w.write(ctx, m, asked, result, m.ResourceVersion)
+}
+
+// WriteIfDifferent is like WriteIfUnchanged, but sends no request if status.action already has that result.
+func (w Writer) WriteIfDifferent(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, result action.Result) error {
+	if equality.Semantic.DeepEqual(m.Status.Action, result.Status(asked, m.Status.Action, time.Now())) {
+		return nil
+	}
+	return w.WriteIfUnchanged(ctx, m, asked, result)
 }
 
 func (w Writer) write(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, result action.Result, resourceVersion string) error {

@@ -4,8 +4,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// MemberActionType is the type of an action: Hold, Archive, Verify, StepDown or Defragment.
-// +kubebuilder:validation:Enum=Hold;Archive;Verify;StepDown;Defragment
+// MemberActionType is the type of an action: Hold, Archive, Verify, StepDown, Defragment or RollVolume.
+// +kubebuilder:validation:Enum=Hold;Archive;Verify;StepDown;Defragment;RollVolume
 type MemberActionType string
 
 const (
@@ -20,12 +20,16 @@ const (
 	MemberActionStepDown MemberActionType = "StepDown"
 	// MemberActionDefragment defragments the member's database.
 	MemberActionDefragment MemberActionType = "Defragment"
+	// MemberActionRollVolume changes the class or size of the member's volumes. Members that request it together, with the same id and
+	// settings, are changed one at a time, and the leader is last.
+	MemberActionRollVolume MemberActionType = "RollVolume"
 )
 
 // MemberAction is one action for one member. The member carries out each id once, even if it restarts.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.archive) == (self.type == 'Archive')",message="archive must be set if, and only if, type is Archive"
 // +kubebuilder:validation:XValidation:rule="!has(self.stepDown) || self.type == 'StepDown'",message="stepDown may be set only if type is StepDown"
+// +kubebuilder:validation:XValidation:rule="has(self.rollVolume) == (self.type == 'RollVolume')",message="rollVolume must be set if, and only if, type is RollVolume"
 // +kubebuilder:validation:XValidation:rule="self.id != oldSelf.id || self == oldSelf",message="an action is immutable: use a new id to request another action"
 type MemberAction struct {
 	// id identifies the action. It must be unique among the member's actions, for example the UID of a task and the number
@@ -35,9 +39,9 @@ type MemberAction struct {
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$`
 	ID string `json:"id,omitempty"`
-	// type is Hold, Archive, Verify, StepDown or Defragment. The controller runs an EtcdMemberTask for Archive and Defragment,
-	// so these types also require the verb archive or defragment on etcdmembertasks. Hold fails with reason NotSupported unless
-	// an agent starts the member's etcd.
+	// type is Hold, Archive, Verify, StepDown, Defragment or RollVolume. The controller runs an EtcdMemberTask for Archive, Defragment
+	// and RollVolume, so these types also require the verb archive, defragment or rollVolumes on etcdmembertasks. Hold fails with
+	// reason NotSupported unless an agent starts the member's etcd.
 	// +required
 	Type MemberActionType `json:"type,omitempty"`
 	// notAfter is the latest time at which the action may start. An action that has not started by then is Failed with
@@ -50,6 +54,10 @@ type MemberAction struct {
 	// stepDown configures an action of type StepDown. Not allowed for other types.
 	// +optional
 	StepDown *MemberStepDown `json:"stepDown,omitempty"`
+	// rollVolume configures an action of type RollVolume, in the same way as spec.config.rollVolumes of an EtcdMemberTask. Required for
+	// that type, and not allowed for others.
+	// +optional
+	RollVolume *RollVolumes `json:"rollVolume,omitempty"`
 }
 
 // MemberArchiveMode is how a member's data is kept: RetainVolume or VolumeSnapshot. KeepAside and Store are deprecated.
@@ -123,13 +131,13 @@ type MemberActionStatus struct {
 	// finishedAt is when the action succeeded or failed.
 	// +optional
 	FinishedAt *metav1.Time `json:"finishedAt,omitempty"`
-	// task is the name of the EtcdMemberTask that carries out an action of type Archive or Defragment. The task does not exist
-	// yet while reason is Queued.
+	// task is the name of the EtcdMemberTask that carries out an action of type Archive, Defragment or RollVolume. The task does not
+	// exist yet while reason is Queued.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Task string `json:"task,omitempty"`
-	// location is where an action of type Archive kept the data: the name of the PersistentVolume or the VolumeSnapshot. If the
-	// member has several PVCs, the names are separated by commas.
+	// location is where an action of type Archive or RollVolume kept the data: the name of the PersistentVolume or the VolumeSnapshot.
+	// If the member has several PVCs, the names are separated by commas.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Location string `json:"location,omitempty"`
@@ -148,14 +156,20 @@ type MemberActionStatus struct {
 	CompactRevision *int64 `json:"compactRevision,omitempty"`
 }
 
-// MemberActionPolicy records that the admission policy checks who requests Archive and Defragment of this member.
+// MemberActionPolicy records that the admission policy checks who requests the actions that run a task.
 // +structType=atomic
 type MemberActionPolicy struct {
-	// confirmedAt is when the controller confirmed that the policy is enforced.
+	// confirmedAt is when the controller first confirmed that the policy is enforced.
 	// +required
 	ConfirmedAt metav1.Time `json:"confirmedAt,omitempty,omitzero"`
-	// uncheckedAction is the id of the action that was already stored at that time. The permissions of its author may not have
-	// been checked, so the controller runs no task for that action.
+	// additionalTypes lists the types, besides Archive and Defragment, that the policy is confirmed to check. An older policy admits
+	// other types without the task's verb.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=16
+	AdditionalTypes []MemberActionType `json:"additionalTypes,omitempty"`
+	// uncheckedAction is the id of the action that was already stored when the policy was confirmed for its type. The permissions of
+	// its author may not have been checked, so the controller runs no task for that action.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	UncheckedAction string `json:"uncheckedAction,omitempty"`
@@ -165,7 +179,13 @@ const (
 	// AnnotationAction, on an EtcdMemberTask, is the ID of the action that the task carries out. Such a task may retain the volumes of a
 	// running member.
 	AnnotationAction = "etcdmember.github.io/action"
+	// AnnotationActionGenerations, on an EtcdMemberTask, lists the generations of the EtcdMembers that have requested the action, as
+	// NAME=GENERATION separated by commas. It tells a request from a later request with the same ID.
+	AnnotationActionGenerations = "etcdmember.github.io/action-generations"
 	// AnnotationActionPolicyProbe is never stored. Policy etcdmember-members denies a dry run that sets this annotation on an EtcdMember,
 	// which tells the controller that the policy checks the verbs for Archive and Defragment.
 	AnnotationActionPolicyProbe = "etcdmember.github.io/action-policy-probe"
+	// AnnotationActionTypeProbe is like AnnotationActionPolicyProbe, but the value is a type of action. The policy denies the dry run only
+	// if it checks the verb for that type.
+	AnnotationActionTypeProbe = "etcdmember.github.io/action-type-probe"
 )

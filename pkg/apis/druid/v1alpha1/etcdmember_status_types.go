@@ -97,8 +97,8 @@ type EtcdMemberStatus struct {
 	// action is the progress and the result of spec.action.
 	// +optional
 	Action *MemberActionStatus `json:"action,omitempty"`
-	// actionPolicy records that the admission policy for Archive and Defragment is enforced. The controller writes this field once, and
-	// runs actions of these types only if they were stored afterwards.
+	// actionPolicy records that the admission policy for Archive, Defragment and RollVolume is enforced. The controller records each type
+	// once, and runs an action of that type only if the action was stored afterwards.
 	// +optional
 	ActionPolicy *MemberActionPolicy `json:"actionPolicy,omitempty"`
 	// observation records what the controller's observer has already processed, so that each event is reported only once. The field is

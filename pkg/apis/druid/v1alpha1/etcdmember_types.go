@@ -14,7 +14,7 @@ import (
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=kubectl-etcdmember"
-// +kubebuilder:metadata:annotations="etcdmember.github.io/schema-version=6"
+// +kubebuilder:metadata:annotations="etcdmember.github.io/schema-version=7"
 // +kubebuilder:resource:path=etcdmembers,singular=etcdmember,shortName=edm,scope=Namespaced
 // +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=`.spec.clusterRef.name`
 // +kubebuilder:printcolumn:name="State",type=string,JSONPath=`.status.state`
@@ -45,6 +45,10 @@ type EtcdMember struct {
 	// +optional
 	Status EtcdMemberStatus `json:"status,omitzero"`
 }
+
+// IsForeign reports whether the object belongs to another CustomResourceDefinition of the same name, such as etcd-druid's own. This project's
+// definition requires spec.clusterRef.
+func (m *EtcdMember) IsForeign() bool { return m.Spec.ClusterRef.Name == "" }
 
 // EtcdMemberList is a list of EtcdMembers.
 //

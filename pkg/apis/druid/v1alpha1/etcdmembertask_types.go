@@ -17,7 +17,7 @@ import (
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=kubectl-etcdmember"
-// +kubebuilder:metadata:annotations="etcdmember.github.io/schema-version=6"
+// +kubebuilder:metadata:annotations="etcdmember.github.io/schema-version=7"
 // +kubebuilder:resource:path=etcdmembertasks,singular=etcdmembertask,shortName=edmt,scope=Namespaced
 // +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=`.spec.clusterRef.name`
 // +kubebuilder:printcolumn:name="Desired",type=string,JSONPath=`.spec.desired`
@@ -131,6 +131,10 @@ type TaskMember struct {
 	// uid is the EtcdMember's UID. If a member of a hibernated cluster has no EtcdMember, uid is the UID of the member's data PVC.
 	// +required
 	UID UID `json:"uid,omitempty"`
+	// notAfter is the latest time at which a task that changes one member at a time may begin with this member. If the member's turn comes
+	// later, the task fails with reason Expired, and leaves the remaining members unchanged.
+	// +optional
+	NotAfter *metav1.Time `json:"notAfter,omitempty"`
 }
 
 // AnnotationAfterwards, on a task, says what the user has to change in the cluster's manifest when the task has succeeded. The plugin

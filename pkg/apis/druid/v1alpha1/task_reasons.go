@@ -23,7 +23,7 @@ const (
 const (
 	// TaskReasonNotSupported means that this version cannot carry out the requested operation.
 	TaskReasonNotSupported = "NotSupported"
-	// TaskReasonExpired means that spec.notAfter passed before the first step.
+	// TaskReasonExpired means that spec.notAfter passed before the first step, or a member's notAfter before that member's turn.
 	TaskReasonExpired = "Expired"
 	// TaskReasonOtherTask means that another task on the same cluster has not finished.
 	TaskReasonOtherTask = "OtherTask"

@@ -27,6 +27,8 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 		before = nil
 	case err != nil:
 		return fmt.Errorf("reading EtcdMember %s: %w", name, err)
+	case before.IsForeign():
+		return nil
 	case KeyOf(before.Namespace, before.Spec.ClusterRef) != spec.Key || before.Spec.PodName != m.Pod:
 		r.reportUnmanaged(spec, before, fmt.Sprintf("EtcdMember %s belongs to pod %s of %s %s and is left alone, so %s has no EtcdMember for pod %s. "+
 			"Delete the EtcdMember if it is stale. An EtcdMember owns no other objects",
@@ -57,7 +59,10 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 		}
 	}
 	if before == nil || !hasMetadata(before, want) || !Manages(before, v1alpha1.FieldManagerController, "") {
-		if err := r.apply(ctx, spec, want, before == nil, uidOf(before)); err != nil {
+		if err := r.apply(ctx, spec, want, before == nil, uidOf(before)); adopt.IsSpecUnknown(err) {
+			r.reportUnmanaged(spec, nil, adopt.RefuseForeign("create EtcdMember "+m.Name).Error())
+			return nil
+		} else if err != nil {
 			return err
 		}
 	}

@@ -3,6 +3,7 @@ package core
 import (
 	"context"
 	"fmt"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -34,6 +35,22 @@ func AgentRemoved(ctx context.Context, cache client.Reader, key model.Key, m *v1
 		return PublishedBy(m) == v1alpha1.PublisherObserver // Keep the current publisher while a task recreates the StatefulSet.
 	}
 	return !HasAgentIn(set)
+}
+
+// MayHaveAgent reports whether a member has an agent that will handle its action, or may get one.
+func MayHaveAgent(ctx context.Context, cache client.Reader, h *Heartbeats, m *v1alpha1.EtcdMember) bool {
+	key := KeyOf(m.Namespace, m.Spec.ClusterRef)
+	if HasAgent(h, m) {
+		return !AgentRemoved(ctx, cache, key, m)
+	}
+	set := &appsv1.StatefulSet{}
+	if key.Kind != model.KindStatefulSet || (cache.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name}, set) == nil && !HasAgentIn(set)) {
+		return false
+	}
+	// The template, or a StatefulSet that does not exist yet, may contain an agent. That agent must receive a Hold that was requested before the
+	// agent started. So treat the agent as absent only if etcd has been running without an agent.
+	seen := m.Status.Observation
+	return seen == nil || seen.EtcdStartedAt == nil || seen.AnsweredAt == nil || time.Since(seen.EtcdStartedAt.Time) <= h.LostAfter
 }
 
 // dropAgentStatus removes the fields that only an agent updates, such as the free space, after the observer has taken over. The used

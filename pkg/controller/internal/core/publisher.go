@@ -69,7 +69,7 @@ func PublishedBy(o client.Object) v1alpha1.PublisherType {
 // Reconcile checks one member's heartbeat.
 func (r *PublisherReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	m := &v1alpha1.EtcdMember{}
-	if err := r.cache.Get(ctx, request.NamespacedName, m); err != nil {
+	if err := r.cache.Get(ctx, request.NamespacedName, m); err != nil || m.IsForeign() {
 		if apierrors.IsNotFound(err) {
 			r.Heartbeats.forgetMember(request.NamespacedName)
 		}

@@ -8,7 +8,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/answer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -78,7 +77,7 @@ func Register(mgr manager.Manager, o Options, more MoreParts) error {
 	observer := &ObserverReconciler{Heartbeats: heartbeats, Asker: querier, Interval: o.SamplingInterval, noTasks: !o.WithTasks}
 	parts := []Part{heartbeats, &MembersReconciler{Asker: querier, noTasks: !o.WithTasks}, &PublisherReconciler{Heartbeats: heartbeats}, observer}
 	if !o.WithTasks {
-		parts = append(parts, &answer.TaskRefuser{})
+		parts = append(parts, &ActionAnswerer{Heartbeats: heartbeats})
 	}
 	for _, part := range append(parts, more(mgr, Shared{Heartbeats: heartbeats, Observer: observer})...) {
 		if err := part.SetupWithManager(mgr); err != nil {

@@ -28,10 +28,13 @@ var ToSet = handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, o cl
 	return []model.Key{{Namespace: o.GetNamespace(), Kind: model.KindStatefulSet, Name: o.GetName()}}
 })
 
-// ToCluster maps an EtcdMember or an EtcdMemberTask to its cluster.
+// ToCluster maps an EtcdMember or an EtcdMemberTask to its cluster. It ignores etcd-druid's own EtcdMembers.
 var ToCluster = handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []model.Key {
 	switch o := o.(type) {
 	case *v1alpha1.EtcdMember:
+		if o.IsForeign() {
+			return nil
+		}
 		return []model.Key{KeyOf(o.Namespace, o.Spec.ClusterRef)}
 	case *v1alpha1.EtcdMemberTask:
 		return []model.Key{KeyOf(o.Namespace, o.Spec.ClusterRef)}
@@ -45,7 +48,7 @@ func (r *MembersReconciler) toClusterOfLease() handler.TypedEventHandler[client.
 	return handler.TypedEnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []model.Key {
 		m := &v1alpha1.EtcdMember{}
 		name, ok := strings.CutPrefix(o.GetName(), v1alpha1.HeartbeatLeasePrefix)
-		if !ok || r.cache.Get(ctx, types.NamespacedName{Namespace: o.GetNamespace(), Name: name}, m) != nil {
+		if !ok || r.cache.Get(ctx, types.NamespacedName{Namespace: o.GetNamespace(), Name: name}, m) != nil || m.IsForeign() {
 			return nil
 		}
 		return []model.Key{KeyOf(m.Namespace, m.Spec.ClusterRef)}

@@ -1,0 +1,81 @@
+package request
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+)
+
+// HasHold reports whether a member's spec has a Hold that is in force, or that may still take effect.
+func HasHold(m *v1alpha1.EtcdMember) bool {
+	asked, last := m.Spec.Action, m.Status.Action
+	if asked == nil || asked.Type != v1alpha1.MemberActionHold {
+		return false
+	}
+	return !action.Finished(asked, last) || last.State == v1alpha1.OutcomeSucceeded
+}
+
+// IsHeld reports whether a member has a Hold, or is still stopped by a Hold that another action has replaced.
+func IsHeld(m *v1alpha1.EtcdMember) bool {
+	if HasHold(m) {
+		return true
+	}
+	n := len(m.Status.Transitions)
+	return m.Spec.Action != nil && n > 0 && m.Status.Transitions[n-1].Reason == v1alpha1.ReasonHeld
+}
+
+// Clear returns the command that withdraws the actions of members.
+func Clear(members ...*v1alpha1.EtcdMember) advice.Command {
+	return advice.Plugin("act clear", Names(members)...).In(members[0].Namespace)
+}
+
+// CheckReplaceable refuses to replace an unfinished action. It also refuses to replace a Hold, unless overwrite is true.
+func CheckReplaceable(m *v1alpha1.EtcdMember, overwrite bool) error {
+	switch asked := m.Spec.Action; {
+	case asked == nil:
+	case !action.Finished(asked, m.Status.Action):
+		releases := ""
+		if IsHeld(m) {
+			releases = ", which also lets the member start"
+		}
+		return failure.Refusef("%s has the unfinished action %s (%s), so nothing was changed. Wait for that action, or withdraw it with %s%s",
+			m.Name, asked.ID, asked.Type, Clear(m).Quoted(), releases)
+	case HasHold(m) && !overwrite:
+		return failure.Refusef("%s is held by action %s, so nothing was changed. To run the action while the member stays stopped, add --overwrite. "+
+			"To let the member start, run %s", m.Name, asked.ID, Clear(m).Quoted())
+	}
+	return nil
+}
+
+// CheckHold refuses to hold members unless the cluster's other members certainly form a quorum, or the cluster has no quorum to lose.
+func CheckHold(t Target, r health.Report) error {
+	if r.Verdict == health.Hibernated || r.Quorum.State == health.QuorumIsLost {
+		return nil
+	}
+	stopped := Names(t.Members)
+	for _, m := range t.Others {
+		if HasHold(m) { // The member's status may not show the Hold yet.
+			stopped = append(stopped, m.Name)
+		}
+	}
+	remaining := 0
+	for _, m := range r.Members {
+		if m.Health == health.MemberHealthy && !slices.Contains(stopped, m.Name) {
+			remaining++
+		}
+	}
+	spare, task := remaining-max(r.Quorum.Needed, 1), ""
+	if len(r.MemberTasks) > 0 {
+		spare, task = spare-1, ", and task "+r.MemberTasks[0].Name+" may stop another member"
+	}
+	if spare >= 0 {
+		return nil
+	}
+	return failure.Refusef("holding %s could cost %s its quorum, so nothing was changed. The cluster would have %s left and needs %d%s. "+
+		"To stop all writes on purpose, add --allow-downtime", plural.Enumerate(Names(t.Members)), t.Cluster.Argument(), plural.Of(remaining, "healthy voter"), max(r.Quorum.Needed, 1), task)
+}

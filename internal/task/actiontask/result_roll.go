@@ -1,0 +1,77 @@
+package actiontask
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+// rolled translates a roll of volumes for one member. The action ends only with the task, because the closing comparison concerns every member.
+func rolled(t *v1alpha1.EtcdMemberTask, member string) action.Result {
+	var result action.Result
+	if t.Status.Phase.Finished() {
+		result = rollOutcome(t, member)
+	} else {
+		result = action.InProgress(action.ReasonBegun, rollProgress(t, member))
+	}
+	result.Location = locationOf(t, member)
+	return result
+}
+
+// rollProgress shows the task's steps only for the member that they concern, so that a step does not cause a write for each member.
+func rollProgress(t *v1alpha1.EtcdMemberTask, member string) string {
+	current := task.ProgressOf(t).Current
+	switch {
+	case current == "" || current == member || t.Status.Phase == v1alpha1.TaskPaused:
+		return "Task " + t.Name + " is " + task.PhaseLine(t)
+	case t.Status.RecordOf(member).Phase == v1alpha1.TaskMemberPending:
+		return "The member waits for its turn, while task " + t.Name + " changes " + current + "."
+	}
+	return "The member is done, and waits while task " + t.Name + " changes " + current + "."
+}
+
+func rollOutcome(t *v1alpha1.EtcdMemberTask, member string) action.Result {
+	phase, progress := t.Status.RecordOf(member).Phase, task.ProgressOf(t)
+	isSuccess := t.Status.Phase == v1alpha1.TaskSucceeded
+	// If the task fails after the last member, or finds that the data differs, the failure concerns all members.
+	endedAtOther := progress.Done+progress.Skipped < progress.Members && (t.Status.Evidence == nil || t.Status.Evidence.Difference == "")
+	switch {
+	case isSuccess && phase == v1alpha1.TaskMemberDone:
+		return action.Succeeded(action.ReasonRolled, "Task "+t.Name+" has changed the volume."+describeArchive(t, member)+describeManifest(t))
+	case isSuccess, phase == v1alpha1.TaskMemberSkipped && endedAtOther:
+		return action.Succeeded(action.ReasonSkipped, "The volume needed no change."+describeManifest(t))
+	case phase == v1alpha1.TaskMemberDone && endedAtOther:
+		return action.Succeeded(action.ReasonRolled, "Task "+t.Name+" has changed the volume, but ended as "+string(t.Status.Phase)+
+			" before the other members were done, and without the closing comparison."+describeArchive(t, member)+describeManifest(t))
+	case phase == v1alpha1.TaskMemberDone:
+		return failed(t, "The volume was changed. ")
+	case phase == v1alpha1.TaskMemberInProgress:
+		return failed(t, "")
+	}
+	return failed(t, "The volume was not changed. ")
+}
+
+func describeArchive(t *v1alpha1.EtcdMemberTask, member string) string {
+	if locationOf(t, member) == "" {
+		return ""
+	}
+	return " The old volume is kept until you delete it. See " + advice.Plugin("archive list").In(t.Namespace).Quoted() + "."
+}
+
+// describeManifest says what the user has to change in the cluster's manifest. It returns an empty string if the task has not changed the workload.
+func describeManifest(t *v1alpha1.EtcdMemberTask) string {
+	isRecorded := func(name step.Name) bool {
+		return slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(name) })
+	}
+	switch {
+	case isRecorded(step.SetCapacity):
+		return " Put the new storageCapacity into the Etcd's manifest."
+	case isRecorded(step.CreateSet) && !isRecorded(step.YieldTemplate) && t.Spec.ClusterRef.Kind == v1alpha1.ClusterKindStatefulSet:
+		return " The StatefulSet was recreated, so copy its volumeClaimTemplates and podManagementPolicy into your manifest."
+	}
+	return ""
+}

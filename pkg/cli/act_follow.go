@@ -1,0 +1,226 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// answerTimeout is how long an action may go without any answer. A running controller responds within seconds.
+const answerTimeout = 10 * time.Second
+
+// followedAction is the action of one member.
+type followedAction struct {
+	// requested is the EtcdMember with the action in its spec, and member is the EtcdMember as last read.
+	requested, member *v1alpha1.EtcdMember
+	// status is nil until something has responded.
+	status *v1alpha1.MemberActionStatus
+	// printed is the last line of progress, without its numbers.
+	printed string
+}
+
+func (a *followedAction) isFinished() bool { return action.Finished(a.requested.Spec.Action, a.status) }
+
+// actionFollower waits for actions, and prints their progress.
+type actionFollower struct {
+	*actOptions
+	actions []*followedAction
+	// started is when following began, and lastPrinted is when the last line was printed.
+	started, lastPrinted time.Time
+	// lastChange is when an action last changed, or when the controller was last looked up.
+	lastChange time.Time
+	// warning is the last warning, which is not repeated.
+	warning string
+}
+
+func (w *actionFollower) add(m *v1alpha1.EtcdMember) {
+	w.actions = append(w.actions, &followedAction{requested: m, member: m, status: request.StatusOf(m, m)})
+	slices.SortFunc(w.actions, func(a, b *followedAction) int { return model.CompareNatural(a.member.Name, b.member.Name) })
+}
+
+// members returns the members whose actions meet a condition.
+func (w *actionFollower) members(meets func(*followedAction) bool) (members []*v1alpha1.EtcdMember) {
+	for _, a := range w.actions {
+		if meets(a) {
+			members = append(members, a.member)
+		}
+	}
+	return members
+}
+
+func (w *actionFollower) unfinished() []*v1alpha1.EtcdMember {
+	return w.members(func(a *followedAction) bool { return !a.isFinished() })
+}
+
+func (w *actionFollower) unanswered() []*v1alpha1.EtcdMember {
+	return w.members(func(a *followedAction) bool { return a.status == nil })
+}
+
+// follow returns when all actions have finished. Most read errors are retried, because the actions continue in the meantime.
+func (w *actionFollower) follow(ctx context.Context) error {
+	lastPermitted := w.Now()
+	if w.lastChange = lastPermitted; w.started.IsZero() {
+		w.started, w.lastPrinted = lastPermitted, lastPermitted
+	}
+	for len(w.unfinished()) > 0 {
+		if !sleep.For(ctx, followInterval) {
+			return ctx.Err()
+		}
+		err := w.read(ctx)
+		if !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err) {
+			lastPermitted = w.Now()
+		}
+		switch {
+		case err == nil:
+			w.printProgress()
+			w.checkController(ctx)
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case w.Now().Sub(lastPermitted) > forbiddenRetryTimeout:
+			return err
+		default:
+			w.warn(err.Error() + "; retrying")
+		}
+	}
+	return nil
+}
+
+func (w *actionFollower) read(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	all, err := w.client.List(ctx)
+	if err != nil {
+		return err
+	}
+	for _, a := range w.actions {
+		if a.isFinished() {
+			continue // A later action must not replace the result.
+		}
+		var current *v1alpha1.EtcdMember
+		if i := slices.Index(request.Names(all), a.member.Name); i >= 0 {
+			current, a.member = all[i], all[i]
+		}
+		a.status = request.StatusOf(a.requested, current)
+	}
+	return nil
+}
+
+// printProgress prints the messages that have changed apart from their numbers. After a silence, it repeats all messages. Members with the same
+// message share a line.
+func (w *actionFollower) printProgress() {
+	now := w.Now()
+	isDue := now.Sub(w.lastPrinted) >= heartbeatInterval
+	var lines []string
+	members := map[string][]string{}
+	for _, a := range w.actions {
+		line := "no answer yet"
+		if a.status != nil {
+			line = strings.TrimSuffix(a.status.Reason+": "+a.status.Message, ": ")
+		}
+		isNew := a.status != nil && withoutCounts(line) != a.printed
+		if isNew {
+			a.printed, w.lastChange = withoutCounts(line), now
+		}
+		if a.isFinished() || (!isNew && !isDue) {
+			continue
+		}
+		if members[line] = append(members[line], a.member.Name); len(members[line]) == 1 {
+			lines = append(lines, line)
+		}
+	}
+	for _, line := range lines {
+		w.lastPrinted = now
+		w.printMessage(w.ErrOut, withElapsed(now.Sub(w.started), plural.Enumerate(members[line])+": "+line))
+	}
+}
+
+// checkController warns if nothing responds to an action, or if the controller is known to be down while no action makes progress.
+func (w *actionFollower) checkController(ctx context.Context) {
+	if len(w.unfinished()) == 0 || w.Now().Sub(w.lastChange) < answerTimeout {
+		return
+	}
+	w.lastChange = w.Now()
+	if why := w.explainSilence(ctx); why != "" {
+		w.warn(why)
+	}
+}
+
+// explainSilence says that no controller runs. It returns an empty string if there is no sign of that.
+func (w *actionFollower) explainSilence(ctx context.Context) string {
+	c, unanswered := w.findController(ctx), w.unanswered()
+	var silence string
+	if len(unanswered) > 0 {
+		silence = "no controller or agent has answered for " + plural.Enumerate(request.Names(unanswered)) + "; "
+	}
+	switch {
+	case c != nil && c.Down != "" && !c.MembersOnly:
+		return silence + c.Down + "; " + c.Cure
+	case silence != "":
+		return silence + (&controllerWatch{found: c}).adviseCheck("runs and watches namespace "+w.client.Namespace)
+	}
+	return ""
+}
+
+func (w *actionFollower) warn(text string) {
+	if text != w.warning {
+		w.warning = text
+		w.printMessage(w.ErrOut, "warning: "+text)
+	}
+}
+
+// explainUnfinished returns the error for a wait that has ended early. limited is ctx with the timeout.
+func (w *actionFollower) explainUnfinished(ctx, limited context.Context, err error) error {
+	members := w.unfinished()
+	subject := fmt.Sprintf("the action %s of %s", w.kind.typ, plural.Enumerate(request.Names(members)))
+	next := "To withdraw the action: " + request.Clear(members...).String()
+	for _, a := range w.actions {
+		if !a.isFinished() && action.HasBegun(a.requested.Spec.Action, a.status) && a.status.Task != "" {
+			next = fmt.Sprintf("To follow its task: %s; to abort: %s", advice.Plugin("rollout status").ForTask(w.client.Namespace, a.status.Task),
+				advice.Plugin("rollout abort").ForTask(w.client.Namespace, a.status.Task))
+		}
+	}
+	switch {
+	case ctx.Err() != nil:
+		w.printMessage(w.ErrOut, "interrupted; "+subject+" continues. "+next)
+		return ctx.Err()
+	case limited.Err() == nil:
+		return err
+	}
+	if why := w.explainSilence(ctx); why != "" {
+		w.warn(why)
+	}
+	return errors.Join(w.printUnfinished(), failure.Timeoutf("%s has not finished after %s, and stays requested. %s", subject, w.timeout, next))
+}
+
+// printUnfinished prints the results so far.
+func (w *actionFollower) printUnfinished() error {
+	for _, a := range w.actions {
+		if a.status == nil {
+			a.status = &v1alpha1.MemberActionStatus{Type: w.kind.typ, State: "Unanswered", Reason: "-"}
+		}
+	}
+	return w.writeResults(w.actions, nil)
+}
+
+// explainPartial returns the error for a request that has failed, perhaps after other members have received the action.
+func (w *actionFollower) explainPartial(ctx context.Context, failed *v1alpha1.EtcdMember, err error) error {
+	if members := w.unfinished(); len(members) > 0 {
+		w.printMessage(w.ErrOut, fmt.Sprintf("the command stopped at %s, but the action stays requested for %s. To withdraw the action: %s",
+			failed.Name, plural.Enumerate(request.Names(members)), request.Clear(members...)))
+	}
+	return w.withRoles(ctx, err)
+}

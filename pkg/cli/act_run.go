@@ -1,0 +1,203 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/rand"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+// newAction returns the action that the flags ask for. All members get the same ID, which makes them share a roll.
+func (o *actOptions) newAction() (*v1alpha1.MemberAction, error) {
+	asked := &v1alpha1.MemberAction{ID: o.kind.name + "-" + o.Now().UTC().Format("20060102-150405") + "-" + rand.String(5), Type: o.kind.typ}
+	if o.kind.configure == nil {
+		return asked, nil
+	}
+	return asked, o.kind.configure(o.flags, asked)
+}
+
+func (o *actOptions) run(ctx context.Context, asked *v1alpha1.MemberAction) error {
+	targets, err := o.selectTargets(ctx)
+	if err != nil {
+		return err
+	}
+	w := &actionFollower{actOptions: o}
+	if asked.Type == v1alpha1.MemberActionHold {
+		targets = o.keepHolds(targets, w)
+	}
+	for _, t := range targets {
+		if err := o.check(ctx, t); err != nil {
+			return err
+		}
+	}
+	o.announce(targets, asked)
+	if err := o.tryAndConfirm(ctx, targets, asked); err != nil || o.dryRun != kubeapi.DryRunNone {
+		return err
+	}
+	limited, cancel := ctx, context.CancelFunc(func() {})
+	if o.timeout > 0 {
+		limited, cancel = context.WithTimeout(ctx, o.timeout)
+	}
+	defer cancel()
+	for _, members := range inRounds(targets, asked.Type) {
+		for _, m := range members {
+			// The timeout must not leave a roll with only some of its members.
+			requested, err := o.client.Set(ctx, m, asked, kubeapi.DryRunNone)
+			if err != nil {
+				return w.explainPartial(ctx, m, err)
+			}
+			w.add(requested)
+		}
+		if err := w.follow(limited); err != nil {
+			return w.explainUnfinished(ctx, limited, err)
+		}
+	}
+	return o.printResults(ctx, w.actions)
+}
+
+// inRounds returns the members in the order of their requests. A round begins when the actions of the previous round have finished.
+func inRounds(targets []request.Target, typ v1alpha1.MemberActionType) [][]*v1alpha1.EtcdMember {
+	var all []*v1alpha1.EtcdMember
+	for _, t := range targets {
+		all = append(all, t.Members...)
+	}
+	followers, leaders := request.LeaderLast(all)
+	if typ == v1alpha1.MemberActionStepDown {
+		// Otherwise the new leader could step down too, and return leadership to the old one.
+		return [][]*v1alpha1.EtcdMember{followers, leaders}
+	}
+	return [][]*v1alpha1.EtcdMember{slices.Concat(followers, leaders)}
+}
+
+// keepHolds follows the Holds that members already have, so that a repeated command changes nothing. It returns the remaining targets.
+func (o *actOptions) keepHolds(targets []request.Target, w *actionFollower) (remaining []request.Target) {
+	for _, t := range targets {
+		selected := t.Members
+		t.Members = nil
+		for _, m := range selected {
+			if request.HasHold(m) {
+				o.results.Printf("%s already has the Hold %s", m.Name, m.Spec.Action.ID)
+				w.add(m)
+				t.Others = append(t.Others, m)
+			} else {
+				t.Members = append(t.Members, m)
+			}
+		}
+		if len(t.Members) > 0 {
+			remaining = append(remaining, t)
+		}
+	}
+	return remaining
+}
+
+// check refuses a request that would replace an action unasked, or that would cost the cluster its quorum.
+func (o *actOptions) check(ctx context.Context, t request.Target) error {
+	for _, m := range t.Members {
+		if err := request.CheckReplaceable(m, o.overwrite); err != nil {
+			return err
+		}
+	}
+	if o.kind.typ != v1alpha1.MemberActionHold || o.allowDowntime {
+		return nil
+	}
+	reader := newReadOptions(o.Factory)
+	reader.flags, reader.allPods, reader.deferWarnings = o.flags, true, true
+	if err := reader.complete([]string{t.Cluster.Argument()}); err != nil {
+		return err
+	}
+	reports, err := reader.read(ctx)
+	if err == nil {
+		err = reader.checkClustersFound()
+	}
+	if err != nil {
+		return fmt.Errorf("can't check whether %s keeps its quorum: %w. To hold the members anyway, add --allow-downtime", t.Cluster.Argument(), err)
+	}
+	if err = request.CheckHold(t, reports[0]); err != nil {
+		for _, text := range reader.warnings { // What could not be read may be the reason.
+			reader.warn("%s", text)
+		}
+	}
+	return err
+}
+
+// announce prints what the command is about to request.
+func (o *actOptions) announce(targets []request.Target, asked *v1alpha1.MemberAction) {
+	settings, _ := json.Marshal(asked) // The type has no field that can fail.
+	for _, t := range targets {
+		o.results.Printf("Action for %s of %s in namespace %s: %s", plural.Enumerate(request.Names(t.Members)), t.Cluster.Argument(), t.Cluster.Namespace, settings)
+		if held := slices.DeleteFunc(slices.Clone(t.Members), func(m *v1alpha1.EtcdMember) bool { return !request.IsHeld(m) }); len(held) > 0 {
+			o.results.Printf("The hold of %s stays in force until you run %s", plural.Enumerate(request.Names(held)), request.Clear(held...).Quoted())
+		}
+	}
+}
+
+// printResults prints each member's result, and returns the error for the exit code.
+func (o *actOptions) printResults(ctx context.Context, actions []*followedAction) error {
+	var failed []string
+	isRefused, tasks := true, map[string]*v1alpha1.EtcdMemberTask{}
+	for _, a := range actions {
+		if _, isRead := tasks[a.status.Task]; !isRead {
+			tasks[a.status.Task] = o.readTask(ctx, a.status)
+		}
+		if a.status.State == v1alpha1.OutcomeFailed {
+			failed = append(failed, a.member.Name)
+		}
+		isRefused = isRefused && a.status.State == v1alpha1.OutcomeFailed && request.IsRefusal(a.status, tasks[a.status.Task])
+	}
+	err := o.writeResults(actions, tasks)
+	switch {
+	case len(failed) == 0:
+		return err
+	case isRefused:
+		return errors.Join(err, exitWith(ExitRefused, fmt.Errorf("the action %s was refused for %s", o.kind.typ, plural.Enumerate(failed))))
+	}
+	return errors.Join(err, exitWith(ExitFindings, fmt.Errorf("the action %s has failed for %s", o.kind.typ, plural.Enumerate(failed))))
+}
+
+func (o *actOptions) writeResults(actions []*followedAction, tasks map[string]*v1alpha1.EtcdMemberTask) error {
+	if *o.results.flags.OutputFormat != "" {
+		return o.printMembers(actions)
+	}
+	return o.printWithRoute(o.Out, func(w io.Writer) error {
+		var results []printer.ActionResult
+		var held []*v1alpha1.EtcdMember
+		for _, a := range actions {
+			// A roll that has started has evidence, which the members' results lack.
+			if t := tasks[a.status.Task]; t != nil && t.Spec.Config.RollVolumes != nil && t.Status.StartedAt != nil {
+				delete(tasks, t.Name)
+				if err := printer.WriteTask(w, t, o.Now()); err != nil {
+					return err
+				}
+				fmt.Fprintln(w)
+			}
+			if results = append(results, printer.ActionResult{Member: a.member.Name, Status: *a.status}); request.IsHeld(a.member) {
+				held = append(held, a.member)
+			}
+		}
+		if err := printer.WriteActions(w, results); err != nil || len(held) == 0 {
+			return err
+		}
+		_, err := fmt.Fprintln(w, printer.Sanitize("To let etcd start again, run "+request.Clear(held...).Quoted()))
+		return err
+	})
+}
+
+// printMembers prints the EtcdMembers in the format of -o.
+func (o *actOptions) printMembers(actions []*followedAction) error {
+	for _, a := range actions {
+		if err := o.printObject(a.member, ""); err != nil {
+			return err
+		}
+	}
+	return o.results.flush()
+}
