@@ -87,7 +87,7 @@ spec:
     message: an agent may not create, change or delete an EtcdMember. Adopting clusters from a pod requires the verb adopt on etcdmembers.druid.gardener.cloud by name, as in ClusterRole etcdmember-admin. To change only spec.action, the verb setAction is enough, as in ClusterRole etcdmember-actor
   - expression: "!variables.acts || variables.rights.check('act').allowed() || variables.setsAction"
     reason: Forbidden
-    message: to set, change or remove spec.action of an EtcdMember requires the verb act or setAction on etcdmembers.druid.gardener.cloud, as in ClusterRole etcdmember-actor
+    message: to set, change or remove spec.action of an EtcdMember requires the verb act on etcdmembers.druid.gardener.cloud, or the verb setAction as in ClusterRole etcdmember-actor
   - expression: variables.taskVerb == '' || !variables.taskWildcard && variables.taskRights.check(variables.taskVerb).allowed()
     reason: Forbidden
     messageExpression: >-

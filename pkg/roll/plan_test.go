@@ -317,6 +317,8 @@ func shapeMember(v *roll.View, m *roll.Member, key, value string) error {
 		m.Answers, m.Votes, m.Serves, m.Why, m.Pod.Ready, m.Pod.Class = false, false, false, value, false, roll.PodDead
 	case "unknown":
 		m.Answers, m.Votes, m.Serves, m.Unknown, m.Why = false, false, false, true, value
+	case "expired":
+		m.NotAfter = now.Add(-time.Second)
 	case "lagging":
 		m.Serves, m.Pod.Ready, m.Why = false, false, value
 	case "learner":

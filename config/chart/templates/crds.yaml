@@ -6,7 +6,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "6"
+    etcdmember.github.io/schema-version: "7"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
@@ -143,6 +143,115 @@ spec:
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
+                  rollVolume:
+                    description: |-
+                      rollVolume configures an action of type RollVolume, in the same way as spec.config.rollVolumes of an EtcdMemberTask. Required for
+                      that type, and not allowed for others.
+                    properties:
+                      archive:
+                        description: 'archive configures how the old data is kept.
+                          Default: mode RetainVolume, which keeps the old volumes.'
+                        properties:
+                          mode:
+                            description: |-
+                              mode is how the data is kept. RetainVolume keeps the old volume. VolumeSnapshot takes a CSI snapshot of the PVC. KeepAside (rename
+                              the data directory on the same volume) and Store (copy the data to storeName) are not supported.
+                            enum:
+                            - RetainVolume
+                            - KeepAside
+                            - VolumeSnapshot
+                            - Store
+                            type: string
+                          storeName:
+                            description: |-
+                              storeName is the name of a store that an administrator has defined, never a URL. Required for mode Store, and not
+                              allowed otherwise.
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          volumeSnapshotClassName:
+                            description: |-
+                              volumeSnapshotClassName is the class of the VolumeSnapshots, for mode VolumeSnapshot. Default: the default class of the
+                              Kubernetes cluster.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        required:
+                        - mode
+                        type: object
+                        x-kubernetes-validations:
+                        - message: storeName must be set if, and only if, mode is
+                            Store
+                          rule: has(self.storeName) == (self.mode == 'Store')
+                        - message: volumeSnapshotClassName may be set only if mode
+                            is VolumeSnapshot
+                          rule: '!has(self.volumeSnapshotClassName) || self.mode ==
+                            ''VolumeSnapshot'''
+                      keepTemplate:
+                        description: |-
+                          keepTemplate changes only the PVCs, and leaves the workload's volume claim templates unchanged. Defaults to true if the templates
+                          cannot be changed, or if an earlier task has kept the templates.
+                        type: boolean
+                      maxDowntime:
+                        description: |-
+                          maxDowntime limits the predicted downtime of a member whose volume is copied. If the prediction for a member is longer, the task ends
+                          before stopping that member. The limit applies only to method Copy, and must be between 1s and 24h. By default there is no limit.
+                        type: string
+                        x-kubernetes-validations:
+                        - message: maxDowntime must be between 1s and 24h
+                          rule: duration(self) >= duration('1s') && duration(self)
+                            <= duration('24h')
+                      method:
+                        description: |-
+                          method is how a member's data gets onto the new volume. With Copy, the old volume is copied. With Rejoin, the member rejoins the
+                          cluster with an empty volume. By default, volumes are expanded in place if possible. Otherwise the task uses Rejoin if possible, and
+                          Copy if not.
+                        enum:
+                        - Copy
+                        - Rejoin
+                        type: string
+                      renew:
+                        description: |-
+                          renew replaces the volumes even if the claim template does not change, for example because the parameters of the
+                          storage class have changed.
+                        type: boolean
+                      size:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: size is the size of the new volumes. Defaults
+                          to the size of the existing PVCs.
+                        pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
+                        x-kubernetes-int-or-string: true
+                      soak:
+                        default: 30s
+                        description: soak is how long a replaced member must be a
+                          healthy voter before the next member is disrupted. The value
+                          must be between 0s and 24h.
+                        type: string
+                        x-kubernetes-validations:
+                        - message: soak must be between 0s and 24h
+                          rule: duration(self) >= duration('0s') && duration(self)
+                            <= duration('24h')
+                      storageClassName:
+                        description: storageClassName is the StorageClass of the new
+                          volumes. Defaults to the class of the existing PVCs.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      volumeAttributesClassName:
+                        description: volumeAttributesClassName is the VolumeAttributesClass
+                          of the new volumes. Defaults to the class of the existing
+                          PVCs.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'at least one of storageClassName, size, volumeAttributesClassName
+                        or renew must be given: there is nothing to change'
+                      rule: has(self.storageClassName) || has(self.size) || has(self.volumeAttributesClassName)
+                        || (has(self.renew) && self.renew)
                   stepDown:
                     description: stepDown configures an action of type StepDown. Not
                       allowed for other types.
@@ -156,15 +265,16 @@ spec:
                     type: object
                   type:
                     description: |-
-                      type is Hold, Archive, Verify, StepDown or Defragment. The controller runs an EtcdMemberTask for Archive and Defragment,
-                      so these types also require the verb archive or defragment on etcdmembertasks. Hold fails with reason NotSupported unless
-                      an agent starts the member's etcd.
+                      type is Hold, Archive, Verify, StepDown, Defragment or RollVolume. The controller runs an EtcdMemberTask for Archive, Defragment
+                      and RollVolume, so these types also require the verb archive, defragment or rollVolumes on etcdmembertasks. Hold fails with
+                      reason NotSupported unless an agent starts the member's etcd.
                     enum:
                     - Hold
                     - Archive
                     - Verify
                     - StepDown
                     - Defragment
+                    - RollVolume
                     type: string
                 required:
                 - id
@@ -175,6 +285,8 @@ spec:
                   rule: has(self.archive) == (self.type == 'Archive')
                 - message: stepDown may be set only if type is StepDown
                   rule: '!has(self.stepDown) || self.type == ''StepDown'''
+                - message: rollVolume must be set if, and only if, type is RollVolume
+                  rule: has(self.rollVolume) == (self.type == 'RollVolume')
                 - message: 'an action is immutable: use a new id to request another
                     action'
                   rule: self.id != oldSelf.id || self == oldSelf
@@ -282,8 +394,8 @@ spec:
                     type: string
                   location:
                     description: |-
-                      location is where an action of type Archive kept the data: the name of the PersistentVolume or the VolumeSnapshot. If the
-                      member has several PVCs, the names are separated by commas.
+                      location is where an action of type Archive or RollVolume kept the data: the name of the PersistentVolume or the VolumeSnapshot.
+                      If the member has several PVCs, the names are separated by commas.
                     maxLength: 1024
                     type: string
                   message:
@@ -313,8 +425,8 @@ spec:
                     type: string
                   task:
                     description: |-
-                      task is the name of the EtcdMemberTask that carries out an action of type Archive or Defragment. The task does not exist
-                      yet while reason is Queued.
+                      task is the name of the EtcdMemberTask that carries out an action of type Archive, Defragment or RollVolume. The task does not
+                      exist yet while reason is Queued.
                     maxLength: 253
                     type: string
                   type:
@@ -325,6 +437,7 @@ spec:
                     - Verify
                     - StepDown
                     - Defragment
+                    - RollVolume
                     type: string
                 required:
                 - id
@@ -334,19 +447,37 @@ spec:
                 x-kubernetes-map-type: atomic
               actionPolicy:
                 description: |-
-                  actionPolicy records that the admission policy for Archive and Defragment is enforced. The controller writes this field once, and
-                  runs actions of these types only if they were stored afterwards.
+                  actionPolicy records that the admission policy for Archive, Defragment and RollVolume is enforced. The controller records each type
+                  once, and runs an action of that type only if the action was stored afterwards.
                 properties:
+                  additionalTypes:
+                    description: |-
+                      additionalTypes lists the types, besides Archive and Defragment, that the policy is confirmed to check. An older policy admits
+                      other types without the task's verb.
+                    items:
+                      description: 'MemberActionType is the type of an action: Hold,
+                        Archive, Verify, StepDown, Defragment or RollVolume.'
+                      enum:
+                      - Hold
+                      - Archive
+                      - Verify
+                      - StepDown
+                      - Defragment
+                      - RollVolume
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: set
                   confirmedAt:
-                    description: confirmedAt is when the controller confirmed that
-                      the policy is enforced.
+                    description: confirmedAt is when the controller first confirmed
+                      that the policy is enforced.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
                   uncheckedAction:
                     description: |-
-                      uncheckedAction is the id of the action that was already stored at that time. The permissions of its author may not have
-                      been checked, so the controller runs no task for that action.
+                      uncheckedAction is the id of the action that was already stored when the policy was confirmed for its type. The permissions of
+                      its author may not have been checked, so the controller runs no task for that action.
                     maxLength: 128
                     type: string
                 required:
@@ -1048,7 +1179,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "6"
+    etcdmember.github.io/schema-version: "7"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
@@ -1641,6 +1772,13 @@ spec:
                       description: name is the EtcdMember's name.
                       maxLength: 63
                       minLength: 1
+                      type: string
+                    notAfter:
+                      description: |-
+                        notAfter is the latest time at which a task that changes one member at a time may begin with this member. If the member's turn comes
+                        later, the task fails with reason Expired, and leaves the remaining members unchanged.
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                       type: string
                     uid:
                       description: uid is the EtcdMember's UID. If a member of a hibernated

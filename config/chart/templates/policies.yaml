@@ -339,11 +339,15 @@ metadata:
 spec:
   failurePolicy: Fail
   matchConditions:
+  - expression: object != null && object.?spec.?clusterRef.hasValue() || oldObject
+      != null && oldObject.?spec.?clusterRef.hasValue()
+    name: of-this-project
   - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
-      != '' || request.operation == 'CREATE' && (has(object.spec.action) || has(object.spec.bootstrap)
-      || object.metadata.?annotations[?'druid.gardener.cloud/accept-volume'].hasValue())
-      || request.operation == 'UPDATE' && (object.spec.?action != oldObject.spec.?action
-      || object.spec.?bootstrap != oldObject.spec.?bootstrap || object.metadata.?annotations[?'etcdmember.github.io/action-policy-probe'].hasValue()
+      != '' || request.operation == 'CREATE' && (object.?spec.?action.hasValue() ||
+      object.?spec.?bootstrap.hasValue() || object.metadata.?annotations[?'druid.gardener.cloud/accept-volume'].hasValue())
+      || request.operation == 'UPDATE' && (object.?spec.?action != oldObject.?spec.?action
+      || object.?spec.?bootstrap != oldObject.?spec.?bootstrap || object.metadata.?annotations[?'etcdmember.github.io/action-policy-probe'].hasValue()
+      || object.metadata.?annotations[?'etcdmember.github.io/action-type-probe'].hasValue()
       || object.metadata.?annotations[?'druid.gardener.cloud/accept-volume'] != oldObject.metadata.?annotations[?'druid.gardener.cloud/accept-volume'])
     name: by-a-pod-or-asks-something
   matchConstraints:
@@ -360,17 +364,20 @@ spec:
       - etcdmembers
   validations:
   - expression: variables.pod == '' || !variables.wildcard && variables.rights.check('adopt').allowed()
+      || variables.changesOnlyAction && variables.setsAction
     message: an agent may not create, change or delete an EtcdMember. Adopting clusters
       from a pod requires the verb adopt on etcdmembers.druid.gardener.cloud by name,
-      as in ClusterRole etcdmember-admin
+      as in ClusterRole etcdmember-admin. To change only spec.action, the verb setAction
+      is enough, as in ClusterRole etcdmember-actor
     reason: Forbidden
-  - expression: '!variables.acts || variables.rights.check(''act'').allowed()'
+  - expression: '!variables.acts || variables.rights.check(''act'').allowed() || variables.setsAction'
     message: to set, change or remove spec.action of an EtcdMember requires the verb
-      act on etcdmembers.druid.gardener.cloud, as in ClusterRole etcdmember-restorer
+      act on etcdmembers.druid.gardener.cloud, or the verb setAction as in ClusterRole
+      etcdmember-actor
     reason: Forbidden
   - expression: variables.taskVerb == '' || !variables.taskWildcard && variables.taskRights.check(variables.taskVerb).allowed()
-    message: the actions Archive and Defragment also require the verb archive or defragment
-      on etcdmembertasks.druid.gardener.cloud
+    message: the actions Archive, Defragment and RollVolume also require the verb
+      archive, defragment or rollVolumes on etcdmembertasks.druid.gardener.cloud
     messageExpression: '''this action of EtcdMember '' + object.metadata.name + ''
       runs a task, so it also requires the verb '' + variables.taskVerb + '' on etcdmembertasks.druid.gardener.cloud''
       + (variables.pod == '''' ? '''' : '' by name'') + '', as in ClusterRole etcdmember-operator-restricted'''
@@ -387,8 +394,10 @@ spec:
     reason: Forbidden
   - expression: request.operation != 'UPDATE' || !request.?dryRun.orValue(false) ||
       !object.metadata.?annotations[?'etcdmember.github.io/action-policy-probe'].hasValue()
-    message: this denial confirms that the policy checks the verbs for the actions
-      Archive and Defragment
+      && !(object.metadata.?annotations[?'etcdmember.github.io/action-type-probe'].orValue('')
+      in variables.taskVerbs)
+    message: this denial confirms that the policy checks the verb of the action's
+      task
     reason: Invalid
   variables:
   - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
@@ -397,19 +406,31 @@ spec:
     name: rights
   - expression: variables.rights.check('*').allowed() && !authorizer.group('*').resource('*').check('*').allowed()
     name: wildcard
-  - expression: request.operation == 'CREATE' && has(object.spec.action) || request.operation
-      == 'UPDATE' && object.spec.?action != oldObject.spec.?action
+  - expression: request.operation == 'CREATE' && object.?spec.?action.hasValue() ||
+      request.operation == 'UPDATE' && object.?spec.?action != oldObject.?spec.?action
     name: acts
-  - expression: '!variables.acts ? '''' : {''Archive'': ''archive'', ''Defragment'':
-      ''defragment''}[?object.spec.?action.?type.orValue('''')].orValue('''')'
+  - expression: (variables.pod == '' || !variables.wildcard) && variables.rights.check('setAction').allowed()
+    name: setsAction
+  - expression: request.operation == 'UPDATE' && has(oldObject.spec) && dyn(object.spec).all(k,
+      k == 'action' || k in dyn(oldObject.spec) && dyn(object.spec)[k] == dyn(oldObject.spec)[k])
+      && dyn(oldObject.spec).all(k, k == 'action' || k in dyn(object.spec)) && object.metadata.?labels.orValue({})
+      == oldObject.metadata.?labels.orValue({}) && object.metadata.?annotations.orValue({})
+      == oldObject.metadata.?annotations.orValue({}) && object.metadata.?ownerReferences.orValue([])
+      == oldObject.metadata.?ownerReferences.orValue([]) && object.metadata.?finalizers.orValue([])
+      == oldObject.metadata.?finalizers.orValue([])
+    name: changesOnlyAction
+  - expression: '{''Archive'': ''archive'', ''Defragment'': ''defragment'', ''RollVolume'':
+      ''rollVolumes''}'
+    name: taskVerbs
+  - expression: '!variables.acts ? '''' : variables.taskVerbs[?object.?spec.?action.?type.orValue('''')].orValue('''')'
     name: taskVerb
   - expression: authorizer.group('druid.gardener.cloud').resource('etcdmembertasks').namespace(request.namespace)
     name: taskRights
   - expression: variables.pod != '' && variables.taskRights.check('*').allowed() &&
       !authorizer.group('*').resource('*').check('*').allowed()
     name: taskWildcard
-  - expression: request.operation == 'CREATE' && has(object.spec.bootstrap) || request.operation
-      == 'UPDATE' && object.spec.?bootstrap != oldObject.spec.?bootstrap
+  - expression: request.operation == 'CREATE' && object.?spec.?bootstrap.hasValue()
+      || request.operation == 'UPDATE' && object.?spec.?bootstrap != oldObject.?spec.?bootstrap
     name: bootstraps
   - expression: request.operation == 'CREATE' && object.metadata.?annotations[?'druid.gardener.cloud/accept-volume'].hasValue()
       || request.operation == 'UPDATE' && object.metadata.?annotations[?'druid.gardener.cloud/accept-volume']
@@ -557,6 +578,9 @@ metadata:
   name: etcdmember-status
 spec:
   failurePolicy: Fail
+  matchConditions:
+  - expression: object.?spec.?clusterRef.hasValue()
+    name: of-this-project
   matchConstraints:
     resourceRules:
     - apiGroups:

@@ -103,6 +103,7 @@ rules:
   - control
   - defragment
   - archive
+  - rollVolumes
 - apiGroups:
   - druid.gardener.cloud
   resources:
@@ -463,6 +464,55 @@ rules:
   verbs:
   - get
   - create
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/part-of: kubectl-etcdmember
+  name: etcdmember-actor
+rules:
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembers
+  verbs:
+  - get
+  - list
+  - watch
+  - patch
+  - setAction
+- apiGroups:
+  - druid.gardener.cloud
+  resources:
+  - etcdmembertasks
+  - etcds
+  - etcdopstasks
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - apps
+  resources:
+  - statefulsets
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  - persistentvolumeclaims
+  verbs:
+  - get
+  - list
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -27,6 +27,10 @@ func archiveAction(id, mode string) string {
 	return `{"id":"` + id + `","type":"Archive","archive":{"mode":"` + mode + `"}}`
 }
 
+func rollAction(id string) string {
+	return `{"id":"` + id + `","type":"RollVolume","rollVolume":{"storageClassName":"fast"}}`
+}
+
 func actionPatch(action string) string { return `{"spec":{"action":` + action + `}}` }
 
 // actionCases are the cases of TestAdmission for actions that run a task.
@@ -47,7 +51,35 @@ func actionCases(t *testing.T, s *apiServer, agent dynamic.Interface) []admissio
 	createDefragmenting := create(members, memberWith(t, "new-0", func(o *unstructured.Unstructured) {
 		set(t, o, map[string]any{"id": "a", "type": "Defragment"}, "spec", "action")
 	}))
+	s.account(t, "etcd", "job")
+	s.bind(t, "etcd", "job", "etcdmember-actor", "ordinary")
+	s.account(t, "etcd", "restoring-job")
+	s.bind(t, "etcd", "restoring-job", "etcdmember-restorer")
+	s.account(t, "etcd", "rolling-job")
+	s.bind(t, "etcd", "rolling-job", "etcdmember-actor", "etcdmember-operator-restricted", "etcdmember-restorer")
+	s.bind(t, "etcd", "user:narrow", "etcdmember-actor")
+	job, rollingJob, narrow := s.token(t, "etcd", "job", "job-0"), s.token(t, "etcd", "rolling-job", "rolling-job-0"), s.as(t, "narrow")
+	const holding, onlyAction = `"action":{"id":"a","type":"Hold"}`, "an agent may not create, change or delete"
+	holdWith := func(metadata string) func(context.Context, dynamic.Interface) error {
+		return patch(members, "main-1", `{"metadata":`+metadata+`,"spec":{`+holding+`}}`)
+	}
+	roll, accept := patch(members, "main-1", actionPatch(rollAction("a"))), holdWith(`{"annotations":{"druid.gardener.cloud/accept-volume":"v"}}`)
 	return []admissionCase{
+		{"actor rolls", actor, roll, "also requires the verb rollVolumes", policy},
+		{"job holds", job, holdWith("{}"), "", ""},
+		{"job removes an action", job, patch(members, "acting-0", actionPatch("null")), "", ""},
+		{"job rolls without the task's verb", job, roll, "also requires the verb rollVolumes", policy},
+		{"job rolls", rollingJob, roll, "", ""},
+		{"job accepts a volume", rollingJob, accept, onlyAction, policy},
+		{"job labels a member", job, holdWith(`{"labels":{"a":"b"}}`), onlyAction, policy},
+		{"job adds a finalizer", job, holdWith(`{"finalizers":["example.com/a"]}`), onlyAction, policy},
+		{"job adds an owner", job, holdWith(`{"ownerReferences":[{"apiVersion":"v1","kind":"Pod","name":"a","uid":"a"}]}`), onlyAction, policy},
+		{"job permits a bootstrap", rollingJob, patch(members, "main-1", `{"spec":{`+holding+`,"bootstrap":{"permit":"p","initialCluster":["main-1"]}}}`), onlyAction, policy},
+		{"job removes a permit", rollingJob, patch(members, "main-0", `{"spec":{`+holding+`,"bootstrap":null}}`), onlyAction, policy},
+		{"job creates a member", job, create(members, newMember("etcd", "new-0")), onlyAction, policy},
+		{"a restorer's pod holds without adopt", s.token(t, "etcd", "restoring-job", "restoring-job-0"), holdWith("{}"), onlyAction, policy},
+		{"narrow user holds", narrow, holdWith("{}"), "", ""},
+		{"narrow user accepts a volume", narrow, accept, "to change annotation druid.gardener.cloud/accept-volume", policy},
 		{"actor defragments", actor, defragment, "also requires the verb defragment", policy},
 		{"actor retains a volume", actor, retain, "also requires the verb archive", policy},
 		{"actor takes a snapshot", actor, patch(members, "main-1", actionPatch(archiveAction("a", "VolumeSnapshot"))), "also requires the verb archive", policy},
