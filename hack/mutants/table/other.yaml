@@ -260,6 +260,48 @@ mutants:
   tests:
   - {package: ./test/e2e/server, run: '^TestActionPermissions$'}
 - rule: 7
+  description: a RollVolume runs although it was stored under the older policy
+  file: internal/task/actiontask/policy.go
+  old: '(isInFirstPolicy(typ) || stored.Type == typ)'
+  new: 'isInFirstPolicy(typ)'
+  tests:
+  - {package: ./test/e2e/server, run: '^TestRollVolumePermissions$'}
+- rule: 3
+  description: a RollVolume starts before the other members have requested it
+  file: internal/task/actiontask/group.go
+  old: 'len(g) < len(members) && slices.ContainsFunc(g, isRecent)'
+  new: 'len(g) < 0 && slices.ContainsFunc(g, isRecent)'
+  tests:
+  - {package: ./internal/task/actiontask, run: '^TestGroups$'}
+- rule: 7
+  description: a RollVolume starts although the same action of another member has failed
+  file: internal/task/actiontask/reconciler.go
+  old: 'failed := queued.findFailed(p.members); failed != nil'
+  new: 'failed := queued.findFailed(nil); failed != nil'
+  tests:
+  - {package: ./test/e2e/server, run: '^TestActionsWithoutEtcd$'}
+- rule: 8
+  description: the controller fails a Hold that an agent may still receive
+  file: pkg/controller/internal/core/actions.go
+  old: 'case isForAgent:'
+  new: 'case isForAgent && r.RunsActions:'
+  tests:
+  - {package: ./test/e2e/server, run: '^TestActionsWithoutEtcd$'}
+- rule: 1
+  description: act hold counts a member whose Hold has no answer yet
+  file: internal/member/action/request/check.go
+  old: 'stopped = append(stopped, m.Name)'
+  new: 'continue'
+  tests:
+  - {package: ./internal/member/action/request, run: '^TestCheckHold$'}
+- rule: 1
+  description: act hold may cost the quorum
+  file: internal/member/action/request/check.go
+  old: 'if spare >= 0 {'
+  new: 'if spare >= -1 {'
+  tests:
+  - {package: ./internal/member/action/request, run: '^TestCheckHold$'}
+- rule: 7
   description: a member is removed although a desired one does not serve
   file: pkg/controller/internal/core/scalein_rules.go
   old: 'Serves: l.Serves,'

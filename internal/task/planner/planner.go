@@ -50,6 +50,9 @@ type Planner struct {
 // Plan builds the requested task, and simulates the task on the observed state of the cluster. A refusal by a safety rule is reported in
 // the plan's End, not as an error.
 func (p Planner) Plan(ctx context.Context, c *model.Cluster, r Request) (document.TaskPlan, error) {
+	if typ, _ := task.TypeOf(r.Config); c.HasForeignMembers && !p.Local {
+		return document.TaskPlan{}, adopt.RefuseForeign(typ.Does() + " " + c.Key.Argument() + " in namespace " + c.Key.Namespace)
+	}
 	t, err := Build(c, r)
 	if err != nil {
 		return document.TaskPlan{}, err
@@ -71,9 +74,6 @@ func (p Planner) Plan(ctx context.Context, c *model.Cluster, r Request) (documen
 func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (document.TaskPlan, *view.View, error) {
 	now := p.Now()
 	typ, _ := task.TypeOf(t.Spec.Config)
-	if c.HasForeignMembers && !p.Local {
-		return document.TaskPlan{}, nil, adopt.RefuseForeign(typ.Does() + " " + c.Key.Argument() + " in namespace " + c.Key.Namespace)
-	}
 	c, ending := withoutEndingTasks(c, t)
 	if other := OtherTask(c, typ); other != nil {
 		return document.NewTaskPlan(t, nil, *other, now), nil, nil

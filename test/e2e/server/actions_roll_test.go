@@ -106,13 +106,13 @@ func TestActionsWithoutEtcd(t *testing.T) {
 		})
 		run(t, "act archive main --yes").Contains(t, 2, "requires the verb archive", "--clusterrole=etcdmember-operator-restricted --user=job")
 		run(t, "act step-down main-0").Contains(t, 2, "confirm with --yes")
-		run(t, "act hold main-0 --yes").Contains(t, 3, "could cost sts/main its quorum", "--allow-downtime")
+		run(t, "act hold main --dry-run=client").Contains(t, 0, "main-2 patched (dry run)") // There is no quorum to lose.
 		run(t, "act verify main-7").Contains(t, 2, "no EtcdMember in namespace command has the name main-7")
 		if m := s.memberOf(t, "command", "main-0"); m.Spec.Action != nil {
 			t.Fatalf("a dry run or a refused command has set %+v", m.Spec.Action)
 		}
 		run(t, "act verify main main-0 --timeout=1s").Contains(t, 124, "no controller or agent has answered for main-0;", "act clear main-0")
-		run(t, "act verify main").Contains(t, 3, "main-0 has the unfinished action verify-", "act clear main-0")
+		run(t, "act verify main --timeout=1m").Contains(t, 3, "main-0 has the unfinished action verify-", "act clear main-0")
 		run(t, "act clear main --yes").Want(t, 0, "etcdmember.druid.gardener.cloud/main-0 cleared\n", "")
 	})
 
@@ -178,7 +178,7 @@ func TestActionsWithoutEtcd(t *testing.T) {
 		s.wantAction(t, ns, "main-2", "a Failed/OtherMemberFailed", "main-0")
 
 		s.publishAs(t, ns, "main-1", `{"publishedAt":"NOW","publishedBy":{"type":"Agent","schemaVersion":6}}`)
-		s.plugin(t, "act", "roll-volume", "main", "--storage-class=fast", "--yes", "-n", ns).
+		s.plugin(t, "act", "roll-volume", "main", "--storage-class=fast", "--yes", "--timeout=1m", "-n", ns).
 			Contains(t, 3, "The agent of main-1 is too old", "main-0 and main-2: The volume was not changed")
 		e2e.Eventually(t, e2e.Settled, func() error {
 			if left := s.names(t, ns, taskResource); len(left) > 0 {

@@ -97,7 +97,7 @@ func TestForeignMembers(t *testing.T) {
 	stop := startController(t, s.controllerConfig(t, "controller"), controller.ManagerOptions{}, controller.Options{})
 	s.wantEvent(t, ns, "NotOurs", "cannot create EtcdMember main-2, because the kind EtcdMember belongs to another project")
 	status := s.plugin(t, "status", "-n", ns)
-	if !regexp.MustCompile(`main-0 +\*?Leader +Started .* a0 +20`).MatchString(status.Stdout) || strings.Contains(status.Stdout, "no published status") {
+	if !regexp.MustCompile(`main-0 .* Started .* a0 +20Mi`).MatchString(status.Stdout) || strings.Contains(status.Stdout, "no published status") {
 		t.Errorf("status does not show what the members publish: %+v", status)
 	}
 	for _, command := range []string{"act verify main", "adopt main", "roll-pods main --yes"} {

@@ -66,9 +66,13 @@ func (ev *Evaluator) evaluatePublished(m *state.Member) state.Vote {
 		return ev.evaluatePod(m)
 	case seen:
 		m.Basis = model.SourcePod
+		published := m.Role
 		m.Role = ev.readLeaseRole(*m.Member)
 		before := len(ev.found.Findings)
 		v := ev.evaluatePod(m)
+		if ev.Cluster.HasForeignMembers && m.Role == "" && v != state.VoteDown {
+			m.Role = published // Such a status has no heartbeat, so the role counts only if the Lease shows none.
+		}
 		if m.HasEtcdMember {
 			onlyUnready := m.Reason == reasonNotReady && v == state.VoteUnknown
 			if m.Health == state.Unknown || (onlyUnready && !ev.isUnreadinessExplained(*m.Member)) {
