@@ -71,12 +71,13 @@ func (g group) isGathering(members []*v1alpha1.EtcdMember, now time.Time) bool {
 	return g[0].Spec.Action.RollVolume != nil && len(g) < len(members) && slices.ContainsFunc(g, isRecent)
 }
 
-// findFailed returns a member whose request for the group's roll has failed, or nil.
-func (g group) findFailed(members []*v1alpha1.EtcdMember) *v1alpha1.EtcdMember {
+// findFailed returns a member whose request for the group's roll has failed, or nil. It prefers the member that has caused the other failures.
+func (g group) findFailed(members []*v1alpha1.EtcdMember) (failed *v1alpha1.EtcdMember) {
 	for _, m := range members {
-		if requestSameRoll(g[0], m) && isAnswered(m) && m.Status.Action.State == v1alpha1.OutcomeFailed {
-			return m
+		hasFailed := requestSameRoll(g[0], m) && isAnswered(m) && m.Status.Action.State == v1alpha1.OutcomeFailed
+		if hasFailed && (failed == nil || failed.Status.Action.Reason == action.ReasonOtherMemberFailed) {
+			failed = m
 		}
 	}
-	return nil
+	return failed
 }

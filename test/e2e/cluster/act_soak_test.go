@@ -19,7 +19,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -123,7 +122,7 @@ func (r *rollingCluster) abortRoll(t *testing.T, j job) {
 // wantOnlyFirstRolled checks that a task has ended after its first member, and that the other actions have failed with a reason.
 func (r *rollingCluster) wantOnlyFirstRolled(t *testing.T, task *v1alpha1.EtcdMemberTask, reason string) {
 	t.Helper()
-	begun, id := steps(task, roll.BeginMember), task.Annotations[v1alpha1.AnnotationAction]
+	begun, id := begunMembers(task), task.Annotations[v1alpha1.AnnotationAction]
 	if len(begun) != 1 {
 		t.Fatalf("the task has begun with %v, and ended as %s: %s", begun, task.Status.Phase, task.Status.Message)
 	}

@@ -15,7 +15,6 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
@@ -78,11 +77,14 @@ func (r *rollingCluster) rollByCommand(t *testing.T, j job, disturb func()) {
 	go func() { ended <- j.run(t, "act roll-volume main --size=384Mi --soak=1s --yes --timeout=10m") }()
 	isDisturbed := false
 	task := r.follow(t, r.awaitActionTask(t, leader, "roll-volume-"), e2e.Settled*4, func(task *v1alpha1.EtcdMemberTask) {
-		if !isDisturbed && len(steps(task, roll.FinishMember)) > 0 {
+		if !isDisturbed && slices.ContainsFunc(task.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return m.FinishedAt != nil }) {
 			isDisturbed = true
 			disturb()
 		}
 	})
+	if !isDisturbed {
+		t.Error("no member was seen to finish")
+	}
 	(<-ended).Contains(t, 0, "equal on all members", "main-0, main-1 and main-2: Task "+task.Name+" has changed the volume", "manifest")
 	r.wantRolledByActions(t, task, before, leader)
 	r.wantHistory(t, recorder, 1)
@@ -112,7 +114,7 @@ func (r *rollingCluster) wantRolledByActions(t *testing.T, task *v1alpha1.EtcdMe
 	if task.Status.Phase != v1alpha1.TaskSucceeded {
 		t.Fatalf("the task has ended as %s: %s", task.Status.Phase, task.Status.Message)
 	}
-	if order := steps(task, roll.BeginMember); len(order) != 3 || slices.Index(order, leader) != 2 {
+	if order := begunMembers(task); len(order) != 3 || slices.Index(order, leader) != 2 {
 		t.Errorf("%s was the leader, and the order was %v", leader, order)
 	}
 	now := r.claims(t)
@@ -124,4 +126,14 @@ func (r *rollingCluster) wantRolledByActions(t *testing.T, task *v1alpha1.EtcdMe
 		r.wantRetained(t, task, old)
 	}
 	r.wantNothingLeft(t, task)
+}
+
+// begunMembers returns the members with which a task has begun, in that order.
+func begunMembers(task *v1alpha1.EtcdMemberTask) (names []string) {
+	begun := slices.DeleteFunc(slices.Clone(task.Status.Members), func(m v1alpha1.TaskMemberStatus) bool { return m.StartedAt == nil })
+	slices.SortFunc(begun, func(a, b v1alpha1.TaskMemberStatus) int { return a.StartedAt.Compare(b.StartedAt.Time) })
+	for _, m := range begun {
+		names = append(names, m.Name)
+	}
+	return names
 }
