@@ -280,6 +280,13 @@ mutants:
   new: 'failed := queued.findFailed(nil); failed != nil'
   tests:
   - {package: ./test/e2e/server, run: '^TestActionsWithoutEtcd$'}
+- rule: 7
+  description: a member begins after its deadline
+  file: internal/roll/engine/members.go
+  old: '&& s.Now.After(m.NotAfter) {'
+  new: '&& false {'
+  tests:
+  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8
   description: the controller fails a Hold that an agent may still receive
   file: pkg/controller/internal/core/actions.go
