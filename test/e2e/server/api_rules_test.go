@@ -67,6 +67,11 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{}", "{spec: {action: {stepDown: null}}}"},
 		refused:  []string{"{spec: {action: {type: Defragment}}}"},
 	},
+	"EtcdMember spec.action: rollVolume must be set if, and only if, type is RollVolume": {
+		example:  "etcdmember-rollvolumes",
+		accepted: []string{"{}", "{spec: {action: {type: Hold, rollVolume: null}}}"},
+		refused:  []string{"{spec: {action: {rollVolume: null}}}", "{spec: {action: {type: Verify}}}"},
+	},
 	"EtcdMember spec.action: an action is immutable: use a new id to request another action": {
 		example:  "etcdmember-stepdown",
 		old:      "{status: {action: {id: a, type: StepDown, state: Succeeded}}}",
@@ -258,6 +263,25 @@ var ruleCases = map[string]ruleCase{
 	},
 }
 
+// withActionCases adds the cases for spec.action.rollVolume, which has the same rules as the task's rollVolumes.
+func withActionCases(cases map[string]ruleCase) map[string]ruleCase {
+	all := maps.Clone(cases)
+	toAction := func(changes []string) (out []string) {
+		for _, change := range changes {
+			out = append(out, strings.Replace(change, "config: {rollVolumes:", "action: {rollVolume:", 1))
+		}
+		return out
+	}
+	for rule, c := range cases {
+		if rest, ok := strings.CutPrefix(rule, "EtcdMemberTask spec.config.rollVolumes"); ok {
+			all["EtcdMember spec.action.rollVolume"+rest] = ruleCase{
+				example: strings.Replace(c.example, "etcdmembertask", "etcdmember", 1), accepted: toAction(c.accepted), refused: toAction(c.refused),
+			}
+		}
+	}
+	return all
+}
+
 // rules are all rules of a schema: the field that each stands at, and its message.
 func rules(node *apiextensionsv1.JSONSchemaProps, path string) []string {
 	var out []string
@@ -278,6 +302,7 @@ func rules(node *apiextensionsv1.JSONSchemaProps, path string) []string {
 // message, at the field that it is about, and no other. It fails on a rule of which there is no case, and on a case of
 // which there is no rule.
 func testAPIRules(t *testing.T, s *apiServer) {
+	ruleCases := withActionCases(ruleCases)
 	var all []string
 	for kind := range kinds {
 		for _, r := range rules(schemaOf(t, kind), "") {

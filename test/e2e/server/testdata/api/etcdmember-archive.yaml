@@ -99,6 +99,7 @@ status:
   bootstrapPermitUsed: 0d3b0a5c-6a57-4f9b-8f3a-3f6e6a3f9f10
   actionPolicy:
     confirmedAt: "2026-12-01T00:00:00Z"
+    additionalTypes: [RollVolume]
     uncheckedAction: 4d1f.archive-0
   action:
     id: 4d1f.archive-1

@@ -10,6 +10,7 @@ spec:
   members:
   - name: main-0
     uid: 0d3b0a5c-6a57-4f9b-8f3a-3f6e6a3f9f10
+    notAfter: "2026-12-02T00:00:00Z"
   notAfter: "2026-12-02T00:00:00Z"
   config:
     rollVolumes:
