@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
@@ -49,6 +50,9 @@ type Planner struct {
 // Plan builds the requested task, and simulates the task on the observed state of the cluster. A refusal by a safety rule is reported in
 // the plan's End, not as an error.
 func (p Planner) Plan(ctx context.Context, c *model.Cluster, r Request) (document.TaskPlan, error) {
+	if typ, _ := task.TypeOf(r.Config); c.HasForeignMembers && !p.Local {
+		return document.TaskPlan{}, adopt.RefuseForeign(typ.Does() + " " + c.Key.Argument() + " in namespace " + c.Key.Namespace)
+	}
 	t, err := Build(c, r)
 	if err != nil {
 		return document.TaskPlan{}, err
