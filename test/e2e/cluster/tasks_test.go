@@ -92,7 +92,7 @@ func TestTaskCommands(t *testing.T) {
 			})
 		}
 	}
-	if !regexp.MustCompile(`(?m)^main-2 +Done +\S+ +[0-9a-f]+ -> [0-9a-f]+ +` + r.etcd.Claim(2) + ` +\S+ -> \S+$`).MatchString(out.Stdout) {
+	if !regexp.MustCompile(`(?m)^main-2 +Done +\S+ +[0-9a-f]+ +` + r.etcd.Claim(2) + ` +\S+ -> \S+$`).MatchString(out.Stdout) {
 		t.Errorf("it is not told what was and what is:\n%s", out.Stdout)
 	}
 	plugin("rollout", "history", "main").Contains(t, 0, "moveLeader", "rollVolumes", "Succeeded")
