@@ -87,7 +87,7 @@ func TestRestoredMembersWithoutObjects(t *testing.T) {
 	c := &model.Cluster{Key: model.Key{Kind: model.KindStatefulSet, Name: "main"}, Wanted: model.Known(3, model.SourceWorkload, time.Time{})}
 	c.Members = []model.Member{{Name: "main-0", Pod: "main-0", UID: "member"}, {Name: "main-2", Pod: "main-2"}}
 	members, err := RestoredMembers(c)
-	if got, want := fmt.Sprint(members), "[{main-0 member} {main-1 not-created-yet} {main-2 not-created-yet}]"; err != nil || got != want {
+	if got, want := fmt.Sprint(members), "[{main-0 member <nil>} {main-1 not-created-yet <nil>} {main-2 not-created-yet <nil>}]"; err != nil || got != want {
 		t.Errorf("got %s, %v; want %s", got, err, want)
 	}
 }
