@@ -201,8 +201,8 @@ spec:
                       method:
                         description: |-
                           method is how a member's data gets onto the new volume. With Copy, the old volume is copied. With Rejoin, the member rejoins the
-                          cluster with an empty volume. By default, volumes are expanded in place if possible. Otherwise the task uses Rejoin if possible, and
-                          Copy if not.
+                          cluster with an empty volume. By default, volumes are expanded in place if possible. Otherwise the task uses Copy, unless a copy
+                          might not work and the members can rejoin.
                         enum:
                         - Copy
                         - Rejoin

@@ -1,12 +1,13 @@
 package members
 
 import (
+	"time"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"time"
 )
 
 // Without access to etcd, a member is evaluated by what needs no user: the pod and, with --live, a linearizable read. The missing access is
