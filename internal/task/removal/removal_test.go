@@ -80,7 +80,7 @@ func TestNameOrID(t *testing.T) {
 		task, err := NewTask(c, given)
 		got := fmt.Sprint(err)
 		if err == nil {
-			got = fmt.Sprint(task.Spec.Members)
+			got = fmt.Sprintf("{%s %s}", task.Spec.Members[0].Name, task.Spec.Members[0].UID)
 		}
 		if !strings.Contains(got, want) {
 			t.Errorf("%q: %s, want %s", given, got, want)
