@@ -119,6 +119,11 @@ func TestRepairs(t *testing.T) {
 		"another member is in its own cluster":       {replace, func(o *observed) { o.replaces(2); o.startOwnCluster(1) }, []string{"=> Refuse", "replace main-1"}},
 
 		"other data on an old patch release": {replace, onOldPatch([]string{"main-1", "main-2"}, "main-0"), []string{done}},
+		"a lost volume on etcd 3.5.0": {replace, func(o *observed) {
+			o.replaces(1)
+			o.loseData(1)
+			o.c.Members[0].Version, o.c.Members[1].Version, o.c.Members[2].Version = live("3.5.0"), live("3.5.0"), live("3.5.0")
+		}, []string{done, "Restart them only with the newest 3.5 release"}},
 		"equal data on an old patch release": {replace, onOldPatch([]string{"main-0", "main-1", "main-2"}), []string{"=> Refuse, rule 10", "needs no repair"}},
 
 		"the only original member":                {replace, outvoted(0), []string{"=> Refuse, rule 22", "main-0 may have the only copy", "--allow-data-loss", "is rejected unless"}},

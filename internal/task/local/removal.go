@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/removal"
@@ -103,15 +102,6 @@ func (r *Runner) PlanRemoval(ctx context.Context, t *v1alpha1.EtcdMemberTask) (d
 	}
 	p := document.NewTaskPlan(t, steps, end, r.Now())
 	p.Type = string(removal.Type)
-	if facts.ByPeerURL && facts.Silent {
-		p.Notes = append(p.Notes, "the leader's metrics cannot be read. The member counts as dead because its peer URL does not respond, while the peer "+
-			"URLs of the serving members respond")
-	}
-	for _, m := range facts.Cluster.Members {
-		if defect := safety.BadRemoval(m.Version.Value); defect != "" {
-			p.Notes = append(p.Notes, defect)
-			break
-		}
-	}
+	p.Notes = append(p.Notes, facts.Notes()...)
 	return p, nil
 }

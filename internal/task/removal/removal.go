@@ -213,6 +213,20 @@ func Plan(t *v1alpha1.EtcdMemberTask, f Facts) ([]step.Step, decision.Decision) 
 	return []step.Step{first.Step, Decide(t, f).Step}, done("%s is removed, and can join again only as a new member, without its data", t.Spec.Members[0].Name)
 }
 
+// Notes returns the warnings of a plan.
+func (f Facts) Notes() (notes []string) {
+	if f.ByPeerURL && f.Silent {
+		notes = append(notes, "the leader's metrics cannot be read. The member counts as dead because its peer URL does not respond, while the peer "+
+			"URLs of the serving members respond")
+	}
+	for _, m := range f.Cluster.Members {
+		if defect := safety.BadRemoval(m.Version.Value); defect != "" {
+			return append(notes, defect)
+		}
+	}
+	return notes
+}
+
 func act(s step.Step) decision.Decision {
 	return decision.Decision{Kind: decision.KindAct, Step: s, Reason: string(s.Name), Message: s.Message}
 }

@@ -87,3 +87,15 @@ func TestNameOrID(t *testing.T) {
 		}
 	}
 }
+
+func TestNotesWarnOfBadVersion(t *testing.T) {
+	for version, want := range map[string]int{"3.5.0": 1, "3.5.1": 0, "3.4.37": 0, "": 0} {
+		c := cluster("dss")
+		c.Members[1].Version = model.Known(version, model.SourceLive, time.Now())
+		c.Members[2].Version = c.Members[1].Version
+		notes := Facts{Cluster: c, Silent: true}.Notes()
+		if got := strings.Count(strings.Join(notes, "\n"), "Restart them only with the newest 3.5 release"); got != want {
+			t.Errorf("etcd %q: the notes are %q, want %d with the way out", version, notes, want)
+		}
+	}
+}
