@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -80,6 +81,8 @@ func TestCIRoles(t *testing.T) {
 	e2e.Step(t, "each request is denied in turn", c.testDenials)
 	if e2e.Soaking() {
 		e2e.Step(t, "a task in Git runs once", c.testTaskInGit)
+		e2e.Step(t, "a killed replace is repeated", func(t *testing.T) { c.testKilledTask(t, "replace", "main-1 --soak=20s") })
+		e2e.Step(t, "a killed archive is repeated", func(t *testing.T) { c.testKilledTask(t, "archive", "main") })
 	}
 }
 
@@ -185,6 +188,7 @@ func (c *ciCluster) newAccountWithout(t *testing.T, resource string) *account {
 
 var (
 	findingLine    = regexp.MustCompile(`(?m)^  (?:CRITICAL|WARNING|NOTICE) +(\w+)`)
+	followAdvice   = regexp.MustCompile(`'kubectl etcdmember (rollout status [^']*)'`)
 	markedAsLeader = regexp.MustCompile(`(\S+) \(the leader\)`)
 )
 
@@ -289,4 +293,32 @@ func (c *ciCluster) testTaskInGit(t *testing.T) {
 	if c.etcd.Leader(t) != leader {
 		t.Error("the task has run again")
 	}
+}
+
+// testKilledTask kills a job before and after the job has created its task, and then repeats the job.
+// The repeat must do the work, or say how to follow the work.
+func (c *ciCluster) testKilledTask(t *testing.T, command, arguments string) {
+	job, line := c.newJob(t, "killed-"+command), command+" "+arguments+" --yes --timeout=10m "+e2e.Patiently
+	listTasks := func() []string {
+		return regexp.MustCompile(`main-`+command+`-\w+`).FindAllString(c.lab.Kubectl(t, "get", "etcdmembertasks", "-n", c.namespace, "-o", "name"), -1)
+	}
+	earlier := len(listTasks())
+	for want, isAfterCreation := range []bool{false, true} {
+		isCreated := false
+		r := e2e.Invocation{Kubeconfig: job.kubeconfig, KillBefore: func(r *http.Request, _ string) bool {
+			if r.Method == http.MethodPost && !r.URL.Query().Has("dryRun") && strings.HasSuffix(r.URL.Path, "/etcdmembertasks") {
+				isCreated = true
+				return !isAfterCreation
+			}
+			return isCreated
+		}}.Run(t, strings.Fields(line)...)
+		if got := len(listTasks()) - earlier; !isCreated || got != want {
+			t.Fatalf("the killed job has left %d tasks, want %d: %+v", got, want, r)
+		}
+	}
+	r := job.run(line)
+	if follow := followAdvice.FindStringSubmatch(r.Stderr); r.Code == 3 && follow != nil {
+		r = job.run(follow[1] + " --timeout=10m")
+	}
+	r.Contains(t, 0, "Succeeded")
 }

@@ -72,7 +72,7 @@ func TestRestoreAgentsFromS3(t *testing.T) {
 		return nil
 	})
 	repeated := job.run(restore)
-	follow := regexp.MustCompile(`'kubectl etcdmember (rollout status [^']*)'`).FindStringSubmatch(repeated.Stderr)
+	follow := followAdvice.FindStringSubmatch(repeated.Stderr)
 	if repeated.Code != 3 || follow == nil {
 		t.Fatal("the repeated command does not say how to follow the confirmed restore")
 	}

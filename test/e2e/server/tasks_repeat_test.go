@@ -51,7 +51,7 @@ func (s *apiServer) killAfterWrites(t *testing.T, limit int, args ...string) (is
 }
 
 // testKilledCommands kills each command after each of its writes, and repeats the command. The repeat must do the work, or say how to follow
-// the work. No controller runs, so commands that wait end with a timeout.
+// the work. No controller runs, so commands that wait end with a timeout. TestCIRoles kills replace and archive, which need members and volumes.
 func testKilledCommands(t *testing.T, s *apiServer) {
 	const task = " --yes --grant --timeout=300ms"
 	type command struct {
@@ -63,10 +63,8 @@ func testKilledCommands(t *testing.T, s *apiServer) {
 		commands = append(commands, []command{
 			{"", "adopt main", 0},
 			{"", "roll-volumes main --renew" + task, 124},
-			{"", "replace main-1" + task, 124},
 			{"", "defrag main" + task, 124},
 			{"", "move-leader main" + task, 124},
-			{"", "archive main" + task, 124},
 			{"", "upgrade main --image=registry.example/etcd:v3.7.3" + task, 124},
 			{"", "defrag main --schedule=@daily --yes --grant", 0},
 			{"adopt main", "act hold main --allow-downtime --yes --timeout=2s", 124},
@@ -92,7 +90,12 @@ func testKilledCommands(t *testing.T, s *apiServer) {
 			}
 			advised := follow.FindStringSubmatch(r.Stderr)
 			if r.Code != 3 || advised == nil {
-				t.Fatalf("%s, killed after %d writes: %+v", c.args, writes, r)
+				t.Errorf("%s, killed after %d writes: %+v", c.args, writes, r)
+				break
+			}
+			// An action is requested with one write for each of the three members.
+			if isPartial := strings.HasPrefix(c.args, "act ") && writes < 3; isPartial != strings.Contains(r.Stderr, "That action does not include") {
+				t.Errorf("%s, killed after %d writes, is wrong about the remaining members: %s", c.args, writes, r.Stderr)
 			}
 			args = strings.Fields(strings.Replace(advised[1], "rollout status", "rollout status --watch=false", 1))
 			if r := s.plugin(t, args...); r.Code == 2 || r.Stdout == "" {

@@ -42,8 +42,19 @@ func follow(m *v1alpha1.EtcdMember) advice.Command {
 	return advice.Plugin("describe", m.Name).In(m.Namespace)
 }
 
-// CheckReplaceable refuses to replace an unfinished action. It also refuses to replace a Hold, unless overwrite is true.
-func CheckReplaceable(m *v1alpha1.EtcdMember, overwrite bool) error {
+// describeOmitted names the selected members that do not have an action, in sentences to append to a message. A command that was killed
+// between its requests leaves such members.
+func describeOmitted(selected []*v1alpha1.EtcdMember, id string) string {
+	omitted := slices.DeleteFunc(slices.Clone(selected), func(m *v1alpha1.EtcdMember) bool { return m.Spec.Action != nil && m.Spec.Action.ID == id })
+	if len(omitted) == 0 {
+		return ""
+	}
+	return ". That action does not include " + plural.Enumerate(Names(omitted)) + ". Afterwards, repeat this command for what remains"
+}
+
+// CheckReplaceable refuses to replace the unfinished action of one of the selected members. It also refuses to replace a Hold, unless
+// overwrite is true.
+func CheckReplaceable(m *v1alpha1.EtcdMember, selected []*v1alpha1.EtcdMember, overwrite bool) error {
 	switch asked := m.Spec.Action; {
 	case asked == nil:
 	case !action.Finished(asked, m.Status.Action):
@@ -51,8 +62,8 @@ func CheckReplaceable(m *v1alpha1.EtcdMember, overwrite bool) error {
 		if IsHeld(m) {
 			releases = ", which also lets the member start"
 		}
-		return failure.Refusef("%s has the unfinished action %s (%s), so nothing was changed. Follow that action with %s, or withdraw it with %s%s",
-			m.Name, asked.ID, asked.Type, follow(m).Quoted(), Clear(m).Quoted(), releases)
+		return failure.Refusef("%s has the unfinished action %s (%s), so nothing was changed. Follow that action with %s, or withdraw it with %s%s%s",
+			m.Name, asked.ID, asked.Type, follow(m).Quoted(), Clear(m).Quoted(), releases, describeOmitted(selected, asked.ID))
 	case HasHold(m) && !overwrite:
 		return failure.Refusef("%s is held by action %s, so nothing was changed. To run the action while the member stays stopped, add --overwrite. "+
 			"To let the member start, run %s", m.Name, asked.ID, Clear(m).Quoted())

@@ -74,9 +74,22 @@ func TestCheckReplaceable(t *testing.T) {
 		{v1alpha1.MemberActionHold, v1alpha1.OutcomeSucceeded, true, false},
 		{v1alpha1.MemberActionHold, v1alpha1.OutcomeInProgress, true, true},
 	} {
-		if err := CheckReplaceable(withAction("main-0", c.typ, c.state), c.overwrite); failure.IsRefused(err) != c.isRefused {
+		if err := CheckReplaceable(withAction("main-0", c.typ, c.state), nil, c.overwrite); failure.IsRefused(err) != c.isRefused {
 			t.Errorf("%+v: got %v", c, err)
 		}
+	}
+}
+
+func TestRefusalNamesOmittedMembers(t *testing.T) {
+	running, done := withAction("main-0", v1alpha1.MemberActionVerify, ""), withAction("main-1", v1alpha1.MemberActionVerify, v1alpha1.OutcomeSucceeded)
+	earlier := withAction("main-2", v1alpha1.MemberActionVerify, v1alpha1.OutcomeSucceeded)
+	earlier.Spec.Action.ID = "earlier"
+	selected := []*v1alpha1.EtcdMember{running, done, earlier, newMember("main-3")}
+	if err := CheckReplaceable(running, selected, false); !strings.Contains(fmt.Sprint(err), "does not include main-2 and main-3.") {
+		t.Errorf("some members have no request: got %v", err)
+	}
+	if err := CheckReplaceable(running, selected[:2], false); err == nil || strings.Contains(err.Error(), "does not include") {
+		t.Errorf("all members have the request: got %v", err)
 	}
 }
 
