@@ -80,8 +80,8 @@ func (o *Installer) checkSchedules(ctx context.Context, outcome string) error {
 }
 
 // namespacesWithCheckedSchedules returns the namespaces in which the controller already runs schedules. It returns nil for all namespaces.
-// An interrupted command may have recorded a limit that the controller does not have yet, so the Deployment is asked. Without a
-// Deployment, the policy for schedules is asked.
+// An interrupted command may have recorded a limit that the controller does not have yet, so the function reads the Deployment.
+// Without a Deployment, the function reads the policy for schedules.
 func (o *Installer) namespacesWithCheckedSchedules() (checked []string) {
 	for _, item := range o.items { // The Deployment comes after the policies.
 		switch {

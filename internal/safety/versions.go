@@ -47,7 +47,7 @@ func BadDefragmentation(version string) string {
 // BadRemoval says what the removal of a member does to the other members with a version of etcd, and names the way out. It returns an empty
 // string if no defect is known.
 //
-// etcd 3.5.0 loads the current member list at its start, and then panics when it replays the removal from the WAL (etcd#13466). That happens
+// etcd 3.5.0 loads the current member list at its start, and then panics while replaying the removal from the WAL (etcd#13466). That happens
 // if the member's last raft snapshot is older than the removal. The defect does not forbid a repair, because 3.5.1 starts on the same data.
 func BadRemoval(version string) string {
 	if semver.Compare("v"+version, "v3.5.0") != 0 {

@@ -338,11 +338,7 @@ func (f *fileSink) reportSkipped(skipped []*savedLog, why string) {
 	if files = slices.Compact(files); len(files) == 0 {
 		return
 	}
-	subject := files[0]
-	if len(files) > 1 {
-		subject += " and " + plural.Of(len(files)-1, "other log")
-	}
-	f.set.problem(subject, errors.New("skipped, because "+why+logs.WorstLine(entries)))
+	f.set.problem(plural.FirstOf(len(files), files[0], "log"), errors.New("skipped, because "+why+logs.WorstLine(entries)))
 }
 
 // isMeant reports whether the user expects a log to be evaluated. Dumps and bundles have the logs of all pods, most of which are unrelated.

@@ -149,16 +149,13 @@ func (r *reader) summarize(name string, found bool) error {
 		r.sink.Problem(damaged.first.subject, fmt.Errorf("the file %w%s", damaged.first.predicate, others), true)
 	}
 	if ignored := r.tree.ignored; ignored.n > 0 {
-		subject := ignored.first.subject
-		if ignored.n > 1 {
-			subject += " and " + plural.Of(ignored.n-1, "other file")
-		}
+		subject := plural.FirstOf(ignored.n, ignored.first.subject, "file")
 		r.sink.Problem(subject, errors.New("skipped: the format is not recognized. To read a log with such a name, pass the file directly to -f"), false)
 	}
 	if skipped.n == 1 {
 		r.sink.Problem(skipped.first.subject, errors.New("skipped: the file has no Kubernetes objects"), false)
 	} else if skipped.n > 1 {
-		r.sink.Problem(skipped.first.subject+" and "+plural.Of(skipped.n-1, "other file"), errors.New("skipped: the files have no Kubernetes objects"), false)
+		r.sink.Problem(plural.FirstOf(skipped.n, skipped.first.subject, "file"), errors.New("skipped: the files have no Kubernetes objects"), false)
 	}
 	return nil
 }

@@ -152,6 +152,7 @@ func (b *builder) check(c check) {
 	m := &b.Members[i]
 	l := &m.Live.Value
 	m.Live.Source, l.Endpoint, l.Reached = model.SourceLive, c.endpoint, true
+	clientFault := c.findClientFault()
 	switch alarm, _ := logs.Alarm(c.err); {
 	case c.err == "":
 		if earlier := joinErrors(l.Err, l.ServeErr); earlier != "" && earlier != noLeader {
@@ -165,13 +166,13 @@ func (b *builder) check(c check) {
 		}
 	case strings.Contains(c.err, "not supported for learner"):
 		l.Learner = true
-	case c.findClientFault() != "" && (l.Serves || m.DBSize.Known()):
+	case clientFault != "" && (l.Serves || m.DBSize.Known()):
 		// Another command has reached the member, so this failure says nothing about the member.
 		b.Problems = append(b.Problems, model.Problem{Subject: c.endpoint, Err: errors.New("a query failed on the client's side, and is not used: " + c.describe())})
 	case m.DBSize.Known(), strings.Contains(c.err, "no leader"):
 		l.Serves, l.ServeErr = false, joinErrors(l.ServeErr, c.describe())
-	case c.findClientFault() != "":
-		l.Serves, l.NotAsked, l.Err, l.Cure = false, true, joinErrors(l.Err, c.describe()), c.findClientFault()
+	case clientFault != "":
+		l.Serves, l.NotAsked, l.Err, l.Cure = false, true, joinErrors(l.Err, c.describe()), clientFault
 	default:
 		l.Serves, l.Err = false, joinErrors(l.Err, c.describe())
 	}

@@ -29,7 +29,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// reconciler sets and removes the finalizer of one namespace's RoleBinding. It does not read the cache, which may lack a task.
+// reconciler sets and removes the finalizer of one namespace's RoleBinding. The reconciler does not read the cache, which may lack a task.
 type reconciler struct {
 	live   client.Reader
 	client client.Client
@@ -44,7 +44,7 @@ func Setup(mgr manager.Manager, namespaces []string) error {
 	needChanged := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return needsController(*e.ObjectOld.(*v1alpha1.EtcdMemberTask)) != needsController(*e.ObjectNew.(*v1alpha1.EtcdMemberTask))
 	}}
-	// The previous controller may have stopped after the last task was gone, and before it removed the finalizer.
+	// The previous controller may have stopped after the last task was gone, and before removing the finalizer.
 	atStart := source.TypedFunc[string](func(_ context.Context, queue workqueue.TypedRateLimitingInterface[string]) error {
 		for _, namespace := range namespaces {
 			queue.Add(namespace)

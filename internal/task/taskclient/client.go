@@ -44,11 +44,12 @@ func (c Client) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstru
 	created, err := c.in(t.Namespace).Create(ctx, obj, metav1.CreateOptions{
 		FieldManager: c.FieldManager, DryRun: c.DryRun.Options(), FieldValidation: metav1.FieldValidationStrict,
 	})
-	switch {
-	case err == nil:
+	if err == nil {
 		return created, nil
-	case kubeapi.NamespaceDenial(err) != "":
-		return nil, failure.Refusef("no task was created, because %s", kubeapi.NamespaceDenial(err))
+	}
+	switch denial := kubeapi.NamespaceDenial(err); {
+	case denial != "":
+		return nil, failure.Refusef("no task was created, because %s", denial)
 	case (ctx.Err() != nil || kubeapi.Unanswered(err)) && c.DryRun == kubeapi.DryRunNone:
 		return nil, fmt.Errorf("%w: %w; %s", ErrMayExist, err, SeeHistory(t))
 	case apierrors.IsBadRequest(err) && t.Spec.CompareFirst != nil:

@@ -14,6 +14,14 @@ func Of[N ~int | ~int32 | ~int64](n N, noun string) string {
 	return fmt.Sprintf("%d %ss", n, noun)
 }
 
+// FirstOf names a group of n items by its first item, like "a.log and 2 other logs".
+func FirstOf(n int, first, noun string) string {
+	if n == 1 {
+		return first
+	}
+	return first + " and " + Of(n-1, "other "+noun)
+}
+
 // Enumerate joins words like "a, b and c".
 func Enumerate(words []string) string {
 	switch n := len(words); n {

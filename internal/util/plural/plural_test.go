@@ -9,3 +9,11 @@ func TestOf(t *testing.T) {
 		}
 	}
 }
+
+func TestFirstOf(t *testing.T) {
+	for n, want := range map[int]string{1: "a.log", 2: "a.log and 1 other log", 3: "a.log and 2 other logs"} {
+		if got := FirstOf(n, "a.log", "log"); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -116,7 +116,7 @@ func (rp *Replacement) Replace(members ...model.Member) advice.Steps {
 		return advice.Lead(". The replace command cannot be used, because "+why+". Do not delete any other pod. Follow these steps instead", rp.rejoinPodByHand(m).That(advice.DiscardsData))
 	}
 	first, flags := rp.listReplacePrerequisites(m), ""
-	// The member may still run on its unreachable node. With --fenced, the user confirms that it does not.
+	// The member may still run on its unreachable node. With --fenced, the user confirms that the member has stopped.
 	if failed.has(v1alpha1.TaskReasonNotFenced) {
 		first, flags = append(first, "make sure that the machine is off"), " --fenced"
 	}
