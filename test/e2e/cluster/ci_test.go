@@ -81,8 +81,7 @@ func TestCIRoles(t *testing.T) {
 	e2e.Step(t, "each request is denied in turn", c.testDenials)
 	if e2e.Soaking() {
 		e2e.Step(t, "a task in Git runs once", c.testTaskInGit)
-		e2e.Step(t, "a killed replace is repeated", func(t *testing.T) { c.testKilledTask(t, "replace", "main-1 --soak=20s") })
-		e2e.Step(t, "a killed archive is repeated", func(t *testing.T) { c.testKilledTask(t, "archive", "main") })
+		e2e.Step(t, "a killed replace is repeated", c.testKilledReplace)
 	}
 }
 
@@ -295,14 +294,12 @@ func (c *ciCluster) testTaskInGit(t *testing.T) {
 	}
 }
 
-// testKilledTask kills a job before and after the job has created its task, and then repeats the job.
-// The repeat must do the work, or say how to follow the work.
-func (c *ciCluster) testKilledTask(t *testing.T, command, arguments string) {
-	job, line := c.newJob(t, "killed-"+command), command+" "+arguments+" --yes --timeout=10m "+e2e.Patiently
-	listTasks := func() []string {
-		return regexp.MustCompile(`main-`+command+`-\w+`).FindAllString(c.lab.Kubectl(t, "get", "etcdmembertasks", "-n", c.namespace, "-o", "name"), -1)
+// testKilledReplace kills a job before and after the job has created its task. Together, the jobs must replace the member exactly once.
+func (c *ciCluster) testKilledReplace(t *testing.T) {
+	job, replace := c.newJob(t, "killed"), "replace main-1 --yes --soak=20s --timeout=10m "+e2e.Patiently
+	countTasks := func() int {
+		return strings.Count(c.lab.Kubectl(t, "get", "etcdmembertasks", "-n", c.namespace, "-o", "name"), "main-replace-")
 	}
-	earlier := len(listTasks())
 	for want, isAfterCreation := range []bool{false, true} {
 		isCreated := false
 		r := e2e.Invocation{Kubeconfig: job.kubeconfig, KillBefore: func(r *http.Request, _ string) bool {
@@ -311,14 +308,18 @@ func (c *ciCluster) testKilledTask(t *testing.T, command, arguments string) {
 				return !isAfterCreation
 			}
 			return isCreated
-		}}.Run(t, strings.Fields(line)...)
-		if got := len(listTasks()) - earlier; !isCreated || got != want {
+		}}.Run(t, strings.Fields(replace)...)
+		if got := countTasks(); !isCreated || got != want {
 			t.Fatalf("the killed job has left %d tasks, want %d: %+v", got, want, r)
 		}
 	}
-	r := job.run(line)
-	if follow := followAdvice.FindStringSubmatch(r.Stderr); r.Code == 3 && follow != nil {
-		r = job.run(follow[1] + " --timeout=10m")
+	repeated := job.run(replace)
+	follow := followAdvice.FindStringSubmatch(repeated.Stderr)
+	if repeated.Code != 3 || follow == nil {
+		t.Fatal("the repeated command does not say how to follow the task")
 	}
-	r.Contains(t, 0, "Succeeded")
+	job.run(follow[1]+" --timeout=10m").Contains(t, 0, "Succeeded")
+	if got := countTasks(); got != 1 {
+		t.Errorf("the jobs have created %d tasks, want 1", got)
+	}
 }

@@ -51,7 +51,7 @@ func (s *apiServer) killAfterWrites(t *testing.T, limit int, args ...string) (is
 }
 
 // testKilledCommands kills each command after each of its writes, and repeats the command. The repeat must do the work, or say how to follow
-// the work. No controller runs, so commands that wait end with a timeout. TestCIRoles kills replace and archive, which need members and volumes.
+// the work. No controller runs, so commands that wait end with a timeout. TestCIRoles kills replace, which needs running members.
 func testKilledCommands(t *testing.T, s *apiServer) {
 	const task = " --yes --grant --timeout=300ms"
 	type command struct {
@@ -65,6 +65,7 @@ func testKilledCommands(t *testing.T, s *apiServer) {
 			{"", "roll-volumes main --renew" + task, 124},
 			{"", "defrag main" + task, 124},
 			{"", "move-leader main" + task, 124},
+			{"", "archive main" + task, 124},
 			{"", "upgrade main --image=registry.example/etcd:v3.7.3" + task, 124},
 			{"", "defrag main --schedule=@daily --yes --grant", 0},
 			{"adopt main", "act hold main --allow-downtime --yes --timeout=2s", 124},
@@ -78,6 +79,13 @@ func testKilledCommands(t *testing.T, s *apiServer) {
 		for writes, isKilled := 1, true; isKilled; writes++ {
 			ns := rollable(t, s, fmt.Sprintf("killed-%d-%d", i, writes), withTLS("main-tls"))
 			s.kubectl(t, t.TempDir(), "delete", "etcdmembers", "main-1", "main-2", "-n", ns).Contains(t, 0)
+			if strings.HasPrefix(c.args, "archive") {
+				for member := range 3 {
+					claim := fmt.Sprint("data-main-", member)
+					s.merge(t, ns, claimResource, claim, fmt.Sprintf(`{"spec":{"volumeName":"%s-%d"}}`, ns, member))
+					s.merge(t, ns, claimResource, claim, `{"status":{"phase":"Bound"}}`, "status")
+				}
+			}
 			for before := range strings.SplitSeq(c.before, "; ") {
 				s.plugin(t, append(strings.Fields(before), "-n", ns)...)
 			}
