@@ -161,7 +161,7 @@ func (s *archiveSet) archives(namespace string) []model.Archive {
 		all = append(all, s.snapshot(&s.snapshots[i]))
 	}
 	if s.volumesUnlisted {
-		all = append(all, s.archivesFromTasks()...)
+		all = s.addArchivesFromTasks(all)
 	}
 	for i := range all {
 		for j := range s.tasks {
@@ -304,15 +304,21 @@ func (s *archiveSet) snapshot(o *volumeSnapshotObject) model.Archive {
 	return a
 }
 
-// archivesFromTasks returns the archives that tasks have recorded. These archives may have been deleted since.
-func (s *archiveSet) archivesFromTasks() []model.Archive {
-	var all []model.Archive
+// addArchivesFromTasks adds the archives that only tasks have recorded. These archives may have been deleted since. If several tasks have
+// kept the same volume, the latest record counts.
+func (s *archiveSet) addArchivesFromTasks(all []model.Archive) []model.Archive {
+	listed := len(all)
 	for i := range s.tasks {
 		t := &s.tasks[i]
 		for _, kept := range t.Status.Value.Archives.Value {
 			a := model.Archive{Name: kept.Value.Location.Value, State: model.ArchiveUnknown, Recorded: true, Cluster: model.Key{Namespace: t.Metadata.Namespace.Value}}
 			setArchiveTask(&a, t, kept.Value.Member.Value, time.Time(kept.Value.Created.Value))
-			all = append(all, a)
+			switch at := slices.IndexFunc(all, func(b model.Archive) bool { return b.Name == a.Name && b.Cluster.Namespace == a.Cluster.Namespace }); {
+			case at < 0:
+				all = append(all, a)
+			case at >= listed && a.Time.After(all[at].Time):
+				all[at] = a
+			}
 		}
 	}
 	return all

@@ -2,6 +2,8 @@ package source
 
 import (
 	"encoding/json"
+	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -52,5 +54,28 @@ func TestArchiveAwaited(t *testing.T) {
 		if all := set.archives("ns"); len(all) != 1 || (safety.DeleteArchive(all[0]) != nil) != test.refused {
 			t.Errorf("%s: the archives are %+v, want a refusal: %t", name, all, test.refused)
 		}
+	}
+}
+
+// TestArchivesFromTasksAreListedOnce reads archives as a user who cannot list PersistentVolumes.
+func TestArchivesFromTasksAreListedOnce(t *testing.T) {
+	task := func(name, location string, hour int) string {
+		return fmt.Sprintf(`{"metadata": {"namespace": "ns", "name": %q}, "spec": {"clusterRef": {"kind": "StatefulSet", "name": "e"}},
+			"status": {"archives": [{"member": "e-0", "location": %q, "createdAt": "2026-01-01T%02d:00:00Z"}]}}`, name, location, hour)
+	}
+	set := archiveSet{volumesUnlisted: true}
+	tasks := "[" + task("first", "pvc-1", 1) + "," + task("last", "pvc-1", 3) + "," + task("between", "pvc-1", 2) + "," + task("snapshot", "snap-1", 4) + "]"
+	if err := json.Unmarshal([]byte(tasks), &set.tasks); err != nil {
+		t.Fatal(err)
+	}
+	if err := json.Unmarshal([]byte(`[{"metadata": {"namespace": "ns", "name": "snap-1"}, "status": {"readyToUse": true}}]`), &set.snapshots); err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, a := range set.archives("ns") {
+		got = append(got, fmt.Sprint(a.Name, "/", a.State, "/", a.Task))
+	}
+	if want := []string{"snap-1/Kept/", "pvc-1/Unknown/last"}; !slices.Equal(got, want) {
+		t.Errorf("the archives are %v, want %v", got, want)
 	}
 }
