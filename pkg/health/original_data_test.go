@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -149,11 +150,12 @@ func TestSurvivorOrArchive(t *testing.T) {
 		"archived on request":        {model.Archive{}, "--from archive=old", "file="},
 		"left by an earlier release": {model.Archive{MemberID: "a1"}, "may be in archive old", "--from"},
 		"of a replaced member":       {model.Archive{MemberID: "a1", Replaced: true}, "plan restore sts/main", "archive old"},
+		"known only from a task":     {model.Archive{State: model.ArchiveUnknown}, "may be in archive old", "--from"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := foundedAgo(20*time.Minute, hangs(0, ""), hangs(1, ""), hangs(2, ""), recreated(30*time.Second, 1, 2))
 			a := test.archive
-			a.Name, a.State, a.Cluster, a.Member = "old", model.ArchiveKept, c.Key, c.Members[1].Name
+			a.Name, a.State, a.Cluster, a.Member = "old", cmp.Or(a.State, model.ArchiveKept), c.Key, c.Members[1].Name
 			c.Archives = []model.Archive{a}
 			wantAdvice(t, Judge(c, Options{Now: now}), test.not, test.want)
 		})

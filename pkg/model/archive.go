@@ -70,6 +70,9 @@ type Archive struct {
 	NFS bool
 }
 
+// IsUnread reports whether only a task's status names the archive, because the caller could not read the archive's own object.
+func (a Archive) IsUnread() bool { return a.State == ArchiveUnknown && a.UID == "" }
+
 // ArchivedData describes the data that a pod has read from an archived volume.
 type ArchivedData struct {
 	// Sound is true if etcd can start with the data, so that a restore can use the data too. Otherwise Problem gives the reason.

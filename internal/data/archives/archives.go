@@ -34,7 +34,7 @@ const deletionTimeout = time.Minute
 // Deletable returns the reason why an archive must not be deleted. It returns nil if the archive may be deleted.
 func Deletable(a model.Archive) error {
 	switch shared := safety.DeleteArchive(a); {
-	case a.State == model.ArchiveUnknown && a.UID == "":
+	case a.IsUnread():
 		return failure.Refusef("%s is not deleted: the archive is known only from its task, and you lack permission to read the archive. "+
 			"PersistentVolumes are cluster-scoped, so have an administrator run '%s'", a.Name, advice.Plugin("archive prune", a.Cluster.Name).In(a.Cluster.Namespace).With("--older-than AGE"))
 	case a.State != model.ArchiveKept && a.State != model.ArchiveFailed && a.State != model.ArchiveUnknown:

@@ -71,7 +71,7 @@ func Keep(a model.Archive, volumes map[string]model.Archive, owner Owner, before
 		return "too young"
 	case a.NeededBy != "":
 		return "an unfinished task names the archive"
-	case a.State == model.ArchiveUnknown && a.UID == "":
+	case a.IsUnread():
 		return "you may not read the volume; have an administrator run this command"
 	case Deletable(a) != nil:
 		return "the archive needs a manual step, which 'archive delete' names"

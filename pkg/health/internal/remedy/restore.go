@@ -116,10 +116,11 @@ func LocateSnapshots(s model.SnapshotSchedule) string {
 const fromArchive = "--from archive="
 
 // isLeftBehind reports whether the member has probably continued after the archive was made, so that other data is likely to be newer. Only a task that
-// gives the member another volume records the member's ID. A cluster that was scaled in has also continued.
+// gives the member another volume records the member's ID. A cluster that was scaled in has also continued. An unread archive counts too,
+// because most archives are left behind, and the restore itself reads the records.
 func (rs *Restoration) isLeftBehind(a model.Archive) bool {
 	isScaledIn := rs.Cluster.Wanted.Or(0) > 0 && !rs.Cluster.IsDesired(strings.TrimPrefix(a.Member, rs.Cluster.MemberPrefix+"-"))
-	return a.Successor != "" || a.MemberID != "" || isScaledIn
+	return a.Successor != "" || a.MemberID != "" || isScaledIn || a.IsUnread()
 }
 
 // findArchives returns the archives that may have newer data than the members, and a sentence that names them. Both are empty if there is no such
