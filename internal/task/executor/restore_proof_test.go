@@ -42,6 +42,9 @@ func TestRestoreIsProven(t *testing.T) {
 		"no password": {
 			answers(func(m *model.Member) { m.Live.Value.Err, m.Live.Value.Refused = "user name is empty", true }), v1alpha1.TaskReasonNotVerified, "user name is empty",
 		},
+		"a member serves, and its status fails": {
+			answers(func(m *model.Member) { m.Live.Value.Err = "the status has timed out" }), v1alpha1.TaskReasonNotVerified, "the status has timed out",
+		},
 		"a name is missing in the certificate": {
 			answers(func(m *model.Member) {
 				m.Live.Value = model.Live{Err: "x509", Endpoint: "e", NotAsked: true, Reached: true}
