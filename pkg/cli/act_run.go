@@ -103,10 +103,8 @@ func (o *actOptions) keepHolds(targets []request.Target, w *actionFollower) (rem
 
 // check refuses a request that would replace an action unasked, or that would cost the cluster its quorum.
 func (o *actOptions) check(ctx context.Context, t request.Target) error {
-	for _, m := range t.Members {
-		if err := request.CheckReplaceable(m, t.Members, o.overwrite); err != nil {
-			return err
-		}
+	if err := request.CheckReplaceable(t, o.overwrite); err != nil {
+		return err
 	}
 	if o.kind.typ != v1alpha1.MemberActionHold || o.allowDowntime {
 		return nil

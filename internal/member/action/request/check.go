@@ -52,21 +52,23 @@ func describeOmitted(selected []*v1alpha1.EtcdMember, id string) string {
 	return ". That action does not include " + plural.Enumerate(Names(omitted)) + ". Afterwards, repeat this command for what remains"
 }
 
-// CheckReplaceable refuses to replace the unfinished action of one of the selected members. It also refuses to replace a Hold, unless
-// overwrite is true.
-func CheckReplaceable(m *v1alpha1.EtcdMember, selected []*v1alpha1.EtcdMember, overwrite bool) error {
-	switch asked := m.Spec.Action; {
-	case asked == nil:
-	case !action.Finished(asked, m.Status.Action):
-		releases := ""
-		if IsHeld(m) {
-			releases = ", which also lets the member start"
+// CheckReplaceable refuses to replace the unfinished action of any selected member. It also refuses to replace a Hold, unless overwrite is
+// true.
+func CheckReplaceable(t Target, overwrite bool) error {
+	for _, m := range t.Members {
+		switch asked := m.Spec.Action; {
+		case asked == nil:
+		case !action.Finished(asked, m.Status.Action):
+			releases := ""
+			if IsHeld(m) {
+				releases = ", which also lets the member start"
+			}
+			return failure.Refusef("%s has the unfinished action %s (%s), so nothing was changed. Follow that action with %s, or withdraw it with %s%s%s",
+				m.Name, asked.ID, asked.Type, follow(m).Quoted(), Clear(m).Quoted(), releases, describeOmitted(t.Members, asked.ID))
+		case HasHold(m) && !overwrite:
+			return failure.Refusef("%s is held by action %s, so nothing was changed. To run the action while the member stays stopped, add --overwrite. "+
+				"To let the member start, run %s", m.Name, asked.ID, Clear(m).Quoted())
 		}
-		return failure.Refusef("%s has the unfinished action %s (%s), so nothing was changed. Follow that action with %s, or withdraw it with %s%s%s",
-			m.Name, asked.ID, asked.Type, follow(m).Quoted(), Clear(m).Quoted(), releases, describeOmitted(selected, asked.ID))
-	case HasHold(m) && !overwrite:
-		return failure.Refusef("%s is held by action %s, so nothing was changed. To run the action while the member stays stopped, add --overwrite. "+
-			"To let the member start, run %s", m.Name, asked.ID, Clear(m).Quoted())
 	}
 	return nil
 }

@@ -74,7 +74,8 @@ func TestCheckReplaceable(t *testing.T) {
 		{v1alpha1.MemberActionHold, v1alpha1.OutcomeSucceeded, true, false},
 		{v1alpha1.MemberActionHold, v1alpha1.OutcomeInProgress, true, true},
 	} {
-		if err := CheckReplaceable(withAction("main-0", c.typ, c.state), nil, c.overwrite); failure.IsRefused(err) != c.isRefused {
+		target := Target{Members: []*v1alpha1.EtcdMember{newMember("main-0"), withAction("main-1", c.typ, c.state)}}
+		if err := CheckReplaceable(target, c.overwrite); failure.IsRefused(err) != c.isRefused {
 			t.Errorf("%+v: got %v", c, err)
 		}
 	}
@@ -85,10 +86,10 @@ func TestRefusalNamesOmittedMembers(t *testing.T) {
 	earlier := withAction("main-2", v1alpha1.MemberActionVerify, v1alpha1.OutcomeSucceeded)
 	earlier.Spec.Action.ID = "earlier"
 	selected := []*v1alpha1.EtcdMember{running, done, earlier, newMember("main-3")}
-	if err := CheckReplaceable(running, selected, false); !strings.Contains(fmt.Sprint(err), "does not include main-2 and main-3.") {
+	if err := CheckReplaceable(Target{Members: selected}, false); !strings.Contains(fmt.Sprint(err), "does not include main-2 and main-3.") {
 		t.Errorf("some members have no request: got %v", err)
 	}
-	if err := CheckReplaceable(running, selected[:2], false); err == nil || strings.Contains(err.Error(), "does not include") {
+	if err := CheckReplaceable(Target{Members: selected[:2]}, false); err == nil || strings.Contains(err.Error(), "does not include") {
 		t.Errorf("all members have the request: got %v", err)
 	}
 }
