@@ -307,7 +307,6 @@ func (s *archiveSet) snapshot(o *volumeSnapshotObject) model.Archive {
 // addArchivesFromTasks adds the archives that only tasks have recorded. These archives may have been deleted since. If several tasks have
 // kept the same volume, the latest record counts.
 func (s *archiveSet) addArchivesFromTasks(all []model.Archive) []model.Archive {
-	listed := len(all)
 	for i := range s.tasks {
 		t := &s.tasks[i]
 		for _, kept := range t.Status.Value.Archives.Value {
@@ -316,7 +315,7 @@ func (s *archiveSet) addArchivesFromTasks(all []model.Archive) []model.Archive {
 			switch at := slices.IndexFunc(all, func(b model.Archive) bool { return b.Name == a.Name && b.Cluster.Namespace == a.Cluster.Namespace }); {
 			case at < 0:
 				all = append(all, a)
-			case at >= listed && a.Time.After(all[at].Time):
+			case all[at].IsUnread() && a.Time.After(all[at].Time):
 				all[at] = a
 			}
 		}
