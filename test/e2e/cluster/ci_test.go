@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -300,17 +299,10 @@ func (c *ciCluster) testKilledReplace(t *testing.T) {
 	countTasks := func() int {
 		return strings.Count(c.lab.Kubectl(t, "get", "etcdmembertasks", "-n", c.namespace, "-o", "name"), "main-replace-")
 	}
-	for want, isAfterCreation := range []bool{false, true} {
-		isCreated := false
-		r := e2e.Invocation{Kubeconfig: job.kubeconfig, KillBefore: func(r *http.Request, _ string) bool {
-			if r.Method == http.MethodPost && !r.URL.Query().Has("dryRun") && strings.HasSuffix(r.URL.Path, "/etcdmembertasks") {
-				isCreated = true
-				return !isAfterCreation
-			}
-			return isCreated
-		}}.Run(t, strings.Fields(replace)...)
-		if got := countTasks(); !isCreated || got != want {
-			t.Fatalf("the killed job has left %d tasks, want %d: %+v", got, want, r)
+	for want, at := range []killPoint{beforeCreation, afterCreation} {
+		job.kill(strings.Fields(replace), at)
+		if got := countTasks(); got != want {
+			t.Fatalf("the killed job has left %d tasks, want %d", got, want)
 		}
 	}
 	repeated := job.run(replace)

@@ -164,32 +164,3 @@ func (a *account) allowBucket(endpoint string) {
 		a.lab.Kubectl(a.t, "create", "rolebinding", a.namespace+"-"+role, "-n", namespace, "--clusterrole="+role, "--serviceaccount="+a.namespace+":"+a.name)
 	}
 }
-
-// killPoint reports whether to kill a restore before a request. The arguments say what the command has sent before.
-type killPoint func(r *http.Request, body string, isCreated, isConfirmed bool) bool
-
-func afterCreation(_ *http.Request, _ string, isCreated, _ bool) bool { return isCreated }
-
-func beforeUpload(r *http.Request, _ string, isCreated, _ bool) bool {
-	return isCreated && strings.HasSuffix(r.URL.Path, "/portforward")
-}
-
-func beforeConfirmation(_ *http.Request, body string, _, _ bool) bool {
-	return strings.Contains(body, `"finish":true`)
-}
-
-// killRestore runs a restore, which must get as far as the point where it is killed.
-func (a *account) killRestore(args []string, at killPoint) {
-	a.t.Helper()
-	var isCreated, isConfirmed, isKilled bool
-	r := e2e.Invocation{Kubeconfig: a.kubeconfig, KillBefore: func(r *http.Request, body string) bool {
-		isKilled = at(r, body, isCreated, isConfirmed)
-		isWrite := r.Method == http.MethodPost && !r.URL.Query().Has("dryRun")
-		isCreated = isCreated || (isWrite && strings.HasSuffix(r.URL.Path, "/etcdmembertasks"))
-		isConfirmed = isConfirmed || strings.Contains(body, `"finish":true`)
-		return isKilled
-	}}.Run(a.t, args...)
-	if a.t.Logf("killed (%t):\n%s", isKilled, r.Stderr); !isKilled || !strings.Contains(r.Stderr, "created. The task reads") {
-		a.t.Fatalf("the restore has ended with exit code %d before it was killed", r.Code)
-	}
-}

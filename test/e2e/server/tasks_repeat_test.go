@@ -57,21 +57,23 @@ func testKilledCommands(t *testing.T, s *apiServer) {
 	type command struct {
 		before, args string
 		code         int
+		// needsVolumes is true if the command refuses PVCs that are not bound.
+		needsVolumes bool
 	}
-	commands := []command{{"", "roll-pods main" + task, 124}, {"adopt main", "act verify main --timeout=2s", 124}}
+	commands := []command{{args: "roll-pods main" + task, code: 124}, {before: "adopt main", args: "act verify main --timeout=2s", code: 124}}
 	if e2e.Soaking() {
 		commands = append(commands, []command{
-			{"", "adopt main", 0},
-			{"", "roll-volumes main --renew" + task, 124},
-			{"", "defrag main" + task, 124},
-			{"", "move-leader main" + task, 124},
-			{"", "archive main" + task, 124},
-			{"", "upgrade main --image=registry.example/etcd:v3.7.3" + task, 124},
-			{"", "defrag main --schedule=@daily --yes --grant", 0},
-			{"adopt main", "act hold main --allow-downtime --yes --timeout=2s", 124},
-			{"adopt main", "act roll-volume main --renew --yes --timeout=2s", 124},
-			{"adopt main; act verify main --timeout=1s", "act clear main --yes --timeout=1s", 0},
-			{"roll-pods main --yes --grant --wait=false", "rollout abort main --yes --wait=false", 0},
+			{args: "adopt main"},
+			{args: "roll-volumes main --renew" + task, code: 124},
+			{args: "defrag main" + task, code: 124},
+			{args: "move-leader main" + task, code: 124},
+			{args: "archive main" + task, code: 124, needsVolumes: true},
+			{args: "upgrade main --image=registry.example/etcd:v3.7.3" + task, code: 124},
+			{args: "defrag main --schedule=@daily --yes --grant"},
+			{before: "adopt main", args: "act hold main --allow-downtime --yes --timeout=2s", code: 124},
+			{before: "adopt main", args: "act roll-volume main --renew --yes --timeout=2s", code: 124},
+			{before: "adopt main; act verify main --timeout=1s", args: "act clear main --yes --timeout=1s"},
+			{before: "roll-pods main --yes --grant --wait=false", args: "rollout abort main --yes --wait=false"},
 		}...)
 	}
 	follow := regexp.MustCompile(`Follow that \w+ with 'kubectl etcdmember ([^']+)'`)
@@ -79,7 +81,7 @@ func testKilledCommands(t *testing.T, s *apiServer) {
 		for writes, isKilled := 1, true; isKilled; writes++ {
 			ns := rollable(t, s, fmt.Sprintf("killed-%d-%d", i, writes), withTLS("main-tls"))
 			s.kubectl(t, t.TempDir(), "delete", "etcdmembers", "main-1", "main-2", "-n", ns).Contains(t, 0)
-			if strings.HasPrefix(c.args, "archive") {
+			if c.needsVolumes {
 				for member := range 3 {
 					claim := fmt.Sprint("data-main-", member)
 					s.merge(t, ns, claimResource, claim, fmt.Sprintf(`{"spec":{"volumeName":"%s-%d"}}`, ns, member))
