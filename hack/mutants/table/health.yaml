@@ -56,3 +56,31 @@ mutants:
   new: 'if r.mayChangeTemplate && false {'
   tests:
   - {package: ./pkg/health, run: '^TestVariants$'}
+- rule: 19
+  description: a repair is advised for the member on which a task makes progress
+  file: pkg/health/internal/revise/tasks.go
+  old: 'if len(f.Steps) > 0 && rv.isLeftToTask(f, t) {'
+  new: 'if len(f.Steps) > 0 && false {'
+  tests:
+  - {package: ./pkg/health, run: '^TestAdviceProperties$/^a_task_in_progress'}
+- rule: 19
+  description: a stalled task hides the repair
+  file: pkg/health/internal/facts/tasks.go
+  old: 'isHalted := t.Stalled != "" ||'
+  new: 'isHalted := false ||'
+  tests:
+  - {package: ./pkg/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
+- rule: 19
+  description: a task that waits for a repair hides the repair
+  file: pkg/health/internal/facts/tasks.go
+  old: ' || safety.ClassOfWait(t.Reason) == safety.WaitForRepair'
+  new: ''
+  tests:
+  - {package: ./pkg/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
+- rule: 19
+  description: a task hides the repair although quorum is lost
+  file: pkg/health/internal/revise/tasks.go
+  old: 'state.QuorumIsLost && rv.Size() > 1'
+  new: 'state.QuorumIsLost && false'
+  tests:
+  - {package: ./pkg/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
