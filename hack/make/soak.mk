@@ -60,7 +60,7 @@ soak-lab: lab-ready
 ##@ Other long checks
 
 .PHONY: mutants
-mutants: ## Break each safety rule in several ways, and expect a test to fail each time
+mutants: local-ready ## Break each safety rule in several ways, and expect a test to fail each time
 	$(call step,mutants,go run ./hack/mutants)
 
 .PHONY: explore
