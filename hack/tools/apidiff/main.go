@@ -31,6 +31,7 @@ var releases = []string{
 	"98bd03a5ac00f3b66c4dccef0264ae13d3932130",
 	"a0b4603b44f281e9809bbadf61af69d26f581bba",
 	"e880fbf26a25382b1b27fb7391a3ce2ed74c4dc0",
+	"719ede0703c2686ffb91085c089193320c08bed8",
 }
 
 // allowedFile has the accepted changes, one a line: what is printed here, "  # " and the reason.
