@@ -30,7 +30,7 @@
 //	loss          which writes the source lacks
 //	newcluster    the size, peer URLs and directories of the restored cluster
 //	datasource    which data is restored
-//	history       how the data of two members compares
 //
+// Package safety/history compares two copies of data.
 // Package restorepods reads the Kubernetes objects and carries out the steps. Package clone checks and adopts the target of a restore into a new StatefulSet.
 package restore

@@ -3,13 +3,14 @@ package restore
 import (
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Bump is the amount by which a restore raises the revision above the highest published revision. No client can have seen that many further writes.
 // Revisions must not go back, because Kubernetes compares revisions as numbers, and because etcd-druid's sidecar treats the snapshot with the highest
 // revision as the latest.
-const Bump int64 = 1_000_000_000
+const Bump = history.Bump
 
 // MaxMembers is the number of members that the task's status can list, including surplus members.
 const MaxMembers = 15

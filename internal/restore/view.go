@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -211,11 +212,7 @@ func (v *View) ReportedData() *v1alpha1.RestoreMade {
 
 // DataOf returns the surveyed data of a member, or nil if none is recorded.
 func DataOf(all []v1alpha1.RestoreData, member string) *v1alpha1.RestoreData {
-	i := slices.IndexFunc(all, func(d v1alpha1.RestoreData) bool { return d.Member == member })
-	if i < 0 {
-		return nil
-	}
-	return &all[i]
+	return history.DataOf(all, member)
 }
 
 // ArchiveNamed returns the record of an archive, or nil if there is none.

@@ -184,14 +184,14 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: equal IDs are one history
-  file: internal/restore/history/group.go
+  file: internal/safety/history/group.go
   old: 'case AreDifferent(a.ClusterID, b.ClusterID), AreDifferent(a.Origin, b.Origin),'
   new: 'case AreDifferent(a.ClusterID, b.ClusterID),'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a later term wins with a shorter log
-  file: internal/restore/history/group.go
+  file: internal/safety/history/group.go
   old: 'case a.Term > b.Term:'
   new: 'case false:'
   tests:
@@ -205,14 +205,14 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: data with alarm CORRUPT is sound
-  file: internal/restore/history/alarms.go
+  file: internal/safety/history/alarms.go
   old: 'slices.Contains(raised, "CORRUPT")'
   new: 'slices.Contains(raised, "")'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a learner is restored before a voter
-  file: internal/restore/history/compare.go
+  file: internal/safety/history/compare.go
   old: 'preferUnset(a.Learner, b.Learner)'
   new: '0'
   tests:
@@ -478,7 +478,7 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 21
   description: a log that has overwritten committed entries counts as their continuation
-  file: internal/restore/history/group.go
+  file: internal/safety/history/group.go
   old: ', hasOverwritten(a, b):'
   new: ':'
   tests:
@@ -569,14 +569,14 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestMembersWithoutWrites$'}
 - rule: 21
   description: a member counts as unwritten although its WAL has a write
-  file: internal/restore/history/member_data.go
+  file: internal/safety/history/member_data.go
   old: 'IsUsable(d) && MaxRevision(d) == 1'
   new: 'IsUsable(d) && d.Revision == 1'
   tests:
   - {package: ./internal/restore/decide, run: '^TestMembersWithoutWrites$'}
 - rule: 21
   description: a member counts as unwritten although its WAL is unread
-  file: internal/restore/history/member_data.go
+  file: internal/safety/history/member_data.go
   old: '!IsFromLiveStatus(d) || d.DataPath != ""'
   new: 'true || d.DataPath != ""'
   tests:

@@ -2,7 +2,7 @@ package datasource
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 )
 
 // etcd appends a write to the WAL before it applies the write to the database. The revision of stopped data is therefore a range until a

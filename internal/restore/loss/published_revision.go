@@ -5,7 +5,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 )
 
 // Revisions that members or the backup sidecar have published in Kubernetes objects outlive the volumes. Such a revision can be the only

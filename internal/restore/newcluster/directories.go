@@ -2,8 +2,8 @@ package newcluster
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 

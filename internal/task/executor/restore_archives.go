@@ -15,12 +15,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )

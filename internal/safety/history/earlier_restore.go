@@ -3,10 +3,12 @@ package history
 import (
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
+
+// Bump is the amount by which a restore raises the revision.
+const Bump int64 = 1_000_000_000
 
 // MarkSuperseded marks the data that an earlier restore to fewer members has left behind. Without the mark, that data would count as the other side
 // of a split.
@@ -31,7 +33,7 @@ func hasSuperseded(restored, old *v1alpha1.RestoreData) bool {
 	}
 	leftBehind := slices.DeleteFunc(slices.Clone(old.Voters), func(v v1alpha1.RestoreVoter) bool { return lists(v.Name) })
 	// If the members that were left out have served or could form a quorum, they may have their own writes. That is a real split.
-	if restore.IsTrue(old.Served) || len(old.Voters) == 0 || len(leftBehind) >= model.Quorum(len(old.Voters)) {
+	if isTrue(old.Served) || len(old.Voters) == 0 || len(leftBehind) >= model.Quorum(len(old.Voters)) {
 		return false
 	}
 	// A restore leaves three signs: a new cluster ID, a jump in the revision, and a member list without the old member.
@@ -39,5 +41,5 @@ func hasSuperseded(restored, old *v1alpha1.RestoreData) bool {
 }
 
 // MayHaveRestoreBetween reports whether a restore may explain the gap between two revisions. The gap is then not a number of writes.
-// A restore adds restore.Bump. Half of that amount suffices here, because the old cluster may have advanced too.
-func MayHaveRestoreBetween(earlier, later int64) bool { return later-earlier > restore.Bump/2 }
+// A restore adds Bump. Half of that amount suffices here, because the old cluster may have advanced too.
+func MayHaveRestoreBetween(earlier, later int64) bool { return later-earlier > Bump/2 }

@@ -3,7 +3,6 @@ package history
 import (
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -12,11 +11,11 @@ import (
 
 // IsUsable reports whether the data counts toward a quorum, and may be restored without being named by the user.
 func IsUsable(d *v1alpha1.RestoreData) bool {
-	return (d.State == v1alpha1.RestoreDataSound || d.State == v1alpha1.RestoreDataInUse) && !restore.IsTrue(d.Superseded)
+	return (d.State == v1alpha1.RestoreDataSound || d.State == v1alpha1.RestoreDataInUse) && !isTrue(d.Superseded)
 }
 
 // IsReadable reports whether the data can be restored without recovery.
-func IsReadable(d *v1alpha1.RestoreData) bool { return IsUsable(d) || restore.IsTrue(d.Alarmed) }
+func IsReadable(d *v1alpha1.RestoreData) bool { return IsUsable(d) || isTrue(d.Alarmed) }
 
 // IsRecoverable reports whether the data is corrupt, but can be restored in whole or in part without a snapshot. Examples are a database without its
 // WAL, and a WAL that goes back to the first write.
@@ -29,7 +28,7 @@ func IsEmpty(d *v1alpha1.RestoreData) bool {
 		return true
 	}
 	// etcd bootstraps if it finds no WAL. A bootstrapped member stays at term 1 and revision 1 until the first election.
-	withoutWAL := d.State == v1alpha1.RestoreDataCorrupt && d.WrittenAt == nil && !restore.IsTrue(d.Alarmed)
+	withoutWAL := d.State == v1alpha1.RestoreDataCorrupt && d.WrittenAt == nil && !isTrue(d.Alarmed)
 	return withoutWAL || (IsUsable(d) && d.Term == 1 && d.Revision == 1)
 }
 
@@ -38,7 +37,7 @@ func IsEmpty(d *v1alpha1.RestoreData) bool {
 func HasNoWrites(d *v1alpha1.RestoreData) bool {
 	// A running member does not report the end of its WAL. DataPath shows that a worker has read the WAL.
 	isWALKnown := !IsFromLiveStatus(d) || d.DataPath != "" || d.Term == 1
-	return IsUsable(d) && MaxRevision(d) == 1 && isWALKnown && !restore.IsTrue(d.V2Keys)
+	return IsUsable(d) && MaxRevision(d) == 1 && isWALKnown && !isTrue(d.V2Keys)
 }
 
 // MayBeVoter reports whether the data can belong to one of the voters. It compares IDs, because a member that was replaced while it was down has the
@@ -58,7 +57,7 @@ func IsFromLiveStatus(d *v1alpha1.RestoreData) bool {
 // isComparable reports whether the index and the revision can be compared with those of other members. A running learner is excluded, because a
 // learner may be following a leader although the learner does not serve.
 func isComparable(d *v1alpha1.RestoreData) bool {
-	return d.Index > 0 && !restore.IsTrue(d.Alarmed) && !(IsFromLiveStatus(d) && restore.IsTrue(d.Learner))
+	return d.Index > 0 && !isTrue(d.Alarmed) && !(IsFromLiveStatus(d) && isTrue(d.Learner))
 }
 
 // AppliedIndex returns the index of the last entry that the database has applied.
@@ -71,3 +70,14 @@ func MaxRevision(d *v1alpha1.RestoreData) int64 {
 	}
 	return d.Revision + d.Unapplied
 }
+
+// DataOf returns the surveyed data of a member, or nil if none is recorded.
+func DataOf(all []v1alpha1.RestoreData, member string) *v1alpha1.RestoreData {
+	i := slices.IndexFunc(all, func(d v1alpha1.RestoreData) bool { return d.Member == member })
+	if i < 0 {
+		return nil
+	}
+	return &all[i]
+}
+
+func isTrue(b *bool) bool { return b != nil && *b }

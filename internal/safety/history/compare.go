@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -31,9 +30,9 @@ func CompareLogs(a, b *v1alpha1.RestoreData) int {
 func compareAsSource(a, b *v1alpha1.RestoreData) int {
 	preferUnset := func(x, y *bool) int {
 		switch {
-		case restore.IsTrue(x) == restore.IsTrue(y):
+		case isTrue(x) == isTrue(y):
 			return 0
-		case restore.IsTrue(x):
+		case isTrue(x):
 			return -1
 		}
 		return 1
@@ -43,7 +42,7 @@ func compareAsSource(a, b *v1alpha1.RestoreData) int {
 
 // IsSurpassed reports whether another member has later log entries than d.
 func IsSurpassed(data []v1alpha1.RestoreData, d *v1alpha1.RestoreData) bool {
-	return slices.ContainsFunc(data, func(o v1alpha1.RestoreData) bool { return !restore.IsTrue(o.Superseded) && CompareLogs(&o, d) > 0 })
+	return slices.ContainsFunc(data, func(o v1alpha1.RestoreData) bool { return !isTrue(o.Superseded) && CompareLogs(&o, d) > 0 })
 }
 
 // CompareHashes compares two members' hashes at the last revision for which both have a hash. The returned revision is 0 if there is no such revision.
@@ -59,10 +58,10 @@ func CompareHashes(a, b *v1alpha1.RestoreData) (revision int64, equal bool) {
 // IsContinued reports whether the restored cluster contains all of a member's old data, so that the old volume may be pruned
 // (safety.RulePruneOnlyReplaced). Only members' logs can be compared, so the result is false after a restore from an external source.
 func IsContinued(r *v1alpha1.TaskRestore, member string) bool {
-	source, d := restore.DataOf(r.Data, r.Source), restore.DataOf(r.Data, member)
+	source, d := DataOf(r.Data, r.Source), DataOf(r.Data, member)
 	isIntact := func(d *v1alpha1.RestoreData) bool { return d != nil && d.State == v1alpha1.RestoreDataSound }
 	// A restore does not copy the keys of the v2 API, so the old volume has their only copy.
-	if restore.IsTrue(r.FromBackup) || !isIntact(source) || !isIntact(d) || restore.IsTrue(d.V2Keys) {
+	if isTrue(r.FromBackup) || !isIntact(source) || !isIntact(d) || isTrue(d.V2Keys) {
 		return false
 	}
 	oneHistory := slices.ContainsFunc(Group(r.Data), func(h History) bool { return slices.Contains(h, source) && slices.Contains(h, d) })

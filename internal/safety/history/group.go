@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -52,7 +51,7 @@ func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	// Origin is a checksum of the log's first request, which distinguishes two bootstraps with the same IDs.
 	case AreDifferent(a.ClusterID, b.ClusterID), AreDifferent(a.Origin, b.Origin), hasOverwritten(a, b):
 		return true
-	case restore.IsTrue(a.Served) && restore.IsTrue(b.Served):
+	case isTrue(a.Served) && isTrue(b.Served):
 		return !MayBeVoter(b, a.Voters) // Only the member list shows --force-new-cluster, which keeps the IDs and the log.
 	case !isComparable(a) || !isComparable(b):
 		return false
@@ -67,7 +66,7 @@ func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	// A log that has lost its beginning cannot be compared with a new log. However, a quorum cannot lack an entry that b has applied.
 	voters := slices.DeleteFunc(slices.Clone(all), func(o *v1alpha1.RestoreData) bool {
 		// Count only members that may have started again: they serve, or their log still has its beginning while the log of b does not.
-		young := restore.IsTrue(o.Served) || (o.Origin != "" && b.Origin == "")
+		young := isTrue(o.Served) || (o.Origin != "" && b.Origin == "")
 		return !young || !lacksAppliedEntry(o, b) || AreDifferent(o.ClusterID, b.ClusterID) || !MayBeVoter(o, b.Voters)
 	})
 	return len(b.Voters) > 0 && len(voters) >= model.Quorum(len(b.Voters))
@@ -84,12 +83,12 @@ func hasOverwritten(a, b *v1alpha1.RestoreData) bool {
 // lacksAppliedEntry reports whether the log of a ends before an entry that b has applied.
 func lacksAppliedEntry(a, b *v1alpha1.RestoreData) bool {
 	// A running member reports only its commit index. Without a quorum, the member's log may extend beyond that index.
-	return a.Index > 0 && a.Index < AppliedIndex(b) && (!IsFromLiveStatus(a) || restore.IsTrue(a.Served))
+	return a.Index > 0 && a.Index < AppliedIndex(b) && (!IsFromLiveStatus(a) || isTrue(a.Served))
 }
 
 // HaveServedTogether reports whether two members served as one cluster during the survey.
 func HaveServedTogether(a, b *v1alpha1.RestoreData) bool {
-	served := restore.IsTrue(a.Served) && restore.IsTrue(b.Served)
+	served := isTrue(a.Served) && isTrue(b.Served)
 	sameCluster := a.ClusterID != "" && a.ClusterID == b.ClusterID && !AreDifferent(a.Origin, b.Origin)
 	return served && sameCluster && MayBeVoter(a, b.Voters) && MayBeVoter(b, a.Voters)
 }
