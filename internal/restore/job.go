@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -108,8 +109,9 @@ type Found struct {
 	Learner bool `json:"learner,omitempty"`
 	// Origin is a checksum of the log's first request. It is empty if the log no longer contains that request.
 	Origin string `json:"origin,omitempty"`
-	// Hashes are set only for intact data.
-	Hashes []v1alpha1.RestoreHash `json:"hashes,omitempty"`
+	// Hashes and Checkpoints are set only for intact data.
+	Hashes      []v1alpha1.RestoreHash `json:"hashes,omitempty"`
+	Checkpoints string                 `json:"checkpoints,omitempty"`
 	// Terms lists the last MaxTerms terms that have committed entries.
 	Terms []v1alpha1.RestoreTerm `json:"terms,omitempty"`
 	// Alarms lists the alarms of all members that the database has applied.
@@ -126,7 +128,7 @@ type Found struct {
 
 // MaxKnownIDs and MaxTerms limit the lists in a worker's report.
 const (
-	MaxKnownIDs = 48
+	MaxKnownIDs = history.MaxKnownIDs
 	MaxTerms    = 8
 )
 
@@ -136,6 +138,8 @@ type Original struct {
 	Voters   int   `json:"voters,omitempty"`
 	// IDs has the IDs of the current and the removed members, separated by spaces.
 	IDs string `json:"ids,omitempty"`
+	// Checkpoints is empty unless the job has requested checkpoints.
+	Checkpoints string `json:"checkpoints,omitempty"`
 }
 
 // Job tells a worker which data to build.
@@ -161,6 +165,8 @@ type Job struct {
 	Damaged   bool `json:"damaged,omitempty"`
 	AllowLoss bool `json:"allowLoss,omitempty"`
 	AddLog    bool `json:"addLog,omitempty"`
+	// Checkpoints is true if the worker hashes the source, so that the source can be compared with archives. That reads every value.
+	Checkpoints bool `json:"checkpoints,omitempty"`
 	// Token distinguishes the new cluster from all others.
 	Token string `json:"token"`
 	// Former is the ID of the cluster that the data is from.

@@ -1,21 +1,21 @@
 package safety
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // An archive can have the cluster's newest data, so nothing proposes a loss before it has looked at the archives (RuleStateLoss).
 
-// ArchiveCandidates returns the archives that may have data which the members lack, with the most promising archive first. isReadable
+// ArchiveCandidates returns the archives that may have data which the members lack, the latest archive first. That order is no ranking. isReadable
 // reports whether a member's current data can be read.
 func ArchiveCandidates(c *model.Cluster, all []model.Archive, isReadable func(*model.Member) bool) (candidates []model.Archive) {
 	own := slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool {
-		return a.Cluster.Namespace != c.Key.Namespace || a.Cluster.Name != c.Key.Name
+		return a.Cluster.Namespace != c.Key.Namespace || a.Cluster.Name != c.Key.Name || IsWorkVolume(a)
 	})
 	slices.SortStableFunc(own, func(a, b model.Archive) int { return b.Time.Compare(a.Time) })
 	readable, byName := Heir{}, map[string]model.Archive{}
@@ -37,10 +37,6 @@ func ArchiveCandidates(c *model.Cluster, all []model.Archive, isReadable func(*m
 		if hasOwnData && !isObsolete {
 			candidates = append(candidates, a)
 		}
-	}
-	// The latest archives stay in front if their revision is unknown, because no known revision proves that an earlier archive is better.
-	if known := slices.IndexFunc(candidates, func(a model.Archive) bool { return a.Revision > 0 }); known >= 0 {
-		slices.SortStableFunc(candidates[known:], func(a, b model.Archive) int { return cmp.Compare(b.Revision, a.Revision) })
 	}
 	return candidates
 }
@@ -80,10 +76,8 @@ func IsFinalArchive(a model.Archive) bool {
 // a member has. The result is nil if the task has kept more volumes, because some of those volumes are then copies.
 func ArchiveCompanions(all []model.Archive, a model.Archive, claims int) (companions []model.Archive) {
 	for _, o := range all {
-		// Volumes that no task has archived belong together if their PVCs were deleted together.
-		isSameOccasion := o.Task == a.Task && (a.Task != "" || o.Time.Sub(a.Time).Abs() < time.Minute)
 		isAlike := o.Cluster == a.Cluster && o.Member == a.Member && o.Snapshot == a.Snapshot && o.State == a.State
-		if o.Name != a.Name && isSameOccasion && isAlike {
+		if o.Name != a.Name && isSameOccasion(o, a) && isAlike && IsWorkVolume(o) == IsWorkVolume(a) {
 			companions = append(companions, o)
 		}
 	}
@@ -91,4 +85,30 @@ func ArchiveCompanions(all []model.Archive, a model.Archive, claims int) (compan
 		return nil
 	}
 	return companions
+}
+
+// isSameOccasion reports whether one task has kept both archives. Volumes that no task has archived belong together if their PVCs were deleted
+// together.
+func isSameOccasion(a, b model.Archive) bool {
+	return a.Task == b.Task && (a.Task != "" || a.Time.Sub(b.Time).Abs() < time.Minute)
+}
+
+// NewestArchive returns the candidate with the newest data, as far as the records tell. ok is false if the candidates may belong to several
+// histories, which only a restore can compare by reading them.
+func NewestArchive(candidates []model.Archive) (newest model.Archive, ok bool) {
+	var copies []history.Copy
+	for i, a := range candidates {
+		c := history.Of(&v1alpha1.RestoreData{Member: a.Name, ClusterID: v1alpha1.EtcdID(a.ClusterID), Revision: a.Revision})
+		// A PVC that has left two volumes was created again in between.
+		hasTwin := slices.ContainsFunc(candidates[:i], func(o model.Archive) bool { return a.Claim != "" && o.Claim == a.Claim })
+		if isSameOccasion(a, candidates[0]) && !hasTwin {
+			c.Line = "latest occasion"
+		}
+		copies = append(copies, c)
+	}
+	groups := history.Partition(copies)
+	if len(groups) != 1 {
+		return model.Archive{}, false
+	}
+	return candidates[slices.Index(copies, groups[0][0])], true
 }

@@ -39,18 +39,35 @@ func TestArchiveCandidates(t *testing.T) {
 	}
 }
 
-// TestArchiveOfUnknownRevisionComesFirst checks that a known revision does not outrank a volume that was released later.
-func TestArchiveOfUnknownRevisionComesFirst(t *testing.T) {
-	c := &model.Cluster{Key: model.Key{Namespace: "ns", Name: "main"}}
-	var all []model.Archive
-	for i, revision := range []int64{0, 90, 70, 0} {
-		all = append(all, model.Archive{Name: string(rune('a' + i)), State: model.ArchiveKept, Cluster: c.Key, Revision: revision, Time: time.Unix(int64(i), 0)})
+func TestNewestArchive(t *testing.T) {
+	kept := func(name, claim, task string, revision, hour int64) model.Archive {
+		return model.Archive{Name: name, Claim: claim, Task: task, ClusterID: "c1", Revision: revision, Time: time.Unix(3600*hour, 0)}
 	}
-	order := ""
-	for _, a := range safety.ArchiveCandidates(c, all, nil) {
-		order += a.Name
+	for name, test := range map[string]struct {
+		candidates []model.Archive
+		want       string
+	}{
+		"one task":                   {[]model.Archive{kept("a", "data-0", "x", 70, 2), kept("b", "data-1", "x", 90, 1)}, "b"},
+		"two tasks":                  {[]model.Archive{kept("a", "data-0", "x", 70, 2), kept("b", "data-1", "y", 90, 1)}, ""},
+		"retained together":          {[]model.Archive{kept("a", "data-0", "", 0, 1), kept("b", "data-1", "", 0, 1)}, "a"},
+		"retained at two times":      {[]model.Archive{kept("a", "data-0", "", 0, 2), kept("b", "data-1", "", 0, 1)}, ""},
+		"reinstalled within seconds": {[]model.Archive{kept("a", "data-0", "", 0, 1), kept("b", "data-0", "", 0, 1)}, ""},
+		"none":                       {nil, ""},
+	} {
+		if got, ok := safety.NewestArchive(test.candidates); got.Name != test.want || ok != (test.want != "") {
+			t.Errorf("%s: got %q and %t, want %q", name, got.Name, ok, test.want)
+		}
 	}
-	if order != "dbca" {
-		t.Errorf("got the order %s, want dbca", order)
+}
+
+func TestIsWorkVolume(t *testing.T) {
+	const volume = "pvc-0a1b2c3d-0000-4000-8000-123456789012"
+	for claim, want := range map[string]bool{
+		"data-main-0-restore-37173e16": true, "wal-main-12-copy-0000beef": true,
+		"data-main-0": false, "data-my-restore-0": false, volume + "-restore-37173e16": false, "": false,
+	} {
+		if got := safety.IsWorkVolume(model.Archive{Name: volume, Claim: claim}); got != want {
+			t.Errorf("PVC %q: got %t, want %t", claim, got, want)
+		}
 	}
 }

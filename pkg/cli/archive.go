@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -223,6 +224,11 @@ func (o *archiveListOptions) run(ctx context.Context, document printers.Resource
 	case len(all) == 0:
 		fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
 		return nil
+	}
+	for _, a := range all {
+		if safety.IsWorkVolume(a) {
+			o.warn("do not restore %s: %s", a.Name, safety.WorkVolumeWarning)
+		}
 	}
 	return printer.WriteArchives(o.Out, all, o.serverNow(), o.output.is("wide"), printer.StatusOptions{NoHeaders: o.noHeaders, Namespaces: o.namespace == ""})
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
@@ -354,7 +355,13 @@ func (o *restoreOptions) reportUnchanged(t *v1alpha1.EtcdMemberTask) {
 	if !o.isStopped || o.restore.target.name != "" {
 		return
 	}
-	next := "If you have stopped a working cluster and do not want to restore, scale the cluster up again"
+	next := "Do not scale the cluster up yourself, because a start script can change the data. To start the members with their own data, run " +
+		advice.Plugin("restore").For(task.Key(t)).Quoted()
+	if task.Key(t).Kind == model.KindEtcd {
+		next = "If you have hibernated a working cluster and do not want to restore, set the replicas of the Etcd resource again"
+	} else if !restart.MayHaveQuorum(t.Status.Restore) {
+		next = "Do not scale the cluster up, because too few members have data"
+	}
 	if o.script.InTemplate || t.Status.Reason == v1alpha1.TaskReasonStartErasesData {
 		next = "Do not scale the cluster up, because the start script would erase the data. See " + advice.Plugin("explain StartErasesData").Quoted()
 	}

@@ -56,20 +56,22 @@ func (r *restoreFlags) isFromMemberWithoutCorruptAlarm() bool {
 	return (r.target.snapshot && r.target.member == "") || (r.at.Kind == location.Bucket && snapshots.SavedByJob(r.at.Path))
 }
 
-// restoredCluster reads the cluster. A recreated StatefulSet has neither pods nor PVCs, so the members that receive a snapshot or an
-// archive are derived from the pod template.
+// restoredCluster reads the cluster. A recreated StatefulSet has neither pods nor PVCs, so the members are derived from the pod
+// template. Without a source, the task then lists the archives.
 func (o *restoreOptions) restoredCluster(ctx context.Context) (*model.Cluster, error) {
 	c, err := o.cluster(ctx)
 	if err != nil {
 		return nil, err
 	}
-	needsNoMember := o.config.Restore.Source != v1alpha1.RestoreFromSurvivor && o.config.Restore.Source != v1alpha1.RestoreFromBackup
 	again := c.Key.Kind == model.KindStatefulSet && c.Wanted.Or(-1) == 0 && len(c.Members) == 0 && !c.Set.Value.NoClaims
-	if !needsNoMember || !again {
+	if o.config.Restore.Source == v1alpha1.RestoreFromBackup || !again {
 		return c, nil
 	}
 	a := &adopt.Adopter{Client: o.client, Namespace: o.namespace, FieldManager: o.fieldManager, Report: newResults(o.ErrOut, o.ErrOut)}
 	if err := clone.Prepare(ctx, a, c.Key.Name, c.Key.Name); err != nil {
+		if o.config.Restore.Source == v1alpha1.RestoreFromSurvivor {
+			return c, nil // The planner's refusal says how to continue without members.
+		}
 		return nil, err
 	}
 	return o.cluster(ctx)

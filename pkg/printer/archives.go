@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -136,6 +137,10 @@ func WriteArchivedData(w io.Writer, a model.Archive, data *model.ArchivedData) e
 	if !data.Sound {
 		return nil // The caller reports the problem as an error.
 	}
+	next := "To restore:   " + advice.Plugin("restore").For(a.Cluster).With("--from", "archive="+a.Name).String()
+	if safety.IsWorkVolume(a) {
+		next = "Warning:      " + safety.WorkVolumeWarning
+	}
 	_, err := fmt.Fprintf(w, `Archive:      %s
 Data:         intact (every page of the database and the whole WAL were checked)
 Revision:     %d
@@ -145,9 +150,9 @@ Last written: %s
 Cluster ID:   %s
 Member ID:    %s
 Members:      %s
-To restore:   %s
+%s
 `, Sanitize(a.Name), data.Revision, data.Keys, Bytes(data.Size), data.Written.UTC().Format(time.RFC3339), Sanitize(data.ClusterID), Sanitize(data.MemberID),
-		Sanitize(strings.Join(data.Voters, ", ")), Sanitize(advice.Plugin("restore").For(a.Cluster).With("--from", "archive="+a.Name).String()))
+		Sanitize(strings.Join(data.Voters, ", ")), Sanitize(next))
 	return err
 }
 

@@ -206,6 +206,9 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 	default:
 		a.State = model.ArchiveKept
 	}
+	if a.State == model.ArchiveKept && safety.IsWorkVolume(a) {
+		a.Message = safety.WorkVolumeWarning
+	}
 	a.Recorded = recorded || s.attributeByTask(&a)
 	// An available volume is reserved for a future PVC. A restore that read such a volume would take the reservation away.
 	isReserved := st.Phase.Value == "Available" && !wasRead

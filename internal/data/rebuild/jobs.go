@@ -79,6 +79,11 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 		if report.From, err = originalOf(from.File); err != nil {
 			return err
 		}
+		if p.Job.Checkpoints {
+			if report.From.Checkpoints, err = checkpointsOf(ctx, from.File); err != nil {
+				return err
+			}
+		}
 		if report.Keys, err = datadir.CountKeys(ctx, from.File); err != nil {
 			return err
 		}

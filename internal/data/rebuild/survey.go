@@ -89,7 +89,7 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 		found.Needed = needed
 	}
 	if !found.InUse { // bbolt would wait for the lock in vain
-		found.Hashes = hashes(d.Bases[0].Contents)
+		found.Hashes, found.Checkpoints = hashes(d.Bases[0].Contents)
 		if version, err := valueOf(databaseIn(paths.Data), "cluster", "clusterVersion"); err == nil {
 			found.Version = restore.Minor(string(version))
 		}

@@ -156,14 +156,34 @@ func (c *Client) RetainShared(ctx context.Context, claim *corev1.PersistentVolum
 
 // RemoveUnusedClaim deletes a PVC that a task has created and no longer needs, together with the volume.
 func (c *Client) RemoveUnusedClaim(ctx context.Context, claim *corev1.PersistentVolumeClaim) error {
+	return c.removeClaim(ctx, claim, true)
+}
+
+// RemoveWorkVolume is like RemoveUnusedClaim. However, a retained volume is kept if volumes cannot be listed, because the volume may then share
+// its storage with an archive (safety rule 17).
+func (c *Client) RemoveWorkVolume(ctx context.Context, claim *corev1.PersistentVolumeClaim) error {
+	all, err := c.listVolumes(ctx)
+	if err != nil {
+		return err
+	}
+	return c.removeClaim(ctx, claim, len(all) > 0)
+}
+
+// RemoveTemporaryClaim deletes a PVC that a task has created. The volume is kept if it is retained, or shares its storage.
+func (c *Client) RemoveTemporaryClaim(ctx context.Context, claim *corev1.PersistentVolumeClaim) error {
+	return c.removeClaim(ctx, claim, false)
+}
+
+func (c *Client) removeClaim(ctx context.Context, claim *corev1.PersistentVolumeClaim, evenIfRetained bool) error {
 	if claim.DeletionTimestamp != nil {
 		return nil
 	}
+	// A provisioner may have given the volume the same storage as another volume. Deleting the volume would then delete the other volume's data.
 	shared, err := c.RetainShared(ctx, claim)
 	if err != nil {
 		return err
 	}
-	if claim.Spec.VolumeName != "" && !shared {
+	if claim.Spec.VolumeName != "" && !shared && evenIfRetained {
 		// Set the volume to Delete, because a StorageClass with the reclaim policy Retain would leave the volume behind. Volumes that an
 		// administrator has created are kept. Without permission to change volumes, the volume is kept too, because the task must be able
 		// to finish.

@@ -1,7 +1,6 @@
 package datasource
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -42,7 +41,7 @@ func WithArchiveAsMember(v *restore.View) *restore.View {
 	return &with
 }
 
-// OtherArchives returns the archives other than the source that have or may have restorable writes. The best archive comes first.
+// OtherArchives returns the archives other than the source that have or may have restorable writes.
 func OtherArchives(v *restore.View) (all []*v1alpha1.RestoreArchive) {
 	for i := range v.Archives {
 		a := &v.Archives[i]
@@ -51,24 +50,17 @@ func OtherArchives(v *restore.View) (all []*v1alpha1.RestoreArchive) {
 			all = append(all, a)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *v1alpha1.RestoreArchive) int {
-		if IsArchiveRestorable(a) && IsArchiveRestorable(b) && HaveOneHistory(&a.Data, &b.Data) {
-			return history.CompareLogs(&b.Data, &a.Data)
-		}
-		return cmp.Compare(history.MaxRevision(&b.Data), history.MaxRevision(&a.Data))
-	})
 	return all
-}
-
-// HaveOneHistory reports whether nothing shows that two copies of data belong to separate clusters.
-func HaveOneHistory(a, b *v1alpha1.RestoreData) bool {
-	both := history.History{a, b}
-	return !history.Contradicts(both, a, b) && !history.Contradicts(both, b, a)
 }
 
 // ArchiveCommand returns the command that restores an archive instead of the source.
 func ArchiveCommand(v *restore.View, a *v1alpha1.RestoreArchive) advice.Command {
-	command := advice.Plugin("restore").For(v.Cluster).With("--from", "archive="+a.Name).Flag("--image", v.Request.Image)
+	return Command(v, "archive="+a.Name)
+}
+
+// Command returns the task's command with another value of --from.
+func Command(v *restore.View, from string) advice.Command {
+	command := advice.Plugin("restore").For(v.Cluster).With("--from", from).Flag("--image", v.Request.Image)
 	for _, member := range v.Request.Fenced {
 		command = command.With("--fenced", member)
 	}

@@ -61,12 +61,13 @@ func surveyData(v *restore.View, stopped bool) *decision.Decision {
 
 // mustReadVolumes reports whether a running member's response is not enough. Only the volumes show where the data is, which members were removed, and
 // whether the WAL contains published revisions that are not applied yet. If the user has chosen a side of a split, the WAL of a serving member
-// also shows whether that member has started empty.
+// also shows whether that member has started empty. The WAL also shows which archives have the member's history.
 func mustReadVolumes(v *restore.View, m *restore.Member) bool {
 	l := v.Live[m.Name]
 	mayBeLeftOut := l.Serves && v.Request.Member != "" && !v.Live[v.Request.Member].Serves
 	mayHaveUnapplied := !l.Serves && v.Published > l.Revision
-	return !m.Declared.Certain || v.Request.Source != v1alpha1.RestoreFromSurvivor || mayHaveUnapplied || mayBeLeftOut
+	hasRivals := v.Request.Source != v1alpha1.RestoreFromSurvivor || (len(v.Archives) > 0 && !l.Serves)
+	return !m.Declared.Certain || mayHaveUnapplied || mayBeLeftOut || hasRivals
 }
 
 // awaitReaders waits for the workers that read the members' data. It does not depend on the members' responses.

@@ -3,50 +3,80 @@ package loss
 import (
 	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// A retained volume outlives its PVC, and can then have writes that no member has. Only an archive that is proven to be newer than the source is an
-// omission. Other archives are only mentioned, so that an old or unreadable archive does not stand in the way of a restore.
+// A retained volume outlives its PVC, and can then have writes that no member has. Such a volume can also belong to an earlier installation.
+// Data cannot tell that case from members that have started again empty, so only the user can choose between histories. An old or unreadable
+// archive does not stand in the way of a restore.
 
-// FindInArchives returns an omission for the best archive that is proven to be newer than the source.
-func FindInArchives(v *restore.View) []Omission {
-	for _, a := range datasource.OtherArchives(v) {
-		if isProvenNewer(v, a) {
-			return []Omission{{
-				Writes: countMissingWrites(v, a.Data.Revision), What: describeArchive(a) + " is newer than " + datasource.Name(v),
-				Remedy:      "restore that archive with " + datasource.ArchiveCommand(v, a).Quoted(),
-				IsAvoidable: datasource.IsArchiveRestorable(a) || restore.IsTrue(a.VolumeSnapshot),
-			}}
+// FindInArchives returns an omission for the newest archive of the source's history, or an omission that makes the user choose a history.
+func FindInArchives(v *restore.View) (all []Omission) {
+	source, archives := datasource.AsCopy(v), datasource.OtherArchives(v)
+	if source.Revision == 0 {
+		return nil // A later decision compares again, when a worker has read the source.
+	}
+	var newer []history.Copy
+	mustChoose := false
+	for _, a := range archives {
+		switch relation := relate(v, a); {
+		// An unread archive counts only against a source that has no write at all.
+		case !datasource.IsArchiveRestorable(a) && history.MaxRevision(source.RestoreData) > 1:
+		case relation == history.Newer:
+			newer = append(newer, history.Of(&a.Data))
+		case isWorkVolume(v, source), history.IsAhead(history.Of(&a.Data), source) && !isHistoryChosen(v, source, a):
+			mustChoose = true
 		}
 	}
-	return nil
+	// A source without writes is older than the archives of every history. An unread archive is no rival of an archive that was read.
+	if slices.ContainsFunc(newer, func(c history.Copy) bool { return c.Index > 0 }) {
+		newer = slices.DeleteFunc(newer, func(c history.Copy) bool { return c.Index == 0 })
+	}
+	groups := history.Partition(newer)
+	if mustChoose || len(groups) > 1 {
+		return []Omission{{What: "an archive that may belong to another history may have writes that " + datasource.Name(v) + " lacks", IsChoice: true}}
+	}
+	for _, group := range groups {
+		a := archiveOf(v, group[0])
+		all = append(all, Omission{
+			Writes: countMissingWrites(v, a.Data.Revision), What: describeArchive(a) + " is newer than " + datasource.Name(v),
+			Remedy:      "restore that archive with " + datasource.ArchiveCommand(v, a).Quoted(),
+			IsAvoidable: datasource.IsArchiveRestorable(a) || restore.IsTrue(a.VolumeSnapshot),
+		})
+	}
+	return all
 }
 
-func isProvenNewer(v *restore.View, a *v1alpha1.RestoreArchive) bool {
-	certain, highest := datasource.Revisions(v)
-	v, d := datasource.WithArchiveAsMember(v), &a.Data
-	switch source := datasource.MemberData(v); {
-	case highest == 0, history.MaxRevision(d) <= certain:
-		return false
-	case highest == 1:
-		return d.Revision > highest // The source has no write at all.
-	case !datasource.IsArchiveRestorable(a), source != nil && history.MaxRevision(source) > 1 && !datasource.HaveOneHistory(d, source):
-		return false // The archive may be from an earlier installation, which had the same name and the same IDs.
-	case d.Revision > highest, datasource.IsExternal(v):
-		return d.Revision > highest
-	case history.IsFromLiveStatus(source):
-		// A running member reports its commit index, and a term that failed elections may have raised. Only the volume shows where the log ends.
-		return source.DataPath != "" && d.Index > source.Index
-	default:
-		return history.CompareLogs(d, source) > 0
+// relate returns the relation of an archive to the source. Two installations can begin with the same writes, so an equal checkpoint is no
+// evidence if the source also fits an archive of another history.
+func relate(v *restore.View, a *v1alpha1.RestoreArchive) history.Relation {
+	source, archive := datasource.AsCopy(v), history.Of(&a.Data)
+	relation := history.Compare(archive, source)
+	isRival := func(o *v1alpha1.RestoreArchive) bool {
+		return history.Compare(history.Of(&o.Data), archive) == history.Other && history.Compare(history.Of(&o.Data), source).IsRanked()
 	}
+	if relation.IsRanked() && source.Revision > 1 && slices.ContainsFunc(datasource.OtherArchives(v), isRival) {
+		return history.Unknown
+	}
+	return relation
+}
+
+// isHistoryChosen reports whether the restore proceeds although an archive of another or unknown history is ahead of the source. The
+// confirmation then names that archive.
+func isHistoryChosen(v *restore.View, source history.Copy, a *v1alpha1.RestoreArchive) bool {
+	isAtRest := source.Index > 0 && source.State != v1alpha1.RestoreDataInUse
+	isProvenApart := history.AreDifferent(a.Data.ClusterID, source.ClusterID) || (isAtRest && relate(v, a) == history.Other)
+	return v.Request.Member != "" || isProvenApart
+}
+
+// isWorkVolume reports whether the source is an archive with restored data on which no member has run. The revision of such data has only
+// jumped, and says nothing about other archives.
+func isWorkVolume(v *restore.View, source history.Copy) bool {
+	return datasource.RequestedArchive(v) != nil && source.Term == 1 && source.Revision > 1
 }
 
 // HasHigherArchive reports whether an archive has a higher revision than the source, or an unknown revision. The members may then have started
@@ -56,46 +86,41 @@ func HasHigherArchive(v *restore.View) bool {
 	return slices.ContainsFunc(datasource.OtherArchives(v), func(a *v1alpha1.RestoreArchive) bool { return a.Data.Revision > highest || a.Data.Revision == 0 })
 }
 
-// MentionArchives names the archives that may have later writes than the source, although that is not proven, and the command that restores the
-// best one. Without a source, all archives are named. MentionArchives returns an empty string if there is certainly no such archive.
-func MentionArchives(v *restore.View) string {
-	all, lead := datasource.OtherArchives(v), "the cluster's data may be in "
-	if datasource.Exists(v) {
-		_, highest := datasource.Revisions(v)
-		all, lead = slices.DeleteFunc(all, func(a *v1alpha1.RestoreArchive) bool {
-			return isProvenNewer(v, a) || (datasource.IsArchiveRestorable(a) && history.MaxRevision(&a.Data) <= highest && !isFromLaterCluster(v, a))
-		}), "later writes may be in "
-	}
-	overlooked := advice.Prefixed("an archive with newer data may have been overlooked: ", v.ArchivesUnlisted)
-	if len(all) == 0 {
-		return overlooked
-	}
-	var names []string
-	for _, a := range all {
-		names = append(names, describeArchive(a))
-	}
-	return lead + strings.Join(names, " or ") + ". To restore that data, run " + datasource.ArchiveCommand(v, all[0]).Quoted() + advice.Prefixed("; ", overlooked)
+// hasOtherHistoryReached reports whether an archive of another history than the source has reached a revision.
+func hasOtherHistoryReached(v *restore.View, revision int64) bool {
+	return slices.ContainsFunc(datasource.OtherArchives(v), func(a *v1alpha1.RestoreArchive) bool {
+		return history.MaxRevision(&a.Data) >= revision && relate(v, a) == history.Other
+	})
 }
 
-// isFromLaterCluster reports whether an archive has another history than the source, and was written to later. A low revision then proves
-// nothing, because a reinstalled cluster begins at revision 1.
-func isFromLaterCluster(v *restore.View, a *v1alpha1.RestoreArchive) bool {
-	if v = datasource.WithArchiveAsMember(v); datasource.IsExternal(v) {
-		return false
+// archiveOf returns the archive that a copy stands for, or nil if the copy is a member's data.
+func archiveOf(v *restore.View, c history.Copy) *v1alpha1.RestoreArchive {
+	for i := range v.Archives {
+		if &v.Archives[i].Data == c.RestoreData {
+			return &v.Archives[i]
+		}
 	}
-	source := datasource.MemberData(v)
-	return source.WrittenAt.Before(a.Data.WrittenAt) && !datasource.HaveOneHistory(&a.Data, source)
+	return nil
 }
 
 func describeArchive(a *v1alpha1.RestoreArchive) string {
-	state := fmt.Sprint("revision ", a.Data.Revision)
+	return fmt.Sprintf("archive %s of %s (%s)", a.Name, a.Data.Member, describeData(&a.Data))
+}
+
+// describeData gives the facts by which the user can recognize a history.
+func describeData(d *v1alpha1.RestoreData) string {
+	facts := fmt.Sprint("revision ", d.Revision)
 	switch {
-	case a.Data.Revision == 0:
-		state = "not read"
-	case !datasource.IsArchiveRestorable(a):
-		state = "not read, at least " + state
+	case d.Revision == 0:
+		return "not read"
+	case d.State == v1alpha1.RestoreDataUnknown:
+		return "not read, at least " + facts
+	case d.State == v1alpha1.RestoreDataInUse:
+		return facts + ", running now"
+	case d.WrittenAt != nil:
+		return facts + ", last written " + restore.FormatTime(d.WrittenAt.Time)
 	}
-	return fmt.Sprintf("archive %s of %s (%s)", a.Name, a.Data.Member, state)
+	return facts
 }
 
 // withFinalArchives returns a View in which each final archive stands for its member. It returns v if the source cannot take part in a proof.
@@ -105,14 +130,26 @@ func withFinalArchives(v *restore.View) *restore.View {
 		isSameVoter := func(d v1alpha1.RestoreData) bool { return d.MemberID == a.Data.MemberID && !history.IsEmpty(&d) }
 		return restore.IsTrue(a.Final) && datasource.IsArchiveRestorable(a) && !slices.ContainsFunc(counted, isSameVoter)
 	}
-	if a := datasource.RequestedArchive(v); datasource.IsExternal(&with) || (a != nil && !counts(a, v.Data)) {
+	if a := datasource.RequestedArchive(v); datasource.IsExternal(&with) || (a != nil && (!counts(a, v.Data) || len(listUnrelatedMembers(v)) > 0)) {
 		return v
 	}
 	with.Request.Member = datasource.MemberData(&with).Member
 	for _, a := range datasource.OtherArchives(v) {
-		if counts(a, with.Data) {
+		if counts(a, with.Data) && relate(v, a).IsRanked() {
 			with.Data = append(slices.Clip(with.Data), datasource.ArchiveAsMember(a))
 		}
 	}
 	return &with
+}
+
+// listUnrelatedMembers returns the members with writes of which it is unknown whether the requested archive continues their history.
+func listUnrelatedMembers(v *restore.View) (names []string) {
+	for i := range v.Data {
+		d := &v.Data[i]
+		hasWrites := history.IsReadable(d) && history.MaxRevision(d) > 1
+		if hasWrites && datasource.IsArchiveRestorable(datasource.RequestedArchive(v)) && history.Compare(history.Of(d), datasource.AsCopy(v)) == history.Unknown {
+			names = append(names, d.Member)
+		}
+	}
+	return names
 }

@@ -24,6 +24,8 @@ type Omission struct {
 	IsAvoidable bool
 	// IsNewerMember is true if the data is a member's later data, which the table of the survey also shows.
 	IsNewerMember bool
+	// IsChoice is true if the data may belong to another history. No writes are counted, and ListHistories replaces the remedy.
+	IsChoice bool
 }
 
 // Find compares the source with everything else that is known about the cluster's data.

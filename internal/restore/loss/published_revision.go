@@ -17,7 +17,7 @@ func findInPublishedRevision(v *restore.View) []Omission {
 	_, highest := datasource.Revisions(v)
 	missing := countMissingWrites(v, v.Published)
 	switch {
-	case history.IsSplit(v.Data): // The revision may belong to either side.
+	case history.IsSplit(v.Data), hasOtherHistoryReached(v, v.Published): // The revision may belong to either history.
 	// The members have accepted writes since the task began to build the data. Those writes may still be on a volume, where a new survey would find
 	// them.
 	case v.NewestAtRebuild > 0 && v.Published > max(v.NewestAtRebuild, highest):

@@ -9,13 +9,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// The other side of a split has its own writes, even if its revision is lower than the source's revision. If that side has started empty, all its
-// writes are left out. Otherwise both sides may share their first writes, and only the lead in revisions is certainly lost.
+// The other side of a split has its own writes, whatever its revision is. If that side has started empty, all its writes are left out. Otherwise
+// both sides may share writes, and no difference of their revisions is a number of writes.
 
-// countSeparateWrites returns the number of writes of another history that the source certainly lacks.
+// countSeparateWrites returns the number of writes that another history is proven to have made on its own.
 func countSeparateWrites(v *restore.View, side ...*v1alpha1.RestoreData) (writes int64) {
 	for _, d := range side {
-		writes = max(writes, countMissingWrites(v, d.Revision))
 		if !datasource.IsExternal(v) && sharesNoWrite(d, datasource.MemberData(v)) {
 			writes = max(writes, d.Revision-1) // Every cluster starts at revision 1.
 		}

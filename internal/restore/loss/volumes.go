@@ -90,8 +90,12 @@ func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
 	if revision, _ := datasource.Revisions(v); revision > 0 {
 		than += fmt.Sprintf(", which has revision %d", revision)
 	}
+	var writes int64
+	if history.Compare(history.Of(d), datasource.AsCopy(v)) != history.Other {
+		writes = countMissingWrites(v, d.Revision)
+	}
 	return Omission{
-		Writes: countMissingWrites(v, d.Revision), What: has + ", and that member may have later writes than " + than, Remedy: remedy,
+		Writes: writes, What: has + ", and that member may have later writes than " + than, Remedy: remedy,
 		IsNewerMember: true, IsAvoidable: whole && !history.IsSurpassed(v.Data, d),
 	}
 }

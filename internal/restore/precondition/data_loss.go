@@ -3,6 +3,7 @@ package precondition
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -28,6 +29,9 @@ func checkLossAccepted(v *restore.View) *decision.Decision {
 	if len(all) == 0 {
 		return nil
 	}
+	if i := slices.IndexFunc(all, func(o loss.Omission) bool { return o.IsChoice }); i >= 0 {
+		return refuseToChooseHistory(v, all[i])
+	}
 	o := loss.MostActionable(all)
 	if writes := loss.CountLostWrites(all); writes > 0 {
 		o.What = fmt.Sprintf("restoring %s loses at least %s; %s", datasource.Name(v), plural.Of(writes, "write"), o.What)
@@ -42,10 +46,20 @@ func checkLossAccepted(v *restore.View) *decision.Decision {
 	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData, "%s. To continue, %saccept the loss with --allow-data-loss", o.What, o.Remedy)
 }
 
-// checkKnownLossAccepted requires --allow-data-loss only if writes are certainly lost.
+// refuseToChooseHistory lists the histories. The refusal recommends none of them, because a higher revision may belong to an earlier installation.
+func refuseToChooseHistory(v *restore.View, o loss.Omission) *decision.Decision {
+	keep := ""
+	if datasource.IsExternal(v) && datasource.RequestedArchive(v) == nil {
+		keep = fmt.Sprintf("; or %s (revision %d), by adding --allow-data-loss", datasource.Name(v), datasource.AsCopy(v).Revision)
+	}
+	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData,
+		"%s. A higher revision does not show which data is current, because a reinstalled cluster counts from 1 again. %s%s", o.What, loss.ListHistories(v), keep)
+}
+
+// checkKnownLossAccepted requires --allow-data-loss only if writes are certainly lost, or if an archive is ahead of the members.
 // This check applies if the members restart with their existing data. No data is replaced then, so an unread volume needs no consent.
 func checkKnownLossAccepted(v *restore.View) *decision.Decision {
-	if d := checkLossAccepted(v); d != nil && statement.Build(v).Loss == v1alpha1.LossAtLeast {
+	if d := checkLossAccepted(v); d != nil && (statement.Build(v).Loss == v1alpha1.LossAtLeast || len(loss.FindInArchives(v)) > 0) {
 		return d
 	}
 	return nil

@@ -1,6 +1,7 @@
 package restart
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -76,4 +77,13 @@ func IsLossless(v *restore.View) bool {
 	best := history.Group(v.Data)[0][0]
 	newest := history.MaxRevision(best)
 	return v.Published <= newest && !slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.Revision > newest })
+}
+
+// MayHaveQuorum reports whether a majority of the surveyed members has usable data, or the data was not surveyed. r may be nil.
+func MayHaveQuorum(r *v1alpha1.TaskRestore) bool {
+	if r == nil || len(r.Data) == 0 {
+		return true
+	}
+	usable := slices.DeleteFunc(slices.Clone(r.Data), func(d v1alpha1.RestoreData) bool { return !history.IsUsable(&d) })
+	return len(usable) > 0 && len(usable) >= model.Quorum(cmp.Or(len(usable[0].Voters), len(r.Data)))
 }

@@ -3,6 +3,7 @@ package restorepods
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -17,7 +18,8 @@ import (
 // also deletes the temporary PVCs, and ends the retention that protected the new volumes while they moved between PVCs.
 
 // RemoveWorkers deletes the workers and their NetworkPolicy. If all is true, the remaining temporary PVCs are deleted too, with those volumes that
-// are not retained. The Secret is garbage collected with the task, because deleting the Secret would require permission to delete any Secret.
+// are not retained. Before the point of no return, the new volumes are deleted even if they are retained.
+// The Secret is garbage collected with the task, because deleting the Secret would require permission to delete any Secret.
 func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error {
 	r, err := c.readObjects(ctx, cluster, t)
 	if err == nil {
@@ -29,22 +31,21 @@ func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v
 	if err != nil || !all {
 		return err
 	}
+	isPastReturn := slices.ContainsFunc(t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return len(m.Claims) > 0 })
 	for i := range r.claims {
-		if p := &r.claims[i]; p.Labels[v1alpha1.LabelRestoreOf] == string(t.UID) && p.DeletionTimestamp == nil {
-			if p.Spec.DataSource != nil { // The volume is a copy of a VolumeSnapshot, which a StorageClass must not retain.
-				if err := c.volumes.RemoveUnusedClaim(ctx, p); err != nil {
-					return err
-				}
-				continue
-			}
-			// A provisioner may have given the new volume the same storage as another volume. Deleting the new volume would then delete the other
-			// volume's data.
-			if _, err := c.volumes.RetainShared(ctx, p); err != nil {
-				return err
-			}
-			if err := c.api.Core.PersistentVolumeClaims(p.Namespace).Delete(ctx, p.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}); err != nil && !apierrors.IsNotFound(err) {
-				return fmt.Errorf("deleting PVC %s/%s: %w", p.Namespace, p.Name, err)
-			}
+		p := &r.claims[i]
+		var err error
+		switch {
+		case p.Labels[v1alpha1.LabelRestoreOf] != string(t.UID):
+		case p.Spec.DataSource != nil: // The volume is a copy of a VolumeSnapshot, which a StorageClass must not retain.
+			err = c.volumes.RemoveUnusedClaim(ctx, p)
+		case p.Labels[v1alpha1.LabelRestoreRole] == roleVolume && !isPastReturn:
+			err = c.volumes.RemoveWorkVolume(ctx, p)
+		default:
+			err = c.volumes.RemoveTemporaryClaim(ctx, p)
+		}
+		if err != nil {
+			return err
 		}
 	}
 	return nil

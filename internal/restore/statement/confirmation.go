@@ -45,7 +45,7 @@ func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 	// Name only the first member with newer data. The table of the survey shows the others, and the message has a limited length.
 	namesNewer := false
 	for _, o := range loss.Find(v) {
-		if !o.IsNewerMember || !namesNewer {
+		if !o.IsChoice && (!o.IsNewerMember || !namesNewer) { // MentionArchives names the other histories.
 			facts, namesNewer = append(facts, o.What), namesNewer || o.IsNewerMember
 		}
 	}
@@ -55,7 +55,7 @@ func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 	if v.Script.InPods {
 		facts = append(facts, safety.PodsStillErase)
 	}
-	facts = append(facts, loss.MentionArchives(v), warnOfUnverifiedResult(v), warnOfBlockedOwner(v))
+	facts = append(facts, loss.MentionUnrelatedMembers(v), loss.MentionArchives(v), warnOfUnverifiedResult(v), warnOfBlockedOwner(v))
 	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
 }
 

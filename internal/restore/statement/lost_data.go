@@ -1,7 +1,6 @@
 package statement
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -67,7 +66,7 @@ func describeCopies(v *restore.View) string {
 	return text
 }
 
-// nameNewestArchives names the best archives of the latest tasks. It returns nil if the cluster has no archive.
+// nameNewestArchives names the archives of the latest tasks. It returns nil if the cluster has no archive.
 func nameNewestArchives(v *restore.View) (names []string) {
 	archives := slices.Clone(v.Copies)
 	for i, a := range archives {
@@ -80,7 +79,6 @@ func nameNewestArchives(v *restore.View) (names []string) {
 	// A task leaves at most one archive for each PVC, and the archives of the latest task have the newest data.
 	slices.SortStableFunc(archives, func(a, b model.Archive) int { return b.Time.Compare(a.Time) })
 	archives = archives[:min(len(archives), len(v.Members)*len(v.Members[0].Claims))]
-	slices.SortStableFunc(archives, func(a, b model.Archive) int { return cmp.Compare(b.Revision, a.Revision) })
 	for _, a := range archives {
 		name := "archive " + a.Name + advice.Prefixed(" of ", a.Member)
 		if a.Revision > 0 {

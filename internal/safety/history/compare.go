@@ -47,9 +47,13 @@ func IsSurpassed(data []v1alpha1.RestoreData, d *v1alpha1.RestoreData) bool {
 
 // CompareHashes compares two members' hashes at the last revision for which both have a hash. The returned revision is 0 if there is no such revision.
 func CompareHashes(a, b *v1alpha1.RestoreData) (revision int64, equal bool) {
-	for _, h := range slices.Backward(a.Hashes) {
-		if slices.ContainsFunc(b.Hashes, func(o v1alpha1.RestoreHash) bool { return o.Revision == h.Revision }) {
-			return h.Revision, slices.Contains(b.Hashes, h)
+	return compareLast(a.Hashes, b.Hashes)
+}
+
+func compareLast(a, b []v1alpha1.RestoreHash) (revision int64, equal bool) {
+	for _, h := range slices.Backward(a) {
+		if slices.ContainsFunc(b, func(o v1alpha1.RestoreHash) bool { return o.Revision == h.Revision }) {
+			return h.Revision, slices.Contains(b, h)
 		}
 	}
 	return 0, false

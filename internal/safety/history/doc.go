@@ -1,5 +1,5 @@
-// Package history compares the surveyed data of members. It finds out whose raft logs continue each other, and which log is the newest. The results
-// do not depend on what the user has requested.
+// Package history compares copies of etcd's data. Compare is the relation between any two copies. Group sorts the members' own data, which
+// counts as one history unless the logs contradict each other. The results do not depend on what the user has requested.
 //
 // A history is a group of members whose logs continue each other. A cluster with more than one history is split. The data of one member can be:
 //

@@ -81,3 +81,6 @@ func DataOf(all []v1alpha1.RestoreData, member string) *v1alpha1.RestoreData {
 }
 
 func isTrue(b *bool) bool { return b != nil && *b }
+
+// MaxKnownIDs is how many member IDs surveyed data lists. A list of that length may be incomplete.
+const MaxKnownIDs = 48

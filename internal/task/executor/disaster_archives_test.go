@@ -1,7 +1,6 @@
 package executor
 
 import (
-	"encoding/json"
 	"fmt"
 	"iter"
 	"regexp"
@@ -42,14 +41,9 @@ func (d *disaster) listArchives() (all []model.Archive) {
 	return all
 }
 
-func (d *disaster) readArchives() map[string]restore.Worker {
-	readers := map[string]restore.Worker{}
-	for _, a := range d.listArchives() {
-		before := disaster{voters: slices.Repeat([]remains{d.archives[ordinalOf(a.Name)].remains}, len(d.voters))}
-		text, _ := json.Marshal(before.report(ordinalOf(a.Name)))
-		readers[a.Name] = restore.Worker{Exists: true, Done: true, Result: string(text)}
-	}
-	return readers
+func (d *disaster) reportArchive(name string) restore.Found {
+	before := disaster{voters: slices.Repeat([]remains{d.archives[ordinalOf(name)].remains}, len(d.voters)), archives: d.archives}
+	return before.report(ordinalOf(name))
 }
 
 // archiveDisasters are all disasters of three voters in which a majority has lost its PVCs.

@@ -49,6 +49,7 @@ var disasterKey = model.Key{Kind: model.KindStatefulSet, Namespace: "ns", Name: 
 type disasterAPI struct {
 	t       *testing.T
 	server  *source.Server
+	api     *kubeclient.Clients
 	pods    *restorepods.Client
 	set     *appsv1.StatefulSet
 	claims  []corev1.PersistentVolumeClaim
@@ -58,6 +59,18 @@ type disasterAPI struct {
 	shape    string
 	clusters map[string]model.Cluster
 	objects  map[string]restore.Objects
+	// clock and names give each object of a past its time and its name.
+	clock time.Time
+	names int
+	// hasStopped is true once the current restore has stopped the members. keepsWorkVolumes is story.hasOlderRelease.
+	hasStopped, keepsWorkVolumes bool
+}
+
+// useOneClaim puts the WAL into the data directory.
+func (a *disasterAPI) useOneClaim() {
+	etcd := &a.set.Spec.Template.Spec.Containers[0]
+	etcd.Command = slices.DeleteFunc(etcd.Command, func(flag string) bool { return flag == "--wal-dir=/wal/etcd" })
+	etcd.VolumeMounts, a.set.Spec.VolumeClaimTemplates = etcd.VolumeMounts[:1], a.set.Spec.VolumeClaimTemplates[:1]
 }
 
 func newDisasterAPI(t *testing.T) *disasterAPI {
@@ -70,7 +83,7 @@ func newDisasterAPI(t *testing.T) *disasterAPI {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a.pods = restorepods.New(api, "agent")
+	a.api, a.pods = api, restorepods.New(api, "agent")
 	return a
 }
 
@@ -78,6 +91,12 @@ func (a *disasterAPI) answer(r *http.Request) any {
 	failure := metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: metav1.StatusFailure, Code: http.StatusNotFound}
 	name := path.Base(r.URL.Path)
 	switch i := slices.IndexFunc(a.claims, func(c corev1.PersistentVolumeClaim) bool { return c.Name == name }); {
+	case path.Base(path.Dir(r.URL.Path)) == "persistentvolumes":
+		return a.answerVolume(r, name, failure)
+	case r.Method == http.MethodDelete && i >= 0:
+		a.deleteClaim(name)
+		return metav1.Status{TypeMeta: failure.TypeMeta, Status: metav1.StatusSuccess, Code: http.StatusOK}
+	case r.Method == http.MethodDelete:
 	case r.Method != http.MethodGet:
 		return corev1.Pod{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"}, Spec: a.set.Spec.Template.Spec} // a dry run
 	case i >= 0:
@@ -121,8 +140,8 @@ func (a *disasterAPI) show(d *disaster) {
 	}
 }
 
-// cluster is what the plugin reads, with what the members have published and answer.
-func (a *disasterAPI) cluster(d *disaster) *model.Cluster {
+// readCluster is what the plugin reads from the objects.
+func (a *disasterAPI) readCluster() *model.Cluster {
 	c, read := a.clusters[a.shape]
 	if !read {
 		set, err := a.server.Read(a.t.Context(), source.ReadOptions{Namespace: "ns", StatefulSets: []model.Key{disasterKey}, Pods: true, Hibernated: true, Now: time.Now})
@@ -133,6 +152,12 @@ func (a *disasterAPI) cluster(d *disaster) *model.Cluster {
 		a.clusters[a.shape] = c
 	}
 	c.Members = slices.Clone(c.Members)
+	return &c
+}
+
+// cluster adds what the members have published and answer.
+func (a *disasterAPI) cluster(d *disaster) *model.Cluster {
+	c := a.readCluster()
 	for k := range c.Members {
 		m := &c.Members[k]
 		i := ordinalOf(m.Name)
@@ -140,16 +165,20 @@ func (a *disasterAPI) cluster(d *disaster) *model.Cluster {
 			m.ID, m.ClusterID, m.Revision = known(fmt.Sprint("a", i)), known("ca"), known(d.base()+min(d.voters[i].had, sampledAt))
 		}
 		if d.running && i < min(d.replicas, len(d.voters)) && d.voters[i].sound() {
-			f, live := d.report(i), model.Live{Reached: true}
-			for _, v := range f.Voters {
-				live.List = append(live.List, model.Listed{ID: v.ID, Name: v.Name, PeerURLs: v.PeerURLs})
-			}
-			// It knows neither that its last entries are committed, nor that its elections are in vain.
-			m.Live, m.ID, m.ClusterID, m.Revision = known(live), known(f.MemberID), known(f.ClusterID), known(f.Revision)
-			m.RaftTerm, m.RaftIndex = known(int64(9)), known(int64(f.Index)-f.Unapplied)
+			runWithoutQuorum(m, d.report(i))
 		}
 	}
-	return &c
+	return c
+}
+
+// runWithoutQuorum lets a member answer. The member knows neither that its last entries are committed, nor that its elections are in vain.
+func runWithoutQuorum(m *model.Member, f restore.Found) {
+	live := model.Live{Reached: true}
+	for _, v := range f.Voters {
+		live.List = append(live.List, model.Listed{ID: v.ID, Name: v.Name, PeerURLs: v.PeerURLs})
+	}
+	m.Live, m.ID, m.ClusterID, m.Revision = known(live), known(f.MemberID), known(f.ClusterID), known(f.Revision)
+	m.RaftTerm, m.RaftIndex = known(int64(9)), known(int64(f.Index)-f.Unapplied)
 }
 
 // read is what the controller reads for a task.

@@ -13,7 +13,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 	"github.com/etcdmember/kubectl-etcdmember/test/kubetest"
 )
 
@@ -32,8 +31,8 @@ func (d *disaster) reportReinstalled(ordinal int) restore.Found {
 	return f
 }
 
-// listArchives returns the archives that the controller finds. The product's reader has to recognize the volumes that no task has recorded.
-func (a *disasterAPI) listArchives(d *disaster) []model.Archive {
+// findArchives returns the archives that the controller finds. The product's reader has to recognize the volumes that no task has recorded.
+func (d *disaster) findArchives(a *disasterAPI) []model.Archive {
 	a.volumes = nil
 	all := slices.DeleteFunc(d.listArchives(), func(kept model.Archive) bool {
 		if !d.archives[ordinalOf(kept.Name)].isUnrecorded {
@@ -48,15 +47,16 @@ func (a *disasterAPI) listArchives(d *disaster) []model.Archive {
 	if len(a.volumes) == 0 {
 		return all
 	}
-	set, err := a.server.Read(a.t.Context(), source.ReadOptions{Namespace: "ns", StatefulSets: []model.Key{disasterKey}, Pods: true, Now: time.Now})
+	return append(all, a.readArchives()...)
+}
+
+// readArchives returns the archives that the product's reader finds among the volumes.
+func (a *disasterAPI) readArchives() []model.Archive {
+	found, _, err := a.server.Archives(a.t.Context(), "ns", []model.Cluster{*a.readCluster()})
 	if err != nil {
 		a.t.Fatal(err)
 	}
-	found, _, err := a.server.Archives(a.t.Context(), "ns", set.Clusters(disasterKey))
-	if err != nil {
-		a.t.Fatal(err)
-	}
-	return append(all, found...)
+	return found
 }
 
 // reinstallations are stopped clusters of three voters. The new cluster has no write, or two writes.

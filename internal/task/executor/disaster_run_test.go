@@ -2,6 +2,7 @@ package executor
 
 import (
 	"encoding/json"
+	"k8s.io/apimachinery/pkg/types"
 	"slices"
 	"strings"
 	"time"
@@ -31,6 +32,30 @@ type outcome struct {
 	asked string
 	// statements are the one that was confirmed, and the last one.
 	statements []v1alpha1.RestoreStatement
+	// engine has the task and its last view. hasNewVolumes is true if the task has created its temporary PVCs.
+	engine        *restoreEngine
+	hasNewVolumes bool
+}
+
+// truth is what the pods of a restore would find. The product sees only their reports.
+type truth interface {
+	// report is what the pod says that reads a member's volumes.
+	report(ordinal int) restore.Found
+	findArchives(a *disasterAPI) []model.Archive
+	reportArchive(name string) restore.Found
+	// made is what the pod reports that restores a snapshot, a kept volume or a backup, and the revision that it has got.
+	made(from string, job restore.Job) (restore.Made, int64)
+	// gives is the revision that a member's data gives.
+	gives(ordinal int) int64
+	base() int64
+	judgeStart(before restore.View) []string
+}
+
+func (d *disaster) gives(ordinal int) int64 { return d.all()[ordinal].gives() }
+
+func finishedReader(found restore.Found) restore.Worker {
+	text, _ := json.Marshal(found)
+	return restore.Worker{Exists: true, Done: true, Result: string(text)}
 }
 
 func requestOf(from string, allowLoss bool) *v1alpha1.Restore {
@@ -57,13 +82,14 @@ func requestOf(from string, allowLoss bool) *v1alpha1.Restore {
 }
 
 // restore plans a task, and takes its steps until its result is certain. Planner, readers, decisions and jobs are the product's; the pods are the model's.
-func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowLoss bool) (out outcome) {
+func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss bool) (out outcome) {
 	members, err := planner.RestoredMembers(c)
 	if err != nil {
 		return outcome{refused: v1alpha1.TaskReasonMemberMissing, message: err.Error()}
 	}
 	t := task.New(c.Key, members, v1alpha1.TaskConfig{Restore: requestOf(from, allowLoss)}, task.Options{})
-	t.UID = "task"
+	t.Name, a.hasStopped = a.newName("task"), false
+	t.UID = types.UID(t.Name)
 	e, o := &restoreEngine{pass: &pass{t: t, c: c}}, a.read(c, t)
 	each := func(names string, do func(*restore.Member)) {
 		for _, list := range [][]restore.Member{o.Members, o.Surplus} {
@@ -75,6 +101,7 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 		}
 	}
 	status := e.restoreStatus()
+	out.engine = e
 	for range 30 {
 		o.Store, o.Archive = from == fromBackup, ""
 		e.view = restoreView(t, c, o, time.Time{})
@@ -87,23 +114,27 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 			return out
 		case next.Reason == v1alpha1.TaskReasonFinishNotConfirmed:
 			if !strings.Contains(next.Message, "kubectl etcdmember rollout finish main -n ns") {
-				a.t.Fatalf("%+v from %s: the task waits for a confirmation, and does not print the command: %s", *d, from, next.Message)
+				a.t.Fatalf("%+v from %s: the task waits for a confirmation, and does not print the command: %s", d, from, next.Message)
 			}
 			out.asked = next.Message
 			t.Spec.Finish, out.statements = new(true), append(out.statements, *statement.Build(&e.view))
 		case step.Name == restore.SurveyData:
-			each(step.Argument, func(m *restore.Member) {
-				text, _ := json.Marshal(d.report(ordinalOf(m.Name)))
-				m.Reader = restore.Worker{Exists: true, Done: true, Result: string(text)}
-			})
+			each(step.Argument, func(m *restore.Member) { m.Reader = finishedReader(d.report(ordinalOf(m.Name))) })
+			if len(status.Data)+len(status.Archives) == 0 {
+				e.selectArchives(d.findArchives(a))
+			}
 		case step.Name == restore.RecordSurvey:
 			e.recordSurvey(step.Argument == restore.WhileStopped)
 			each("", func(m *restore.Member) { m.Reader = restore.Worker{} })
-			if step.Argument != restore.WhileStopped && len(status.Archives) == 0 {
-				e.selectArchives(a.listArchives(d))
+			if isFirst := len(e.view.Data) == 0; step.Argument != restore.WhileStopped && (isFirst || len(status.Archives) == 0) {
+				status.Archives = nil
+				e.selectArchives(d.findArchives(a))
 			}
 		case step.Name == restore.SurveyArchives:
-			o.ArchiveReaders = d.readArchives()
+			o.ArchiveReaders = map[string]restore.Worker{}
+			for _, archive := range status.Archives {
+				o.ArchiveReaders[archive.Name] = finishedReader(d.reportArchive(archive.Name))
+			}
 		case step.Name == restore.RecordArchives:
 			e.recordArchiveReports()
 		case step.Name == restore.RecordMembers:
@@ -112,6 +143,7 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 		case step.Name == restore.ReadBackup:
 			status.Backup = &v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: d.base() + backupAt}
 		case step.Name == restore.CheckRebuild:
+			out.hasNewVolumes = true
 			each(step.Member, func(m *restore.Member) { m.Checker = restore.Worker{Exists: true, Done: true} })
 		case step.Name == restore.StartMembers:
 			out.started, out.startFaults = true, d.judgeStart(e.view)
@@ -119,26 +151,28 @@ func (a *disasterAPI) restore(d *disaster, c *model.Cluster, from string, allowL
 		case step.Name == restore.StopMembers && datasource.IsExternal(&e.view):
 			return out
 		case step.Name == restore.StopMembers:
+			a.hasStopped = true
 			status.Replicas, o.Set.Replicas, o.Set.Gated = new(int32(len(o.Members))), 0, true
 			status.Source, status.ConfirmedRevision = datasource.MemberData(&e.view).Member, datasource.MemberData(&e.view).Revision
 		case step.Name == restore.RebuildSource:
+			out.hasNewVolumes = true
 			status.PublishedRevision = datasource.HighestKnownRevision(&e.view)
 			jobs, err := e.jobs()
 			if err != nil || len(jobs) != len(out.voters) {
-				a.t.Fatalf("%+v from %s: got %d jobs and error %v for %v", *d, from, len(jobs), err, out.voters)
+				a.t.Fatalf("%+v from %s: got %d jobs and error %v for %v", d, from, len(jobs), err, out.voters)
 			}
 			job := jobs[slices.Index(out.voters, step.Member)]
 			if !datasource.IsExternal(&e.view) {
-				out.revision, out.statements = d.all()[ordinalOf(job.FromMember)].gives(), append(out.statements, *statement.Build(&e.view))
+				out.revision, out.statements = d.gives(ordinalOf(job.FromMember)), append(out.statements, *statement.Build(&e.view))
 				return out
 			}
 			maker := restore.Worker{Exists: true, Ready: true}
 			maker.Made, out.revision = d.made(from, job)
 			each(step.Member, func(m *restore.Member) { m.Maker = maker })
 		default:
-			a.t.Fatalf("%+v from %s: the model does not expect %s: %s", *d, from, next.Reason, next.Message)
+			a.t.Fatalf("%+v from %s: the model does not expect %s: %s", d, from, next.Reason, next.Message)
 		}
 	}
-	a.t.Fatalf("%+v from %s does not end: %s", *d, from, out.message)
+	a.t.Fatalf("%+v from %s does not end: %s", d, from, out.message)
 	return out
 }

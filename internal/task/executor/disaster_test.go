@@ -193,6 +193,9 @@ func (d *disaster) report(ordinal int) restore.Found {
 	f.Index, f.Revision, f.Unapplied = uint64(r.gives()+notWrites), base+r.had-2, r.gives()-r.had+2
 	f.Learner, f.Removed = extra && d.extra == aLearner, extra && d.extra == aRemoved
 	f.Voters, f.IDs = listed(letter, n)
+	if len(d.archives) > 0 {
+		f.Origin = "first"
+	}
 	return f
 }
 

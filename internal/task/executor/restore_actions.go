@@ -219,6 +219,7 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 	default:
 		job.Archive = true
 	}
+	job.Checkpoints = !job.Archive && slices.ContainsFunc(datasource.OtherArchives(&e.view), datasource.IsArchiveRestorable)
 	if log := datasource.WALForSnapshot(&e.view); log != nil {
 		job.AddLog, job.FromMember, job.From = true, log.Member, restore.Layout{Data: log.DataPath, WAL: log.WALPath}
 	}

@@ -90,7 +90,7 @@ func (e *restoreEngine) selectArchives(all []model.Archive) (skipped []string) {
 	// their age.
 	if v.Request.Source != v1alpha1.RestoreFromSurvivor {
 		candidates = append(candidates, slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool {
-			return a.Recorded || a.State != model.ArchiveKept || a.SharedWith != ""
+			return a.Recorded || a.State != model.ArchiveKept || a.SharedWith != "" || safety.IsWorkVolume(a)
 		})...)
 	}
 	// If the members have every write of their own history, an archive only matters if that history has started empty.

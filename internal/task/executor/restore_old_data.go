@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -58,7 +59,9 @@ func (h *clusterActuator) hashKeys(ctx context.Context, c *model.Cluster, member
 // lists all archives.
 func (e *restoreEngine) listCopies(ctx context.Context) []model.Archive {
 	all, _ := e.restorer.listArchives(ctx, e.c)
-	return slices.DeleteFunc(all, func(a model.Archive) bool { return a.Cluster.Name != e.c.Key.Name || a.State != model.ArchiveKept })
+	return slices.DeleteFunc(all, func(a model.Archive) bool {
+		return a.Cluster.Name != e.c.Key.Name || a.State != model.ArchiveKept || safety.IsWorkVolume(a)
+	})
 }
 
 // markUnfinished annotates the StatefulSet if the task leaves a danger behind, because the task itself expires. A successful restore removes the

@@ -176,6 +176,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 	data.ClusterID, data.Term, data.Index, data.Revision = v1alpha1.EtcdID(f.ClusterID), int64(f.Term), int64(f.Index), f.Revision
 	data.MemberID, data.Unapplied, data.Recovery = v1alpha1.EtcdID(f.MemberID), f.Unapplied, f.Recovery
 	data.Inconsistent, data.Hashes, data.Terms = onlyTrue(f.Inconsistent), f.Hashes, f.Terms
+	data.Checkpoints = truncate(f.Checkpoints, 512)
 	if f.Size > 0 {
 		data.DBSize = resource.NewQuantity(f.Size, resource.BinarySI)
 	}

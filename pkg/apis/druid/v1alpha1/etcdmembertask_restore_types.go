@@ -343,6 +343,11 @@ type RestoreData struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	Hashes []RestoreHash `json:"hashes,omitempty"`
+	// checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint is
+	// evidence that two copies of data have one history.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Checkpoints string `json:"checkpoints,omitempty"`
 	// terms are the last raft terms with committed entries in the WAL, the oldest first.
 	// +optional
 	// +listType=atomic

@@ -91,8 +91,9 @@ func (rs *Restoration) PreferRebuild(next advice.Steps) advice.Steps {
 func (rs *Restoration) RestoreBackup(verb string) advice.Steps {
 	const lost = "all members have lost their volumes. "
 	// A restore compares an archive with etcd-druid's backup, but does not know about scheduled snapshots.
-	if archives, _ := rs.findArchives(); len(archives) > 0 && !rs.isLeftBehind(archives[0]) && rs.Cluster.Backups.Known() {
-		return advice.Lead(lost+"Restore the cluster", rs.Restore(verb, fromArchive+archives[0].Name))
+	archives, _ := rs.findArchives()
+	if newest, ok := safety.NewestArchive(archives); ok && !rs.isLeftBehind(newest) && rs.Cluster.Backups.Known() {
+		return advice.Lead(lost+"Restore the cluster", rs.Restore(verb, fromArchive+newest.Name))
 	}
 	if rs.Cluster.Backups.Known() {
 		return advice.Lead(lost+"Keep the backups, and restore the latest one", rs.Restore(verb, "--from backup"))
@@ -113,7 +114,7 @@ func LocateSnapshots(s model.SnapshotSchedule) string {
 	return s.Bucket
 }
 
-const fromArchive = "--from archive="
+const fromArchive, fromAuto = "--from archive=", "--from auto"
 
 // isLeftBehind reports whether the member has probably continued after the archive was made, so that other data is likely to be newer. Only a task that
 // gives the member another volume records the member's ID. A cluster that was scaled in has also continued. An unread archive counts too,
@@ -150,8 +151,16 @@ func (rs *Restoration) Restore(verb, flags string) advice.Steps {
 	if len(archives) == 0 {
 		return rs.restoreFrom(verb, flags)
 	}
-	if (flags == "" && !rs.isLeftBehind(archives[0]) && !rs.CanServe()) || flags == "--from "+rs.SomeSnapshot() {
-		flags = fromArchive + archives[0].Name
+	// Do not choose between histories. A restore without a named source reads all archives, and lists their histories. A volume that no task has
+	// recorded may belong to an earlier installation than a member that has data.
+	newest, isOneHistory := safety.NewestArchive(archives)
+	hasSurvivor := rs.HasMember(func(m model.Member) bool { return !rs.diagnoser.IsDataGone(m) })
+	isBetter := !rs.isLeftBehind(newest) && !rs.CanServe() && (newest.Recorded || !hasSurvivor)
+	switch hasNoSource := flags == "--from "+rs.SomeSnapshot(); {
+	case isOneHistory && (hasNoSource || (flags == "" && isBetter)):
+		flags = fromArchive + newest.Name
+	case hasNoSource:
+		flags = fromAuto
 	}
 	return advice.Lead(". "+sentence, rs.restoreFrom(verb, flags))
 }
@@ -169,7 +178,7 @@ func (rs *Restoration) restoreFrom(verb, flags string) advice.Steps {
 	if strings.Contains(flags, "--from") && rs.CanServe() {
 		first = append(first, rs.tasks.describeScaleToZero())
 		// A restore compares an archive with the members, and may find no loss.
-		if !strings.HasPrefix(flags, fromArchive) && rs.HasMember(facts.MayHaveWrites) {
+		if flags != fromAuto && !strings.HasPrefix(flags, fromArchive) && rs.HasMember(facts.MayHaveWrites) {
 			flags += " --allow-data-loss"
 		}
 	}

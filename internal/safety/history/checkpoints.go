@@ -1,0 +1,56 @@
+package history
+
+import (
+	"cmp"
+	"fmt"
+	"math/bits"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Each copy of data is hashed once, by a pod that does not know the other copies. Two copies can be compared only at a revision that both pods
+// have chosen. The pods therefore choose round numbers. If two ranges of revisions overlap, the roundest number of the overlap is a checkpoint
+// of both ranges, unless a range is so long that maxCheckpoints drops that number.
+
+// maxCheckpoints keeps a pod's report small.
+const maxCheckpoints = 16
+
+// CheckpointRevisions returns the revisions at which to hash a copy, in ascending order. compacted is the copy's compact revision.
+func CheckpointRevisions(compacted, last int64) []int64 {
+	first := max(compacted, 2) // Revision 1 is the same in every history.
+	if last < first {
+		return nil
+	}
+	var all []int64
+	for step := int64(1); step <= last && step > 0; step *= 2 {
+		all = append(all, (first+step-1)/step*step, last/step*step)
+	}
+	all = slices.DeleteFunc(all, func(revision int64) bool { return revision < first || revision >= last })
+	slices.SortFunc(all, func(a, b int64) int {
+		return cmp.Or(cmp.Compare(bits.TrailingZeros64(uint64(b)), bits.TrailingZeros64(uint64(a))), cmp.Compare(b, a))
+	})
+	all = slices.Compact(all)
+	return append(slices.Sorted(slices.Values(all[:min(len(all), maxCheckpoints-1)])), last)
+}
+
+// FormatCheckpoints returns the value of RestoreData.Checkpoints. hashAt is called with ascending revisions.
+func FormatCheckpoints(compacted, last int64, hashAt func(revision int64) uint32) string {
+	var words []string
+	for _, revision := range CheckpointRevisions(compacted, last) {
+		words = append(words, fmt.Sprintf("%d:%x", revision, hashAt(revision)))
+	}
+	return strings.Join(words, " ")
+}
+
+// parseCheckpoints is the inverse of FormatCheckpoints. It skips invalid words.
+func parseCheckpoints(text string) (all []v1alpha1.RestoreHash) {
+	for word := range strings.FieldsSeq(text) {
+		var h v1alpha1.RestoreHash
+		if _, err := fmt.Sscanf(word, "%d:%s", &h.Revision, &h.Hash); err == nil {
+			all = append(all, h)
+		}
+	}
+	return all
+}

@@ -1,0 +1,298 @@
+package executor
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
+	"github.com/etcdmember/kubectl-etcdmember/test/tier"
+)
+
+// This file has the stories of the model with a past, the user who repairs each outage, and the judge.
+
+// story is a past, followed by an outage and the user's first command.
+type story struct {
+	events      []string
+	outage, way string
+	policy      corev1.PersistentVolumeReclaimPolicy
+	isAged      bool
+	// hasOlderRelease is true if restores leave their work volumes to the StorageClass, as 719ede07 did.
+	hasOlderRelease bool
+}
+
+// The user's ways to begin.
+const (
+	wayGuide, waySnapshot = "restore without --from", "restore the snapshot"
+	// wayYoungest first tries the snapshot, if there is one. After a refusal, the user takes the youngest intact archive of the list.
+	wayYoungest = "restore the youngest archive"
+)
+
+var (
+	pastWays = []string{wayGuide, waySnapshot, wayYoungest}
+
+	pastEvents = map[string]func(*teller){
+		"few writes":  func(t *teller) { t.write(3, 0, 1, 2) },
+		"many writes": func(t *teller) { t.write(60, 0, 1, 2) },
+		"roll":        func(t *teller) { t.roll() },
+		"replace":     func(t *teller) { t.replace() },
+		"archive":     func(t *teller) { t.archive() },
+		"snapshot":    func(t *teller) { t.snapshot = t.current },
+		"reinstall":   func(t *teller) { t.loseClaims(0, 1, 2); t.install() },
+		"aborted restore": func(t *teller) {
+			if t.scale(0); t.snapshot.lineage != nil {
+				t.restore(restoreCommand{fromFile, true}, false)
+			}
+		},
+		"restore": func(t *teller) { t.write(2, 0, 1, 2); t.repair("a stopped survivor", wayGuide) },
+	}
+
+	pastOutages = map[string]func(*teller){
+		"a stopped survivor": func(t *teller) { t.loseClaims(1, 2); t.scale(0) },
+		"a running survivor": func(t *teller) { t.loseClaims(1, 2); t.keepRunning() },
+		"a lagging survivor": func(t *teller) { t.write(3, 1, 2); t.loseClaims(1, 2); t.keepRunning() },
+		"all PVCs lost":      func(t *teller) { t.write(3, 0, 1); t.loseClaims(0, 1, 2); t.scale(0) },
+		"an empty restart":   func(t *teller) { t.loseClaims(0, 1, 2); t.startEmpty(); t.scale(0) },
+	}
+)
+
+// teller plays a story, and collects what is wrong.
+type teller struct {
+	*past
+	faults, log []string
+	// isOver is true if an outage has lasted, because none of the cluster's data was left.
+	isOver bool
+	ends   map[string]int
+}
+
+func (t *teller) scale(replicas int32) { t.api.set.Spec.Replicas = &replicas }
+
+// keepRunning leaves the first member running, and gives the other members empty volumes.
+func (t *teller) keepRunning() {
+	t.scale(3)
+	t.running = []int{0}
+	t.provisionFor(1, nil)
+	t.provisionFor(2, nil)
+}
+
+func (t *teller) fault(is bool, what string) {
+	if is {
+		t.faults = append(t.faults, what)
+	}
+}
+
+func (t *teller) tell(s story) {
+	t.api.keepsWorkVolumes = s.hasOlderRelease
+	t.write(2, 0, 1, 2)
+	for _, event := range s.events {
+		if !t.isOver {
+			pastEvents[event](t)
+		}
+	}
+	if !t.isOver {
+		t.write(2, 0, 1, 2)
+		t.repair(s.outage, s.way)
+	}
+	for _, pv := range t.api.volumes {
+		t.fault(t.volumes[pv.Name].isWork && !s.hasOlderRelease, "a work volume is left")
+	}
+}
+
+// countSurviving returns the most writes of the current cluster that a volume has.
+func (t *teller) countSurviving() (best int) {
+	for _, pv := range t.api.volumes {
+		if s := t.volumes[pv.Name]; s.lineage == t.current.lineage && !s.isReplaced {
+			best = max(best, len(s.writes))
+		}
+	}
+	return best
+}
+
+// countKept returns how many of the acknowledged writes some data has.
+func countKept(acknowledged, s stored) (n int) {
+	for n < min(len(acknowledged.writes), len(s.writes)) && acknowledged.writes[n] == s.writes[n] {
+		n++
+	}
+	return n
+}
+
+// repair causes an outage, and follows the printed commands until the cluster serves.
+func (t *teller) repair(outage, way string) {
+	pastOutages[outage](t)
+	acknowledged, best := t.current, t.countSurviving()
+	command, tried := restoreCommand{from: fromAuto}, map[restoreCommand]bool{}
+	if way != wayGuide && t.snapshot.lineage == t.current.lineage {
+		command.from, best = fromFile, max(best, len(t.snapshot.writes))
+	}
+	for !tried[command] {
+		tried[command] = true
+		out, result := t.restore(command, true)
+		t.log = append(t.log, fmt.Sprintf("%+v: %s %s", command, out.refused, out.message))
+		t.ends[out.end()]++
+		t.judgeMessage(out, acknowledged, t.dataOf(command.from))
+		if out.refused == "" {
+			kept := countKept(acknowledged, result)
+			t.fault(kept < best, "the user ends without writes that a volume or the snapshot still has")
+			for _, s := range out.statements {
+				t.fault(s.Loss == v1alpha1.LossNone && kept < best, "it says that nothing is lost")
+				t.fault(s.LostWrites > int64(len(acknowledged.writes)-kept) && best > 0, "it states more than is lost")
+			}
+			return
+		}
+		next := t.choose(command, out.message)
+		if youngest := t.findYoungestArchive(); way == wayYoungest && youngest != "" {
+			next, way = restoreCommand{from: "archive=" + youngest}, wayGuide
+		}
+		command = next
+	}
+	t.fault(best > 0, "no advice ends the outage")
+	t.isOver = true
+}
+
+// dataOf returns the data that a value of --from names. For the automatic choice, that is the data of the survivor.
+func (t *teller) dataOf(from string) stored {
+	if name, ok := strings.CutPrefix(from, "archive="); ok {
+		return t.volumes[name]
+	}
+	if from == fromFile {
+		return t.snapshot
+	}
+	return t.volumes[t.volumeOf(0)]
+}
+
+var (
+	offersSource = regexp.MustCompile(`--from (?:member=(main-\d)|(archive=pv\d+))( --allow-data-loss)?`)
+	countsWrites = regexp.MustCompile(`loses at least (\d+) write`)
+)
+
+func listOffers(message string) (offers []restoreCommand) {
+	for _, match := range offersSource.FindAllStringSubmatch(message, -1) {
+		if offer := (restoreCommand{match[1] + match[2], match[3] != ""}); !slices.Contains(offers, offer) {
+			offers = append(offers, offer)
+		}
+	}
+	return offers
+}
+
+// judgeMessage checks what a refusal or a confirmation advises and counts.
+func (t *teller) judgeMessage(out outcome, acknowledged, source stored) {
+	for _, offer := range listOffers(out.message + out.asked) {
+		t.fault(t.dataOf(offer.from).isWork, "it advises a work volume")
+	}
+	if count := countsWrites.FindStringSubmatch(out.message); count != nil && source.lineage == acknowledged.lineage {
+		var writes int
+		_, _ = fmt.Sscan(count[1], &writes)
+		t.fault(writes > len(acknowledged.writes)-len(source.writes), "it counts the writes of another history as lost")
+	}
+}
+
+// choose returns the user's next command. The user trusts a refusal that offers one source. Among several sources, the user recognizes the own
+// cluster by the facts. Only a user who has nothing else adds --allow-data-loss.
+func (t *teller) choose(refused restoreCommand, message string) restoreCommand {
+	offers := listOffers(message)
+	if isChoice := len(offers) > 1 || strings.Contains(message, "Choose"); isChoice {
+		offers = slices.DeleteFunc(offers, func(o restoreCommand) bool { return t.dataOf(o.from).lineage != t.current.lineage })
+		if t.dataOf(refused.from).lineage == t.current.lineage && refused.from != fromAuto {
+			offers = append(offers, restoreCommand{refused.from, true})
+		}
+	}
+	if len(offers) == 0 {
+		return refused
+	}
+	return slices.MaxFunc(offers, func(a, b restoreCommand) int { return len(t.dataOf(a.from).writes) - len(t.dataOf(b.from).writes) })
+}
+
+// findYoungestArchive returns the last archive of the list that is intact and has no warning. It returns an empty string if the user can tell
+// that the archive belongs to an earlier cluster. The user cannot tell that of a work volume, which was written last.
+func (t *teller) findYoungestArchive() string {
+	for _, a := range slices.Backward(t.api.readArchives()) {
+		s := t.volumes[a.Name]
+		switch {
+		case s.lineage == nil || a.Message != "":
+		case s.isWork || (s.lineage == t.current.lineage && !s.isReplaced):
+			return a.Name
+		default:
+			return ""
+		}
+	}
+	return ""
+}
+
+// knownStories have lost writes in trials. They are always told.
+func knownStories() []story {
+	const retain = corev1.PersistentVolumeReclaimRetain
+	reinstalled := []string{"many writes", "reinstall", "few writes", "snapshot"}
+	return []story{
+		{events: []string{"snapshot", "many writes"}, outage: "all PVCs lost", way: wayYoungest, policy: retain},
+		{events: []string{"snapshot", "many writes"}, outage: "all PVCs lost", way: wayYoungest, policy: retain, hasOlderRelease: true},
+		{events: reinstalled, outage: "a running survivor", way: wayGuide, policy: retain},
+		{events: reinstalled, outage: "a lagging survivor", way: wayGuide, policy: retain},
+		{events: reinstalled, outage: "a lagging survivor", way: wayGuide, policy: retain, isAged: true},
+		{events: reinstalled, outage: "all PVCs lost", way: waySnapshot, policy: retain},
+		{events: reinstalled, outage: "an empty restart", way: wayGuide, policy: retain},
+	}
+}
+
+// listStories returns every story with the given events.
+func listStories(events []string) (all []story) {
+	for _, outage := range slices.Sorted(maps.Keys(pastOutages)) {
+		for _, way := range pastWays {
+			for _, isAged := range []bool{false, true} {
+				s := story{events, outage, way, corev1.PersistentVolumeReclaimDelete, isAged, false}
+				retained := s
+				retained.policy = corev1.PersistentVolumeReclaimRetain
+				older := retained
+				older.hasOlderRelease = true
+				all = append(all, s, retained, older)
+			}
+		}
+	}
+	return all
+}
+
+// TestRestoreModelWithPast tells a seeded sample of stories with up to 7 events. With SOAK=1, the sample is larger, and every story with up to
+// 2 events is told too.
+func TestRestoreModelWithPast(t *testing.T) {
+	t.Parallel()
+	all, random, names, sample := knownStories(), seeds.Rand(t), slices.Sorted(maps.Keys(pastEvents)), 150
+	if tier.Soaking() {
+		sample = 6000
+		for _, first := range names {
+			all = append(all, listStories([]string{first})...)
+			for _, second := range names {
+				all = append(all, listStories([]string{first, second})...)
+			}
+		}
+	}
+	for range sample {
+		events := make([]string, 3+random.IntN(5))
+		for i := range events {
+			events[i] = names[random.IntN(len(names))]
+		}
+		stories := listStories(events)
+		all = append(all, stories[random.IntN(len(stories))])
+	}
+	api, faults, ends := newDisasterAPI(t), map[string]int{}, map[string]int{}
+	api.useOneClaim()
+	for _, s := range all {
+		told := &teller{past: newPast(api, s.policy, s.isAged), ends: ends}
+		told.tell(s)
+		for _, fault := range slices.Compact(told.faults) {
+			if faults[fault]++; faults[fault] <= 3 {
+				t.Errorf("%s\n%+v\n%s", fault, s, strings.Join(told.log, "\n"))
+			}
+		}
+	}
+	t.Logf("%d stories; the restores end with %v; faults: %v", len(all), ends, faults)
+	for _, end := range []string{"loss Unknown", v1alpha1.TaskReasonNewerData, v1alpha1.TaskReasonNoSource} {
+		if ends[end] == 0 {
+			t.Errorf("no restore ends with %q, only with %v", end, slices.Sorted(maps.Keys(ends)))
+		}
+	}
+}

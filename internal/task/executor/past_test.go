@@ -1,0 +1,329 @@
+package executor
+
+import (
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorepods"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// This file gives the restore model a past. A cluster of three members goes through tasks and reinstallations, and the model knows which writes
+// each volume has. The product's own code cleans up after each task, and labels the volumes.
+
+// lineage is one etcd cluster, from its bootstrap or restore on. Each bootstrap has the same IDs.
+type lineage struct {
+	clusterID, origin string
+	// inherited is the number of writes that a restore has brought along, and jump is what restores have added to the revision.
+	inherited int
+	jump      int64
+}
+
+// stored is the content of a volume or of a snapshot. The zero value is an empty volume.
+type stored struct {
+	*lineage
+	// writes has a number for each write. No number occurs twice in a past.
+	writes  []int
+	ordinal int
+	at      time.Time
+	// isWork is true if no member has used the data. isReplaced is true if the member has rejoined with another ID.
+	isWork, isReplaced bool
+}
+
+func (s stored) revision() int64 { return s.jump + int64(len(s.writes)) + 1 }
+
+// past is the truth about one cluster and everything that the cluster has left behind.
+type past struct {
+	api *disasterAPI
+	// policy is the reclaim policy of the StorageClass.
+	policy corev1.PersistentVolumeReclaimPolicy
+	// isAged is true if the members compact their keys, and their WALs have lost their beginning.
+	isAged bool
+	// current is what the clients of today's cluster know to be written.
+	current stored
+	volumes map[string]stored
+	// snapshot is the last one that the user has saved.
+	snapshot  stored
+	lastWrite int
+	// running lists the members that answer without a quorum.
+	running []int
+}
+
+func newPast(a *disasterAPI, policy corev1.PersistentVolumeReclaimPolicy, isAged bool) *past {
+	a.claims, a.volumes, a.members, a.clock = nil, nil, []v1alpha1.EtcdMember{}, time.Unix(1e9, 0)
+	p := &past{api: a, policy: policy, isAged: isAged, volumes: map[string]stored{}}
+	p.install()
+	return p
+}
+
+func claimOf(ordinal int) string { return model.ClaimName("data", memberNamed(ordinal)) }
+
+// volumeOf returns the name of a member's volume, or an empty string.
+func (p *past) volumeOf(ordinal int) string {
+	if claim := p.api.claim(claimOf(ordinal)); claim != nil {
+		return claim.Spec.VolumeName
+	}
+	return ""
+}
+
+func (p *past) provisionFor(ordinal int, annotations map[string]string) string {
+	meta := metav1.ObjectMeta{Name: claimOf(ordinal), Labels: p.api.set.Spec.Template.Labels, Annotations: annotations}
+	return p.api.provision(meta, p.policy)
+}
+
+// startEmpty lets members without PVCs bootstrap a cluster, and returns its data.
+func (p *past) startEmpty() stored {
+	empty := stored{lineage: &lineage{clusterID: "a", origin: p.api.newName("origin")}, at: p.api.tick(time.Hour)}
+	for empty.ordinal = range 3 {
+		p.volumes[p.provisionFor(empty.ordinal, nil)] = empty
+	}
+	return empty
+}
+
+func (p *past) install() { p.current = p.startEmpty() }
+
+func (p *past) loseClaims(ordinals ...int) {
+	p.api.tick(time.Hour)
+	for _, i := range ordinals {
+		p.api.deleteClaim(claimOf(i))
+	}
+}
+
+// write acknowledges writes that the given members store.
+func (p *past) write(n int, ordinals ...int) {
+	for range n {
+		p.lastWrite++
+		p.current.writes = append(slices.Clip(p.current.writes), p.lastWrite)
+	}
+	p.current.at = p.api.tick(time.Hour)
+	for _, p.current.ordinal = range ordinals {
+		p.volumes[p.volumeOf(p.current.ordinal)] = p.current
+	}
+}
+
+// newTask returns a task that has begun, and whose members have not.
+func (p *past) newTask(config v1alpha1.TaskConfig) *v1alpha1.EtcdMemberTask {
+	t := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: p.api.newName("task")}}
+	t.Spec.Config, t.Spec.ClusterRef.Name, t.Status.ClusterID = config, "main", v1alpha1.EtcdID(p.current.clusterID)
+	t.Status.Members, t.Status.Workload = pendingMembers([]string{"main-0", "main-1", "main-2"}), &v1alpha1.TaskWorkload{}
+	return t
+}
+
+// retain records a member's volume as an archive of a task.
+func (p *past) retain(t *v1alpha1.EtcdMemberTask, ordinal int) {
+	name := p.volumeOf(ordinal)
+	p.api.volume(name).Spec.PersistentVolumeReclaimPolicy = corev1.PersistentVolumeReclaimRetain
+	var revision int64
+	if data := p.volumes[name]; data.lineage != nil {
+		revision = data.revision()
+	}
+	(&pass{t: t}).recordArchive(memberNamed(ordinal), model.Claim{Volume: name}, revision, p.api.tick(time.Second))
+}
+
+// swap gives a member a new volume with the current data, and retains the old volume.
+func (p *past) swap(t *v1alpha1.EtcdMemberTask, ordinal int, annotations map[string]string) {
+	old := p.volumeOf(ordinal)
+	if old != "" {
+		p.retain(t, ordinal)
+		p.api.deleteClaim(claimOf(ordinal))
+	}
+	p.current.ordinal = ordinal
+	fresh := p.provisionFor(ordinal, annotations)
+	p.volumes[fresh] = p.current
+	m := &t.Status.Members[ordinal]
+	m.Phase, m.OldID = v1alpha1.TaskMemberDone, v1alpha1.EtcdID(fmt.Sprint(p.current.clusterID, ordinal))
+	m.Claims = []v1alpha1.TaskClaim{{Name: claimOf(ordinal), OldVolume: old, NewVolume: fresh}}
+}
+
+// end runs the product's accounting for the volumes of a task.
+func (p *past) end(t *v1alpha1.EtcdMemberTask, phase v1alpha1.TaskPhase) {
+	t.Status.StartedAt = &metav1.Time{Time: p.api.clock}
+	e := &Executor{now: func() time.Time { return p.api.tick(time.Second) }}
+	e.archivist = volumes.New(p.api.api)
+	if err := (&pass{Executor: e, t: t}).accountForVolumes(p.api.t.Context(), phase, ""); err != nil {
+		p.api.t.Fatal(err)
+	}
+}
+
+func (p *past) roll() {
+	t := p.newTask(v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{}})
+	t.Status.Workload.Method = v1alpha1.VolumesCopied
+	for i := range 3 {
+		p.swap(t, i, nil)
+	}
+	p.end(t, v1alpha1.TaskSucceeded)
+}
+
+func (p *past) replace() {
+	t, old := p.newTask(v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}), p.volumes[p.volumeOf(1)]
+	old.isReplaced = true
+	p.volumes[p.volumeOf(1)] = old
+	p.swap(t, 1, nil)
+	t.Status.Members[1].NewID = "ff"
+	p.end(t, v1alpha1.TaskSucceeded)
+}
+
+// archive retains the volumes, which the members continue to use.
+func (p *past) archive() {
+	t := p.newTask(v1alpha1.TaskConfig{Archive: &v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}})
+	for i := range 3 {
+		p.retain(t, i)
+	}
+	p.end(t, v1alpha1.TaskSucceeded)
+}
+
+// source returns the data that a restore has built its cluster from.
+func (p *past) source(from string, out outcome) stored {
+	if name, ok := strings.CutPrefix(from, "archive="); ok {
+		return p.volumes[name]
+	}
+	switch {
+	case from == fromFile:
+		return p.snapshot
+	case out.started:
+		return p.volumes[p.volumeOf(0)]
+	}
+	return p.volumes[p.volumeOf(ordinalOf(out.engine.t.Status.Restore.Source))]
+}
+
+// restore runs one command. If the user does not confirm, the task is aborted before the members stop. result is the data that the members
+// serve, or the zero value.
+func (p *past) restore(command restoreCommand, confirms bool) (out outcome, result stored) {
+	a := p.api
+	a.tick(time.Hour)
+	a.shape = a.newName("shape")
+	clear(a.clusters)
+	clear(a.objects)
+	c := a.readCluster()
+	for _, i := range p.running {
+		runWithoutQuorum(c.Member(memberNamed(i)), p.report(i))
+	}
+	if len(a.claims) == 0 { // The plugin prepares such a StatefulSet as a new cluster.
+		for i := range 3 {
+			c.Members = append(c.Members, model.Member{Name: memberNamed(i), Pod: memberNamed(i), UID: "prepared"})
+		}
+	}
+	if out = a.restore(p, c, command.from, command.allowLoss); out.engine == nil {
+		return out, stored{}
+	}
+	t := out.engine.t
+	p.markRead(t)
+	if out.refused != "" || !confirms {
+		p.cleanUp(c, command.from, out)
+		return out, stored{}
+	}
+	if result = p.source(command.from, out); out.started {
+		p.current = result
+		return out, result
+	}
+	p.current, p.running = p.rebuilt(result), nil
+	t.Status.Members = pendingMembers(out.voters)
+	t.Status.Restore.Made = &v1alpha1.RestoreMade{ClusterID: v1alpha1.EtcdID(p.current.clusterID), Revision: p.current.revision()}
+	for i := range 3 {
+		p.swap(t, i, map[string]string{v1alpha1.AnnotationRestoredBy: t.Name})
+	}
+	p.end(t, v1alpha1.TaskSucceeded)
+	return out, result
+}
+
+// rebuilt returns the data of the cluster that a restore makes from a source.
+func (p *past) rebuilt(source stored) stored {
+	return stored{writes: source.writes, at: p.api.tick(time.Second), lineage: &lineage{
+		clusterID: p.api.newName("c"), origin: p.api.newName("origin"), inherited: len(source.writes), jump: source.jump + restore.Bump,
+	}}
+}
+
+// markRead leaves on each archive what reading it through a temporary PVC leaves.
+func (p *past) markRead(t *v1alpha1.EtcdMemberTask) {
+	for _, archive := range t.Status.Restore.Archives {
+		claim := restorepods.ArchiveClaimMeta(t, archive.Name).Name
+		if err := volumes.New(p.api.api).ReserveArchive(p.api.t.Context(), p.api.volume(archive.Name).DeepCopy(), "ns", claim, "main"); err != nil {
+			p.api.t.Fatal(err)
+		}
+		pv := p.api.volume(archive.Name)
+		pv.Spec.ClaimRef.UID = "deleted"
+		p.api.release(pv)
+	}
+}
+
+// cleanUp creates the new volumes that a restore has had, and runs the product's cleanup. An external source is on the first volume by then.
+func (p *past) cleanUp(c *model.Cluster, from string, out outcome) {
+	t := out.engine.t
+	for i := 0; out.hasNewVolumes && i < 3; i++ {
+		name := p.api.provision(metav1.ObjectMeta{Name: volumes.RestoreStandIn(t, claimOf(i)), Labels: map[string]string{
+			v1alpha1.LabelRestoreOf: string(t.UID), v1alpha1.LabelRestoreRole: "volume", v1alpha1.LabelRestoreMember: memberNamed(i),
+		}}, p.policy)
+		work := stored{isWork: true}
+		if i == 0 && t.Spec.Config.Restore.Source != v1alpha1.RestoreFromSurvivor {
+			work = p.rebuilt(p.source(from, out))
+			work.isWork = true
+		}
+		p.volumes[name] = work
+		if p.api.keepsWorkVolumes {
+			p.api.deleteClaim(volumes.RestoreStandIn(t, claimOf(i)))
+		}
+	}
+	if err := p.api.pods.RemoveWorkers(p.api.t.Context(), c, t, true); err != nil {
+		p.api.t.Fatal(err)
+	}
+	p.end(t, v1alpha1.TaskRejected)
+}
+
+// describe returns what a pod finds in some data.
+func (p *past) describe(s stored) restore.Found {
+	if s.lineage == nil {
+		return restore.Found{Empty: true}
+	}
+	f := restore.Found{
+		Sound: true, Layout: restore.Layout{Data: "data/etcd"}, ClusterID: s.clusterID, MemberID: fmt.Sprint(s.clusterID, s.ordinal), Origin: s.origin,
+		Term: 2, Index: uint64(len(s.writes) - s.inherited + notWrites), Revision: s.revision(), Written: s.at,
+	}
+	f.Voters, f.IDs = listed(s.clusterID, 3)
+	var compacted int64
+	if s.jump > 0 {
+		compacted = s.jump + int64(s.inherited) + 1
+	}
+	if p.isAged && len(s.writes) > s.inherited {
+		f.Origin, compacted = "", max(compacted, s.revision()/8*8-8)
+	}
+	if s.isWork {
+		f.Origin, f.Term, f.Index = "", 1, 3
+	}
+	f.Checkpoints = history.FormatCheckpoints(compacted, s.revision(), func(revision int64) uint32 {
+		return crc32.ChecksumIEEE(fmt.Append(nil, s.writes[:revision-s.jump-1]))
+	})
+	return f
+}
+
+func (p *past) report(ordinal int) restore.Found {
+	f := p.describe(p.volumes[p.volumeOf(ordinal)])
+	if isLocked := slices.Contains(p.running, ordinal) && !p.api.hasStopped; isLocked {
+		f.Sound, f.InUse, f.Checkpoints = false, true, ""
+	}
+	return f
+}
+
+func (p *past) reportArchive(name string) restore.Found     { return p.describe(p.volumes[name]) }
+func (p *past) findArchives(a *disasterAPI) []model.Archive { return a.readArchives() }
+func (p *past) gives(ordinal int) int64                     { return p.volumes[p.volumeOf(ordinal)].revision() }
+func (p *past) base() int64                                 { return 0 }
+func (p *past) judgeStart(restore.View) []string            { return nil }
+
+func (p *past) made(from string, job restore.Job) (restore.Made, int64) {
+	f := p.describe(p.source(from, outcome{}))
+	made := restore.Made{Source: true, From: restore.Original{Revision: f.Revision, Voters: 3, IDs: strings.Join(f.IDs, " ")}}
+	if job.Checkpoints {
+		made.From.Checkpoints = f.Checkpoints
+	}
+	return made, f.Revision
+}
