@@ -1540,6 +1540,12 @@ spec:
                                 alarmed is true if the state is Corrupt only because the CORRUPT alarm is raised for the member. Such data is restored if you name
                                 the member as the source.
                               type: boolean
+                            checkpoints:
+                              description: |-
+                                checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint is
+                                evidence that two copies of data have one history.
+                              maxLength: 512
+                              type: string
                             clusterID:
                               description: clusterID is the ID of the cluster that
                                 the data belongs to.
@@ -1906,6 +1912,12 @@ spec:
                             alarmed is true if the state is Corrupt only because the CORRUPT alarm is raised for the member. Such data is restored if you name
                             the member as the source.
                           type: boolean
+                        checkpoints:
+                          description: |-
+                            checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint is
+                            evidence that two copies of data have one history.
+                          maxLength: 512
+                          type: string
                         clusterID:
                           description: clusterID is the ID of the cluster that the
                             data belongs to.
