@@ -140,6 +140,8 @@ type Live struct {
 	Answers, Serves bool
 	// NotAsked is true if the controller could not send the query. That proves nothing about the member.
 	NotAsked bool
+	// Held is true if the action Hold keeps the member stopped.
+	Held bool
 	// Why explains why the member does not respond or serve.
 	Why string
 	// Denied is true if the member refused to report its status. LoginNeedsQuorum is true if the only cause is that etcd cannot check a password without

@@ -46,7 +46,7 @@ var waitReasons = map[WaitClass][]string{
 		v1alpha1.TaskReasonAlarm, v1alpha1.TaskReasonManifestLost, v1alpha1.TaskReasonNoStatefulSet, v1alpha1.TaskReasonNotFenced,
 		v1alpha1.TaskReasonPlanTooLong, v1alpha1.TaskReasonRecordBroken, v1alpha1.TaskReasonResizeFailed, v1alpha1.TaskReasonSameID,
 		v1alpha1.TaskReasonSplitCluster, v1alpha1.TaskReasonStrangers, v1alpha1.TaskReasonTemplateChanged, v1alpha1.TaskReasonWrongVersion,
-		v1alpha1.TaskReasonOwnerNotPaused, v1alpha1.TaskReasonStartErasesData,
+		v1alpha1.TaskReasonOwnerNotPaused, v1alpha1.TaskReasonStartErasesData, v1alpha1.TaskReasonMemberHeld,
 	},
 	WaitRequested: {v1alpha1.TaskReasonFinishNotConfirmed, v1alpha1.TaskReasonPaused, v1alpha1.TaskReasonSingleMember},
 }

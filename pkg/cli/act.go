@@ -103,7 +103,7 @@ func newStepDownAction() *actionType {
 	return &actionType{
 		typ: v1alpha1.MemberActionStepDown, name: "step-down", does: "move leadership away from", short: "Move leadership away from a member",
 		long: `Move leadership to a voter that has caught up. Nothing changes if the member is not the leader. If you select several members, the
-leader gets the action after the others have finished.`,
+leader gets the action after the others have finished. Followers that are down are skipped.`,
 		example: `  kubectl etcdmember act step-down main-0 --to main-2`,
 		add: func(cmd *cobra.Command, o *actOptions) {
 			cmd.Flags().StringVar(&to, "to", "", "Name of the new leader. Defaults to the most caught-up voter.")

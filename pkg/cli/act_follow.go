@@ -11,6 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
@@ -38,6 +39,7 @@ func (a *followedAction) isFinished() bool { return action.Finished(a.requested.
 // actionFollower waits for actions, and prints their progress.
 type actionFollower struct {
 	*actOptions
+	targets []request.Target
 	actions []*followedAction
 	// started is when following began, and lastPrinted is when the last line was printed.
 	started, lastPrinted time.Time
@@ -115,8 +117,27 @@ func (w *actionFollower) read(ctx context.Context) error {
 			current, a.member = all[i], all[i]
 		}
 		a.status = request.StatusOf(a.requested, current)
+		if err := w.skipIfDown(ctx, a); err != nil {
+			return err
+		}
 	}
 	return nil
+}
+
+// skipIfDown withdraws the StepDown of a follower that is down. That action would keep the leader from getting its own, and could move leadership
+// much later.
+func (w *actionFollower) skipIfDown(ctx context.Context, a *followedAction) error {
+	asked := a.requested.Spec.Action
+	isDown := slices.ContainsFunc(w.targets, func(t request.Target) bool { return t.IsDownFollower(a.member) })
+	if asked.Type != v1alpha1.MemberActionStepDown || action.HasBegun(asked, a.status) || !isDown {
+		return nil
+	}
+	cleared, err := w.client.Set(ctx, a.member, nil, kubeapi.DryRunNone)
+	if err == nil {
+		result := action.Succeeded(action.ReasonNotRunning, "the member is down and is not the leader, so its action was withdrawn")
+		a.member, a.status = cleared, result.Status(asked, nil, w.Now())
+	}
+	return err
 }
 
 // printProgress prints the messages that have changed apart from their numbers. After a silence, it repeats all messages. Members with the same

@@ -32,17 +32,25 @@ func (o *actOptions) run(ctx context.Context, asked *v1alpha1.MemberAction) erro
 	if err != nil {
 		return err
 	}
-	w := &actionFollower{actOptions: o}
+	w := &actionFollower{actOptions: o, targets: targets}
 	if asked.Type == v1alpha1.MemberActionHold {
 		targets = o.keepHolds(targets, w)
 	}
 	for _, t := range targets {
-		if err := o.check(ctx, t); err != nil {
+		if err := request.CheckReplaceable(t, o.overwrite); err != nil {
 			return err
 		}
 	}
+	if _, err := o.checkHolds(ctx, targets); err != nil {
+		return err
+	}
 	o.announce(targets, asked)
 	if err := o.tryAndConfirm(ctx, targets, asked); err != nil || o.dryRun != kubeapi.DryRunNone {
+		return err
+	}
+	// The user may have taken minutes to answer.
+	reports, err := o.checkHolds(ctx, targets)
+	if err != nil {
 		return err
 	}
 	limited, cancel := ctx, context.CancelFunc(func() {})
@@ -58,6 +66,9 @@ func (o *actOptions) run(ctx context.Context, asked *v1alpha1.MemberAction) erro
 				return w.explainPartial(ctx, m, err)
 			}
 			w.add(requested)
+		}
+		if err := w.withdrawUnsafeHolds(ctx, targets, reports); err != nil {
+			return err
 		}
 		if err := w.follow(limited); err != nil {
 			return w.explainUnfinished(ctx, limited, err)
@@ -78,55 +89,6 @@ func inRounds(targets []request.Target, typ v1alpha1.MemberActionType) [][]*v1al
 		return [][]*v1alpha1.EtcdMember{followers, leaders}
 	}
 	return [][]*v1alpha1.EtcdMember{slices.Concat(followers, leaders)}
-}
-
-// keepHolds follows the Holds that members already have, so that a repeated command changes nothing. It returns the remaining targets.
-func (o *actOptions) keepHolds(targets []request.Target, w *actionFollower) (remaining []request.Target) {
-	for _, t := range targets {
-		selected := t.Members
-		t.Members = nil
-		for _, m := range selected {
-			if request.HasHold(m) {
-				o.results.Printf("%s already has the Hold %s", m.Name, m.Spec.Action.ID)
-				w.add(m)
-				t.Others = append(t.Others, m)
-			} else {
-				t.Members = append(t.Members, m)
-			}
-		}
-		if len(t.Members) > 0 {
-			remaining = append(remaining, t)
-		}
-	}
-	return remaining
-}
-
-// check refuses a request that would replace an action unasked, or that would cost the cluster its quorum.
-func (o *actOptions) check(ctx context.Context, t request.Target) error {
-	if err := request.CheckReplaceable(t, o.overwrite); err != nil {
-		return err
-	}
-	if o.kind.typ != v1alpha1.MemberActionHold || o.allowDowntime {
-		return nil
-	}
-	reader := newReadOptions(o.Factory)
-	reader.flags, reader.allPods, reader.deferWarnings = o.flags, true, true
-	if err := reader.complete([]string{t.Cluster.Argument()}); err != nil {
-		return err
-	}
-	reports, err := reader.read(ctx)
-	if err == nil {
-		err = reader.checkClustersFound()
-	}
-	if err != nil {
-		return fmt.Errorf("can't check whether %s keeps its quorum: %w. To hold the members anyway, add --allow-downtime", t.Cluster.Argument(), err)
-	}
-	if err = request.CheckHold(t, reports[0]); err != nil {
-		for _, text := range reader.warnings { // What could not be read may be the reason.
-			reader.warn("%s", text)
-		}
-	}
-	return err
 }
 
 // announce prints what the command is about to request.

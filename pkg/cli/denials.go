@@ -38,6 +38,15 @@ func (m *missingPermissions) useOtherContext() {
 	}
 }
 
+// forget drops the advice so far.
+func (m *missingPermissions) forget() {
+	if m != nil {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		m.advice = nil
+	}
+}
+
 // notePermission records a missing permission.
 func (f *Factory) notePermission(p advice.Permission) {
 	commands := p.Grant()

@@ -249,6 +249,8 @@ type Member struct {
 	VolumeMismatch Fact[string]
 	// Transitions are the last changes of state, oldest first.
 	Transitions []Transition
+	// Held is true if spec.action keeps the member stopped, or is about to, until the action is removed.
+	Held bool
 	// Restoration and Defragmentation are the most recent operations of their kind. Action is the status of the last requested action. Each
 	// is nil if none is known.
 	Restoration     *Restoration

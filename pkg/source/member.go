@@ -65,6 +65,7 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	m.Restoration = fact(&r, "status.lastRestoration", st.LastRestoration, (*progressObject).restoration).Value
 	m.Defragmentation = fact(&r, "status.lastDefragmentation", st.LastDefragmentation, (*progressObject).defragmentation).Value
 	m.Action = fact(&r, "status.action", st.Action, func(o *progressObject) *model.Progress { return new(o.progress()) }).Value
+	m.Held = isHeld(&m, o.Spec.Value.Action.Value)
 	m.PublishedComparison = fact(&r, "status.lastComparison", st.LastComparison, publishedComparison).Value
 	m.Unobserved = st.Observation.Value.Unread.Value
 	if seen := st.Observation.Value; seen.HighestRevision.OK {
@@ -80,6 +81,20 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 		}
 	}
 	return m, r.problems
+}
+
+// isHeld reports whether the action in a member's spec keeps the member stopped. asked is nil if there is no action.
+func isHeld(m *model.Member, asked *actionObject) bool {
+	const hold = string(v1alpha1.MemberActionHold)
+	if asked == nil {
+		return false
+	}
+	// A member stays stopped if another action replaces the Hold.
+	if n := len(m.Transitions); n > 0 && m.Transitions[n-1].Reason == v1alpha1.ReasonHeld {
+		return true
+	}
+	hasFailed := m.Action != nil && m.Action.Type == hold && m.Action.Status == string(v1alpha1.OutcomeFailed)
+	return asked.Type.Value == hold && !hasFailed
 }
 
 // publisher returns the source of a status. A status that other software has written names no publisher.

@@ -79,8 +79,13 @@ type memberObject struct {
 	Spec     lax[struct {
 		ClusterRef lax[typedReference] `json:"clusterRef"`
 		PodName    lax[string]         `json:"podName"`
+		Action     lax[*actionObject]  `json:"action"`
 	}] `json:"spec"`
 	Status lax[memberStatus] `json:"status"`
+}
+
+type actionObject struct {
+	Type lax[string] `json:"type"`
 }
 
 type typedReference struct {

@@ -1,6 +1,13 @@
 # Mutants of all packages that have no file of their own, ordered by safety rule. The type mutant in ../table.go describes the fields.
 mutants:
 - rule: 1
+  description: act hold keeps its Hold although another Hold has appeared
+  file: pkg/cli/act_hold.go
+  old: 'if refusal == nil {'
+  new: 'if true {'
+  tests:
+  - {package: ./test/e2e/server, run: '^TestConcurrentHolds$'}
+- rule: 1
   description: half of an even number of voters is a quorum
   file: pkg/model/quorum.go
   old: 'return voters/2 + 1 }'

@@ -927,6 +927,13 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 11
+  description: a replacement advises releasing a member onto its old data
+  file: internal/roll/repair/holds.go
+  old: 'return hasLeftOldData(m)'
+  new: 'return true'
+  tests:
+  - {package: ./pkg/roll, run: '^TestReplaceHeldMember$'}
+- rule: 11
   description: a copy counts although the member has run since its last pass
   file: internal/roll/member/progress.go
   old: 'return IsHeldAndStopped(m) && m.Copy.Copier.Completed == m.Copy.Pod.UID'
@@ -1192,6 +1199,13 @@ mutants:
   new: '(s.Workload.StrategyHeld || (inherits && false))'
   tests:
   - {package: ./pkg/roll, run: '^TestStrategyLeft$'}
+- rule: 15
+  description: a roll begins although a member is held
+  file: internal/roll/precondition/member_state.go
+  old: 'if !m.Held || !isDue ||'
+  new: 'if true || !isDue ||'
+  tests:
+  - {package: ./pkg/roll, run: '^TestHeldMember$'}
 - rule: 15
   description: a single member is stopped although its files were deleted
   file: internal/roll/precondition/data_files.go

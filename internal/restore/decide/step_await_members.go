@@ -6,12 +6,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -23,7 +25,7 @@ const sidecarStartDelay = 2 * time.Minute
 
 // awaitMembers returns nil if the started members serve. Until then, it creates blocked pods, replaces outdated pods that cannot start, or waits.
 func awaitMembers(v *restore.View) *decision.Decision {
-	d := awaitServing(v)
+	d := cmp.Or(awaitRelease(v), awaitServing(v))
 	if d == nil {
 		return nil
 	}
@@ -31,6 +33,21 @@ func awaitMembers(v *restore.View) *decision.Decision {
 		d.Message += ". Fix the cause, for example in the pod template. The task then continues automatically"
 	}
 	return cmp.Or(createBlockedPod(v), deleteOutdatedPod(v), d)
+}
+
+// awaitRelease names the command that releases the members that the action Hold has fenced. It returns nil if there are none.
+func awaitRelease(v *restore.View) *decision.Decision {
+	var held []string
+	for _, m := range v.Members {
+		if l := v.Live[m.Name]; l.Held && !l.Serves && mustServe(v, m.Name) {
+			held = append(held, m.Name)
+		}
+	}
+	if len(held) == 0 {
+		return nil
+	}
+	return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "the action Hold keeps %s stopped. The members have the data that they are "+
+		"meant to start with, so run %s", plural.Enumerate(held), advice.Plugin("act clear", held...).In(v.Cluster.Namespace).Quoted())
 }
 
 // awaitServing waits until the started members serve. A member that cannot start is reported first, because the other members may only be waiting for

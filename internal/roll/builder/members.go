@@ -76,14 +76,15 @@ func (b *viewBuilder) addMembers() {
 func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 	m := view.Member{Name: from.Name, DB: -1, DBInUse: -1, Free: -1, Quota: from.DBSizeQuota.Or(0), Version: from.Version.Or("")}
 	m.MemoryLimit, m.RaftIndex = from.PodState.Value.Etcd.MemoryLimit, from.RaftAppliedIndex.Or(0)
+	m.Held = from.Held
 	live, asked := from.Live.Get()
 	switch {
 	case !asked:
 		m.Unknown, m.Why = true, "no query was sent"
 	case live.Err != "":
 		m.Why = live.Err
-		if n := len(from.Transitions); n > 0 && from.Transitions[n-1].Reason == v1alpha1.ReasonHeld {
-			m.Why = "action Hold keeps the member stopped until spec.action of its EtcdMember is removed"
+		if m.Held {
+			m.Why = "the action Hold keeps the member stopped"
 		}
 		// Nothing is known about the member if the request could not be sent, or was denied.
 		m.Unknown = live.NotAsked || live.Refused

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/etcdversion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -35,7 +36,7 @@ func Notes(v view.View) []string {
 	}
 	notes = append(append(notes, noteReplacementPods(s)...), noteColdCache(s))
 	notes = append(notes, noteOwner(s), noteSharedNode(s), noteCrowdedNode(s), noteUnreadNodes(s), engine.DescribeVersionDefect(s))
-	return slices.DeleteFunc(append(notes, noteRepairOnly(s), noteOwnCluster(s), noteOriginalData(s)), func(n string) bool { return n == "" })
+	return slices.DeleteFunc(append(notes, noteRepairOnly(s), noteOwnCluster(s), noteOriginalData(s), noteHold(s)), func(n string) bool { return n == "" })
 }
 
 // noteVolumes says what the steps do not show about a change of volumes.
@@ -212,4 +213,12 @@ func noteOriginalData(s *state.State) string {
 		return ""
 	}
 	return m.Name + " may have the only original data, because a majority started empty. The task is rejected unless a comparison finds the same data on that majority"
+}
+
+func noteHold(s *state.State) string {
+	m := s.Find(func(m *view.Member) bool { return m.Task && m.Held })
+	if m == nil || s.Task.Type != view.Replace {
+		return ""
+	}
+	return m.Name + " is held, and stays stopped on its new volumes. When the task says so, run " + repair.ClearCommand(s, m).Quoted()
 }

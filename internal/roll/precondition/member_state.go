@@ -48,3 +48,13 @@ func checkDataIsNotLost(s *state.State, m *view.Member) *decision.Decision {
 	}
 	return repair.AddAdvice(s, decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMemberUnhealthy, "%s %s", m.Name, s.ExplainUnhealthy(m)))
 }
+
+// checkMemberIsNotHeld requires that the action Hold does not keep a member stopped that the task has yet to restart. A repair accepts such a
+// member, because the Hold keeps the old data from starting.
+func checkMemberIsNotHeld(s *state.State, m *view.Member) *decision.Decision {
+	isDue := member.IsPending(m) && (s.NeedsChange(m) || s.WillChangeImage())
+	if !m.Held || !isDue || s.HasEffect(effect.RepairsMember) {
+		return nil
+	}
+	return decision.WithNextStep(decision.Refuse(safety.RuleMemberComesBack, v1alpha1.TaskReasonMemberHeld, "%s", repair.AdviseRelease(s, m)))
+}

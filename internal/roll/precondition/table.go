@@ -109,6 +109,7 @@ func init() {
 		{"FlagsAreSupported", safety.RuleAvoidBadVersions, effect.UpgradesImage, once(checkFlagsAreSupported)},
 		{"NoDowngrade", safety.RuleOneMemberAtATime, effect.UpgradesImage, forAllMembers(checkNoDowngrade)},
 		{"ClusterIsNotSplit", safety.RuleNoHopelessWait, effect.AnyTask, once(checkClusterIsNotSplit)},
+		{"MemberIsNotHeld", safety.RuleMemberComesBack, effect.RestartsPods, forTaskMembers(checkMemberIsNotHeld)},
 		{"DataIsNotLost", safety.RuleNoHopelessWait, effect.AnyTask, forTaskMembers(checkDataIsNotLost)},
 		{"AllMembersCanReturn", safety.RuleMemberComesBack, effect.RestartsPods, once(checkAllMembersCanReturn)},
 		{"OwnerAllowsTask", safety.RuleRespectOwner, effect.AnyTask, once(checkOwnerAllowsTask)},

@@ -14,12 +14,15 @@ import (
 
 // AddAdvice adds the repair to a wait that needs a person. It returns other decisions unchanged.
 func AddAdvice(s *state.State, d *decision.Decision) *decision.Decision {
-	// An aborted task is about to end, so advice on how to continue would mislead.
-	if d.Kind != decision.KindWait || s.Task.Desired == v1alpha1.DesiredAborted {
+	if d.Kind != decision.KindWait {
 		return d
 	}
 	text := ""
-	switch class := safety.ClassOfWait(d.Reason); {
+	switch class, held := safety.ClassOfWait(d.Reason), findAwaitedHold(s, d); {
+	case held != nil && s.Membership.Split == "":
+		text = AdviseRelease(s, held) // Even an aborted task waits for its member.
+	case s.Task.Desired == v1alpha1.DesiredAborted:
+		return d // The task is about to end, so advice on how to continue would mislead.
 	case d.Reason == v1alpha1.TaskReasonSplitCluster, d.Reason == v1alpha1.TaskReasonMembershipNotKnown && s.Membership.Split != "":
 		d.Repair, text = adviseOnSplit(s)
 	case d.Reason == v1alpha1.TaskReasonAlarm:

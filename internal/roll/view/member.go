@@ -28,6 +28,8 @@ type Member struct {
 	Why            string
 	// Unknown is true if the member could not be queried, so the member may be healthy or down.
 	Unknown bool
+	// Held is true if the action Hold keeps the member stopped, or is about to. Copy.Pod.Held is the task's own hold instead.
+	Held bool
 	// Unreached is true if a request did not reach the member, or was denied.
 	Unreached bool
 	// Serves is true if the member has responded to a linearizable read. The member has then applied everything that the leader had committed before.

@@ -31,6 +31,7 @@ func liveStateOf(m *model.Member, objects *restore.Objects) restore.Live {
 		Denied: live.Refused, LoginNeedsQuorum: live.LoginUnanswered, Ready: pod.Ready == "True", Stuck: pod.Stuck(),
 		ClusterID: m.ClusterID.Value, Revision: m.Revision.Value, AppliedIndex: m.RaftAppliedIndex.Value, Listed: len(live.List), NeedsPassword: live.NeedsLogin,
 	}
+	l.Held = m.Held
 	if pod.Phase == "Pending" {
 		l.Stuck = cmp.Or(l.Stuck, pod.Message, pod.Trouble.Message)
 	}

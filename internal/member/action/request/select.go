@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -33,6 +34,14 @@ type Target struct {
 	Cluster model.Key
 	// Members are the selected members, and Others are the cluster's remaining members.
 	Members, Others []*v1alpha1.EtcdMember
+}
+
+// WithOthersFrom returns the target with the remaining members as they are in a newer list of all EtcdMembers.
+func (t Target) WithOthersFrom(all []*v1alpha1.EtcdMember) Target {
+	t.Others = slices.DeleteFunc(slices.Clone(all), func(m *v1alpha1.EtcdMember) bool {
+		return action.ClusterOf(m) != t.Cluster || slices.Contains(Names(t.Members), m.Name)
+	})
+	return t
 }
 
 // Names returns the names of members.
@@ -111,4 +120,15 @@ func LeaderLast(members []*v1alpha1.EtcdMember) (followers, leaders []*v1alpha1.
 		}
 	}
 	return followers, leaders
+}
+
+// IsDownFollower reports whether a selected member is not ready, while another selected member is the ready leader. A StepDown has nothing to do for
+// such a member. m is the member as it was last read.
+func (t Target) IsDownFollower(m *v1alpha1.EtcdMember) bool {
+	isReady := func(m *v1alpha1.EtcdMember) bool {
+		return meta.IsStatusConditionTrue(m.Status.Conditions, v1alpha1.ConditionReady)
+	}
+	_, leaders := LeaderLast(t.Members)
+	isOtherLeader := func(l *v1alpha1.EtcdMember) bool { return l.Name != m.Name && isReady(l) }
+	return action.ClusterOf(m) == t.Cluster && !isReady(m) && slices.ContainsFunc(leaders, isOtherLeader)
 }

@@ -109,6 +109,7 @@ const (
 	TaskReasonSingleMember        = "SingleMember"
 	TaskReasonLearnerPresent      = "LearnerPresent"
 	TaskReasonMemberUnstarted     = "MemberUnstarted"
+	TaskReasonMemberHeld          = "MemberHeld"
 	TaskReasonMemberUnhealthy     = "MemberUnhealthy"
 	TaskReasonUpdatedPodUnhealthy = "UpdatedPodUnhealthy"
 	TaskReasonStrangers           = "Strangers"
