@@ -80,6 +80,9 @@ spec:
   - expression: object.?status.?actionPolicy == oldObject.?status.?actionPolicy || variables.controls || variables.overrides
     reason: Forbidden
     message: to change status.actionPolicy of an EtcdMember requires the verb control on etcdmembers.druid.gardener.cloud, which the controller has
+  - expression: object.?status.?finishedRolls == oldObject.?status.?finishedRolls || variables.controls || variables.overrides
+    reason: Forbidden
+    message: to change status.finishedRolls of an EtcdMember requires the verb control on etcdmembers.druid.gardener.cloud, which the controller has
   # A permit can be used once. Without this record a member that lost its data could bootstrap a second cluster.
   - expression: >-
       variables.permitBefore == '' || variables.permitAfter == variables.permitBefore ||

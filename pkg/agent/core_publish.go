@@ -171,7 +171,8 @@ func (c *core) setHeartbeat(renewed bool) {
 func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 	s := c.known.DeepCopy()
 	s.Volume = c.volume()
-	s.Action, s.ActionPolicy = c.actionStatus(), nil // Only the controller writes actionPolicy.
+	s.Action = c.actionStatus()
+	s.ActionPolicy, s.FinishedRolls = nil, nil // Only the controller writes these fields.
 	s.Transitions = slices.Clone(c.history)
 	s.ObservedGeneration = c.object.Generation
 	if c.undecided {

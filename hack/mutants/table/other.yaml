@@ -246,6 +246,13 @@ mutants:
   tests:
   - {package: ./internal/kube/statefulset, run: '^TestChangeImage$'}
 - rule: 6
+  description: a RollVolume that is applied again runs again
+  file: internal/task/actiontask/reconciler.go
+  old: 'case t == nil && hasRun:'
+  new: 'case t == nil && hasRun && false:'
+  tests:
+  - {package: ./test/e2e/server, run: '^TestRollRunsOnce$'}
+- rule: 6
   description: the saved template has the new image
   file: internal/kube/statefulset/upgrade.go
   old: "if err != nil || kept == nil {\n\t\treturn set, err"

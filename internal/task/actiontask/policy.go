@@ -134,8 +134,8 @@ func (p *policy) record(ctx context.Context, m *v1alpha1.EtcdMember) error {
 	if len(added) == 0 {
 		return nil
 	}
-	if err := p.write(ctx, m, record); err != nil {
-		return fmt.Errorf("writing status.actionPolicy of EtcdMember %s/%s: %w", m.Namespace, m.Name, err)
+	if err := patchStatus(ctx, p.client, m, "actionPolicy", record); err != nil {
+		return err
 	}
 	for _, typ := range added {
 		if !isRecorded(m, typ) {
@@ -145,14 +145,18 @@ func (p *policy) record(ctx context.Context, m *v1alpha1.EtcdMember) error {
 	return nil
 }
 
-func (p *policy) write(ctx context.Context, m *v1alpha1.EtcdMember, record *v1alpha1.MemberActionPolicy) error {
-	// The resource version ensures that the record names the action that is really stored.
+// patchStatus writes a field of the status that only the controller may change, and updates m. The resource version ensures that the value describes
+// the action that is really stored.
+func patchStatus(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, field string, value any) error {
 	patch, err := json.Marshal(map[string]any{
 		"metadata": map[string]any{"resourceVersion": m.ResourceVersion},
-		"status":   map[string]any{"actionPolicy": record},
+		"status":   map[string]any{field: value},
 	})
-	if err != nil {
-		return err
+	if err == nil {
+		err = c.Status().Patch(ctx, m, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(v1alpha1.FieldManagerActions))
 	}
-	return p.client.Status().Patch(ctx, m, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(v1alpha1.FieldManagerActions))
+	if err != nil {
+		return fmt.Errorf("writing status.%s of EtcdMember %s/%s: %w", field, m.Namespace, m.Name, err)
+	}
+	return nil
 }

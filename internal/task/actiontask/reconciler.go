@@ -45,7 +45,7 @@ func Setup(mgr manager.Manager, listMembers ListMembers) error {
 		if t, ok := o.(*v1alpha1.EtcdMemberTask); ok {
 			return []model.Key{task.Key(t)}
 		}
-		if m, ok := o.(*v1alpha1.EtcdMember); ok && needsReconcile(m) {
+		if m, ok := o.(*v1alpha1.EtcdMember); ok && (needsReconcile(m) || hasUnrecordedRolls(m, nil)) {
 			return []model.Key{action.ClusterOf(m)}
 		}
 		return nil
@@ -81,6 +81,8 @@ type pass struct {
 	cluster model.Key
 	// members are all EtcdMembers of the cluster, with the changes of this pass.
 	members []*v1alpha1.EtcdMember
+	// tasks are the cluster's tasks. They are read from the cache once, so that a roll is recorded before its end lets another action start.
+	tasks []v1alpha1.EtcdMemberTask
 	// again is the delay until the next pass, or 0 if only an event causes one.
 	again time.Duration
 }
@@ -92,6 +94,9 @@ func (r *reconciler) Reconcile(ctx context.Context, cluster model.Key) (reconcil
 		return reconcile.Result{}, err
 	}
 	p := &pass{reconciler: r, cluster: cluster}
+	if p.tasks, err = p.listTasks(ctx, r.cache); err != nil {
+		return reconcile.Result{}, err
+	}
 	for i := range members {
 		p.members = append(p.members, &members[i])
 	}
@@ -123,8 +128,11 @@ func (r *reconciler) Reconcile(ctx context.Context, cluster model.Key) (reconcil
 	return reconcile.Result{RequeueAfter: p.again}, nil
 }
 
-// prepare records the policy in a member's status, and ends the member's previous action.
+// prepare records the finished rolls and the policy in a member's status, and ends the member's previous action.
 func (p *pass) prepare(ctx context.Context, m *v1alpha1.EtcdMember) error {
+	if err := p.recordRolls(ctx, m); err != nil {
+		return err
+	}
 	if err := p.policy.record(ctx, m); err != nil || !isWithdrawn(m) {
 		return err
 	}
@@ -180,7 +188,10 @@ func (p *pass) follow(ctx context.Context, m *v1alpha1.EtcdMember) (needsTask bo
 	}
 	late, isExpired := action.Expired(asked, time.Now())
 	result, isRefused := refusal(m)
+	earlier, hasRun := earlierResult(m)
 	switch last := m.Status.Action; {
+	case t == nil && hasRun:
+		result = earlier
 	case t == nil && action.HasBegun(asked, last) && last.Task != "":
 		result = action.Failed(v1alpha1.TaskReasonDeleted, "Task "+last.Task+" was deleted, so the result of the action is unknown.")
 	case isExpired && (t == nil || isWaitingToStart(t)):
@@ -238,20 +249,22 @@ func (p *pass) explainWait(ctx context.Context, g group) (string, error) {
 		p.again = time.Second
 		return "The action waits a few seconds for other members to request the same roll.", nil
 	}
-	// The cache may lack a task that was just created, and the executor would reject a second task.
-	for _, reader := range []client.Reader{p.cache, p.live} {
-		tasks, err := p.listTasks(ctx, reader)
-		if err != nil {
-			return "", err
-		}
-		if other := task.Holder(tasks); other != nil {
-			return "The action waits until task " + other.Name + " has ended.", nil
-		}
-		if slices.ContainsFunc(g, func(m *v1alpha1.EtcdMember) bool { return findCurrentTask(tasks, m) != nil }) {
-			return "The controller is reading the action's task.", nil
-		}
+	if why := explainWaitForTasks(g, p.tasks); why != "" {
+		return why, nil
 	}
-	return "", nil
+	// The cache may lack a task that was just created, and the executor would reject a second task.
+	tasks, err := p.listTasks(ctx, p.live)
+	return explainWaitForTasks(g, tasks), err
+}
+
+func explainWaitForTasks(g group, tasks []v1alpha1.EtcdMemberTask) string {
+	if other := task.Holder(tasks); other != nil {
+		return "The action waits until task " + other.Name + " has ended."
+	}
+	if slices.ContainsFunc(g, func(m *v1alpha1.EtcdMember) bool { return findCurrentTask(tasks, m) != nil }) {
+		return "The controller is reading the action's task."
+	}
+	return ""
 }
 
 func (p *pass) listTasks(ctx context.Context, reader client.Reader) ([]v1alpha1.EtcdMemberTask, error) {
@@ -269,8 +282,7 @@ func (p *pass) findTask(ctx context.Context, m *v1alpha1.EtcdMember) (*v1alpha1.
 			return t, err
 		}
 	}
-	tasks, err := p.listTasks(ctx, p.cache)
-	return findCurrentTask(tasks, m), err
+	return findCurrentTask(p.tasks, m), nil
 }
 
 // getTask returns the named task if it belongs to this action of the member. It returns nil if there is no such task.

@@ -73,3 +73,35 @@ func TestRollResults(t *testing.T) {
 		}
 	}
 }
+
+// TestFinishedRolls checks that the record keeps the newest rolls, and does not change once it is written.
+func TestFinishedRolls(t *testing.T) {
+	m, start := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Name: "main-0", UID: "uid"}}, time.Now()
+	var tasks []v1alpha1.EtcdMemberTask
+	for i := range maxFinishedRolls + 3 {
+		m.Spec.Action = &v1alpha1.MemberAction{ID: fmt.Sprint(i), Type: v1alpha1.MemberActionRollVolume, RollVolume: &v1alpha1.RollVolumes{}}
+		task := newTask(group{m}, start)
+		task.Status.Phase, task.Status.FinishedAt = v1alpha1.TaskSucceeded, &metav1.Time{Time: start.Add(time.Duration(i) * time.Minute)}
+		tasks = append(tasks, *task)
+	}
+	tasks[len(tasks)-1].DeletionTimestamp = &metav1.Time{Time: start} // The action was withdrawn before this task started.
+	m.Status.FinishedRolls = listFinishedRolls(m, tasks)
+	if hasUnrecordedRolls(m, tasks) || hasUnrecordedRolls(m, nil) {
+		t.Error("the record would be written again")
+	}
+	for id, want := range map[string]bool{"1": false, "2": true, "17": true, "18": false} {
+		m.Spec.Action.ID = id
+		if _, hasRun := earlierResult(m); hasRun != want {
+			t.Errorf("roll %s counts as run: %t", id, hasRun)
+		}
+	}
+
+	m.Spec.Action.ID, m.Spec.Action.RollVolume.StorageClassName = "17", "other"
+	if _, hasRun := earlierResult(m); hasRun {
+		t.Error("a roll with other settings counts as run")
+	}
+	m.Status.Action = &v1alpha1.MemberActionStatus{ID: "17", State: v1alpha1.OutcomeSucceeded, FinishedAt: &metav1.Time{Time: start.Add(time.Hour)}}
+	if !hasUnrecordedRolls(m, nil) {
+		t.Error("a roll whose task has expired is not recorded")
+	}
+}

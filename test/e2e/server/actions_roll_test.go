@@ -188,3 +188,34 @@ func TestActionsWithoutEtcd(t *testing.T) {
 		})
 	})
 }
+
+// TestRollRunsOnce applies a finished RollVolume again, as a GitOps tool does, after its status and its task are gone.
+func TestRollRunsOnce(t *testing.T) {
+	t.Parallel()
+	const ns, roll = "etcd", `{"id":"git","type":"RollVolume","rollVolume":{"size":"1Gi"}}`
+	s, members := fleetServer(t), v1alpha1.EtcdMemberResource
+	s.hibernated(t, ns, "main", "csi")
+	startController(t, s.controllerConfig(t, "controller"), controller.ManagerOptions{}, controller.Options{})
+	s.wantActionPolicy(t, ns)
+	act := func(action string) {
+		for _, name := range []string{"main-0", "main-1", "main-2"} {
+			s.merge(t, ns, members, name, actionPatch("null"))
+			s.merge(t, ns, members, name, actionPatch(action))
+		}
+	}
+	act(roll)
+	first := s.wantAction(t, ns, "main-0", "git Succeeded/Skipped", "")
+	act(`{"id":"other","type":"Verify","notAfter":"2020-01-01T00:00:00Z"}`)
+	for _, name := range []string{"main-0", "main-1", "main-2"} {
+		s.merge(t, ns, members, name, `{"status":{"action":{"id":"other","type":"Verify","state":"Failed","task":null}}}`, "status") // As an agent does.
+	}
+	e2e.NoError(t, s.Dynamic.Resource(taskResource).Namespace(ns).Delete(t.Context(), first.Task, metav1.DeleteOptions{}))
+
+	act(roll)
+	for _, name := range []string{"main-0", "main-1", "main-2"} {
+		s.wantAction(t, ns, name, "git Succeeded/Skipped", "Nothing ran")
+	}
+	if tasks := slices.DeleteFunc(s.names(t, ns, taskResource), func(name string) bool { return name == first.Task }); len(tasks) > 0 {
+		t.Errorf("the action has created the tasks %v", tasks)
+	}
+}

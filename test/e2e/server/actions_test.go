@@ -92,6 +92,8 @@ func actionCases(t *testing.T, s *apiServer, agent dynamic.Interface) []admissio
 		{"operator defragments without act", s.as(t, "not-acting"), defragment, "requires the verb act", policy},
 		{"a pod defragments by a wildcard", s.token(t, "etcd", "any-task", "any-task-0"), defragment, "the verb defragment on etcdmembertasks.druid.gardener.cloud by name", policy},
 		{"agent confirms the policy", agent, status("main-0", `{"actionPolicy":{"confirmedAt":"2026-12-01T00:00:00Z"}}`), "to change status.actionPolicy", "etcdmember-status"},
+		{"agent records a roll", agent, status("main-0", `{"finishedRolls":[{"id":"a","settingsHash":"b","state":"Succeeded","finishedAt":"2026-12-01T00:00:00Z"}]}`),
+			"to change status.finishedRolls", "etcdmember-status"},
 		{"controller probes the policy", s.Dynamic, probeActionPolicy, "this denial confirms", policy},
 	}
 }

@@ -52,7 +52,7 @@ const (
 	FieldManagerObserver = "etcdmember-observer"
 	// FieldManagerResults is the controller's field manager for the results of tasks, such as status.lastComparison.
 	FieldManagerResults = "etcdmember-controller-results"
-	// FieldManagerActions is the controller's field manager for status.actionPolicy, and for status.action if the controller carries out
+	// FieldManagerActions is the controller's field manager for status.actionPolicy and status.finishedRolls, and for status.action if it carries out
 	// the action.
 	FieldManagerActions = "etcdmember-controller-actions"
 )

@@ -175,6 +175,36 @@ type MemberActionPolicy struct {
 	UncheckedAction string `json:"uncheckedAction,omitempty"`
 }
 
+// FinishedRoll is the result of an action of type RollVolume. It outlasts status.action and the task.
+type FinishedRoll struct {
+	// id is the id of the action.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=128
+	ID string `json:"id,omitempty"`
+	// settingsHash identifies the settings in rollVolume.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	SettingsHash string `json:"settingsHash,omitempty"`
+	// state is Succeeded or Failed.
+	// +required
+	State Outcome `json:"state,omitempty"`
+	// reason is the reason for the state, in CamelCase.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=128
+	Reason string `json:"reason,omitempty"`
+	// location is where the action kept the old data.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	Location string `json:"location,omitempty"`
+	// finishedAt is when the action ended.
+	// +required
+	FinishedAt metav1.Time `json:"finishedAt,omitempty,omitzero"`
+}
+
 const (
 	// AnnotationAction, on an EtcdMemberTask, is the ID of the action that the task carries out. Such a task may retain the volumes of a
 	// running member.

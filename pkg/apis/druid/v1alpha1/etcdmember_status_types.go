@@ -101,6 +101,12 @@ type EtcdMemberStatus struct {
 	// once, and runs an action of that type only if the action was stored afterwards.
 	// +optional
 	ActionPolicy *MemberActionPolicy `json:"actionPolicy,omitempty"`
+	// finishedRolls lists the last 16 actions of type RollVolume whose task has ended, oldest first. Such an action does not run again. Only
+	// the controller writes this field.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	FinishedRolls []FinishedRoll `json:"finishedRolls,omitempty"`
 	// observation records what the controller's observer has already processed, so that each event is reported only once. The field is
 	// absent if the member has an agent.
 	// +optional

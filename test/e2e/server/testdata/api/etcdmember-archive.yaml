@@ -101,6 +101,13 @@ status:
     confirmedAt: "2026-12-01T00:00:00Z"
     additionalTypes: [RollVolume]
     uncheckedAction: 4d1f.archive-0
+  finishedRolls:
+  - id: to-fast-1
+    settingsHash: 5f0c1e2d3b4a6978
+    state: Succeeded
+    reason: Rolled
+    location: pvc-0a1b
+    finishedAt: "2026-11-30T00:00:00Z"
   action:
     id: 4d1f.archive-1
     type: Archive
