@@ -56,7 +56,8 @@ spec:
   validationActions: [Deny, Audit]
 ---
 # A task that the controller cannot see would wait forever, and might start unexpectedly when its namespace is added. Therefore, such a task
-# cannot be created. The same applies to the actions that run a task.
+# cannot be created. The same applies to the actions that run a task, and to Verify and StepDown unless the member has an agent. A Hold is
+# always admitted, because it must be able to wait for an agent.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -79,7 +80,8 @@ spec:
   - name: requests-a-task
     expression: >-
       request.resource.resource == 'etcdmembertasks' ||
-      dyn(object).?spec.?action.?type.orValue('') in ['Archive', 'Defragment', 'RollVolume'] &&
+      (dyn(object).?spec.?action.?type.orValue('') in ['Archive', 'Defragment', 'RollVolume'] ||
+      dyn(object).?spec.?action.?type.orValue('') in ['Verify', 'StepDown'] && dyn(object).?status.?publishedBy.?type.orValue('') != 'Agent') &&
       (oldObject == null || dyn(object).?spec.?action != dyn(oldObject).?spec.?action)
   variables:
   - name: isListed

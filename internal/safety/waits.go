@@ -33,7 +33,7 @@ var waitReasons = map[WaitClass][]string{
 		v1alpha1.TaskReasonClaimInUse, v1alpha1.TaskReasonClaimsNotRead, v1alpha1.TaskReasonNotObserved, v1alpha1.TaskReasonOtherOperation,
 		v1alpha1.TaskReasonPodNotRead, v1alpha1.TaskReasonQuotaNotKnown, v1alpha1.TaskReasonResizing, v1alpha1.TaskReasonRevisionNotKnown,
 		v1alpha1.TaskReasonSizeNotKnown, v1alpha1.TaskReasonTemplateNotSeen, v1alpha1.TaskReasonVersionNotKnown, v1alpha1.TaskReasonVersionsMixed,
-		v1alpha1.TaskReasonWorkloadNotRead, v1alpha1.TaskReasonNoAccess,
+		v1alpha1.TaskReasonWorkloadNotRead, v1alpha1.TaskReasonNoAccess, v1alpha1.TaskReasonStatusMembersShort,
 	},
 	WaitForMembers: {
 		v1alpha1.TaskReasonClaimMissing, v1alpha1.TaskReasonClaimTerminating, v1alpha1.TaskReasonKnownBadVersion, v1alpha1.TaskReasonLeaderNotKnown,

@@ -34,7 +34,7 @@ func newActCommand(f *Factory) *cobra.Command {
 member's result.
 
 Use act to verify or hold a member, or if you have no access to etcd and want each result recorded in the member's EtcdMember. Use
-the task commands, such as roll-volumes and defrag, if you want to review a plan first, or must allow downtime for a task.
+the task commands, such as roll-volumes and defrag, if you want to save a plan, or must allow downtime for a task.
 
 ` + actHelp,
 		Example: `  # Hash the data of all members of a cluster
@@ -177,7 +177,7 @@ func newRollVolumeAction() *actionType {
 		short: "Change the class or size of members' volumes, one at a time, leader last",
 		long: `Do what 'kubectl etcdmember roll-volumes' does for these members. The members of a cluster share one task, which changes one member
 at a time, takes the leader last, and compares the data at the end. After a failure, the remaining members are not changed. The old
-volumes are kept as archives. To see the steps first, run 'kubectl etcdmember plan roll-volumes'.`,
+volumes are kept as archives. The command first shows the plan, as far as your role can read the cluster.`,
 		example: `  kubectl etcdmember act roll-volume main --storage-class fast --size 25Gi`,
 		add: func(cmd *cobra.Command, o *actOptions) {
 			all := &cobra.Command{}

@@ -30,8 +30,8 @@ type followedAction struct {
 	requested, member *v1alpha1.EtcdMember
 	// status is nil until something has responded.
 	status *v1alpha1.MemberActionStatus
-	// printed is the last line of progress, without its numbers.
-	printed string
+	// reason is the reason in the last status, and line is that status without its numbers.
+	reason, line string
 }
 
 func (a *followedAction) isFinished() bool { return action.Finished(a.requested.Spec.Action, a.status) }
@@ -47,6 +47,8 @@ type actionFollower struct {
 	lastChange time.Time
 	// warning is the last warning, which is not repeated.
 	warning string
+	// shownWarnings are the warnings of plans and tasks that were printed, and warnedTasks are the tasks whose warnings were read.
+	shownWarnings, warnedTasks []string
 }
 
 func (w *actionFollower) add(m *v1alpha1.EtcdMember) {
@@ -89,6 +91,7 @@ func (w *actionFollower) follow(ctx context.Context) error {
 		switch {
 		case err == nil:
 			w.printProgress()
+			w.printTaskWarnings(ctx)
 			w.checkController(ctx)
 		case ctx.Err() != nil:
 			return ctx.Err()
@@ -140,8 +143,8 @@ func (w *actionFollower) skipIfDown(ctx context.Context, a *followedAction) erro
 	return err
 }
 
-// printProgress prints the messages that have changed apart from their numbers. After a silence, it repeats all messages. Members with the same
-// message share a line.
+// printProgress prints the messages whose reason has changed. After a silence, it prints all messages, so a task's passing steps and errors are
+// omitted. Members with the same message share a line.
 func (w *actionFollower) printProgress() {
 	now := w.Now()
 	isDue := now.Sub(w.lastPrinted) >= heartbeatInterval
@@ -152,9 +155,9 @@ func (w *actionFollower) printProgress() {
 		if a.status != nil {
 			line = strings.TrimSuffix(a.status.Reason+": "+a.status.Message, ": ")
 		}
-		isNew := a.status != nil && withoutCounts(line) != a.printed
-		if isNew {
-			a.printed, w.lastChange = withoutCounts(line), now
+		isNew := a.status != nil && a.status.Reason != a.reason
+		if a.status != nil && withoutCounts(line) != a.line {
+			a.reason, a.line, w.lastChange = a.status.Reason, withoutCounts(line), now
 		}
 		if a.isFinished() || (!isNew && !isDue) {
 			continue

@@ -45,6 +45,11 @@ func (o *actOptions) run(ctx context.Context, asked *v1alpha1.MemberAction) erro
 		return err
 	}
 	o.announce(targets, asked)
+	for _, t := range targets {
+		if asked.RollVolume != nil {
+			w.showPlan(ctx, t, asked.RollVolume)
+		}
+	}
 	if err := o.tryAndConfirm(ctx, targets, asked); err != nil || o.dryRun != kubeapi.DryRunNone {
 		return err
 	}

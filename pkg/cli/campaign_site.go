@@ -102,11 +102,7 @@ func (s *campaignSite) Observe(ctx context.Context, key model.Key, r planner.Req
 	if found.Err = planner.Changeable(c, kind.typ, kind.staticPods); found.Err != nil {
 		return found
 	}
-	if found.Plan, found.Err = s.command.planner.Plan(ctx, c, r); found.Err == nil && kind.warning != nil {
-		if text := kind.warning(c, found.Plan.Task); text != "" {
-			found.Plan.Notes = append(found.Plan.Notes, text)
-		}
-	}
+	found.Plan, found.Err = s.command.planner.Plan(ctx, c, r)
 	if found.Err == nil && !found.Plan.Nothing() {
 		found.Err = s.CheckNamespace(ctx, key.Namespace, found.Plan.Task.Spec.Config)
 		found.Denied = cmp.Or(found.Err, found.Denied)

@@ -17,7 +17,7 @@ func (f *Factory) writePlan(w io.Writer, p printer.TaskPlan, wide bool) error {
 	if wide || p.Summary == nil || p.End.Kind != string(decision.KindDone) {
 		return f.printWithRoute(w, func(w io.Writer) error { return printer.WritePlan(w, p) })
 	}
-	_, err := io.WriteString(w, planSummary(p, printer.Width(w), f.route()))
+	_, err := fmt.Fprintf(w, "%s-o wide shows the %s.\n", planSummary(p, printer.Width(w), f.route()), plural.Of(len(p.Steps), "step"))
 	return err
 }
 
@@ -38,7 +38,6 @@ func planSummary(p printer.TaskPlan, width int, route advice.Route) string {
 			line("Warning", note)
 		}
 	}
-	fmt.Fprintf(&b, "-o wide shows the %s.\n", plural.Of(len(p.Steps), "step"))
 	return b.String()
 }
 

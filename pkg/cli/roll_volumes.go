@@ -11,10 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
@@ -146,15 +144,6 @@ etcd-druid's backup sidecar rejoin instead. The plan shows which method was chos
 			}
 			return f, err
 		},
-		warning: func(c *model.Cluster, t *v1alpha1.EtcdMemberTask) string {
-			if size := t.Spec.Config.RollVolumes.Size; size != nil {
-				if claim := findLargerClaim(c, size.Value()); claim != nil {
-					return fmt.Sprintf("the new volumes are smaller: PVC %s requests %s now%s",
-						claim.Name, resource.NewQuantity(claim.Requested, resource.BinarySI), lowSpaceWarning(c, size.Value()))
-				}
-			}
-			return ""
-		},
 	}
 }
 
@@ -167,28 +156,4 @@ func parseCreatedBefore(text string, now time.Time) (*time.Time, error) {
 		}
 	}
 	return nil, fmt.Errorf("invalid --created-before %q: use a date like 2026-12-01, or a time like 2026-12-01T15:04:05Z", text)
-}
-
-// lowSpaceWarning returns a warning if the size is too small for a fully grown WAL plus a defragmentation, and otherwise an empty string.
-func lowSpaceWarning(c *model.Cluster, size int64) string {
-	const mebi = 1 << 20
-	var database int64
-	for i := range c.Members {
-		database = max(database, c.Members[i].DBSize.Or(0))
-	}
-	if safe := safety.SizeForFullLog(database); size < safe {
-		return fmt.Sprintf(". The new volumes may fill up, which stops etcd. The WAL grows to %dMi, and defragmenting needs a copy of the database. Use at least %dMi",
-			safety.FullLog/mebi, safe/mebi+1)
-	}
-	return ""
-}
-
-// findLargerClaim returns a data PVC that requests more than size, or nil if there is none.
-func findLargerClaim(c *model.Cluster, size int64) *model.Claim {
-	for i := range c.Members {
-		if claim := &c.Members[i].Claim.Value; claim.Requested > size {
-			return claim
-		}
-	}
-	return nil
 }

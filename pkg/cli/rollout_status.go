@@ -78,6 +78,9 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 			}
 		}
 	}
+	for _, warning := range t.Status.Warnings { // Nobody has seen a plan if the task comes from an action or a manifest.
+		o.printMessage(o.ErrOut, "warning: "+warning)
+	}
 	if t.Status.Phase.Finished() {
 		return printEnd(o.Factory, o.results, t)
 	}

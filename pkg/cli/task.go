@@ -238,6 +238,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 		return err
 	}
 	if s := p.Summary; s != nil && s.Afterwards != "" && o.dryRun == kubeapi.DryRunNone {
+		// A controller of schema 7 does not record status.afterwards.
 		metav1.SetMetaDataAnnotation(&p.Task.ObjectMeta, v1alpha1.AnnotationAfterwards, s.Afterwards)
 	}
 	if o.dryRun != kubeapi.DryRunNone {
@@ -274,7 +275,7 @@ func (o *taskCommand) currentPlan(ctx context.Context) (printer.TaskPlan, error)
 	if o.isLocalTask(c) {
 		p, err = o.planLocally(ctx, c, o.savedPlan, o.planFile)
 	} else if p, err = o.planner.Replan(ctx, c, *o.savedPlan, o.planFile); err == nil {
-		o.warnAboutTask(ctx, c, p.Task)
+		o.missingGrants = o.findMissingGrants(ctx, c)
 	}
 	if err != nil {
 		return p, err

@@ -53,8 +53,6 @@ type taskOptions struct {
 
 	local       localFlags
 	commandPath func() string
-	// hasAwaitedEtcdStatus is true once the command has waited for the status of an Etcd, which it does only once.
-	hasAwaitedEtcdStatus bool
 	// runner is nil until a task is planned that runs in the plugin.
 	runner *local.Runner
 }
@@ -244,11 +242,8 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 		return printer.TaskPlan{}, err
 	}
 	p, err := o.planner.Plan(ctx, c, o.request())
-	if err == nil && o.isEtcdStatusLagging(c, p) {
-		return o.planAfterEtcdStatus(ctx)
-	}
 	if err == nil {
-		o.warnAboutTask(ctx, c, p.Task)
+		o.missingGrants = o.findMissingGrants(ctx, c)
 		o.noteDenial(o.findBudgetDenial(ctx, p))
 	}
 	return p, err
@@ -280,15 +275,4 @@ func (o *taskOptions) request() planner.Request {
 		r.ProgressDeadline = &metav1.Duration{Duration: o.progressDeadline} // Also pass 0, so that the planner rejects the value.
 	}
 	return r
-}
-
-// warnAboutTask records the controller's missing grants, and prints any warning about the task that the plan does not show.
-func (o *taskOptions) warnAboutTask(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) {
-	o.missingGrants = o.findMissingGrants(ctx, c)
-	if o.kind.warning == nil {
-		return
-	}
-	if text := o.kind.warning(c, t); text != "" {
-		o.warn("%s", text)
-	}
 }

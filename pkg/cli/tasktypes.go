@@ -33,8 +33,6 @@ type taskType struct {
 	schedule *defragSchedule
 	// adjust completes the task from other flags, or from the state of the cluster. The field may be nil.
 	adjust func(*model.Cluster, *v1alpha1.EtcdMemberTask)
-	// warning describes a request that is allowed but is probably a mistake, or returns an empty string. The field may be nil.
-	warning func(*model.Cluster, *v1alpha1.EtcdMemberTask) string
 	// subcommands returns the command's subcommands. The field is nil if there are none.
 	subcommands func(*Factory) []*cobra.Command
 }

@@ -189,3 +189,17 @@ func TestDruidNotes(t *testing.T) {
 		}
 	}
 }
+
+// TestLaggingEtcdStatus checks that a task waits for etcd-druid to list the members only if a member has just started.
+func TestLaggingEtcdStatus(t *testing.T) {
+	for readyFor, want := range map[time.Duration]struct{ decision, plan roll.Kind }{time.Second: {roll.Wait, roll.Done}, time.Hour: {roll.Refuse, roll.Refuse}} {
+		o := observe(rollVolumes("", "20Gi"))
+		o.druid(model.Etcd{StorageCapacity: 10 * gi, StatusMembers: 2})
+		o.c.Members[2].PodState.Value.ReadySince = now.Add(-readyFor)
+		v := roll.NewView(o.c, o.w, o.t, now)
+		d := roll.Decide(v)
+		if _, end := roll.Plan(v); d.Kind != want.decision || d.Reason != v1alpha1.TaskReasonStatusMembersShort || end.Kind != want.plan {
+			t.Errorf("ready for %s: the decision is %+v, and the plan ends with %+v", readyFor, d, end)
+		}
+	}
+}

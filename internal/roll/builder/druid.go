@@ -44,6 +44,7 @@ func (b *viewBuilder) addDruid(e model.Etcd) {
 	// While its component protection is on, etcd-druid's webhook would deny the deletions. The workload therefore counts as suspended only
 	// if the protection is off too.
 	w.Druid, w.StatusMembers, w.Suspended, w.Unprotected = true, e.StatusMembers, e.Suspended && e.ProtectionDisabled, e.ProtectionDisabled
+	w.StatusLags = e.StatusMembers < b.Wanted && slices.ContainsFunc(b.cluster.Members, b.hasJustStarted)
 	if kept := b.task.Status.Workload; kept != nil {
 		// A task turns off the protection, and may also suspend the reconciliation. Any recorded annotation therefore implies the former.
 		w.HadSuspended, w.HadUnprotected = slices.Contains(kept.Suspended, v1alpha1.AnnotationDruidSuspend), len(kept.Suspended) > 0
@@ -60,6 +61,18 @@ func (b *viewBuilder) addDruid(e model.Etcd) {
 	if r != nil && b.objects != nil {
 		w.SizePinned, w.SizeDiffers = b.objects.SizePinned, w.Set == view.SetPresent && b.druidSize() != b.templateSize()
 	}
+}
+
+// etcdStatusLag is how long etcd-druid may take to list a member whose pod has become ready. The member's sidecar renews its Lease every 10 seconds,
+// and etcd-druid updates the status every 15 seconds.
+const etcdStatusLag = time.Minute
+
+// hasJustStarted reports whether a member's pod has become ready recently, or is about to.
+func (b *viewBuilder) hasJustStarted(m model.Member) bool {
+	if pod := m.PodState.Value; pod.Ready == "True" {
+		return b.Now.Sub(pod.ReadySince) < etcdStatusLag
+	}
+	return m.Live.Value.Serves
 }
 
 // templateSize returns the size that the claim template for the database requests. It returns 0 if there is no template.

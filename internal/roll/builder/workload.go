@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -171,17 +172,10 @@ func (b *viewBuilder) describeWrongTemplates() string {
 			wrong = append(wrong, fmt.Sprintf("claim template %s requests %s, not %s", t.Name, safety.Bytes(t.Size), safety.Bytes(want.size)))
 		}
 	}
-	if NeedsParallelPolicy(b.View) {
+	if workload.NeedsParallelPolicy(b.View) {
 		wrong = append(wrong, "podManagementPolicy is OrderedReady, not Parallel")
 	}
 	return strings.Join(wrong, ", ")
-}
-
-// NeedsParallelPolicy reports whether a task that changes volumes has to change the StatefulSet's podManagementPolicy to Parallel. A keeper adds
-// a member again as a learner, and a learner is not ready. Under OrderedReady, that member would keep other pods from being recreated. The other
-// methods need no such change, because the task creates blocked pods itself (workload.CreateBlockedPod).
-func NeedsParallelPolicy(v *view.View) bool {
-	return !v.Workload.Parallel && v.Storage.Join != view.JoinByTask && !v.Storage.Copy && !v.Storage.Expand
 }
 
 // addOperation adds a change that another component is making to the cluster.

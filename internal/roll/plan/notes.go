@@ -39,9 +39,30 @@ func Notes(v view.View) []string {
 	return slices.DeleteFunc(append(notes, noteRepairOnly(s), noteOwnCluster(s), noteOriginalData(s), noteHold(s)), func(n string) bool { return n == "" })
 }
 
+// Warnings returns the notes that a plan's summary shows as warnings. The summary has a line of its own for a method other than a copy.
+func Warnings(v view.View) []string {
+	return slices.DeleteFunc(Notes(v), func(note string) bool { return note == v.MethodNote && !v.Storage.Copy })
+}
+
+// noteShrinking warns about a requested size that is below a member's present size, and says if a fully grown WAL and a defragmentation do not fit.
+func noteShrinking(s *state.State) string {
+	const mebi = 1 << 20
+	size := s.Storage.Requested.Size
+	m := s.Find(func(m *view.Member) bool { return m.Task && len(m.Claims) > 0 && m.Claims[0].Size > size })
+	if size == 0 || m == nil {
+		return ""
+	}
+	note := fmt.Sprintf("the new volumes are smaller: PVC %s requests %s now", m.Claims[0].Name, quantity(m.Claims[0].Size))
+	if safe := safety.SizeForFullLog(s.LargestDB); size < safe {
+		note += fmt.Sprintf(". The new volumes may fill up, which stops etcd. The WAL grows to %dMi, and defragmenting needs a copy of the database. "+
+			"Use at least %dMi", safety.FullLog/mebi, safe/mebi+1)
+	}
+	return note
+}
+
 // noteVolumes says what the steps do not show about a change of volumes.
 func noteVolumes(s *state.State) (notes []string) {
-	notes = append(notes, procedure.DescribeMethod(s))
+	notes = append(notes, noteShrinking(s), procedure.DescribeMethod(s))
 	if m := s.Find(func(m *view.Member) bool { return m.Task && len(m.Claims) > 1 }); m != nil {
 		notes = append(notes, fmt.Sprintf("PVC %s is assumed to contain the database, so a new size applies to that PVC and not to %s", m.Claims[0].Name, m.Claims[1].Name))
 	}

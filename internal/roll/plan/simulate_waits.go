@@ -28,6 +28,11 @@ func simulateWait(s *state.State, d decision.Decision) bool {
 		for i := range s.Members {
 			s.Members[i].Pod.Owned = true
 		}
+	case v1alpha1.TaskReasonStatusMembersShort:
+		if !w.StatusLags {
+			return false
+		}
+		w.StatusMembers, w.StatusLags = s.Wanted, false
 	case v1alpha1.TaskReasonProvingStorage:
 		s.Storage.Canary = view.CanaryMounted
 	case v1alpha1.TaskReasonRemovingProof:

@@ -46,6 +46,11 @@ func checkSetCanBeRecreated(s *state.State, _ *view.Member) *decision.Decision {
 		return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoStatefulSet,
 			"the StatefulSet is missing or being deleted, and this task did not delete it. %s", recreateSet)
 	case w.Druid && !w.Right && !s.WasSetRecreated() && w.StatusMembers != s.Wanted:
+		if w.StatusLags {
+			return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonStatusMembersShort,
+				"Etcd.status.members lists %d of %d members. The task continues automatically when etcd-druid has listed the members that have just started",
+				w.StatusMembers, s.Wanted)
+		}
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonStatusMembersShort,
 			"Etcd.status.members lists %d of %d members, and etcd-druid would recreate the StatefulSet with that many replicas. Wait until all members are listed, and run the command again",
 			s.Workload.StatusMembers, s.Wanted)

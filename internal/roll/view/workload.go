@@ -17,6 +17,8 @@ type Workload struct {
 	StatusMembers int
 	Suspended     bool
 	CapacitySet   bool
+	// StatusLags is true if the Etcd's status lacks members, and a member has started so recently that the status may still be catching up.
+	StatusLags bool
 	// SuspendedByUs is true if this task has suspended etcd-druid or turned off its protection, and must undo that.
 	SuspendedByUs bool
 	// DruidIdle is true if etcd-druid's last operation has succeeded, and only the task has changed the Etcd's spec since.

@@ -51,3 +51,10 @@ func hasVolumes(s *state.State, m *view.Member) bool {
 	return !m.ClaimsUnknown && len(m.Claims) >= max(1, s.Workload.ClaimTemplates) &&
 		!slices.ContainsFunc(m.Claims, func(c view.Claim) bool { return !c.Bound || c.Terminating })
 }
+
+// NeedsParallelPolicy reports whether a task that changes volumes has to change the StatefulSet's podManagementPolicy to Parallel. A keeper adds
+// a member again as a learner, and a learner is not ready. Under OrderedReady, that member would keep other pods from being recreated. The other
+// methods need no such change, because the task creates blocked pods itself (CreateBlockedPod).
+func NeedsParallelPolicy(v *view.View) bool {
+	return !v.Workload.Parallel && v.Storage.Join != view.JoinByTask && !v.Storage.Copy && !v.Storage.Expand
+}

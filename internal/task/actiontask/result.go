@@ -65,8 +65,28 @@ func resultOf(t *v1alpha1.EtcdMemberTask, member string) action.Result {
 	default:
 		result = defragmented(t)
 	}
-	result.Task = t.Name
+	if result.Task = t.Name; t.Status.Phase.Finished() {
+		result.Message = withAdvice(result.Message, t)
+	}
 	return result
+}
+
+// maxMessage is how many bytes of status.action.message are certain to be kept.
+const maxMessage = 1020
+
+// withAdvice appends the advice and the warnings of a finished task to a message. They have no fields of their own, because an agent publishes the
+// result again, and drops the fields that it does not know.
+func withAdvice(message string, t *v1alpha1.EtcdMemberTask) string {
+	if t.Status.Afterwards != "" {
+		afterwards := ". Afterwards: " + t.Status.Afterwards + "."
+		// A long error must not crowd out the advice. The task has the whole error.
+		kept := message[:min(len(message), max(maxMessage-len(afterwards), 0))]
+		message = strings.TrimSuffix(strings.ToValidUTF8(kept, ""), ".") + afterwards
+	}
+	for _, warning := range t.Status.Warnings {
+		message = strings.TrimSuffix(message, ".") + ". Warning: " + warning + "."
+	}
+	return message
 }
 
 // failed is the result of a task that has not succeeded. lead is a sentence that precedes the task's message, and may be empty.

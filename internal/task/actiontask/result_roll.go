@@ -1,11 +1,8 @@
 package actiontask
 
 import (
-	"slices"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
@@ -41,12 +38,12 @@ func rollOutcome(t *v1alpha1.EtcdMemberTask, member string) action.Result {
 	endedAtOther := progress.Done+progress.Skipped < progress.Members && (t.Status.Evidence == nil || t.Status.Evidence.Difference == "")
 	switch {
 	case isSuccess && phase == v1alpha1.TaskMemberDone:
-		return action.Succeeded(action.ReasonRolled, "Task "+t.Name+" has changed the volume."+describeArchive(t, member)+describeManifest(t))
+		return action.Succeeded(action.ReasonRolled, "Task "+t.Name+" has changed the volume."+describeArchive(t, member))
 	case isSuccess, phase == v1alpha1.TaskMemberSkipped && endedAtOther:
-		return action.Succeeded(action.ReasonSkipped, "The volume needed no change."+describeManifest(t))
+		return action.Succeeded(action.ReasonSkipped, "The volume needed no change.")
 	case phase == v1alpha1.TaskMemberDone && endedAtOther:
 		return action.Succeeded(action.ReasonRolled, "Task "+t.Name+" has changed the volume, but ended as "+string(t.Status.Phase)+
-			" before the other members were done, and without the closing comparison."+describeArchive(t, member)+describeManifest(t))
+			" before the other members were done, and without the closing comparison."+describeArchive(t, member))
 	case phase == v1alpha1.TaskMemberDone:
 		return failed(t, "The volume was changed. ")
 	case phase == v1alpha1.TaskMemberInProgress:
@@ -60,18 +57,4 @@ func describeArchive(t *v1alpha1.EtcdMemberTask, member string) string {
 		return ""
 	}
 	return " The old volume is kept until you delete it. See " + advice.Plugin("archive list").In(t.Namespace).Quoted() + "."
-}
-
-// describeManifest says what the user has to change in the cluster's manifest. It returns an empty string if the task has not changed the workload.
-func describeManifest(t *v1alpha1.EtcdMemberTask) string {
-	isRecorded := func(name step.Name) bool {
-		return slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(name) })
-	}
-	switch {
-	case isRecorded(step.SetCapacity):
-		return " Put the new storageCapacity into the Etcd's manifest."
-	case isRecorded(step.CreateSet) && !isRecorded(step.YieldTemplate) && t.Spec.ClusterRef.Kind == v1alpha1.ClusterKindStatefulSet:
-		return " The StatefulSet was recreated, so copy its volumeClaimTemplates and podManagementPolicy into your manifest."
-	}
-	return ""
 }

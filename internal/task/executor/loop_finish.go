@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -33,7 +34,10 @@ func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, messag
 	}
 	message += stillDownMessage(t, p.c)
 	t.Status.FinishedAt = &metav1.Time{Time: p.now()}
+	t.Status.Phase, t.Status.Reason = phase, reason
+	t.Status.Afterwards = truncate(plan.AfterwardsAtEnd(t, t.Status.Afterwards), maxAdvice)
 	if err := p.save(ctx, phase, "", reason, message); err != nil {
+		t.Status = *p.stored.Status.DeepCopy() // The task has not ended.
 		return 0, err
 	}
 	p.event(t, phase != v1alpha1.TaskSucceeded, string(phase), message)

@@ -5,15 +5,16 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // rollEngine carries out the decisions of package roll, on a cluster that serves.
@@ -50,11 +51,27 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (de
 	}
 	if d.Kind == decision.KindAct && !e.view.Task.Begun {
 		t.Status.Baseline, d = baselineOf(&e.view), e.mentionRejoin(d)
+		e.recordAdvice(t, w)
 	}
 	if t != e.t { // A recorded step is being checked again.
 		return d, nil
 	}
 	return d, e.updateGuard(ctx, d.Step)
+}
+
+// maxWarnings and maxAdvice are how many warnings and how many bytes of each text the schema allows.
+const maxWarnings, maxAdvice = 16, 1024
+
+// recordAdvice records what a plan would show, so that an action or a manifest gets the same warnings and advice as a command.
+func (e *rollEngine) recordAdvice(t *v1alpha1.EtcdMemberTask, w *model.Workload) {
+	v := e.view
+	v.Storage.MayRejoin = false // The first step fixes the method.
+	t.Status.Warnings, t.Status.Afterwards = nil, truncate(plan.Afterwards(v, t.Spec.Config, w), maxAdvice)
+	for _, warning := range plan.Warnings(v) {
+		if len(t.Status.Warnings) < maxWarnings {
+			t.Status.Warnings = append(t.Status.Warnings, truncate(warning, maxAdvice))
+		}
+	}
 }
 
 func (e *rollEngine) unverifiable() string { return engine.ExplainUnverifiable(e.view) }

@@ -9,7 +9,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -26,10 +25,9 @@ import (
 
 // summary describes the effect of a plan's steps in a few lines.
 type summary struct {
-	plan     *document.TaskPlan
-	view     *view.View
-	cluster  *model.Cluster
-	workload *model.Workload
+	plan    *document.TaskPlan
+	view    *view.View
+	cluster *model.Cluster
 	// covered lists the plan's notes that the summary makes redundant.
 	covered []string
 	// whyCopy is the result of explainCopy.
@@ -41,7 +39,7 @@ func summarize(p *document.TaskPlan, v *view.View, c *model.Cluster, w *model.Wo
 	if p.End.Kind != string(decision.KindDone) || p.Nothing() {
 		return nil
 	}
-	s := &summary{plan: p, view: v, cluster: c, workload: w, covered: covered, whyCopy: whyCopy}
+	s := &summary{plan: p, view: v, cluster: c, covered: covered, whyCopy: whyCopy}
 	lines := []document.SummaryLine{
 		{Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Order", Text: s.order()},
 		{Label: "Skipped", Text: strings.Join(s.members(step.SkipMember), ", ")},
@@ -49,7 +47,8 @@ func summarize(p *document.TaskPlan, v *view.View, c *model.Cluster, w *model.Wo
 		{Label: "Kept", Text: s.kept()},
 	}
 	lines = slices.DeleteFunc(lines, func(l document.SummaryLine) bool { return l.Text == "" })
-	return &document.Summary{Lines: lines, Covered: s.covered, Downtime: s.outage(), Afterwards: s.afterwards()}
+	afterwards := plan.Afterwards(*v, p.Task.Spec.Config, w)
+	return &document.Summary{Lines: lines, Covered: s.covered, Downtime: s.outage(), Afterwards: afterwards}
 }
 
 // coverMethodNote marks the note on how volumes are changed as covered.
@@ -343,59 +342,4 @@ func (s *summary) kept() string {
 		return ""
 	}
 	return "the old volumes, until you delete them with 'archive prune'"
-}
-
-// afterwards says what the user has to change in the manifest after the task.
-func (s *summary) afterwards() string {
-	text := s.describeManifestChanges()
-	if v := s.view; v.Storage.MayRejoin && !v.Workload.Parallel && !v.Workload.Druid {
-		text += ". If the members have rejoined, set podManagementPolicy: Parallel"
-	}
-	return text
-}
-
-func (s *summary) describeManifestChanges() string {
-	config, where := s.plan.Task.Spec.Config, "in the StatefulSet's manifest or Helm values, set "
-	if s.view.Workload.Druid {
-		where = "in the Etcd's manifest, set "
-	}
-	// The policy is immutable like the claim templates. etcd-druid sets the policy itself.
-	var policy []string
-	if s.has(step.CreateSet) && builder.NeedsParallelPolicy(s.view) && !s.view.Workload.Druid {
-		policy = []string{"podManagementPolicy: Parallel"}
-	}
-	r := config.RollVolumes
-	switch {
-	case config.Upgrade != nil && len(config.Upgrade.SetFlags)+len(config.Upgrade.RemoveFlags) > 0:
-		return where + "the new image and flags"
-	case config.Upgrade != nil:
-		return where + "the new image"
-	case r == nil:
-		return advice.Prefixed(where, plural.Enumerate(policy))
-	case s.view.Storage.Intent != model.ClaimIntent{} && s.view.Workload.Owner.Name != "":
-		return "leave the manifest as it is. If the manifest has the new values already, revert them, or repeat the command with --keep-template=false"
-	case s.view.Storage.KeepTemplate:
-		return "leave the manifest as it is"
-	}
-	// A value is named even if the claim templates have it already. An aborted task may have changed the templates, while the manifest is still old.
-	// The StorageClass of an Etcd is never named, because that class cannot change.
-	var values []string
-	if class := cmp.Or(r.StorageClassName, s.cluster.ClaimIntent.StorageClass); class != "" && !s.view.Workload.Druid {
-		values = append(values, "storageClassName: "+class)
-	}
-	if class := cmp.Or(r.VolumeAttributesClassName, s.cluster.ClaimIntent.AttributesClass); class != "" {
-		values = append(values, "volumeAttributesClassName: "+class)
-	}
-	field := map[bool]string{false: "storage: ", true: "storageCapacity: "}[s.view.Workload.Druid]
-	if t, wanted := s.workload.ClaimTemplates, s.view.Storage.Size; r.Size != nil || (len(t) > 0 && wanted > 0 && wanted != t[0].Size) {
-		values = append(values, field+size(wanted))
-	}
-	if values = append(values, policy...); len(values) == 0 {
-		return "leave the manifest as it is"
-	}
-	if s.workload.HelmRelease != "" && s.has(step.CreateSet) {
-		return where + plural.Enumerate(values) + ". 'helm rollback' and --atomic cannot return to a revision with the old values. " +
-			"A roll with --keep-template avoids that"
-	}
-	return where + plural.Enumerate(values)
 }

@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/resource"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -101,38 +99,6 @@ func TestExplainCopy(t *testing.T) {
 		change(v, request.Spec.Config.RollVolumes)
 		if got := explainCopy(v, &model.Cluster{}, &model.Workload{}, request, time.Time{}); !strings.Contains(got, want) {
 			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-}
-
-// TestAfterwards checks that the advice names every immutable field that the task requests, even if an earlier task has changed the field.
-func TestAfterwards(t *testing.T) {
-	const set = "in the StatefulSet's manifest or Helm values, set "
-	roll := v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{StorageClassName: "fast"}}
-	grow := v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("2Gi"))}}
-	replace := v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}
-	for name, c := range map[string]struct {
-		config v1alpha1.TaskConfig
-		view   view.View
-		step   step.Name
-		want   string
-	}{
-		"rejoin":                {roll, view.View{}, step.CreateSet, set + "storageClassName: fast and podManagementPolicy: Parallel"},
-		"rejoin under Parallel": {roll, view.View{Workload: view.Workload{Parallel: true}}, step.CreateSet, set + "storageClassName: fast"},
-		"rejoin by the task":    {roll, view.View{Storage: view.Storage{Join: view.JoinByTask}}, step.CreateSet, set + "storageClassName: fast"},
-		"copy":                  {roll, view.View{Storage: view.Storage{Copy: true}}, step.CreateSet, set + "storageClassName: fast"},
-		"repeated roll":         {roll, view.View{}, step.EvictPod, set + "storageClassName: fast"},
-		"repeated expansion":    {grow, view.View{Storage: view.Storage{Size: 2 << 30}}, step.GrowClaim, set + "storage: 2Gi"},
-		"class of an Etcd":      {roll, view.View{Workload: view.Workload{Druid: true}}, step.EvictPod, "leave the manifest as it is"},
-		"replace":               {replace, view.View{}, step.CreateSet, set + "podManagementPolicy: Parallel"},
-		"replace in place":      {replace, view.View{}, step.EvictPod, ""},
-		"replace under druid":   {replace, view.View{Workload: view.Workload{Druid: true}}, step.CreateSet, ""},
-	} {
-		request := &v1alpha1.EtcdMemberTask{Spec: v1alpha1.EtcdMemberTaskSpec{Config: c.config}}
-		p := document.NewTaskPlan(request, []step.Step{{Name: c.step}}, decision.Decision{Kind: decision.KindDone}, time.Time{})
-		s := summary{plan: &p, view: &c.view, cluster: &model.Cluster{}, workload: &model.Workload{ClaimTemplates: []model.ClaimTemplate{{StorageClass: "fast", Size: 2 << 30}}}}
-		if got := s.afterwards(); got != c.want {
-			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
 }

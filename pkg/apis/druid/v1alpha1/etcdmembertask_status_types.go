@@ -87,6 +87,17 @@ type EtcdMemberTaskStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=64
 	Left []TaskLeftover `json:"left,omitempty"`
+	// warnings are the plan's warnings, as the executor found them before the first step of a roll.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=1024
+	Warnings []string `json:"warnings,omitempty"`
+	// afterwards says what to change in the cluster's manifest after a roll. The advice assumes success until the task has ended.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Afterwards string `json:"afterwards,omitempty"`
 	// clusterID is the ID of the etcd cluster on which the task started. The task stops if its members report another ID.
 	// +optional
 	ClusterID EtcdID `json:"clusterID,omitempty"`

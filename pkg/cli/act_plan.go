@@ -1,0 +1,69 @@
+package cli
+
+import (
+	"context"
+	"io"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+)
+
+// showPlan prints the plan of a RollVolume, as far as the user's role can read the cluster. The plan never stops the command, because the controller
+// decides with its own permissions.
+func (w *actionFollower) showPlan(ctx context.Context, t request.Target, settings *v1alpha1.RollVolumes) {
+	defer w.missing.forget() // The action needs none of the plan's permissions.
+	p, err := w.planRoll(ctx, t, settings)
+	switch {
+	case err != nil:
+		w.results.Printf("There is no plan, because the cluster could not be read: %v", err)
+	case p.Summary != nil:
+		_, _ = io.WriteString(w.ErrOut, planSummary(p, printer.Width(w.ErrOut), w.route()))
+		w.shownWarnings = append(w.shownWarnings, p.Notes...)
+	case !p.Nothing():
+		w.results.Printf("There is no plan, and the controller decides when the action is due. As far as your role can see now: %s", p.End)
+		w.printWarnings(p.Notes)
+	}
+}
+
+func (o *actOptions) planRoll(ctx context.Context, t request.Target, settings *v1alpha1.RollVolumes) (printer.TaskPlan, error) {
+	defer func(w io.Writer) { o.ErrOut = w }(o.ErrOut)
+	o.ErrOut = io.Discard // A narrow role causes warnings that do not concern the action.
+	p := newTaskOptions(o.Factory, newRollVolumesType())
+	p.flags, p.live.MemberTimeout = o.flags, etcd.DefaultTimeout
+	p.memberNames, p.config = request.Names(t.Members), v1alpha1.TaskConfig{RollVolumes: settings.DeepCopy()}
+	if err := p.completeCluster(t.Cluster.Argument()); err != nil {
+		return printer.TaskPlan{}, err
+	}
+	c, err := p.cluster(ctx)
+	if err != nil {
+		return printer.TaskPlan{}, err
+	}
+	return p.planner.Plan(ctx, c, p.request())
+}
+
+// printTaskWarnings prints the warnings that the controller has found and the plan has not shown, while the user can still abort the task.
+func (w *actionFollower) printTaskWarnings(ctx context.Context) {
+	for _, a := range w.actions {
+		if a.isFinished() || !action.HasBegun(a.requested.Spec.Action, a.status) || slices.Contains(w.warnedTasks, a.status.Task) {
+			continue
+		}
+		if t := w.readTask(ctx, a.status); t == nil || t.Status.StartedAt != nil {
+			if w.warnedTasks = append(w.warnedTasks, a.status.Task); t != nil {
+				w.printWarnings(t.Status.Warnings)
+			}
+		}
+	}
+}
+
+func (w *actionFollower) printWarnings(warnings []string) {
+	for _, text := range warnings {
+		if !slices.Contains(w.shownWarnings, text) {
+			w.shownWarnings = append(w.shownWarnings, text)
+			w.printMessage(w.ErrOut, "warning: "+text)
+		}
+	}
+}
