@@ -35,3 +35,24 @@ func TestVolumesAgainstWorkload(t *testing.T) {
 		}
 	}
 }
+
+// TestVolumesAfterPartialRoll checks that the advice both undoes and finishes a roll of one member.
+func TestVolumesAfterPartialRoll(t *testing.T) {
+	const gibi = 1 << 30
+	for finish, rolled := range map[string]model.Claim{
+		"--size 1Gi":           {Requested: gibi, StorageClass: "slow"},
+		"--size 4Gi":           {Requested: 4 * gibi, StorageClass: "slow"},
+		"--storage-class fast": {Requested: 2 * gibi, StorageClass: "fast"},
+	} {
+		c := byPods(3, all(func(m *model.Member) { m.Claim.Value.Requested, m.Claim.Value.StorageClass = 2*gibi, "slow" }))
+		c.Set.Value.ClaimSize, c.Set.Value.ClaimClass = 2*gibi, "slow"
+		c.Members[1].Claim.Value.Requested, c.Members[1].Claim.Value.StorageClass = rolled.Requested, rolled.StorageClass
+		undo := "--size 2Gi"
+		if rolled.StorageClass != "slow" {
+			undo = "--storage-class slow"
+		}
+		if got := findingsOf(c, VolumeNotAsWanted); !strings.Contains(got, "sts/main "+undo+" -n") || !strings.Contains(got, "sts/main "+finish+" -n") {
+			t.Errorf("got %q, want both %s and %s", got, undo, finish)
+		}
+	}
+}

@@ -1242,6 +1242,20 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestStrategyLeft$'}
 - rule: 16
+  description: a roll of one member notes its settings for all members
+  file: internal/roll/builder/storage.go
+  old: 'if s.Partial {'
+  new: 'if false {'
+  tests:
+  - {package: ./pkg/roll, run: '^TestPartialRoll$'}
+- rule: 16
+  description: a roll of one member changes the claim templates
+  file: internal/roll/builder/partial_roll.go
+  old: 's.Partial, s.KeepTemplate = true, true'
+  new: 's.Partial = true'
+  tests:
+  - {package: ./pkg/roll, run: '^TestPartialRoll$'}
+- rule: 16
   description: a replaced member gets its claim from a template that differs
   file: internal/roll/builder/join.go
   old: 'case b.cluster.ClaimIntent != model.ClaimIntent{}, slices.ContainsFunc(b.listNewClaims(), func(c newClaim) bool { return b.describeLostSettings(c) != "" }):'

@@ -29,6 +29,9 @@ func (b *viewBuilder) addStorage() {
 	}
 	s, want := &b.Storage, b.deriveTarget()
 	s.Size, s.Intent, s.RecordedIntent = want.size, b.deriveIntent(want), b.cluster.ClaimIntent
+	if s.Partial {
+		s.Intent, s.Replacement = s.RecordedIntent, b.deriveReplacement()
+	}
 	// A rejoining member gets its PVCs from the StatefulSet. If the templates cannot provide the requested settings, the member would give up its
 	// data for a wrong volume.
 	rejoins := !s.Copy && !s.Expand && s.Join == "" && !b.AreMembersFinished()

@@ -21,6 +21,7 @@ func (b *viewBuilder) chooseVolumeMethod(copies bool) {
 	s.Renew = ptr.Deref(r.Renew, false)
 	if m := readMethod(b.task); m != "" {
 		s.Copy, s.Expand, s.KeepTemplate = m == v1alpha1.VolumesCopied, m == v1alpha1.VolumesExpanded, ptr.Deref(b.task.Status.Workload.KeepTemplate, false)
+		s.Partial = ptr.Deref(b.task.Status.Workload.Partial, false)
 		return
 	}
 	s.Copy = copies || r.Method == v1alpha1.RollByCopy
@@ -28,6 +29,7 @@ func (b *viewBuilder) chooseVolumeMethod(copies bool) {
 	// By default, the templates are kept if the PVCs already differ from them on purpose, or if an operator or a GitOps tool would revert the
 	// change.
 	s.KeepTemplate = b.explainFixedTemplate() != "" || ptr.Deref(r.KeepTemplate, b.cluster.ClaimIntent != model.ClaimIntent{} || b.objects.Owner.Name != "")
+	b.choosePartial()
 }
 
 // readMethod returns the method with which the task has begun. It returns an empty string if no method is recorded.

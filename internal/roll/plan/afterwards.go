@@ -52,6 +52,10 @@ func describeManifestChanges(v *view.View, config v1alpha1.TaskConfig, w *model.
 		return where + "the new image"
 	case r == nil:
 		return advice.Prefixed(where, plural.Enumerate(policy))
+	case v.Storage.Partial:
+		later := v.Storage.Replacement
+		return leaveManifest + " until you have also rolled " + v.Storage.Unchanged + ". Meanwhile, 'replace' would give a rolled member a volume of " +
+			quantity(later.Size) + advice.Prefixed(" in class ", later.StorageClass)
 	case v.Storage.Intent != model.ClaimIntent{} && v.Workload.Owner.Name != "":
 		return leaveManifest + ". If the manifest has the new values already, revert them, or repeat the command with --keep-template=false"
 	case v.Storage.KeepTemplate:

@@ -66,7 +66,10 @@ func noteVolumes(s *state.State) (notes []string) {
 	if m := s.Find(func(m *view.Member) bool { return m.Task && len(m.Claims) > 1 }); m != nil {
 		notes = append(notes, fmt.Sprintf("PVC %s is assumed to contain the database, so a new size applies to that PVC and not to %s", m.Claims[0].Name, m.Claims[1].Name))
 	}
-	if s.Storage.Intent != (model.ClaimIntent{}) {
+	if why := s.Storage.WhyTemplateFirst; why != "" {
+		notes = append(notes, "the claim templates change for all members, because "+why+". The task does not change the volumes of "+s.Storage.Unchanged)
+	}
+	if s.Storage.Intent != (model.ClaimIntent{}) && !s.Storage.Partial {
 		notes = append(notes, "only the PVCs change, and not their templates. If a PVC is lost or a member is added, the new PVC is created from the unchanged template")
 	}
 	return notes

@@ -39,6 +39,13 @@ type Storage struct {
 	// noted on the workload.
 	KeepTemplate           bool
 	Intent, RecordedIntent model.ClaimIntent
+	// Partial is true if other members keep their old volumes, and the task therefore changes neither the templates nor the note on the workload.
+	// Replacement has the settings that a later replacement would give a changed member meanwhile.
+	Partial     bool
+	Replacement model.ClaimIntent
+	// Unchanged names those other members. WhyTemplateFirst says why the templates change although such members exist. Both are empty once the task
+	// has begun.
+	Unchanged, WhyTemplateFirst string
 	// Renew is true if volumes are replaced even if they match the request.
 	Renew bool
 	// Unsupported says which part of the request this version does not support.

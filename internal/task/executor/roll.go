@@ -37,6 +37,9 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (de
 		if s.KeepTemplate {
 			e.choices.KeepTemplate = new(true)
 		}
+		if s.Partial {
+			e.choices.Partial = new(true)
+		}
 	}
 	e.clusterID = v1alpha1.EtcdID(e.view.Membership.ClusterID)
 	e.trackCopy(t)

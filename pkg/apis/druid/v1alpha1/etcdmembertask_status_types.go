@@ -425,6 +425,10 @@ type TaskWorkload struct {
 	// task starts.
 	// +optional
 	KeepTemplate *bool `json:"keepTemplate,omitempty"`
+	// partial is true if other members keep their old volumes, so that the task does not note the new settings on the workload. The value
+	// is chosen when the task starts.
+	// +optional
+	Partial *bool `json:"partial,omitempty"`
 	// updateStrategy is the StatefulSet's original update strategy, which the task restores at the end.
 	// +optional
 	// +kubebuilder:validation:MinLength=1

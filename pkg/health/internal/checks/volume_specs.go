@@ -37,31 +37,52 @@ func (ck *Checker) checkClaimSpecs() {
 	isDruid := ck.Cluster.Key.Kind == model.KindEtcd
 	differ := map[string][]string{} // The keys say what differs, and the values are the members.
 	sizeDiffers, classDiffers := false, false
+	var other *model.Member // other is a member whose PVC differs.
+	hasSpecifiedSize := ck.HasMember(func(m model.Member) bool { return m.Claim.Value.Requested == size })
+	isMixed, shrinks := false, false
 	for _, m := range ck.State.Members() {
 		c := m.Claim.Value
-		// The template of a StatefulSet cannot be changed, so PVCs that were expanded are normally larger.
-		hasOtherSize := c.Requested < size || (isDruid && c.Requested > size)
-		if size > 0 && c.Requested > 0 && hasOtherSize {
+		// The template of a StatefulSet cannot be changed, so it is normal that all PVCs were expanded.
+		isLarger := c.Requested > size && (isDruid || hasSpecifiedSize)
+		hasOtherSize := size > 0 && c.Requested > 0 && (c.Requested < size || isLarger)
+		if hasOtherSize {
 			what := fmt.Sprintf("PVCs request %s, but %s %s", phrase.Quantity(c.Requested), source, phrase.Quantity(size))
-			differ[what], sizeDiffers = append(differ[what], m.Name), true
+			differ[what], sizeDiffers, shrinks = append(differ[what], m.Name), true, shrinks || isLarger
 		}
-		if class != "" && c.StorageClass != "" && c.StorageClass != class {
+		hasOtherClass := class != "" && c.StorageClass != "" && c.StorageClass != class
+		if hasOtherClass {
 			what := fmt.Sprintf("PVCs have storage class %s, but %s %s", c.StorageClass, source, class)
 			differ[what], classDiffers = append(differ[what], m.Name), true
+		}
+		switch {
+		case !hasOtherSize && !hasOtherClass:
+			isMixed = isMixed || c.Requested > 0
+		case other == nil || c.Requested > other.Claim.Value.Requested:
+			other = m.Member
 		}
 	}
 	if len(differ) == 0 {
 		return
 	}
-	var flags []string
-	if sizeDiffers || (isDruid && size > 0) {
-		flags = append(flags, "--size", phrase.Quantity(size))
+	flagsFor := func(size int64, class string) string {
+		var flags []string
+		if sizeDiffers || (isDruid && size > 0) {
+			flags = append(flags, "--size", phrase.Quantity(size))
+		}
+		differsFromEtcd := class != "" && class != ck.Cluster.Etcd.Value.StorageClass
+		if (isDruid && differsFromEtcd) || classDiffers {
+			flags = append(flags, "--storage-class", class)
+		}
+		return strings.Join(flags, " ")
 	}
-	differsFromEtcd := class != "" && class != ck.Cluster.Etcd.Value.StorageClass
-	if (isDruid && differsFromEtcd) || (!isDruid && classDiffers) {
-		flags = append(flags, "--storage-class", class)
+	next := ck.rollVolumes("roll the volumes, one member at a time", flagsFor(size, class))
+	// After a roll of some members, only the user knows whether to finish or to undo that roll. A smaller size may also be too small.
+	if c := other.Claim.Value; isMixed || shrinks {
+		if !classDiffers {
+			c.StorageClass = class
+		}
+		next = next.Then(ck.rollVolumes("Alternatively, give all members a volume like that of "+other.Name, flagsFor(c.Requested, c.StorageClass)))
 	}
-	next := ck.rollVolumes("roll the volumes, one member at a time", strings.Join(flags, " "))
 	if ck.IsSizeRefused() {
 		next = nil // ReconcileFailed has the advice.
 	}
