@@ -435,6 +435,13 @@ mutants:
   tests:
   - {package: ./test/e2e/process, run: '^TestRebuildSnapshot$/^of_a_newer_etcd$'}
 - rule: 14
+  description: a task whose cluster is deleted leaves its pod and its temporary PVC
+  file: internal/task/executor/roll.go
+  old: 'if e.view.Workload.Gone != "" {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestEtcdDeletedInACopy$'}
+- rule: 14
   description: a task that cannot verify its result never ends
   file: internal/task/executor/loop_give_up.go
   old: 'case was != nil && p.now()'

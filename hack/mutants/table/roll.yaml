@@ -1200,6 +1200,13 @@ mutants:
   tests:
   - {package: ./pkg/roll, run: '^TestStrategyLeft$'}
 - rule: 15
+  description: a rolling update continues before the last pod is ready
+  file: internal/roll/precondition/member_done.go
+  old: '&& isRollingUpdatePending(s):'
+  new: '&& false:'
+  tests:
+  - {package: ./pkg/roll, run: '^TestLastMemberBeforeRollingUpdate$'}
+- rule: 15
   description: a roll begins although a member is held
   file: internal/roll/precondition/member_state.go
   old: 'if !m.Held || !isDue ||'
@@ -1360,6 +1367,13 @@ mutants:
   new: 'if false {'
   tests:
   - {package: ./pkg/roll, run: '^TestNextPod$'}
+- rule: 26
+  description: a copy waits for a member that has to leave its node
+  file: internal/roll/precondition/member_state.go
+  old: 'if !isStranded || movesMember ||'
+  new: 'if !isStranded || movesMember || true ||'
+  tests:
+  - {package: ./pkg/roll, run: '^TestStrandedMember$'}
 - rule: 26
   description: a move under etcd-druid waits for the rolling update that it must unblock
   file: internal/roll/builder/workload.go

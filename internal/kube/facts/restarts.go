@@ -39,8 +39,8 @@ func (c *Client) readRestarts(ctx context.Context, cluster *model.Cluster, t *v1
 	for i := range cluster.Members {
 		m := &cluster.Members[i]
 		facts := reader.Addresses(m.Pod)
-		// A pod without a node is only read for the plan, which warns if the member would share a node with other members.
-		needsNode := m.PodState.Value.Node != "" || (m.PodState.Known() && t.UID == "")
+		// A pod without a node is only read before the task begins, to find out whether and where the member has to move.
+		needsNode := m.PodState.Value.Node != "" || (m.PodState.Known() && t.Status.StartedAt == nil)
 		if fresh, concerned := newVolumesOf(t, m.Name); concerned && needsNode {
 			if facts, err = reader.Read(ctx, m.Pod, presentVolumes(m), fresh); err != nil {
 				return nil, err

@@ -145,8 +145,16 @@ func ensureMemberHasSoaked(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Act(step.Step{Name: step.BeginSoak, Member: m.Name}, "%s is a healthy voter again", m.Name)
 	case s.Now.Sub(m.Record.VotingSince) < s.Task.Soak:
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonSoaking, "%s is a healthy voter, and must stay healthy for %s", m.Name, s.Task.Soak)
+	case newPod && unready && s.Task.Desired == v1alpha1.DesiredRun && isRollingUpdatePending(s):
+		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonRejoining, "%s votes again, but its pod must be ready before a rolling update stops another pod", m.Name)
 	}
 	return nil
+}
+
+// isRollingUpdatePending reports whether the StatefulSet's controller may replace pods as soon as the task no longer prevents that (rule 15).
+func isRollingUpdatePending(s *state.State) bool {
+	w := &s.Workload
+	return ((w.RollingUpdate || w.StrategyHeld) && s.HasOutdatedPod()) || (w.Suspended && !w.DruidIdle)
 }
 
 // checkMemberReachesPeers requires that the followers are connected to each other. A read only proves the connection to the leader, so members with

@@ -58,3 +58,19 @@ func checkMemberIsNotHeld(s *state.State, m *view.Member) *decision.Decision {
 	}
 	return decision.WithNextStep(decision.Refuse(safety.RuleMemberComesBack, v1alpha1.TaskReasonMemberHeld, "%s", repair.AdviseRelease(s, m)))
 }
+
+// checkMemberNeedsNoMove refuses a new roll that would wait for a pod which fits no node of its volumes. A copy needs the running member. A rejoin
+// moves the member, but waits for a rolling update unless the user has requested that method.
+func checkMemberNeedsNoMove(s *state.State, m *view.Member) *decision.Decision {
+	isStranded := m.Pod.Pending && m.Pod.Node == "" && m.Restart.NoNodeForOld != "" && m.Restart.NoNodeForNew == ""
+	movesMember := s.HasEffect(effect.ReplacesData) && (s.Storage.RejoinRequested || s.Operation == "")
+	if !isStranded || movesMember || s.Task.Begun || s.Task.Type != view.RollVolumes {
+		return nil
+	}
+	next := "Add or free such a node, and request the roll again when the pod runs"
+	if s.Wanted >= 3 {
+		next += ". To move the member to another node instead, run " + repair.ReplaceCommand(s, m).Quoted()
+	}
+	return decision.WithNextStep(decision.Refuse(safety.RuleNoHopelessWait, v1alpha1.TaskReasonMemberUnhealthy,
+		"the pod of %s is Pending, because no node fits the pod and its volumes: %s. %s", m.Name, m.Restart.NoNodeForOld, next))
+}

@@ -110,6 +110,7 @@ func init() {
 		{"NoDowngrade", safety.RuleOneMemberAtATime, effect.UpgradesImage, forAllMembers(checkNoDowngrade)},
 		{"ClusterIsNotSplit", safety.RuleNoHopelessWait, effect.AnyTask, once(checkClusterIsNotSplit)},
 		{"MemberIsNotHeld", safety.RuleMemberComesBack, effect.RestartsPods, forTaskMembers(checkMemberIsNotHeld)},
+		{"MemberNeedsNoMove", safety.RuleNoHopelessWait, effect.CopiesVolumes | effect.ReplacesData, forTaskMembers(checkMemberNeedsNoMove)},
 		{"DataIsNotLost", safety.RuleNoHopelessWait, effect.AnyTask, forTaskMembers(checkDataIsNotLost)},
 		{"AllMembersCanReturn", safety.RuleMemberComesBack, effect.RestartsPods, once(checkAllMembersCanReturn)},
 		{"OwnerAllowsTask", safety.RuleRespectOwner, effect.AnyTask, once(checkOwnerAllowsTask)},

@@ -302,3 +302,22 @@ func TestReleasedCapacity(t *testing.T) {
 		t.Errorf("%s: the Etcd asks for %d, and its set for %d", s.task.Status.Phase, s.etcd.capacity, s.set.size)
 	}
 }
+
+// TestEtcdDeletedInACopy checks that the task removes its copying pod and its temporary PVC, and keeps the member's data.
+func TestEtcdDeletedInACopy(t *testing.T) {
+	for _, after := range []step.Name{step.StartCopy, step.RetainCopy, step.EvictPod} {
+		s := newDruidRoll(t, v1alpha1.RollByCopy)
+		s.until("recorded", func() bool { return s.recorded(after) })
+		old := memberBeingMoved(s.task).Claims[0].OldVolume
+		e := s.executor()
+		e.actuators = actuatorsOf(deletedEtcd{s})
+		for range 20 {
+			if _, err := e.Reconcile(t.Context(), "ns", s.task.Name); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if s.task.Status.Reason != v1alpha1.TaskReasonClusterGone || s.copy.age > 0 || s.copy.standIn != nil || s.data[old] == nil {
+			t.Errorf("after %s: the task has ended with %s, and has left %+v", after, s.task.Status.Reason, s.copy)
+		}
+	}
+}

@@ -191,6 +191,9 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 	d, err := p.engine.decide(ctx, t)
 	switch {
 	case errors.Is(err, errNoCluster) && t.Spec.Desired == v1alpha1.DesiredAborted:
+		if err := p.discardCopyOfDeletedCluster(ctx); err != nil {
+			return 0, err
+		}
 		return p.end(ctx, v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted; "+err.Error())
 	case err != nil && ctx.Err() == nil && hasGivenUp(t) && p.idleTime() > cleanupTimeout:
 		return p.endUnobserved(ctx, err)

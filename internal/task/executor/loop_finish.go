@@ -32,7 +32,9 @@ func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, messag
 		p.observers.follow(t, p.c)
 		message += describeLostQuorum(t.Status.Evidence) + describeServiceOutage(t, p.c, p.now())
 	}
-	message += stillDownMessage(t, p.c)
+	if reason != v1alpha1.TaskReasonClusterGone {
+		message += stillDownMessage(t, p.c)
+	}
 	t.Status.FinishedAt = &metav1.Time{Time: p.now()}
 	t.Status.Phase, t.Status.Reason = phase, reason
 	t.Status.Afterwards = truncate(plan.AfterwardsAtEnd(t, t.Status.Afterwards), maxAdvice)

@@ -94,6 +94,11 @@ func (e *rollEngine) conclude(ctx context.Context, d decision.Decision) (v1alpha
 			return "", err
 		}
 	}
+	if e.view.Workload.Gone != "" {
+		if err := e.discardCopyOfDeletedCluster(ctx); err != nil {
+			return "", err
+		}
+	}
 	if e.view.Workload.Druid {
 		// Step ReleaseDruid does this too, but is not taken if another client has suspended or released the Etcd.
 		if err := e.revertCapacity(ctx); err != nil {

@@ -3,13 +3,16 @@ package executor
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -195,6 +198,21 @@ func (e *rollEngine) trackCopy(t *v1alpha1.EtcdMemberTask) {
 
 // isHeldDown reports whether a member is down because the task holds its pod. The next step then does not depend on the members' responses.
 func isHeldDown(c *model.Copy) bool { return c != nil && c.Pod.Held && (c.Pod.Deleting || c.Pod.Ended) }
+
+// discardCopyOfDeletedCluster deletes the helper pods and the temporary PVCs of a task that cannot take the usual steps any more (safety rules 14
+// and 17). DiscardCopy keeps a new volume that may have the only data.
+func (p *pass) discardCopyOfDeletedCluster(ctx context.Context) error {
+	m := memberBeingMoved(p.t)
+	if m == nil {
+		return nil
+	}
+	_, err := p.copier.DiscardCopy(ctx, p.t, moveOf(m, podNamed(p.t.Spec.ClusterRef.Name, m.Name)))
+	if kubeclient.IsRefusal(err) || (err != nil && hasGivenUp(p.t)) {
+		recordLeftover(p.t, string(step.DiscardCopy), fmt.Sprintf(engine.LeftUntilDeleted, "pods and temporary PVCs"), err)
+		return nil
+	}
+	return err
+}
 
 // releaseHeld releases the held pod of a task that has ended because the cluster or the namespace was deleted. Otherwise the finalizer
 // would keep the pod forever.

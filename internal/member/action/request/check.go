@@ -36,10 +36,18 @@ func Clear(members ...*v1alpha1.EtcdMember) advice.Command {
 
 // follow returns the command that shows the progress of a member's unfinished action.
 func follow(m *v1alpha1.EtcdMember) advice.Command {
-	if s := m.Status.Action; s != nil && s.ID == m.Spec.Action.ID && s.Task != "" {
+	if s := m.Status.Action; action.HasBegun(m.Spec.Action, s) && s.Task != "" {
 		return advice.Plugin("rollout status").ForTask(m.Namespace, s.Task)
 	}
 	return advice.Plugin("describe", m.Name).In(m.Namespace)
+}
+
+// describeWait returns the message of an action that has not begun, as a sentence to append. That message names the task that the action waits for.
+func describeWait(m *v1alpha1.EtcdMember) string {
+	if s := m.Status.Action; action.IsWaiting(s) && s.ID == m.Spec.Action.ID {
+		return advice.Prefixed(" ", s.Message)
+	}
+	return ""
 }
 
 // describeOmitted names the selected members that do not have an action, in sentences to append to a message. A command that was killed
@@ -63,8 +71,8 @@ func CheckReplaceable(t Target, overwrite bool) error {
 			if IsHeld(m) {
 				releases = ", which also lets the member start"
 			}
-			return failure.Refusef("%s has the unfinished action %s (%s), so nothing was changed. Follow that action with %s, or withdraw it with %s%s%s",
-				m.Name, asked.ID, asked.Type, follow(m).Quoted(), Clear(m).Quoted(), releases, describeOmitted(t.Members, asked.ID))
+			return failure.Refusef("%s has the unfinished action %s (%s), so nothing was changed.%s Follow that action with %s, or withdraw it with %s%s%s",
+				m.Name, asked.ID, asked.Type, describeWait(m), follow(m).Quoted(), Clear(m).Quoted(), releases, describeOmitted(t.Members, asked.ID))
 		case HasHold(m) && !overwrite:
 			return failure.Refusef("%s is held by action %s, so nothing was changed. To run the action while the member stays stopped, add --overwrite. "+
 				"To let the member start, run %s", m.Name, asked.ID, Clear(m).Quoted())

@@ -147,3 +147,16 @@ func TestStatusOf(t *testing.T) {
 		}
 	}
 }
+
+func TestRefusalNamesOnlyExistingTasks(t *testing.T) {
+	m := withAction("main-0", v1alpha1.MemberActionArchive, v1alpha1.OutcomeInProgress)
+	s := m.Status.Action
+	s.Reason, s.Task, s.Message = "Queued", "future", "The action waits until task running has ended."
+	if got := fmt.Sprint(CheckReplaceable(Target{Members: []*v1alpha1.EtcdMember{m}}, false)); strings.Contains(got, "future") || !strings.Contains(got, "task running") {
+		t.Errorf("while the action is queued: %s", got)
+	}
+	s.Reason = "Begun"
+	if got := fmt.Sprint(CheckReplaceable(Target{Members: []*v1alpha1.EtcdMember{m}}, false)); !strings.Contains(got, "rollout status task/future") {
+		t.Errorf("when the task exists: %s", got)
+	}
+}

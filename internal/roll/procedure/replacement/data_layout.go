@@ -22,7 +22,7 @@ import (
 // helper pod that reads the directories on a member's volumes. There are three strategies:
 //
 //  1. Own volumes: a locator mounts the member's volumes beside the member's pod.
-//  2. Peers: if the member's volumes cannot be read, locators mount the volumes of two healthy members.
+//  2. Peers: if the member's volumes cannot be read, locators mount the volumes of two healthy members, or of the only voter.
 //  3. Alone: if only one pod at a time can mount a volume, neither of these works. The task uses etcd's settings, or stops the member so that
 //     the locator is the only pod on the member's volumes.
 
@@ -36,7 +36,12 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 	if !s.HasEffect(effect.JoinsMember) || m.Join.Located {
 		return nil
 	}
-	peers := chooseLocatorPeers(s, m)
+	// A path can contain the member's name. Comparing two peers shows which parts of a path differ between members. If the member list has only one
+	// voter, no second peer can come back, and recordLayout gives up unless that voter and the settings suffice.
+	peers, needed := chooseLocatorPeers(s, m), 2
+	if s.Membership.Known && s.Membership.Voters == 1 {
+		needed = 1
+	}
 	switch own := m.Locator; {
 	case own.Found:
 		return recordLayout(s, m, m)
@@ -44,15 +49,14 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 		return locateAlone(s, m)
 	case slices.ContainsFunc(peers, func(o *view.Member) bool { return o.Locator.Exists }):
 		// The task has already turned to the peers, so the member's own volumes are not tried again.
-	case !own.Exists && m.LostData && len(peers) == 2:
+	case !own.Exists && m.LostData && len(peers) >= needed:
 		// The member's own volumes are empty.
 	case !own.Exists && canMountVolumes(m):
 		return startLocator(m, m)
 	case own.Exists && !own.Ended && s.Now.Sub(m.Record.LastStepAt) < ownVolumeTimeout:
 		return awaitLocator(m)
 	}
-	// A path can contain the member's name. Comparing two peers shows which parts of a path differ between members.
-	if len(peers) < 2 {
+	if len(peers) < needed {
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonPreparingJoin,
 			"the directories of %s can't be read from its volumes, and fewer than two other members are healthy. "+
 				"Bring the other members back, and the task continues automatically", m.Name)
