@@ -168,6 +168,7 @@ func TestChart(t *testing.T) {
 		{name: "another namespace", values: "{namespace: other}", has: "namespace=other"},
 		{name: "no release", version: "-", problem: "this chart is no release, so no image is published for it: set "},
 		{name: "a limit without policies", kube: "v1.29.4", values: "{namespaces: [a]}", problem: "needs Kubernetes 1.30"},
+		{name: "a limit with the policies off", values: "{namespaces: [a], policies: {enabled: false}}", problem: "needs policies.enabled"},
 		{name: "two limits", values: "{namespaces: [a], controller: {args: [--namespaces=b]}}", problem: "controller.args must not set --namespaces"},
 		{name: "all namespaces and one", values: `{namespaces: [a, "*"]}`, problem: "cannot combine"},
 		{name: "an invalid namespace", values: `{namespaces: ["a,b"]}`, problem: "namespaces"},

@@ -52,7 +52,11 @@ func (o *Installer) Apply(ctx context.Context) error {
 	if err := o.prepare(ctx); err != nil {
 		return err
 	}
-	return o.apply(ctx)
+	if err := o.apply(ctx); err != nil {
+		return err
+	}
+	o.withdrawConditionsOutside(ctx)
+	return nil
 }
 
 // prepare determines the changes, and returns an error if any change would fail or is not allowed.
@@ -83,6 +87,9 @@ func (o *Installer) prepare(ctx context.Context) error {
 		return err
 	}
 	if err := o.checkLimitIsKept(); err != nil {
+		return err
+	}
+	if err := o.addGrantsOutside(ctx); err != nil {
 		return err
 	}
 	if err := o.dryRun(ctx); err != nil {

@@ -101,8 +101,10 @@ func (o *Installer) skipUnavailableBindings(ctx context.Context) error {
 	return nil
 }
 
+const labelPodSecurity = "pod-security.kubernetes.io/enforce"
+
 // whyNotBindable returns why no RoleBinding can be written in a namespace, and what has to happen first. The result is empty if there is no
-// obstacle.
+// obstacle. It also warns if the namespace admits privileged pods, because the limit then ends at the node.
 func (o *Installer) whyNotBindable(ctx context.Context, name string) (string, error) {
 	namespace, err := find(ctx, o.Client, newObject("v1", "Namespace", "", name))
 	switch {
@@ -112,6 +114,10 @@ func (o *Installer) whyNotBindable(ctx context.Context, name string) (string, er
 		return fmt.Sprintf("namespace %s does not exist. Create the namespace with %s", name, advice.Kubectl("create namespace", name).Quoted()), nil
 	case isDeleting(namespace):
 		return fmt.Sprintf("namespace %s is being deleted. Create the namespace again when it is gone", name), nil
+	}
+	if level := namespace.GetLabels()[labelPodSecurity]; level == "" || level == "privileged" {
+		o.Report.Printf("warning: namespace %s has no label that enforces a Pod Security level, so the controller could create a pod there that controls "+
+			"its node. If the namespace's pods allow that, run %s", name, advice.Kubectl("label --overwrite namespace", name).Set(labelPodSecurity, "baseline").Quoted())
 	}
 	binding, err := find(ctx, o.Client, newObject("rbac.authorization.k8s.io/v1", "RoleBinding", name, limit.Binding))
 	if isDeleting(binding) {

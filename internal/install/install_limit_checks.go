@@ -30,7 +30,7 @@ func (o *Installer) checkLimit(ctx context.Context, outcome string) error {
 
 // checkTasksOutside refuses to leave a namespace in which a task still needs the controller (safety rule 14).
 func (o *Installer) checkTasksOutside(ctx context.Context, outcome string) error {
-	if len(o.Limit()) == 0 || !slices.Contains(o.Parts, manifests.Controller) {
+	if !o.limitsController() {
 		return nil
 	}
 	in := &installation{}

@@ -55,7 +55,7 @@ func (o *Uninstaller) inspect(ctx context.Context) (*installation, error) {
 		in.objects = append(in.objects, objects...)
 	}
 	if o.All {
-		grants, err := o.grants(ctx)
+		grants, err := o.findGrants(ctx, o.Namespace, func(string) bool { return true })
 		if err != nil {
 			return nil, err
 		}
@@ -106,8 +106,9 @@ func (o *Uninstaller) installed(ctx context.Context, kind manifests.Kind) ([]*un
 	return objects, nil
 }
 
-// grants returns the RoleBindings and Roles that let the controller read a Secret, in the form that secretGrant defines.
-func (o *Uninstaller) grants(ctx context.Context) (all []*unstructured.Unstructured, err error) {
+// findGrants returns the RoleBindings and Roles that let the controller read a Secret, in the form that secretGrant defines. controller is the
+// controller's namespace, and isSelected chooses the namespaces of the grants.
+func (o *Options) findGrants(ctx context.Context, controller string, isSelected func(namespace string) bool) (all []*unstructured.Unstructured, err error) {
 	var roles []*unstructured.Unstructured
 	bindings, err := kubeapi.ListAll(ctx, o.Client.Resource(grantResources["RoleBinding"]), "")
 	if apierrors.IsForbidden(err) {
@@ -118,8 +119,8 @@ func (o *Uninstaller) grants(ctx context.Context) (all []*unstructured.Unstructu
 		return nil, kubeapi.Explain(err, "list RoleBindings in all namespaces")
 	}
 	for i := range bindings {
-		secret, is := grantedSecret(&bindings[i], o.Namespace)
-		if !is {
+		secret, is := grantedSecret(&bindings[i], controller)
+		if !is || !isSelected(bindings[i].GetNamespace()) {
 			continue
 		}
 		role, err := o.Client.Resource(grantResources["Role"]).Namespace(bindings[i].GetNamespace()).Get(ctx, bindings[i].GetName(), metav1.GetOptions{})

@@ -33,6 +33,9 @@
   {{- if ne (include "etcdmember.hasPolicies" .) "true" }}
     {{- fail "the value namespaces needs Kubernetes 1.30, because only a policy can keep the controller from changing the PersistentVolumes of other namespaces" }}
   {{- end }}
+  {{- if not .Values.policies.enabled }}
+    {{- fail "the value namespaces needs policies.enabled, because only a policy can keep the controller from changing the PersistentVolumes of other namespaces" }}
+  {{- end }}
   {{- range .Values.controller.args }}
     {{- if hasPrefix "--namespaces" . }}
       {{- fail "the installation is limited to namespaces, so controller.args must not set --namespaces. Use the value namespaces" }}

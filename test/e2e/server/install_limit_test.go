@@ -61,7 +61,23 @@ func TestLimitedInstallation(t *testing.T) {
 		uid := s.run(t, "get clusterrolebinding etcdmember-controller -o jsonpath={.metadata.uid}").Stdout
 		owner := metav1.OwnerReference{APIVersion: "rbac.authorization.k8s.io/v1", Kind: "ClusterRoleBinding", Name: "etcdmember-controller", UID: types.UID(uid)}
 		e2e.NoError(t, install.StorePullSecret(t.Context(), s.Dynamic, "a", "pull", []byte("{}"), owner))
-		s.installer(t, "--namespaces=b,a,later").Contains(t, 0, "warning: namespace later does not exist", "limited to these namespaces: a, b, later.")
+		e2e.NoError(t, install.StorePullSecret(t.Context(), s.Dynamic, "other", "pull", []byte("{}"), owner))
+		for _, namespace := range []string{"a", "other"} {
+			s.run(t, "create role etcdmember-controller-tls --verb=get --resource=secrets --resource-name=tls -n", namespace).Contains(t, 0)
+			s.run(t, "create rolebinding etcdmember-controller-tls --role=etcdmember-controller-tls --serviceaccount="+controllerSystem+":etcdmember-controller -n", namespace).Contains(t, 0)
+			s.merge(t, namespace, v1alpha1.EtcdMemberResource, "main-0", `{"status":{"conditions":[
+				{"type":"ClusterReady","status":"True","reason":"Quorate","message":"","lastTransitionTime":"2026-12-01T00:00:00Z"}]}}`, "status")
+		}
+		s.run(t, "label namespace b pod-security.kubernetes.io/enforce=baseline").Contains(t, 0)
+		r := s.installer(t, "--namespaces=b,a,later")
+		r.Contains(t, 0, "warning: namespace later does not exist", "limited to these namespaces: a, b, later.", "namespace a has no label that enforces a Pod Security")
+		if strings.Contains(r.Stderr, "namespace b has no label") {
+			t.Errorf("a warning about a namespace that enforces a level: %s", r.Stderr)
+		}
+		// Only the namespace that has left the limit loses its grant and its conditions.
+		s.run(t, "get roles,rolebindings -A --field-selector=metadata.name=etcdmember-controller-tls -o jsonpath={..namespace}").Want(t, 0, "a a "+controllerSystem, "")
+		s.run(t, "get etcdmembers -A --field-selector=metadata.name=main-0 -o", `jsonpath={..conditions[?(@.type=="ClusterReady")].status}`).Want(t, 0, "True Unknown", "")
+		s.run(t, "get secret pull -n other").Contains(t, 0)
 		s.run(t, "get secret pull -n a -o jsonpath={.metadata.ownerReferences[*].name}").Want(t, 0, "etcdmember-controller-volumes", "")
 		s.installer(t, "--diff").Contains(t, 0)
 		s.installer(t, "--controller-args=--namespaces=c").Contains(t, 2, "--controller-args must not set --namespaces")
@@ -181,12 +197,15 @@ func (s limitedServer) testRefusals(t *testing.T) {
 	const advice = "'kubectl etcdmember install -n etcdmember-system --namespaces=a,b,later,other'"
 	s.bind(t, "other", "user:tenant", "etcdmember-operator-restricted", "etcdmember-live", "etcdmember-actor")
 	await(t, 3, advice, func() e2e.Result { return s.plugin(t, "roll-pods", "main", "-n", "other", "--as=tenant") })
-	for _, command := range [][]string{{"restore", "main"}, {"defrag", "main", "--schedule=0 3 * * *"}, {"act", "archive", "main-0"}} {
+	for _, command := range [][]string{{"restore", "main"}, {"defrag", "main", "--schedule=0 3 * * *"}, {"act", "archive", "main-0"}, {"act", "verify", "main-0"}} {
 		s.plugin(t, append(command, "-n", "other")...).Contains(t, 3, advice)
 	}
 	_, err := s.Dynamic.Resource(taskResource).Namespace("other").Create(t.Context(), newTask("applied", "rollPods"), metav1.CreateOptions{})
 	e2e.WantError(t, err, advice)
 	s.plugin(t, "roll-pods", "main", "-n", "other", "--dry-run=client").Contains(t, 0)
+	// An agent needs no controller.
+	s.merge(t, "other", v1alpha1.EtcdMemberResource, "main-1", `{"status":{"publishedBy":{"type":"Agent"}}}`, "status")
+	s.plugin(t, "act", "verify", "main-1", "-n", "other", "--dry-run=server").Contains(t, 0)
 }
 
 func (s limitedServer) testLifetimes(t *testing.T) {
