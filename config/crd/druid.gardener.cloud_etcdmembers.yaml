@@ -592,6 +592,55 @@ spec:
                   alarm NOSPACE.
                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                 x-kubernetes-int-or-string: true
+              finishedRolls:
+                description: |-
+                  finishedRolls lists the last 16 actions of type RollVolume whose task has ended, oldest first. Such an action does not run again. Only
+                  the controller writes this field.
+                items:
+                  description: FinishedRoll is the result of an action of type RollVolume.
+                    It outlasts status.action and the task.
+                  properties:
+                    finishedAt:
+                      description: finishedAt is when the action ended.
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                      type: string
+                    id:
+                      description: id is the id of the action.
+                      maxLength: 128
+                      minLength: 1
+                      type: string
+                    location:
+                      description: location is where the action kept the old data.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    reason:
+                      description: reason is the reason for the state, in CamelCase.
+                      maxLength: 128
+                      minLength: 1
+                      type: string
+                    settingsHash:
+                      description: settingsHash identifies the settings in rollVolume.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    state:
+                      description: state is Succeeded or Failed.
+                      enum:
+                      - InProgress
+                      - Succeeded
+                      - Failed
+                      type: string
+                  required:
+                  - finishedAt
+                  - id
+                  - settingsHash
+                  - state
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               id:
                 description: id is the member's ID, in lower-case hexadecimal without
                   padding, as etcdctl prints it.

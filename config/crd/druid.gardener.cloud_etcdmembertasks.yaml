@@ -670,6 +670,11 @@ spec:
             description: status is the progress of the operation. Only the executor
               that holds the cluster's task Lease writes it.
             properties:
+              afterwards:
+                description: afterwards says what to change in the cluster's manifest
+                  after a roll. The advice assumes success until the task has ended.
+                maxLength: 1024
+                type: string
               archives:
                 description: archives lists the data that the task has kept.
                 items:
@@ -2433,6 +2438,16 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: atomic
+              warnings:
+                description: warnings are the plan's warnings, as the executor found
+                  them before the first step of a roll.
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               workload:
                 description: workload records the state of the cluster's Etcd and
                   StatefulSet, and what the task has changed in them.
@@ -2487,6 +2502,11 @@ spec:
                     maxLength: 64
                     minLength: 1
                     type: string
+                  partial:
+                    description: |-
+                      partial is true if other members keep their old volumes, so that the task does not note the new settings on the workload. The value
+                      is chosen when the task starts.
+                    type: boolean
                   suspended:
                     description: suspended lists the annotations that the task has
                       added to the Etcd. The task removes them at the end.

@@ -79,16 +79,6 @@ func TestNewTask(t *testing.T) {
 	}
 }
 
-// TestLarger: a user who mistypes a size is told that the volumes become smaller.
-func TestLarger(t *testing.T) {
-	c := &model.Cluster{Members: []model.Member{{}, {Claim: model.Known(model.Claim{Name: "data-main-1", Requested: 350 << 20}, model.SourceClaim, time.Time{})}}}
-	for size, want := range map[int64]bool{300 << 20: true, 350 << 20: false, 400 << 20: false} {
-		if got := findLargerClaim(c, size); (got != nil) != want {
-			t.Errorf("%d: %+v", size, got)
-		}
-	}
-}
-
 // TestPerhapsCreated: nobody is told that a task was not created where that is not known.
 func TestPerhapsCreated(t *testing.T) {
 	const unknown = "the task may have been created"

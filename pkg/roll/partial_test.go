@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
+	rollplan "github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
@@ -62,7 +62,7 @@ func TestPartialRoll(t *testing.T) {
 				changes = append(changes, string(s.Name))
 			}
 		}
-		text := strings.Join(append(plan.Warnings(v), plan.Afterwards(v, o.t.Spec.Config, o.w)), "\n")
+		text := strings.Join(append(rollplan.Warnings(v), rollplan.Afterwards(v, o.t.Spec.Config, o.w)), "\n")
 		if end.Kind != roll.Done || strings.Join(changes, " ") != c.steps || !strings.Contains(text, c.text) || !strings.Contains(text, "PVC data-main-1 requests 10Gi") {
 			t.Errorf("%s: the plan has %v, ends with %+v, and says:\n%s", name, changes, end, text)
 		}

@@ -595,6 +595,55 @@ spec:
                   alarm NOSPACE.
                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                 x-kubernetes-int-or-string: true
+              finishedRolls:
+                description: |-
+                  finishedRolls lists the last 16 actions of type RollVolume whose task has ended, oldest first. Such an action does not run again. Only
+                  the controller writes this field.
+                items:
+                  description: FinishedRoll is the result of an action of type RollVolume.
+                    It outlasts status.action and the task.
+                  properties:
+                    finishedAt:
+                      description: finishedAt is when the action ended.
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                      type: string
+                    id:
+                      description: id is the id of the action.
+                      maxLength: 128
+                      minLength: 1
+                      type: string
+                    location:
+                      description: location is where the action kept the old data.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    reason:
+                      description: reason is the reason for the state, in CamelCase.
+                      maxLength: 128
+                      minLength: 1
+                      type: string
+                    settingsHash:
+                      description: settingsHash identifies the settings in rollVolume.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    state:
+                      description: state is Succeeded or Failed.
+                      enum:
+                      - InProgress
+                      - Succeeded
+                      - Failed
+                      type: string
+                  required:
+                  - finishedAt
+                  - id
+                  - settingsHash
+                  - state
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               id:
                 description: id is the member's ID, in lower-case hexadecimal without
                   padding, as etcdctl prints it.
@@ -1846,6 +1895,11 @@ spec:
             description: status is the progress of the operation. Only the executor
               that holds the cluster's task Lease writes it.
             properties:
+              afterwards:
+                description: afterwards says what to change in the cluster's manifest
+                  after a roll. The advice assumes success until the task has ended.
+                maxLength: 1024
+                type: string
               archives:
                 description: archives lists the data that the task has kept.
                 items:
@@ -3609,6 +3663,16 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: atomic
+              warnings:
+                description: warnings are the plan's warnings, as the executor found
+                  them before the first step of a roll.
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               workload:
                 description: workload records the state of the cluster's Etcd and
                   StatefulSet, and what the task has changed in them.
@@ -3663,6 +3727,11 @@ spec:
                     maxLength: 64
                     minLength: 1
                     type: string
+                  partial:
+                    description: |-
+                      partial is true if other members keep their old volumes, so that the task does not note the new settings on the workload. The value
+                      is chosen when the task starts.
+                    type: boolean
                   suspended:
                     description: suspended lists the annotations that the task has
                       added to the Etcd. The task removes them at the end.

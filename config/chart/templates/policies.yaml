@@ -81,9 +81,10 @@ metadata:
 spec:
   failurePolicy: Fail
   matchConditions:
-  - expression: request.resource.resource == 'etcdmembertasks' || dyn(object).?spec.?action.?type.orValue('')
-      in ['Archive', 'Defragment', 'RollVolume'] && (oldObject == null || dyn(object).?spec.?action
-      != dyn(oldObject).?spec.?action)
+  - expression: request.resource.resource == 'etcdmembertasks' || (dyn(object).?spec.?action.?type.orValue('')
+      in ['Archive', 'Defragment', 'RollVolume'] || dyn(object).?spec.?action.?type.orValue('')
+      in ['Verify', 'StepDown'] && dyn(object).?status.?publishedBy.?type.orValue('')
+      != 'Agent') && (oldObject == null || dyn(object).?spec.?action != dyn(oldObject).?spec.?action)
     name: requests-a-task
   matchConstraints:
     resourceRules:
@@ -791,6 +792,11 @@ spec:
   - expression: object.?status.?actionPolicy == oldObject.?status.?actionPolicy ||
       variables.controls || variables.overrides
     message: to change status.actionPolicy of an EtcdMember requires the verb control
+      on etcdmembers.druid.gardener.cloud, which the controller has
+    reason: Forbidden
+  - expression: object.?status.?finishedRolls == oldObject.?status.?finishedRolls
+      || variables.controls || variables.overrides
+    message: to change status.finishedRolls of an EtcdMember requires the verb control
       on etcdmembers.druid.gardener.cloud, which the controller has
     reason: Forbidden
   - expression: variables.permitBefore == '' || variables.permitAfter == variables.permitBefore

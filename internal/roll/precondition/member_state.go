@@ -67,10 +67,10 @@ func checkMemberNeedsNoMove(s *state.State, m *view.Member) *decision.Decision {
 	if !isStranded || movesMember || s.Task.Begun || s.Task.Type != view.RollVolumes {
 		return nil
 	}
-	next := "Add or free such a node, and request the roll again when the pod runs"
+	next := "Request the roll again when the pod runs"
 	if s.Wanted >= 3 {
 		next += ". To move the member to another node instead, run " + repair.ReplaceCommand(s, m).Quoted()
 	}
 	return decision.WithNextStep(decision.Refuse(safety.RuleNoHopelessWait, v1alpha1.TaskReasonMemberUnhealthy,
-		"the pod of %s is Pending, because no node fits the pod and its volumes: %s. %s", m.Name, m.Restart.NoNodeForOld, next))
+		"the pod of %s is Pending, and cannot run with its present volumes: %s. %s", m.Name, m.Restart.NoNodeForOld, next))
 }

@@ -203,6 +203,12 @@ func (s limitedServer) testRefusals(t *testing.T) {
 	_, err := s.Dynamic.Resource(taskResource).Namespace("other").Create(t.Context(), newTask("applied", "rollPods"), metav1.CreateOptions{})
 	e2e.WantError(t, err, advice)
 	s.plugin(t, "roll-pods", "main", "-n", "other", "--dry-run=client").Contains(t, 0)
+	const denied = "the admission policy refuses the request"
+	t.Run("three ways", e2e.Situation{
+		Members: []string{"main-0"}, Settings: map[string]string{"size": "2Gi"}, Code: 3, Says: []string{advice},
+		NoTask:  map[e2e.Way]string{e2e.ByCommand: denied, e2e.ByAction: denied, e2e.ByManifest: denied},
+		Arrange: func(t *testing.T, _ e2e.Way) e2e.Site { return s.site(t, "other", v1alpha1.ClusterKindStatefulSet) },
+	}.Try)
 	// An agent needs no controller.
 	s.merge(t, "other", v1alpha1.EtcdMemberResource, "main-1", `{"status":{"publishedBy":{"type":"Agent"}}}`, "status")
 	s.plugin(t, "act", "verify", "main-1", "-n", "other", "--dry-run=server").Contains(t, 0)

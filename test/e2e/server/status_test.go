@@ -69,20 +69,24 @@ func (s *apiServer) adopted(t *testing.T, namespace, name string) {
 }
 
 // runPod creates a pod of a StatefulSet, and reports it running as a kubelet would.
-func (s *apiServer) runPod(t *testing.T, namespace, set string, ordinal int) {
+func (s *apiServer) runPod(t *testing.T, namespace, set string, ordinal int, change ...func(*unstructured.Unstructured)) {
 	t.Helper()
 	owner, err := s.Dynamic.Resource(e2e.StatefulSets).Namespace(namespace).Get(t.Context(), set, metav1.GetOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	labels, _, _ := unstructured.NestedMap(owner.Object, "spec", "selector", "matchLabels")
-	pod := s.in(t, namespace, podResource, &unstructured.Unstructured{Object: map[string]any{
+	pod := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "v1", "kind": "Pod",
 		"metadata": map[string]any{"name": fmt.Sprintf("%s-%d", set, ordinal), "labels": labels, "ownerReferences": []any{map[string]any{
 			"apiVersion": "apps/v1", "kind": "StatefulSet", "name": set, "uid": string(owner.GetUID()), "controller": true,
 		}}},
 		"spec": map[string]any{"containers": []any{map[string]any{"name": "etcd", "image": "etcd"}}, "nodeName": "node1"},
-	}})
+	}}
+	for _, f := range change {
+		f(pod)
+	}
+	pod = s.in(t, namespace, podResource, pod)
 	pod.Object["status"] = map[string]any{
 		"phase":      "Running",
 		"conditions": []any{map[string]any{"type": "Ready", "status": "True"}, map[string]any{"type": "ContainersReady", "status": "True"}},

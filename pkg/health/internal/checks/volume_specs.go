@@ -81,7 +81,7 @@ func (ck *Checker) checkClaimSpecs() {
 		if !classDiffers {
 			c.StorageClass = class
 		}
-		next = next.Then(ck.rollVolumes("Alternatively, give all members a volume like that of "+other.Name, flagsFor(c.Requested, c.StorageClass)))
+		next = next.Then(ck.rollVolumes("or give all members the same kind of volume as "+other.Name, flagsFor(c.Requested, c.StorageClass)))
 	}
 	if ck.IsSizeRefused() {
 		next = nil // ReconcileFailed has the advice.
