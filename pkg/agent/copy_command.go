@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -123,13 +124,16 @@ func (o *copyOptions) token() string {
 	return strings.TrimSpace(string(text))
 }
 
-// accept answers the kubelet's readiness probe until the context ends.
+// accept tells the controller that a helper pod's first part is done, until the context ends. An older controller probes only the address.
 func accept(ctx context.Context, address string) error {
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
 		return fmt.Errorf("--ready-address: %w", err)
 	}
 	context.AfterFunc(ctx, func() { _ = listener.Close() })
+	if err := helperprobe.Announce(ctx); err != nil {
+		return err
+	}
 	for {
 		connection, err := listener.Accept()
 		if err != nil {

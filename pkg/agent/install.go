@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 )
 
 // binaryName is the agent's file name where it is installed.
@@ -38,7 +40,7 @@ DIR/` + binaryName + `. Nothing is written if the same program is there already.
 			} else {
 				fmt.Fprintln(command.OutOrStdout(), path, "is up to date")
 			}
-			return nil
+			return helperprobe.DeclareSupport()
 		},
 	}
 }

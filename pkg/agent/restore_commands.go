@@ -14,6 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/rebuild"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -78,7 +79,7 @@ func (r *restorer) check(c *cobra.Command, _ []string) error {
 	if err := r.pod.Check(c.Context()); err != nil || os.Getenv(restore.RequestVariable) == "" {
 		return r.fail(err)
 	}
-	// A running pod keeps the volume attached. The open port tells the controller that the check has passed.
+	// A running pod keeps the volume attached. Its readiness tells the controller that the check has passed.
 	if err := accept(c.Context(), r.address); c.Context().Err() == nil {
 		return r.fail(err)
 	}
@@ -114,7 +115,10 @@ func (r *restorer) source(c *cobra.Command, _ []string) error {
 		if err := r.mark(dir); err != nil {
 			return err
 		}
-		return r.report(m, dir)
+		if err := r.report(m, dir); err != nil {
+			return err
+		}
+		return helperprobe.Announce(c.Context())
 	})
 	if errors.Is(err, errReported) {
 		return err

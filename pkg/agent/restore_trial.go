@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -61,6 +62,9 @@ func (r *restorer) tryAndListen(ctx context.Context, peer string, within time.Du
 	}
 	listening, stop := context.WithCancel(ctx)
 	defer stop()
+	if err := helperprobe.Announce(listening); err != nil {
+		return r.fail(err)
+	}
 	go func() {
 		defer stop()
 		for listening.Err() == nil && readTargetRequest() == nil {

@@ -74,13 +74,10 @@ func Fetch(ctx context.Context, address string, config *tls.Config, file string)
 	if err != nil {
 		return fail(err)
 	}
-	client := &http.Client{Transport: &http.Transport{TLSClientConfig: config, DialContext: dialIdle}}
+	dial := func(context.Context, string, string) (net.Conn, error) { return awaitServer(ctx, address, config) }
+	client := &http.Client{Transport: &http.Transport{DialTLSContext: dial}}
 	defer client.CloseIdleConnections()
 	answer, err := client.Do(request)
-	for errors.Is(err, syscall.ECONNREFUSED) { // the other side listens when it has the file
-		time.Sleep(200 * time.Millisecond)
-		answer, err = client.Do(request)
-	}
 	if err != nil {
 		return fail(err)
 	}
@@ -120,12 +117,30 @@ func (c idleConn) Read(p []byte) (int, error) {
 	return c.Conn.Read(p)
 }
 
-func dialIdle(ctx context.Context, network, address string) (net.Conn, error) {
-	conn, err := (&net.Dialer{Timeout: idle}).DialContext(ctx, network, address)
+// awaitServer connects to a server that listens only when it has the file. Until then, the connection is refused, or the proxy of a service
+// mesh accepts the connection and closes it.
+func awaitServer(ctx context.Context, address string, config *tls.Config) (net.Conn, error) {
+	for {
+		conn, err := dialIdle(ctx, address, config)
+		isClosed := errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE)
+		if !isClosed && !errors.Is(err, syscall.ECONNREFUSED) {
+			return conn, err
+		}
+		time.Sleep(200 * time.Millisecond)
+	}
+}
+
+func dialIdle(ctx context.Context, address string, config *tls.Config) (net.Conn, error) {
+	conn, err := (&net.Dialer{Timeout: idle}).DialContext(ctx, "tcp", address)
 	if err != nil {
 		return nil, err
 	}
-	return idleConn{conn}, nil
+	secure := tls.Client(idleConn{conn}, config)
+	if err := secure.HandshakeContext(ctx); err != nil {
+		_ = conn.Close()
+		return nil, err
+	}
+	return secure, nil
 }
 
 // A pod receives a snapshot file at UploadAddress. Only a port-forward reaches that address, which requires a separate permission.

@@ -97,7 +97,13 @@ func TestTransfer(t *testing.T) {
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error, 1)
-	go func() { done <- Serve(ctx, listener, config, file) }()
+	go func() {
+		// The proxy of a service mesh accepts and closes connections until the server listens.
+		if early, err := listener.Accept(); err == nil {
+			_ = early.Close()
+		}
+		done <- Serve(ctx, listener, config, file)
+	}()
 	address, to := listener.Addr().String(), filepath.Join(t.TempDir(), "copy.db")
 
 	if err := Fetch(t.Context(), address, config, to); err != nil {

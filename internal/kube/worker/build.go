@@ -88,16 +88,29 @@ func (w Builder) AgentPod(meta metav1.ObjectMeta, container, agent string, args 
 	pod := w.pod(meta, container)
 	own := &pod.Spec.Containers[0]
 	own.Args, own.TerminationMessagePolicy = args, corev1.TerminationMessageFallbackToLogsOnError
-	if own.Image == agent {
-		return pod
+	if own.Image != agent {
+		installAgent(pod, agent)
 	}
+	return pod
+}
+
+// installAgent adds the init container that copies the program from the agent's image, and lets the main container run that copy.
+func installAgent(pod *corev1.Pod, agent string) {
+	own := &pod.Spec.Containers[0]
 	own.Command = []string{programDir + "/etcdmember-agent"}
 	AddVolume(pod, programVolume, programDir, true, corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}})
 	pod.Spec.InitContainers = []corev1.Container{{
 		Name: installContainer, Image: agent, Args: []string{"install", programDir}, SecurityContext: own.SecurityContext.DeepCopy(),
 		Resources: *own.Resources.DeepCopy(), VolumeMounts: []corev1.VolumeMount{{Name: programVolume, MountPath: programDir}},
 	}}
-	return pod
+}
+
+// installerOf returns the container that installAgent has added, or nil.
+func installerOf(pod *corev1.Pod) *corev1.Container {
+	if inits := pod.Spec.InitContainers; len(inits) > 0 && inits[0].Name == installContainer {
+		return &inits[0]
+	}
+	return nil
 }
 
 // AgentImage returns the image of the init container that installs the agent in the members' pods. It returns an empty string if etcd does

@@ -102,7 +102,7 @@ func pendingOnNode(pod *corev1.Pod, warning string) Pending {
 		p.PodStart = model.PodStart{Stage: model.StartStageImage, Since: mounted}
 	}
 	switch {
-	case strings.Contains(warning, IdleCommand), strings.HasPrefix(warning, "Readiness probe"):
+	case strings.Contains(warning, IdleCommand), strings.HasPrefix(warning, "Readiness probe"), strings.HasPrefix(warning, "Startup probe"):
 		// An idle pod is meant to fail, and a working pod to be unready. The Event can arrive before the pod's status shows that the pod has run.
 		p.Message = fmt.Sprintf("pod %s is about to report that its volume is mounted", pod.Name)
 	case p.Stage == model.StartStageImage:

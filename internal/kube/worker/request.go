@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -17,13 +16,6 @@ import (
 // volumes while a member is down. The request is the only annotation that the policy etcdmember-holds lets the controller change.
 
 const requestVolume, requestDir = "request", "/request"
-
-// AddReadinessProbe makes a worker ready while the worker listens on a port. It returns the address at which the worker must listen.
-func AddReadinessProbe(pod *corev1.Pod, port int32) (address string) {
-	handler := corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(port)}}
-	pod.Spec.Containers[0].ReadinessProbe = &corev1.Probe{ProbeHandler: handler, PeriodSeconds: 1}
-	return fmt.Sprintf(":%d", port)
-}
 
 // AddRequestVolume returns the file in which the pod finds the text of SendRequest.
 func AddRequestVolume(pod *corev1.Pod) (path string) {

@@ -109,8 +109,8 @@ func withResources(pod *corev1.Pod, resources corev1.ResourceRequirements) *core
 			c.Resources = resources
 		}
 	}
-	if inits := pod.Spec.InitContainers; len(inits) > 0 && inits[0].Name == installContainer {
-		inits[0].Resources = resources
+	if installer := installerOf(pod); installer != nil {
+		installer.Resources = resources
 	}
 	return pod
 }

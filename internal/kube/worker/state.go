@@ -27,7 +27,10 @@ func ownStatus(pod *corev1.Pod) corev1.ContainerStatus {
 
 // State is the state of a worker's main container. The pod's phase is not used, because an injected sidecar keeps the phase at Running.
 type State struct {
-	Running, Ready bool
+	Running bool
+	// Ready means that the worker's first part is done, or that a worker without such a part runs. Stated means that the agent itself has said
+	// so. Without that statement, only a port has accepted a connection, which a proxy can cause.
+	Ready, Stated bool
 	// Ended means that the container has exited and was not restarted. Succeeded means that the exit code was also 0.
 	Ended, Succeeded bool
 	// LastExit is the container's most recent exit, possibly from before a restart. It is nil if the container has never exited.
@@ -43,9 +46,10 @@ type State struct {
 func StateOf(pod *corev1.Pod) State {
 	own := ownStatus(pod)
 	s := State{
-		Running: own.State.Running != nil, Ready: own.Ready, Ended: own.State.Terminated != nil, Restarts: int(own.RestartCount),
+		Running: own.State.Running != nil, Ended: own.State.Terminated != nil, Restarts: int(own.RestartCount),
 		LastExit: cmp.Or(own.State.Terminated, own.LastTerminationState.Terminated), CannotStart: CannotStart(pod, time.Now()),
 	}
+	s.Ready, s.Stated = readinessOf(pod, own)
 	s.Succeeded = s.Ended && s.LastExit.ExitCode == 0
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		if c.Name == installContainer {

@@ -136,7 +136,7 @@ func (w *world) take(s step.Step) {
 		w.FromBackup, w.NewestAtRebuild = datasource.IsBackup(&w.View), cmp.Or(w.NewestAtRebuild, datasource.HighestKnownRevision(&w.View))
 		each(func(m *restore.Member) {
 			if m.Name == s.Member {
-				m.Maker = cmp.Or(w.failing[s.Name], restore.Worker{Exists: true, Ready: true, Address: "10.0.0.1"})
+				m.Maker = cmp.Or(w.failing[s.Name], restore.Worker{Exists: true, Ready: true, Address: "10.0.0.1", Made: restore.Made{Source: true}})
 			}
 		})
 		w.Left = true

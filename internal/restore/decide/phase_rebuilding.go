@@ -73,9 +73,8 @@ func buildData(v *restore.View) *decision.Decision {
 	switch {
 	case len(missing) > 0 && sender.Maker.Address != "": // The other volumes are provisioned while the sender works.
 		return restore.ActWithArgument(restore.RebuildTargets, sender.Maker.Address, "make the new data of %s", strings.Join(missing, ", "))
-	// The sender's worker keeps running to serve the data, so that worker becomes ready instead of done.
-	case !sender.Maker.Ready || len(missing) > 0:
-		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "%s", strings.TrimSuffix("making the new data of "+sender.Name+": "+sender.Maker.Message, ": "))
+	case !hasBuiltData(sender.Maker) || len(missing) > 0:
+		return awaitSender(v1alpha1.TaskReasonRebuilding, "making the new data of "+sender.Name, sender.Maker)
 	case len(waiting) > 0:
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "copying the new data to the members' new volumes: %s", strings.Join(waiting, "; "))
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
@@ -56,12 +57,25 @@ func buildFromExternalSource(v *restore.View) *decision.Decision {
 		return restore.Act(restore.RebuildSource, sender.Name, "", "create a pod that receives the snapshot file")
 	case !sender.Maker.Exists:
 		return restore.Act(restore.RebuildSource, sender.Name, "", "prepare a new volume from %s. The members' volumes do not change", datasource.Name(v))
-	case !sender.Maker.Ready && file:
-		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonAwaitingFile, "%s", strings.TrimSuffix("waiting for the snapshot file: "+sender.Maker.Message, ": "))
-	case !sender.Maker.Ready:
-		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "%s", strings.TrimSuffix("reading "+datasource.Name(v)+": "+sender.Maker.Message, ": "))
+	case !hasBuiltData(sender.Maker) && file:
+		return awaitSender(v1alpha1.TaskReasonAwaitingFile, "waiting for the snapshot file", sender.Maker)
+	case !hasBuiltData(sender.Maker):
+		return awaitSender(v1alpha1.TaskReasonRebuilding, "reading "+datasource.Name(v), sender.Maker)
 	}
 	return nil
+}
+
+// hasBuiltData reports whether the sender's worker has described the new data, and serves that data (safety.RuleVerifyFromOutside). Readiness
+// alone proves nothing, because a proxy can make the pod of an older agent ready.
+func hasBuiltData(sender restore.Worker) bool { return sender.Ready && sender.Made.Source }
+
+// awaitSender waits for the sender's worker, whose work is described by doing.
+func awaitSender(reason, doing string, sender restore.Worker) *decision.Decision {
+	if sender.Ready && !sender.Made.Source && sender.Message == "" {
+		sender.Message = "the pod accepts connections, but no report of the new data can be read yet. " +
+			"If the agent's image is older than the controller, upgrade the image"
+	}
+	return restore.Wait(safety.RuleNone, reason, "%s%s", doing, advice.Prefixed(": ", sender.Message))
 }
 
 // handleWorkerFailure decides for a worker that has failed too often. It returns nil while the worker may try again.

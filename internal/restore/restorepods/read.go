@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/placement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
@@ -276,8 +275,9 @@ func (r *objects) isNodeLost(name string) (lost, fenced bool) {
 
 // worker returns the state of a worker's pod.
 func (r *objects) worker(pod *corev1.Pod) restore.Worker {
-	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Node: pod.Spec.NodeName, Ready: kubeclient.PodReady(pod)}
+	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Node: pod.Spec.NodeName}
 	own := worker.StateOf(pod)
+	w.Ready = own.Ready
 	switch {
 	case own.Succeeded:
 		w.Done, w.Result = true, own.LastExit.Message
@@ -286,6 +286,10 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	}
 	w.Failures, w.Message = max(own.Restarts, own.InstallRestarts), cmp.Or(w.Message, own.Waiting)
 	addReport(&w, pod)
+	// The sender reports before it becomes ready, so waiting would not bring a missing report.
+	if hasRole(pod, roleSource) && own.Stated && !w.Made.Source {
+		w.Failures, w.Message = restore.MaxFailures, fmt.Sprintf(unreadableReport, pod.Name, pod.Spec.NodeName)
+	}
 	if pod.Status.Phase == corev1.PodFailed && pod.DeletionTimestamp == nil { // The kubelet has evicted or rejected the pod, and does not retry.
 		w.Failures, w.Message = restore.MaxFailures, cmp.Or(pod.Status.Message, w.Message, pod.Status.Reason)
 	}

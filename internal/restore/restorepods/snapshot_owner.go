@@ -24,6 +24,7 @@ func mountAsOwner(pod *corev1.Pod, claim string, owner int64, job restore.Job) e
 	const dir = worker.OldDir + "/" + restore.ArchiveDir
 	fetch := pod.Spec.Containers[0].DeepCopy()
 	fetch.Name, fetch.Args = fetchContainer, []string{"restore", "fetch", fetchDir, "--job=" + string(text)}
+	fetch.StartupProbe, fetch.ReadinessProbe = nil, nil // Kubernetes refuses an init container with probes.
 	fetch.SecurityContext = cmp.Or(fetch.SecurityContext, &corev1.SecurityContext{})
 	fetch.SecurityContext.RunAsUser = &owner
 	fetch.VolumeMounts = slices.Concat(fetch.VolumeMounts, []corev1.VolumeMount{

@@ -28,7 +28,7 @@ func TestRequestTarget(t *testing.T) {
 		"a waiting pod":               {func(*corev1.Pod) {}, false, true},
 		"a role without patch":        {func(*corev1.Pod) {}, true, false},
 		"a pod of an earlier release": {func(p *corev1.Pod) { p.Spec.Volumes = nil }, false, false},
-		"a pod that is not ready":     {func(p *corev1.Pod) { p.Status.Conditions = nil }, false, false},
+		"a pod that is not ready":     {func(p *corev1.Pod) { p.Status.ContainerStatuses = nil }, false, false},
 		"a terminating pod":           {func(p *corev1.Pod) { p.DeletionTimestamp = new(metav1.Now()) }, false, false},
 	} {
 		r := &objects{set: aManifest(t, kubetest.EtcdSet), cluster: &model.Cluster{Key: model.Key{Name: "main"}}, t: &v1alpha1.EtcdMemberTask{}, agentImage: "agent"}
@@ -38,7 +38,7 @@ func TestRequestTarget(t *testing.T) {
 			t.Fatal(err)
 		}
 		letStay(pod)
-		pod.UID, pod.Status.Conditions = "uid", []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
+		pod.UID, pod.Status.ContainerStatuses = "uid", []corev1.ContainerStatus{{Name: "restore", Started: new(true), Ready: true}}
 		c.change(pod)
 		r.workers = []corev1.Pod{*pod}
 		api := fake.NewClientset(pod)

@@ -19,6 +19,10 @@ const (
 	fetchVolume, fetchDir = "etcdmember-snapshot", "/fetched"
 )
 
+// unreadableReport is the failure of a sender without a report. The arguments are the names of the pod and of its node.
+const unreadableReport = "pod %s has built the data, but its report cannot be read. " +
+	"Check that node %s keeps the termination message of a restarted container"
+
 // addReport adds a worker's report to the worker's state. The sender's container exits once in order to report, which does not count as a
 // failure.
 func addReport(w *restore.Worker, pod *corev1.Pod) {

@@ -122,7 +122,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 	if err != nil {
 		return err
 	}
-	// The sender listens only when the new data can be fetched, so its readiness tells the task that the data is built.
+	// The sender becomes ready when the new data can be fetched.
 	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--address="+worker.AddReadinessProbe(pod, transferPort))
 	// A snapshot is read before the members stop, so the member's pod may still use the volume with the WAL.
 	if job.AddLog {
