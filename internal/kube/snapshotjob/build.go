@@ -128,6 +128,9 @@ func (s *Snapshots) newPod(w worker.Builder) *corev1.Pod {
 		volume, env, flags = corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}, append(env, s.bucketEnv()...), append(flags, s.bucketArgs()...)
 	}
 	pod := s.podOnAnyNode(w, append(args, flags...)...)
+	if volume.EmptyDir != nil {
+		w.KeepStorageRequest(pod)
+	}
 	if w.AdmitToMembers(pod, s.Cluster.Name, s.Access.Port) {
 		// Gardener creates the NetworkPolicy for a label only after a pod with that label exists.
 		pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--retry-for=1m")

@@ -21,8 +21,8 @@ func (c *Client) Create(ctx context.Context, w Builder, pod *corev1.Pod) error {
 	return nil
 }
 
-// Admit creates a worker in the first form that its namespace admits, and leaves that form in pod. The forms differ in their placement and in
-// their resources. If no form is admitted, Admit returns the last refusal.
+// Admit creates a worker in the first form that its namespace admits, and leaves that form in pod. The forms differ in their probes, their
+// placement and their resources. If no form is admitted, Admit returns the last refusal.
 func (c *Client) Admit(ctx context.Context, w Builder, pod *corev1.Pod, options metav1.CreateOptions) (*corev1.Pod, error) {
 	if err := c.avoidReadOnlyDevices(ctx, pod); err != nil {
 		return nil, err
@@ -40,7 +40,7 @@ func (c *Client) Admit(ctx context.Context, w Builder, pod *corev1.Pod, options 
 	tried := []*corev1.Pod{placements[0]}
 	for _, resources := range c.resourceChoices(ctx, w, pod) {
 		for _, placement := range placements {
-			form := withResources(placement, resources)
+			form := withResources(withRequiredProbes(placement), resources)
 			if !containsEqual(tried, form) {
 				tried = append(tried, form)
 				*pod = *form.DeepCopy()

@@ -88,6 +88,7 @@ func (w Builder) AgentPod(meta metav1.ObjectMeta, container, agent string, args 
 	pod := w.pod(meta, container)
 	own := &pod.Spec.Containers[0]
 	own.Args, own.TerminationMessagePolicy = args, corev1.TerminationMessageFallbackToLogsOnError
+	own.Resources = agentResources(w.Etcd.Resources)
 	if own.Image != agent {
 		installAgent(pod, agent)
 	}

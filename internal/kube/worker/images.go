@@ -43,7 +43,7 @@ func AgentImagePod(w Builder, meta metav1.ObjectMeta, node, agent string) *corev
 	pod := ImagePod(w, meta, node)
 	pod.Spec.Containers = pod.Spec.Containers[:1]
 	own := &pod.Spec.Containers[0]
-	own.Image, own.ImagePullPolicy, own.Resources = agent, "", workerResources(w.Etcd.Resources)
+	own.Image, own.ImagePullPolicy, own.Resources = agent, "", agentResources(w.Etcd.Resources)
 	return pod
 }
 

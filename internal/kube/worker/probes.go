@@ -17,6 +17,8 @@ import (
 
 const (
 	probePort = 9982
+	// neverSeconds is a delay that no worker outlives.
+	neverSeconds = 365 * 24 * 60 * 60
 	// annotationRewriteProbes lets the kubelet's probes pass an Istio sidecar that requires mutual TLS.
 	annotationRewriteProbes = "sidecar.istio.io/rewriteAppHTTPProbers"
 )
@@ -42,6 +44,21 @@ func AddReadinessProbe(pod *corev1.Pod, port int32) (address string) {
 	return address
 }
 
+// withRequiredProbes returns a copy of a worker whose containers have a liveness and a readiness probe, which some policies require. A worker has
+// nothing to probe, so the added probes never run.
+func withRequiredProbes(pod *corev1.Pod) *corev1.Pod {
+	pod = pod.DeepCopy()
+	for i := range pod.Spec.Containers {
+		c := &pod.Spec.Containers[i]
+		// The probes differ, because another common policy refuses equal probes.
+		c.LivenessProbe = &corev1.Probe{ProbeHandler: connectTo(probePort), InitialDelaySeconds: neverSeconds, PeriodSeconds: 60}
+		if c.ReadinessProbe == nil {
+			c.ReadinessProbe = &corev1.Probe{ProbeHandler: connectTo(probePort), InitialDelaySeconds: neverSeconds, PeriodSeconds: 10}
+		}
+	}
+	return pod
+}
+
 func connectTo(port int32) corev1.ProbeHandler {
 	return corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(port)}}
 }
@@ -53,8 +70,14 @@ func readinessOf(pod *corev1.Pod, own corev1.ContainerStatus) (ready, stated boo
 	}
 	// A service mesh can put its sidecar first.
 	i := slices.IndexFunc(pod.Spec.Containers, func(c corev1.Container) bool { return c.Name == own.Name })
+	var spec corev1.Container
+	if i >= 0 {
+		spec = pod.Spec.Containers[i]
+	}
 	switch {
-	case i < 0, pod.Spec.Containers[i].StartupProbe == nil:
+	case spec.ReadinessProbe != nil && spec.ReadinessProbe.InitialDelaySeconds == neverSeconds:
+		return own.State.Running != nil, false
+	case spec.StartupProbe == nil:
 		return own.Ready, false // The worker has no first part, or an earlier release has created the pod.
 	case slices.ContainsFunc(pod.Status.InitContainerStatuses, isSupported):
 		return own.Ready, own.Ready

@@ -18,6 +18,8 @@ var (
 	LeastResources = corev1.ResourceList{
 		corev1.ResourceCPU: resource.MustParse("10m"), corev1.ResourceMemory: resource.MustParse("16Mi"), corev1.ResourceEphemeralStorage: resource.MustParse("1Mi"),
 	}
+	// agentStorage is the ephemeral storage for the installed agent, which has about 30 MiB, and for the logs.
+	agentStorage = resource.MustParse("128Mi")
 	// modestLimits has a worker's limits for the case that a ResourceQuota does not allow another pod with the members' limits.
 	modestLimits = corev1.ResourceList{
 		corev1.ResourceCPU: resource.MustParse("250m"), corev1.ResourceMemory: resource.MustParse("256Mi"), corev1.ResourceEphemeralStorage: resource.MustParse("256Mi"),
@@ -30,6 +32,31 @@ func workerResources(of corev1.ResourceRequirements) corev1.ResourceRequirements
 	maps.Copy(asked, of.Limits) // A missing request defaults to the limit.
 	maps.Copy(asked, of.Requests)
 	return corev1.ResourceRequirements{Requests: kubeclient.AtMost(asked, LeastResources), Limits: of.Limits.DeepCopy()}
+}
+
+// agentResources is like workerResources, for a worker that installs the agent. The request must cover the storage that the pod uses, because
+// GKE Autopilot lowers the limit to the request.
+func agentResources(of corev1.ResourceRequirements) corev1.ResourceRequirements {
+	r := workerResources(of)
+	raiseStorage(r, agentStorage)
+	return r
+}
+
+// KeepStorageRequest gives a worker that stores a database in an emptyDir as much ephemeral storage as etcd requests.
+func (w Builder) KeepStorageRequest(pod *corev1.Pod) {
+	raiseStorage(pod.Spec.Containers[0].Resources, *w.Etcd.Resources.Requests.StorageEphemeral())
+}
+
+// raiseStorage raises the request and the limit for ephemeral storage. It adds neither, so that the namespace's defaults still apply.
+func raiseStorage(r corev1.ResourceRequirements, to resource.Quantity) {
+	raise(r.Requests, corev1.ResourceEphemeralStorage, to)
+	raise(r.Limits, corev1.ResourceEphemeralStorage, to)
+}
+
+func raise(list corev1.ResourceList, name corev1.ResourceName, to resource.Quantity) {
+	if has, ok := list[name]; ok && has.Cmp(to) < 0 {
+		list[name] = to
+	}
 }
 
 // RaiseTo gives workers the resources of a member's pod, if that pod has a higher memory limit than the template.
@@ -47,11 +74,6 @@ func PreemptNone(pod *corev1.Pod) { pod.Spec.PriorityClassName = "" }
 // raiseToLimitRanges raises requests, and limits if necessary, to the minimums and ratios of the namespace's LimitRanges.
 func raiseToLimitRanges(r corev1.ResourceRequirements, ranges []corev1.LimitRange) corev1.ResourceRequirements {
 	r = *r.DeepCopy()
-	raise := func(list corev1.ResourceList, name corev1.ResourceName, to resource.Quantity) {
-		if has, ok := list[name]; ok && has.Cmp(to) < 0 {
-			list[name] = to
-		}
-	}
 	var items []corev1.LimitRangeItem
 	limits := corev1.ResourceList{}
 	for i := range ranges {
