@@ -2,6 +2,7 @@ package worker
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -9,31 +10,58 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
 // sampledNodes is the number of nodes that show whether a cluster may have an autoscaler.
 const sampledNodes = 20
 
-// addsNode says for the Events of cluster-autoscaler and Karpenter whether the autoscaler adds a node for the pod.
-var addsNode = map[string]bool{"TriggeredScaleUp": true, "Nominated": true, "NotTriggerScaleUp": false}
+// The autoscalers whose Events are known.
+const clusterAutoscaler, karpenter = "cluster-autoscaler", "Karpenter"
 
-// mayGetNode reports whether an autoscaler may add a node for a pod that fits no node. The autoscaler's last Event decides. Without an Event,
-// the nodes decide.
-func (c *Client) mayGetNode(ctx context.Context, pod *corev1.Pod) bool {
-	var last *corev1.Event
+// verdictOf returns the autoscaler that has sent an Event, and whether that autoscaler adds a node. The name is empty for any other Event.
+func verdictOf(e *corev1.Event) (autoscaler string, addsNode bool) {
+	switch e.Reason {
+	case "TriggeredScaleUp", "NotTriggerScaleUp":
+		return clusterAutoscaler, e.Reason == "TriggeredScaleUp"
+	case "Nominated":
+		return karpenter, true
+	case "FailedScheduling":
+		// The scheduler uses this reason too. A provider may run Karpenter under another name.
+		if e.Source.Component == "karpenter" || strings.HasPrefix(e.Message, karpenterRefuses) {
+			return karpenter, false
+		}
+	}
+	return "", false
+}
+
+// karpenterRefuses starts the message of Karpenter's refusal.
+const karpenterRefuses = "Failed to schedule pod"
+
+// mayGetNode reports whether an autoscaler may add a node for a pod that fits no node. Each autoscaler speaks only for its own nodes, so one
+// promise is enough. If all have refused, refusals has their reasons as sentences to append. Without an Event, the nodes decide.
+func (c *Client) mayGetNode(ctx context.Context, pod *corev1.Pod) (may bool, refusals string) {
+	last := map[string]*corev1.Event{}
 	if events, err := c.api.Core.Events(pod.Namespace).List(ctx, metav1.ListOptions{FieldSelector: "involvedObject.uid=" + string(pod.UID)}); err == nil {
-		for i, e := range events.Items {
-			if _, known := addsNode[e.Reason]; known && (last == nil || timeOf(&e).After(timeOf(last))) {
-				last = &events.Items[i]
+		for i := range events.Items {
+			e := &events.Items[i]
+			if name, _ := verdictOf(e); name != "" && (last[name] == nil || timeOf(e).After(timeOf(last[name]))) {
+				last[name] = e
 			}
 		}
 	}
-	if last != nil {
-		return addsNode[last.Reason]
+	for _, name := range slices.Sorted(maps.Keys(last)) {
+		if _, addsNode := verdictOf(last[name]); addsNode {
+			return true, ""
+		}
+		refusals += ". " + name + " adds no node" + advice.Prefixed(": ", advice.Foreign(last[name].Message))
+	}
+	if refusals != "" {
+		return false, refusals
 	}
 	nodes, err := c.api.Core.Nodes().List(ctx, metav1.ListOptions{Limit: sampledNodes})
-	return err == nil && slices.ContainsFunc(nodes.Items, func(n corev1.Node) bool { return safety.MayBeAutoscaled(&n) })
+	return err == nil && slices.ContainsFunc(nodes.Items, func(n corev1.Node) bool { return safety.MayBeAutoscaled(&n) }), ""
 }
 
 func timeOf(e *corev1.Event) time.Time { return later(e.LastTimestamp.Time, e.EventTime.Time) }

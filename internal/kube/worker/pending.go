@@ -69,10 +69,17 @@ func (c *Client) ReadPending(ctx context.Context, pod *corev1.Pod, warnings map[
 		return Pending{PodStart: model.PodStart{Since: since}, Message: fmt.Sprintf("pod %s is not scheduled yet%s", pod.Name, advice.Prefixed(": ", why))}
 	}
 	p := Pending{PodStart: model.PodStart{Stage: model.StartStageNode, Since: since}}
-	if p.Slow = !isPinned(pod, bound) && c.mayGetNode(ctx, pod); p.Slow {
+	var refusals string
+	if !isPinned(pod, bound) {
+		p.Slow, refusals = c.mayGetNode(ctx, pod)
+	}
+	if p.Slow {
 		p.Message = fmt.Sprintf("pod %s waits for an autoscaler to add a node: %s", pod.Name, scheduled.Message)
 	} else {
 		p.Message = fmt.Sprintf("pod %s can't be scheduled: %s", pod.Name, scheduled.Message)
+		if refusals != "" {
+			p.Message = strings.TrimSuffix(p.Message, ".") + refusals
+		}
 	}
 	return p
 }
@@ -94,8 +101,8 @@ func pendingOnNode(pod *corev1.Pod, warning string) Pending {
 			mounted = later(mounted, s.State.Terminated.StartedAt.Time)
 		}
 	}
-	if strings.Contains(warning, " nodes are available") {
-		warning = "" // The scheduler's warning is from before the pod got its node.
+	if strings.Contains(warning, " nodes are available") || strings.HasPrefix(warning, karpenterRefuses) {
+		warning = "" // The warning is from before the pod got its node.
 	}
 	p := Pending{PodStart: model.PodStart{Stage: model.StartStageAttachment, Since: since, Slow: true}}
 	if hasContainer || sandbox.Status == corev1.ConditionTrue {

@@ -48,6 +48,15 @@ func withEvent(reason string, at int) startChange {
 	}
 }
 
+func failedScheduling(component, message string, at int) startChange {
+	return func(s *startingPod) {
+		s.others = append(s.others, &corev1.Event{
+			ObjectMeta: metav1.ObjectMeta{Name: component, Namespace: "ns"}, Source: corev1.EventSource{Component: component},
+			Reason: "FailedScheduling", Message: message, LastTimestamp: minute(at),
+		})
+	}
+}
+
 func withWarning(object types.UID, text string) startChange {
 	return func(s *startingPod) { s.warnings[object] = text }
 }
@@ -88,6 +97,7 @@ func TestReadPending(t *testing.T) {
 	immediate := func(s *startingPod) {
 		s.pod.Status.Conditions[0].Message = "pod has unbound immediate PersistentVolumeClaims"
 	}
+	nominated, atLimit := withEvent("Nominated", 1), failedScheduling("karpenter", "limits exceeded", 2)
 	for name, c := range map[string]struct {
 		changes []startChange
 		until   int
@@ -97,6 +107,10 @@ func TestReadPending(t *testing.T) {
 		"a cloud's nodes":             {[]startChange{onCloud}, 10, "waits for an autoscaler"},
 		"an autoscaler's Event":       {[]startChange{withEvent("NotTriggerScaleUp", 1), withEvent("TriggeredScaleUp", 2)}, 10, "waits for an autoscaler"},
 		"the autoscaler has declined": {[]startChange{onCloud, withEvent("TriggeredScaleUp", 1), withEvent("NotTriggerScaleUp", 2)}, 3, "can't be scheduled"},
+		"Karpenter has declined":      {[]startChange{onCloud, nominated, atLimit}, 3, "0/3 nodes. Karpenter adds no node: limits exceeded"},
+		"the scheduler has failed":    {[]startChange{nominated, failedScheduling("default-scheduler", "0/3", 2)}, 10, "waits for an autoscaler"},
+		"only Karpenter promises":     {[]startChange{nominated, withEvent("NotTriggerScaleUp", 2)}, 10, "waits for an autoscaler"},
+		"only Karpenter declines":     {[]startChange{withEvent("TriggeredScaleUp", 1), atLimit}, 10, "waits for an autoscaler"},
 		"a pinned pod":                {[]startChange{onCloud, pinned}, 3, "can't be scheduled"},
 		"a local volume":              {[]startChange{onCloud, withVolume("topology.topolvm.io/node", -9)}, 3, "can't be scheduled"},
 		"a zonal volume":              {[]startChange{onCloud, withVolume(corev1.LabelTopologyZone, -9)}, 10, "waits for an autoscaler"},
