@@ -168,6 +168,15 @@ func (c *Client) ConfirmEvictionsDenied(ctx context.Context, namespace, pod, uid
 // evictionPolicy is the admission policy that denies evicting the pods that a task lists in status.members[].join.guardedPods.
 const evictionPolicy = "etcdmember-evictions"
 
+// TryFinalizer adds FinalizerHold to a pod as a dry run.
+func (c *Client) TryFinalizer(ctx context.Context, namespace, name string) error {
+	options := kubeclient.PatchOptions()
+	options.DryRun = []string{metav1.DryRunAll}
+	patch := fmt.Appendf(nil, `{"metadata":{"finalizers":[%q]}}`, v1alpha1.FinalizerHold)
+	_, err := c.api.Core.Pods(namespace).Patch(ctx, name, types.StrategicMergePatchType, patch, options)
+	return err
+}
+
 // PatchFinalizer adds or removes FinalizerHold. key is the key in a strategic merge patch, and selects between adding and removing. Such a
 // patch does not conflict with the kubelet's updates.
 func (c *Client) PatchFinalizer(ctx context.Context, pod *corev1.Pod, key string) error {

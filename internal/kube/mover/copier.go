@@ -94,7 +94,9 @@ func (c *Client) FinishCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m M
 			return nil
 		}
 		if canReceiveRequest(copier) {
-			return c.workers.SendRequest(ctx, copier, member.UID)
+			if isSent, err := c.workers.SendRequest(ctx, copier, member.UID); isSent || err != nil {
+				return err
+			}
 		}
 	}
 	if copier == nil {

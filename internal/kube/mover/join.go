@@ -128,7 +128,9 @@ func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 		return err
 	}
 	if tester != nil && job.MemberID != "" && isAwaitingLearnerID(tester) {
-		return c.workers.SendRequest(ctx, tester, job.Token())
+		if isSent, err := c.workers.SendRequest(ctx, tester, job.Token()); isSent || err != nil {
+			return err
+		}
 	}
 	set, w, agent, err := c.joinWorkers(ctx, t)
 	if err != nil {

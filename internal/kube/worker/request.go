@@ -30,12 +30,14 @@ func HasRequestVolume(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == requestVolume })
 }
 
-// SendRequest tells a waiting worker to do the rest of its work.
-func (c *Client) SendRequest(ctx context.Context, pod *corev1.Pod, text string) error {
+// SendRequest tells a waiting worker to do the rest of its work. isSent is false without an error if the request is refused, for example because a
+// webhook changes the pod in the same request. The caller must then replace the worker.
+func (c *Client) SendRequest(ctx context.Context, pod *corev1.Pod, text string) (isSent bool, err error) {
 	path := "/metadata/annotations/" + kubeclient.EscapePointer(v1alpha1.AnnotationLastPass)
 	patch := kubeclient.JSONPatch(kubeclient.SameUID(string(pod.UID)), kubeclient.Op("add", path, text))
-	if _, err := c.api.Core.Pods(pod.Namespace).Patch(ctx, pod.Name, types.JSONPatchType, patch, kubeclient.PatchOptions()); err != nil {
-		return fmt.Errorf("requesting that pod %s/%s completes the new volumes: %w", pod.Namespace, pod.Name, err)
+	_, err = c.api.Core.Pods(pod.Namespace).Patch(ctx, pod.Name, types.JSONPatchType, patch, kubeclient.PatchOptions())
+	if err != nil && !kubeclient.IsRefusal(err) {
+		return false, fmt.Errorf("requesting that pod %s/%s completes the new volumes: %w", pod.Namespace, pod.Name, err)
 	}
-	return nil
+	return err == nil, nil
 }

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -81,13 +80,10 @@ func (c *Client) requestTarget(ctx context.Context, r *objects, request restore.
 		return false, nil
 	}
 	text, err := json.Marshal(request)
-	if err == nil {
-		err = c.workers.SendRequest(ctx, pod, string(text))
+	if err != nil {
+		return false, err
 	}
-	if kubeclient.IsRefusal(err) {
-		return false, nil
-	}
-	return err == nil, err
+	return c.workers.SendRequest(ctx, pod, string(text))
 }
 
 // requestedAt returns when a worker was told to build data. It returns the zero time if the worker has no request.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
@@ -53,10 +54,24 @@ func obstacleOf(err error) view.Obstacle {
 
 func (h *clusterActuator) try(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, steps []step.Step, leader string) error {
 	needs, root := needsOf(steps)
-	if err := preflight.New(h.api, h.agentImage).Try(ctx, c, t, needs); err != nil || !root {
+	checks := preflight.New(h.api, h.agentImage)
+	if err := checks.Try(ctx, c, t, needs); err != nil {
+		return err
+	}
+	if err := checks.TryHolds(ctx, c, heldMembers(steps)); err != nil || !root {
 		return err
 	}
 	return h.checkRoot(ctx, c, leader)
+}
+
+// heldMembers returns the members whose pods the steps hold.
+func heldMembers(steps []step.Step) (members []string) {
+	for _, s := range steps {
+		if s.Name == step.HoldMember && !slices.Contains(members, s.Member) {
+			members = append(members, s.Member)
+		}
+	}
+	return members
 }
 
 // needsOf returns the changes that the steps make in Kubernetes, and whether the steps require etcd's root role.
