@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -30,6 +31,10 @@ type Objects struct {
 	// that the volume comes from another cluster.
 	Archive      string
 	OtherCluster bool
+	// Lost lists the workers that Kubernetes has ended, and whose loss the task has yet to handle.
+	Lost []LostWorker
+	// Attempts counts the steps since the task last made progress.
+	Attempts step.Attempts
 	// Left is true if workers or temporary PVCs of the restore exist, so that step CleanUp is still needed.
 	Left bool
 }
@@ -122,9 +127,12 @@ type Claim struct {
 // Placed reports whether the PVC is bound to its new volume.
 func (c Claim) Placed() bool { return c.NewVolume != "" && c.Volume == c.NewVolume }
 
+// LostWorker is a worker that was evicted or preempted, or that its node has rejected.
+type LostWorker struct{ Pod, UID, Cause string }
+
 // Worker describes a short-lived pod of the task.
 type Worker struct {
-	// Ending is true if the pod is being deleted, and is set only for Member.Maker. The results of such a pod do not count.
+	// Ending is true if the pod is being deleted or was lost. The results of such a pod do not count.
 	Exists, Ending bool
 	// Done is true if the pod has succeeded, and Result is then its report. Ready is true if the pod is ready. For the sender, that means
 	// that the new data can be fetched at Address.

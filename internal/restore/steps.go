@@ -49,6 +49,8 @@ const (
 	RecordVolumes step.Name = "RecordVolumes"
 	// RemoveWorkers deletes the workers. With the argument OnlyReaders, the step deletes only the Readers of the members.
 	RemoveWorkers step.Name = "RemoveWorkers"
+	// RemoveLostWorker records why the worker in the step's argument was lost, and deletes that worker.
+	RemoveLostWorker step.Name = "RemoveLostWorker"
 	// PlaceVolumes binds a member's PVCs to the new volumes, and keeps the old volumes.
 	PlaceVolumes step.Name = "PlaceVolumes"
 	// StartMembers removes the scheduling gate, and sets the StatefulSet's replicas.
@@ -94,6 +96,7 @@ var Steps = map[step.Name]safety.Effect{
 	step.HoldMember:   safety.StopsMember,
 
 	CheckEmptyVolumes:  noEffect,
+	RemoveLostWorker:   noEffect,
 	step.ReleaseMember: noEffect,
 	StartMembers:       noEffect,
 	step.DeletePod:     safety.StopsMember,

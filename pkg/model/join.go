@@ -71,6 +71,8 @@ type Locator struct {
 	Exists, Ended, Found bool
 	Layout               DataLayout
 	Message              string
+	// Lost says why the pod has ended without a result. Such a pod does not count as existing.
+	Lost string
 	// Exclusive is true if a locator cannot mount the volumes while the member's pod uses them.
 	Exclusive bool
 	// Declared is the layout according to the member's settings, which is available without a locator pod.

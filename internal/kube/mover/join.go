@@ -38,6 +38,10 @@ func (c *Client) StartLocator(ctx context.Context, t *v1alpha1.EtcdMemberTask, m
 	if gone, err := c.removeCopier(ctx, t, Move{Pod: member}, ""); !gone {
 		return err
 	}
+	isLost := func(p *corev1.Pod) bool { return p.Annotations[annotationLocates] == member && lossOf(p) != "" }
+	if err := c.removeSomeLocators(ctx, t, isLost); err != nil {
+		return err
+	}
 	pod := w.AgentPod(copyMeta(t, kubeclient.TaskName(t, member, "locate", "pod")), joinContainer, agent, "join", "locate", worker.OldDir)
 	pod.Annotations[annotationLocates] = member
 	for i, template := range statefulset.ClaimTemplates(set) {
@@ -81,6 +85,10 @@ func (c *Client) ReadLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 	for i := range pods {
 		pod := &pods[i]
 		o, l := worker.OutcomeOf(pod), found[pod.Annotations[annotationLocates]]
+		if l.Lost = lossOf(pod); l.Lost != "" && !o.Succeeded {
+			found[pod.Annotations[annotationLocates]] = l
+			continue
+		}
 		l.Exists, l.Ended, l.Message = true, o.Ended, o.Message
 		if l.Found = o.Succeeded && json.Unmarshal([]byte(o.Message), &l.Layout) == nil && l.Layout.Data != ""; !o.Ended && !worker.Mounted(pod) {
 			warnings, err := c.api.Warnings(ctx, t.Namespace)
@@ -109,8 +117,15 @@ func (c *Client) locators(ctx context.Context, t *v1alpha1.EtcdMemberTask) ([]co
 
 // removeLocators deletes a task's locators, which would otherwise block the deletion of the PVCs that they mount.
 func (c *Client) removeLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
+	return c.removeSomeLocators(ctx, t, func(*corev1.Pod) bool { return true })
+}
+
+func (c *Client) removeSomeLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask, isSelected func(*corev1.Pod) bool) error {
 	pods, err := c.locators(ctx, t)
 	for i := range pods {
+		if !isSelected(&pods[i]) {
+			continue
+		}
 		// Locators only read, so there is no need to wait for the kubelet.
 		options := metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &pods[i].UID}, GracePeriodSeconds: new(int64)}
 		if err := c.api.Core.Pods(t.Namespace).Delete(ctx, pods[i].Name, options); err != nil && !apierrors.IsNotFound(err) {

@@ -16,6 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -166,11 +167,22 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	waitsInVain := member.UID == "" && !s.InSync && isAwaitingLock(pod)
 	outdated := forOtherPod || onOtherNode || waitsInVain
 	s.Stale = evicted || pod.DeletionTimestamp != nil || outdated
+	if s.Stale {
+		s.Lost = lossOf(pod)
+	}
 	if needsWritableClaims(pod) {
 		s.Stale, s.Failures, s.Failure, s.Final = true, 0, "", false
 	}
 	s.InSync = s.InSync && !s.Stale
 	return s
+}
+
+// lossOf is like worker.LossOf, but also names a deletion as the cause.
+func lossOf(pod *corev1.Pod) string {
+	if pod.DeletionTimestamp != nil {
+		return cmp.Or(worker.LossOf(pod), step.Deleted)
+	}
+	return worker.LossOf(pod)
 }
 
 // readCopier is like copierState, but also reads the log of a running copier. The log has the progress, and shows the result before the

@@ -37,7 +37,7 @@ func TestCopierState(t *testing.T) {
 			model.Copier{Failures: 1, Failure: "Error, exit code 137: " + result}},
 		"too small": {"", model.HeldPod{}, corev1.PodRunning, corev1.ContainerStatus{RestartCount: 2, LastTerminationState: ended(1, `{"error":"full","final":true}`)},
 			model.Copier{Failures: 2, Failure: "full", Final: true}},
-		"evicted": {"", model.HeldPod{}, corev1.PodFailed, corev1.ContainerStatus{}, model.Copier{Failures: 1, Stale: true}},
+		"evicted": {"", model.HeldPod{}, corev1.PodFailed, corev1.ContainerStatus{}, model.Copier{Failures: 1, Stale: true, Lost: "the kubelet has ended the pod"}},
 	} {
 		pod := &corev1.Pod{Spec: corev1.PodSpec{NodeName: "a"}, Status: corev1.PodStatus{Phase: c.phase, ContainerStatuses: []corev1.ContainerStatus{c.own}}}
 		pod.Annotations = map[string]string{v1alpha1.AnnotationLastPass: c.requested}

@@ -62,6 +62,22 @@ func StateOf(pod *corev1.Pod) State {
 	return s
 }
 
+// LossOf says why Kubernetes has ended or is ending a worker, for example by an eviction. It returns an empty string if the worker is not lost, or
+// if someone has only deleted the pod, as the task itself does.
+func LossOf(pod *corev1.Pod) string {
+	failed, disrupted := pod.Status.Phase == corev1.PodFailed, conditionOf(pod, corev1.DisruptionTarget)
+	switch {
+	case failed && pod.Status.Reason != "":
+		return pod.Status.Reason + advice.Prefixed(": ", advice.Foreign(strings.TrimSpace(pod.Status.Message)))
+	// The condition alone is not enough, because the eviction may have failed.
+	case disrupted.Status == corev1.ConditionTrue && (failed || pod.DeletionTimestamp != nil):
+		return advice.Foreign(cmp.Or(disrupted.Message, disrupted.Reason))
+	case failed && pod.DeletionTimestamp == nil && pod.Spec.RestartPolicy != corev1.RestartPolicyNever:
+		return "the kubelet has ended the pod"
+	}
+	return ""
+}
+
 // Outcome is how a short-lived pod has ended.
 type Outcome struct {
 	Ended, Succeeded bool

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 func TestMounted(t *testing.T) {
@@ -42,6 +43,29 @@ func TestLastWords(t *testing.T) {
 	} {
 		if got := LastWords(log); got != want {
 			t.Errorf("%q: %q, want %q", log, got, want)
+		}
+	}
+}
+
+func TestLossOf(t *testing.T) {
+	preempted := []corev1.PodCondition{{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue, Message: "preempting"}}
+	for name, c := range map[string]struct {
+		status   corev1.PodStatus
+		deleting bool
+		want     string
+	}{
+		"evicted by the kubelet": {corev1.PodStatus{Phase: corev1.PodFailed, Reason: "Evicted", Message: "too large. "}, false, "Evicted: too large."},
+		"preempted":              {corev1.PodStatus{Conditions: preempted}, true, "preempting"},
+		"a failed preemption":    {corev1.PodStatus{Conditions: preempted}, false, ""},
+		"deleted":                {corev1.PodStatus{Phase: corev1.PodFailed}, true, ""},
+		"the program has failed": {corev1.PodStatus{Phase: corev1.PodFailed}, false, ""},
+	} {
+		pod := &corev1.Pod{Spec: corev1.PodSpec{RestartPolicy: corev1.RestartPolicyNever}, Status: c.status}
+		if c.deleting {
+			pod.DeletionTimestamp = new(metav1.Now())
+		}
+		if got := LossOf(pod); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
 }

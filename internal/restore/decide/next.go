@@ -64,8 +64,8 @@ func decidePhase(v *restore.View) *decision.Decision {
 
 // phases has the function that decides in each phase. None of these functions returns nil.
 var phases = map[restore.Phase]func(*restore.View) *decision.Decision{
-	restore.Preparing:      decidePreparing,
-	restore.Rebuilding:     decideRebuilding,
+	restore.Preparing:      handlingLosses(decidePreparing),
+	restore.Rebuilding:     handlingLosses(decideRebuilding),
 	restore.Placing:        decidePlacing,
 	restore.Verifying:      decideVerifying,
 	restore.Restarting:     decideRestarting,
@@ -83,7 +83,7 @@ func NextWithoutQuery(v *restore.View) *decision.Decision {
 	}
 	harmless := []string{
 		string(restore.RemoveWorkers), string(restore.CheckRebuild), string(restore.TryTransfer), string(restore.RecordTrial), string(restore.RecordMembers),
-		v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,
+		string(restore.RemoveLostWorker), v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,
 	}
 	d := decidePhase(v)
 	// A member that responds may not need a survey worker. Without the responses, only wait for existing workers, and do not create any.

@@ -71,7 +71,7 @@ func TestLeftBehind(t *testing.T) {
 func TestSnapshotFromBeforeRestore(t *testing.T) {
 	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost))
 	w.Confirmed, w.Request.Source, w.Published = true, v1alpha1.RestoreFromFile, restore.Bump+500_000
-	w.failing = map[step.Name]restore.Worker{restore.RebuildSource: {Exists: true, Ready: true, Made: restore.Made{From: restore.Original{Revision: 200}}}}
+	w.failing = map[step.Name]restore.Worker{restore.RebuildSource: {Exists: true, Ready: true, Made: restore.Made{Source: true, From: restore.Original{Revision: 200}}}}
 	w.ends(t, v1alpha1.TaskReasonNewerData, "the cluster is known to have reached revision 1000500000", false)
 }
 
@@ -96,7 +96,7 @@ func TestEntriesThatAreNoWrites(t *testing.T) {
 			w, survivor := oneSurvivor(), sound("main-2", 7, 100)
 			survivor.Unapplied = 10
 			w.on["main-2"] = survivor
-			w.failing = map[step.Name]restore.Worker{restore.RebuildSource: {Exists: true, Ready: true, Address: "10.0.0.1", Made: restore.Made{From: restore.Original{Revision: revision}}}}
+			w.failing = map[step.Name]restore.Worker{restore.RebuildSource: {Exists: true, Ready: true, Address: "10.0.0.1", Made: restore.Made{Source: true, From: restore.Original{Revision: revision}}}}
 			knows208(w)
 			return w
 		}

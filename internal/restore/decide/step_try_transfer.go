@@ -24,6 +24,10 @@ func tryTransfer(v *restore.View) *decision.Decision {
 		return nil
 	}
 	sender := datasource.Sender(v)
+	// Without a listening worker, the failures of the other workers say nothing about the network. The step replaces those workers too.
+	if !sender.Trial.Exists {
+		return restore.Act(restore.TryTransfer, sender.Name, "", "create a pod that accepts connections in place of %s", sender.Name)
+	}
 	var missing, waiting []string
 	for _, m := range v.Members {
 		switch w := m.Trial; {
@@ -46,8 +50,6 @@ func tryTransfer(v *restore.View) *decision.Decision {
 	// The other workers retry only for a while. After the checker has run on the sender's node, no image pull can delay the sender.
 	listensSoon := sender.Trial.Ready || (sender.Trial.Address != "" && hasPassed(sender.Checker))
 	switch {
-	case !sender.Trial.Exists:
-		return restore.Act(restore.TryTransfer, sender.Name, "", "create a pod that accepts connections in place of %s", sender.Name)
 	case len(missing) > 0 && listensSoon:
 		return restore.ActWithArgument(restore.TryTransfer, sender.Trial.Address, "try new volumes for %s, and the connection between their pods", strings.Join(missing, ", "))
 	case len(waiting) > 0 || len(missing) > 0:

@@ -286,5 +286,8 @@ func (r *objects) backupReader() restore.Worker {
 	if outcome := worker.OutcomeOf(pod); outcome.Ended && !outcome.Succeeded {
 		w.Done, w.Result, w.Message = true, "", worker.LastWords(outcome.Message)
 	}
+	if cause := worker.LossOf(pod); cause != "" && !w.Done {
+		w.Done, w.Result, w.Message = true, "", fmt.Sprintf("pod %s was lost (%s)", pod.Name, cause)
+	}
 	return w
 }

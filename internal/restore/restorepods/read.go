@@ -88,6 +88,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 	}
 	o.Store, o.BackupReader = reads != nil, r.backupReader()
 	r.addArchives(o)
+	r.addLosses(o)
 	if o.Archive, o.OtherCluster, err = c.explainUnusableArchive(ctx, r); err != nil {
 		return nil, err
 	}
@@ -231,14 +232,11 @@ func (r *objects) member(name string) restore.Member {
 		case role == roleCheck:
 			m.Checker = r.worker(w)
 		case role == roleTrial && requestedAt(w).IsZero():
-			if w.DeletionTimestamp == nil {
+			if !isEnding(w) {
 				m.Trial = r.worker(w)
 			}
 		default:
-			// The result of a terminating worker may be outdated. However, the pod still occupies its name and its volumes.
-			if m.Maker = r.worker(w); w.DeletionTimestamp != nil {
-				m.Maker = restore.Worker{Exists: true, Ending: true}
-			}
+			m.Maker = r.worker(w)
 		}
 	}
 	if node, fenced := r.findLostDiskNode(name); !fenced {
@@ -275,6 +273,9 @@ func (r *objects) isNodeLost(name string) (lost, fenced bool) {
 
 // worker returns the state of a worker's pod.
 func (r *objects) worker(pod *corev1.Pod) restore.Worker {
+	if isEnding(pod) {
+		return endingWorker(pod)
+	}
 	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Node: pod.Spec.NodeName}
 	own := worker.StateOf(pod)
 	w.Ready = own.Ready
@@ -289,9 +290,6 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	// The sender reports before it becomes ready, so waiting would not bring a missing report.
 	if hasRole(pod, roleSource) && own.Stated && !w.Made.Source {
 		w.Failures, w.Message = restore.MaxFailures, fmt.Sprintf(unreadableReport, pod.Name, pod.Spec.NodeName)
-	}
-	if pod.Status.Phase == corev1.PodFailed && pod.DeletionTimestamp == nil { // The kubelet has evicted or rejected the pod, and does not retry.
-		w.Failures, w.Message = restore.MaxFailures, cmp.Or(pod.Status.Message, w.Message, pod.Status.Reason)
 	}
 	// Waiting cannot help such a pod, so report that its attempts are used up.
 	if own.CannotStart != "" {

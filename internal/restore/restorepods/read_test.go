@@ -28,14 +28,6 @@ func TestWorkerFails(t *testing.T) {
 	}
 }
 
-// TestWorkerEvicted: the kubelet does not restart a pod that it has evicted.
-func TestWorkerEvicted(t *testing.T) {
-	pod := &corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodFailed, Reason: "Evicted", Message: "The node was low on resource: memory."}}
-	if w := (&objects{}).worker(pod); w.Failures != restore.MaxFailures || w.Message != pod.Status.Message {
-		t.Errorf("%+v", w)
-	}
-}
-
 // TestNoStorageClass: volumes that were created by hand may have none.
 func TestNoStorageClass(t *testing.T) {
 	if policy, err := New(&kubeclient.Clients{}, "").reclaimPolicy(t.Context(), ""); err != nil || policy != corev1.PersistentVolumeReclaimRetain {

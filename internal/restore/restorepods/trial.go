@@ -30,6 +30,11 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 	if err != nil {
 		return err
 	}
+	if source != "" {
+		if err := c.deleteUnconnected(ctx, r, source); err != nil {
+			return err
+		}
+	}
 	for _, name := range r.members {
 		m := r.member(name)
 		if notSource := source != "" && m.Name != source; m.Trial.Exists || notSource {
@@ -55,6 +60,13 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 		}
 	}
 	return nil
+}
+
+// deleteUnconnected deletes the workers that still try to reach a previous listening worker. They would blame the network for their failure.
+func (c *Client) deleteUnconnected(ctx context.Context, r *objects, listener string) error {
+	return c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool {
+		return hasRole(p, roleTrial) && !isWorkerOf(p, roleTrial, listener) && !r.worker(p).Ready
+	})
 }
 
 // letStay makes a worker wait for a request after its first part. The worker is ready while it waits.

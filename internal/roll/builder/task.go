@@ -132,6 +132,11 @@ func (b *viewBuilder) addCopyState(m *view.Member) {
 	}
 	m.Copy = ptr.Deref(b.objects.Copy, model.Copy{})
 	status, r := &b.task.Status, &m.Record
+	var copiedAt time.Time
+	if c := status.RecordOf(m.Name).Copy; c != nil && c.ProgressAt != nil {
+		copiedAt = c.ProgressAt.Time
+	}
+	m.Copy.Copier.Attempts = step.CountAttempts(status.Steps, copiedAt).Most(step.StartCopy, step.CompleteCopy, step.LocateData, step.PrepareVolumes)
 	for i, s := range status.Steps {
 		if s.Member != m.Name {
 			continue

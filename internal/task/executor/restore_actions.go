@@ -40,6 +40,8 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		restore.RecordTrial: func(ctx, chosen) error { return nil }, // The record of the step is its only effect.
 		restore.EndTrial:    func(ctx ctx, _ chosen) error { return r.EndTrial(ctx, c, t) },
 
+		restore.RemoveLostWorker: func(ctx ctx, s chosen) error { return e.pods.DeletePod(ctx, t.Namespace, s.Argument, s.UID) },
+
 		restore.SurveyData:        e.surveyData,
 		restore.RecordSurvey:      e.finishSurvey,
 		restore.SurveyArchives:    e.surveyArchives,

@@ -82,7 +82,8 @@ func testNewVolumes(s *state.State, m *view.Member) *decision.Decision {
 	case !needsPod && c.Copier.Start.Stage == model.StartStageNode:
 		// With immediate binding, the temporary PVCs are created only when the pod has shown which node fits.
 	case missing || needsPod || (c.Copier.Completed != "" && unbound):
-		return decision.Act(step.Step{Name: step.PrepareVolumes, Member: m.Name}, "create new volumes for %s where its pod can run, and test them", m.Name)
+		start := decision.Act(step.Step{Name: step.PrepareVolumes, Member: m.Name}, "create new volumes for %s where its pod can run, and test them", m.Name)
+		return volumes.StartHelper(m, start, volumes.LossOfCopier(m), decision.AbandonReplacement)
 	}
 	return awaitPreparation(m)
 }
@@ -171,8 +172,9 @@ func writeLearnerID(s *state.State, m *view.Member) *decision.Decision {
 	case !s.HasEffect(effect.JoinsMember), c.Completed == m.ID, isSwitchUnderway(m) && !member.IsOnNewVolumes(m):
 		return nil
 	case c.UID == "" || c.Stale || c.Requested != m.ID:
-		return decision.Act(step.Step{Name: step.PrepareVolumes, Member: m.Name, UID: m.ID},
+		start := decision.Act(step.Step{Name: step.PrepareVolumes, Member: m.Name, UID: m.ID},
 			"write the learner's ID to the new volumes of %s, so that the member joins with its own flags", m.Name)
+		return volumes.StartHelper(m, start, volumes.LossOfCopier(m), decision.AbandonReplacement)
 	}
 	return awaitPreparation(m)
 }

@@ -113,7 +113,8 @@ func copyWhileRunning(s *state.State, m *view.Member) *decision.Decision {
 		return decision.AwaitTermination(m)
 	case c.Copier.UID == "" || c.Copier.Stale:
 		// A stale copying pod must be recreated, for example because it was evicted or is not on the member's node.
-		return decision.Act(step.Step{Name: step.StartCopy, Member: m.Name}, "create new volumes for %s, and copy its data to them%s", m.Name, mentionRunning(s))
+		start := decision.Act(step.Step{Name: step.StartCopy, Member: m.Name}, "create new volumes for %s, and copy its data to them%s", m.Name, mentionRunning(s))
+		return volumes.StartHelper(m, start, volumes.LossOfCopier(m), decision.AbandonCopy)
 	case !c.Copier.InSync || slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return !c.StandIn.Bound }):
 		// Stopping the member before the copy has caught up would lengthen the downtime. StandIn is the temporary PVC of a new volume.
 		return awaitCopy(m)
@@ -188,7 +189,8 @@ func switchVolumes(m *view.Member) *decision.Decision {
 	// A last pass is requested for the UID of the stopped pod, so that a pass for an earlier pod never counts.
 	if c.Copier.Stale || c.Copier.Requested != c.Pod.UID {
 		st.Name = step.CompleteCopy
-		return decision.Act(st, "copy what %s has written since the previous pass, and check the copy", m.Name)
+		start := decision.Act(st, "copy what %s has written since the previous pass, and check the copy", m.Name)
+		return volumes.StartHelper(m, start, volumes.LossOfCopier(m), decision.AbandonCopy)
 	}
 	return awaitCopy(m)
 }
