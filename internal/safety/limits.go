@@ -46,7 +46,7 @@ func (l Limits) Explain(rounds [][]ClaimChange, overlaps bool) string {
 		}
 	}
 	for _, q := range l.Quotas {
-		if len(q.Spec.Scopes) > 0 || q.Spec.ScopeSelector != nil {
+		if isScoped(&q) {
 			continue // The quota may not cover these PVCs.
 		}
 		for _, name := range slices.Sorted(maps.Keys(q.Spec.Hard)) {
@@ -58,6 +58,45 @@ func (l Limits) Explain(rounds [][]ClaimChange, overlaps bool) string {
 		}
 	}
 	return strings.Join(problems, ". ")
+}
+
+// ExplainTotal names every limit that is too low for an additional need, with the value that suffices. It returns an empty string if the need fits.
+func (l Limits) ExplainTotal(need corev1.ResourceList) string {
+	var problems []string
+	for _, q := range l.Quotas {
+		var raised []string
+		for _, name := range slices.Sorted(maps.Keys(q.Spec.Hard)) {
+			total := q.Status.Used[name].DeepCopy()
+			if more := need[name]; more.Sign() > 0 && !isScoped(&q) {
+				if total.Add(more); total.Cmp(q.Spec.Hard[name]) > 0 {
+					raised = append(raised, fmt.Sprintf("%s=%s", name, &total))
+				}
+			}
+		}
+		if raised != nil {
+			problems = append(problems, fmt.Sprintf("ResourceQuota %s is too small. For the whole task, raise its limits to %s", q.Name, strings.Join(raised, ",")))
+		}
+	}
+	return strings.Join(problems, ". ")
+}
+
+func isScoped(q *corev1.ResourceQuota) bool {
+	return len(q.Spec.Scopes) > 0 || q.Spec.ScopeSelector != nil
+}
+
+// WithDefaults returns the resources that a container has after admission.
+func (l Limits) WithDefaults(given corev1.ResourceRequirements) corev1.ResourceRequirements {
+	limits, requests := corev1.ResourceList{}, corev1.ResourceList{}
+	for _, r := range l.Ranges {
+		for _, item := range r.Spec.Limits {
+			maps.Copy(limits, item.Default)
+			maps.Copy(requests, item.DefaultRequest)
+		}
+	}
+	maps.Copy(limits, given.Limits)
+	maps.Copy(requests, given.Limits) // A missing request defaults to the container's own limit.
+	maps.Copy(requests, given.Requests)
+	return corev1.ResourceRequirements{Limits: limits, Requests: requests}
 }
 
 func (l Limits) explainSize(size int64) string {

@@ -10,8 +10,8 @@ import (
 
 var one = resource.MustParse("1")
 
-// podUsage returns a pod's quota usage, under each resource name that a quota may use.
-func podUsage(pod *corev1.Pod) corev1.ResourceList {
+// PodUsage returns a pod's quota usage, under each resource name that a quota may use.
+func PodUsage(pod *corev1.Pod) corev1.ResourceList {
 	usage := corev1.ResourceList{corev1.ResourcePods: one, "count/pods": one}
 	for name, amount := range helpers.PodRequests(pod, helpers.PodResourcesOptions{}) {
 		usage[name], usage["requests."+name] = amount, amount

@@ -78,7 +78,7 @@ func (t *Trial) freedByStop(name string) (freed []corev1.ResourceList) {
 		pod := &t.Pods[i]
 		ofTask := slices.ContainsFunc(pod.OwnerReferences, func(o metav1.OwnerReference) bool { return o.UID == t.Task })
 		if pod.Name == name || ofTask {
-			freed = append(freed, podUsage(pod))
+			freed = append(freed, PodUsage(pod))
 		}
 	}
 	return freed

@@ -36,7 +36,7 @@ func (c *Client) SurveyArchive(ctx context.Context, cluster *model.Cluster, t *v
 	if err := c.mountArchive(ctx, r, pod, a); err != nil {
 		return err
 	}
-	return c.workers.Create(ctx, r.builder, pod)
+	return c.withTotalNeed(ctx, r, c.workers.Create(ctx, r.builder, pod))
 }
 
 // ReleaseArchives deletes the workers, and the temporary PVCs of the archives that are not the source. The new volumes may need their quota.

@@ -126,7 +126,7 @@ func (c *Client) mountArchive(ctx context.Context, r *objects, pod *corev1.Pod, 
 	for i, volume := range restore.VolumesOf(a) {
 		claim, err := c.claimArchive(ctx, r, a, volume)
 		if err != nil {
-			return err
+			return c.withTotalNeed(ctx, r, err)
 		}
 		worker.MountClaim(pod, restore.ArchiveDirOf(i), claim, worker.OldDir)
 	}

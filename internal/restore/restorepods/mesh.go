@@ -27,10 +27,10 @@ func (c *Client) createTransferPod(ctx context.Context, r *objects, pod *corev1.
 	excluded := pod.DeepCopy()
 	excludeTransferPort(excluded.Annotations)
 	if err := c.workers.Create(ctx, r.builder, excluded); !kubeclient.IsDenied(err) {
-		return err
+		return c.withTotalNeed(ctx, r, err)
 	}
 	// A policy may forbid exclusions. The trial of the transfer then shows whether the mesh lets the traffic through.
-	return c.workers.Create(ctx, r.builder, pod)
+	return c.withTotalNeed(ctx, r, c.workers.Create(ctx, r.builder, pod))
 }
 
 // excludeTransferPort adds the transfer's port to the exclusions that a pod has inherited from the members.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -49,7 +48,7 @@ func (c *Client) createClaims(ctx context.Context, r *objects, source restore.Jo
 				claim.Annotations[annotationResources] = string(text)
 			}
 			if err := c.volumes.CreateStandIn(ctx, claim, node); err != nil {
-				return err
+				return c.withTotalNeed(ctx, r, err)
 			}
 		}
 	}
@@ -122,24 +121,8 @@ func (c *Client) addVolumes(ctx context.Context, r *objects, o *restore.Objects)
 			}
 		}
 	}
-	o.ExceededLimits = c.explainLimits(ctx, r, o)
+	o.ExceededLimits = c.explainLimits(ctx, r)
 	return nil
-}
-
-// explainLimits checks the total need of the new volumes between the survey and the task's first PVC. Later, a quota counts the task's own PVCs.
-func (c *Client) explainLimits(ctx context.Context, r *objects, o *restore.Objects) string {
-	hasReadArchive := slices.ContainsFunc(r.archives(), func(a v1alpha1.RestoreArchive) bool { return a.Data.Node != "" })
-	isOwn := func(claim corev1.PersistentVolumeClaim) bool { return claim.Labels[v1alpha1.LabelRestoreOf] != "" }
-	if r.t.Status.Restore == nil || hasReadArchive || slices.ContainsFunc(r.claims, isOwn) {
-		return ""
-	}
-	var all []safety.ClaimChange
-	for _, m := range o.Members {
-		for _, claim := range m.Claims {
-			all = append(all, safety.ClaimChange{New: claim.New.Kind})
-		}
-	}
-	return c.volumes.ReadLimits(ctx, r.t.Namespace).Explain([][]safety.ClaimChange{all}, true)
 }
 
 // readNewVolumeFacts reads the facts for the preconditions of a new volume.

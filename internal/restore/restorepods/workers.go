@@ -58,7 +58,7 @@ func (c *Client) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1al
 		}
 		r.mountBesideMember(pod, member)
 		if err := c.workers.Create(ctx, r.builder, pod); err != nil {
-			return err
+			return c.withTotalNeed(ctx, r, err)
 		}
 	}
 	return nil

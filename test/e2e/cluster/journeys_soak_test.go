@@ -220,7 +220,7 @@ func TestJourneyOtherPassword(t *testing.T) {
 	j.kubectl("create", "quota", "claims", "--hard=persistentvolumeclaims=4")
 	j.kubectl("scale", "sts/main", "--replicas=0")
 	j.kubectl("wait", "pods", "-l", "app=main", "--for=delete", "--timeout=2m")
-	j.run(restore, 3, "the task needs 3 more. Raise that limit to at least 6")
+	j.run(restore, 3, "raise its limits to persistentvolumeclaims=6")
 	j.kubectl("patch", "quota", "claims", "-p", `{"spec":{"hard":{"persistentvolumeclaims":6}}}`)
 
 	ended := make(chan e2e.Result, 1)
