@@ -8,6 +8,9 @@ type Restart struct {
 	// NoNodeForOld explains why no node fits the replacement pod with the current volumes. NoNodeForNew explains the same for a task's new
 	// volumes. Each is empty if a node fits.
 	NoNodeForOld, NoNodeForNew string
+	// NoNodeInClass is true if the replacement pod fits no present node on which the requested StorageClass can create a volume. An autoscaler
+	// may still add such a node.
+	NoNodeInClass bool
 	// Neighbours is the minimum number of other members that will share a node with the replacement pod, if the pod must leave the current
 	// node.
 	Neighbours int

@@ -79,9 +79,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 			return nil, err
 		}
 	}
-	if r := t.Spec.Config.RollVolumes; r != nil && t.Status.StartedAt == nil {
-		w.Unmountable = c.volumes.Unmountable(ctx, cluster, cmp.Or(r.StorageClassName, cluster.ClaimIntent.StorageClass))
-	}
+	w.Unmountable = c.volumes.Unmountable(ctx, cluster, c.allowedTopologies(ctx, cluster, t))
 	// Check again after a failed step, because a webhook may be installed during the task.
 	if r := t.Spec.Config.RollVolumes; r != nil && (t.Status.StartedAt == nil || t.Status.Reason == v1alpha1.TaskReasonStepFailed) {
 		if w.SizePinned, err = c.druid.SizePinned(ctx, cluster, r.Size); err != nil {
@@ -95,6 +93,15 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 		w.Snapshots, err = c.volumes.ReadSnapshots(ctx, t)
 	}
 	return w, err
+}
+
+// allowedTopologies returns where the new volumes of a roll can be created. It returns nil if there is no limit, or if the roll has begun.
+func (c *Client) allowedTopologies(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) []corev1.TopologySelectorTerm {
+	r := t.Spec.Config.RollVolumes
+	if r == nil || t.Status.StartedAt != nil {
+		return nil
+	}
+	return c.volumes.AllowedTopologies(ctx, cmp.Or(r.StorageClassName, cluster.ClaimIntent.StorageClass))
 }
 
 // readPods reads the facts about the current pods and the replacement pods of a StatefulSet.

@@ -36,6 +36,7 @@ func (c *Client) readRestarts(ctx context.Context, cluster *model.Cluster, t *v1
 		return nil, err
 	}
 	all, reader := map[string]model.Restart{}, placement.Reader{Core: c.api.Core, Set: set, Pods: pods}
+	reader.NewTopologies = c.allowedTopologies(ctx, cluster, t)
 	for i := range cluster.Members {
 		m := &cluster.Members[i]
 		facts := reader.Addresses(m.Pod)

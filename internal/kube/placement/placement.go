@@ -27,6 +27,8 @@ type Reader struct {
 	Pods []corev1.Pod
 	// AllStop means that the other members are stopped too, so their pods do not restrict the placement.
 	AllStop bool
+	// NewTopologies says where the StorageClass can create the new volumes. It is empty if there is no limit.
+	NewTopologies []corev1.TopologySelectorTerm
 
 	nodes      []corev1.Node
 	podsByNode map[string][]corev1.Pod
@@ -46,6 +48,12 @@ func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (mo
 	if err == nil {
 		withFresh, err = r.choose(ctx, pod, own, fresh)
 	}
+	if err == nil && len(r.NewTopologies) > 0 {
+		next := r.replacementPod(pod)
+		next.Volumes = []*corev1.PersistentVolume{volumeIn(r.NewTopologies)}
+		_, why, unread := r.fittingNodes(ctx, next, nil)
+		facts.NoNodeInClass = why != "" && unread == nil
+	}
 	facts.NoNodeForOld, facts.NoNodeForNew, facts.Neighbours = withOld.failure, withFresh.failure, r.neighbours(pod, withFresh.nodes)
 	if pod.Spec.NodeName == "" && withOld.failure == "" {
 		facts.Neighbours = 0 // The pod is about to get a node, and does not have to leave its volume.
@@ -64,6 +72,20 @@ func (r *Reader) Read(ctx context.Context, name string, old, fresh []string) (mo
 		return facts, fmt.Errorf("finding a node for the replacement pod %s/%s: %w", r.Set.Namespace, name, err)
 	}
 	return facts, nil
+}
+
+// volumeIn returns a volume that every node in the topologies can mount.
+func volumeIn(topologies []corev1.TopologySelectorTerm) *corev1.PersistentVolume {
+	required := &corev1.NodeSelector{}
+	for _, topology := range topologies {
+		var term corev1.NodeSelectorTerm
+		for _, label := range topology.MatchLabelExpressions {
+			term.MatchExpressions = append(term.MatchExpressions,
+				corev1.NodeSelectorRequirement{Key: label.Key, Operator: corev1.NodeSelectorOpIn, Values: label.Values})
+		}
+		required.NodeSelectorTerms = append(required.NodeSelectorTerms, term)
+	}
+	return &corev1.PersistentVolume{Spec: corev1.PersistentVolumeSpec{NodeAffinity: &corev1.VolumeNodeAffinity{Required: required}}}
 }
 
 // Addresses returns only the facts that need no request. A pod with hostNetwork is assumed to be pinned to its node, and so to keep its

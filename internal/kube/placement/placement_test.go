@@ -35,3 +35,23 @@ func TestNeighbours(t *testing.T) {
 		}
 	}
 }
+
+func TestNodeInClass(t *testing.T) {
+	for zone, want := range map[string]bool{"used": true, "free": false} {
+		labels := map[string]string{"app": "etcd"}
+		apart := corev1.PodAffinityTerm{TopologyKey: "zone", LabelSelector: &metav1.LabelSelector{MatchLabels: labels}}
+		r := Reader{Set: &appsv1.StatefulSet{}, NewTopologies: []corev1.TopologySelectorTerm{
+			{MatchLabelExpressions: []corev1.TopologySelectorLabelRequirement{{Key: "zone", Values: []string{zone}}}},
+		}}
+		r.Set.Spec.Template.Spec.Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{
+			RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{apart},
+		}}
+		for _, name := range []string{"used", "free"} {
+			r.nodes = append(r.nodes, corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"zone": name}}})
+		}
+		r.Pods = []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-1", Labels: labels}, Spec: corev1.PodSpec{NodeName: "used"}}}
+		if got, err := r.Read(t.Context(), "main-0", nil, nil); err != nil || got.NoNodeInClass != want || got.NoNodeForNew != "" {
+			t.Errorf("a class in zone %s gives %+v, %v", zone, got, err)
+		}
+	}
+}

@@ -70,14 +70,22 @@ func (c *Client) Available(ctx context.Context, class string) (model.Fact[int64]
 	return model.Known(largest, model.SourceWorkload, time.Now()), nil
 }
 
-// Unmountable returns the members' nodes that a StorageClass's allowed topologies exclude, keyed by member name. Read errors are ignored,
-// because the copier reveals the problem later.
-func (c *Client) Unmountable(ctx context.Context, cluster *model.Cluster, className string) map[string]string {
+// AllowedTopologies returns where a StorageClass can create volumes. It returns nil if the class has no such limit. Read errors are ignored,
+// because a helper pod reveals the problem later.
+func (c *Client) AllowedTopologies(ctx context.Context, className string) []corev1.TopologySelectorTerm {
 	if className == "" {
 		return nil
 	}
 	class, err := c.api.Storage.StorageClasses().Get(ctx, className, metav1.GetOptions{})
-	if err != nil || len(class.AllowedTopologies) == 0 {
+	if err != nil {
+		return nil
+	}
+	return class.AllowedTopologies
+}
+
+// Unmountable returns the members' nodes that the allowed topologies exclude, keyed by member name.
+func (c *Client) Unmountable(ctx context.Context, cluster *model.Cluster, allowed []corev1.TopologySelectorTerm) map[string]string {
+	if len(allowed) == 0 {
 		return nil
 	}
 	excluded := map[string]string{}
@@ -87,7 +95,7 @@ func (c *Client) Unmountable(ctx context.Context, cluster *model.Cluster, classN
 		if name == "" {
 			continue
 		}
-		if node, err := c.api.Core.Nodes().Get(ctx, name, metav1.GetOptions{}); err == nil && !isInTopologies(class.AllowedTopologies, node.Labels) {
+		if node, err := c.api.Core.Nodes().Get(ctx, name, metav1.GetOptions{}); err == nil && !isInTopologies(allowed, node.Labels) {
 			excluded[m.Name] = name
 		}
 	}

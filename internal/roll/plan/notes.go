@@ -66,6 +66,9 @@ func noteVolumes(s *state.State) (notes []string) {
 	if m := s.Find(func(m *view.Member) bool { return m.Task && len(m.Claims) > 1 }); m != nil {
 		notes = append(notes, fmt.Sprintf("PVC %s is assumed to contain the database, so a new size applies to that PVC and not to %s", m.Claims[0].Name, m.Claims[1].Name))
 	}
+	if missing := repair.DescribeMissingNode(s); missing != "" && !s.Storage.Copy {
+		notes = append(notes, missing+". Add such a node first, unless an autoscaler can do so. The task does not stop that member until a node fits")
+	}
 	if why := s.Storage.WhyTemplateFirst; why != "" {
 		notes = append(notes, "the claim templates change for all members, because "+why+". The task does not change the volumes of "+s.Storage.Unchanged)
 	}

@@ -80,7 +80,19 @@ func AdviseMove(s *state.State) string {
 	if s.Storage.Renew || asked == (model.ClaimIntent{}) {
 		command = command.With("--renew")
 	}
+	if missing := DescribeMissingNode(s); missing != "" {
+		return ". The members cannot move to other nodes yet, because " + missing + ". Add such a node, and then run " + command.Quoted()
+	}
 	return ". To move the members to other nodes instead, run " + command.Quoted()
+}
+
+// DescribeMissingNode names a member that fits no node of the requested StorageClass. It returns an empty string if there is no such member.
+func DescribeMissingNode(s *state.State) string {
+	m := s.Find(func(m *view.Member) bool { return m.Task && m.Restart.NoNodeInClass && s.NeedsChange(m) })
+	if m == nil {
+		return ""
+	}
+	return "no node in the allowed topologies of the StorageClass fits the pod of " + m.Name
 }
 
 // adviseRemoval names the way to replace a member although etcd adds no member while another member is down.
