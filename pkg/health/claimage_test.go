@@ -61,7 +61,7 @@ func TestClaimsRestored(t *testing.T) {
 	})
 	r := Judge(c, Options{Now: now})
 	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Code == ClaimYoung })
-	if i < 0 || r.Findings[i].Severity != Notice || !strings.HasPrefix(r.Findings[i].Message, "EtcdMemberTask restore-x has restored the data of etcd-main-0") {
+	if i < 0 || r.Findings[i].Severity != Notice || !strings.HasPrefix(r.Findings[i].Message, "the restore in EtcdMemberTask restore-x has replaced the volumes of etcd-main-0") {
 		t.Errorf("findings %v", r.Findings)
 	}
 }

@@ -1,6 +1,7 @@
 package roll_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -78,5 +79,20 @@ func TestReplaceBesideOnlyVoter(t *testing.T) {
 	}
 	if steps, end := roll.Plan(roll.NewView(o.c, o.w, o.t, now)); end.Kind != roll.Done {
 		t.Errorf("%d steps, and then %+v", len(steps), end)
+	}
+}
+
+// TestRepeatedRollWithDifferentData repeats a roll whose final comparison has failed, so that no member is left to change.
+func TestRepeatedRollWithDifferentData(t *testing.T) {
+	for _, hasDiffered := range []bool{false, true} {
+		o := observe(v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{}})
+		if m := &o.c.Members[2]; hasDiffered {
+			m.TaskComparison = &model.Comparison{Result: model.ComparisonDiffers, At: now, MemberID: m.ID.Value}
+		}
+		steps, end := roll.Plan(roll.NewView(o.c, o.w, o.t, now))
+		compares := slices.ContainsFunc(steps, func(s roll.Step) bool { return s.Name == roll.CompareHashes })
+		if end.Kind != roll.Done || compares != hasDiffered {
+			t.Errorf("after a difference (%t), the plan has the steps %v, and then %+v", hasDiffered, steps, end)
+		}
 	}
 }

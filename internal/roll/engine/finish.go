@@ -37,7 +37,7 @@ func finishTask(s *state.State) *decision.Decision {
 				"the pod of %s is outdated again, because the StatefulSet was changed after the pod was replaced. Roll the pods again", m.Name)
 		}
 	}
-	if needsFinalComparison(s) && !s.Task.Compared && s.HasMemberInPhase(v1alpha1.TaskMemberDone) {
+	if !s.Task.Compared && mustCompareLast(s) {
 		if d := precondition.Check(s, effect.ChangesHarmlessly, nil); d != nil {
 			return d
 		}
@@ -80,6 +80,15 @@ func finishTask(s *state.State) *decision.Decision {
 	}
 	done.Message += advice.Prefixed(". ", DescribeVersionDefect(s)) + describeOutvoted(s) + describeUnconfirmedFinish(s) + cleanup.DescribeLeftovers(s)
 	return done
+}
+
+// mustCompareLast also covers a roll that has nothing left to do. A repeated roll must not succeed while the data still differs.
+func mustCompareLast(s *state.State) bool {
+	if s.HasMemberInPhase(v1alpha1.TaskMemberDone) {
+		return needsFinalComparison(s)
+	}
+	isRoll := slices.Contains([]view.Type{view.RollVolumes, view.RollPods, view.Upgrade}, s.Task.Type)
+	return isRoll && s.SignOfDifference != "" && !s.Hibernated
 }
 
 // needsFinalComparison reports whether the members' hashes are compared at the end of the task.

@@ -48,7 +48,7 @@ func (ck *Checker) checkNewClaims() {
 		old, oldServes = append(old, m.Name), oldServes || m.IsReady()
 	}
 	for _, task := range phrase.SortedKeys(restored) {
-		ck.found.Add(finding.ClaimYoung, finding.Notice, "", "EtcdMemberTask "+task+" has restored the data of "+strings.Join(restored[task], ", "), advice.Do("compare the data with what clients expect. "+
+		ck.found.Add(finding.ClaimYoung, finding.Notice, "", "the restore in EtcdMemberTask "+task+" has replaced the volumes of "+strings.Join(restored[task], ", "), advice.Do("compare the data with what clients expect. "+
 			"The previous volumes are kept as archives", ck.advisor.Commands.Plugin("archive list", ck.Cluster.Key.Argument())))
 	}
 	if ck.Size() > 1 && ck.diagnoser.AreAllVolumesNew() && ck.diagnoser.IsQuorumDataLost() {
