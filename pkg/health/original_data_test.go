@@ -264,3 +264,14 @@ func TestUnprovenLineMentionsLive(t *testing.T) {
 	check(t, "a short line", Judge(c, Options{Now: now}).Line(30), "3 of 3 ready (add --live)")
 	check(t, "the line for files", Judge(c, Options{Now: now, Offline: true}).Line(100), "3 of 3 pods ready, but etcd was not queried")
 }
+
+// An earlier installation has left a volume with a higher revision. Only a restore can tell the histories apart.
+func TestArchivesOfTwoInstallations(t *testing.T) {
+	c := foundedAgo(20*time.Minute, hangs(0, ""), hangs(1, ""), hangs(2, ""), recreated(30*time.Second, 1, 2))
+	for name, age := range map[string]time.Duration{"earlier": time.Hour, "current": time.Minute} {
+		c.Archives = append(c.Archives, model.Archive{
+			Name: name, State: model.ArchiveKept, Cluster: c.Key, Member: c.Members[1].Name, Time: now.Add(-age), Revision: int64(age.Minutes()) + 20,
+		})
+	}
+	wantAdvice(t, Judge(c, Options{Now: now}), "--from archive=", "plan restore sts/main")
+}

@@ -623,3 +623,59 @@ mutants:
   new: 'if isRead && false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestArchivesAreReadWithMembers$'}
+- rule: 21
+  description: an older copy of the data counts as unknown
+  file: internal/safety/history/relation.go
+  old: 'case bHasAll && b.Revision > MaxRevision(a.RestoreData):'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/safety/history, run: '^TestCompare$'}
+- rule: 21
+  description: a newer copy of the data counts as unknown
+  file: internal/safety/history/relation.go
+  old: 'case aHasAll && a.Revision > MaxRevision(b.RestoreData):'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/safety/history, run: '^TestCompare$'}
+- rule: 21
+  description: an equal copy of the data counts as unknown
+  file: internal/safety/history/relation.go
+  old: 'case aHasAll && bHasAll:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/safety/history, run: '^TestCompare$'}
+- rule: 21
+  description: a copy of another history is ranked by its revision
+  file: internal/safety/history/relation.go
+  old: 'case isEqual:'
+  new: 'case isEqual || true:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: a copy of an unknown history is ranked by its revision
+  file: internal/safety/history/relation.go
+  old: 'kinship != Equal {'
+  new: 'kinship == Other {'
+  tests:
+  - {package: ./internal/safety/history, run: '^TestCompare$'}
+- rule: 17
+  description: a work volume is advised as a source
+  file: internal/safety/archives.go
+  old: ' || IsWorkVolume(a)'
+  new: ''
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 17
+  description: a refused restore leaves its work volumes
+  file: internal/restore/restorepods/clean_up.go
+  old: '== roleVolume && !isPastReturn:'
+  new: '== roleVolume && !isPastReturn && false:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 17
+  description: a restore deletes its new volumes after the point of no return
+  file: internal/restore/restorepods/clean_up.go
+  old: 'len(m.Claims) > 0'
+  new: 'false'
+  tests:
+  - {package: ./internal/restore/restorepods, run: '^TestWorkVolumeOfRetainingClass$'}

@@ -31,12 +31,16 @@ func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v
 	if err != nil || !all {
 		return err
 	}
-	isPastReturn := slices.ContainsFunc(t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return len(m.Claims) > 0 })
+	return c.removeClaims(ctx, r)
+}
+
+func (c *Client) removeClaims(ctx context.Context, r *objects) error {
+	isPastReturn := slices.ContainsFunc(r.t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return len(m.Claims) > 0 })
 	for i := range r.claims {
 		p := &r.claims[i]
 		var err error
 		switch {
-		case p.Labels[v1alpha1.LabelRestoreOf] != string(t.UID):
+		case p.Labels[v1alpha1.LabelRestoreOf] != string(r.t.UID):
 		case p.Spec.DataSource != nil: // The volume is a copy of a VolumeSnapshot, which a StorageClass must not retain.
 			err = c.volumes.RemoveUnusedClaim(ctx, p)
 		case p.Labels[v1alpha1.LabelRestoreRole] == roleVolume && !isPastReturn:
