@@ -16,9 +16,8 @@ func (s *shell) provisionalTime(words []string) time.Duration {
 	c := s.pod.Container
 	// The image's entrypoint is taken for etcd if it gets flags, or if the etcd project has built the image.
 	entrypointIsEtcd := len(c.Command) == 0 && (etcdImages.MatchString(c.Image) || (len(words) > 0 && isFlag(words[0])))
-	_, isBitnamiChart := s.mounts["ETCD_ON_K8S"]
 	switch starts := len(s.starts) + len(s.others); {
-	case starts == 0 && !s.scripted && isBitnamiChart:
+	case starts == 0 && !s.scripted && s.isBitnamiChart():
 		// Each member makes a trial start. The first member also tries to enable authentication for about 66 seconds.
 		mayHavePassword := s.unread || s.mounts["ETCD_ROOT_PASSWORD"]+s.mounts["ETCD_ROOT_PASSWORD_FILE"] != ""
 		if mayHavePassword && strings.HasSuffix(s.pod.Name, "-0") {
@@ -34,4 +33,9 @@ func (s *shell) provisionalTime(words []string) time.Duration {
 		return model.LongProvisionalStart
 	}
 	return 0
+}
+
+func (s *shell) isBitnamiChart() bool {
+	_, isSet := s.mounts["ETCD_ON_K8S"]
+	return isSet
 }

@@ -87,6 +87,8 @@ func read(p Pod, annotation string) Settings {
 	// The images of the etcd project have no entrypoint script.
 	isDirect := !s.scripted && (len(s.starts) == 1 || (len(p.Container.Command) == 0 && etcdImages.MatchString(p.Container.Image)))
 	settings.Scripted, settings.ErasesData = !isDirect || p.hasInitContainerOnClaim(), found.erasesWithoutMajority(complete)
+	// Bitnami's chart writes its files again if they are missing.
+	settings.Layout.MayNeedFiles = settings.Scripted && !s.isBitnamiChart()
 	settings.ProvisionalFor = s.provisionalTime(words)
 	return settings
 }

@@ -49,6 +49,8 @@ type Layout struct {
 	Data string `json:"data"`
 	// WAL is etcd's --wal-dir. It is empty if the WAL is in the data directory.
 	WAL string `json:"wal,omitempty"`
+	// IDFile is the file in which a start script keeps the member's ID. It is empty if there is no such file.
+	IDFile string `json:"idFile,omitempty"`
 }
 
 // Peer is an entry of a member list.
@@ -71,6 +73,8 @@ type Voter struct {
 // Found is a worker's report on a member's volumes. The report is the container's termination message, which is limited to 4096 bytes.
 type Found struct {
 	Layout Layout `json:"layout,omitzero"`
+	// OtherFiles names the files that are neither etcd's nor the ID file.
+	OtherFiles string `json:"otherFiles,omitempty"`
 	// Sound is true if etcd can start with the data. Corrupt describes proven damage. Empty is true if there is no data.
 	Sound   bool   `json:"sound,omitempty"`
 	Corrupt string `json:"corrupt,omitempty"`

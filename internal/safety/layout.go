@@ -37,7 +37,14 @@ func LayoutOf(pod string, all []MemberLayout) (model.DataLayout, error) {
 	if i < 0 {
 		return model.DataLayout{}, fmt.Errorf("pod %s does not belong to a member", pod)
 	}
-	own, witnesses := all[i], selectMembersWithFiles(all)
+	l, err := directoriesOf(all[i], selectMembersWithFiles(all))
+	if err == nil && all[i].Declared.MayNeedFiles {
+		l = WithScriptFiles(l, pod, append([]MemberLayout{all[i]}, all...))
+	}
+	return l, err
+}
+
+func directoriesOf(own MemberLayout, witnesses []MemberLayout) (model.DataLayout, error) {
 	contrary := slices.IndexFunc(witnesses, MemberLayout.hasConflictingSettings)
 	switch declared := own.Declared; {
 	case declared.Certain && declared.Data == "":
@@ -48,13 +55,13 @@ func LayoutOf(pod string, all []MemberLayout) (model.DataLayout, error) {
 	case declared.Certain:
 		return declared.DataLayout, nil
 	case own.Found.Data != "" && !own.LogMissing:
-		return dropOwner(own.Found), nil
+		return onlyDirectories(own.Found), nil
 	case declared.Data != "" && contrary < 0:
 		return declared.DataLayout, nil
 	case len(witnesses) == 0:
 		return model.DataLayout{}, fmt.Errorf("%s, and the directory was not found on any member's volume", cmp.Or(declared.Why, "etcd's --data-dir is unknown"))
 	}
-	return inferFromOtherMembers(pod, witnesses)
+	return inferFromOtherMembers(own.Pod, witnesses)
 }
 
 // selectMembersWithFiles returns the members on whose volumes files were found. Members without a WAL are returned only if no member has a WAL.
@@ -70,9 +77,12 @@ func (m MemberLayout) hasConflictingSettings() bool {
 	return m.Declared.Data != "" && (m.Declared.Data != m.Found.Data || (m.Declared.WAL != m.Found.WAL && !m.LogMissing))
 }
 
-func dropOwner(l model.DataLayout) model.DataLayout {
+func onlyDirectories(l model.DataLayout) model.DataLayout {
 	return model.DataLayout{Data: l.Data, WAL: l.WAL}
 }
+
+// renames are the ways in which the paths of two members can differ.
+var renames = []func(l model.DataLayout, from, to string) model.DataLayout{model.DataLayout.Renamed, replaceOrdinal}
 
 // inferFromOtherMembers infers a pod's directories from the members with files. Their directories must differ only in the pod name or in the ordinal.
 func inferFromOtherMembers(pod string, witnesses []MemberLayout) (model.DataLayout, error) {
@@ -83,9 +93,9 @@ func inferFromOtherMembers(pod string, witnesses []MemberLayout) (model.DataLayo
 	// A single member does not show whether a number in its path is the same for all members.
 	first := witnesses[0]
 	if len(witnesses) > 1 || first.Pod == pod || !hasNumber(first.Found.Renamed(first.Pod, "pod")) {
-		for _, rename := range []func(l model.DataLayout, from, to string) model.DataLayout{model.DataLayout.Renamed, replaceOrdinal} {
-			l := rename(dropOwner(first.Found), first.Pod, pod)
-			if !slices.ContainsFunc(witnesses, func(w MemberLayout) bool { return rename(dropOwner(w.Found), w.Pod, pod) != l }) {
+		for _, rename := range renames {
+			l := rename(onlyDirectories(first.Found), first.Pod, pod)
+			if !slices.ContainsFunc(witnesses, func(w MemberLayout) bool { return rename(onlyDirectories(w.Found), w.Pod, pod) != l }) {
 				return l, nil
 			}
 		}
@@ -104,7 +114,7 @@ func hasNumber(l model.DataLayout) bool {
 // replaceOrdinal replaces one pod's ordinal with another pod's ordinal in the directories.
 func replaceOrdinal(l model.DataLayout, from, to string) model.DataLayout {
 	ordinal := func(pod string) string { return pod[strings.LastIndex(pod, "-")+1:] }
-	for _, dir := range []*string{&l.Data, &l.WAL} {
+	for _, dir := range []*string{&l.Data, &l.WAL, &l.IDFile} {
 		if template, below, ok := strings.Cut(*dir, "/"); ok {
 			*dir = template + "/" + number.ReplaceAllStringFunc(below, func(n string) string {
 				if n == ordinal(from) {

@@ -99,7 +99,7 @@ var errReported = errors.New("this exit is expected. The container exits once to
 // report ends every second run of the source with the result, because Kubernetes shows a message only for a terminated container. While the
 // next run sends the data, the report is visible as the last termination message.
 func (r *restorer) report(made restore.Made, dir string) error {
-	reported, pod := filepath.Join(dir, ".reported"), os.Getenv(restore.PodUIDVariable)
+	reported, pod := filepath.Join(dir, rebuild.ReportedFile), os.Getenv(restore.PodUIDVariable)
 	if by, err := os.ReadFile(reported); err == nil && string(by) == pod {
 		return os.Remove(reported)
 	}

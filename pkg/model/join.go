@@ -13,6 +13,10 @@ type DataLayout struct {
 	// UID and GID own the files. They matter where the container starts as root, and etcd runs as another user.
 	UID int `json:"uid,omitempty"`
 	GID int `json:"gid,omitempty"`
+	// IDFile is the file in which a start script keeps the member's ID. OtherFiles names the remaining files that are not etcd's. Each field is
+	// empty if there is no such file.
+	IDFile     string `json:"idFile,omitempty"`
+	OtherFiles string `json:"otherFiles,omitempty"`
 }
 
 // String names the directories.
@@ -25,7 +29,7 @@ func (l DataLayout) String() string {
 
 // Renamed returns the layout for another pod, assuming that the paths depend only on the pod's name.
 func (l DataLayout) Renamed(from, to string) DataLayout {
-	for _, p := range []*string{&l.Data, &l.WAL} {
+	for _, p := range []*string{&l.Data, &l.WAL, &l.IDFile} {
 		if template, below, ok := strings.Cut(*p, "/"); ok {
 			*p = template + "/" + strings.ReplaceAll(below, from, to)
 		}
@@ -39,6 +43,8 @@ type DeclaredLayout struct {
 	// Certain is true if neither a script nor the image can override the settings. Annotated is true if a user declared the settings in an
 	// annotation.
 	Certain, Annotated bool
+	// MayNeedFiles is true if an unknown script runs before etcd, and may need files that the script keeps beside etcd's data.
+	MayNeedFiles bool
 	// Why explains an empty layout.
 	Why string
 }

@@ -2595,6 +2595,13 @@ spec:
                           maxItems: 15
                           type: array
                           x-kubernetes-list-type: atomic
+                        idFile:
+                          description: idFile is the file in which a start script
+                            keeps the member's ID, in the same form as dataDir. The
+                            task writes the new ID to that file.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
                         peerURLs:
                           description: peerURLs are the URLs with which the member
                             is added as a learner.
@@ -2833,6 +2840,12 @@ spec:
                               maxItems: 8
                               type: array
                               x-kubernetes-list-type: atomic
+                            idFile:
+                              description: idFile is the file that contains only the
+                                member's ID, in the same form as dataPath. Many start
+                                scripts keep such a file.
+                              maxLength: 1024
+                              type: string
                             inconsistent:
                               description: |-
                                 inconsistent is true if a Partial recovery lacks more than the last writes, so that any key may be missing or outdated. The task
@@ -2900,6 +2913,11 @@ spec:
                                 origin is a checksum of the first request in the log. The checksum distinguishes clusters that were bootstrapped with the same IDs.
                                 The field is absent if the checksum is unknown.
                               maxLength: 16
+                              type: string
+                            otherFiles:
+                              description: otherFiles names the remaining files on
+                                the volumes that are not etcd's.
+                              maxLength: 256
                               type: string
                             recovery:
                               description: |-
@@ -3205,6 +3223,12 @@ spec:
                           maxItems: 8
                           type: array
                           x-kubernetes-list-type: atomic
+                        idFile:
+                          description: idFile is the file that contains only the member's
+                            ID, in the same form as dataPath. Many start scripts keep
+                            such a file.
+                          maxLength: 1024
+                          type: string
                         inconsistent:
                           description: |-
                             inconsistent is true if a Partial recovery lacks more than the last writes, so that any key may be missing or outdated. The task
@@ -3272,6 +3296,11 @@ spec:
                             origin is a checksum of the first request in the log. The checksum distinguishes clusters that were bootstrapped with the same IDs.
                             The field is absent if the checksum is unknown.
                           maxLength: 16
+                          type: string
+                        otherFiles:
+                          description: otherFiles names the remaining files on the
+                            volumes that are not etcd's.
+                          maxLength: 256
                           type: string
                         recovery:
                           description: |-

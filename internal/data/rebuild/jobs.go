@@ -18,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // ErrFinal says that another attempt would fail in the same way.
@@ -29,6 +30,9 @@ const workDir = ".restore"
 // tokenFile is next to workDir. The file names the restore that completed the data, and contains its report. A manually provisioned volume
 // can contain the file of another restore.
 const tokenFile = ".restored"
+
+// ReportedFile is next to tokenFile. The file names the pod that has exited once to report the data.
+const ReportedFile = ".reported"
 
 // Programs has the paths of etcd and etcdutl of the member's minor version.
 type Programs struct{ Etcd, Etcdutl string }
@@ -150,6 +154,9 @@ func (p *Pod) buildOnce(ctx context.Context, build func(work string, report *res
 		return made, "", fmt.Errorf("%w: the restored database does not list member %s", ErrFinal, s.MemberID)
 	}
 	made.ClusterID, made.MemberID, made.Revision = s.ClusterID.String(), s.MemberID.String(), s.Revision
+	if err := writeIDFile(p.New, model.DataLayout{IDFile: p.Job.Layout.IDFile}, made.MemberID); err != nil {
+		return made, "", err
+	}
 	if err := markComplete(to.Data, p.Job.Token, made); err != nil {
 		return made, "", fmt.Errorf("marking the restored data as complete: %w", err)
 	}

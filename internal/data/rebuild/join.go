@@ -24,7 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Locate finds the files of the only member on the volumes below a directory. No file is opened, so the member may be running or corrupt.
+// Locate finds the files of the only member on the volumes below a directory. No file is locked, so the member may be running or corrupt.
 func Locate(root string) (model.DataLayout, error) {
 	paths, err := Find(root)
 	if err != nil {
@@ -39,6 +39,7 @@ func Locate(root string) (model.DataLayout, error) {
 	}
 	found := layoutOf(root, paths)
 	l := model.DataLayout{Data: found.Data, WAL: found.WAL}
+	l.IDFile, l.OtherFiles = findScriptFiles(root, paths)
 	if owner, ok := info.Sys().(*syscall.Stat_t); ok {
 		l.UID, l.GID = int(owner.Uid), int(owner.Gid)
 	}
@@ -78,7 +79,10 @@ func PrepareJoin(root string, job model.JoinJob) error {
 	if err := writeLog(paths.WALDir(), metadata, job); err != nil {
 		return fmt.Errorf("writing a WAL to %s: %w", paths.WALDir(), err)
 	}
-	return nil
+	if job.MemberID == "" {
+		return nil
+	}
+	return writeIDFile(root, job.Layout, job.MemberID)
 }
 
 func logMetadata(job model.JoinJob) ([]byte, error) {
@@ -97,9 +101,8 @@ func logMetadata(job model.JoinJob) ([]byte, error) {
 // would start empty.
 func joinPaths(root string, l model.DataLayout) (datadir.Paths, error) {
 	for _, dir := range []string{l.Data, cmp.Or(l.WAL, l.Data)} {
-		volume, _, _ := strings.Cut(filepath.Clean(dir), "/")
-		if _, err := os.Stat(filepath.Join(root, volume)); err != nil || !filepath.IsLocal(dir) || volume == "." {
-			return datadir.Paths{}, fmt.Errorf("directory %q is on none of the volumes below %s", dir, root)
+		if err := checkOnVolume(root, dir); err != nil {
+			return datadir.Paths{}, err
 		}
 	}
 	p := datadir.Paths{Data: filepath.Join(root, l.Data)}
@@ -107,6 +110,14 @@ func joinPaths(root string, l model.DataLayout) (datadir.Paths, error) {
 		p.WAL = filepath.Join(root, l.WAL)
 	}
 	return p, nil
+}
+
+func checkOnVolume(root, dir string) error {
+	volume, _, _ := strings.Cut(filepath.Clean(dir), "/")
+	if _, err := os.Stat(filepath.Join(root, volume)); err != nil || !filepath.IsLocal(dir) || volume == "." {
+		return fmt.Errorf("directory %q is on none of the volumes below %s", dir, root)
+	}
+	return nil
 }
 
 // checkUnused fails if a member has written to these directories. A volume that was provisioned by hand can have old data.

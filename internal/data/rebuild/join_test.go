@@ -17,6 +17,8 @@ func TestPrepareJoin(t *testing.T) {
 	}{
 		"at the root, with the log in a subdirectory": {layout: model.DataLayout{Data: "data", WAL: "data/wal"}, member: "a1"},
 		"below a subPath, with a volume for the log":  {layout: model.DataLayout{Data: "data/etcd/main-1.etcd", WAL: "journal/wal"}, member: "a1"},
+		"with a file for the ID":                      {layout: model.DataLayout{Data: "data/etcd", IDFile: "data/state/member_id"}, member: "a1"},
+		"a file out of the volumes":                   {layout: model.DataLayout{Data: "data", IDFile: "../id"}, member: "a1", wantErr: "none of the volumes"},
 		"a test leaves no log":                        {layout: model.DataLayout{Data: "data"}},
 		"a volume that is not mounted":                {layout: model.DataLayout{Data: "data", WAL: "other/wal"}, member: "a1", wantErr: "none of the volumes"},
 		"a path out of the volumes":                   {layout: model.DataLayout{Data: "data/../../x"}, member: "a1", wantErr: "none of the volumes"},

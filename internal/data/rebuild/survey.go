@@ -39,6 +39,7 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 		return restore.Found{Err: err.Error()}
 	}
 	found := restore.Found{Layout: layoutOf(root, paths), Written: lastWALWrite(paths)}
+	found.Layout.IDFile, found.OtherFiles = findScriptFiles(root, paths)
 	if err != nil {
 		found.Corrupt = errOnlyWAL.Error()
 		surveyDamaged(ctx, paths, nil, &found)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -122,5 +123,24 @@ func TestSnapshotOfAnotherUser(t *testing.T) {
 	d := handleWorkerFailure("main-0", restore.Worker{Exists: true, Failures: restore.MaxFailures, Made: restore.Made{Owner: 65532}})
 	if d.Step.Name != restore.ReadAsOwner || d.Step.Argument != "65532" {
 		t.Errorf("%s: %s", d.Reason, d.Message)
+	}
+}
+
+func TestFilesOfStartScript(t *testing.T) {
+	w := scripted("data/etcd")
+	for i := range w.Members {
+		w.Members[i].Declared.MayNeedFiles = true
+	}
+	w.Data = []v1alpha1.RestoreData{w.on["main-2"]}
+	w.Archives = []v1alpha1.RestoreArchive{{Name: "pv", Data: v1alpha1.RestoreData{DataPath: "archive/etcd", IDFile: "archive/member_id"}}}
+	if l, err := newcluster.LayoutOf(&w.View, "main-0"); err != nil || l.IDFile != "data/member_id" {
+		t.Errorf("the ID file of an archive gives %+v, %v", l, err)
+	}
+	w.Data[0].IDFile, w.Data[0].OtherFiles = "data/id", "data/joined"
+	if l, err := newcluster.LayoutOf(&w.View, "main-0"); err != nil || l.IDFile != "data/id" {
+		t.Errorf("the ID file of a member gives %+v, %v", l, err)
+	}
+	if text := statement.DescribeRestore(&w.View); !strings.Contains(text, "will lack data/joined") || !strings.Contains(text, "needs a quorum") {
+		t.Errorf("the confirmation lacks a warning: %s", text)
 	}
 }

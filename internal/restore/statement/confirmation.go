@@ -7,6 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -55,8 +56,17 @@ func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 	if v.Script.InPods {
 		facts = append(facts, safety.PodsStillErase)
 	}
+	facts = append(facts, safety.WarnOfOtherFiles(newcluster.OtherFiles(v)), warnOfWaitingScript(v))
 	facts = append(facts, loss.MentionUnrelatedMembers(v), loss.MentionArchives(v), warnOfUnverifiedResult(v), warnOfBlockedOwner(v))
 	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
+}
+
+// warnOfWaitingScript warns of a script that runs 'etcdctl member update' or a similar command first. All restored members start at once.
+func warnOfWaitingScript(v *restore.View) string {
+	if !slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Declared.MayNeedFiles }) {
+		return ""
+	}
+	return "if the start script needs a quorum before it starts etcd, no restored member can start until you correct the script"
 }
 
 // warnOfUnverifiedResult warns if no member could be queried, so that the controller's access to the members is not proven.

@@ -68,6 +68,9 @@ func describeUnfinishedJoin(s *state.State, m *view.Member) string {
 		// The pod itself cannot start, so replacing the member again would not help.
 		return ". " + m.Name + " has its new volumes, but " + s.ExplainUnhealthy(m) + ". " + repair.AdviseOnPod(s, m) +
 			". If the member does not vote once its pod runs, run " + repair.ReplaceCommand(s, m).Quoted()
+	case m.Record.Released && !m.Answers && (m.Pod.CrashLoops || m.Pod.Class == view.PodDead):
+		return ". " + m.Name + " has its new volumes, but " + s.ExplainUnhealthy(m) + ". Its container keeps exiting, and would probably do so on any " +
+			"new volume. Find the cause with " + advice.Kubectl("logs").With(m.Name).In(s.Key.Namespace).Quoted() + ", and correct the start script or the settings"
 	case m.Record.Released:
 		return ". " + m.Name + " has its new volumes, but " + s.ExplainUnhealthy(m) + ". To begin again, run " + repair.ReplaceCommand(s, m).Quoted()
 	}

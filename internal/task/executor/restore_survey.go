@@ -125,6 +125,7 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 		data.Term, data.Index, data.Revision = c.RaftTerm.Value, c.RaftIndex.Value, c.Revision.Value
 		if found := (restore.Found{}); json.Unmarshal([]byte(m.Reader.Result), &found) == nil {
 			data.DataPath, data.WALPath, data.Origin = found.Layout.Data, found.Layout.WAL, truncate(found.Origin, 16)
+			data.IDFile, data.OtherFiles = found.Layout.IDFile, truncate(found.OtherFiles, 256)
 			data.Index, data.KnownIDs = max(data.Index, int64(found.Index)), knownIDs(&found)
 		}
 		data.Unapplied, data.Learner = max(0, data.Index-c.RaftAppliedIndex.Or(data.Index)), onlyTrue(c.Live.Value.Learner)
@@ -184,6 +185,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 		data.NeededSize = resource.NewQuantity(f.Needed, resource.BinarySI)
 	}
 	data.DataPath, data.WALPath, data.KnownIDs = f.Layout.Data, f.Layout.WAL, knownIDs(f)
+	data.IDFile, data.OtherFiles = f.Layout.IDFile, truncate(f.OtherFiles, 256)
 	if !f.Written.IsZero() {
 		data.WrittenAt = &metav1.Time{Time: f.Written}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -47,11 +48,15 @@ func (e *rollEngine) recordLayout(step step.Step, _ time.Time) {
 	l, _ := e.view.Layout(step.Member, step.Argument) // This step is chosen only if the directories are known.
 	to := memberBeingMoved(e.t).Join
 	to.DataDir, to.WALDir, to.User, to.Group = l.Data, l.WAL, int64(l.UID), int64(l.GID)
+	to.IDFile = l.IDFile
+	if warning := safety.WarnOfOtherFiles(l.OtherFiles); warning != "" && !slices.Contains(e.t.Status.Warnings, warning) {
+		e.t.Status.Warnings = append(e.t.Status.Warnings[:min(len(e.t.Status.Warnings), maxWarnings-1)], warning)
+	}
 }
 
 func (e *rollEngine) prepareVolumes(ctx context.Context, chosen step.Step) error {
 	j := memberBeingMoved(e.t).Join
-	layout := model.DataLayout{Data: j.DataDir, WAL: j.WALDir, UID: int(j.User), GID: int(j.Group)}
+	layout := model.DataLayout{Data: j.DataDir, WAL: j.WALDir, IDFile: j.IDFile, UID: int(j.User), GID: int(j.Group)}
 	job := model.JoinJob{Layout: layout, ClusterID: string(e.t.Status.ClusterID), MemberID: chosen.UID}
 	return e.joiner.PrepareVolumes(ctx, e.t, e.move(step.Step{Member: chosen.Member}), job)
 }

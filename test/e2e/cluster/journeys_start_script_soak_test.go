@@ -5,8 +5,10 @@ package cluster
 import (
 	"context"
 	"encoding/json"
+	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -171,4 +173,47 @@ func TestRestoreWithProvisionalEtcd(t *testing.T) {
 			wantKeys(t, j.Cluster, held)
 		})
 	}
+}
+
+// TestJourneyWithIDFile replaces a member and restores a cluster whose script fails without a file with the member's ID.
+func TestJourneyWithIDFile(t *testing.T) {
+	tier.In(t, tier.SoakShapes)
+	t.Parallel()
+	j := beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain}))
+	j.put("kept")
+	readIDs := func() map[string]string {
+		list, err := j.Client(t).MemberList(t.Context())
+		e2e.NoError(t, err)
+		ids := map[string]string{}
+		for _, m := range list.Members {
+			ids[m.Name] = strconv.FormatUint(m.ID, 16)
+		}
+		return ids
+	}
+	wantIDFiles := func() {
+		t.Helper()
+		j.wantKey("kept")
+		for pod, id := range readIDs() {
+			if got := j.kubectl("logs", pod, "-c", "recover"); got != id {
+				t.Errorf("the script of %s has read the ID %q, want %s", pod, got, id)
+			}
+		}
+	}
+	save := "touch /data/joined"
+	for pod, id := range readIDs() {
+		save += "; [ $HOSTNAME != " + pod + " ] || echo " + id + " >/data/member_id"
+	}
+	for _, script := range []string{save, "cat /data/member_id"} {
+		j.addInitScript(script)
+		j.kubectl("rollout", "status", j.Ref, "--timeout=5m")
+	}
+
+	j.run("replace "+j.Pods()[1]+taskFlags, 0, "will lack etcd-data/joined")
+	wantIDFiles()
+
+	file := filepath.Join(t.TempDir(), "snapshot.db")
+	j.run("snapshot "+j.Ref+" --to "+file+" "+e2e.Patiently, 0)
+	j.stop()
+	j.run("restore "+j.Ref+" --yes --timeout=10m --allow-data-loss --from "+file, 0, "will lack etcd-data/joined", "needs a quorum")
+	wantIDFiles()
 }

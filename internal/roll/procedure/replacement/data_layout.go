@@ -1,6 +1,7 @@
 package replacement
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -44,7 +45,7 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 	}
 	switch own := m.Locator; {
 	case own.Found:
-		return recordLayout(s, m, m)
+		return cmp.Or(locateIDFile(s, m, peers), recordLayout(s, m, m))
 	case mustLocateAlone(s, m):
 		return locateAlone(s, m)
 	case slices.ContainsFunc(peers, func(o *view.Member) bool { return o.Locator.Exists }):
@@ -75,6 +76,21 @@ func locateData(s *state.State, m *view.Member) *decision.Decision {
 		}
 	}
 	return recordLayout(s, m, peers[0])
+}
+
+// locateIDFile reads a peer's volumes if a script starts the member, and the member's own volumes have no file with its ID. That file may be what
+// the member lacks. It returns nil if there is nothing to read, or if the peer's locator has ended or takes too long.
+func locateIDFile(s *state.State, m *view.Member, peers []*view.Member) *decision.Decision {
+	if own := m.Locator; !own.Declared.MayNeedFiles || own.Layout.IDFile != "" || len(peers) == 0 || mustLocateAlone(s, m) {
+		return nil
+	}
+	switch peer := peers[0]; {
+	case !peer.Locator.Exists:
+		return startLocator(m, peer)
+	case !peer.Locator.Ended && s.Now.Sub(m.Record.LastStepAt) < ownVolumeTimeout:
+		return awaitLocator(peer)
+	}
+	return nil
 }
 
 // mustLocateAlone reports whether only one pod at a time can mount a volume. Locator.Exclusive says so, based on the PVC, its volume or a

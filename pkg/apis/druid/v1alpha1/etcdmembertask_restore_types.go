@@ -333,6 +333,14 @@ type RestoreData struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	WALPath string `json:"walPath,omitempty"`
+	// idFile is the file that contains only the member's ID, in the same form as dataPath. Many start scripts keep such a file.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	IDFile string `json:"idFile,omitempty"`
+	// otherFiles names the remaining files on the volumes that are not etcd's.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	OtherFiles string `json:"otherFiles,omitempty"`
 	// voters lists the voters that are recorded in the data.
 	// +optional
 	// +listType=atomic

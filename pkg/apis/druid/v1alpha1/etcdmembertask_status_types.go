@@ -307,6 +307,11 @@ type TaskJoin struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	WALDir string `json:"walDir,omitempty"`
+	// idFile is the file in which a start script keeps the member's ID, in the same form as dataDir. The task writes the new ID to that file.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	IDFile string `json:"idFile,omitempty"`
 	// user is the ID of the user who owns dataDir and walDir. Defaults to root.
 	// +optional
 	// +kubebuilder:validation:Minimum=1

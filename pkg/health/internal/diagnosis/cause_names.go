@@ -37,6 +37,7 @@ const (
 	DataLost                 = "DataLost"
 	NotAdded                 = "NotAdded"
 	MemberIDLost             = "MemberIDLost"
+	IDFileMissing            = "IDFileMissing"
 	OtherCluster             = "OtherCluster"
 	JoinRefused              = "JoinRefused"
 	WrongPassword            = "WrongPassword"

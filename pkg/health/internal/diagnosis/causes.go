@@ -179,8 +179,12 @@ func KnownCauses() []Cause {
 			"member data is missing, and the member list differs from --initial-cluster", Unusable,
 		},
 		{
-			MemberIDLost, `bad member ID arg|member_id: No such file|Error: etcdserver: member not found`,
+			MemberIDLost, `bad member ID arg|/bitnami/\S*member_id: No such file|Error: etcdserver: member not found`,
 			"the start script cannot find the member ID", Unusable,
+		},
+		{
+			IDFileMissing, `([^\s']*(?i:member[-_.]?id|[/._-]id)(?:\.txt)?)'?: No such file`,
+			"the start script cannot find the file with the member ID", 0,
 		},
 		{
 			OtherCluster, `cluster ID mismatch`,

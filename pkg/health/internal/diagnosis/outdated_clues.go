@@ -90,7 +90,7 @@ func (dg *Diagnoser) isStillListed(m model.Member) bool {
 
 // startCauses are the causes that no longer apply once etcd runs. Start scripts also log such errors, and then continue.
 var startCauses = []string{
-	WrongArchitecture, CommandMissing, UnknownFlag, VariableMissing, VolumeReadOnly, PermissionDenied, MemberIDLost, JoinRefused, NoSnapshot, BadSetting,
+	WrongArchitecture, CommandMissing, UnknownFlag, VariableMissing, VolumeReadOnly, PermissionDenied, MemberIDLost, IDFileMissing, JoinRefused, NoSnapshot, BadSetting,
 	DataLocked, AddressInUse,
 }
 

@@ -76,8 +76,10 @@ func (fx *Fixes) table() map[string]fix {
 		diagnosis.DataLost:      fx.dataFixes.provideNewData,
 		diagnosis.NotAdded:      fx.initialCluster.fixUnmatchedList,
 		diagnosis.MemberIDLost:  fx.dataFixes.provideNewData,
-		diagnosis.OtherCluster:  fx.dataFixes.fixSplit,
-		diagnosis.JoinRefused:   fx.dataFixes.clearMemberList,
+		diagnosis.IDFileMissing: fx.failingPods.fixInTemplate("keep the data, which is not the cause. Correct the start script so that etcd starts without $1, " +
+			"or write the member's ID to that file"),
+		diagnosis.OtherCluster: fx.dataFixes.fixSplit,
+		diagnosis.JoinRefused:  fx.dataFixes.clearMemberList,
 		diagnosis.WrongPassword: fixByText("put the root password that etcd still uses back into the Secret. " +
 			"A 'helm upgrade' may have generated a new password. Keep the data"),
 		diagnosis.NoUser: fixByText("give the pod the root password that etcd uses (chart value auth.rbac.rootPassword), or run 'etcdctl " +
