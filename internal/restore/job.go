@@ -24,6 +24,9 @@ func ArchiveDirOf(index int) string {
 	return ArchiveDir + "-" + strconv.Itoa(index)
 }
 
+// RoleSource labels the worker that builds the new data. Only that worker accepts a snapshot file.
+const RoleSource = "source"
+
 // FetchedFile is the name of a link to the copy of a snapshot that was read as the snapshot's owner.
 const FetchedFile = ".fetched"
 

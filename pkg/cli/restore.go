@@ -21,6 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -392,7 +393,7 @@ func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) e
 		return err
 	}
 	defer o.reportActivity("sending " + o.restore.file)()
-	selector := v1alpha1.LabelRestoreOf + "=" + string(t.UID)
+	selector := v1alpha1.LabelRestoreOf + "=" + string(t.UID) + "," + v1alpha1.LabelRestoreRole + "=" + restore.RoleSource
 	for {
 		pods, err := o.client.Resource(corev1.SchemeGroupVersion.WithResource("pods")).Namespace(t.Namespace).List(ctx,
 			metav1.ListOptions{LabelSelector: selector})

@@ -34,7 +34,7 @@ const (
 	roleSurvey = "survey"
 	roleCheck  = "check"
 	roleTrial  = "trial"
-	roleSource = "source"
+	roleSource = restore.RoleSource
 	roleTarget = "target"
 	roleVolume = "volume"
 	// roleArchive marks the temporary PVC of an archive.
