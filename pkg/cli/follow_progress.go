@@ -57,8 +57,6 @@ type taskFollower struct {
 	// printedCauses lists the causes of waiting that were already printed, with their numbers removed. The list is reset when another step or
 	// phase is printed.
 	printedCauses []string
-	// warnings are the task's warnings so far. They are nil until the task has begun.
-	warnings []string
 	// warned is true after the warning that no controller picks the task up. failure is the last read error.
 	warned  bool
 	failure string
@@ -172,7 +170,6 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 		}
 		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpTimeout, w.watch.adviseCheck("runs and watches namespace "+t.Namespace), instead)
 	}
-	w.printLateWarnings(t)
 	if w.redraw {
 		w.drawPage(t)
 		return
@@ -180,19 +177,6 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 	w.logChanges(t)
 	w.heartbeat(t)
 	w.last = t
-}
-
-// printLateWarnings prints what a task finds after its first step, such as the files on a volume. The plan has shown the earlier warnings.
-func (w *taskFollower) printLateWarnings(t *v1alpha1.EtcdMemberTask) {
-	for _, warning := range t.Status.Warnings {
-		if w.warnings != nil && !slices.Contains(w.warnings, warning) {
-			w.clear()
-			w.printf("warning: %s", warning)
-		}
-	}
-	if t.Status.StartedAt != nil {
-		w.warnings = append([]string{}, t.Status.Warnings...)
-	}
 }
 
 const (

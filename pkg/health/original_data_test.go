@@ -147,7 +147,8 @@ func TestSurvivorOrArchive(t *testing.T) {
 		archive   model.Archive
 		want, not string
 	}{
-		"archived on request":        {model.Archive{}, "--from archive=old", "file="},
+		"archived on request":        {model.Archive{Recorded: true}, "--from archive=old", "file="},
+		"retained by its class":      {model.Archive{}, "may be in archive old", "--from"},
 		"left by an earlier release": {model.Archive{MemberID: "a1"}, "may be in archive old", "--from"},
 		"of a replaced member":       {model.Archive{MemberID: "a1", Replaced: true}, "plan restore sts/main", "archive old"},
 		"known only from a task":     {model.Archive{State: model.ArchiveUnknown}, "may be in archive old", "--from"},

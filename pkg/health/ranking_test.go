@@ -134,7 +134,7 @@ func TestWhatCounts(t *testing.T) {
 		"a failed restoration": {byPods(1, endsWith(0, 1, ""), restoration("Failed", "unexpected EOF")), Unhealthy, "restoration failed: unexpected EOF", "DataRestored"},
 		"an empty start":       {byPods(1, restoration("Succeeded", "99 revisions are lost")), Degraded, "Critical DataRestored", "may have"},
 		"a restore since": {
-			byPods(1, restoration("Succeeded", "99 revisions are lost"), claim(0, func(c *model.Claim) { c.RestoredBy, c.Created = "r", now })), Healthy, "has restored", "lost",
+			byPods(1, restoration("Succeeded", "99 revisions are lost"), claim(0, func(c *model.Claim) { c.RestoredBy, c.Created = "r", now })), Healthy, "has replaced the volumes", "lost",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

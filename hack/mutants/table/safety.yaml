@@ -17,8 +17,8 @@ mutants:
 - rule: 4
   description: the archives of a cluster that has started again without data are pruned
   file: internal/safety/data.go
-  old: 'want.revision > h.Revision'
-  new: 'want.revision > h.Revision+1'
+  old: 'recorded(h.ClusterID, h.Revision)'
+  new: 'recorded(h.ClusterID, h.Revision+1)'
   tests:
   - {package: ./internal/safety, run: '^TestPruneArchive$'}
 - rule: 7
@@ -157,7 +157,7 @@ mutants:
 - rule: 17
   description: the archive of another cluster ID is pruned
   file: internal/safety/data.go
-  old: 'h.ClusterID != want.clusterID'
+  old: 'history.AreDifferent(want.clusterID, h.ClusterID)'
   new: 'false'
   tests:
   - {package: ./internal/safety, run: '^TestPruneArchive$'}

@@ -61,7 +61,8 @@ func findScriptFiles(root string, p datadir.Paths) (idFile, others string) {
 func isFileOfEtcdOrTask(path string, p datadir.Paths) bool {
 	dir, name := filepath.Dir(path), filepath.Base(path)
 	isOfTask := slices.Contains([]string{tokenFile, ReportedFile, receivedFile}, name) || strings.HasPrefix(name, ".etcdmember")
-	return isOfTask || dir == filepath.Dir(databaseIn(p.Data)) || (dir == p.WALDir() && (strings.Contains(name, ".wal") || filepath.Ext(name) == ".tmp"))
+	isOfWAL := dir == p.WALDir() && (strings.Contains(name, ".wal") || filepath.Ext(name) == ".tmp")
+	return isOfTask || isOfWAL || dir == filepath.Dir(databaseIn(p.Data))
 }
 
 // nameFiles lists as many names as fit into maxScriptText, and counts the rest.
