@@ -48,8 +48,11 @@ func isOfReplacedMember(c *model.Cluster, a model.Archive) bool {
 }
 
 // predatesRestore reports whether the user has restored the cluster since the archive was made. PVCs, EtcdMembers and other archives can each
-// show a restore, and any of them may be lost.
+// show a restore, and any of them may be lost. After an unfinished restore, the archives may have the only data.
 func predatesRestore(c *model.Cluster, own []model.Archive, a model.Archive) bool {
+	if c.Set.Value.UnfinishedRestore != "" {
+		return false
+	}
 	for i := range c.Members {
 		claim, r := c.Members[i].Claim.Value, c.Members[i].Restoration
 		// A copy of a restored volume has the annotation too, but is younger than the restore.

@@ -71,3 +71,15 @@ func TestIsWorkVolume(t *testing.T) {
 		}
 	}
 }
+
+// A start script has erased the restored data, so the volume from before the restore has the only copy.
+func TestArchiveOfUnfinishedRestore(t *testing.T) {
+	for unfinished, want := range map[string]int{"": 0, "restore": 1} {
+		c := &model.Cluster{Members: []model.Member{{Name: "main-0"}}}
+		c.Members[0].Claim.Value.RestoredBy, c.Set.Value.UnfinishedRestore = "restore", unfinished
+		old := model.Archive{Name: "old", Member: "main-0", Task: "restore", State: model.ArchiveKept}
+		if got := safety.ArchiveCandidates(c, []model.Archive{old}, func(*model.Member) bool { return false }); len(got) != want {
+			t.Errorf("with the unfinished restore %q, got the candidates %v", unfinished, got)
+		}
+	}
+}

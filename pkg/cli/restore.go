@@ -356,8 +356,10 @@ func (o *restoreOptions) reportUnchanged(t *v1alpha1.EtcdMemberTask) {
 	if !o.isStopped || o.restore.target.name != "" {
 		return
 	}
-	next := "Do not scale the cluster up yourself, because a start script can change the data. To start the members with their own data, run " +
-		advice.Plugin("restore").For(task.Key(t)).Quoted()
+	next := "Do not scale the cluster up yourself, because a start script can change the data"
+	if t.Spec.Config.Restore.Source != v1alpha1.RestoreFromSurvivor { // Otherwise this is the command that has just ended.
+		next += ". To start the members with their own data, run " + advice.Plugin("restore").For(task.Key(t)).Quoted()
+	}
 	if task.Key(t).Kind == model.KindEtcd {
 		next = "If you have hibernated a working cluster and do not want to restore, set the replicas of the Etcd resource again"
 	} else if !restart.MayHaveQuorum(t.Status.Restore) {
