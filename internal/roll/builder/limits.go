@@ -11,6 +11,11 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// IsSubjectToLimits reports whether the limits of the namespace can deny the task, because the task creates or expands PVCs.
+func IsSubjectToLimits(v *view.View) bool {
+	return v.Task.Type == view.RollVolumes || v.Task.Type == view.Replace
+}
+
 // ExplainLimits says which limits of the namespace deny the task's PVCs. It returns an empty string if no such limit is known.
 func ExplainLimits(limits safety.Limits, v *view.View, c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask) string {
 	s := procedure.NewState(v)

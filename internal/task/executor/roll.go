@@ -48,7 +48,7 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (de
 	if hasGivenUp(t) {
 		return e.nextCleanupStep(engine.ListDuties(e.view, c.Key.Name)), nil
 	}
-	d, err := e.decideWithImages(ctx, e.decideAfterTrying(ctx))
+	d, err := e.decideWithImages(ctx, e.decideAfterTrying(ctx, w))
 	if err != nil {
 		return d, err
 	}

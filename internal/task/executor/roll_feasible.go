@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/preflight"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
@@ -25,7 +26,7 @@ import (
 // being refused (safety rule 13).
 
 // decideAfterTrying is like engine.Decide, but tries all planned steps as dry runs before the task begins.
-func (e *rollEngine) decideAfterTrying(ctx context.Context) decision.Decision {
+func (e *rollEngine) decideAfterTrying(ctx context.Context, w *model.Workload) decision.Decision {
 	d := engine.Decide(e.view)
 	if d.Kind != decision.KindAct || e.view.Task.Begun {
 		return d
@@ -34,8 +35,21 @@ func (e *rollEngine) decideAfterTrying(ctx context.Context) decision.Decision {
 	if end.Kind == decision.KindRefuse && end.NeedsPerson {
 		return end
 	}
-	e.view.Tried = obstacleOf(e.reader.try(ctx, e.c, e.t, steps, e.view.Membership.Leader))
+	if why := e.explainLimits(ctx, w); why != "" {
+		e.view.Tried = view.Obstacle{Reason: v1alpha1.TaskReasonDenied, Message: why}
+	} else {
+		e.view.Tried = obstacleOf(e.reader.try(ctx, e.c, e.t, steps, e.view.Membership.Leader))
+	}
 	return engine.Decide(e.view)
+}
+
+// explainLimits says which limits of the namespace deny the task's PVCs, or returns an empty string. A dry run cannot show that a quota suffices
+// for the first member but not for the last.
+func (e *rollEngine) explainLimits(ctx context.Context, w *model.Workload) string {
+	if !builder.IsSubjectToLimits(&e.view) {
+		return ""
+	}
+	return builder.ExplainLimits(e.copyTester.readLimits(ctx, e.t.Namespace), &e.view, e.c, w, e.t)
 }
 
 // obstacleOf converts an error into a failed precondition. It returns the zero value if the error may be temporary.

@@ -88,6 +88,16 @@ func TestDefaultMethodIsTried(t *testing.T) {
 	}
 }
 
+// TestQuotaIsCheckedFirst checks that a task which no command has planned is rejected if its PVCs exceed a quota.
+func TestQuotaIsCheckedFirst(t *testing.T) {
+	a := newAbleToCopy(t)
+	a.task.Spec.Config.RollVolumes.Method, a.limits = v1alpha1.RollByCopy, storageQuota("1800Mi")
+	a.finish(a.executor(), v1alpha1.TaskRejected)
+	if message := a.task.Status.Message; !strings.Contains(message, "Raise that limit to at least 2Gi") {
+		t.Errorf("the task says: %s", message)
+	}
+}
+
 // TestMethodIsFixedByTheFirstStep checks that a task waits for the trial of the agent, and keeps its method afterwards.
 func TestMethodIsFixedByTheFirstStep(t *testing.T) {
 	for want, later := range map[v1alpha1.VolumeMethod]model.ImageTrial{v1alpha1.VolumesCopied: {Failure: "cannot pull"}, v1alpha1.VolumesReplaced: {}} {

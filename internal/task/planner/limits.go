@@ -14,7 +14,7 @@ import (
 // applyLimits says which limits of the namespace deny the task's PVCs. It returns an empty string if no such limit is known. If the limits deny a
 // copy and the members may rejoin, applyLimits first changes v to that method, as the controller will.
 func (p Planner) applyLimits(ctx context.Context, v *view.View, c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask) string {
-	if p.ReadLimits == nil || w == nil || (v.Task.Type != view.RollVolumes && v.Task.Type != view.Replace) {
+	if p.ReadLimits == nil || w == nil || !builder.IsSubjectToLimits(v) {
 		return ""
 	}
 	limits := p.ReadLimits(ctx, c.Key.Namespace)

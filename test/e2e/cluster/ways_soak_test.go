@@ -60,6 +60,12 @@ func TestThreeWays(t *testing.T) {
 		r.plugin(t, "move-leader", "main", "--to=main-2", "--yes", e2e.Patiently).Contains(t, 0)
 		return r
 	}
+	withQuota := func(t *testing.T) *rollingCluster {
+		r := plain(t)
+		r.lab.Kubectl(t, "create", "quota", "storage", "-n", r.namespace(), "--hard=requests.storage=2300Mi")
+		r.lab.Kubectl(t, "wait", "quota/storage", "-n", r.namespace(), `--for=jsonpath={.status.used.requests\.storage}=1536Mi`, "--timeout=2m")
+		return r
+	}
 	all, shrink := []string{"main-0", "main-1", "main-2"}, map[string]string{"size": "320Mi", "soak": "1s"}
 
 	for name, situation := range map[string]e2e.Situation{
@@ -70,6 +76,10 @@ func TestThreeWays(t *testing.T) {
 		"one member": {
 			Members: all[1:2], Settings: shrink, Arrange: arrange("512Mi 512Mi 320Mi 512Mi", plain),
 			Says: []string{"PVC data-main-1 requests 512Mi now", "Afterwards: leave the manifest as it is until you have also rolled main-0 and main-2"},
+		},
+		"a quota that suffices for one member": {
+			Members: all, Settings: map[string]string{"size": "640Mi"}, Arrange: arrange("512Mi 512Mi 512Mi 512Mi", withQuota),
+			Code: 3, Says: []string{"Raise that limit to at least 2432Mi"}, NoTask: map[e2e.Way]string{e2e.ByCommand: "the plan refuses before a task exists"},
 		},
 		"an abort": {
 			Members: all, Settings: map[string]string{"size": "640Mi", "soak": "20s", "method": "Rejoin"}, Arrange: arrange("640Mi 640Mi 512Mi 512Mi", withAgents),
