@@ -4,11 +4,13 @@ import (
 	"context"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -16,7 +18,15 @@ import (
 // decides with its own permissions.
 func (w *actionFollower) showPlan(ctx context.Context, t request.Target, settings *v1alpha1.RollVolumes) {
 	defer w.missing.forget() // The action needs none of the plan's permissions.
-	p, err := w.planRoll(ctx, t, settings)
+	o := newTaskOptions(w.Factory, newRollVolumesType())
+	o.flags, o.live.MemberTimeout = w.flags, etcd.DefaultTimeout
+	o.memberNames, o.config = request.Names(t.Members), v1alpha1.TaskConfig{RollVolumes: settings.DeepCopy()}
+	p, err := o.planQuietly(ctx, t.Cluster)
+	for _, g := range o.missingGrants {
+		if len(g.Commands) > 0 {
+			w.printMessage(w.ErrOut, "warning: "+g.Lack+". To grant this permission, have an administrator run: "+strings.Join(g.Commands, " && "))
+		}
+	}
 	switch {
 	case err != nil:
 		w.results.Printf("There is no plan, because the cluster could not be read: %v", err)
@@ -29,20 +39,19 @@ func (w *actionFollower) showPlan(ctx context.Context, t request.Target, setting
 	}
 }
 
-func (o *actOptions) planRoll(ctx context.Context, t request.Target, settings *v1alpha1.RollVolumes) (printer.TaskPlan, error) {
+// planQuietly plans without the warnings of a narrow role, which do not concern an action.
+func (o *taskOptions) planQuietly(ctx context.Context, cluster model.Key) (printer.TaskPlan, error) {
 	defer func(w io.Writer) { o.ErrOut = w }(o.ErrOut)
-	o.ErrOut = io.Discard // A narrow role causes warnings that do not concern the action.
-	p := newTaskOptions(o.Factory, newRollVolumesType())
-	p.flags, p.live.MemberTimeout = o.flags, etcd.DefaultTimeout
-	p.memberNames, p.config = request.Names(t.Members), v1alpha1.TaskConfig{RollVolumes: settings.DeepCopy()}
-	if err := p.completeCluster(t.Cluster.Argument()); err != nil {
+	o.ErrOut = io.Discard
+	if err := o.completeCluster(cluster.Argument()); err != nil {
 		return printer.TaskPlan{}, err
 	}
-	c, err := p.cluster(ctx)
+	c, err := o.cluster(ctx)
 	if err != nil {
 		return printer.TaskPlan{}, err
 	}
-	return p.planner.Plan(ctx, c, p.request())
+	o.missingGrants = o.findMissingGrants(ctx, c)
+	return o.planner.Plan(ctx, c, o.request())
 }
 
 // printTaskWarnings prints the warnings that the controller has found and the plan has not shown, while the user can still abort the task.

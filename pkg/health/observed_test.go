@@ -95,7 +95,10 @@ func TestObservedFirst(t *testing.T) {
 			})), "node node-1", "replace sts/main main-1", "restore",
 		},
 		"a restore runs": {druid(3, each(noPod, 0, 1, 2), task("restore", "RebuildTargets")), "task/t is restoring", "do not change anything", "find out why"},
-		"a roll runs":    {byPods(3, noPod(1), task("rollPods", "EvictPod main-1")), "main-1: task/t has stopped the member", "rollout status task/t", "find out why"},
+		"a restore starts the members": {
+			byPods(3, hangs(0, refused), each(noPod, 1, 2), task("restore", "StartMembers")), "task/t is restoring", "do not change anything", "firewalls",
+		},
+		"a roll runs": {byPods(3, noPod(1), task("rollPods", "EvictPod main-1")), "main-1: task/t has stopped the member", "rollout status task/t", "find out why"},
 		"certificates have expired": {
 			asked(3, allSilent, atEndpoints, live(0, func(l *model.Live) {
 				l.Certificates = []model.Certificate{{Use: model.PeerCertificate, NotAfter: now.Add(-time.Hour), File: "peer.crt"}}

@@ -36,7 +36,8 @@ func TestSchedule(t *testing.T) {
 			for _, f := range report.Findings {
 				if f.Code == BackupStale || f.Code == BackupMissing {
 					code = f.Code
-					if f.Message != tc.message || !strings.Contains(f.Advice, "-n ns") {
+					namesEvents := strings.Contains(f.Advice, "reason=FailedCreate")
+					if f.Message != tc.message || !strings.Contains(f.Advice, "-n ns") || namesEvents == s.Suspended {
 						t.Errorf("%q, next: %q", f.Message, f.Advice)
 					}
 				}

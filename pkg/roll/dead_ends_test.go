@@ -1,6 +1,8 @@
 package roll_test
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -78,5 +80,13 @@ func TestReplaceBesideOnlyVoter(t *testing.T) {
 	}
 	if steps, end := roll.Plan(roll.NewView(o.c, o.w, o.t, now)); end.Kind != roll.Done {
 		t.Errorf("%d steps, and then %+v", len(steps), end)
+	}
+
+	// One voter does not show whether the number in its directory is an ordinal.
+	o.w.Locators = map[string]model.Locator{"main-0": {Exists: true, Ended: true, Found: true, Layout: model.DataLayout{Data: "data/etcd0"}}}
+	steps, end := roll.Plan(roll.NewView(o.c, o.w, o.t, now))
+	isRecorded := slices.ContainsFunc(steps, func(s roll.Step) bool { return s.Name == roll.RecordLayout })
+	if isRecorded || end.Kind == roll.Done || !strings.Contains(fmt.Sprint(steps, end), "declare etcd's directories") {
+		t.Errorf("with uncertain directories: %v, and then %+v", steps, end)
 	}
 }

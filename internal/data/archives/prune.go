@@ -78,6 +78,9 @@ func Keep(a model.Archive, volumes map[string]model.Archive, owner Owner, before
 	case owner.Verdict == "" && owner.NamespaceGone:
 		owner.Heir.Gone = true
 	case owner.Verdict == "":
+		if objection := safety.PruneArchive(a, volumes, safety.Heir{Gone: true}); objection != nil {
+			return objection.Message
+		}
 		return "the cluster is missing; --deleted-namespaces deletes the archive if its namespace is gone"
 	case owner.Verdict != health.Healthy:
 		return "the cluster is " + string(owner.Verdict)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -48,6 +49,7 @@ func TestKeep(t *testing.T) {
 		{nil, healthy, ""},
 		{nil, Owner{NamespaceGone: true}, ""},
 		{nil, Owner{}, "the cluster is missing; --deleted-namespaces deletes the archive if its namespace is gone"},
+		{func(a *model.Archive) { a.NoSuccessor = v1alpha1.ArchiveInterrupted }, Owner{}, "the task ended before all volumes were changed"},
 		{nil, Owner{Verdict: health.Degraded}, "the cluster is Degraded"},
 		{nil, Owner{Verdict: health.Hibernated}, "the cluster is Hibernated"},
 		{nil, Owner{Verdict: health.Healthy, Busy: true}, "the cluster has an unfinished task"},

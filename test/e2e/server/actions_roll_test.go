@@ -106,7 +106,13 @@ func TestActionsWithoutEtcd(t *testing.T) {
 		})
 		run(t, "act archive main --yes").Contains(t, 2, "requires the verb archive", "--clusterrole=etcdmember-operator-restricted --user=job")
 		run(t, "act step-down main-0").Contains(t, 2, "confirm with --yes")
-		run(t, "act hold main --dry-run=client").Contains(t, 0, "main-2 patched (dry run)") // There is no quorum to lose.
+		// There is no quorum to lose. Neither command needs the permissions that its check or its plan lacks.
+		for _, command := range []string{"act hold main", "act roll-volume main --renew"} {
+			r := run(t, command+" --dry-run=client")
+			if r.Contains(t, 0, "main-2 patched (dry run)"); strings.Contains(r.Stderr, "create role") {
+				t.Errorf("%s asks for more permissions:\n%s", command, r.Stderr)
+			}
+		}
 		run(t, "act verify main-7").Contains(t, 2, "no EtcdMember in namespace command has the name main-7")
 		if m := s.memberOf(t, "command", "main-0"); m.Spec.Action != nil {
 			t.Fatalf("a dry run or a refused command has set %+v", m.Spec.Action)

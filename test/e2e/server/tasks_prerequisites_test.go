@@ -98,6 +98,7 @@ func testSecretGrant(t *testing.T, s *apiServer) {
 	if !strings.Contains(said, warning) || len(commands) != 2 {
 		t.Fatal(said)
 	}
+	s.plugin(t, "act", "roll-volume", "main", "--renew", "--dry-run=client", "-n", ns).Contains(t, 0, warning, commands[0][1], commands[1][1])
 	for _, command := range commands {
 		s.kubectl(t, t.TempDir(), strings.Fields(command[1])...).Contains(t, 0, "created")
 	}

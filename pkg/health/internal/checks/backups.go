@@ -108,6 +108,8 @@ func (ck *Checker) checkSnapshotSchedule() {
 	if remedy.LocateSnapshots(s) == "" {
 		see = advice.Do("find the CronJob's last pod, and read that pod's log", ck.advisor.Commands.Kubectl("get jobs,pods").Pipe(advice.Program("grep", s.CronJob)))
 	}
+	see = see.Then(advice.Do("if there is no recent pod, look for a quota or a policy in the Events",
+		ck.advisor.Commands.Kubectl("get events --field-selector=reason=FailedCreate")))
 	if s.Last.IsZero() {
 		ck.found.Add(finding.BackupMissing, finding.Warning, "", fmt.Sprintf("there is no snapshot: CronJob %s has saved none in %s", s.CronJob, phrase.Age(ck.Now, s.Created)), see)
 		return

@@ -125,10 +125,20 @@ func (rv *reviser) adviseOnRestore() {
 		stopped := slices.Contains([]finding.Code{finding.QuorumLost, finding.QuorumUnknown, finding.PodMissing, finding.MembersMissing, finding.ReplicasDiffer}, f.Code)
 		// A lost node can block the restore too, so the user still needs the advice about the node.
 		interferes := f.Code != finding.NodeLost && f.Steps.Has(advice.DiscardsData|advice.StartsCluster)
-		if stopped || interferes {
+		// The members start at different times, so the first ones cannot reach their peers.
+		m := rv.Cluster.Member(f.Subject)
+		awaitsPeers := m != nil && f.IsMemberFailure() && rv.diagnoser.Diagnose(*m).Name == diagnosis.PeersUnreachable && rv.hasSilentPeer(*m)
+		if stopped || interferes || awaitsPeers {
 			rv.findings[i].Steps = advice.Do("do not change anything. The restore stops the members, and starts them again. To follow the restore", rv.advisor.Commands.Plugin("rollout status", "task/"+t.Name))
 		}
 	}
+}
+
+// hasSilentPeer reports whether another member is down for a reason other than its connections, which explains why m cannot reach that member.
+func (rv *reviser) hasSilentPeer(m model.Member) bool {
+	return rv.HasMember(func(other model.Member) bool {
+		return other.Name != m.Name && other.PodState.Value.Ready != "True" && rv.diagnoser.Diagnose(other).Name != diagnosis.PeersUnreachable
+	})
 }
 
 // adviseOnRoll overrides advice to repair the member on which a task makes progress. That member passes through states that would otherwise
