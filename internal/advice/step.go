@@ -27,6 +27,8 @@ const (
 	Refers
 	// RemovesMember means that the step removes an entry from the member list. DiscardsData implies this effect.
 	RemovesMember
+	// IsAlternative means that the user chooses between this step and the previous one, so neither may be shown alone.
+	IsAlternative
 )
 
 // Step is one action that the user is advised to take.

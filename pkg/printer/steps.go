@@ -72,7 +72,7 @@ func writeAdvice(b *strings.Builder, text string, steps advice.Steps, width int)
 const uncutLines = 3
 
 // shortAdvice cuts long advice after the first step with commands, and refers to the finding's page for the rest. Advice without commands
-// and numbered procedures are never cut. Advice is also printed in full if the cut would hide a prohibition.
+// and numbered procedures are never cut. Advice is also printed in full if the cut would hide a prohibition or an alternative.
 func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 	first := slices.IndexFunc(steps, func(s advice.Step) bool { return len(s.Commands) > 0 })
 	if first < 0 || first == len(steps)-1 {
@@ -80,7 +80,7 @@ func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 	}
 	fits := strings.Count(wrap(nextPrefix, nextIndent, steps.String(), lineWidth), "\n") <= uncutLines
 	isNumbered := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
-	if fits || isNumbered || slices.ContainsFunc(steps[first+1:], hasProhibition) {
+	if fits || isNumbered || steps.Has(advice.IsAlternative) || slices.ContainsFunc(steps[first+1:], hasProhibition) {
 		return steps
 	}
 	return steps[:first+1].Do("more steps follow", advice.Plugin("explain", string(code)))

@@ -45,6 +45,14 @@ func TestShortAdvice(t *testing.T) {
 	}
 }
 
+// TestAlternativeIsPrinted checks that long advice never shows only one of two choices.
+func TestAlternativeIsPrinted(t *testing.T) {
+	steps := advice.Do("undo", advice.Kubectl("a")).Do(strings.Repeat("or finish ", 40), advice.Kubectl("b")).That(advice.IsAlternative)
+	if got := shortAdvice(steps, "VolumeNotAsWanted").String(); got != steps.String() {
+		t.Errorf("got %s", got)
+	}
+}
+
 // TestClosingProhibitionIsPrinted checks that long advice does not lose a prohibition at its end.
 func TestClosingProhibitionIsPrinted(t *testing.T) {
 	const prohibition = "Do not delete any other pod"

@@ -81,7 +81,8 @@ func (ck *Checker) checkClaimSpecs() {
 		if !classDiffers {
 			c.StorageClass = class
 		}
-		next = next.Then(ck.rollVolumes("or give all members the same kind of volume as "+other.Name, flagsFor(c.Requested, c.StorageClass)))
+		alternative := ck.rollVolumes("or give all members the same kind of volume as "+other.Name, flagsFor(c.Requested, c.StorageClass))
+		next = next.Then(alternative.That(advice.IsAlternative))
 	}
 	if ck.IsSizeRefused() {
 		next = nil // ReconcileFailed has the advice.
