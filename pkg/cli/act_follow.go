@@ -47,8 +47,9 @@ type actionFollower struct {
 	lastChange time.Time
 	// warning is the last warning, which is not repeated.
 	warning string
-	// shownWarnings are the warnings of plans and tasks that were printed, and warnedTasks are the tasks whose warnings were read.
-	shownWarnings, warnedTasks []string
+	shown   shownWarnings
+	// warnedTasks are the tasks whose warnings were read.
+	warnedTasks []string
 }
 
 func (w *actionFollower) add(m *v1alpha1.EtcdMember) {

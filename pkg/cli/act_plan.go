@@ -32,7 +32,7 @@ func (w *actionFollower) showPlan(ctx context.Context, t request.Target, setting
 		w.results.Printf("There is no plan, because the cluster could not be read: %v", err)
 	case p.Summary != nil:
 		_, _ = io.WriteString(w.ErrOut, planSummary(p, printer.Width(w.ErrOut), w.route()))
-		w.shownWarnings = append(w.shownWarnings, p.Notes...)
+		w.shown.add(p.Notes)
 	case !p.Nothing():
 		w.results.Printf("There is no plan, and the controller decides when the action is due. As far as your role can see now: %s", p.End)
 		w.printWarnings(p.Notes)
@@ -69,10 +69,7 @@ func (w *actionFollower) printTaskWarnings(ctx context.Context) {
 }
 
 func (w *actionFollower) printWarnings(warnings []string) {
-	for _, text := range warnings {
-		if !slices.Contains(w.shownWarnings, text) {
-			w.shownWarnings = append(w.shownWarnings, text)
-			w.printMessage(w.ErrOut, "warning: "+text)
-		}
+	for _, text := range w.shown.add(warnings) {
+		w.printMessage(w.ErrOut, "warning: "+text)
 	}
 }

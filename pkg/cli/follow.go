@@ -31,6 +31,8 @@ type followOptions struct {
 	onGiveUp func(context.Context, *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask
 	// last is the most recently printed state of the task. A command that calls follow several times continues from this state.
 	last *v1alpha1.EtcdMemberTask
+	// warnings is nil unless the command prints the task's warnings.
+	warnings *shownWarnings
 }
 
 func (o *followOptions) addFlags(fs *pflag.FlagSet) {
@@ -85,7 +87,7 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		w.last = o.last
 	}
 	defer func() { o.last = w.last }()
-	w.redraw, w.wide, w.watch.find = canRedraw(f.ErrOut), o.wide, f.findController
+	w.redraw, w.wide, w.warnings, w.watch.find = canRedraw(f.ErrOut), o.wide, o.warnings, f.findController
 	t, err := w.follow(limited, t, until)
 	seen := t
 	if err != nil && t != nil && limited.Err() != nil && o.onGiveUp != nil {

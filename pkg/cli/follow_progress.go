@@ -40,8 +40,9 @@ type taskFollower struct {
 	client dynamic.ResourceInterface
 	redraw bool
 	// wide prints every step and every wait.
-	wide  bool
-	watch controllerWatch
+	wide     bool
+	watch    controllerWatch
+	warnings *shownWarnings
 	// lastAttended is when a controller was last known to have read the current spec, or when following started.
 	lastAttended time.Time
 	// last is the most recently printed state of the task. drawn is the number of lines on the terminal.
@@ -169,6 +170,10 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 				advice.Kubectl("delete etcdmembertasks", t.Name).In(t.Namespace))
 		}
 		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpTimeout, w.watch.adviseCheck("runs and watches namespace "+t.Namespace), instead)
+	}
+	for _, text := range w.warnings.add(t.Status.Warnings) {
+		w.clear()
+		w.printf("warning: %s", text)
 	}
 	if w.redraw {
 		w.drawPage(t)

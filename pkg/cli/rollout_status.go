@@ -67,6 +67,7 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	o.warnings = &shownWarnings{} // Nobody has seen a plan if the task comes from an action or a manifest.
 	for o.wait && !t.Status.Phase.Finished() {
 		if t, err = o.follow(ctx, o.Factory, o.client, o.results, t, isFinished); err != nil {
 			return err
@@ -78,7 +79,7 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 			}
 		}
 	}
-	for _, warning := range t.Status.Warnings { // Nobody has seen a plan if the task comes from an action or a manifest.
+	for _, warning := range o.warnings.add(t.Status.Warnings) {
 		o.printMessage(o.ErrOut, "warning: "+warning)
 	}
 	if t.Status.Phase.Finished() {

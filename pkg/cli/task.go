@@ -259,6 +259,8 @@ func (o *taskCommand) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	o.followOptions.warnings = &shownWarnings{}
+	o.followOptions.warnings.add(p.Notes)
 	return o.followToEnd(ctx, o.Factory, o.client, o.results, t)
 }
 

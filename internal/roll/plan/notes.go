@@ -126,12 +126,18 @@ func noteReplacementPods(s *state.State) []string {
 	distinct := func(all []string) string {
 		return strings.Join(slices.Compact(slices.Sorted(slices.Values(all))), "; ")
 	}
+	if !isPlan(s) {
+		unchecked = nil // The step that stops a member says what the controller has not checked.
+	}
 	return []string{
 		advice.Prefixed("a member that restarts gets these changes: ", distinct(changes)),
 		advice.Prefixed("not checked for the replacement pods, unless the controller can run the check: ", distinct(unchecked)),
 		noteStartupCheck(scanned),
 	}
 }
+
+// isPlan reports whether the task does not exist yet. The facts were then read with the user's permissions, and the controller may have more.
+func isPlan(s *state.State) bool { return s.Task.Created.IsZero() }
 
 // harmlessScan is the size of a database that a member scans within an election timeout. With a cold page cache, the slowest measured scan has read
 // 20 MiB a second.
@@ -210,6 +216,9 @@ func noteCrowdedNode(s *state.State) string {
 func noteUnreadNodes(s *state.State) string {
 	if s.Find(func(m *view.Member) bool { return m.Restart.NodesUnread }) == nil {
 		return ""
+	}
+	if !isPlan(s) {
+		return "the controller cannot read nodes or volumes, and has not checked that a node fits each member's replacement pod"
 	}
 	return "nodes or volumes could not be read, so only the controller checks that a node fits each member's replacement pod"
 }
