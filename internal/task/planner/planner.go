@@ -159,7 +159,7 @@ func assumeClasses(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTa
 		}
 	}
 	for _, name := range names {
-		classes[name] = model.StorageClass{Name: name}
+		classes[name] = model.StorageClass{Name: name, Default: true} // Any class may be the one that a template without a class gets.
 	}
 	w.Classes = model.Known(classes, model.SourceWorkload, time.Time{})
 	return true

@@ -5,6 +5,7 @@ package cluster
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -79,7 +80,7 @@ func TestThreeWays(t *testing.T) {
 		},
 		"a quota that suffices for one member": {
 			Members: all, Settings: map[string]string{"size": "640Mi"}, Arrange: arrange("512Mi 512Mi 512Mi 512Mi", withQuota),
-			Code: 3, Says: []string{"Raise that limit to at least 2432Mi"}, NoTask: map[e2e.Way]string{e2e.ByCommand: "the plan refuses before a task exists"},
+			Code: 3, Says: []string{"Raise that limit to at least 2432Mi"},
 		},
 		"an abort": {
 			Members: all, Settings: map[string]string{"size": "640Mi", "soak": "20s", "method": "Rejoin"}, Arrange: arrange("640Mi 640Mi 512Mi 512Mi", withAgents),
@@ -95,7 +96,7 @@ func TestThreeWays(t *testing.T) {
 func TestTrialOnOneMember(t *testing.T) {
 	tier.In(t, tier.SoakRolls)
 	t.Parallel()
-	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard})
+	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard, StorageCapacity: "448Mi"})
 	j := r.startJob(t, "etcdmember-actor", "etcdmember-operator-restricted")
 	sizes := func() string {
 		return r.lab.Kubectl(t, "get", "etcds,statefulsets,pvc", "-n", j.namespace, "-o", "jsonpath={..spec.storageCapacity} {..spec.resources.requests.storage}")
@@ -158,8 +159,10 @@ func TestRepairHeldMembers(t *testing.T) {
 	r.plugin(t, "roll-volumes", "main", "--renew", "--yes").Contains(t, 3, "act clear main-2")
 	repair("replace main-2 --soak=1s", "act clear main-2")
 
+	file := filepath.Join(t.TempDir(), "main.db")
+	r.plugin(t, "snapshot", "main", "--to", file, e2e.Patiently).Contains(t, 0)
 	j.run(t, "act hold main --allow-downtime --yes").Contains(t, 0)
-	repair("restore main --from member=main-0 --allow-data-loss", "act clear main-0 main-1 main-2")
+	repair("restore main --allow-data-loss --from file="+file, "act clear main-0 main-1 main-2")
 }
 
 // TestReplaceBesideOnlyVoter repairs a cluster in which a preStop hook has removed two members whose PVCs were deleted.

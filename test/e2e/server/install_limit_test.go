@@ -75,7 +75,7 @@ func TestLimitedInstallation(t *testing.T) {
 			t.Errorf("a warning about a namespace that enforces a level: %s", r.Stderr)
 		}
 		// Only the namespace that has left the limit loses its grant and its conditions.
-		s.run(t, "get roles,rolebindings -A --field-selector=metadata.name=etcdmember-controller-tls -o jsonpath={..namespace}").Want(t, 0, "a a "+controllerSystem, "")
+		s.run(t, "get roles,rolebindings -A --field-selector=metadata.name=etcdmember-controller-tls -o jsonpath={..metadata.namespace}").Want(t, 0, "a a", "")
 		s.run(t, "get etcdmembers -A --field-selector=metadata.name=main-0 -o", `jsonpath={..conditions[?(@.type=="ClusterReady")].status}`).Want(t, 0, "True Unknown", "")
 		s.run(t, "get secret pull -n other").Contains(t, 0)
 		s.run(t, "get secret pull -n a -o jsonpath={.metadata.ownerReferences[*].name}").Want(t, 0, "etcdmember-controller-volumes", "")
