@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+
 	rollplan "github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -26,12 +28,13 @@ func TestPartialRoll(t *testing.T) {
 		// steps are the steps that change the workload's settings. text is a part of the warnings or of the advice.
 		steps, text string
 	}{
-		"a StatefulSet":   {func(*observed) {}, "", trial + "10Gi in class slow"},
-		"an Etcd":         {druid, "", trial + "10Gi"},
-		"a kept template": {func(o *observed) { request(o).KeepTemplate = new(true) }, "", trial + "10Gi"},
-		"an earlier note": {func(o *observed) { o.c.ClaimIntent.Size = 8 * gi }, "", trial + "8Gi"},
-		"another class":   {func(o *observed) { druid(o); request(o).StorageClassName = "fast" }, "", trial + "10Gi in class fast"},
-		"a rejoin":        {func(o *observed) { request(o).Method = v1alpha1.RollByRejoin }, "", trial},
+		"a StatefulSet":                {func(*observed) {}, "", trial + "10Gi in class slow"},
+		"an Etcd":                      {druid, "", trial + "10Gi"},
+		"a kept template":              {func(o *observed) { request(o).KeepTemplate = new(true) }, "", trial + "10Gi"},
+		"an earlier note":              {func(o *observed) { o.c.ClaimIntent.Size = 8 * gi }, "", trial + "8Gi"},
+		"another class":                {func(o *observed) { druid(o); request(o).StorageClassName = "fast" }, "", trial + "10Gi in class fast"},
+		"a size that the WAL may fill": {func(o *observed) { druid(o); request(o).Size = new(resource.MustParse("384Mi")) }, "", trial + "10Gi"},
+		"a rejoin":                     {func(o *observed) { request(o).Method = v1alpha1.RollByRejoin }, "", trial},
 
 		"the last member":                 {othersDone, "CreateSet", "set storage: 5Gi"},
 		"the last member of an Etcd":      {func(o *observed) { druid(o); othersDone(o) }, "SetCapacity CreateSet", "set storageCapacity: 5Gi"},

@@ -67,6 +67,8 @@ func explainUncertainVolumes(s *state.State, m *view.Member) string {
 	switch r := &m.Restart; {
 	case r.NoNodeForOld != "", r.OtherNode != "", m.Unmountable != "":
 		return m.Name + " has to leave its node"
+	case s.Storage.Partial:
+		return "" // A rejoin would change the templates for all members, whereas a copy that fails changes nothing.
 	case r.NodesUnread && !s.Task.Created.IsZero(): // A plan has the user's permissions, and the controller may have more.
 		return "the controller lacks permission to read the node or the volumes of " + m.Name
 	case s.Storage.Static, m.OtherDriver && !m.Attachable:
