@@ -96,8 +96,10 @@ func (s Situation) Try(t *testing.T) {
 // request runs one way to its end. The task is nil if none was created.
 func (s Situation) request(t *testing.T, site Site, way Way) (Result, *v1alpha1.EtcdMemberTask) {
 	earlier := site.tasks(t)
-	args := []string{"roll-volumes", "main"}
+	var args []string
 	switch way {
+	case ByCommand:
+		args = []string{"roll-volumes", "main"}
 	case ByAction:
 		args = []string{"act", "roll-volume"}
 	case ByManifest:

@@ -162,6 +162,7 @@ func TestRepairHeldMembers(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "main.db")
 	r.plugin(t, "snapshot", "main", "--to", file, e2e.Patiently).Contains(t, 0)
 	j.run(t, "act hold main --allow-downtime --yes").Contains(t, 0)
+	r.life.expectRestored()
 	repair("restore main --allow-data-loss --from file="+file, "act clear main-0 main-1 main-2")
 }
 
