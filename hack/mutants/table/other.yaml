@@ -414,6 +414,13 @@ mutants:
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
 - rule: 13
+  description: a task that no command has planned begins although a quota is too small
+  file: internal/task/executor/roll_feasible.go
+  old: 'if !builder.IsSubjectToLimits(&e.view) {'
+  new: 'if true {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestQuotaIsCheckedFirst$'}
+- rule: 13
   description: an obstacle to pulling an image is waited for
   file: internal/kube/worker/start.go
   old: 'now.Sub(since) > StartRetriedFor'

@@ -154,7 +154,8 @@ func ensureMemberHasSoaked(s *state.State, m *view.Member) *decision.Decision {
 // isRollingUpdatePending reports whether the StatefulSet's controller may replace pods as soon as the task no longer prevents that (rule 15).
 func isRollingUpdatePending(s *state.State) bool {
 	w := &s.Workload
-	return ((w.RollingUpdate || w.StrategyHeld) && s.HasOutdatedPod()) || (w.Suspended && !w.DruidIdle)
+	replacesPods, awaitsDruid := w.RollingUpdate || w.StrategyHeld, w.Suspended && !w.DruidIdle
+	return (replacesPods && s.HasOutdatedPod()) || awaitsDruid
 }
 
 // checkMemberReachesPeers requires that the followers are connected to each other. A read only proves the connection to the leader, so members with
