@@ -5,6 +5,7 @@ package cluster
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -60,6 +61,12 @@ func TestThreeWays(t *testing.T) {
 		r.plugin(t, "move-leader", "main", "--to=main-2", "--yes", e2e.Patiently).Contains(t, 0)
 		return r
 	}
+	withQuota := func(t *testing.T) *rollingCluster {
+		r := plain(t)
+		r.lab.Kubectl(t, "create", "quota", "storage", "-n", r.namespace(), "--hard=requests.storage=2300Mi")
+		r.lab.Kubectl(t, "wait", "quota/storage", "-n", r.namespace(), `--for=jsonpath={.status.used.requests\.storage}=1536Mi`, "--timeout=2m")
+		return r
+	}
 	all, shrink := []string{"main-0", "main-1", "main-2"}, map[string]string{"size": "320Mi", "soak": "1s"}
 
 	for name, situation := range map[string]e2e.Situation{
@@ -70,6 +77,10 @@ func TestThreeWays(t *testing.T) {
 		"one member": {
 			Members: all[1:2], Settings: shrink, Arrange: arrange("512Mi 512Mi 320Mi 512Mi", plain),
 			Says: []string{"PVC data-main-1 requests 512Mi now", "Afterwards: leave the manifest as it is until you have also rolled main-0 and main-2"},
+		},
+		"a quota that suffices for one member": {
+			Members: all, Settings: map[string]string{"size": "640Mi"}, Arrange: arrange("512Mi 512Mi 512Mi 512Mi", withQuota),
+			Code: 3, Says: []string{"Raise that limit to at least 2432Mi"},
 		},
 		"an abort": {
 			Members: all, Settings: map[string]string{"size": "640Mi", "soak": "20s", "method": "Rejoin"}, Arrange: arrange("640Mi 640Mi 512Mi 512Mi", withAgents),
@@ -85,7 +96,7 @@ func TestThreeWays(t *testing.T) {
 func TestTrialOnOneMember(t *testing.T) {
 	tier.In(t, tier.SoakRolls)
 	t.Parallel()
-	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard})
+	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard, StorageCapacity: "448Mi"})
 	j := r.startJob(t, "etcdmember-actor", "etcdmember-operator-restricted")
 	sizes := func() string {
 		return r.lab.Kubectl(t, "get", "etcds,statefulsets,pvc", "-n", j.namespace, "-o", "jsonpath={..spec.storageCapacity} {..spec.resources.requests.storage}")
@@ -148,8 +159,11 @@ func TestRepairHeldMembers(t *testing.T) {
 	r.plugin(t, "roll-volumes", "main", "--renew", "--yes").Contains(t, 3, "act clear main-2")
 	repair("replace main-2 --soak=1s", "act clear main-2")
 
+	file := filepath.Join(t.TempDir(), "main.db")
+	r.plugin(t, "snapshot", "main", "--to", file, e2e.Patiently).Contains(t, 0)
 	j.run(t, "act hold main --allow-downtime --yes").Contains(t, 0)
-	repair("restore main --from member=main-0 --allow-data-loss", "act clear main-0 main-1 main-2")
+	r.life.expectRestored()
+	repair("restore main --allow-data-loss --from file="+file, "act clear main-0 main-1 main-2")
 }
 
 // TestReplaceBesideOnlyVoter repairs a cluster in which a preStop hook has removed two members whose PVCs were deleted.
