@@ -2200,6 +2200,12 @@ spec:
                     description: fromBackup is true if the task restores the backup
                       instead of a member's data.
                     type: boolean
+                  idleChecksum:
+                    description: |-
+                      idleChecksum identifies the StatefulSet's generation and the members' PVCs before the data was first read. The field is absent if
+                      members could run at that time. While the checksum matches, intact data is not read again, and counts as read after the stop.
+                    maxLength: 64
+                    type: string
                   made:
                     description: |-
                       made describes the restored data, and is recorded together with the new volumes. The field remains absent if the agent in the task's

@@ -52,6 +52,8 @@ type Set struct {
 	Exists                 bool
 	UID                    string
 	Replicas, FirstOrdinal int
+	// Generation counts the changes of the spec. ObservedGeneration is the last one that the StatefulSet controller has acted on.
+	Generation, ObservedGeneration int64
 	// Agent is true if the agent starts etcd in the pods.
 	Agent bool
 	// Ordered is true if a pod is created only after all pods with lower ordinals are ready.

@@ -53,6 +53,8 @@ type View struct {
 	LastProgress time.Time
 	// Data is the result of the latest survey.
 	Data []v1alpha1.RestoreData
+	// IdleAtSurvey is the IdleChecksum from before the first survey. It is empty if members may have run during that survey.
+	IdleAtSurvey string
 	// Archives lists the requested archive, and the archives that may have newer data than the members.
 	Archives []v1alpha1.RestoreArchive
 	// ArchivesUnlisted says why that list may be incomplete. It is empty if all archives could be listed.

@@ -1,8 +1,8 @@
 package decide
 
 import (
-	"strings"
 	"cmp"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"

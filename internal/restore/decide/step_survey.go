@@ -26,7 +26,7 @@ const (
 )
 
 // surveyData reads and records the data of every member, including surplus members. The survey after the stop ignores the results of the survey
-// before the stop.
+// before the stop, unless the data cannot have changed.
 func surveyData(v *restore.View, stopped bool) *decision.Decision {
 	var missing, done []string
 	complete := true
@@ -39,6 +39,8 @@ func surveyData(v *restore.View, stopped bool) *decision.Decision {
 		switch {
 		case nothingToRead || (!stopped && v.Live[m.Name].Answers && !mustReadVolumes(v, &m)):
 			done = append(done, m.Name) // There is nothing to read, or the member reports the state of its data.
+		case stopped && v.CanReuseSurvey(m.Name):
+			done = append(done, m.Name)
 		case !m.Reader.Exists:
 			missing = append(missing, m.Name)
 		default:

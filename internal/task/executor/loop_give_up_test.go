@@ -84,6 +84,7 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 		}
 	}
 	all["restore"], all["ordered restore"], all["start with the old data"] = newRestoreSim, newOrderedRestoreSim, newStartSim
+	all["restore of stopped members"] = newIdleSim
 	all["restore from a backup, with an older agent"] = func(t testing.TB) *sim {
 		s := newRestoreSim(t)
 		s.restore.hasOlderAgent = true

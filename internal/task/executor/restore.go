@@ -258,7 +258,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
 		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision
 		v.Made, v.Statement, v.ScaledToZero = st.Restore.Made, st.Restore.Statement, ptr.Deref(st.Restore.ScaledToZero, false)
-		v.Asked, v.Archives = st.Restore.AskedAt != nil, st.Restore.Archives
+		v.Asked, v.Archives, v.IdleAtSurvey = st.Restore.AskedAt != nil, st.Restore.Archives, st.Restore.IdleChecksum
 		if st.Restore.Replicas != nil {
 			v.StoppedReplicas = int(*st.Restore.Replicas)
 		}

@@ -23,6 +23,9 @@ import (
 // surveyData starts the pods that read the members' volumes. The first survey also starts the pods for every archive that may matter, so that all
 // volumes are attached at the same time.
 func (e *restoreEngine) surveyData(ctx context.Context, step step.Step) error {
+	if err := e.recordIdleChecksum(ctx, step); err != nil {
+		return err
+	}
 	err := e.restorer.SurveyData(ctx, e.c, e.t, strings.Split(step.Argument, ","))
 	if err != nil || len(e.view.Data) > 0 || e.view.Archive != "" || len(e.view.Archives) > 0 {
 		return err
@@ -34,6 +37,16 @@ func (e *restoreEngine) surveyData(ctx context.Context, step step.Step) error {
 		return err
 	}
 	return e.surveyArchives(ctx, step)
+}
+
+// recordIdleChecksum records that no member can run. The record counts only if it precedes every read of the data.
+func (e *restoreEngine) recordIdleChecksum(ctx context.Context, step step.Step) error {
+	hasRead := len(e.view.Data) > 0 || slices.ContainsFunc(e.view.All(), func(m restore.Member) bool { return m.Reader.Exists })
+	if hasRead || e.view.IdleChecksum() == e.view.IdleAtSurvey {
+		return nil
+	}
+	e.restoreStatus().IdleChecksum = e.view.IdleChecksum()
+	return e.saveStep(ctx, step)
 }
 
 // finishSurvey records the members' data. After the first survey, that data decides which archives matter.
@@ -61,6 +74,10 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 	for _, m := range e.view.All() {
 		before := restore.DataOf(r.Data, m.Name)
 		if before != nil && (!stopped || ptr.Deref(before.Stopped, false)) {
+			continue
+		}
+		if stopped && e.view.CanReuseSurvey(m.Name) {
+			before.Stopped = new(true)
 			continue
 		}
 		data, known := e.dataOf(m)

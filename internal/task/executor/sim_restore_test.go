@@ -259,6 +259,9 @@ func (r *simRestore) EndTrial(context.Context, *model.Cluster, *v1alpha1.EtcdMem
 func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string) error {
 	r.s.has(safety.StopsMember)
 	return r.s.call(func() error {
+		if r.Set.Replicas > 0 || !r.Set.Gated {
+			r.Set.Generation++
+		}
 		r.Set.Replicas, r.Set.Gated = 0, true
 		r.each(func(m *restore.Member) {
 			if r.s.retained[m.Claims[0].Volume] = true; !m.Pod.Lost { // No kubelet ends a pod on a lost node.

@@ -53,6 +53,11 @@ type TaskRestore struct {
 	// +listMapKey=member
 	// +kubebuilder:validation:MaxItems=15
 	Data []RestoreData `json:"data,omitempty"`
+	// idleChecksum identifies the StatefulSet's generation and the members' PVCs before the data was first read. The field is absent if
+	// members could run at that time. While the checksum matches, intact data is not read again, and counts as read after the stop.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	IdleChecksum string `json:"idleChecksum,omitempty"`
 	// archives lists the requested archive, and the archives that may have newer data than the members.
 	// +optional
 	// +listType=map
