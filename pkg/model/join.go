@@ -73,6 +73,8 @@ type Locator struct {
 	Message              string
 	// Lost says why the pod has ended without a result. Such a pod does not count as existing.
 	Lost string
+	// Attempts is how many locators the task has started on these volumes without progress.
+	Attempts int
 	// Exclusive is true if a locator cannot mount the volumes while the member's pod uses them.
 	Exclusive bool
 	// Declared is the layout according to the member's settings, which is available without a locator pod.

@@ -1,6 +1,7 @@
 package builder
 
 import (
+	"time"
 	"slices"
 	"strings"
 
@@ -49,6 +50,7 @@ func (b *viewBuilder) addJoinState() {
 	for i := range b.Members {
 		m := &b.Members[i]
 		m.Locator = b.objects.Locators[b.findObserved(m.Name).Pod]
+		m.Locator.Attempts = step.CountAttempts(b.task.Status.Steps, time.Time{}).On(step.LocateData, m.Name)
 		if m.Task && m.Listed == view.NotListed {
 			// The member was removed earlier, so there is no entry from which its peer URLs could be read.
 			m.Join.PeerURLs = b.derivePeerURLs(m)

@@ -136,7 +136,7 @@ func (b *viewBuilder) addCopyState(m *view.Member) {
 	if c := status.RecordOf(m.Name).Copy; c != nil && c.ProgressAt != nil {
 		copiedAt = c.ProgressAt.Time
 	}
-	m.Copy.Copier.Attempts = step.CountAttempts(status.Steps, copiedAt).Most(step.StartCopy, step.CompleteCopy, step.LocateData, step.PrepareVolumes)
+	m.Copy.Copier.Attempts = step.CountAttempts(status.Steps, copiedAt).Most(step.StartCopy, step.CompleteCopy, step.PrepareVolumes)
 	for i, s := range status.Steps {
 		if s.Member != m.Name {
 			continue

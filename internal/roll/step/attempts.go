@@ -44,6 +44,16 @@ func CountAttempts(records []v1alpha1.TaskStep, progressAt time.Time) Attempts {
 // Of returns the count of one step.
 func (a Attempts) Of(s Step) int { return a[attempt{s.Name, s.Member, cmp.Or(s.UID, s.Argument)}] }
 
+// On returns how often a step was taken on an object, for any member.
+func (a Attempts) On(name Name, object string) (sum int) {
+	for s, count := range a {
+		if s.name == name && s.object == object {
+			sum += count
+		}
+	}
+	return sum
+}
+
 // Most returns the highest count among the steps with these names.
 func (a Attempts) Most(names ...Name) (most int) {
 	for s, count := range a {

@@ -1,6 +1,7 @@
 package volumes
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -8,24 +9,39 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 )
 
-// LossOfCopier says why the pod that copies or prepares the member's volumes must be started again. It returns an empty string if no such pod was
-// lost.
-func LossOfCopier(m *view.Member) string {
-	if c := &m.Copy.Copier; c.UID != "" || c.Attempts == 0 {
-		return c.Lost
-	}
-	return step.Deleted
+// Loss describes the previous helper pods of a step.
+type Loss struct {
+	// Cause says why the last pod was lost. It is empty if no pod was lost.
+	Cause string
+	// Attempts is how many pods the task has started without progress.
+	Attempts int
 }
 
-// StartHelper completes the decision to start a helper pod. lost is why the previous pod was lost, and is empty if no pod was lost. After too many
-// losses, the result is the decision of abandon, unless the member is past its point of no return.
-func StartHelper(m *view.Member, start *decision.Decision, lost string, abandon func(*view.Member, string) *decision.Decision) *decision.Decision {
-	attempts := m.Copy.Copier.Attempts
-	switch {
-	case lost == "":
-		return start
-	case attempts >= step.MaxLosses && !m.Join.Committed:
-		return abandon(m, fmt.Sprintf("the helper pod was lost %d times without progress (%s)", attempts, lost))
+// LossOfCopier returns the loss of the pod that copies or prepares the member's volumes.
+func LossOfCopier(m *view.Member) Loss {
+	c := &m.Copy.Copier
+	if c.UID == "" && c.Attempts > 0 {
+		return Loss{step.Deleted, c.Attempts}
 	}
-	return decision.Act(start.Step, "%s. The previous helper pod was lost (%s)", start.Message, lost)
+	return Loss{c.Lost, c.Attempts}
+}
+
+// LossOfLocator returns the loss of the pod that reads the directories on a member's volumes. Call it only if no such pod exists.
+func LossOfLocator(on *view.Member) Loss {
+	if on.Locator.Attempts == 0 {
+		return Loss{}
+	}
+	return Loss{cmp.Or(on.Locator.Lost, step.Deleted), on.Locator.Attempts}
+}
+
+// StartHelper completes the decision to start a helper pod. After too many losses, the result is the decision of abandon, unless the member is past
+// its point of no return.
+func StartHelper(m *view.Member, start *decision.Decision, lost Loss, abandon func(*view.Member, string) *decision.Decision) *decision.Decision {
+	switch {
+	case lost.Cause == "":
+		return start
+	case lost.Attempts >= step.MaxLosses && !m.Join.Committed:
+		return abandon(m, fmt.Sprintf("the helper pod was lost %d times without progress (%s)", lost.Attempts, lost.Cause))
+	}
+	return decision.Act(start.Step, "%s. The previous helper pod was lost (%s)", start.Message, lost.Cause)
 }

@@ -131,12 +131,7 @@ func canMountVolumes(m *view.Member) bool {
 func startLocator(m, on *view.Member) *decision.Decision {
 	start := decision.Act(step.Step{Name: step.LocateData, Member: m.Name, Argument: on.Name},
 		"look up etcd's directories on the volumes of %s, and test the permission to change the member list", on.Name)
-	lost := on.Locator.Lost
-	// The first locator on a peer's volumes also follows an attempt, although no pod was lost.
-	if lost == "" && m.Copy.Copier.Attempts > 1 {
-		lost = step.Deleted
-	}
-	return volumes.StartHelper(m, start, lost, decision.AbandonReplacement)
+	return volumes.StartHelper(m, start, volumes.LossOfLocator(on), decision.AbandonReplacement)
 }
 
 func recordLayout(s *state.State, m, from *view.Member) *decision.Decision {
