@@ -45,8 +45,8 @@ func (l *Lab) AddHabit(t testing.TB, namespace string, habit Habit) {
 	l.Kubectl(t, "apply", "--server-side", "-f", filepath.Join(root, "test/lab/testdata/habits.yaml"))
 	l.Kubectl(t, "label", "namespace", namespace, "etcdmember.local/"+string(habit)+"=true")
 	var last error
-	if wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, time.Minute, true, func(ctx context.Context) (shows bool, _ error) {
-		shows, last = l.showsHabit(ctx, namespace, habit)
+	if wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, time.Minute, true, func(context.Context) (shows bool, _ error) {
+		shows, last = l.showsHabit(t.Context(), namespace, habit)
 		return shows, nil
 	}) != nil {
 		t.Fatalf("namespace %s does not show the habit %s. The last error was: %v", namespace, habit, last)
@@ -68,6 +68,10 @@ func (l *Lab) showsHabit(ctx context.Context, namespace string, habit Habit) (bo
 		Requests: corev1.ResourceList{corev1.ResourceEphemeralStorage: resource.MustParse("1Mi")},
 		Limits:   corev1.ResourceList{corev1.ResourceEphemeralStorage: resource.MustParse("1Gi")},
 	}}
+	helper.SecurityContext = &corev1.SecurityContext{ // The namespace may enforce Pod Security.
+		RunAsNonRoot: new(true), AllowPrivilegeEscalation: new(false), Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
+		SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
+	}
 	if habit != RequiredProbes { // The namespace may already require probes.
 		probe := &corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"true"}}}}
 		helper.LivenessProbe, helper.ReadinessProbe = probe, probe

@@ -3,12 +3,19 @@
 package cluster
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
 )
@@ -22,13 +29,13 @@ func TestEachHabit(t *testing.T) {
 			return beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: members}))
 		}
 		for _, habit := range allHabits {
-			t.Run(fmt.Sprintf("%s-%d", habit, members), func(t *testing.T) { begin(t).runTasksWith(habit) })
+			t.Run(fmt.Sprintf("%s-%d", habit, members), func(t *testing.T) { begin(t).runUndisturbed(habit) })
 		}
 		t.Run(fmt.Sprint("evictions-", members), func(t *testing.T) {
 			j := begin(t)
 			j.evictAtEachStep()
 			j.runTasksWith()
-			if !strings.Contains(j.kubectl("get", e2e.TasksCRD, "-o", "jsonpath={.items[*].status.steps[*].message}"), "was lost") {
+			if !j.reportsLoss() {
 				t.Error("no step says that a helper pod was lost")
 			}
 		})
@@ -61,4 +68,36 @@ func (j *journey) evictAtEachStep() {
 			}
 		}
 	})
+}
+
+// TestEvictedListener evicts only the pod to which the other pods of a restore's trial connect. The restore must not blame the network.
+func TestEvictedListener(t *testing.T) {
+	t.Parallel()
+	beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: 3})).restoreWithEvictedListener()
+}
+
+func (j *journey) restoreWithEvictedListener() {
+	pods := j.Lab.Client().CoreV1().Pods(j.Namespace)
+	trials, err := pods.Watch(j.t.Context(), metav1.ListOptions{LabelSelector: v1alpha1.LabelRestoreRole + "=trial"})
+	e2e.NoError(j.t, err)
+	evicted := make(chan error, 1)
+	go func() {
+		defer trials.Stop()
+		// The listener is created first. The next pod has the listener's address, and has not connected yet.
+		var listener string
+		for event := range trials.ResultChan() {
+			if pod, ok := event.Object.(*corev1.Pod); ok {
+				if listener = cmp.Or(listener, pod.Name); pod.Name != listener {
+					evicted <- pods.EvictV1(j.t.Context(), &policyv1.Eviction{
+						ObjectMeta: metav1.ObjectMeta{Namespace: j.Namespace, Name: listener}, DeleteOptions: metav1.NewDeleteOptions(0),
+					})
+					return
+				}
+			}
+		}
+		evicted <- errors.New("no pod was evicted")
+	}()
+	j.restoreFromOneVolume()
+	trials.Stop()
+	e2e.NoError(j.t, <-evicted)
 }

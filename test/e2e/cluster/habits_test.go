@@ -19,7 +19,22 @@ var allHabits = []lab.Habit{lab.AcceptingSidecar, lab.LoweredLimits, lab.Require
 func TestAllHabits(t *testing.T) {
 	tier.In(t, tier.Lab)
 	t.Parallel()
-	beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: 1})).runTasksWith(allHabits...)
+	beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: 1})).runUndisturbed(allHabits...)
+}
+
+// runUndisturbed is like runTasksWith, but no helper pod may be lost. A task repeats the work of such a pod, so its success proves less.
+func (j *journey) runUndisturbed(habits ...lab.Habit) {
+	j.runTasksWith(habits...)
+	if evictions := j.kubectl("get", "events", "--field-selector=reason=Evicted", "-o", "jsonpath={..message}"); evictions != "" {
+		j.t.Errorf("a kubelet has evicted pods: %s", evictions)
+	}
+	if j.reportsLoss() {
+		j.t.Error("a step says that a helper pod was lost")
+	}
+}
+
+func (j *journey) reportsLoss() bool {
+	return strings.Contains(j.kubectl("get", "events", "-o", "jsonpath={..message}"), "was lost")
 }
 
 // runTasksWith gives the namespace habits, and then runs every task that depends on helper pods.

@@ -19,6 +19,10 @@ spec:
       expression: >-
         [JSONPatch{op: "add", path: "/spec/containers/-", value: Object.spec.containers{
         name: "a-proxy", image: "etcdmember.local/pause:1", args: ["4143"],
+        securityContext: Object.spec.containers.securityContext{runAsNonRoot: true, runAsUser: 65532, allowPrivilegeEscalation: false,
+        capabilities: Object.spec.containers.securityContext.capabilities{drop: ["ALL"]},
+        seccompProfile: Object.spec.containers.securityContext.seccompProfile{type: "RuntimeDefault"}},
+        resources: Object.spec.containers.resources{requests: {"cpu": "20m", "memory": "64Mi"}, limits: {"memory": "64Mi"}},
         readinessProbe: Object.spec.containers.readinessProbe{periodSeconds: 1, tcpSocket: Object.spec.containers.readinessProbe.tcpSocket{port: 4143}},
         livenessProbe: Object.spec.containers.livenessProbe{tcpSocket: Object.spec.containers.livenessProbe.tcpSocket{port: 4143}}}}]
   # A mesh redirects the connections with the packet filter. Redirecting the probes has the same effect on the pod's status.
