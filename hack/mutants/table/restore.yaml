@@ -330,6 +330,41 @@ mutants:
   tests:
   - {package: ./internal/restore/decide, run: '^TestForcedAbortSuspendsDruidFirst$'}
 - rule: 12
+  description: an open port counts as a helper pod's result
+  file: internal/kube/worker/probes.go
+  old: 'case slices.ContainsFunc(pod.Status.InitContainerStatuses, isSupported):'
+  new: 'case false && slices.ContainsFunc(pod.Status.InitContainerStatuses, isSupported):'
+  tests:
+  - {package: ./internal/kube/worker, run: '^TestOnlyTheAgentStatesReadiness$'}
+- rule: 12
+  description: a terminating helper pod with an older agent counts as done
+  file: internal/kube/worker/probes.go
+  old: '*own.Started && pod.DeletionTimestamp == nil, false'
+  new: '*own.Started, false'
+  tests:
+  - {package: ./internal/kube/worker, run: '^TestOnlyTheAgentStatesReadiness$'}
+- rule: 12
+  description: a restore passes its point of no return without the helper pod's report
+  file: internal/restore/decide/phase_rebuilding.go
+  old: 'case !hasBuiltData(sender.Maker) ||'
+  new: 'case !sender.Maker.Ready ||'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestReadySenderWithoutReport$'}
+- rule: 12
+  description: a restore stops the members before a helper pod has reported an external source
+  file: internal/restore/decide/step_try_sender.go
+  old: 'case !hasBuiltData(sender.Maker):'
+  new: 'case !sender.Maker.Ready:'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestReadySenderWithoutReport$'}
+- rule: 12
+  description: a restore waits for a helper pod's report that cannot be read
+  file: internal/restore/restorepods/read.go
+  old: 'own.Stated && !w.Made.Source'
+  new: 'own.Stated && false'
+  tests:
+  - {package: ./internal/restore/restorepods, run: '^TestUnreadableReport$'}
+- rule: 12
   description: a restored member may be of another cluster
   file: internal/restore/decide/phase_verifying.go
   old: 'l.ClusterID != string(made.ClusterID)'
@@ -616,6 +651,20 @@ mutants:
   new: '(w.Failures > 0 || (false && hasIgnored))'
   tests:
   - {package: ./internal/restore/decide, run: '^TestTrialWorkerStays$'}
+- rule: 21
+  description: a survey is reused although the StatefulSet has changed
+  file: internal/restore/idle.go
+  old: ' && v.IdleAtSurvey == v.IdleChecksum()'
+  new: ''
+  tests:
+  - {package: ./internal/task/executor, run: '^TestSurveyIsReused$'}
+- rule: 21
+  description: a survey is reused although a pod still existed
+  file: internal/restore/idle.go
+  old: '|| hasPod ||'
+  new: '|| (false && hasPod) ||'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestSurveyIsReused$'}
 - rule: 21
   description: a restore forgets an archive that its own pod is reading
   file: internal/task/executor/restore_archives.go
