@@ -259,6 +259,9 @@ func (r *simRestore) EndTrial(context.Context, *model.Cluster, *v1alpha1.EtcdMem
 func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string) error {
 	r.s.has(safety.StopsMember)
 	return r.s.call(func() error {
+		if r.Set.Replicas > 0 || !r.Set.Gated {
+			r.Set.Generation++
+		}
 		r.Set.Replicas, r.Set.Gated = 0, true
 		r.each(func(m *restore.Member) {
 			if r.s.retained[m.Claims[0].Volume] = true; !m.Pod.Lost { // No kubelet ends a pod on a lost node.
@@ -302,8 +305,14 @@ func (r *simRestore) RetainRestored(context.Context, *model.Cluster, *v1alpha1.E
 	return r.s.call(func() error { return nil })
 }
 
-func (r *simRestore) PlaceVolumes(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
-	return r.s.call(func() error { c := &r.member(member).Claims[0]; c.Volume = c.NewVolume; return nil })
+// PlaceVolumes makes one call for each member, so that a crash can leave any number of the members placed.
+func (r *simRestore) PlaceVolumes(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, members ...string) error {
+	for _, member := range members {
+		if err := r.s.call(func() error { c := &r.member(member).Claims[0]; c.Volume = c.NewVolume; return nil }); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (r *simRestore) HoldUnplaced(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
