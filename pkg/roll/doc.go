@@ -21,7 +21,7 @@
 //   - engine has the sequence that all procedures share.
 //   - procedure chooses the procedure, and has a package for each.
 //   - cleanup, workload, restart and volumes have the steps that procedures share.
-//   - precondition has the table of all preconditions.
+//   - precondition has the lists of preconditions.
 //   - repair names the repair for a wait that needs a person.
 //   - state has the interface of a procedure, and the queries about the cluster.
 //   - decision, member, view, step, effect and etcdversion have the basic types and queries.

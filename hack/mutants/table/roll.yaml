@@ -24,8 +24,12 @@ mutants:
 - rule: 1
   description: a pod is not asked for where etcd is known to be sick
   file: internal/roll/precondition/evaluate.go
-  old: 'if d := r.check(s, m, chosen); d != nil {'
-  new: 'if d := r.check(s, m, chosen); d != nil && !(effects.Has(stops) && r.appliesTo&disruptions == disruptions && s.CountHealthyWithout(m) == s.CountHealthyVoters()) {'
+  old: |-
+    if d := c(s, m); d != nil {
+    			return d
+  new: |-
+    if d := c(s, m); d != nil && !(len(l) >= len(BeforeDeletingClaim) && m != nil && s.CountHealthyWithout(m) == s.CountHealthyVoters()) {
+    			return d
   tests:
   - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
@@ -360,8 +364,8 @@ mutants:
 - rule: 4
   description: a restart for growth runs any preStop hook
   file: internal/roll/precondition/guard.go
-  old: 'declared.Has(safety.StopsMember) || '
-  new: ''
+  old: 'declared.Has(safety.StopsMember) || ('
+  new: '('
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 4
@@ -465,8 +469,8 @@ mutants:
 - rule: 5
   description: the budget is not asked for where the file system wants a new pod
   file: internal/roll/procedure/expansion/procedure.go
-  old: 'if d := precondition.Check(s, effect.RestartsForResize, m); d != nil {'
-  new: 'if d := precondition.Check(s, effect.RestartsForResize, m); d != nil && s.Wanted < 3 {'
+  old: 'if d := precondition.BeforeResizeRestart.Check(s, m); d != nil {'
+  new: 'if d := precondition.BeforeResizeRestart.Check(s, m); d != nil && s.Wanted < 3 {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 5
@@ -817,8 +821,8 @@ mutants:
 - rule: 8
   description: data that differs is a success
   file: internal/roll/engine/finish.go
-  old: 'if d := precondition.Check(s, effect.FinishesTask, nil); d != nil {'
-  new: 'if d := precondition.Check(s, effect.FinishesTask, nil); d != nil && !s.Task.Compared {'
+  old: 'if d := precondition.BeforeFinishingTask.Check(s, nil); d != nil {'
+  new: 'if d := precondition.BeforeFinishingTask.Check(s, nil); d != nil && !s.Task.Compared {'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 8
@@ -831,8 +835,8 @@ mutants:
 - rule: 8
   description: the alarm of a corrupt member is disarmed while the data differs
   file: internal/roll/engine/finish.go
-  old: 'effect.FinishesTask, nil); d != nil'
-  new: 'effect.FinishesTask, nil); d != nil && !s.HasEffect(effect.RepairsMember|effect.CopiesVolumes|effect.ChangesImage|effect.Defragments)'
+  old: 'BeforeFinishingTask.Check(s, nil); d != nil'
+  new: 'BeforeFinishingTask.Check(s, nil); d != nil && !s.HasEffect(effect.RepairsMember|effect.CopiesVolumes|effect.ChangesImage|effect.Defragments)'
   tests:
   - {package: ./pkg/roll, run: '^TestPlanGolden$'}
 - rule: 9
@@ -1019,9 +1023,9 @@ mutants:
   - {package: ./pkg/roll, run: '^TestCopyExhaustive$'}
 - rule: 12
   description: a member is done that reaches only the leader
-  file: internal/roll/precondition/table.go
-  old: 'effect.FinishesMember, once(checkMemberReachesPeers)'
-  new: 'effect.None, once(checkMemberReachesPeers)'
+  file: internal/roll/precondition/lists.go
+  old: 'checkMemberReachesPeers,'
+  new: ''
   tests:
   - {package: ./pkg/roll, run: '^TestPeersReachEachOther$'}
 - rule: 13
@@ -1230,8 +1234,8 @@ mutants:
 - rule: 15
   description: gates are asked only in the plan
   file: internal/roll/precondition/guard.go
-  old: 'deriveEffects(s, d.Step, m)'
-  new: 'effect.None'
+  old: 'listOfStep(s, d.Step, m)'
+  new: 'List(nil)'
   tests:
   - {package: ./pkg/roll, run: '^TestGates'}
 - rule: 15
@@ -1271,9 +1275,9 @@ mutants:
   - {package: ./pkg/roll, run: '^TestTemplateUndoesNothing$'}
 - rule: 18
   description: the owner is noticed only after the members were moved
-  file: internal/roll/precondition/table.go
-  old: 'effect.AnyTask, once(checkOwnerAllowsTask)'
-  new: 'effect.None, once(checkOwnerAllowsTask)'
+  file: internal/roll/precondition/preflight.go
+  old: 'effect.AnyTask, checkOwnerAllowsTask'
+  new: 'effect.None, checkOwnerAllowsTask'
   tests:
   - {package: ./pkg/roll, run: '^TestGates'}
 - rule: 18
@@ -1416,3 +1420,10 @@ mutants:
   new: 'return wasDown || m.Serves || '
   tests:
   - {package: ./pkg/roll, run: '^TestMemberWithoutDataBlocksOtherChanges$'}
+- rule: 1
+  description: a new step that stops a member is not checked for quorum
+  file: internal/roll/precondition/guard.go
+  old: 'add(BeforeEviction, !isListed &&'
+  new: 'add(BeforeEviction, false &&'
+  tests:
+  - {package: ./internal/roll/precondition, run: '^TestEveryStopChecksTheQuorum$'}

@@ -44,7 +44,7 @@ func awaitStoppedMember(s *state.State) *decision.Decision {
 	if !guards || m == nil || !member.IsPodReplaced(m) {
 		return nil
 	}
-	return precondition.Check(s, effect.UnblocksRollouts, m)
+	return precondition.BeforeUnblockingRollouts.Check(s, m)
 }
 
 // DescribeLeftovers says what the task could not clean up, in sentences to append to a message.

@@ -120,7 +120,7 @@ func continueTask(s *state.State, m *view.Member) *decision.Decision {
 			return d
 		}
 	}
-	if d := precondition.Check(s, effect.ContinuesTask, nil); d != nil {
+	if d := precondition.WhileContinuing.Check(s, nil); d != nil {
 		return d
 	}
 	if d := precondition.Preflight(s); d != nil {
@@ -130,7 +130,7 @@ func continueTask(s *state.State, m *view.Member) *decision.Decision {
 		}
 		return d
 	}
-	if d := precondition.Check(s, effect.PreparesTask, nil); d != nil {
+	if d := precondition.BeforeFirstChange.Check(s, nil); d != nil {
 		return d
 	}
 	// unprepared stays set only if the preparation waits for a quorum that an expansion may restore. The members then come first, and the wait is

@@ -38,7 +38,7 @@ func finishTask(s *state.State) *decision.Decision {
 		}
 	}
 	if !s.Task.Compared && mustCompareLast(s) {
-		if d := precondition.Check(s, effect.ChangesHarmlessly, nil); d != nil {
+		if d := precondition.BeforeHarmlessChange.Check(s, nil); d != nil {
 			return d
 		}
 		if d := cleanup.NextStep(s); d != nil && workload.MayResumeDruidEarly(s) {
@@ -46,7 +46,7 @@ func finishTask(s *state.State) *decision.Decision {
 		}
 		return decision.Act(step.Step{Name: step.CompareHashes}, "compare the members' data hashes at one revision")
 	}
-	if d := precondition.Check(s, effect.FinishesTask, nil); d != nil {
+	if d := precondition.BeforeFinishingTask.Check(s, nil); d != nil {
 		return d
 	}
 	if d := s.Procedure.Conclude(s); d != nil {

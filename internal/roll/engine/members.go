@@ -24,7 +24,7 @@ func chooseNextMember(s *state.State) *decision.Decision {
 		if !s.IsAwaitingTurn(m) {
 			continue
 		}
-		if d := precondition.Check(s, effect.InspectsMember, m); d != nil {
+		if d := precondition.BeforeInspectingMember.Check(s, m); d != nil {
 			return d
 		}
 		// An unhealthy member with the newest template is not skipped, because the template may be the cause.
@@ -37,7 +37,7 @@ func chooseNextMember(s *state.State) *decision.Decision {
 	// A template that may be faulty must not reach another healthy member. A member that is down already may get the template, because stopping
 	// that member takes nothing from the quorum.
 	if s.HasEffect(effect.AppliesTemplate) && (len(queue) == 0 || s.CanBecomeLeader(queue[0])) {
-		if d := precondition.Check(s, effect.SpreadsTemplate, nil); d != nil {
+		if d := precondition.BeforeSpreadingTemplate.Check(s, nil); d != nil {
 			return d
 		}
 	}
@@ -59,7 +59,7 @@ func beginMember(s *state.State, m *view.Member) *decision.Decision {
 	if s.CanBeginAnyMember() && (m.Listed != view.NotListed || !s.Membership.Known) {
 		return begin
 	}
-	if d := precondition.Check(s, effect.BeginsMember, m); d != nil {
+	if d := precondition.BeforeBeginningMember.Check(s, m); d != nil {
 		return d
 	}
 	return begin
@@ -67,7 +67,7 @@ func beginMember(s *state.State, m *view.Member) *decision.Decision {
 
 // advanceMember asks the procedure for the next step of the member in progress.
 func advanceMember(s *state.State, m *view.Member) *decision.Decision {
-	if d := precondition.Check(s, effect.InspectsMember, m); d != nil {
+	if d := precondition.BeforeInspectingMember.Check(s, m); d != nil {
 		return d
 	}
 	return s.Procedure.Advance(s, m)

@@ -226,7 +226,7 @@ func noteUnreadNodes(s *state.State) string {
 	return "nodes or volumes could not be read, so only the controller checks that a node fits each member's replacement pod"
 }
 
-// noteRepairOnly announces the precondition ReplacementIsNeeded, which a plan cannot evaluate.
+// noteRepairOnly announces checkReplacementIsNeeded, which a plan cannot evaluate.
 func noteRepairOnly(s *state.State) string {
 	m := s.Find(func(m *view.Member) bool { return member.IsPending(m) && member.IsHealthyVoter(m) && !m.Corrupt })
 	if m == nil || engine.DescribeVersionDefect(s) == "" {
@@ -242,7 +242,7 @@ func noteOwnCluster(s *state.State) string {
 	return s.Membership.Alone + " has started a cluster of its own. What clients write to that cluster stays only on the old volume, which is kept"
 }
 
-// noteOriginalData announces a part of the precondition DataMayBeDiscarded, which a plan cannot evaluate.
+// noteOriginalData announces a part of checkDataMayBeDiscarded, which a plan cannot evaluate.
 func noteOriginalData(s *state.State) string {
 	m := s.Find(func(m *view.Member) bool { return member.IsPending(m) && m.MayHaveOriginalData })
 	if m == nil || s.Task.Type != view.Replace || s.Task.AllowDataLoss {

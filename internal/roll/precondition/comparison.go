@@ -29,7 +29,7 @@ func ensureDataIsComparedFirst(s *state.State, _ *view.Member) *decision.Decisio
 		return nil
 	}
 	// If the member cannot begin, a later check reports the cause, and the comparison would be wasted.
-	if m := s.FindCurrentOrNext(); m != nil && Check(s, effect.BeginsMember, m) == nil {
+	if m := s.FindCurrentOrNext(); m != nil && BeforeBeginningMember.Check(s, m) == nil {
 		return compareBeforeDiscard(m)
 	}
 	return nil
@@ -49,7 +49,7 @@ func ensureLeaderHasMajorityData(s *state.State, m *view.Member) *decision.Decis
 		// An old comparison is only repeated while the member serves, because a stopped member cannot report a hash.
 		return compareBeforeDiscard(m)
 	case len(c.Majority) == 0, leader == nil, leader == m, slices.Contains(c.Majority, leader.Name):
-		// No transfer is needed here. checkDataMayBeDiscarded handles a missing majority. Other rows wait for a leader, and move leadership away from
+		// No transfer is needed here. checkDataMayBeDiscarded handles a missing majority. Other checks wait for a leader, and move leadership away from
 		// m.
 		return nil
 	case leader.Serves && !slices.Contains(c.Differing, leader.Name):

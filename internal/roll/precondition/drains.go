@@ -20,7 +20,7 @@ func checkBudgetProtectsQuorum(s *state.State, _ *view.Member) *decision.Decisio
 	w := &s.Workload
 	switch {
 	case w.Set == view.SetUnknown || s.Wanted < 3:
-		// Another row reports an unread StatefulSet. With fewer than 3 members, no PDB could both allow an eviction and protect the quorum.
+		// Another check reports an unread StatefulSet. With fewer than 3 members, no PDB could both allow an eviction and protect the quorum.
 		return nil
 	case len(w.Budgets) == 0:
 		// ensureBudgetExists creates a PDB.

@@ -2,7 +2,6 @@ package precondition
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -34,8 +33,8 @@ func checkNodeIsFenced(s *state.State, m *view.Member) *decision.Decision {
 // ForceDeleteIfFenced returns the step that deletes a pod on a lost node, once the preconditions allow that step. Only the kubelet could end the pod
 // otherwise, and the StatefulSet creates no replacement until then.
 func ForceDeleteIfFenced(s *state.State, m *view.Member) *decision.Decision {
-	if d := Check(s, effect.ForceDeletesPod, m); d != nil {
-		// The same check refuses a new task (NodeIsFenced). Here the task is under way, and a refusal could leave the member half replaced.
+	if d := BeforeForcedDeletion.Check(s, m); d != nil {
+		// The same check refuses a new task. Here the task is under way, and a refusal could leave the member half replaced.
 		// The task waits instead, and continues when the node is fenced or comes back.
 		return decision.AsWait(d)
 	}

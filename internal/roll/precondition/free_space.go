@@ -63,7 +63,7 @@ func ensureFreeSpaceIsKnown(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonMeasuring,
 			"a pod is measuring the free space on the volume of %s%s", m.Name, advice.Prefixed(": ", p.Message))
 	}
-	if d := Check(s, effect.ChangesHarmlessly, m); d != nil {
+	if d := BeforeHarmlessChange.Check(s, m); d != nil {
 		return d
 	}
 	return decision.Act(step.Step{Name: step.MeasureVolume, Member: m.Name},

@@ -12,55 +12,68 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 )
 
-// The engine passes each step that a procedure chooses through Guard, so a procedure cannot forget these checks. They include quorum and
-// leadership for every eviction. Stop a member with restart.RemovePod, which also checks both before it deletes a pod that is not ready.
+// beforeDisruption names the list that checks the quorum before a step takes a member out of service. A step that disrupts or stops a member, and
+// that is missing here, gets BeforeEviction.
+var beforeDisruption = map[step.Name]List{
+	step.EvictPod:         BeforeEviction,
+	step.DeleteOnlyPod:    BeforeEviction,
+	step.ForceDeletePod:   BeforeForcedDeletion,
+	step.DeleteClaim:      BeforeDeletingClaim,
+	step.DefragmentMember: BeforeDefragmentation,
+	// These steps also apply to a member that is down, whose repair must not wait for a quorum. If the member runs, restart.RemovePod checks
+	// BeforeEviction, and the procedure checks BeforeEviction or BeforeLastPass before the hold.
+	step.DeletePod:  nil,
+	step.HoldMember: nil,
+}
 
-// Guard checks the step that has been chosen. It returns that step if all rows pass, and otherwise the decision of the failed row. A decision without
-// a step is returned unchanged.
+// Guard checks the step that has been chosen. It returns that step if all checks pass, and otherwise the failure. A decision without a step is
+// returned unchanged.
 //
-// A row can fail with a preparatory step, such as comparing data. That step replaces the chosen step, which the next decision chooses and checks
+// A check can fail with a preparatory step, such as comparing data. That step replaces the chosen step, which the next decision chooses and checks
 // again. Guard has three passes, so that the preparations happen in the reverse order:
 //
-//  1. The rows for the effects of the chosen step. Their preparatory steps have none of these effects, so this pass is not repeated.
-//  2. BudgetExists, because a preparatory step can be the task's first change.
-//  3. ImagesAreAvailable, because a missing image must refuse the task before any change, including the creation of the PDB.
+//  1. The lists of the chosen step. Their preparatory steps have no such lists, so this pass is not repeated.
+//  2. The PodDisruptionBudget, because a preparatory step can be the task's first change.
+//  3. The images, because a missing image must refuse the task before any change, including the creation of the PDB.
 func Guard(s *state.State, d *decision.Decision) *decision.Decision {
 	if d.Kind != decision.KindAct {
 		return d
 	}
 	m, isPlan := s.Member(d.Step.Member), s.Task.Created.IsZero()
-	if instead := Check(s, deriveEffects(s, d.Step, m), m); instead != nil {
+	if instead := listOfStep(s, d.Step, m).Check(s, m); instead != nil {
 		d = instead
 	} else if d.Step.Name.Disrupts() && !isPlan { // A plan lists skipped checks in its notes instead.
 		d = decision.Act(d.Step, "%s%s", d.Message, safety.Unchecked(m.Restart.Next))
 	}
 	if d.Kind == decision.KindAct && needsBudget(s, d.Step.Name) {
-		d = cmp.Or(Check(s, effect.NeedsBudget, nil), d)
+		d = cmp.Or(ensureBudgetExists(s, nil), d)
 	}
 	if d.Kind == decision.KindAct {
-		d = cmp.Or(findFirstFailure(s, effect.AnyStep, nil, d), d)
+		d = cmp.Or(checkImagesAreAvailable(s, d), d)
 	}
 	return d
 }
 
-// deriveEffects returns the effects of a step in the current state. BeginMember has the effects of the steps that will follow, so that the task does
+// listOfStep returns the preconditions of a step in the current state. BeginMember gets those of the steps that will follow, so that the task does
 // not begin a member that it cannot finish.
-func deriveEffects(s *state.State, chosen step.Step, m *view.Member) (effects effect.Set) {
-	add := func(e effect.Set, applies bool) {
+func listOfStep(s *state.State, chosen step.Step, m *view.Member) (all List) {
+	add := func(list List, applies bool) {
 		if applies {
-			effects |= e
+			all = append(all, list...)
 		}
 	}
 	declared, beginsMember := chosen.Effects, chosen.Name == step.BeginMember
-	add(effect.StopsMember, declared.Has(safety.StopsMember) || (beginsMember && s.HasEffect(effect.RestartsPods)))
+	own, isListed := beforeDisruption[chosen.Name]
+	add(own, isListed)
+	add(BeforeEviction, !isListed && (chosen.Name.Disrupts() || declared.Has(safety.StopsMember)))
+	add(BeforeStop, declared.Has(safety.StopsMember) || (beginsMember && s.HasEffect(effect.RestartsPods)))
 	// Past its point of no return, a member needs its new volume, and a failed check would only keep the member down.
-	add(effect.MakesVolume, declared.Has(safety.MakesVolume) && (m == nil || !s.IsPastPointOfNoReturn(m)))
-	add(effect.EvictsPod, chosen.Name == step.EvictPod || chosen.Name == step.DeleteOnlyPod)
-	add(effect.DeletesSet, declared.Has(safety.DeletesSet))
-	add(effect.ChangesPods, declared.Has(safety.ChangesPods))
-	add(effect.DiscardsData, willLeadToDiscard(s, chosen, m))
-	add(effect.CausesCatchUp, beginsMember && mayCauseCatchUp(s))
-	return effects
+	add(BeforeMakingVolume, declared.Has(safety.MakesVolume) && (m == nil || !s.IsPastPointOfNoReturn(m)))
+	add(BeforeDeletingSet, declared.Has(safety.DeletesSet))
+	add(BeforeChangingPods, declared.Has(safety.ChangesPods))
+	add(BeforeDiscardingData, willLeadToDiscard(s, chosen, m))
+	add(BeforeCatchUp, beginsMember && mayCauseCatchUp(s))
+	return all
 }
 
 // willLeadToDiscard reports whether a step discards a member's data, or starts to do so. Stopping the member counts, because a stopped member cannot

@@ -42,7 +42,7 @@ func checkMemberCanReturn(s *state.State, m *view.Member) *decision.Decision {
 }
 
 // checkStartKeepsData requires a healthy majority for a replacement pod whose start script would otherwise erase the data. That script uses
-// 'etcdctl endpoint health', which fails on every member during any alarm. Other rows wait for a majority, except for a member whose volume is full.
+// 'etcdctl endpoint health', which fails on every member during any alarm. Other checks wait for a majority, except for a member whose volume is full.
 func checkStartKeepsData(s *state.State, m *view.Member, next *model.NextPod) *safety.Objection {
 	if next == nil || s.Hibernated {
 		return nil

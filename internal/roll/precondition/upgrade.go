@@ -34,7 +34,7 @@ func checkNoMemberIsLeftBehind(s *state.State, m *view.Member) *decision.Decisio
 func checkTemplateCanChange(s *state.State, _ *view.Member) *decision.Decision {
 	switch {
 	case s.Workload.Set != view.SetPresent:
-		// The row OnlyTaskReplacesPods reports a missing StatefulSet.
+		// checkOnlyTaskReplacesPods reports a missing StatefulSet.
 		return nil
 	case s.Workload.Template.Repository != "":
 		// An image runs with access to etcd's data and keys, so choosing an arbitrary image needs a permission of its own.
@@ -71,7 +71,7 @@ func checkUpgradePathExists(s *state.State, m *view.Member) *decision.Decision {
 func checkVersionDistance(s *state.State, m *view.Member) *decision.Decision {
 	switch {
 	case !m.Wanted || !m.Answers:
-		// The row HealthyForUpgrade waits for a member that does not respond.
+		// checkHealthyForUpgrade waits for a member that does not respond.
 		return nil
 	case m.Version == "":
 		return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonVersionNotKnown, "%s does not report its version", m.Name)

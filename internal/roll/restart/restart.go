@@ -17,7 +17,7 @@ import (
 // RemovePod evicts the member's pod, or deletes the pod if it is not ready. An eviction counts against the PodDisruptionBudget, so a drain cannot take
 // a second member (rule 5).
 func RemovePod(s *state.State, m *view.Member) *decision.Decision {
-	if d := precondition.Check(s, effect.EvictsPod, m); d != nil {
+	if d := precondition.BeforeEviction.Check(s, m); d != nil {
 		return d
 	}
 	if m.Pod.Ready && isEvictionImpossible(s) {
@@ -55,7 +55,7 @@ func FinishMember(s *state.State, m *view.Member) *decision.Decision {
 	if d := applyCorrectedTemplate(s, m); d != nil {
 		return d
 	}
-	if d := precondition.Check(s, effect.FinishesMember, m); d != nil {
+	if d := precondition.BeforeFinishingMember.Check(s, m); d != nil {
 		return d
 	}
 	return decision.Act(step.Step{Name: step.FinishMember, Member: m.Name}, "%s is done", m.Name)

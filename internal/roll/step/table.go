@@ -60,7 +60,7 @@ func EffectsOf(n Name) safety.Effect { return table[n].effects }
 // definition is the row of a step in the table.
 type definition struct {
 	traits Trait
-	// effects select the preconditions that precondition.Guard checks for the step.
+	// effects select the lists of preconditions that precondition.Guard checks for the step.
 	// Guard checks DiscardsData only if the procedure declares effect.ReplacesData. SwitchVolumes discards data in a replacement, but not in a
 	// copy.
 	effects safety.Effect

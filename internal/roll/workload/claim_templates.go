@@ -17,7 +17,7 @@ import (
 // StatefulSet, as far as the task needs that. It returns nil if the workload is ready.
 func Prepare(s *state.State) *decision.Decision {
 	w := &s.Workload
-	if d := precondition.Check(s, effect.PreparesSet, nil); d != nil {
+	if d := precondition.BeforeNewClaimTemplates.Check(s, nil); d != nil {
 		return d
 	}
 	takeFromDruid := suspendDruid
@@ -83,7 +83,7 @@ func prepareSet(s *state.State) *decision.Decision {
 		return d
 	}
 	// Let the StatefulSet's controller finish a rollout that has begun.
-	if d := precondition.Check(s, effect.ChangesHarmlessly, s.FindCurrentOrNext()); d != nil {
+	if d := precondition.BeforeHarmlessChange.Check(s, s.FindCurrentOrNext()); d != nil {
 		return d
 	}
 	return SetOnDelete(s)
@@ -91,7 +91,7 @@ func prepareSet(s *state.State) *decision.Decision {
 
 // orphanSet deletes the StatefulSet without its pods, after each pod exists and is adopted, and the manifest is saved.
 func orphanSet(s *state.State) *decision.Decision {
-	if d := precondition.Check(s, effect.OrphansPods, s.FindCurrentOrNext()); d != nil {
+	if d := precondition.BeforeOrphaningPods.Check(s, s.FindCurrentOrNext()); d != nil {
 		return d
 	}
 	w := &s.Workload

@@ -33,7 +33,7 @@ func RestoreStrategy(s *state.State) *decision.Decision {
 	if d := AwaitAdoption(s); d != nil {
 		return d
 	}
-	if d := precondition.Check(s, effect.RestoresStrategy, nil); d != nil {
+	if d := precondition.BeforeRestoringStrategy.Check(s, nil); d != nil {
 		return d
 	}
 	st := step.Step{Name: step.RestoreStrategy, UID: s.Workload.SetUID}

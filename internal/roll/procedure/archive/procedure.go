@@ -45,7 +45,7 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 		if !m.Task {
 			continue
 		}
-		if d := precondition.Check(s, effect.InspectsMember, m); d != nil {
+		if d := precondition.BeforeInspectingMember.Check(s, m); d != nil {
 			return d
 		}
 		if len(m.Claims) == 0 {

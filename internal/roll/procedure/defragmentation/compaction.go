@@ -7,7 +7,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -29,7 +28,7 @@ func compact(s *state.State) *decision.Decision {
 			"compaction to revision %d starts at %s, so that clients can finish reading older revisions",
 			t.Revision, t.RevisionAt.Add(*t.Compact).UTC().Format(time.RFC3339))
 	case !t.Compacted:
-		if d := precondition.Check(s, effect.CallsAllMembers, nil); d != nil {
+		if d := precondition.BeforeCallingAllMembers.Check(s, nil); d != nil {
 			return d
 		}
 		return decision.Act(step.Step{Name: step.CompactRevision, Argument: strconv.FormatInt(t.Revision, 10)}, "compact all members to revision %d", t.Revision)
@@ -38,7 +37,7 @@ func compact(s *state.State) *decision.Decision {
 }
 
 func noteRevision(s *state.State, age time.Duration) *decision.Decision {
-	if d := precondition.Check(s, effect.CallsAllMembers, nil); d != nil {
+	if d := precondition.BeforeCallingAllMembers.Check(s, nil); d != nil {
 		return d
 	}
 	if s.Revision == 0 {

@@ -44,7 +44,7 @@ func (Procedure) ExplainSkip(m *view.Member) string {
 // Prepare compacts the cluster. The free space is measured first, because a compaction cannot be undone (rule 13).
 func (Procedure) Prepare(s *state.State) *decision.Decision {
 	if s.WillCompact() {
-		if d := precondition.Check(s, effect.PreparesCompaction, nil); d != nil {
+		if d := precondition.BeforeCompaction.Check(s, nil); d != nil {
 			return d
 		}
 	}
@@ -72,7 +72,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 			"Read the member's log. If etcd has left member/snap/db.tmp.* in the data directory, delete those files. "+
 			"Then run the command again", m.Name, describeDatabase(m))
 	}
-	if d := precondition.Check(s, effect.DefragmentsMember, m); d != nil {
+	if d := precondition.BeforeDefragmentation.Check(s, m); d != nil {
 		return d
 	}
 	// DBInUse is 0 only in a plan, which cannot know what a compaction leaves.
@@ -98,7 +98,7 @@ func (Procedure) Conclude(s *state.State) *decision.Decision {
 	case t.Disarmed:
 		return precondition.AllowHarmless(s, step.Step{Name: step.ProbeWrites}, "write and delete a test key through every voter")
 	}
-	if d := precondition.Check(s, effect.CallsAllMembers, nil); d != nil {
+	if d := precondition.BeforeCallingAllMembers.Check(s, nil); d != nil {
 		return d
 	}
 	for i := range s.Members {

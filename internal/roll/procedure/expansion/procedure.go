@@ -62,7 +62,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 
 // restartForFileSystem replaces the member's pod, so that the kubelet grows the file system.
 func restartForFileSystem(s *state.State, m *view.Member) *decision.Decision {
-	if d := precondition.Check(s, effect.RestartsForResize, m); d != nil {
+	if d := precondition.BeforeResizeRestart.Check(s, m); d != nil {
 		// The volume is expanded already. The task waits instead of failing, and continues if the user restarts the pod or fixes the cause.
 		return decision.AsWait(d)
 	}

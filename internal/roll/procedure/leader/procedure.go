@@ -37,7 +37,7 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 	if to != "" && s.Member(to) == nil {
 		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotAMember, "%s is not a member of the cluster. Check the name of the new leader", to)
 	}
-	if d := precondition.Check(s, effect.ChangesHarmlessly, nil); d != nil {
+	if d := precondition.BeforeHarmlessChange.Check(s, nil); d != nil {
 		return d
 	}
 	leader := s.Member(s.Membership.Leader)

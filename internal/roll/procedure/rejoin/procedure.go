@@ -39,7 +39,7 @@ func (Procedure) NeedsChange(s *state.State, m *view.Member) bool {
 
 // Advance returns the member's next step.
 func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
-	if d := precondition.Check(s, effect.RenewsClaims, m); d != nil {
+	if d := precondition.WhileRenewingClaims.Check(s, m); d != nil {
 		return d
 	}
 	intact, terminating, absent := classifyClaims(m)
@@ -52,7 +52,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	podLacksClaim := absent > 0 && m.Pod.Exists && !m.Pod.Terminating
 	switch {
 	case len(intact) > 0:
-		if d := precondition.Check(s, effect.DeletesClaim, m); d != nil {
+		if d := precondition.BeforeDeletingClaim.Check(s, m); d != nil {
 			return d
 		}
 		c := intact[0]

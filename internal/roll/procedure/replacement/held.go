@@ -132,7 +132,7 @@ func stopAndHold(s *state.State, m *view.Member) *decision.Decision {
 		return decision.AwaitTermination(m)
 	case !c.Pod.Held || !c.GuardConfirmed:
 		// The preconditions of the eviction are checked first, so that a member which cannot be stopped is not held.
-		return cmp.Or(precondition.Check(s, effect.EvictsPod, m), decision.Act(step.Step{Name: step.HoldMember, Member: m.Name, UID: c.Pod.UID},
+		return cmp.Or(precondition.BeforeEviction.Check(s, m), decision.Act(step.Step{Name: step.HoldMember, Member: m.Name, UID: c.Pod.UID},
 			"make sure that %s stays down after its pod has stopped", m.Name))
 	}
 	return restart.RemovePod(s, m)
@@ -151,11 +151,11 @@ func becomeLearner(s *state.State, m *view.Member) *decision.Decision {
 		// The switch of the volumes is recorded, so a failed precondition would only keep the member down.
 		return nil
 	case !s.HasEffect(effect.JoinsMember):
-		return precondition.Check(s, effect.BindsEmptyVolumes, m)
+		return precondition.BeforeEmptyVolumes.Check(s, m)
 	case m.Listed == view.UnstartedLearner && m.Join.Added:
 		return nil
 	}
-	if d := precondition.Check(s, effect.EditsMemberList, m); d != nil {
+	if d := precondition.BeforeEditingMemberList.Check(s, m); d != nil {
 		return d
 	}
 	if m.Listed != view.NotListed {
@@ -208,7 +208,7 @@ func AwaitVoter(s *state.State, m *view.Member) *decision.Decision {
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
 	case isPromotable(s, m):
-		return cmp.Or(precondition.Check(s, effect.ChangesHarmlessly, m), decision.Act(step.Step{Name: step.PromoteLearner, Member: m.Name, UID: m.ID},
+		return cmp.Or(precondition.BeforeHarmlessChange.Check(s, m), decision.Act(step.Step{Name: step.PromoteLearner, Member: m.Name, UID: m.ID},
 			"promote %s when it has caught up with the leader", m.Name))
 	}
 	return restart.FinishMember(s, m)

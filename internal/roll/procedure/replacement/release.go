@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -93,7 +92,7 @@ func explainFailure(s *state.State, m *view.Member) string {
 // shouldGiveUp reports whether an aborted task has waited long enough for the member.
 func shouldGiveUp(s *state.State, m *view.Member) bool {
 	// Nothing else would promote the task's learner, so the task tries that once before it gives up.
-	promotable := isPromotable(s, m) && m.Join.LastStep != step.PromoteLearner && precondition.Check(s, effect.ChangesHarmlessly, m) == nil
+	promotable := isPromotable(s, m) && m.Join.LastStep != step.PromoteLearner && precondition.BeforeHarmlessChange.Check(s, m) == nil
 	abortedUnhealthy := s.Task.Desired == v1alpha1.DesiredAborted && !member.IsHealthyVoter(m)
 	return m.Join.LeftHeld || (abortedUnhealthy && !promotable && !s.IsAwaitingReturn(m))
 }
@@ -104,7 +103,7 @@ func leaveHeld(s *state.State, m *view.Member) *decision.Decision {
 	if m.Join.LeftHeld {
 		return DiscardHelpers(m, true)
 	}
-	d := precondition.Check(s, effect.InspectsMember, m)
+	d := precondition.BeforeInspectingMember.Check(s, m)
 	if d == nil {
 		d = s.Procedure.Advance(s, m)
 	}

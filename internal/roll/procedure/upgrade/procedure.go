@@ -67,7 +67,7 @@ func (forward) Prepare(s *state.State) *decision.Decision {
 		// below.
 		return awaitOwnTemplate(s)
 	}
-	if d := precondition.Check(s, effect.PreparesImage, nil); d != nil {
+	if d := precondition.BeforeNewImage.Check(s, nil); d != nil {
 		return d
 	}
 	if d := checkMembersFirst(s); d != nil {
@@ -110,7 +110,7 @@ func checkMembersFirst(s *state.State) *decision.Decision {
 	if s.Comparison.HasCompared || s.HasBegunAnyMember() {
 		return nil
 	}
-	if d := precondition.Check(s, effect.BeginsUpgrade, s.FindCurrentOrNext()); d != nil || !s.Comparison.ComparesFirst {
+	if d := precondition.BeforeUpgrade.Check(s, s.FindCurrentOrNext()); d != nil || !s.Comparison.ComparesFirst {
 		return d
 	}
 	return decision.Act(step.CompareBefore(""), "compare the members' data hashes before the upgrade")
@@ -135,7 +135,7 @@ func (forward) Advance(s *state.State, m *view.Member) *decision.Decision {
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
 	case !m.Pod.Current:
-		if d := precondition.Check(s, effect.RestartsWithImage, m); d != nil {
+		if d := precondition.BeforeImageRestart.Check(s, m); d != nil {
 			return d
 		}
 		return restart.RemovePod(s, m)

@@ -31,7 +31,7 @@ func (rollback) Prepare(s *state.State) *decision.Decision {
 	}
 	// A pod that could not be read may have the new image, so the rollback must not end yet.
 	for i := range s.Members {
-		if d := precondition.Check(s, effect.InspectsMember, &s.Members[i]); d != nil {
+		if d := precondition.BeforeInspectingMember.Check(s, &s.Members[i]); d != nil {
 			return d
 		}
 	}

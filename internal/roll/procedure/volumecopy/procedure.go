@@ -86,7 +86,7 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 	if d := copyWhileRunning(s, m); d != nil {
 		return d
 	}
-	if d := precondition.Check(s, effect.HoldsForCopy, m); d != nil {
+	if d := precondition.BeforeLastPass.Check(s, m); d != nil {
 		return d
 	}
 	switch c := &m.Copy; {

@@ -3,6 +3,7 @@ package remedy
 import (
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
@@ -23,12 +24,12 @@ type taskChecker struct {
 	*facts.Facts
 }
 
-// failedPreconditions are the rows of the table that an advised task would fail.
-type failedPreconditions []precondition.Failure
+// failedPreconditions are the preconditions that an advised task would fail.
+type failedPreconditions []*decision.Decision
 
-// has reports whether a row has failed with one of the reasons.
+// has reports whether a precondition has failed with one of the reasons.
 func (all failedPreconditions) has(reasons ...string) bool {
-	return slices.ContainsFunc(all, func(f precondition.Failure) bool { return slices.Contains(reasons, f.Decision.Reason) })
+	return slices.ContainsFunc(all, func(d *decision.Decision) bool { return slices.Contains(reasons, d.Reason) })
 }
 
 // checkRestart checks a task that restarts every member with its data. roll-pods and roll-volumes share these preconditions.
@@ -56,14 +57,14 @@ func (tc *taskChecker) checkReplacement(broken model.Member) failedPreconditions
 	return checkTask(v)
 }
 
-// checkTask evaluates the rows for the whole task, and the rows for stopping each member of the task.
+// checkTask evaluates the preconditions of the whole task, and those for stopping each member of the task.
 func checkTask(v *view.View) failedPreconditions {
 	effects := procedure.NewState(v).Procedure.Effects()
 	s := state.ForEffects(v, effects)
-	failed := precondition.ListFailures(s, effects, nil)
+	failed := precondition.OfTask(effects).Failures(s, nil)
 	for i := range v.Members {
 		if m := &v.Members[i]; m.Task && effects.Has(effect.RestartsPods) {
-			failed = append(failed, precondition.ListFailures(s, effect.StopsMember, m)...)
+			failed = append(failed, precondition.BeforeStop.Failures(s, m)...)
 		}
 	}
 	return failed
