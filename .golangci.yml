@@ -81,9 +81,9 @@ linters:
       - linters: [unparam]
         path: _test\.go$
         text: always receives
-      # The oracle of pkg/roll and the worlds that it judges stay as they are, so that they prove that a change keeps all decisions.
+      # The oracle of rolls and the worlds that it judges stay as they are, so that they prove that a change keeps all decisions.
       - linters: [exhaustive]
-        path: ^pkg/roll/(internal/oracle/.+|(exhaustive|set|world)_test)\.go$
+        path: ^internal/roll/(internal/oracle/.+|(exhaustive|set|world)_test)\.go$
       # Only these packages have API types.
       - linters: [kubeapilinter]
         path-except: ^pkg/apis/

@@ -140,14 +140,8 @@ func (o *campaignPlanner) selectClusters(ctx context.Context, args []string) (*d
 	if err != nil {
 		return nil, nil, err
 	}
-	r := o.request()
 	finish, _ := o.flags.GetBool("finish") // Only upgrade has this flag.
-	p := &document.CampaignPlan{
-		Task: document.CampaignTask{
-			Config: r.Config, Filter: r.Filter, AllowDowntime: r.AllowDowntime, CompareFirst: r.CompareFirst, Finish: finish, ProgressDeadline: r.ProgressDeadline,
-		},
-		Limits: o.limits, Clusters: []document.PlannedCluster{},
-	}
+	p := &document.CampaignPlan{Task: campaign.TaskOf(o.request(), finish), Limits: o.limits, Clusters: []document.PlannedCluster{}}
 	rows, warnings, err := fleet.read(ctx)
 	if err != nil {
 		return nil, nil, err

@@ -18,7 +18,7 @@ func TestConditionsAreReadable(t *testing.T) {
 	for _, path := range files(t, ".go") {
 		name := strings.TrimPrefix(path, root+"/")
 		product := matches(name, []string{"cmd", "internal", "pkg"}) && !strings.HasSuffix(name, "_test.go")
-		if !product || strings.HasPrefix(name, "pkg/roll/internal/oracle/") {
+		if !product || strings.HasPrefix(name, "internal/roll/internal/oracle/") {
 			continue
 		}
 		file, err := parser.ParseFile(positions, name, read(t, path), parser.SkipObjectResolution)

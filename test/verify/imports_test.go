@@ -27,7 +27,7 @@ var mayImport = map[string][]string{
 	"internal/inspect/manual":                {"internal/podspec/distribution", "pkg/model"},
 	"internal/podspec/distribution":          {"pkg/model"},
 	"pkg/roll":                               {"internal/roll", "internal/safety", "pkg/apis", "pkg/model"},
-	"pkg/roll/internal/oracle":               {}, // it checks roll's decisions independently
+	"internal/roll/internal/oracle":          {}, // it checks roll's decisions independently
 	"pkg/task":                               {"pkg/apis", "pkg/model"},
 	"internal/member/bootstrap":              {"internal/kube/kubeapi", "pkg/apis", "pkg/model", "internal/util/plural"},
 	"internal/safety":                        {"internal/safety/history", "pkg/apis", "pkg/model"},

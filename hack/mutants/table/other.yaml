@@ -13,21 +13,21 @@ mutants:
   old: 'return voters/2 + 1 }'
   new: 'return (voters + 1) / 2 }'
   tests:
-  - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
+  - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: one healthy voter too few is enough
   file: internal/member/membership/voter.go
   old: 'healthyOthers >='
   new: 'healthyOthers+1 >='
   tests:
-  - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
+  - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: a member counts that lags behind
   file: internal/member/membership/voter.go
   old: 'case !m.Serves:'
   new: 'case false:'
   tests:
-  - {package: ./pkg/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
+  - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: a member is removed although the desired ones are no quorum
   file: pkg/controller/internal/core/scalein_rules.go
@@ -300,7 +300,7 @@ mutants:
   old: '&& s.Now.After(m.NotAfter) {'
   new: '&& false {'
   tests:
-  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 8
   description: the controller fails a Hold that an agent may still receive
   file: pkg/controller/internal/core/actions.go

@@ -6,14 +6,14 @@ mutants:
   old: 'case h.Removing != "":'
   new: 'case false:'
   tests:
-  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 4
   description: a class without a provisioner has a volume for everybody
   file: internal/safety/volume.go
   old: 'case largest < max(v.Kind.Size, 1):'
   new: 'case largest < 1:'
   tests:
-  - {package: ./pkg/roll, run: '^TestLook$'}
+  - {package: ./internal/roll, run: '^TestLook$'}
 - rule: 4
   description: the archives of a cluster that has started again without data are pruned
   file: internal/safety/data.go
@@ -27,7 +27,7 @@ mutants:
   old: 'case h.Unknown != "":'
   new: 'case false:'
   tests:
-  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 7
   description: directories are guessed from one peer's
   file: internal/safety/layout.go
@@ -62,49 +62,49 @@ mutants:
   old: '"v3.5.0", "v3.5.20"'
   new: '"v3.5.0", "v3.5.19"'
   tests:
-  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: what is fixed is bad
   file: internal/safety/versions.go
   old: semver.Compare(v, b.before) < 0
   new: semver.Compare(v, b.before) <= 0
   tests:
-  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: the first bad version is not
   file: internal/safety/versions.go
   old: semver.Compare(v, b.from) >= 0
   new: semver.Compare(v, b.from) > 0
   tests:
-  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: 3.6.3 replays promotions
   file: internal/safety/versions.go
   old: '"v3.6.0", "v3.6.4"'
   new: '"v3.6.0", "v3.6.3"'
   tests:
-  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 10
   description: 3.5.5 defragments safely
   file: internal/safety/versions.go
   old: 'semver.Compare(v, "v3.5.6") < 0'
   new: 'semver.Compare(v, "v3.5.5") < 0'
   tests:
-  - {package: ./pkg/roll, run: '^TestPlanGolden$'}
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 15
   description: a member is stopped whose data is off its volume
   file: internal/safety/stop.go
   old: 'case s.Data.Ephemeral != "":'
   new: 'case false:'
   tests:
-  - {package: ./pkg/roll, run: '^TestGates'}
+  - {package: ./internal/roll, run: '^TestGates'}
 - rule: 15
   description: an unknown data directory is safe
   file: internal/safety/stop.go
   old: 'case s.Data.Unknown != "":'
   new: 'case false:'
   tests:
-  - {package: ./pkg/roll, run: '^TestGates'}
+  - {package: ./internal/roll, run: '^TestGates'}
 - rule: 15
   description: a cordoned node fits
   file: internal/safety/stop_nodes.go
@@ -230,14 +230,14 @@ mutants:
   old: 'case original != "" &&'
   new: 'case original == "nobody" &&'
   tests:
-  - {package: ./pkg/roll, run: '^TestRepairs$'}
+  - {package: ./internal/roll, run: '^TestRepairs$'}
 - rule: 23
   description: a member is stopped whose next pod is denied
   file: internal/safety/stop_next.go
   old: 'case p.Denied != "":'
   new: 'case false:'
   tests:
-  - {package: ./pkg/roll, run: '^TestNextPod$'}
+  - {package: ./internal/roll, run: '^TestNextPod$'}
 - rule: 23
   description: any request fits a node
   file: internal/safety/stop_requests.go
@@ -251,14 +251,14 @@ mutants:
   old: 'case len(p.Missing) > 0:'
   new: 'case false:'
   tests:
-  - {package: ./pkg/roll, run: '^TestNextPod$'}
+  - {package: ./internal/roll, run: '^TestNextPod$'}
 - rule: 23
   description: '--force-new-cluster is rolled out'
   file: internal/safety/stop_next.go
   old: 'p.ForcesNewCluster && !s.Alone'
   new: 'false'
   tests:
-  - {package: ./pkg/roll, run: '^TestNextPod$'}
+  - {package: ./internal/roll, run: '^TestNextPod$'}
 - rule: 26
   description: a waiting task blocks its own repair
   file: internal/safety/repair.go

@@ -34,14 +34,14 @@ mutants:
   old: 'case s.Alarm != "":'
   new: 'case false:'
   tests:
-  - {package: ./pkg/roll, run: '^TestErasingScript$'}
+  - {package: ./internal/roll, run: '^TestErasingScript$'}
 - rule: 15
   description: a copy of full volumes meets a start script without a majority
   file: internal/roll/precondition/member_return.go
   old: 'case m.OutOfRoom && '
   new: 'case false && '
   tests:
-  - {package: ./pkg/roll, run: '^TestErasingScript$'}
+  - {package: ./internal/roll, run: '^TestErasingScript$'}
 - rule: 19
   description: advice leads to a start script that erases data
   file: pkg/health/internal/revise/advice.go

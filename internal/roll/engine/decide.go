@@ -1,7 +1,7 @@
 // Package engine decides the next step of a roll. It contains the sequence that all procedures share: check the task, prepare, change one member at a
 // time, conclude, and clean up. It also decides when a pause or an abort takes effect.
 //
-// Start with Decide. Package pkg/roll defines the terms, and lists the other packages.
+// Start with Decide. Package internal/roll defines the terms, and lists the other packages.
 package engine
 
 import (

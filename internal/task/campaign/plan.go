@@ -15,9 +15,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
@@ -36,18 +34,6 @@ func DefaultName(t document.CampaignTask, selection ...string) string {
 	typ, _ := task.TypeOf(t.Config)
 	text, _ := json.Marshal([]any{t, selection}) // These types can always be encoded.
 	return fmt.Sprintf("%s-%.4x", typ.Command(), sha256.Sum256(text))
-}
-
-// Request returns the task to plan for a cluster. method comes from the cluster's entry in the plan, and may be empty.
-func Request(t document.CampaignTask, method v1alpha1.RollMethod) planner.Request {
-	r := planner.Request{Config: *t.Config.DeepCopy(), Filter: t.Filter, AllowDowntime: t.AllowDowntime, CompareFirst: t.CompareFirst, ProgressDeadline: t.ProgressDeadline}
-	if volumes := r.Config.RollVolumes; volumes != nil {
-		volumes.Method = cmp.Or(method, volumes.Method)
-	}
-	if t.Finish {
-		r.Adjust = func(_ *model.Cluster, t *v1alpha1.EtcdMemberTask) { t.Spec.Finish = new(true) }
-	}
-	return r
 }
 
 // Complete finishes a new plan. It marks clusters as canaries until there are the given number, sorts the clusters with the canaries first,
