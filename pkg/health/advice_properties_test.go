@@ -69,6 +69,9 @@ func TestAdviceProperties(t *testing.T) {
 		"a member that has recovered keeps its cause":  forgottenCause,
 		"a task in progress needs no repair":           repairDuringTask,
 		"a task that cannot continue hides no repair":  repairHiddenByTask,
+		"advice names only what the input gives":       inventedName,
+		"rescue comes before a discard":                discardBeforeRescue,
+		"a common prefix changes nothing":              func(in input) (bool, string) { return changedByPrefix(t, in) },
 		"a removal on etcd 3.5.0 has a warning":        unwarnedRemoval,
 	})
 }

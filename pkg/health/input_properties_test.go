@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
@@ -118,6 +119,65 @@ func hiddenByNUL(t *testing.T, in input) (bool, string) {
 		}
 	}
 	return true, ""
+}
+
+// changedByPrefix copies the input as a ticket, a mail or a CI job would show it.
+func changedByPrefix(t *testing.T, in input) (bool, string) {
+	text, dir := readPaste(in), t.TempDir()
+	if text == "" {
+		return false, ""
+	}
+	want := answer(writeFile(t, dir, filepath.Base(in.name), text))
+	prefixes := []string{"    ", "\t", "> ", "[2027-01-03T10:00:01.196Z] ", "\x1b[0m"}
+	prefix := prefixes[len(text)%len(prefixes)] // One prefix for each input keeps the test quick.
+	prefixed := regexp.MustCompile(`(?m)^`).ReplaceAllString(strings.TrimSuffix(text, "\n"), prefix) + "\n"
+	if got := answer(writeFile(t, dir, filepath.Base(in.name), prefixed)); got != want {
+		return true, fmt.Sprintf("the answer changes: with the prefix %q\n%s\nwithout\n%s", prefix, got, want)
+	}
+	return true, ""
+}
+
+var (
+	advisedPath = regexp.MustCompile(`(?:^|[\s=(])(/[\w./-]*)`)
+	// derived matches a path that advice derives from the data directory, which is the first group.
+	derived     = regexp.MustCompile(`^(/.*?)(\.(new|old|copy)\b.*|/member\b.*|/?\.?)$`)
+	advisedHost = regexp.MustCompile(`\b(?:node|member) ([a-z][\w.-]*[-.]\w+)`)
+)
+
+// inventedName looks for paths, nodes and members that are neither in a pasted text nor in the defaults of its distribution.
+func inventedName(in input) (bool, string) {
+	text := readPaste(in)
+	for _, f := range in.report.Findings {
+		names := advisedHost.FindAllStringSubmatch(f.Advice, -1)
+		for _, path := range advisedPath.FindAllStringSubmatch(f.Advice, -1) {
+			if path[1] = derived.ReplaceAllString(path[1], "$1"); path[1] == "/" {
+				return true, fmt.Sprintf("%s names the root directory: %s", f.Code, f.Advice)
+			}
+			if distribution.Of(&in.Cluster) == nil {
+				names = append(names, path)
+			}
+		}
+		for _, name := range names {
+			if text != "" && !strings.Contains(in.name+text, name[1]) {
+				return true, fmt.Sprintf("%s invents a name: %s in %s", f.Code, name[1], f.Advice)
+			}
+		}
+	}
+	return text != "", ""
+}
+
+var restoresBackup = regexp.MustCompile(`k0s restore|cluster-restore.sh|--cluster-reset-restore-path|--recover-from|etcdutl snapshot restore SNAPSHOT`)
+
+// discardBeforeRescue looks for a restore of a backup that does not first try to save the member's own data.
+func discardBeforeRescue(in input) (applies bool, how string) {
+	for _, f := range in.report.Findings {
+		if at := restoresBackup.FindStringIndex(f.Advice); at != nil && f.Code != health.ClusterSplit {
+			if applies = true; !strings.Contains(f.Advice[:at[0]], "etcdmember rescue") {
+				return true, fmt.Sprintf("%s does not offer rescue first: %s", f.Code, f.Advice)
+			}
+		}
+	}
+	return applies, ""
 }
 
 // silentlySkipped adds a folder with one file that doctor cannot use.

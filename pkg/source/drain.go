@@ -85,5 +85,5 @@ func (s *Set) HasNode(name string) (exists, known bool) {
 			return true, true
 		}
 	}
-	return false, s.missingNodes[name] || (s.at.IsZero() && len(s.nodes) > 1) // Files with several nodes are assumed to list all nodes.
+	return false, s.missingNodes[name] || s.hasAllNodes()
 }

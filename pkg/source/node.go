@@ -196,8 +196,14 @@ func (b *builder) hasNoNodeIn(p place) bool {
 // selector returns a label selector for the nodes in the place.
 func (p place) selector() string { return p.label + " in (" + strings.Join(p.values, ",") + ")" }
 
-// hasAllNodes reports whether the Set contains all nodes. Files with several nodes are assumed to list all nodes.
-func (b *builder) hasAllNodes() bool { return b.at.IsZero() && len(b.nodesByName) > 1 }
+// hasAllNodes reports whether files contain all nodes. A list of several nodes counts as complete, unless a node's Lease shows another node.
+func (s *Set) hasAllNodes() bool {
+	isOfUnlistedNode := func(l leaseObject) bool {
+		return l.Metadata.Namespace.Value == nodeLeaseNamespace &&
+			!slices.ContainsFunc(s.nodes, func(n nodeObject) bool { return n.Metadata.Name.Value == l.Metadata.Name.Value })
+	}
+	return s.at.IsZero() && len(s.nodes) > 1 && !slices.ContainsFunc(s.leases, isOfUnlistedNode)
+}
 
 // maxLeaseSpread is the largest normal difference between the renewal times of ready nodes. Kubelets renew their Leases every 10 s, and a
 // node becomes unready after 50 s.

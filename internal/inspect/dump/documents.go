@@ -22,6 +22,8 @@ type scanner struct {
 	begins, continues bool
 	number            int
 	err               error
+	// failures are kubectl's messages between the documents.
+	failures []string
 }
 
 // peek returns the rest of the current line, or else the next line. The result is empty at the end of the text.
@@ -57,7 +59,7 @@ func isSeparator(line []byte) bool {
 		fence := hasPrefix(line, "```") || hasPrefix(line, "~~~")
 		return fence || hasPrefix(line, logBegins) || hasPrefix(line, "Cluster info dumped to ") || string(line) == helmNotes
 	default:
-		return false
+		return hasPrefix(line, kubectlFailure)
 	}
 }
 
@@ -79,7 +81,10 @@ func (r *reader) nextDocument(f file, s *scanner) bool {
 			return false
 		case hasPrefix(line, logBegins):
 			r.logSection(f, s)
-		case len(text) == 0, text[0] == '#', line[0] == '%': // for example %YAML 1.2
+		case hasPrefix(line, kubectlFailure):
+			s.failures = append(s.failures, string(text))
+			s.skipLine()
+		case len(text) == 0, text[0] == '#', line[0] == '%', s.begins && command.Match(text): // for example %YAML 1.2
 			s.skipLine()
 		case !s.begins || !isSeparator(line):
 			return true
@@ -155,6 +160,12 @@ func (r *reader) documents(f file, s *scanner) error {
 	}
 	if p.hasInvalidUTF8 {
 		r.sink.Problem(f.name, errors.New("the file is not in UTF-8, so non-ASCII characters are lost. Kubernetes names are not affected"), false)
+	}
+	if len(s.failures) > 0 && p.n == 0 {
+		return explain(f.name, []byte(s.failures[0]), 1)
+	}
+	if len(s.failures) > 0 {
+		r.sink.Problem(f.name, fmt.Errorf("kubectl has not saved all objects: %s", s.failures[0]), false)
 	}
 	if p.n == 0 && r.logs == logs {
 		return foreign(f.name, "is empty")

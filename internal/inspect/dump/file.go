@@ -64,7 +64,7 @@ func (f file) class() class {
 
 var (
 	// objectsBegin matches the beginning of what kubectl and Helm print.
-	objectsBegin = regexp.MustCompile(`^(\s|---|#.*\n|Pulled: .*\nDigest: .*\n)*` +
+	objectsBegin = regexp.MustCompile(`^(\s|---|#.*\n|Pulled: .*\nDigest: .*\n|` + prompt + `\n|` + kubectlFailure + `.*\n)*` +
 		`(\{\s*"(apiVersion|kind|items|metadata)"\s*:|(apiVersion|kind|items):|` + logBegins + `|NAME: .*\nLAST DEPLOYED: )`)
 	// typeField matches text that is apparently meant to contain objects, at any position.
 	typeField = regexp.MustCompile(`(?m)(^[-\s]*|[{,]\s*)"?(apiVersion|items|kind)"?\s*:`)
@@ -92,7 +92,7 @@ func (r *reader) file(f file, in io.Reader) error {
 	if packed, err := r.unpack(f, magic, raw, in); packed {
 		return err
 	}
-	text := bufio.NewReaderSize(textfile.Plain(raw, magic), 64<<10)
+	text := withoutPrefix(bufio.NewReaderSize(textfile.Plain(raw, magic), 64<<10))
 	head, _ := text.Peek(headSize)
 	err := r.text(f, bytes.Clone(head), text)
 	if source.failure != nil {
@@ -168,10 +168,10 @@ func (r *reader) facts(f file, text io.Reader) error {
 // isEtcdctl reports whether a text is the output of etcdctl, perhaps among prompts and warnings. A start script's log can have such output, too.
 func isEtcdctl(text *bufio.Reader) bool {
 	all, _ := text.Peek(text.Size()) // a short file returns fewer bytes
-	if len(all) == text.Size() {
-		return false
-	}
-	all = withoutNUL(all)
+	return len(all) < text.Size() && isOnlyEtcdctl(withoutNUL(all))
+}
+
+func isOnlyEtcdctl(all []byte) bool {
 	for line := range bytes.Lines(all) {
 		if logLine.Match(line) && !bytes.Contains(line, []byte("client")) && !bytes.Contains(line, []byte("ETCDCTL_")) {
 			return false

@@ -25,7 +25,14 @@ var pasted = []struct {
 
 var (
 	tabbed  = regexp.MustCompile(`(?m)^ *\t[ \t]*[^ \t\n#]`)
-	command = regexp.MustCompile(`(?m)^[^\n:{]*[$#>] *(kubectl|oc|k) [^\n]*$`)
+	command = regexp.MustCompile(`(?m)^` + prompt + `$`)
+)
+
+const (
+	// prompt matches a shell's line with a command of kubectl. A prompt can have the form user@host:directory$.
+	prompt = `([^\n:{]*|\S+@\S+:\S*)[$#>] *(kubectl|oc|k) [^\n]*`
+	// kubectlFailure begins the line that kubectl prints beside the objects if one kind cannot be listed.
+	kubectlFailure = "Error from server "
 )
 
 // explain returns a specific error if a document contains text that is commonly mistaken for a dump. Otherwise the result is nil.

@@ -151,8 +151,8 @@ func (k k0s) force(m Member) advice.Steps {
 }
 
 func (k k0s) restore(m Member) advice.Steps {
-	return slices.Concat(k.withOthers(fence), advice.Steps{
-		k.stop(m), shell("Continue only if SNAPSHOT is an archive from 'k0s backup' and is stored outside of /var/lib/k0s. Delete that directory, and restore:", "k0s reset", "k0s restore SNAPSHOT"),
+	return slices.Concat(k.withOthers(fence), advice.Steps{k.stop(m)}, k.rescueInto(k.dataDir(m), "etcd-snapshot.db in a copy of the archive"), advice.Steps{
+		shell("Continue only if SNAPSHOT is an archive from 'k0s backup' and is stored outside of /var/lib/k0s. Delete that directory, and restore:", "k0s reset", "k0s restore SNAPSHOT"),
 		shell("Install the controller with the same flags as before, but without a token. For a single controller, this is the last step:", "k0s install controller", "k0s start"),
 	}, k.join())
 }
@@ -247,6 +247,7 @@ func (o openShift) force(m Member) advice.Steps {
 func (o openShift) restore(m Member) advice.Steps {
 	return slices.Concat(o.withOthers(fence), advice.Steps{
 		shell(m.on()+"keep a copy of the member's data:", copyOf("/var/lib/etcd")),
+	}, o.rescueInto("/var/lib/etcd", "snapshot_*.db in a copy of the backup's folder"), advice.Steps{
 		shell("Follow 'Restoring to a previous cluster state' in your release's manual, because the steps before and after this one differ between "+
 			"releases. SNAPSHOT is a folder written by cluster-backup.sh:",
 			"/usr/local/bin/cluster-restore.sh SNAPSHOT"),

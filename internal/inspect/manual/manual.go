@@ -237,6 +237,15 @@ func (c Cluster) rescue(dir, wal string) advice.Steps {
 		"If the command refuses, add --base with your newest snapshot. If that fails too, use your newest snapshot as SNAPSHOT:", command)}
 }
 
+// rescueInto is like rescue, for a distribution that restores only its own backups. file is the snapshot within such a backup.
+func (c Cluster) rescueInto(dir, file string) advice.Steps {
+	if c.Chosen {
+		return nil
+	}
+	return advice.Steps{Do("A backup lacks the later writes, so first try to save them. The command needs the etcd binary of your release, in PATH or set with --etcd. "+
+		"If the command succeeds, let its file replace "+file+":", advice.Plugin("rescue "+dir+" --to rescued.db").OnNode())}
+}
+
 // SaveEach returns the steps that save the data of members that belong to different clusters.
 func (c Cluster) SaveEach() advice.Steps {
 	steps := advice.Steps{Do("Stop the clients, such as every kube-apiserver, because each write makes the clusters diverge further.")}

@@ -121,7 +121,7 @@ func KnownCauses() []Cause {
 		},
 		{
 			PermissionDenied, `(?:mkdir|open|stat|chmod|chown|touch|directory|create|access|cp|rm)\b[^/]*(/[^\s:'"’]*)['"’]?: (?i:permission denied|operation not permitted)|` +
-				`: (/[^\s:]+): Permission denied|(?:mkdir|cannot access data directory).*(?i:permission denied)`,
+				`: (/[^\s:]+): Permission denied|(?:mkdir|access data directory).*(?i:permission denied)`,
 			"permission denied on the volume", 0,
 		},
 		{

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
@@ -108,5 +109,15 @@ func (fp *FailingPods) fixInTemplate(change string) fix {
 				"Do not restart any other member, because that member may fail too. Find out what blocks the update", fp.druid.ReadDruidErrors())
 		}
 		return fp.editPods(d, strings.ReplaceAll(change, "$1", d.Detail))
+	}
+}
+
+// fixVersion is fixInTemplate for a change of etcd's version. Except for kubeadm, a distribution has no setting for that version.
+func (fp *FailingPods) fixVersion(change string) fix {
+	return func(d diagnosis.Diagnosis) advice.Steps {
+		if from := fp.Distribution(); fp.IsOnHosts() && from != nil && from != distribution.Kubeadm {
+			return advice.Do(change + ". The release of " + from.Name + " determines that version, so change the release on " + phrase.NameNode(d.Member))
+		}
+		return fp.fixInTemplate(change)(d)
 	}
 }

@@ -1,8 +1,8 @@
 package remedy
 
 import (
+	"cmp"
 	"fmt"
-	"path"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -84,7 +84,7 @@ func (sf *storageFixes) fixVolumeOwner(d diagnosis.Diagnosis) advice.Steps {
 	}
 	switch chown += ")"; {
 	case sf.IsOnHosts():
-		return advice.Do("on " + phrase.NameNode(d.Member) + ", let " + user + " write to " + path.Dir(d.Detail+"/") + ". Check the directory's owner (chown -R) and SELinux label")
+		return sf.fixDirectoryOwner(d, user)
 	case p.FSGroup != 0:
 		// fsGroup is set already, and has had no effect.
 		return advice.Do(chown + ", because this storage ignores fsGroup, as NFS and hostPath do. The pods then start automatically")
@@ -94,6 +94,15 @@ func (sf *storageFixes) fixVolumeOwner(d diagnosis.Diagnosis) advice.Steps {
 	default:
 		return advice.Lead("set fsGroup, or on NFS and hostPath "+chown, sf.failingPods.patchPods(d, fmt.Sprintf(`"securityContext":{"fsGroup":%d}`, c.User)))
 	}
+}
+
+// fixDirectoryOwner is the fix for a member without a known PVC. A log alone does not show whether its paths are those of a machine or of a container.
+func (sf *storageFixes) fixDirectoryOwner(d diagnosis.Diagnosis, user string) advice.Steps {
+	write := "let " + user + " write to " + cmp.Or(d.Detail, "etcd's data directory")
+	if d.Member.PodState.Source == model.SourceLog && sf.Distribution() == nil {
+		return advice.Do(write + ". In a pod, set securityContext.fsGroup, or change the volume's owner. Otherwise, check that directory's owner and SELinux label")
+	}
+	return advice.Do("on " + phrase.NameNode(d.Member) + ", " + write + ". Check the directory's owner (chown -R) and SELinux label")
 }
 
 // fixFullDatabase is the fix for a database that has reached its quota.

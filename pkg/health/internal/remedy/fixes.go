@@ -63,12 +63,12 @@ func (fx *Fixes) table() map[string]fix {
 			"supports file locks. Do not delete any file"),
 		diagnosis.TooManyFiles: fixByText("raise the container runtime's limit of open files on the member's node, and find the client that " +
 			"opens so many connections"),
-		diagnosis.NewerData:      fx.failingPods.fixInTemplate("go back to the newer image, and keep the data: etcd can't start on the data of a newer minor version"),
-		diagnosis.VersionSkipped: fx.failingPods.fixInTemplate("use the cluster's version, and upgrade by one minor version at a time"),
+		diagnosis.NewerData:      fx.failingPods.fixVersion("go back to the newer version, and keep the data: etcd can't start on the data of a newer minor version"),
+		diagnosis.VersionSkipped: fx.failingPods.fixVersion("use the cluster's version, and upgrade by one minor version at a time"),
 		diagnosis.V2Data:         fx.dataFixes.fixV2Data,
-		diagnosis.LearnersOnUpgrade: fx.failingPods.fixInTemplate("do not upgrade any other member. Go back to etcd 3.5, and update all members to the newest 3.5 " +
+		diagnosis.LearnersOnUpgrade: fx.failingPods.fixVersion("do not upgrade any other member. Go back to etcd 3.5, and update all members to the newest 3.5 " +
 			"patch release before you upgrade again"),
-		diagnosis.RemovalReplayed: fx.failingPods.fixInTemplate("keep the data, which is intact, and use the newest patch release of etcd 3.5. " +
+		diagnosis.RemovalReplayed: fx.failingPods.fixVersion("keep the data, which is intact, and use the newest patch release of etcd 3.5. " +
 			"Do not restart any other member on 3.5.0"),
 		diagnosis.DataDiffers:   fx.dataFixes.compareHashes,
 		diagnosis.DataDamaged:   fx.dataFixes.provideNewData,
