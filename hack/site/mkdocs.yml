@@ -7,16 +7,9 @@ site_dir: ../../bin/site
 strict: true
 hooks: [hooks.py]
 
-# The paths that start with a slash only forward the paths that older builds print, which lead into the repository.
 exclude_docs: |
   *.go
   *.txtar
-  /[a-z]*.md
-  /change
-  /get-started
-  /inspect
-  /look-up
-  /recover
 
 validation:
   omitted_files: warn

@@ -49,7 +49,7 @@ func TestIndex(t *testing.T) {
 	index := read(t, root+"/docs/README.md")
 	for _, path := range files(t, ".md") {
 		page, inManual := strings.CutPrefix(path, root+"/docs/")
-		if !inManual || slices.Contains([]string{".", "findings", "reference/commands", "runbooks"}, filepath.Dir(page)) || forwards(t, path) {
+		if !inManual || slices.Contains([]string{".", "findings", "reference/commands", "runbooks"}, filepath.Dir(page)) {
 			continue
 		}
 		if !strings.Contains(index, "]("+page+")") {
@@ -71,7 +71,7 @@ func TestHelpLinks(t *testing.T) {
 		switch found := link.FindStringSubmatch(help.String()); {
 		case found == nil || cmd.HasParent() && found[1] == "docs/README.md":
 			t.Errorf("the help of '%s' links to no page: add the command to manualPages", cmd.CommandPath())
-		case !exists(root+"/"+found[1]) || forwards(t, root+"/"+found[1]):
+		case !exists(root + "/" + found[1]):
 			t.Errorf("the help of '%s' links to %s, which is not a page", cmd.CommandPath(), found[1])
 		case found[2] != "" && !slices.Contains(headings(read(t, root+"/"+found[1])), found[2]):
 			t.Errorf("the help of '%s' links to the heading %s, which %s does not have", cmd.CommandPath(), found[2], found[1])
