@@ -132,7 +132,8 @@ func TestRunbookFleet(t *testing.T) {
 		r.lab.Kubectl(t, "label", "-n", r.namespace(), "sts/main", "tier=gold")
 		fleet = append(fleet, r)
 	}
-	b := newRunbook(t, runbooks+"fleet-volumes", fleet[0].namespace(), fleet[0].lab.Kubeconfig(), "")
+	b := newRunbook(t, runbooks+"fleet-volumes", fleet[0].namespace(), fleet[0].lab.Kubeconfig(), "6")
+	b.names["--older-than 7d"] = "--older-than 0s"
 	b.names["--size 320Mi"] = "--size 320Mi --soak 1s " + e2e.Patiently
 	b.names["--timeout 7h"] = "--timeout 7h " + e2e.Patiently
 	l := fleet[0].lab

@@ -157,15 +157,26 @@ func (c staticPods) follow(t *testing.T, name string) {
 	b, at := newRunbook(t, runbooks+name, "etcd", "", "etcd"), c["cp-1"]
 	b.shell = at.Shell()
 	b.own = map[string]func(*testscript.TestScript, bool, []string){
-		"on":        func(_ *testscript.TestScript, _ bool, args []string) { at = c[args[0]]; b.shell = at.Shell() },
-		"power-off": func(_ *testscript.TestScript, _ bool, args []string) { c[args[0]].PowerOff() },
-		"until":     func(_ *testscript.TestScript, _ bool, args []string) { b.shown = retryOn(t, at, args[0]) },
+		"on":          func(_ *testscript.TestScript, _ bool, args []string) { at = c[args[0]]; b.shell = at.Shell() },
+		"power-off":   func(_ *testscript.TestScript, _ bool, args []string) { c[args[0]].PowerOff() },
+		"until":       func(_ *testscript.TestScript, _ bool, args []string) { b.shown = retryOn(t, at, args[0]) },
+		"shows-steps": func(ts *testscript.TestScript, _ bool, _ []string) { ts.Check(checkPageShowsSteps(b)) },
 		"take-steps": func(ts *testscript.TestScript, _ bool, _ []string) {
 			ts.Check(takeSteps(b))
 		},
 	}
 	b.run(at.Shared)
 	retryOn(t, c["cp-1"], "ctl get canary | grep alive && ctl put written after")
+}
+
+// checkPageShowsSteps requires that the page has each command that doctor has printed, except for kubeadm's.
+func checkPageShowsSteps(b *runbook) error {
+	for _, found := range stepCommand.FindAllStringSubmatch(b.shown, -1) {
+		if !strings.HasPrefix(found[1], "kubeadm ") && !strings.Contains(string(b.page().Data), "\n"+found[1]+"\n") {
+			return fmt.Errorf("the page lacks the command %s", found[1])
+		}
+	}
+	return nil
 }
 
 // takeSteps runs the commands of the first procedure in what doctor has printed, except kubeadm, which the lab lacks, and the question to
