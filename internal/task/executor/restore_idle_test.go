@@ -62,3 +62,19 @@ func TestSurveyWithAlarmIsRepeated(t *testing.T) {
 		t.Errorf("the survey is reused, or the checksum %q is empty", v.IdleAtSurvey)
 	}
 }
+
+// TestIdleRestoreCrashes fails each call of a restore that reuses its survey, once before and once after the call takes effect.
+func TestIdleRestoreCrashes(t *testing.T) {
+	whole := newIdleSim(t)
+	whole.run(simLimit)
+	for k := 1; k <= whole.calls; k += sampled(1) {
+		for _, after := range []bool{false, true} {
+			s := newIdleSim(t)
+			s.failAt, s.after = k, after
+			s.run(simLimit)
+			if s.wantRestored(); t.Failed() {
+				t.Fatalf("the crash was at call %d, after its effect: %v", k, after)
+			}
+		}
+	}
+}

@@ -4,6 +4,8 @@ package cluster
 
 import (
 	"cmp"
+	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -17,6 +19,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
 )
 
@@ -100,4 +103,64 @@ func (j *journey) restoreWithEvictedListener() {
 	j.restoreFromOneVolume()
 	trials.Stop()
 	e2e.NoError(j.t, <-evicted)
+}
+
+// TestWaitingHelperPodFitsLimit lets a helper pod wait until its kubelet has measured the pod's storage. Most helper pods of tests end before that.
+func TestWaitingHelperPodFitsLimit(t *testing.T) {
+	t.Parallel()
+	beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain, Members: 3})).checkStorageOfWaitingPod()
+}
+
+func (j *journey) checkStorageOfWaitingPod() {
+	j.Lab.AddHabit(j.t, j.Namespace, lab.LoweredLimits)
+	j.run("adopt "+j.Ref, 0)
+	j.Hibernate(j.t)
+	j.limitEphemeralStorage()
+	j.kubectl("delete", "pvc", j.Claims(j.Pods()[1])[0], j.Claims(j.Pods()[2])[0])
+	// The command would confirm the restore or abort it, so the task is created directly.
+	members := j.kubectl("get", "etcdmembers", "-o", "jsonpath={range .items[*]}\n  - name: {.metadata.name}\n    uid: {.metadata.uid}{end}")
+	j.apply(fmt.Sprintf(`apiVersion: druid.gardener.cloud/v1alpha1
+kind: EtcdMemberTask
+metadata: {name: waiting}
+spec:
+  clusterRef: {kind: StatefulSet, name: %s}
+  config: {restore: {source: Survivor, allowDataLoss: true, archive: {mode: RetainVolume}}}
+  members:
+  %s`, j.Name, members))
+	const checker = v1alpha1.LabelRestoreRole + "=check"
+	j.kubectl("wait", "--for=create", "--for=condition=Ready", "pod", "-l", checker, "--timeout=3m")
+	name := j.kubectl("get", "pod", "-l", checker, "-o", "jsonpath={.items[0].metadata.name}")
+	pod, err := j.Lab.Client().CoreV1().Pods(j.Namespace).Get(j.t.Context(), name, metav1.GetOptions{})
+	e2e.NoError(j.t, err)
+	var used int64
+	var evictions string
+	e2e.WaitFor(j.t, 5*time.Minute, "the kubelet has measured the installed agent", func(context.Context) error {
+		time.Sleep(2 * time.Second)
+		used, evictions = j.storageOf(pod), j.kubectl("get", "events", "--field-selector=reason=Evicted", "-o", "jsonpath={..message}")
+		if used < 1<<20 && evictions == "" {
+			return e2e.ErrNotYet
+		}
+		return nil
+	})
+	if limit := pod.Spec.Containers[0].Resources.Limits.StorageEphemeral(); used > limit.Value() || evictions != "" {
+		j.t.Errorf("the pod uses %d MiB, and has a limit of %s. The evictions are %q", used>>20, limit, evictions)
+	}
+	j.run("rollout abort "+j.Ref, 0)
+}
+
+// storageOf returns the bytes of ephemeral storage that a pod's kubelet has measured so far.
+func (j *journey) storageOf(pod *corev1.Pod) int64 {
+	var summary struct {
+		Pods []struct {
+			PodRef  struct{ UID string }
+			Storage struct{ UsedBytes int64 } `json:"ephemeral-storage"`
+		}
+	}
+	e2e.NoError(j.t, json.Unmarshal([]byte(j.kubectl("get", "--raw", "/api/v1/nodes/"+pod.Spec.NodeName+"/proxy/stats/summary")), &summary))
+	for _, p := range summary.Pods {
+		if p.PodRef.UID == string(pod.UID) {
+			return p.Storage.UsedBytes
+		}
+	}
+	return 0
 }

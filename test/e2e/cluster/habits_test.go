@@ -40,7 +40,7 @@ func (j *journey) reportsLoss() bool {
 // runTasksWith gives the namespace habits, and then runs every task that depends on helper pods.
 func (j *journey) runTasksWith(habits ...lab.Habit) {
 	if slices.Contains(habits, lab.LoweredLimits) {
-		j.kubectl("set", "resources", j.Ref, "--requests=ephemeral-storage=1Gi", "--limits=ephemeral-storage=1Gi")
+		j.limitEphemeralStorage()
 		j.kubectl("rollout", "status", j.Ref, "--timeout=5m")
 		j.WaitReady(j.t)
 	}
@@ -62,6 +62,10 @@ func (j *journey) runTasksWith(habits ...lab.Habit) {
 	}
 	writes.Check(j.t)
 	j.restoreFromOneVolume()
+}
+
+func (j *journey) limitEphemeralStorage() {
+	j.kubectl("set", "resources", j.Ref, "--requests=ephemeral-storage=1Gi", "--limits=ephemeral-storage=1Gi")
 }
 
 // followFinalizerAdvice checks that a command is refused before its first change, and runs the advised fix.
