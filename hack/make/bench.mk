@@ -10,6 +10,7 @@ bench: build ## Measure speed against the rivals, in one run; brings up the lab
 	go test -run '^$$' -bench SnapshotToS3 -benchtime 3x -timeout 60m ./test/bench
 	@$(MAKE) --no-print-directory bench-copy
 	@$(MAKE) --no-print-directory bench-by-hand
+	@$(MAKE) --no-print-directory bench-repairs
 	@$(MAKE) --no-print-directory bench-production
 
 # The number of rolls in each case of bench-copy, and a pattern of its cases: (200MiB|2048MiB)/(warm|cold).
@@ -23,12 +24,14 @@ bench-copy: ## Measure a member's downtime in ROLLS (5) copies on a slow disk; b
 
 # The benchmark reads PRODUCTION_CASES, PRODUCTION_MIB, PRODUCTION_DISK_MBPS and PRODUCTION_COMPACTION_SECONDS: see docs/contribute/benchmarks.md.
 # PRODUCTION_COMMIT measures the programs of another commit.
-.PHONY: bench-production bench-by-hand
+.PHONY: bench-production bench-by-hand bench-repairs
 bench-by-hand: BENCHMARK := ByHand
 bench-by-hand: ## Measure tasks beside scripts that do the same jobs, at PRODUCTION_MIB (1024) on PRODUCTION_CLASS, such as lab-cloud-usual; brings up the lab
+bench-repairs: BENCHMARK := Repairs
+bench-repairs: ## Measure replace and restore beside scripts and PRODUCTION_COMMIT, PRODUCTION_RUNS (3) times; brings up the lab
 bench-production: BENCHMARK := Production
 bench-production: ## Measure what clients see while commands run on a large cluster: PRODUCTION_CASES at PRODUCTION_MIB (2048); brings up the lab
-bench-production bench-by-hand:
+bench-production bench-by-hand bench-repairs:
 	@$(LAB_UP)
 	@$(if $(PRODUCTION_COMMIT),$(MAKE) --no-print-directory bin/released RELEASE_COMMIT='$(PRODUCTION_COMMIT)')
 	@mkdir -p bin; echo "==> $@: the whole output is in bin/$@.log"

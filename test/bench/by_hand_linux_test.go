@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -25,18 +24,14 @@ func BenchmarkByHand(b *testing.B) {
 		MiB: int(e2e.EnvNumber(b, "PRODUCTION_MIB", 1024)), StorageClass: os.Getenv("PRODUCTION_CLASS"), Checkout: os.Getenv("PRODUCTION_CHECKOUT"),
 	})
 	allowJoinByHand(&productionRun{B: b, Cluster: cluster})
-	const broken = "main-1"
-	loseVolume := func(r *productionRun) { r.LoseClaim(r.B, 1) }
 	for _, job := range []struct {
 		name, command string
-		members       []string
 		prepare       func(*productionRun)
 		byHand        func(r *productionRun, pod string)
 	}{
-		{"roll-pods", "roll-pods main --soak=0s", cluster.Pods(), changePodTemplate, restartByHand},
-		{"copy", "roll-volumes main --method=copy --renew --soak=0s", cluster.Pods(), func(*productionRun) {}, rejoinByHand},
-		{"replace", "replace main " + broken + " --soak=0s", []string{broken}, loseVolume, rejoinByHand},
-		{"defrag", "defrag main --minimum-free=0", cluster.Pods(), createFreePages, defragmentByHand},
+		{"roll-pods", "roll-pods main --soak=0s", changePodTemplate, restartByHand},
+		{"copy", "roll-volumes main --method=copy --renew --soak=0s", func(*productionRun) {}, rejoinByHand},
+		{"defrag", "defrag main --minimum-free=0", createFreePages, defragmentByHand},
 	} {
 		b.Run(job.name, func(b *testing.B) {
 			r := &productionRun{B: b, Cluster: cluster}
@@ -54,47 +49,16 @@ func BenchmarkByHand(b *testing.B) {
 			ours := lastMemberDoneAt(r).Sub(began)
 
 			began = begin()
-			for _, pod := range job.members {
+			for _, pod := range r.Pods() {
 				job.byHand(r, pod)
 			}
 			byHand := time.Since(began)
-			writer.Finish(b, map[string]*clientv3.Client{broken: r.Connect(b, broken)})
+			writer.Finish(b, map[string]*clientv3.Client{r.Pod(1): r.Connect(b, r.Pod(1))})
 			fmt.Fprintf(b.Output(), "figures: %s by-hand=%.0fs ours=%.0fs ratio=%.2f in-all=%.0fs%s\n", job.name, byHand.Seconds(), ours.Seconds(),
 				ours.Seconds()/byHand.Seconds(), result.Duration.Seconds(), compareAnnouncements(nil, result, production.Report{}))
 			b.ReportMetric(ours.Seconds()/byHand.Seconds(), "ratio")
 		})
 	}
-	b.Run("restore", func(b *testing.B) { compareRestores(&productionRun{B: b, Cluster: cluster}) })
-}
-
-// compareRestores measures the time until the first write, after two of three members were damaged. The script has a snapshot on every node, and
-// overwrites the members' volumes.
-func compareRestores(r *productionRun) {
-	b := r.B
-	firstWrite := func(restore func()) time.Duration {
-		r.WaitHealthy(b)
-		loseTwo(b, r.Lab, r.Etcd)
-		served, begun := make(chan time.Duration, 1), time.Now()
-		go func() { served <- serves(b, r.Etcd, begun) }()
-		restore()
-		return <-served
-	}
-	r.WaitHealthy(b)
-	r.FreeDiskSpace(b)
-	ours := firstWrite(func() { r.plugin("restore", "main", "--yes", "--allow-data-loss", "-o", "wide").MustSucceed(b) })
-
-	// The nodes do not see the machine's temporary directory.
-	file := filepath.Join(filepath.Dir(r.Plugin()), "snapshot.db")
-	b.Cleanup(func() { _ = os.Remove(file) })
-	r.plugin("snapshot", "main", "--to", file).MustSucceed(b)
-	e2e.NoError(b, os.Chmod(file, 0o644))
-	r.Lab.Kubectl(b, "label", "--overwrite", "namespace", r.Namespace, "pod-security.kubernetes.io/enforce=privileged") // for the script's hostPath
-	shell := r.Lab.Image(b, "scripted-etcd")
-	byHand := firstWrite(func() {
-		run(b, "env", "KUBECONFIG="+r.Lab.Kubeconfig(), "bash", "testdata/restore.sh", r.Lab.KubectlPath(), r.Namespace, file, shell)
-	})
-	fmt.Fprintf(b.Output(), "figures: restore by-hand=%.0fs ours=%.0fs ratio=%.2f\n", byHand.Seconds(), ours.Seconds(), ours.Seconds()/byHand.Seconds())
-	b.ReportMetric(ours.Seconds()/byHand.Seconds(), "ratio")
 }
 
 // lastMemberDoneAt returns when the newest task has finished its last member.

@@ -50,6 +50,22 @@ func installProduct(t testing.TB, l *lab.Lab, checkout string) product {
 	return p
 }
 
+// UseCheckout replaces the product with that of another checkout. See Options.Checkout. No task may be running.
+func (c *Cluster) UseCheckout(t testing.TB, checkout string) {
+	t.Helper()
+	if checkout == c.options.Checkout {
+		return
+	}
+	c.product, c.options.Checkout = installProduct(t, c.Lab, checkout), checkout
+	const controller, container = "deployment/etcdmember-controller", "/spec/template/spec/containers/0"
+	// The last --agent-image counts.
+	c.Lab.Kubectl(t, "patch", "-n", c.Namespace, controller, "--type=json", "-p", fmt.Sprintf(`[
+		{"op": "replace", "path": "/spec/strategy", "value": {"type": "Recreate"}},
+		{"op": "replace", "path": "%[1]s/image", "value": %[2]q}, {"op": "add", "path": "%[1]s/args/-", "value": "--agent-image=%[3]s"}]`,
+		container, c.product.controllerImage, c.product.agentImage))
+	c.Lab.Kubectl(t, "rollout", "status", "-n", c.Namespace, controller, "--timeout="+e2e.Settled.String())
+}
+
 // Result is the outcome of a command.
 type Result struct {
 	Stdout, Stderr string

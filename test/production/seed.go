@@ -3,8 +3,10 @@
 package production
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -67,6 +69,25 @@ func seedFile(t testing.TB, mib int) string {
 	e2e.NoError(t, os.Rename(unfinished, path))
 	t.Logf("wrote %s in %.1fs", path, time.Since(begun).Seconds())
 	return path
+}
+
+// SeedSnapshot returns the path of a snapshot with the cluster's first data, which the nodes can read. The file is deleted when the test ends.
+func (c *Cluster) SeedSnapshot(t testing.TB) string {
+	t.Helper()
+	seed := seedFile(t, c.options.MiB)
+	from, err := os.Open(seed)
+	e2e.NoError(t, err)
+	defer from.Close()
+	to, err := os.CreateTemp(filepath.Dir(seed), "snapshot-")
+	e2e.NoError(t, err)
+	t.Cleanup(func() { _ = os.Remove(to.Name()) })
+	// A snapshot is a database that is followed by its checksum.
+	sum := sha256.New()
+	_, err = io.Copy(io.MultiWriter(to, sum), from)
+	e2e.NoError(t, err)
+	_, err = to.Write(sum.Sum(nil))
+	e2e.NoError(t, errors.Join(err, to.Chmod(0o644), to.Sync(), to.Close()))
+	return to.Name()
 }
 
 // writeSeed writes the database directly, which is many times faster than sending the keys through raft.
