@@ -79,8 +79,8 @@ func (c *Client) deleteWorkers(ctx context.Context, r *objects, isSelected func(
 
 func hasRole(pod *corev1.Pod, role string) bool { return pod.Labels[v1alpha1.LabelRestoreRole] == role }
 
-func isWorkerOf(pod *corev1.Pod, role, member string) bool {
-	return hasRole(pod, role) && pod.Labels[v1alpha1.LabelRestoreMember] == member
+func isTrialOf(pod *corev1.Pod, member string) bool {
+	return hasRole(pod, roleTrial) && pod.Labels[v1alpha1.LabelRestoreMember] == member
 }
 
 // ReleaseVolumes resets the reclaim policy of the new volumes to the policy of their StorageClass. Other volumes are not changed.

@@ -65,7 +65,7 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 // deleteUnconnected deletes the workers that still try to reach a previous listening worker. They would blame the network for their failure.
 func (c *Client) deleteUnconnected(ctx context.Context, r *objects, listener string) error {
 	return c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool {
-		return hasRole(p, roleTrial) && !isWorkerOf(p, roleTrial, listener) && !r.worker(p).Ready
+		return hasRole(p, roleTrial) && !isTrialOf(p, listener) && !r.worker(p).Ready
 	})
 }
 
@@ -80,7 +80,7 @@ func letStay(pod *corev1.Pod) {
 // requestTarget tells a member's Trial worker to build the member's data. isSent is false if no such worker waits, or if the controller may not
 // patch pods.
 func (c *Client) requestTarget(ctx context.Context, r *objects, request restore.TargetRequest) (isSent bool, err error) {
-	i := slices.IndexFunc(r.workers, func(p corev1.Pod) bool { return isWorkerOf(&p, roleTrial, request.Job.Member.Name) })
+	i := slices.IndexFunc(r.workers, func(p corev1.Pod) bool { return isTrialOf(&p, request.Job.Member.Name) })
 	if i < 0 {
 		return false, nil
 	}

@@ -151,7 +151,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 	// The earlier workers have kept the new volume attached until now.
 	isStopped := r.t.Status.Restore != nil && r.t.Status.Restore.Replicas != nil
 	return c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool {
-		return hasRole(p, roleCheck) || (isStopped && isWorkerOf(p, roleTrial, job.Member.Name))
+		return hasRole(p, roleCheck) || (isStopped && isTrialOf(p, job.Member.Name))
 	})
 }
 
@@ -180,7 +180,7 @@ func (c *Client) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *
 			return err
 		}
 		pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--address="+address)
-		if err := c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool { return isWorkerOf(p, roleTrial, job.Member.Name) }); err != nil {
+		if err := c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool { return isTrialOf(p, job.Member.Name) }); err != nil {
 			return err
 		}
 		if err := c.createMaker(ctx, r, pod, job.Member.Name); err != nil {

@@ -1,9 +1,9 @@
 package builder
 
 import (
-	"time"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
