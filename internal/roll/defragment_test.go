@@ -1,11 +1,12 @@
 package roll_test
 
 import (
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 )
 
 func TestColdCacheNote(t *testing.T) {

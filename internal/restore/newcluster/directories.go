@@ -2,12 +2,13 @@ package newcluster
 
 import (
 	"cmp"
+	"strings"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"strings"
 )
 
 // The restored data must be exactly where etcd will look, because a member that finds no data can bootstrap an empty cluster. A start script

@@ -2,10 +2,11 @@ package executor
 
 import (
 	"encoding/json"
-	"k8s.io/apimachinery/pkg/types"
 	"slices"
 	"strings"
 	"time"
+
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
