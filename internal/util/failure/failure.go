@@ -1,4 +1,4 @@
-// Package failure marks the errors that a caller treats differently from others: refusals and timeouts.
+// Package failure marks the errors that a caller treats differently from others: refusals, timeouts and wrong names.
 package failure
 
 import (

@@ -23,13 +23,18 @@ func FirstOf(n int, first, noun string) string {
 }
 
 // Enumerate joins words like "a, b and c".
-func Enumerate(words []string) string {
+func Enumerate(words []string) string { return join(words, " and ") }
+
+// Alternatives joins words like "a, b or c".
+func Alternatives(words []string) string { return join(words, " or ") }
+
+func join(words []string, last string) string {
 	switch n := len(words); n {
 	case 0:
 		return ""
 	case 1:
 		return words[0]
 	default:
-		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
+		return strings.Join(words[:n-1], ", ") + last + words[n-1]
 	}
 }
