@@ -4,24 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
-	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -292,21 +284,17 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	}
 	stopAttending := o.tasks().Attend(ctx, t, safety.AttendEvery, o.serverNow)
 	defer stopAttending()
-	t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, 0) || len(requestedVolumeSnapshots(t)) > 0 })
+	t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, "") || len(requestedVolumeSnapshots(t)) > 0 })
 	if err == nil && len(requestedVolumeSnapshots(t)) > 0 {
 		if err = o.createSnapshotClaims(ctx, t); err == nil {
-			t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, 0) })
+			t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, "") })
 		}
 	}
 	if err == nil && o.restore.target.name != "" {
 		err = clone.CheckEmpty(t)
 	}
-	for err == nil && t.Status.Reason == v1alpha1.TaskReasonAwaitingFile {
-		// If the snapshot has more voters than the task assumed, the file must be sent again to another pod.
-		sentFor := len(t.MemberNames())
-		if err = o.send(ctx, t); err == nil {
-			t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, sentFor) })
-		}
+	if err == nil {
+		t, err = o.provideFile(ctx, t)
 	}
 	if err != nil {
 		o.abort(ctx, t)
@@ -371,10 +359,9 @@ func (o *restoreOptions) reportUnchanged(t *v1alpha1.EtcdMemberTask) {
 	o.printMessage(o.ErrOut, task.Key(t).Argument()+" still has zero replicas. "+next)
 }
 
-// needsUser reports whether a task is waiting for confirmation or for a snapshot file. sentFor is the number of members that the task had
-// when the file was last sent.
-func needsUser(t *v1alpha1.EtcdMemberTask, sentFor int) bool {
-	needsFile := t.Status.Reason == v1alpha1.TaskReasonAwaitingFile && len(t.MemberNames()) != sentFor
+// needsUser reports whether a task is waiting for confirmation or for a snapshot file. sentTo is the receiver that already has the file.
+func needsUser(t *v1alpha1.EtcdMemberTask, sentTo string) bool {
+	needsFile := t.Status.Reason == v1alpha1.TaskReasonAwaitingFile && receiverOf(t) != sentTo
 	return needsFile || t.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed
 }
 
@@ -386,44 +373,6 @@ func (o *restoreOptions) followUntil(ctx context.Context, t *v1alpha1.EtcdMember
 	return o.follow(ctx, o.Factory, o.client, o.results, t, func(t *v1alpha1.EtcdMemberTask) bool {
 		return t.Status.Phase.Finished() || (reached != nil && reached(t))
 	})
-}
-
-// send uploads the snapshot file to the task's waiting pod.
-func (o *restoreOptions) send(ctx context.Context, t *v1alpha1.EtcdMemberTask) error {
-	cfg, err := o.RESTConfig()
-	if err != nil {
-		return err
-	}
-	defer o.reportActivity("sending " + o.restore.file)()
-	selector := v1alpha1.LabelRestoreOf + "=" + string(t.UID) + "," + v1alpha1.LabelRestoreRole + "=" + restore.RoleSource
-	for {
-		pods, err := o.client.Resource(corev1.SchemeGroupVersion.WithResource("pods")).Namespace(t.Namespace).List(ctx,
-			metav1.ListOptions{LabelSelector: selector})
-		if err != nil {
-			return kubeapi.Explain(err, "list the pods of task/%s in namespace %s", t.Name, t.Namespace)
-		}
-		if len(pods.Items) == 0 {
-			return nil // The pod has failed, and the task reports the reason.
-		}
-		for _, pod := range pods.Items {
-			if phase, _, _ := unstructured.NestedString(pod.Object, "status", "phase"); phase != string(corev1.PodRunning) {
-				continue
-			}
-			fmt.Fprintln(o.ErrOut, printer.Sanitize("sending "+o.restore.file+" to pod "+pod.GetName()))
-			err := transfer.Send(ctx, func(ctx context.Context, _, _ string) (net.Conn, error) {
-				return live.DialPod(ctx, cfg, t.Namespace, pod.GetName(), transfer.UploadPort)
-			}, o.restore.file, o.restore.isFromMemberWithoutCorruptAlarm())
-			if err == nil || apierrors.IsForbidden(err) {
-				return err
-			}
-			o.warn("%v; trying again", err)
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(followInterval):
-		}
-	}
 }
 
 // abortAndWait aborts an unconfirmed task and waits for the task to end. Another restore would be rejected until the task has deleted its

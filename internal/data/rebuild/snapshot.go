@@ -21,7 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
-// receivedFile is a file in the data directory that is written when the snapshot file has arrived. The file contains the restore's token,
+// receivedFile is a file in the data directory that is written when the snapshot file has arrived. The file names the restore and the pod,
 // followed by the reason why the snapshot could not be restored.
 const receivedFile = ".received"
 
@@ -141,13 +141,16 @@ func (p *Pod) receivedFile() string {
 	return filepath.Join(pathsOf(p.New, p.Job.Layout).Data, receivedFile)
 }
 
+// receiver is the first line of receivedFile. A pod that replaces a lost pod gets the file again.
+func (p *Pod) receiver() string { return p.Job.Token + " " + os.Getenv(restore.PodUIDVariable) + "\n" }
+
 func (p *Pod) noteReceived(why string) error {
-	return os.WriteFile(p.receivedFile(), []byte(p.Job.Token+"\n"+why), 0o600)
+	return os.WriteFile(p.receivedFile(), []byte(p.receiver()+why), 0o600)
 }
 
 func (p *Pod) received() (why string, ok bool) {
 	text, _ := os.ReadFile(p.receivedFile())
-	return strings.CutPrefix(string(text), p.Job.Token+"\n")
+	return strings.CutPrefix(string(text), p.receiver())
 }
 
 // markFinal wraps any failure after the file's arrival in ErrFinal, and stores the message for the container's next start.

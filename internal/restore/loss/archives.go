@@ -21,7 +21,9 @@ func FindInArchives(v *restore.View) (all []Omission) {
 		return nil // A later decision compares again, when a worker has read the source.
 	}
 	var newer []history.Copy
-	mustChoose := false
+	// A published revision beyond the source may belong to the other history, so the user chooses instead of accepting a number of writes.
+	_, highest := datasource.Revisions(v)
+	mustChoose := v.Request.Member == "" && v.Published > highest && hasOtherHistoryReached(v, v.Published)
 	for _, a := range archives {
 		switch relation := relate(v, a); {
 		// An unread archive counts only against a source that has no write at all.
@@ -70,7 +72,7 @@ func relate(v *restore.View, a *v1alpha1.RestoreArchive) history.Relation {
 func isHistoryChosen(v *restore.View, source history.Copy, a *v1alpha1.RestoreArchive) bool {
 	isAtRest := source.Index > 0 && source.State != v1alpha1.RestoreDataInUse
 	isProvenApart := history.AreDifferent(a.Data.ClusterID, source.ClusterID) || (isAtRest && relate(v, a) == history.Other)
-	return v.Request.Member != "" || isProvenApart
+	return isProvenApart || (v.Request.Member != "" && !history.MayContinue(history.Of(&a.Data), source))
 }
 
 // isWorkVolume reports whether the source is an archive with restored data on which no member has run. The revision of such data has only

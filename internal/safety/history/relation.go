@@ -54,6 +54,16 @@ func Compare(a, b Copy) Relation {
 // IsAhead reports whether a would be newer than b if both copies had one history.
 func IsAhead(a, b Copy) bool { return rank(a, b) == Newer }
 
+// MayContinue reports whether the WAL of a has the last entry of b, as far as terms and indexes show. That does not prove one history. However, it is
+// the only sign that is left if the WALs have lost their beginning, and a has compacted every revision of b.
+func MayContinue(a, b Copy) bool {
+	hasLastEntry := func(t v1alpha1.RestoreTerm) bool {
+		// Failed elections may have raised the term of a running member.
+		return t.First <= b.Index && b.Index <= t.Last && (t.Term == b.Term || IsFromLiveStatus(b.RestoreData))
+	}
+	return Compare(a, b) == Unknown && a.Origin == b.Origin && slices.ContainsFunc(a.Terms, hasLastEntry)
+}
+
 // Partition sorts copies into the groups that are known to have one history. The newest copy of each group comes first. The groups keep the
 // order of the copies, because nothing ranks histories.
 func Partition(all []Copy) (groups [][]Copy) {

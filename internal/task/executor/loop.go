@@ -191,7 +191,7 @@ func (p *pass) reconcile(ctx context.Context) (time.Duration, error) {
 	d, err := p.engine.decide(ctx, t)
 	switch {
 	case errors.Is(err, errNoCluster) && t.Spec.Desired == v1alpha1.DesiredAborted:
-		if err := p.discardCopyOfDeletedCluster(ctx); err != nil {
+		if err := p.cleanUpDeletedCluster(ctx); err != nil {
 			return 0, err
 		}
 		return p.end(ctx, v1alpha1.TaskAborted, v1alpha1.TaskReasonAborted, "aborted; "+err.Error())

@@ -95,7 +95,7 @@ func (e *rollEngine) conclude(ctx context.Context, d decision.Decision) (v1alpha
 		}
 	}
 	if e.view.Workload.Gone != "" {
-		if err := e.discardCopyOfDeletedCluster(ctx); err != nil {
+		if err := e.cleanUpDeletedCluster(ctx); err != nil {
 			return "", err
 		}
 	}

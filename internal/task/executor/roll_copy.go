@@ -17,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // copier moves a member to new volumes. See mover.Move for the order of the calls.
@@ -199,14 +200,14 @@ func (e *rollEngine) trackCopy(t *v1alpha1.EtcdMemberTask) {
 // isHeldDown reports whether a member is down because the task holds its pod. The next step then does not depend on the members' responses.
 func isHeldDown(c *model.Copy) bool { return c != nil && c.Pod.Held && (c.Pod.Deleting || c.Pod.Ended) }
 
-// discardCopyOfDeletedCluster deletes the helper pods and the temporary PVCs of a task that cannot take the usual steps any more (safety rules 14
-// and 17). DiscardCopy keeps a new volume that may have the only data.
-func (p *pass) discardCopyOfDeletedCluster(ctx context.Context) error {
-	m := memberBeingMoved(p.t)
-	if m == nil {
-		return nil
+// cleanUpDeletedCluster deletes the helper pods and the temporary PVCs of a task that cannot take the usual steps any more (safety rules 14
+// and 17). A new volume that may have the only data is kept.
+func (p *pass) cleanUpDeletedCluster(ctx context.Context) (err error) {
+	if m := memberBeingMoved(p.t); m != nil {
+		_, err = p.copier.DiscardCopy(ctx, p.t, moveOf(m, podNamed(p.t.Spec.ClusterRef.Name, m.Name)))
+	} else if p.t.Spec.Config.Restore != nil {
+		err = p.restorer.RemoveWorkers(ctx, &model.Cluster{Key: task.Key(p.t)}, p.t, true)
 	}
-	_, err := p.copier.DiscardCopy(ctx, p.t, moveOf(m, podNamed(p.t.Spec.ClusterRef.Name, m.Name)))
 	if kubeclient.IsRefusal(err) || (err != nil && hasGivenUp(p.t)) {
 		recordLeftover(p.t, string(step.DiscardCopy), fmt.Sprintf(engine.LeftUntilDeleted, "pods and temporary PVCs"), err)
 		return nil
