@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -207,8 +207,8 @@ func (o *clustersOptions) watchRows(ctx context.Context) error {
 // redraw shows as many of the least healthy clusters as fit the terminal, and the totals of all clusters.
 func (o *clustersOptions) redraw(rows []printer.ClusterRow, warnings []string) error {
 	printer.SortClusterRows(rows)
-	shown, page := rows, &strings.Builder{}
-	if _, height := terminalSize(o.Out); height > 0 {
+	shown, page := rows, screen.BufferFor(o.Out)
+	if _, height := screen.Size(o.Out); height > 0 {
 		shown = rows[:min(len(rows), max(height-4, 1))]
 	}
 	if len(rows) > 0 {

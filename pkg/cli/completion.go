@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 )
 
@@ -86,17 +87,17 @@ func (o *completionOptions) complete(args []string) error {
 func (o *completionOptions) run(root *cobra.Command) error {
 	switch o.shell {
 	case "bash":
-		return root.GenBashCompletionV2(o.factory.Out, true)
+		return root.GenBashCompletionV2(screen.Raw(o.factory.Out), true)
 	case "zsh":
-		return root.GenZshCompletion(o.factory.Out)
+		return root.GenZshCompletion(screen.Raw(o.factory.Out))
 	case "fish":
-		return root.GenFishCompletion(o.factory.Out, true)
+		return root.GenFishCompletion(screen.Raw(o.factory.Out), true)
 	case "powershell":
-		return root.GenPowerShellCompletionWithDesc(o.factory.Out)
+		return root.GenPowerShellCompletionWithDesc(screen.Raw(o.factory.Out))
 	}
 	name, text := completionShimFor(runtime.GOOS)
 	if o.install == "" {
-		_, err := fmt.Fprint(o.factory.Out, text)
+		_, err := fmt.Fprint(screen.Raw(o.factory.Out), text)
 		return err
 	}
 	return o.installShim(name, text)

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -45,7 +46,7 @@ func printDiff(ctx context.Context, w io.Writer, diff func(context.Context) (str
 	if err != nil || text == "" {
 		return err
 	}
-	if _, err := fmt.Fprint(w, printer.SanitizeMultiline(text)); err != nil {
+	if _, err := fmt.Fprint(screen.Raw(w), printer.SanitizeMultiline(text)); err != nil {
 		return err
 	}
 	return exitWith(ExitFindings, nil)

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 )
 
 type crdPrintOptions struct {
@@ -64,7 +65,7 @@ func (o *crdPrintOptions) run() error {
 	if err != nil {
 		return fmt.Errorf("can't print the built-in CustomResourceDefinitions: %w", err)
 	}
-	_, err = o.factory.Out.Write(out)
+	_, err = screen.Raw(o.factory.Out).Write(out)
 	return err
 }
 

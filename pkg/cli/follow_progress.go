@@ -4,19 +4,18 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
-	"golang.org/x/term"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -192,7 +191,7 @@ const (
 
 // drawPage draws the task over the previous page.
 func (w *taskFollower) drawPage(t *v1alpha1.EtcdMemberTask) {
-	width, height := terminalSize(w.ErrOut)
+	width, height := screen.Size(w.ErrOut)
 	t, route := t.DeepCopy(), w.route()
 	t.Status.Message = route.Message(t.Status.Message)
 	for i, c := range t.Status.Conditions {
@@ -223,16 +222,6 @@ func fitToHeight(page string, height int) string {
 		return page
 	}
 	return lines[0] + strings.Join(lines[len(lines)-room+1:], "")
-}
-
-// terminalSize returns the current columns and lines of a terminal, or 0 if they are unknown.
-func terminalSize(w io.Writer) (width, height int) {
-	if f, ok := w.(*os.File); ok {
-		if width, height, err := term.GetSize(int(f.Fd())); err == nil {
-			return width, height
-		}
-	}
-	return 0, 0
 }
 
 // clear removes the page, so that a permanent line can be printed.

@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"k8s.io/cli-runtime/pkg/printers"
-
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 )
 
@@ -26,7 +25,7 @@ func repeat(interval time.Duration, do func()) (stop func()) {
 
 // startHeartbeat prints the elapsed time and the result of describe at regular intervals, until stop is called. It prints nothing on a terminal.
 func (f *Factory) startHeartbeat(describe func() string) (stop func()) {
-	if printers.IsTerminal(f.ErrOut) {
+	if screen.IsTerminal(f.ErrOut) {
 		return func() {}
 	}
 	began := time.Now()

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -95,7 +96,7 @@ type helpPage struct {
 }
 
 func newHelpPage(w io.Writer) *helpPage {
-	width, _ := terminalSize(w)
+	width, _ := screen.Size(w)
 	return &helpPage{width: min(cmp.Or(width, defaultHelpWidth), maxHelpWidth)}
 }
 

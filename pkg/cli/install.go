@@ -17,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/publisher"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
@@ -267,7 +268,7 @@ func (o *installOptions) print() error {
 		if err != nil {
 			return fmt.Errorf("can't print the objects: %w", err)
 		}
-		_, err = o.factory.Out.Write(out)
+		_, err = screen.Raw(o.factory.Out).Write(out)
 		return err
 	}
 	for _, obj := range objects {

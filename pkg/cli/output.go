@@ -12,6 +12,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/printers"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/textfile"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -44,7 +45,7 @@ func (f *outputFlags) isTable() bool { return f.format == "" || f.format == "wid
 
 // printDocument prints a document. YAML and templates do not escape strings, so the output is sanitised if w is a terminal.
 func printDocument(p printers.ResourcePrinter, object runtime.Object, w io.Writer) error {
-	if !printers.IsTerminal(w) {
+	if w = screen.Raw(w); !screen.IsTerminal(w) {
 		return p.PrintObj(object, w)
 	}
 	var document strings.Builder

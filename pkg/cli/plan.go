@@ -8,6 +8,7 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -109,7 +110,7 @@ func (o *taskOptions) show(ctx context.Context, output *outputFlags, document pr
 	case output.is("name"):
 		fmt.Fprintln(o.Out, printer.Sanitize(o.found[0].key.Resource()))
 	default:
-		if err := o.writePlan(o.Out, p, output.is("wide") || !printers.IsTerminal(o.Out)); err != nil {
+		if err := o.writePlan(o.Out, p, output.is("wide") || !screen.IsTerminal(o.Out)); err != nil {
 			return err
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report/collect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -151,7 +152,7 @@ func (o *reportOptions) save(ctx context.Context, in collect.Input) error {
 
 // write writes the report to its file, or to standard output.
 func (o *reportOptions) write(content func(io.Writer) error) (size int64, err error) {
-	out := &countingWriter{Writer: o.Out}
+	out := &countingWriter{Writer: screen.Raw(o.Out)}
 	if o.to == "-" {
 		err = content(out)
 		return out.n, err

@@ -115,7 +115,9 @@ func (o *rolloutHistoryOptions) print(tasks []v1alpha1.EtcdMemberTask) error {
 		return nil
 	}
 	if o.output.isTable() {
-		return printer.WriteTasks(o.Out, tasks, o.Now(), printer.StatusOptions{NoHeaders: o.noHeaders, Namespaces: o.namespace == ""})
+		return printer.WriteTasks(o.Out, tasks, o.Now(), printer.StatusOptions{
+			Wide: o.output.is("wide"), NoHeaders: o.noHeaders, Namespaces: o.namespace == "",
+		})
 	}
 	list := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "v1", "kind": "List", "metadata": map[string]any{}}}
 	for i := range tasks {

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	"k8s.io/cli-runtime/pkg/printers"
 	"k8s.io/klog/v2"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -41,7 +41,7 @@ can also manage EtcdMembers, the resources in which members publish their state.
 		},
 	}
 	cmd.SetIn(f.In)
-	cmd.SetOut(f.Out)
+	cmd.SetOut(screen.Raw(f.Out))
 	cmd.SetErr(f.ErrOut)
 	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		// cobra checks flags first, so a mistyped command would be reported as an unknown flag.
@@ -126,9 +126,10 @@ func (verbosity) Set(s string) error {
 func Main(ctx context.Context, f *Factory, args []string) int {
 	// Some of kubectl's printers ignore write errors. On a full disk the command would seem to succeed.
 	out := &stickyWriter{Writer: f.Out}
-	if !printers.IsTerminal(f.Out) {
+	if !screen.IsTerminal(f.Out) {
 		f.Out = out
 	}
+	f.Out, f.ErrOut = screen.Fit(f.Out), screen.Fit(f.ErrOut)
 	f.missing = &missingPermissions{}
 	cmd := NewRootCommand(f)
 	cmd.SetArgs(args)

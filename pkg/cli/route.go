@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -63,6 +64,9 @@ func (f *Factory) printMessage(w io.Writer, message string) {
 
 // printWithRoute prints the output of write, and adds the user's connection flags to the commands in that output.
 func (f *Factory) printWithRoute(w io.Writer, write func(io.Writer) error) error {
+	if terminal := screen.Fitted(w); terminal != nil {
+		return write(terminal.WithEdit(f.route().Message))
+	}
 	var text strings.Builder
 	err := write(&text)
 	_, writeErr := io.WriteString(w, f.route().Message(text.String()))

@@ -19,6 +19,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -190,7 +191,7 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 	var size int64
 	m, err := o.saveFromIntactMember(ctx, c, member, func(_ *model.Member, client *etcd.Client) (err error) {
 		if to == "-" {
-			size, err = client.Snapshot(ctx, o.Out)
+			size, err = client.Snapshot(ctx, screen.Raw(o.Out))
 			return err
 		}
 		if err := snapshots.CheckFreeSpace(ctx, client, filepath.Dir(to)); err != nil {

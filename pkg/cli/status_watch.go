@@ -9,9 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/cli-runtime/pkg/printers"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -136,22 +135,22 @@ func (w *watcher) reportFailure(err error) error {
 
 // drawPage redraws the terminal. If the last read failed, the first line says how old the state is.
 func (w *watcher) drawPage(failure string) error {
-	var text strings.Builder
+	text := screen.BufferFor(w.Out)
 	if failure != "" && len(w.shown) > 0 {
-		fmt.Fprintf(&text, "NOT CURRENT, as of %s: %s\n", w.shown[0].At.Format(time.TimeOnly), printer.Sanitize(w.route().Message(failure)))
+		fmt.Fprintf(text, "NOT CURRENT, as of %s: %s\n", w.shown[0].At.Format(time.TimeOnly), printer.Sanitize(w.route().Message(failure)))
 	} else if failure != "" {
-		fmt.Fprintf(&text, "NOT CURRENT: %s\n", printer.Sanitize(w.route().Message(failure)))
+		fmt.Fprintf(text, "NOT CURRENT: %s\n", printer.Sanitize(w.route().Message(failure)))
 	} else if len(w.shown) == 0 {
-		fmt.Fprintln(&text, w.noResourcesMessage())
+		fmt.Fprintln(text, w.noResourcesMessage())
 	}
-	if err := printer.WriteStatus(&text, w.shown, w.tableOptions()); err != nil {
+	if err := printer.WriteStatus(text, w.shown, w.tableOptions()); err != nil {
 		return err
 	}
-	if len(w.warned) > 0 && text.Len() > 0 {
-		fmt.Fprintln(&text)
+	if len(w.warned) > 0 && text.String() != "" {
+		fmt.Fprintln(text)
 	}
 	for _, warning := range w.warned {
-		fmt.Fprintf(&text, "warning: %s\n", printer.Sanitize(w.route().Message(warning)))
+		fmt.Fprintf(text, "warning: %s\n", printer.Sanitize(w.route().Message(warning)))
 	}
 	return redrawScreen(w.Out, text.String())
 }
@@ -163,7 +162,7 @@ func redrawScreen(w io.Writer, page string) error {
 }
 
 // canRedraw reports whether output can be drawn again in place.
-func canRedraw(w io.Writer) bool { return printers.IsTerminal(w) && os.Getenv("TERM") != "dumb" }
+func canRedraw(w io.Writer) bool { return screen.IsTerminal(w) && os.Getenv("TERM") != "dumb" }
 
 // printChanged prints the clusters whose fingerprint has changed. It also reports clusters that no longer exist, so that the last
 // output about them is not that they are healthy.

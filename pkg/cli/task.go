@@ -13,12 +13,12 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/cli-runtime/pkg/printers"
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/removal"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
@@ -205,7 +205,7 @@ func (o *taskCommand) run(ctx context.Context) error {
 		return err
 	}
 	// The log shows the steps as they are taken, unless this is a dry run.
-	if err := o.writePlan(o.ErrOut, p, o.wide || (o.dryRun != kubeapi.DryRunNone && !printers.IsTerminal(o.ErrOut))); err != nil {
+	if err := o.writePlan(o.ErrOut, p, o.wide || (o.dryRun != kubeapi.DryRunNone && !screen.IsTerminal(o.ErrOut))); err != nil {
 		return err
 	}
 	if refused := planner.Refusal(p); refused != nil {

@@ -102,7 +102,7 @@ func (o *timelineOptions) run(ctx context.Context) error {
 		return nil
 	}
 	return printer.WriteTimeline(o.Out, entries, reports[0].At, printer.StatusOptions{
-		NoHeaders: o.NoHeaders, Namespaces: o.hasSeveralNamespaces(),
+		Wide: o.output.is("wide"), NoHeaders: o.NoHeaders, Namespaces: o.hasSeveralNamespaces(),
 	})
 }
 

@@ -5,8 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"k8s.io/cli-runtime/pkg/printers"
-
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -23,7 +22,7 @@ type usageProgress struct {
 }
 
 func (f *Factory) startUsageProgress() *usageProgress {
-	p := &usageProgress{Factory: f, isTerminal: printers.IsTerminal(f.ErrOut), line: "no keys read yet"}
+	p := &usageProgress{Factory: f, isTerminal: screen.IsTerminal(f.ErrOut), line: "no keys read yet"}
 	p.stopHeartbeat = f.startHeartbeat(func() string {
 		p.mu.Lock()
 		defer p.mu.Unlock()

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
 
@@ -38,7 +39,7 @@ func newVersionCommand(f *Factory) *cobra.Command {
 			if err != nil {
 				return fmt.Errorf("can't print the version as %s: %w", output, err)
 			}
-			_, err = f.Out.Write(out)
+			_, err = screen.Raw(f.Out).Write(out)
 			return err
 		},
 	}

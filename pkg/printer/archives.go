@@ -80,6 +80,7 @@ func WriteArchives(w io.Writer, all []model.Archive, now time.Time, wide bool, o
 	if o.Namespaces {
 		table.Header = append([]string{"NAMESPACE"}, table.Header...)
 	}
+	table.mayOmit(wide, "CLUSTER", "SIZE", "REVISION")
 	for _, a := range all {
 		row := []string{a.Name, a.Cluster.Argument(), a.Member, revisionOf(a), sizeOf(a), string(a.State), ageOf(a, now)}
 		if wide {

@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -43,13 +44,13 @@ func WriteCampaignPlan(w io.Writer, p *CampaignPlan, wide bool) error {
 		}
 		groups.skipEmptyContexts()
 	}
-	var text strings.Builder
-	fmt.Fprintln(&text, Sanitize(CampaignGlance(p)))
-	if err := groups.Write(&text); err != nil {
+	text := screen.BufferFor(w)
+	fmt.Fprintln(text, Sanitize(CampaignGlance(p)))
+	if err := groups.Write(text); err != nil {
 		return err
 	}
 	line := func(name, format string, a ...any) {
-		fmt.Fprintf(&text, "%-10s%s\n", name+":", Sanitize(fmt.Sprintf(format, a...)))
+		fmt.Fprintf(text, "%-10s%s\n", name+":", Sanitize(fmt.Sprintf(format, a...)))
 	}
 	unplanned := func(c document.PlannedCluster) bool { return c.Action == document.ActionPostpone }
 	switch s := p.Summary; {

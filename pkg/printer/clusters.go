@@ -106,6 +106,7 @@ func WriteClusters(w io.Writer, rows []ClusterRow, o StatusOptions) error {
 		}
 	}
 	table.skipColumns(skip)
+	table.mayOmit(o.Wide, optionalClusterColumns(rows)...)
 	if o.Color {
 		table.Style = func(_, column int, cell string) string {
 			if table.Header[column] == "VERDICT" {
@@ -115,6 +116,15 @@ func WriteClusters(w io.Writer, rows []ClusterRow, o StatusOptions) error {
 		}
 	}
 	return table.write(w, o.NoHeaders)
+}
+
+// optionalClusterColumns returns the columns that a narrow terminal may omit, the least important first. The cause and a task explain a
+// verdict, so they stay if a cluster has one.
+func optionalClusterColumns(rows []ClusterRow) (names []string) {
+	if !slices.ContainsFunc(rows, func(r ClusterRow) bool { return r.Report != nil && len(r.Report.MemberTasks) > 0 }) {
+		names = append(names, "TASK")
+	}
+	return append(names, "VOLUME", "BACKUP", "VERSION", "DB")
 }
 
 func (t *Table) skipColumns(n int) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -98,8 +99,8 @@ func WriteMember(w io.Writer, r health.Report, m health.MemberReport, o StatusOp
 	}
 	only := r
 	only.Members = []health.MemberReport{m}
-	var table strings.Builder
-	if err := WriteTimeline(&table, Timeline([]health.Report{only}), r.At, StatusOptions{}); err != nil {
+	table := screen.NewBuffer(Width(screen.BufferFor(w)) - 2) // The table is indented.
+	if err := WriteTimeline(table, Timeline([]health.Report{only}), r.At, StatusOptions{}); err != nil {
 		return err
 	}
 	_, err := io.WriteString(w, indent(table.String()))

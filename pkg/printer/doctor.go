@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
@@ -112,9 +113,9 @@ func groupFindings(r health.Report, apart bool) []group {
 func paintSeverity(s health.Severity, word string) string {
 	switch s {
 	case health.Critical:
-		return styleRed + word + styleReset
+		return screen.Red.Paint(word)
 	case health.Warning:
-		return styleYellow + word + styleReset
+		return screen.Yellow.Paint(word)
 	default:
 		return word
 	}

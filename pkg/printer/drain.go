@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
@@ -85,10 +86,10 @@ func WriteDrain(w io.Writer, d health.Drain, o StatusOptions) error {
 func paintAnswer(a health.DrainAnswer, word string) string {
 	switch a {
 	case health.DrainYes:
-		return styleGreen + word + styleReset
+		return screen.Green.Paint(word)
 	case health.DrainNo:
-		return styleRed + word + styleReset
+		return screen.Red.Paint(word)
 	default:
-		return styleYellow + word + styleReset
+		return screen.Yellow.Paint(word)
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 )
 
 func TestSanitize(t *testing.T) {
@@ -78,7 +80,7 @@ func TestColouredTable(t *testing.T) {
 	if err := table.Write(&coloured); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(coloured.String(), styleGreen+"Healthy"+styleReset) {
+	if !strings.Contains(coloured.String(), screen.Green.Paint("Healthy")) {
 		t.Errorf("not coloured: %q", coloured.String())
 	}
 	if got := StripStyle(coloured.String()); got != plain.String() {

@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/healthview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -61,7 +63,7 @@ func WriteStatus(w io.Writer, reports []health.Report, o StatusOptions) error {
 		if len(r.Members) == 0 {
 			continue
 		}
-		t := memberTable(r, o)
+		t := memberTable(r, o, screen.Fitted(w) != nil && !o.NoHeaders)
 		t.many = rows > manyRows
 		if err := t.write(w, o.NoHeaders); err != nil {
 			return err
@@ -122,7 +124,7 @@ var memberColumns = []struct {
 	{"MEMBER", false, func(m health.MemberReport, _ time.Time) string { return memberName(m.Member) }},
 	{columnAddress, false, func(m health.MemberReport, _ time.Time) string { return m.Address }},
 	{columnRole, false, role},
-	{"STATE", false, func(m health.MemberReport, _ time.Time) string { return m.State.Or(unknown) }},
+	{columnState, false, func(m health.MemberReport, _ time.Time) string { return m.State.Or(unknown) }},
 	{columnHealth, false, func(m health.MemberReport, _ time.Time) string { return string(m.Health) }},
 	{"ID", false, func(m health.MemberReport, _ time.Time) string { return m.ID.Or(unknown) }},
 	{"DB", false, func(m health.MemberReport, _ time.Time) string { return size(m.DBSize) }},
@@ -162,6 +164,7 @@ var memberColumns = []struct {
 const (
 	columnAddress  = "ADDRESS"
 	columnRole     = "ROLE"
+	columnState    = "STATE"
 	columnHealth   = "HEALTH"
 	columnRevision = "REVISION"
 )
@@ -189,8 +192,11 @@ const (
 	leaderMark = "*" + leader
 )
 
-func memberTable(r health.Report, o StatusOptions) *Table {
+func memberTable(r health.Report, o StatusOptions, onTerminal bool) *Table {
 	t := &Table{Rows: make([][]string, len(r.Members))}
+	if onTerminal {
+		t.mayOmit(o.Wide, healthview.OptionalColumns(r)...)
+	}
 	painted := map[int]bool{}
 	for _, c := range memberColumns {
 		needsPods := slices.Contains(podColumns, c.name) && len(r.External) > 0
@@ -208,6 +214,9 @@ func memberTable(r health.Report, o StatusOptions) *Table {
 				filled = true
 			} else if m.SourceCluster {
 				cells[i] = "" // The source cluster reports this value.
+			}
+			if onTerminal {
+				cells[i] = terminalCell(m, c.name, cells[i])
 			}
 		}
 		// Omit a column whose values are all unknown. Without headers, keep the column, because columns are then identified by position.
@@ -229,6 +238,20 @@ func memberTable(r health.Report, o StatusOptions) *Table {
 		}
 	}
 	return t
+}
+
+// terminalCell shortens an unknown value, and marks a role or a state that is only the last known one.
+func terminalCell(m health.MemberReport, column, cell string) string {
+	switch {
+	case cell == unknown:
+		return "?"
+	case column == columnRole && m.Role != "" && healthview.IsLastKnown(m, m.SubState):
+		return "was " + m.Role
+	case column == columnState && cell == string(v1alpha1.StateStarted) && healthview.IsLastKnown(m, m.State):
+		return "was " + cell
+	default:
+		return cell
+	}
 }
 
 func orUnknown(s string) string {

@@ -11,6 +11,8 @@ import (
 	"github.com/olekukonko/tablewriter"
 	"github.com/olekukonko/tablewriter/renderer"
 	"github.com/olekukonko/tablewriter/tw"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 )
 
 // Table is a header and rows of cells. It is printed like kubectl's tables: three spaces between columns, no borders, and no trailing
@@ -23,6 +25,8 @@ type Table struct {
 	Style func(row, column int, cell string) string
 	// NoHeader leaves the header out.
 	NoHeader bool
+	// optional has the columns that a narrow terminal may omit, the least important first.
+	optional []string
 	// many is true if the table is part of an output with more than manyRows rows.
 	many bool
 }
@@ -30,6 +34,13 @@ type Table struct {
 // manyRows is the number of rows up to which tablewriter is used. It aligns wide characters correctly, but needs 1.3 s for 10,000 rows
 // that tabwriter prints in 0.07 s.
 const manyRows = 300
+
+// mayOmit lets a narrow terminal omit columns, unless the user has asked for all columns.
+func (t *Table) mayOmit(wide bool, leastImportantFirst ...string) {
+	if !wide {
+		t.optional = leastImportantFirst
+	}
+}
 
 // Write prints the table.
 func (t *Table) Write(w io.Writer) error { return t.write(w, t.NoHeader) }
@@ -43,14 +54,17 @@ func (t *Table) write(w io.Writer, noHeader bool) error {
 				rows[i][c] = Sanitize(row[c])
 			}
 			if rows[i][c] == "" {
-				// An empty cell would shift the columns for awk.
-				rows[i][c] = "<none>"
+				rows[i][c] = screen.None
 			}
 			if t.Style != nil {
 				rows[i][c] = t.Style(i, c, rows[i][c])
 			}
 		}
 	}
+	if terminal := screen.Fitted(w); terminal != nil && !noHeader {
+		return terminal.WriteTable(screen.Table{Header: t.Header, Rows: rows, Optional: t.optional})
+	}
+	w = screen.Raw(w)
 	if t.many || len(rows) > manyRows {
 		if noHeader {
 			return writeMany(w, rows)
@@ -105,21 +119,20 @@ func writeMany(w io.Writer, rows [][]string) error {
 
 // trimLines copies lines, and removes trailing spaces and redundant trailing style resets.
 func trimLines(w io.Writer, r io.Reader) error {
-	out := bufio.NewWriter(w)
+	var out bytes.Buffer // A terminal's writer needs whole lines.
 	lines := bufio.NewScanner(r)
 	lines.Buffer(nil, 1<<20)
 	for lines.Scan() {
 		line := strings.TrimRight(lines.Text(), " ")
 		// After a styled cell tablewriter pads with spaces and another reset.
-		for strings.HasSuffix(line, " "+styleReset) {
-			line = strings.TrimRight(strings.TrimSuffix(line, styleReset), " ")
+		for strings.HasSuffix(line, " "+screen.Reset) {
+			line = strings.TrimRight(strings.TrimSuffix(line, screen.Reset), " ")
 		}
-		if _, err := fmt.Fprintln(out, line); err != nil {
-			return err
-		}
+		fmt.Fprintln(&out, line)
 	}
 	if err := lines.Err(); err != nil {
 		return fmt.Errorf("can't print the table: %w", err)
 	}
-	return out.Flush()
+	_, err := out.WriteTo(w)
+	return err
 }

@@ -228,6 +228,7 @@ func WriteTasks(w io.Writer, tasks []v1alpha1.EtcdMemberTask, now time.Time, o S
 	if o.Namespaces {
 		table.Header = append([]string{"NAMESPACE"}, table.Header...)
 	}
+	table.mayOmit(o.Wide, "TYPE", "CLUSTER", "TOOK", "DONE")
 	for i := range tasks {
 		t := &tasks[i]
 		typ, ok := task.TypeOf(t.Spec.Config)

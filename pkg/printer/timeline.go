@@ -112,6 +112,7 @@ func WriteTimeline(w io.Writer, entries []TimelineEntry, now time.Time, o Status
 	if o.Namespaces {
 		t.Header = append([]string{"NAMESPACE"}, t.Header...)
 	}
+	t.mayOmit(o.Wide, "TIME", "CLUSTER")
 	for _, e := range entries {
 		when := unknown
 		if e.Time != nil {

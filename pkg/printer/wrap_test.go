@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
@@ -21,7 +22,7 @@ func TestWrap(t *testing.T) {
 			t.Fatalf("width %d:\n%s", width, got)
 		}
 		for line := range strings.Lines(got) {
-			if columns(line) > width+1 && !strings.HasPrefix(line, "  "+c) {
+			if screen.Columns(line) > width+1 && !strings.HasPrefix(line, "  "+c) {
 				t.Fatalf("wider than %d:\n%s", width, got)
 			}
 		}
