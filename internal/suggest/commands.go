@@ -110,6 +110,7 @@ func (l Line) explain(m meaning) (hints []Hint) {
 		case len(m.choices) > 1: // The typed flags cannot fit all choices.
 			to = l.To(c.path, l.Args...)
 		}
+		to = to.withFileFlag()
 		if flag, value, _ := strings.Cut(c.flag, " "); flag != "" && !to.has(flag) {
 			to = to.WithFlag(flag, value)
 		}

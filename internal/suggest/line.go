@@ -145,6 +145,9 @@ func (l Line) WithArgs(args ...string) Line {
 
 // Rename replaces a name in the arguments, and keeps a kind such as sts/ before the name.
 func (l Line) Rename(old, name string) Line {
+	if strings.Join(l.Args, " ") == old {
+		return l.WithArgs(name)
+	}
 	l.Args = slices.Clone(l.Args)
 	for i, arg := range l.Args {
 		if arg == old || strings.HasSuffix(arg, "/"+old) {

@@ -73,6 +73,9 @@ func (g Guide) forOtherNamespace(e *failure.NameError, namespaceExists bool) []H
 	if slices.Contains(homes, namespace) {
 		return nil
 	}
+	if e.Noun == failure.Member && cluster == e.Name && len(homes) > 0 { // The name is a cluster's.
+		g.Line = g.To("status", g.Args[0])
+	}
 	var all []string
 	if !namespaceExists {
 		all = g.offeredValues("namespace")
@@ -113,18 +116,20 @@ func (g Guide) forMissingNamespace(all []string) []Hint {
 	return hints
 }
 
-// ForEmptyResult returns the hints for a command that has found nothing. isWrong is true if a mistake explains that.
-func (g Guide) ForEmptyResult() (hints []Hint, isWrong bool) {
-	if hints = g.forSingleDash(); hints != nil || !g.usesNamespace() {
-		return hints, hints != nil
+// ForEmptyResult returns the hints for a command that has found nothing, or nil if no mistake explains that.
+func (g Guide) ForEmptyResult() []Hint {
+	if hints := g.forSingleDash(); hints != nil || !g.usesNamespace() {
+		return hints
 	}
-	if hints = g.forMissingNamespace(g.offeredValues("namespace")); hints != nil {
-		return hints, true
+	return g.forMissingNamespace(g.offeredValues("namespace"))
+}
+
+// ForDefaultNamespace suggests searching all namespaces, unless the user has chosen where to search.
+func (g Guide) ForDefaultNamespace() []Hint {
+	if !g.usesNamespace() || g.has("namespace") {
+		return nil
 	}
-	if !g.has("namespace", "selector") && g.Command.Flag("all-namespaces") != nil {
-		return []Hint{g.WithFlag("all-namespaces", "").Hint("To search all namespaces:")}, false
-	}
-	return nil, false
+	return []Hint{g.WithFlag("all-namespaces", "").Hint("To search all namespaces:")}
 }
 
 // forMissingName returns the hints for a command without its argument.

@@ -42,22 +42,28 @@ var requiredArgument = regexp.MustCompile(`^\S+ (?:\[\S+\] )?\(?([A-Z]+)`)
 // hint leads to the help instead, because the command might do more without that flag than the user wanted.
 func (l Line) Hint(text string) Hint {
 	l, isValid := l.without(consentFlags...).correctFlags()
-	if !isValid {
+	isGroup := l.Command.HasSubCommands() && l.Command.Use == l.Command.Name()
+	if !isValid || isGroup {
 		return Hint{text, l.help()}
 	}
-	l = l.without(consentFlags...).completed()
+	l = l.without(consentFlags...).withFileFlag().completed()
 	return Hint{text, withFlags(advice.Plugin(pathOf(l.Command), l.Args...), l.flags)}
 }
 
 func (l Line) help() advice.Command { return advice.Plugin(pathOf(l.Command)).With("--help") }
 
+// withFileFlag moves an argument that is a snapshot file to the flag for that file.
+func (l Line) withFileFlag() Line {
+	at := slices.IndexFunc(l.Args, func(arg string) bool { return strings.HasSuffix(arg, ".db") })
+	if flag := fileFlags[pathOf(l.Command)]; flag != "" && at >= 0 && !l.has(flag) {
+		return l.WithFlag(flag, l.Args[at]).WithArgs(slices.Delete(slices.Clone(l.Args), at, at+1)...)
+	}
+	return l
+}
+
 // completed adds what the command cannot run without. A placeholder stands for what only the user knows.
 func (l Line) completed() Line {
 	path := strings.TrimPrefix(pathOf(l.Command), "plan ")
-	at := slices.IndexFunc(l.Args, func(arg string) bool { return strings.HasSuffix(arg, ".db") })
-	if flag := fileFlags[path]; flag != "" && at >= 0 && !l.has(flag) {
-		l = l.WithFlag(flag, l.Args[at]).WithArgs(slices.Delete(slices.Clone(l.Args), at, at+1)...)
-	}
 	if required, ok := requiredFlags[path]; ok && !l.has(required.oneOf...) {
 		l = l.WithFlag(required.oneOf[0], required.example)
 	}

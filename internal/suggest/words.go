@@ -64,7 +64,7 @@ var meanings = []meaning{
 	means("progress|follow|wait|attach, "+tasks+" status|describe, "+tasks+"|rollout watch|follow|wait|logs|progress", follow),
 	means("pause|suspend, "+tasks+"|rollout pause|suspend", pause),
 	means("resume|continue|unpause, "+tasks+"|rollout resume|continue|unpause", to("To resume a paused task:", "rollout resume")),
-	means("abort|cancel, "+tasks+"|rollout abort|cancel", abort),
+	means("abort|cancel, "+tasks+"|rollout abort|cancel, abort|cancel|delete task", abort),
 	means("stop|halt|kill, "+tasks+"|rollout stop|halt|kill", pause, abort),
 	means("undo|rollback|revert, rollout undo|rollback|revert",
 		choice{text: "A task cannot be undone. To go back, start a new task with the previous settings."},
@@ -97,7 +97,7 @@ var meanings = []meaning{
 
 	means("archives, "+listing+" archive|archives, archive|archives get|list|ls", to("To list archives:", "archive list")),
 	means("archive describe|inspect", to("To see the details of an archive:", "archive show")),
-	means("archive rm|remove", to("To delete an archive:", "archive delete")),
+	means("archive rm|remove, delete|remove|rm archive", to("To delete an archive:", "archive delete")),
 	means("prune|clean|cleanup|gc, archive clean|cleanup|gc|purge", to("To delete old archives:", "archive prune")),
 }
 

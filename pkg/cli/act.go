@@ -177,7 +177,9 @@ func newRollVolumeAction() *actionType {
 		short: "Change the class or size of members' volumes, one at a time, leader last",
 		long: `Do what 'kubectl etcdmember roll-volumes' does for these members. The members of a cluster share one task, which changes one member
 at a time, takes the leader last, and compares the data at the end. After a failure, the remaining members are not changed. The old
-volumes are kept as archives. The command first shows the plan, as far as your role can read the cluster.`,
+volumes are kept as archives.
+
+The command first shows the plan, as far as your role can read the cluster.`,
 		example: `  kubectl etcdmember act roll-volume main --storage-class fast --size 25Gi`,
 		add: func(cmd *cobra.Command, o *actOptions) {
 			all := &cobra.Command{}

@@ -12,12 +12,12 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/actionclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -53,7 +53,7 @@ func (o *actOptions) addFlags(cmd *cobra.Command) {
 	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, toComplete string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		names, directive := validClusterArgs(o.Factory)(cmd, args, toComplete)
 		if namespace, err := o.Namespace(); err == nil {
-			for _, m := range listForCompletion(cmd, o.Factory, namespace, v1alpha1.EtcdMemberResource)[0] {
+			for _, m := range listForCompletion(cmd, o.Factory, namespace, v1alpha1.EtcdMemberResource) {
 				names = append(names, m.GetName())
 			}
 		}
@@ -72,7 +72,7 @@ func (o *actOptions) complete(cmd *cobra.Command, args []string) (err error) {
 	case err != nil:
 		return err
 	case len(args) == 0 && strings.TrimSpace(o.selector) == "":
-		return fmt.Errorf("name members or a cluster, or use -l; see %s", advice.Plugin("act", o.kind.name).With("--help").Quoted())
+		return failure.Missingf(failure.Member, "name members or a cluster, or use -l")
 	case o.timeout < 0:
 		return fmt.Errorf("--timeout must not be negative: %s", o.timeout)
 	}

@@ -3,11 +3,9 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"github.com/spf13/cobra"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -27,7 +25,10 @@ func newAdoptCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "adopt CLUSTER...",
 		Short: "Create the EtcdMembers of a cluster",
-		Long: `Create one EtcdMember for each replica of an Etcd or a StatefulSet, together with the heartbeat Lease that the member's agent
+		Long: `Create the EtcdMembers of a cluster. You need 'adopt' before you use 'act' or the agent, and for operators who
+may not create EtcdMembers. Otherwise, the first task adopts the cluster automatically.
+
+The command creates one EtcdMember for each replica of an Etcd or a StatefulSet, together with the heartbeat Lease that the member's agent
 renews. Existing objects are corrected if necessary, so you can repeat the command at any time. EtcdMembers do not own any object,
 and creating them does not affect etcd.
 
@@ -81,7 +82,7 @@ first with 'etcdctl member remove'.`,
 
 func (o *adoptOptions) complete(args []string) (err error) {
 	if len(args) == 0 {
-		return fmt.Errorf("no cluster is named; see '%s'", advice.Plugin("adopt --help"))
+		return errNoCluster
 	}
 	if o.FieldManager == "" {
 		return errors.New("--field-manager is empty; leave it out or name a manager")

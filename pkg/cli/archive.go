@@ -14,6 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -26,8 +27,10 @@ func newArchiveType() *taskType {
 	class := ""
 	return &taskType{
 		typ:   task.Archive,
-		short: "Archive the current data of members, or list, verify and delete archives",
-		long: `'archive CLUSTER' keeps the current data of members as archives. Archives are never deleted automatically. The subcommands list,
+		short: "Manage the old volumes that tasks have kept, or archive data",
+		long: `An archive is a kept volume or a VolumeSnapshot with one member's data. ` + keptDataHelp + `
+
+'archive CLUSTER' keeps the current data of members as archives. Archives are never deleted automatically. The subcommands list,
 show, verify, delete and prune work on existing archives.
 
 For stopped members, the volumes are labelled and their reclaim policy is set to Retain. For running members, the task takes CSI
@@ -38,6 +41,9 @@ The old volumes that roll-volumes, replace and restore leave behind are also arc
 subcommand, add the kind, as in sts/list.`,
 		example: `  # List the archives of all clusters
   kubectl etcdmember archive list -A
+
+  # Delete the archives that are older than a week, if the cluster still has their data
+  kubectl etcdmember archive prune main --older-than 7d
 
   # Take VolumeSnapshots of all members
   kubectl etcdmember archive main`,
@@ -114,18 +120,17 @@ func (o *archiveOptions) find(ctx context.Context, name string) (model.Archive, 
 }
 
 func (o *archiveOptions) findAmong(all []model.Archive, name string) (model.Archive, error) {
-	if i := slices.IndexFunc(all, func(a model.Archive) bool { return a.Name == name }); i >= 0 {
-		return all[i], nil
+	var names []string
+	for _, a := range all {
+		if a.Name == name {
+			return a, nil
+		}
+		names = append(names, a.Name)
 	}
-	return model.Archive{}, fmt.Errorf("no archive %s%s; see '%s'", name, o.scopeSuffix(), advice.Plugin("archive list -A"))
+	return model.Archive{}, failure.Unknownf(failure.Archive, name, names, "no archive %s%s", name, o.scopeSuffix())
 }
 
-func exactlyOneArchive(cmd *cobra.Command, args []string) error {
-	if len(args) != 1 {
-		return fmt.Errorf("name exactly one archive; see '%s --help'", cmd.CommandPath())
-	}
-	return nil
-}
+var exactlyOneArchive = exactlyOne(failure.Archive, "archive")
 
 type archiveListOptions struct {
 	archiveOptions
@@ -222,7 +227,7 @@ func (o *archiveListOptions) run(ctx context.Context, document printers.Resource
 		}
 		return nil
 	case len(all) == 0:
-		fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
+		o.printEmpty(o.noResourcesMessage())
 		return nil
 	}
 	for _, a := range all {
@@ -236,11 +241,12 @@ func (o *archiveListOptions) run(ctx context.Context, document printers.Resource
 func newArchiveShowCommand(f *Factory) *cobra.Command {
 	o := newArchiveOptions(f)
 	cmd := &cobra.Command{
-		Use:     "show NAME",
-		Short:   "Show details of an archive",
-		Long:    "Show which member's data an archive contains, when the data was archived, and whether a task needs the archive.",
-		Example: "  kubectl etcdmember archive show pvc-0a1b2c3d",
-		Args:    exactlyOneArchive,
+		Use:               "show NAME",
+		Short:             "Show details of an archive",
+		Long:              "Show which member's data an archive contains, when the data was archived, and whether a task needs the archive.",
+		Example:           "  kubectl etcdmember archive show pvc-0a1b2c3d",
+		Args:              exactlyOneArchive,
+		ValidArgsFunction: validArchiveArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.complete(nil); err != nil {
 				return err

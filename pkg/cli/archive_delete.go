@@ -35,8 +35,9 @@ Exit codes:
   0  The archive was deleted.
   2  An error occurred.
   3  The deletion was refused, or you did not confirm.`,
-		Example: "  kubectl etcdmember archive delete pvc-0a1b2c3d",
-		Args:    exactlyOneArchive,
+		Example:           "  kubectl etcdmember archive delete pvc-0a1b2c3d",
+		Args:              exactlyOneArchive,
+		ValidArgsFunction: validArchiveArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if err := o.complete(nil); err != nil {
 				return err

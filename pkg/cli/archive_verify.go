@@ -38,8 +38,9 @@ Exit codes:
   1  The archive cannot be restored.
   2  An error occurred, or the data could not be read.
   3  The archive is in use, or is not ready.`,
-		Example: "  kubectl etcdmember archive verify pvc-0a1b2c3d",
-		Args:    exactlyOneArchive,
+		Example:           "  kubectl etcdmember archive verify pvc-0a1b2c3d",
+		Args:              exactlyOneArchive,
+		ValidArgsFunction: validArchiveArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.complete(nil); err != nil {
 				return err

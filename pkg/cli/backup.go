@@ -21,9 +21,12 @@ func newBackupCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backup",
 		Short: "List backups, and check whether they can be restored",
-		Long: `List the snapshots in a bucket or on a PVC, and check whether a snapshot or a backup of etcd-druid can be restored.
+		Long:  `List and verify snapshots, and verify the backups of etcd-druid. ` + keptDataHelp,
+		Example: `  # List the snapshots that the cluster's CronJob has saved
+  kubectl etcdmember backup list main
 
-To take a backup now or on a schedule, see 'kubectl etcdmember snapshot'.`,
+  # Check whether the latest backup can be restored
+  kubectl etcdmember backup verify main`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}

@@ -56,9 +56,9 @@ type campaignOptions struct {
 func newCampaignOptions(f *Factory, cmd *cobra.Command) *campaignOptions {
 	o := &campaignOptions{taskOptions: newTaskOptions(f, nil)}
 	o.flags, o.live.MemberTimeout = cmd.Flags(), etcd.DefaultTimeout
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
+	cmd.Args = func(_ *cobra.Command, args []string) error {
 		if len(args) != 1 {
-			return fmt.Errorf("name the campaign's file, or '-' for standard input; see '%s --help'", cmd.CommandPath())
+			return errors.New("name the campaign's file, or '-' for standard input")
 		}
 		return nil
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -153,7 +154,9 @@ func (o *clustersOptions) print(w io.Writer, rows []printer.ClusterRow, all bool
 		}
 		return nil
 	case len(rows) == 0 && o.fleet.checkClustersFound() == nil:
-		fmt.Fprintln(o.ErrOut, o.fleet.contexts[0].noResourcesMessage())
+		if !o.printEmpty(o.fleet.contexts[0].noResourcesMessage()) {
+			o.printHints(suggest.Guide.ForDefaultNamespace)
+		}
 		return nil
 	case len(rows) == 0:
 		return nil

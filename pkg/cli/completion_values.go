@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -24,6 +25,9 @@ import (
 
 // completionTimeout limits the requests of one completion.
 const completionTimeout = 2 * time.Second
+
+// completionLimit limits the objects that a completion lists.
+const completionLimit = 500
 
 // mustComplete sets the completion of a flag's value. It panics if the command has no such flag, which is a bug.
 func mustComplete(cmd *cobra.Command, flag string, fn cobra.CompletionFunc) {
@@ -48,7 +52,8 @@ func completeConfigFlags(cmd *cobra.Command, f *Factory) {
 	mustComplete(cmd, "user", kubeconfig(func(c clientcmdapi.Config) []string { return slices.Sorted(maps.Keys(c.AuthInfos)) }))
 	mustComplete(cmd, "namespace", func(cmd *cobra.Command, _ []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		var names []string
-		for _, ns := range listForCompletion(cmd, f, "", schema.GroupVersionResource{Version: "v1", Resource: "namespaces"})[0] {
+		// The list has no limit, because a namespace that it lacks is reported as missing.
+		for _, ns := range listQuietly(cmd, f, "", metav1.ListOptions{}, schema.GroupVersionResource{Version: "v1", Resource: "namespaces"})[0] {
 			names = append(names, ns.GetName())
 		}
 		return names, cobra.ShellCompDirectiveNoFileComp
@@ -59,7 +64,7 @@ func completeConfigFlags(cmd *cobra.Command, f *Factory) {
 func nodeNames(f *Factory) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, _ []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		var names []string
-		for _, n := range listForCompletion(cmd, f, "", schema.GroupVersionResource{Version: "v1", Resource: "nodes"})[0] {
+		for _, n := range listForCompletion(cmd, f, "", schema.GroupVersionResource{Version: "v1", Resource: "nodes"}) {
 			names = append(names, n.GetName())
 		}
 		return names, cobra.ShellCompDirectiveNoFileComp
@@ -80,26 +85,11 @@ func validClusterArgs(f *Factory) cobra.CompletionFunc {
 			}
 			prefix = typ + "/"
 		}
-		lists := listForCompletion(cmd, f, namespace, v1alpha1.EtcdMemberResource, adopt.EtcdResource, adopt.StatefulSetResource)
 		var names []string
-		add := func(kind model.Kind, name string) {
-			kindFits := only == "" || only == kind
-			if n := prefix + name; name != "" && kindFits && !slices.Contains(names, n) && !slices.Contains(args, n) {
+		for _, key := range listClusters(cmd, f, namespace, metav1.ListOptions{Limit: completionLimit}) {
+			kindFits := only == "" || only == key.Kind
+			if n := prefix + key.Name; key.Name != "" && kindFits && !slices.Contains(names, n) && !slices.Contains(args, n) {
 				names = append(names, n)
-			}
-		}
-		for _, m := range lists[0] {
-			kind, _, _ := unstructured.NestedString(m.Object, "spec", "clusterRef", "kind")
-			name, _, _ := unstructured.NestedString(m.Object, "spec", "clusterRef", "name")
-			add(model.Kind(kind), name)
-		}
-		for _, e := range lists[1] {
-			add(model.KindEtcd, e.GetName())
-		}
-		for _, s := range lists[2] {
-			set := &appsv1.StatefulSet{}
-			if runtime.DefaultUnstructuredConverter.FromUnstructured(s.Object, set) == nil && adopt.LooksLikeEtcd(set.Spec.Template.Spec) {
-				add(model.KindStatefulSet, s.GetName())
 			}
 		}
 		slices.SortFunc(names, model.CompareNatural)
@@ -107,9 +97,36 @@ func validClusterArgs(f *Factory) cobra.CompletionFunc {
 	}
 }
 
-// listForCompletion lists several resources concurrently. A list that fails or takes too long is empty, because an error
+// listClusters returns the clusters that EtcdMembers, Etcds and StatefulSets show. A cluster can occur several times.
+func listClusters(cmd *cobra.Command, f *Factory, namespace string, options metav1.ListOptions) (keys []model.Key) {
+	lists := listQuietly(cmd, f, namespace, options, v1alpha1.EtcdMemberResource, adopt.EtcdResource, adopt.StatefulSetResource)
+	for _, m := range lists[0] {
+		kind, _, _ := unstructured.NestedString(m.Object, "spec", "clusterRef", "kind")
+		name, _, _ := unstructured.NestedString(m.Object, "spec", "clusterRef", "name")
+		keys = append(keys, model.Key{Namespace: m.GetNamespace(), Kind: model.Kind(kind), Name: name})
+	}
+	for _, e := range lists[1] {
+		keys = append(keys, model.Key{Namespace: e.GetNamespace(), Kind: model.KindEtcd, Name: e.GetName()})
+	}
+	for _, s := range lists[2] {
+		set := &appsv1.StatefulSet{}
+		if runtime.DefaultUnstructuredConverter.FromUnstructured(s.Object, set) == nil && adopt.LooksLikeEtcd(set.Spec.Template.Spec) {
+			keys = append(keys, model.Key{Namespace: s.GetNamespace(), Kind: model.KindStatefulSet, Name: s.GetName()})
+		}
+	}
+	return keys
+}
+
+// listForCompletion lists the first objects of a resource.
+func listForCompletion(cmd *cobra.Command, f *Factory, namespace string, resource schema.GroupVersionResource) []unstructured.Unstructured {
+	return listQuietly(cmd, f, namespace, metav1.ListOptions{Limit: completionLimit}, resource)[0]
+}
+
+// listQuietly lists several resources concurrently. A list that fails or takes too long is empty, because an error
 // would disturb the command line that the user types.
-func listForCompletion(cmd *cobra.Command, f *Factory, namespace string, resources ...schema.GroupVersionResource) [][]unstructured.Unstructured {
+func listQuietly(
+	cmd *cobra.Command, f *Factory, namespace string, options metav1.ListOptions, resources ...schema.GroupVersionResource,
+) [][]unstructured.Unstructured {
 	lists := make([][]unstructured.Unstructured, len(resources))
 	cfg, err := f.RESTConfig()
 	if err != nil {
@@ -133,7 +150,7 @@ func listForCompletion(cmd *cobra.Command, f *Factory, namespace string, resourc
 	results := make(chan found, len(resources))
 	for i, r := range resources {
 		go func() {
-			list, err := c.Resource(r).Namespace(namespace).List(ctx, metav1.ListOptions{Limit: 500})
+			list, err := c.Resource(r).Namespace(namespace).List(ctx, options)
 			if err != nil {
 				results <- found{i: i}
 				return
@@ -174,7 +191,7 @@ func membersForCompletion(cmd *cobra.Command, f *Factory, cluster string) []stri
 		return nil
 	}
 	var names []string
-	for _, m := range listForCompletion(cmd, f, namespace, v1alpha1.EtcdMemberResource)[0] {
+	for _, m := range listForCompletion(cmd, f, namespace, v1alpha1.EtcdMemberResource) {
 		ofKind, _, _ := unstructured.NestedString(m.Object, "spec", "clusterRef", "kind")
 		of, _, _ := unstructured.NestedString(m.Object, "spec", "clusterRef", "name")
 		if of == name && (kind == "" || ofKind == string(kind) || kind == model.KindStatefulSet) {
@@ -210,11 +227,49 @@ func validMemberArgs(f *Factory) cobra.CompletionFunc {
 	}
 }
 
+// validArchiveArgs completes the name of one archive.
+func validArchiveArgs(f *Factory) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		if len(args) > 0 {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		return archivesForCompletion(cmd, f, ""), cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+// completeRestoreSource completes the names of archives after "archive=", and otherwise the names of files.
+func completeRestoreSource(f *Factory) cobra.CompletionFunc {
+	const prefix = "archive="
+	return func(cmd *cobra.Command, _ []string, toComplete string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		if !strings.HasPrefix(toComplete, prefix) {
+			return nil, cobra.ShellCompDirectiveDefault
+		}
+		return archivesForCompletion(cmd, f, prefix), cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+// archivesForCompletion returns the names of the archives in the namespace, each after a prefix.
+func archivesForCompletion(cmd *cobra.Command, f *Factory, prefix string) (names []string) {
+	ctx, cancel := context.WithTimeout(cmd.Context(), completionTimeout)
+	defer cancel()
+	o := newReadOptions(f)
+	o.flags, o.deferWarnings, o.allPods = pflag.NewFlagSet("", pflag.ContinueOnError), true, true
+	if o.complete(nil) != nil {
+		return nil
+	}
+	clusters, _, _ := o.observe(ctx) // The archives of tasks are found even without their clusters.
+	archives, _ := o.listArchivesForAdvice(ctx, clusters)
+	for _, a := range archives {
+		names = append(names, prefix+a.Name)
+	}
+	return names
+}
+
 // completeNames completes a flag with the names of a resource's objects.
 func completeNames(f *Factory, resource schema.GroupVersionResource) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, _ []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		var names []string
-		for _, o := range listForCompletion(cmd, f, "", resource)[0] {
+		for _, o := range listForCompletion(cmd, f, "", resource) {
 			names = append(names, o.GetName())
 		}
 		return names, cobra.ShellCompDirectiveNoFileComp
@@ -230,7 +285,7 @@ func completeTasks(f *Factory, one, unfinished bool) cobra.CompletionFunc {
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		}
 		var clusters, tasks []string
-		for _, o := range listForCompletion(cmd, f, namespace, v1alpha1.EtcdMemberTaskResource)[0] {
+		for _, o := range listForCompletion(cmd, f, namespace, v1alpha1.EtcdMemberTaskResource) {
 			if phase, _, _ := unstructured.NestedString(o.Object, "status", "phase"); unfinished && v1alpha1.TaskPhase(phase).Finished() {
 				continue
 			}

@@ -16,6 +16,9 @@ func newCRDCommand(f *Factory) *cobra.Command {
 		Long: `Manage the CustomResourceDefinitions of EtcdMember and EtcdMemberTask, which are built into the plugin.
 
 A CustomResourceDefinition with the same name from another project is never overwritten or deleted.`,
+		Example: `  # Show whether the installed CRDs are up to date, and upgrade them
+  kubectl etcdmember crd diff
+  kubectl etcdmember crd install`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}

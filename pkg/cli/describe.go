@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -25,7 +26,6 @@ and their recent state changes.
 
 MEMBER is the name of an EtcdMember, of a member of an Etcd, or of a pod of any other StatefulSet that runs etcd.`,
 		Example:           `  kubectl etcdmember describe main-0`,
-		Args:              cobra.MinimumNArgs(1),
 		ValidArgsFunction: validMemberArgs(f),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.complete(args); err != nil {
@@ -40,6 +40,9 @@ MEMBER is the name of an EtcdMember, of a member of an Etcd, or of a pod of any 
 }
 
 func (o *describeOptions) complete(names []string) error {
+	if len(names) == 0 {
+		return failure.Missingf(failure.Member, "name a member")
+	}
 	o.live.details = true
 	o.withLogs = true
 	if err := o.readOptions.complete(nil); err != nil {

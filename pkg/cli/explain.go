@@ -12,7 +12,8 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/docs/findings"
 	"github.com/etcdmember/kubectl-etcdmember/docs/reference"
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -33,7 +34,12 @@ command lists all findings. No connection to a cluster is needed.`,
 
   # List all findings
   kubectl etcdmember explain`,
-		Args: cobra.MaximumNArgs(1),
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) > 1 { // The words of a name, such as "quorum lost", are a likely mistake.
+				return unknownFindingError(strings.Join(args, " "), explainableNames())
+			}
+			return nil
+		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 			return slices.DeleteFunc(explainableNames(), func(code string) bool { return len(args) > 0 || !strings.HasPrefix(code, typed) }), cobra.ShellCompDirectiveNoFileComp
 		},
@@ -105,11 +111,7 @@ func explain(name, index string) (page string, err error) {
 	names, wanted := explainableNames(), strings.ToLower(strings.Trim(name, ":()"))
 	i := slices.IndexFunc(names, func(n string) bool { return strings.ToLower(n) == wanted })
 	if i < 0 {
-		suggestion := ""
-		if like := slices.DeleteFunc(names, func(n string) bool { return wanted == "" || !strings.Contains(strings.ToLower(n), wanted) }); len(like) > 0 {
-			suggestion = "did you mean " + strings.Join(like, " or ") + "? "
-		}
-		return "", fmt.Errorf("there is no finding or reason %q; %s'%s' lists all findings", name, suggestion, advice.Plugin("explain"))
+		return "", unknownFindingError(name, names)
 	}
 	if name = names[i]; slices.Contains(findingCodes(), name) {
 		page, err = pageOfFinding(name, index)
@@ -118,6 +120,19 @@ func explain(name, index string) (page string, err error) {
 		page = strings.TrimLeft(page+"\n# "+name+", as the reason of a task\n\n"+text+"\n", "\n")
 	}
 	return page, err
+}
+
+var ruleNumber = regexp.MustCompile(`(?i)^(?:safety)?[ -]?(?:rule)?[ -]?\d+$`)
+
+// unknownFindingError is for a name that has no page. Refusals cite a safety rule by its number, so users try that number.
+func unknownFindingError(name string, known []string) error {
+	err := failure.Unknownf(failure.Finding, name, known, "there is no finding or reason %q", name)
+	if !ruleNumber.MatchString(name) {
+		return err
+	}
+	return suggest.With(err, func(suggest.Line) []suggest.Hint {
+		return []suggest.Hint{{Text: "The safety rules are explained by number on this page:\n  " + pageURL(safetyRulesPage)}}
+	})
 }
 
 // pageOfFinding returns a finding's page, followed by the sections of the index that the page links to.

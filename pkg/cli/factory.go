@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 )
@@ -35,6 +36,8 @@ type Factory struct {
 	manyClusters bool
 	// missing is shared with the factories of other contexts. It is nil unless Main runs the command.
 	missing *missingPermissions
+	// guide answers mistakes on the command line. It is nil unless Main runs the command.
+	guide func() suggest.Guide
 }
 
 // RESTConfig returns the configuration for reaching the cluster.

@@ -17,7 +17,7 @@ import (
 
 // Help is as wide as the terminal, up to maxHelpWidth. Files and pipes use defaultHelpWidth.
 const (
-	defaultHelpWidth = 100
+	defaultHelpWidth = 80
 	maxHelpWidth     = 120
 )
 
@@ -27,13 +27,28 @@ type helpGroup struct {
 	names []string
 }
 
+// commonJobs open the root command's help.
+var commonJobs = [][2]string{
+	{"Check the health", "status -A, and then doctor CLUSTER --live"},
+	{"Move the volumes", "roll-volumes CLUSTER --storage-class CLASS"},
+	{"Replace a member", "replace MEMBER"},
+	{"Regain lost quorum", "restore CLUSTER"},
+	{"Take a backup", "snapshot CLUSTER --to FILE"},
+	{"Follow or stop a task", "rollout status|pause|resume|abort CLUSTER"},
+}
+
 // commandGroups are the sections of the root command's help. Each group lists the most important commands first.
 var commandGroups = []helpGroup{
-	{"Get started", []string{"install", "uninstall", "crd"}},
 	{"Inspect", []string{"status", "doctor", "clusters", "describe", "timeline", "explain", "report"}},
-	{"Change", []string{"roll-volumes", "roll-pods", "upgrade", "defrag", "move-leader", "remove-member", "act", "plan", "rollout", "campaign", "adopt"}},
-	{"Recover", []string{"archive", "restore", "replace", "snapshot", "backup", "rescue"}},
+	{"Change", []string{"roll-volumes", "roll-pods", "upgrade", "defrag", "move-leader", "plan", "rollout"}},
+	{"Back up and recover", []string{"snapshot", "backup", "archive", "replace", "restore", "remove-member", "rescue"}},
+	{"Install", []string{"install", "uninstall"}},
+	{"Advanced", []string{"act", "adopt", "campaign", "crd"}},
 }
+
+// keptDataHelp tells the three commands apart that deal with copies of the data.
+const keptDataHelp = `Use 'snapshot' to take a backup. Use 'backup' to list and verify the backups that exist. Use 'archive'
+to list and delete the old volumes that tasks have kept.`
 
 // commonFlags lists the most frequently needed flags of the commands that have many flags. 'plan COMMAND' uses the same list as COMMAND.
 var commonFlags = map[string][]string{
@@ -65,23 +80,34 @@ var flagGroups = []helpGroup{
 // setHelp replaces cobra's help for a command and all subcommands, because cobra neither wraps text nor groups flags.
 func setHelp(root *cobra.Command) {
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
-		_, err := io.WriteString(cmd.OutOrStderr(), newHelpPage(cmd.OutOrStderr()).usage(cmd))
+		_, err := io.WriteString(cmd.OutOrStderr(), helpFor(cmd, cmd.OutOrStderr()))
 		return err
 	})
-	root.SetHelpFunc(func(cmd *cobra.Command, _ []string) {
-		page := newHelpPage(cmd.OutOrStdout())
-		page.prose(cmp.Or(cmd.Long, cmd.Short))
-		fmt.Fprint(cmd.OutOrStdout(), page.usage(cmd))
-	})
+	root.SetHelpFunc(func(cmd *cobra.Command, _ []string) { fmt.Fprint(cmd.OutOrStdout(), helpFor(cmd, cmd.OutOrStdout())) })
+}
+
+func helpFor(cmd *cobra.Command, w io.Writer) string {
+	_, height := screen.Size(w)
+	return fitHelp(cmd, helpWidth(w), height)
+}
+
+// fitHelp returns the brief help if the whole help would push the examples off the screen. A height of 0 is unlimited.
+func fitHelp(cmd *cobra.Command, width, height int) string {
+	whole := (&helpPage{width: width}).render(cmd)
+	if height == 0 || strings.Count(whole, "\n") < height || !cmd.HasParent() {
+		return whole
+	}
+	return (&helpPage{width: width, isBrief: true}).render(cmd)
 }
 
 func newOptionsCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "options",
-		Short: "List the flags that all commands accept",
-		Args:  cobra.NoArgs,
+		Use:     "options",
+		Short:   "List the flags that all commands accept",
+		Example: "  kubectl etcdmember options",
+		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			page := newHelpPage(cmd.OutOrStdout())
+			page := &helpPage{width: helpWidth(cmd.OutOrStdout())}
 			page.flags("All commands accept these flags of kubectl", visibleFlags(cmd.Root().PersistentFlags()))
 			_, err := fmt.Fprint(cmd.OutOrStdout(), page.String())
 			return err
@@ -93,17 +119,18 @@ func newOptionsCommand() *cobra.Command {
 type helpPage struct {
 	strings.Builder
 	width int
+	// isBrief omits the explanations, and shows only the names of the flags that are not common.
+	isBrief bool
 }
 
-func newHelpPage(w io.Writer) *helpPage {
+func helpWidth(w io.Writer) int {
 	width, _ := screen.Size(w)
-	return &helpPage{width: min(cmp.Or(width, defaultHelpWidth), maxHelpWidth)}
+	return min(cmp.Or(width, defaultHelpWidth), maxHelpWidth)
 }
 
-// wrap writes a prefix followed by wrapped text. Continuation lines begin with indent, which must be at least as wide as the prefix.
+// wrap writes a prefix followed by wrapped text. Continuation lines begin with indent.
 func (p *helpPage) wrap(prefix, indent, text string) {
-	text = printer.Break(strings.Join(strings.Fields(text), " "), max(p.width-len(indent), 1))
-	p.WriteString(prefix + strings.ReplaceAll(text, "\n", "\n"+indent) + "\n")
+	p.WriteString(screen.Wrap(prefix, indent, strings.Join(strings.Fields(text), " "), p.width))
 }
 
 // wrapHanging writes a prefix followed by wrapped text with a hanging indent.
@@ -147,26 +174,27 @@ func (p *helpPage) prose(text string) {
 	}
 }
 
-// usage adds the synopsis, the examples, the subcommands and the flags of a command, and returns the page.
-func (p *helpPage) usage(cmd *cobra.Command) string {
-	p.section("Usage")
-	if cmd.HasAvailableSubCommands() {
-		p.WriteString("  " + cmd.CommandPath() + " COMMAND\n")
-	}
-	if !cmd.HasAvailableSubCommands() || cmd.Use != cmd.Name() { // archive has both subcommands and arguments.
-		p.wrap("  ", "      ", cmd.UseLine())
+// render returns the help of a command. Only the first paragraph of the description precedes the examples.
+func (p *helpPage) render(cmd *cobra.Command) string {
+	summary, explanation, _ := strings.Cut(cmp.Or(cmd.Long, cmd.Short+"."), "\n\n")
+	p.prose(summary)
+	if !cmd.HasParent() {
+		p.section("Common jobs")
+		for _, job := range commonJobs {
+			p.wrapHanging(fmt.Sprintf("  %-23s", job[0]), job[1])
+		}
 	}
 	p.examples(cmd.Example)
+	p.usage(cmd)
 	p.commands(cmd)
-	rest, groups := visibleFlags(cmd.LocalNonPersistentFlags()), make([][]*pflag.Flag, len(flagGroups))
-	flagName := func(f *pflag.Flag) string { return f.Name }
-	p.flags("Common flags", takeNamed(&rest, commonFlags[helpKey(cmd)], flagName))
-	for i, group := range flagGroups {
-		groups[i] = takeNamed(&rest, group.names, flagName)
+	p.allFlags(cmd)
+	if p.isBrief {
+		p.section("For all flags, the details and the exit codes")
+		p.WriteString("  " + cmd.CommandPath() + " --help | more\n")
+		return p.String()
 	}
-	p.flags("Flags", rest)
-	for i, group := range flagGroups {
-		p.flags(group.title, groups[i])
+	if explanation != "" {
+		p.prose(explanation)
 	}
 	p.section("Documentation")
 	p.WriteString("  " + manualURL(cmd) + "\n")
@@ -176,6 +204,50 @@ func (p *helpPage) usage(cmd *cobra.Command) string {
 	}
 	p.wrapHanging("", "Use '"+cmd.Root().CommandPath()+" options' for the flags that all commands accept, such as -n and --context.")
 	return p.String()
+}
+
+func (p *helpPage) usage(cmd *cobra.Command) {
+	p.section("Usage")
+	if cmd.HasAvailableSubCommands() {
+		p.WriteString("  " + cmd.CommandPath() + " COMMAND\n")
+	}
+	if !cmd.HasAvailableSubCommands() || cmd.Use != cmd.Name() { // archive has both subcommands and arguments.
+		// Unlike a command, a synopsis is not copied, and may be wrapped.
+		p.WriteString("  " + strings.ReplaceAll(printer.Break(cmd.UseLine(), p.width-6), "\n", "\n      ") + "\n")
+	}
+}
+
+// allFlags writes the common flags, the command's own flags, and then the flags that several commands share.
+func (p *helpPage) allFlags(cmd *cobra.Command) {
+	own, shared := visibleFlags(cmd.LocalNonPersistentFlags()), make([][]*pflag.Flag, len(flagGroups))
+	flagName := func(f *pflag.Flag) string { return f.Name }
+	common := takeNamed(&own, commonFlags[helpKey(cmd)], flagName)
+	for i, group := range flagGroups {
+		shared[i] = takeNamed(&own, group.names, flagName)
+	}
+	p.flags("Common flags", common)
+	if len(common) == 0 || !p.isBrief {
+		p.flags("Flags", own)
+		own = nil
+	}
+	if p.isBrief {
+		p.flagNames("Other flags", append(own, slices.Concat(shared...)...))
+		return
+	}
+	for i, group := range flagGroups {
+		p.flags(group.title, shared[i])
+	}
+}
+
+func (p *helpPage) flagNames(title string, flags []*pflag.Flag) {
+	var names []string
+	for _, f := range flags {
+		names = append(names, "--"+f.Name)
+	}
+	if len(names) > 0 {
+		p.section(title)
+		p.wrapHanging("  ", strings.Join(names, ", "))
+	}
 }
 
 // examples wraps only the comments, so that the commands can be copied.

@@ -45,6 +45,8 @@ var manualPages = map[string]string{
 	"version":       "docs/reference/new-release.md",
 }
 
+const safetyRulesPage = "docs/reference/concepts.md#safety-rules"
+
 // helpKey returns the key of a command in commonFlags and manualPages.
 func helpKey(cmd *cobra.Command) string {
 	path := strings.TrimSpace(strings.TrimPrefix(cmd.CommandPath(), cmd.Root().CommandPath()))
@@ -56,5 +58,9 @@ func manualURL(cmd *cobra.Command) string {
 	for manualPages[helpKey(cmd)] == "" {
 		cmd = cmd.Parent()
 	}
-	return "https://github.com/" + publisher.Repository + "/blob/main/" + manualPages[helpKey(cmd)]
+	return pageURL(manualPages[helpKey(cmd)])
+}
+
+func pageURL(page string) string {
+	return "https://github.com/" + publisher.Repository + "/blob/main/" + page
 }

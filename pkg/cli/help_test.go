@@ -12,6 +12,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 )
 
 // eachCommand calls visit for a command and all below it.
@@ -22,36 +24,60 @@ func eachCommand(cmd *cobra.Command, visit func(*cobra.Command)) {
 	}
 }
 
-// TestHelpWidth: on narrow and wide terminals help fits, except for commands to copy and single long words, and loses no word and no flag.
-func TestHelpWidth(t *testing.T) {
+// TestHelpLayout checks the help of every command, on narrow and wide terminals. Only commands and single long words may
+// be wider than the terminal.
+func TestHelpLayout(t *testing.T) {
 	f, _, _ := testFactory("")
 	eachCommand(NewRootCommand(f), func(cmd *cobra.Command) {
-		for _, width := range []int{60, 80, 120} {
-			page := &helpPage{width: width}
-			page.prose(cmd.Long)
-			if !slices.Equal(strings.Fields(page.String()), strings.Fields(cmd.Long)) {
-				t.Errorf("%s: the text is changed:\n%s", cmd.CommandPath(), page)
-			}
-			text := page.usage(cmd)
-			for line := range strings.SplitSeq(text, "\n") {
-				example := strings.Contains(cmd.Example, line) && !strings.HasPrefix(line, "  #")
-				if len(line) > width && !example && len(strings.Fields(line)) > 1 || strings.HasSuffix(line, " ") {
-					t.Errorf("%s, %d columns: %q", cmd.CommandPath(), width, line)
+		for _, size := range [][2]int{{60, 0}, {80, 0}, {80, 24}, {120, 0}, {120, 40}} {
+			width, text := size[0], fitHelp(cmd, size[0], size[1])
+			name, lines := fmt.Sprintf("%s at %v", cmd.CommandPath(), size), strings.Split(text, "\n")
+			for _, line := range lines {
+				isExempt := strings.Contains(cmd.Example, line) && !strings.HasPrefix(line, "  #") || len(screen.Words(line)) == 1
+				if len(line) > width && !isExempt || strings.HasSuffix(line, " ") {
+					t.Errorf("%s: %q", name, line)
 				}
 			}
+			at := 1 + slices.IndexFunc(lines, func(line string) bool { return line == "Examples:" || line == "Common jobs:" })
+			if at == 0 || width >= 80 && at > 6 {
+				t.Errorf("%s: the examples begin at line %d, want line 6 at the latest", name, at)
+			}
 			cmd.LocalNonPersistentFlags().VisitAll(func(f *pflag.Flag) {
-				if listed := regexp.MustCompile(`(?m)^  (-., )?--` + f.Name + `([ =]\S+)?$`).MatchString(text); listed == f.Hidden {
-					t.Errorf("%s: --%s is hidden: %t, and listed: %t", cmd.CommandPath(), f.Name, f.Hidden, listed)
+				pattern := `(?m)^  (-., )?--` + f.Name + `([ =]\S+)?$|^  (--\S+, )*--` + f.Name + `(,|$)`
+				if listed := regexp.MustCompile(pattern).MatchString(text); listed == f.Hidden {
+					t.Errorf("%s: --%s is hidden: %t, and listed: %t", name, f.Name, f.Hidden, listed)
 				}
 			})
 		}
 	})
 }
 
+func TestHelpInPipeHasAllExplanations(t *testing.T) {
+	f, _, _ := testFactory("")
+	oneLine := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	eachCommand(NewRootCommand(f), func(cmd *cobra.Command) {
+		text := oneLine(helpFor(cmd, &bytes.Buffer{}))
+		for paragraph := range strings.SplitSeq(cmd.Long, "\n\n") {
+			if !strings.Contains(text, oneLine(paragraph)) {
+				t.Errorf("%s lacks %q", cmd.CommandPath(), paragraph)
+			}
+		}
+	})
+}
+
+func TestHelpScreens(t *testing.T) {
+	f, _, _ := testFactory("")
+	root := NewRootCommand(f)
+	roll, _, _ := root.Find([]string{"roll-volumes"})
+	checkGolden(t, "testdata/help/main-80.txt", fitHelp(root, 80, 24))
+	checkGolden(t, "testdata/help/main-120.txt", fitHelp(root, 120, 40))
+	checkGolden(t, "testdata/help/roll-volumes-120.txt", fitHelp(roll, 120, 40))
+}
+
 func TestHelpPages(t *testing.T) {
 	for args, want := range map[string]struct{ has, lacks string }{
 		"status --help":       {`(?s)Common flags:.*--watch.*Flags:.*--usage.*Selection flags:.*--selector.*connection to etcd:.*--hash.*Output flags:.*etcdmember options`, `--kubeconfig`},
-		"--help":              {`(?s)Inspect:\s+status.*Change:\s+roll-volumes.*Recover:.*Other commands:\s+completion[^\n]*\s+options`, `--kubeconfig`},
+		"--help":              {`(?s)Inspect:\s+status.*Change:\s+roll-volumes.*recover:.*Advanced:\s+act .*adopt .*campaign .*Other commands:\s+completion[^\n]*\s+options`, `--kubeconfig`},
 		"options":             {`(?s)--context.*--kubeconfig.*-n, --namespace`, `--live`},
 		"help archive":        {`archive COMMAND\n.*archive CLUSTER`, `--kubeconfig`},
 		"roll-volumes --help": {`(?s)Common flags:\s+--storage-class.*RetainVolume`, `Store|KeepAside|VolumeSnapshot`},

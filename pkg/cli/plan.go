@@ -19,7 +19,9 @@ func newPlanCommand(f *Factory) *cobra.Command {
 		Use:   "plan",
 		Short: "Show what a task would do, without changing etcd",
 		Long: `Show the steps that a task would take on the cluster as it is now. If a safety rule refuses the task, the command shows the rule
-and what to do. The command applies the same rules as the controller, and never changes etcd or the workload. Only 'plan restore'
+and what to do.
+
+The command applies the same rules as the controller, and never changes etcd or the workload. Only 'plan restore'
 writes anything or needs the controller, because that command creates a temporary task whose pods read the members' data.
 
 On a terminal, the plan is a short summary. With -o wide, or if the output is piped, the plan also lists each step.
@@ -39,6 +41,12 @@ Exit codes:
   1  The task would have to wait.
   2  An error occurred.
   3  The task would be refused.`,
+		Example: `  # Show how the volumes would move to another storage class
+  kubectl etcdmember plan roll-volumes main --storage-class fast
+
+  # Save a plan, and later run exactly that plan
+  kubectl etcdmember plan roll-pods main -o yaml > plan.yaml
+  kubectl etcdmember roll-pods --plan plan.yaml`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
@@ -55,7 +63,7 @@ func newPlanTypeCommand(f *Factory, kind *taskType) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     o.use(kind.typ.Command()),
 		Short:   "Plan: " + kind.short,
-		Long:    kind.long + "\n\nThis command only shows the steps. See 'kubectl etcdmember plan --help'.",
+		Long:    "Show what '" + kind.typ.Command() + "' would do, without changing anything. See 'kubectl etcdmember plan --help'.\n\n" + kind.long,
 		Example: "  " + kind.planSample,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			document, err := output.printer(false)

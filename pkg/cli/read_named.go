@@ -1,13 +1,14 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -123,32 +124,33 @@ func (o *readOptions) addCandidates(name string, cluster, member bool) {
 // says so.
 func (o *readOptions) checkClustersFound() error {
 	var names []string
-	onlyEtcds := true
+	first, onlyEtcds := "", true
 	for _, a := range o.clusters {
 		if slices.ContainsFunc(o.found, a.matches) {
 			continue
 		}
 		if of, ok := o.members[a.name]; ok && a.kind == "" {
-			return fmt.Errorf("%s is a member of %s, not a cluster; use '%s'", a.name, of.Argument(), advice.Plugin("describe", a.name).In(of.Namespace))
+			return memberForClusterError(a.name, of)
 		}
 		if err := o.listError(a.kind); err != nil {
 			return fmt.Errorf("can't check whether etcd cluster %s exists%s: %w%s",
 				model.Key{Kind: a.kind, Name: a.name}.Argument(), o.scopeSuffix(), err, kubeapi.Hint(err))
 		}
 		names = append(names, model.Key{Kind: a.kind, Name: a.name}.Argument())
-		onlyEtcds = onlyEtcds && a.kind == model.KindEtcd
+		first, onlyEtcds = cmp.Or(first, a.name), onlyEtcds && a.kind == model.KindEtcd
 	}
 	if len(names) == 0 {
 		return nil
 	}
 	what := "no etcd cluster " + strings.Join(names, ", ") + o.scopeSuffix()
 	if onlyEtcds {
-		return fmt.Errorf("%s: no Etcd of etcd-druid has that name; leave out etcd/ to find a StatefulSet, too", what)
+		what += ": no Etcd of etcd-druid has that name; leave out etcd/ to find a StatefulSet, too"
 	}
-	if len(o.Files) > 0 {
-		return fmt.Errorf("%s: no Etcd, EtcdMember or StatefulSet has that name", what)
+	known := o.knownNames(failure.Cluster)
+	if o.takesMember {
+		known = append(known, o.knownNames(failure.Member)...)
 	}
-	return fmt.Errorf("%s: no Etcd, EtcdMember or StatefulSet has that name; see '%s'", what, advice.Kubectl("get etcds,statefulsets").In(o.namespace))
+	return failure.Unknownf(failure.Cluster, first, known, "%s", what)
 }
 
 // checkClustersExist returns an error unless a cluster of each name exists.
@@ -206,12 +208,12 @@ func (o *readOptions) findMember(reports []health.Report, name string) (health.R
 		return report, member, nil
 	case 0:
 		if kind, cluster, err := parseClusterArg(name); err == nil && slices.ContainsFunc(o.found, clusterArg{kind, cluster}.matches) {
-			return report, member, fmt.Errorf("%s is a cluster, not a member; use '%s'", name, advice.Plugin("status", name).In(o.namespace))
+			return report, member, clusterForMemberError(name)
 		}
 		if err := o.listError(""); err != nil {
 			return report, member, fmt.Errorf("can't check whether member %s exists%s: %w%s", name, o.scopeSuffix(), err, kubeapi.Hint(err))
 		}
-		return report, member, fmt.Errorf("no member %s%s", name, o.scopeSuffix())
+		return report, member, failure.Unknownf(failure.Member, name, o.knownNames(failure.Member), "no member %s%s", name, o.scopeSuffix())
 	default:
 		return report, member, fmt.Errorf("several members are named %s: one of %s in namespace %s, and one of %s in namespace %s; choose one with --namespace",
 			name, clusters[0].Argument(), clusters[0].Namespace, clusters[1].Argument(), clusters[1].Namespace)

@@ -62,6 +62,8 @@ type readNeeds struct {
 	drain string
 	// sink receives each object that is read. The field may be nil.
 	sink source.ObjectSink
+	// takesMember is true if the first argument may also be a member.
+	takesMember bool
 	// deferWarnings is true if the caller prints the warnings.
 	deferWarnings bool
 }

@@ -22,7 +22,9 @@ func newReplaceType() *taskType {
 		typ:   task.Replace,
 		short: "Replace a member that is corrupt, lost, or on a dead node",
 		long: `Give one failed member a new volume, while the other members keep quorum. Use this command if the member is corrupt, has lost its
-PVC or volume, is on a dead node, or was only partly added to the member list. The member joins as a learner, receives the data
+PVC or volume, is on a dead node, or was only partly added to the member list.
+
+The member joins as a learner, receives the data
 from the other members, and then becomes a voter again.
 
 The old volume is kept, if there is one. The command refuses if the other members do not form a quorum. To give a working member a

@@ -36,7 +36,9 @@ func newReportCommand(f *Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "report [CLUSTER...]",
 		Short: "Save the state of clusters to a file for a colleague or a bug report",
-		Long: `Save the state of clusters to one file that you can send to a colleague or attach to a bug report. The report contains the status,
+		Long: `Save the state of clusters to one file that you can send to a colleague or attach to a bug report.
+
+The report contains the status,
 findings, objects, events and tasks of the clusters, and the last lines of their logs. 'status', 'doctor', 'describe' and
 'timeline' can read the report with -f, and give the same verdict.
 

@@ -10,6 +10,7 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -101,7 +102,7 @@ func (o *rescueOptions) complete(cmd *cobra.Command, args []string) (err error) 
 	}
 	switch {
 	case len(args) != 1 || args[0] == "":
-		return fmt.Errorf("name one data directory, such as /var/lib/etcd; see '%s --help'", cmd.CommandPath())
+		return suggest.Usage(errors.New("name one data directory, such as /var/lib/etcd"))
 	case !o.list && o.to == "":
 		return errors.New("name the snapshot's file with --to, or list the WAL's deletions with --list")
 	case o.to == "-", strings.Contains(o.to, "://"):

@@ -108,8 +108,11 @@ have to exist if --from names an archive, a bucket, a PVC or a file.`,
   kubectl etcdmember restore main --into drill`,
 		planSample: "kubectl etcdmember plan restore main",
 		staticPods: "restore a snapshot as the documentation of your distribution describes",
-		add:        func(cmd *cobra.Command, _ *Factory) { flags.add(cmd.Flags()) },
-		config:     flags.config,
+		add: func(cmd *cobra.Command, f *Factory) {
+			flags.add(cmd.Flags())
+			mustComplete(cmd, "from", completeRestoreSource(f))
+		},
+		config: flags.config,
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -24,6 +25,15 @@ func newRolloutCommand(f *Factory) *cobra.Command {
 
 Specify a task as task/NAME, or by the name of the cluster. A cluster name selects the cluster's unfinished task, or the most
 recent task if all tasks have ended.`,
+		Example: `  # Follow the current task of a cluster
+  kubectl etcdmember rollout status main
+
+  # Pause the task before the next member, and resume the task later
+  kubectl etcdmember rollout pause main
+  kubectl etcdmember rollout resume main
+
+  # List the tasks in the namespace
+  kubectl etcdmember rollout history`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
@@ -100,7 +110,7 @@ func (o *rolloutOptions) find(ctx context.Context, arg taskArg) (*v1alpha1.EtcdM
 		if name := arg.cluster.name; arg.cluster.kind == "" && slices.ContainsFunc(tasks, func(t v1alpha1.EtcdMemberTask) bool { return t.Name == name }) {
 			return nil, fmt.Errorf("%s is a task, not a cluster: use task/%s", name, name)
 		}
-		return nil, fmt.Errorf("no task on %s in namespace %s; finished tasks are kept for a week",
+		return nil, failure.Unknownf(failure.Cluster, arg.cluster.name, nil, "no task on %s in namespace %s; finished tasks are kept for a week",
 			model.Key{Kind: arg.cluster.kind, Name: arg.cluster.name}.Argument(), o.namespace)
 	}
 	if holder := task.Holder(on); holder != nil {
@@ -129,9 +139,4 @@ func isRejectedForOtherTask(t *v1alpha1.EtcdMemberTask) bool {
 	return t.Status.Phase == v1alpha1.TaskRejected && t.Status.Reason == v1alpha1.TaskReasonOtherTask
 }
 
-func exactlyOneTask(cmd *cobra.Command, args []string) error {
-	if len(args) != 1 {
-		return fmt.Errorf("name exactly one cluster or task; see '%s --help'", cmd.CommandPath())
-	}
-	return nil
-}
+var exactlyOneTask = exactlyOne(failure.Task, "cluster or task")

@@ -111,7 +111,7 @@ func (o *rolloutHistoryOptions) isSelected(t v1alpha1.EtcdMemberTask) bool {
 // print prints the tasks. A document is always a list, even for a single task, like in kubectl.
 func (o *rolloutHistoryOptions) print(tasks []v1alpha1.EtcdMemberTask) error {
 	if len(tasks) == 0 && o.printer == nil {
-		fmt.Fprintln(o.ErrOut, (&readOptions{namespace: o.namespace}).noResourcesMessage())
+		o.printEmpty((&readOptions{namespace: o.namespace}).noResourcesMessage())
 		return nil
 	}
 	if o.output.isTable() {

@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -23,8 +24,7 @@ func NewRootCommand(f *Factory) *cobra.Command {
 		Short: "Inspect and operate the members of etcd clusters",
 		Long: `Inspect and operate the etcd clusters in a Kubernetes cluster.
 
-You can check the health of clusters and their members, upgrade etcd, and replace pods and volumes one safe step at a time. You
-can also manage EtcdMembers, the resources in which members publish their state.`,
+` + keptDataHelp,
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl etcdmember"},
 		SilenceUsage:  true,
 		SilenceErrors: true,
@@ -50,7 +50,7 @@ can also manage EtcdMembers, the resources in which members publish their state.
 				return unknown
 			}
 		}
-		return fmt.Errorf("%w; see '%s --help'", err, cmd.CommandPath())
+		return suggest.Usage(err)
 	})
 	f.defaultKubeconfig = ptr.Deref(f.Config.KubeConfig, "")
 	f.Config.AddFlags(cmd.PersistentFlags())
@@ -84,20 +84,8 @@ can also manage EtcdMembers, the resources in which members publish their state.
 	cmd.AddCommand(newCompletionCommand(f), newOptionsCommand())
 	setHelp(cmd)
 	returnCodes(cmd)
+	markUsageErrors(cmd)
 	return cmd
-}
-
-// knownCommand rejects arguments of a command that has only subcommands, and suggests similar subcommands.
-func knownCommand(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 {
-		return nil
-	}
-	cmd.SuggestionsMinimumDistance = 2
-	suggestion := ""
-	if like := cmd.SuggestionsFor(args[0]); args[0] != "" && len(like) > 0 {
-		suggestion = "did you mean " + strings.Join(like, " or ") + "? "
-	}
-	return fmt.Errorf("unknown command %q for %q; %ssee '%s --help'", args[0], cmd.CommandPath(), suggestion, cmd.CommandPath())
 }
 
 // flagSet returns a flag set with kubectl's -v flag.
@@ -133,6 +121,7 @@ func Main(ctx context.Context, f *Factory, args []string) int {
 	f.missing = &missingPermissions{}
 	cmd := NewRootCommand(f)
 	cmd.SetArgs(args)
+	f.guide = f.guideFor(cmd, args)
 	err := cmd.ExecuteContext(ctx)
 	if err == nil && out.err != nil {
 		err = fmt.Errorf("can't write the output: %w", out.err)
@@ -143,6 +132,7 @@ func Main(ctx context.Context, f *Factory, args []string) int {
 	var e *CodeError
 	if err != nil && !(errors.As(err, &e) && e.Err == nil) {
 		fmt.Fprintf(f.ErrOut, "error: %s\n", printer.SanitizeMultiline(f.route().Message(err.Error())))
+		f.printHints(func(g suggest.Guide) []suggest.Hint { return g.ForError(err) })
 	}
 	if !f.missing.hasOtherContexts.Load() {
 		f.noteDenial(err)

@@ -20,6 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -40,8 +41,10 @@ func newSnapshotCommand(f *Factory) *cobra.Command {
 	o := &snapshotOptions{readOptions: newReadOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "snapshot CLUSTER --to FILE|s3://BUCKET|pvc/NAME|backup",
-		Short: "Save a snapshot of a cluster's data to a file, a bucket, a PVC or the backup store",
-		Long: `Save a consistent snapshot of a cluster's data to a file, like 'etcdctl snapshot save'. The snapshot is taken from one member,
+		Short: "Take a backup to a file, a bucket, a PVC or the backup store",
+		Long: `Save a consistent snapshot of a cluster's data, like 'etcdctl snapshot save'. ` + keptDataHelp + `
+
+The snapshot is taken from one member,
 preferably an up-to-date follower. The checksum and every page are verified. If the snapshot is written to standard output, only
 the checksum is verified. An incomplete file is never left behind. The snapshot contains all keys, including Secrets, so store the
 file securely.
@@ -108,7 +111,12 @@ Exit codes:
 }
 
 func (o *snapshotOptions) complete(args []string) (err error) {
-	if o.text == "" {
+	switch {
+	case !o.flags.Changed("to"):
+		return suggest.With(errors.New("--to is required: name a file, s3://BUCKET or pvc/NAME"), func(l suggest.Line) []suggest.Hint {
+			return []suggest.Hint{l.Hint("To save the snapshot to a file:")}
+		})
+	case o.text == "":
 		return errors.New("--to is empty: name a file")
 	}
 	if o.to, err = location.Parse(o.text, location.File, location.Stream, location.Bucket, location.Claim, location.Backup); err != nil {
@@ -119,9 +127,9 @@ func (o *snapshotOptions) complete(args []string) (err error) {
 	}
 	switch {
 	case len(args) == 0 && !o.flags.Changed("endpoints"):
-		return fmt.Errorf("name a cluster; see '%s'", advice.Plugin("snapshot --help"))
+		return errNoCluster
 	case len(args) > 1:
-		return fmt.Errorf("snapshot takes one cluster, not %d arguments", len(args))
+		return suggest.Usage(fmt.Errorf("snapshot takes one cluster, not %d arguments", len(args)))
 	case o.to.Kind == location.Backup:
 		return o.completeBackup()
 	case o.flags.Changed("timeout"):

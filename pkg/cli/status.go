@@ -11,6 +11,7 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -180,10 +181,10 @@ func (o *statusOptions) print(w io.Writer, reports []health.Report) error {
 	}
 	if len(reports) == 0 {
 		if o.checkClustersFound() == nil {
-			fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
-			if o.server != nil && len(o.found) == 0 {
+			if isMistake := o.printEmpty(o.noResourcesMessage()); !isMistake && o.server != nil && len(o.found) == 0 {
 				fmt.Fprintln(o.ErrOut, "note: If a StatefulSet runs etcd but was not recognized, name the StatefulSet: "+
 					advice.Plugin("status sts/NAME --live").In(o.namespace).Via(o.route()).String())
+				o.printHints(suggest.Guide.ForDefaultNamespace)
 			}
 		}
 		return nil

@@ -117,7 +117,9 @@ func (o *taskOptions) planLocally(ctx context.Context, c *model.Cluster, saved *
 		if p, err = o.planRemoval(ctx, c, string(saved.Task.Spec.Members[0].UID)); err == nil {
 			p.Task.Spec.NotAfter = saved.Task.Spec.NotAfter
 		}
-	case removes && len(o.memberNames) != 1:
+	case removes && len(o.memberNames) == 0:
+		err = planner.MissingMember(c, removal.Type)
+	case removes && len(o.memberNames) > 1:
 		err = fmt.Errorf("remove-member takes exactly one member of %s, not %d", c.Key.Argument(), len(o.memberNames))
 	case removes:
 		p, err = o.planRemoval(ctx, c, o.memberNames[0])

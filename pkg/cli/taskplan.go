@@ -13,10 +13,10 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/local"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
@@ -100,16 +100,16 @@ func (o *taskOptions) addFlags(cmd *cobra.Command) {
 // complete reads the flags and the arguments, which are a cluster and optionally its members.
 func (o *taskOptions) complete(args []string) error {
 	if len(args) == 0 && o.kind.typ.Has(task.OneMember) {
-		return fmt.Errorf("name a member; see '%s'", advice.Plugin(o.kind.typ.Command()).With("--help"))
+		return errNoMember
 	}
 	if o.hasEndpoints() {
 		return o.completeAtEndpoints(args)
 	}
 	if len(args) == 0 {
-		return fmt.Errorf("name a cluster; see '%s'", advice.Plugin(o.kind.typ.Command()).With("--help"))
+		return errNoCluster
 	}
 	if o.kind.typ.Has(task.WholeCluster) && len(args) > 1 {
-		return fmt.Errorf("%s takes one cluster, not %d arguments%s", o.kind.typ.Command(), len(args), o.kind.extraArgs)
+		return suggest.Usage(fmt.Errorf("%s takes one cluster, not %d arguments%s", o.kind.typ.Command(), len(args), o.kind.extraArgs))
 	}
 	// "--fenced MEMBER" without "=" makes the member appear as an extra argument, before or after the cluster.
 	if len(args) == 3 && args[0] == args[2] && o.flags.Changed("fenced") {
@@ -157,7 +157,7 @@ func (o *taskOptions) completeClusters(args []string) error {
 		return errors.New("--snapshot must name a file")
 	}
 	o.allPods, o.live.Live, o.hibernated = true, true, o.kind.typ.Has(task.WhileStopped)
-	o.check = o.checkChangeable
+	o.check, o.takesMember = o.checkChangeable, o.kind.typ.Has(task.OneMember)
 	if err := o.readOptions.complete(args); err != nil || o.hasEndpoints() {
 		return err
 	}
@@ -233,7 +233,8 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 		return printer.TaskPlan{}, err
 	}
 	if o.isLocalTask(c) {
-		return o.planLocally(ctx, c, nil, "")
+		p, err := o.planLocally(ctx, c, nil, "")
+		return p, o.suggestMember(c, err)
 	}
 	if err := o.rejectLocalFlags("needs --local, because the controller measures this value automatically"); err != nil {
 		return printer.TaskPlan{}, err
@@ -246,7 +247,7 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 		o.missingGrants = o.findMissingGrants(ctx, c)
 		o.noteDenial(o.findBudgetDenial(ctx, p))
 	}
-	return p, err
+	return p, o.suggestMember(c, err)
 }
 
 // findBudgetDenial returns the API server's denial if a plan is incomplete because the user may not list PodDisruptionBudgets. Otherwise it

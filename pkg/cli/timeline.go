@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -97,7 +98,7 @@ func (o *timelineOptions) run(ctx context.Context) error {
 		if len(reports) > 0 {
 			fmt.Fprintln(o.ErrOut, "No changes of state found. Changes are recorded only for members whose status is published in an EtcdMember.")
 		} else {
-			fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
+			o.printEmpty(o.noResourcesMessage())
 		}
 		return nil
 	}
@@ -137,11 +138,12 @@ func (o *timelineOptions) narrow(reports []health.Report) ([]health.Report, erro
 		if found[n] {
 			continue
 		}
-		kind, _, _ := parseClusterArg(n)
+		kind, name, _ := parseClusterArg(n)
 		if err := o.listError(kind); err != nil {
 			return nil, fmt.Errorf("can't check whether %s is a cluster or a member%s: %w%s", n, o.scopeSuffix(), err, kubeapi.Hint(err))
 		}
-		return nil, fmt.Errorf("%s is neither an etcd cluster nor a member of one%s", n, o.scopeSuffix())
+		known := append(o.knownNames(failure.Cluster), o.knownNames(failure.Member)...)
+		return nil, failure.Unknownf(failure.Cluster, name, known, "%s is neither an etcd cluster nor a member of one%s", n, o.scopeSuffix())
 	}
 	return left, nil
 }

@@ -24,7 +24,9 @@ func newUninstallCommand(f *Factory) *cobra.Command {
 		Short: "Remove the controller, or all components, from the cluster",
 		Long: `Remove the controller from a Kubernetes cluster. The EtcdMembers, CustomResourceDefinitions, ClusterRoles and policies are kept,
 because agents in etcd's pods need them. With --all, these objects are also deleted. In both cases, etcd keeps running, and the
-data, volumes and backups are kept. The command lists what will be deleted and what will be kept, and asks for confirmation.
+data, volumes and backups are kept.
+
+The command lists what will be deleted and what will be kept, and asks for confirmation.
 
 The command refuses while a task is unfinished, because only the controller can end a task. Use --abort-tasks to abort such tasks
 first.

@@ -101,7 +101,7 @@ func (o *statusOptions) runUsage(ctx context.Context) error {
 		if err := o.checkClustersFound(); err != nil {
 			return err
 		}
-		fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
+		o.printEmpty(o.noResourcesMessage())
 		return nil
 	}
 	c := &clusters[0]

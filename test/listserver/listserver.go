@@ -61,7 +61,7 @@ func (s *Server) Set(t testing.TB, objects string) {
 			t.Fatalf("%v: %s", err, document)
 		}
 		if kind, _ := o["kind"].(string); kind != "" {
-			resource := strings.ToLower(kind) + "s"
+			resource := strings.Replace(strings.ToLower(kind)+"s", "classs", "classes", 1)
 			s.objects[resource] = append(s.objects[resource], o)
 		}
 	}

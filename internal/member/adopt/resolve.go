@@ -18,6 +18,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -37,7 +38,7 @@ func Resolve(ctx context.Context, client dynamic.Interface, key model.Key) (c *C
 			return c, false, err
 		}
 		if key.Kind == model.KindEtcd {
-			return nil, false, fmt.Errorf("there is no %s in namespace %s", key.Resource(), key.Namespace)
+			return nil, false, failure.Unknownf(failure.Cluster, key.Name, nil, "there is no %s in namespace %s", key.Resource(), key.Namespace)
 		}
 	}
 	name := model.Key{Kind: model.KindStatefulSet, Name: key.Name}.Resource()
@@ -46,9 +47,9 @@ func Resolve(ctx context.Context, client dynamic.Interface, key model.Key) (c *C
 	case err != nil:
 		return nil, false, err
 	case set == nil && key.Kind == "":
-		return nil, false, fmt.Errorf("there is no Etcd and no StatefulSet %s in namespace %s", key.Name, key.Namespace)
+		return nil, false, failure.Unknownf(failure.Cluster, key.Name, nil, "there is no Etcd and no StatefulSet %s in namespace %s", key.Name, key.Namespace)
 	case set == nil:
-		return nil, false, fmt.Errorf("there is no %s in namespace %s", name, key.Namespace)
+		return nil, false, failure.Unknownf(failure.Cluster, key.Name, nil, "there is no %s in namespace %s", name, key.Namespace)
 	case EtcdOf(set) == "":
 		return new(FromStatefulSet(set)), false, nil
 	}

@@ -71,14 +71,15 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 				return nil, fmt.Errorf("%s of %s in namespace %s has neither a pod nor a PVC. Try again when the StatefulSet has created them",
 					name, c.Key.Argument(), c.Key.Namespace)
 			}
-			var names []string
-			for _, m := range c.Members {
-				names = append(names, m.Name)
-			}
-			return nil, fmt.Errorf("%s in namespace %s has no member %s. The cluster has %s", c.Key.Argument(), c.Key.Namespace, name, plural.Enumerate(names))
+			names := memberNames(c)
+			return nil, failure.Unknownf(failure.Member, name, names, "%s in namespace %s has no member %s. The cluster has %s",
+				c.Key.Argument(), c.Key.Namespace, name, plural.Enumerate(names))
 		}
 	}
-	if typ.Has(task.OneMember) && len(r.Members) != 1 {
+	if typ.Has(task.OneMember) && len(r.Members) == 0 {
+		return nil, MissingMember(c, typ)
+	}
+	if typ.Has(task.OneMember) && len(r.Members) > 1 {
 		return nil, fmt.Errorf("%s takes exactly one member of %s, not %d. Wait until each member is a voter again before you continue with the next member",
 			typ.Command(), c.Key.Argument(), len(r.Members))
 	}
@@ -113,6 +114,19 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 		return nil, refuseHibernated(c)
 	}
 	return r.newTask(c, members)
+}
+
+func memberNames(c *model.Cluster) (names []string) {
+	for _, m := range c.Members {
+		names = append(names, m.Name)
+	}
+	return names
+}
+
+// MissingMember returns the error for a task that needs one member, if only the cluster is named.
+func MissingMember(c *model.Cluster, typ task.Type) error {
+	return failure.Missingf(failure.Member, "%s needs one member of %s: name %s",
+		typ.Command(), c.Key.Argument(), plural.Alternatives(memberNames(c)))
 }
 
 func (r Request) newTask(c *model.Cluster, members []v1alpha1.TaskMember) (*v1alpha1.EtcdMemberTask, error) {

@@ -85,7 +85,7 @@ func TestReplace(t *testing.T) {
 
 	t.Run("refused", func(t *testing.T) {
 		leader := r.etcd.Leader(t)
-		r.plugin(t, "replace", "main").Contains(t, 2, "replace takes exactly one member of sts/main, not 0")
+		r.plugin(t, "replace", "main").Contains(t, 2, "replace needs one member of sts/main: name main-0")
 		r.plugin(t, "plan", "replace", leader, e2e.Patiently).Contains(t, 0, "ProveStorage", "TransferLeader")
 	})
 }

@@ -89,7 +89,7 @@ func TestTasks(t *testing.T) {
 			args []string
 		}{
 			{"name a cluster", []string{"roll-pods"}},
-			{"no Etcd, EtcdMember or StatefulSet has that name", []string{"roll-pods", "other"}},
+			{"no etcd cluster other in namespace arguments", []string{"roll-pods", "other"}},
 			{"sts/main in namespace arguments has no member main-7. The cluster has main-0, main-1 and main-2", []string{"roll-pods", "main", "main-7"}},
 			{"members can't be both named and selected with -l", []string{"roll-pods", "main", "main-0", "-l", "a=b"}},
 			{"no member of sts/main in namespace arguments has labels a=b", []string{"roll-pods", "main", "-l", "a=b"}},

@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -99,8 +100,9 @@ func resolve(namespace string, all []*v1alpha1.EtcdMember, names []Name) (member
 		}
 		switch len(found) {
 		case 0:
-			return nil, nil, fmt.Errorf("no EtcdMember in namespace %s has the name %s or belongs to a cluster of that name. See %s. To create a cluster's EtcdMembers, run %s",
-				namespace, n.Name, advice.Kubectl("get etcdmembers").In(namespace).Quoted(), advice.Plugin("adopt CLUSTER").In(namespace).Quoted())
+			return nil, nil, failure.Unknownf(failure.Cluster, n.Name, Names(all),
+				"no EtcdMember in namespace %s has the name %s or belongs to a cluster of that name. To create a cluster's EtcdMembers, run %s",
+				namespace, n.Name, advice.Plugin("adopt CLUSTER").In(namespace).Quoted())
 		case 1:
 			clusters = append(clusters, found[0])
 		default:
