@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -180,4 +181,21 @@ func TestPruneOnRecord(t *testing.T) {
 	says("archive prune --older-than=1d --dry-run=client", 0, "freed 3 archives", "first: left-out", "first: before", "first: namesake", "first: shared", "may not free any space")
 	says("archive delete shared --yes", ExitRefused, "volume pv-used has the same storage")
 	says("archive show left-out", 0, "Revision:    >=94", "none (LeftOut)")
+}
+
+func TestArchivesAreCompleted(t *testing.T) {
+	kubeconfig := listserver.Start(t, archiveObjects).Kubeconfig(t)
+	for args, want := range map[string]string{
+		"archive delete pv-":           "pv-old",
+		"archive show pv-":             "pv-old",
+		"archive verify pv-":           "pv-old",
+		"restore main --from archive=": "archive=pv-old",
+	} {
+		var stdout, stderr buffer
+		plugin(t.Context(), kubeconfig, &stdout, &stderr, strings.Fields("__complete "+args)...)
+		got := strings.Fields(stdout.String())
+		if !slices.Contains(got, want) || strings.Contains(stdout.String(), "pv-used") || !slices.Contains(got, ":4") {
+			t.Errorf("%s: got %q, want %s, and neither pv-used nor files", args, got, want)
+		}
+	}
 }

@@ -140,7 +140,7 @@ func TestExplain(t *testing.T) {
 	if page := here(t, "explain", "QuorumLost").stdout; !strings.Contains(page, "\nKEEP A VOLUME\n") || strings.Contains(page, "\nRESTART A MEMBER\n") {
 		t.Errorf("QuorumLost refers to keeping a volume, and not to a restart:\n%s", page)
 	}
-	here(t, "explain", "leaseex").want(t, 2, "error: there is no finding or reason \"leaseex\"; did you mean LeaseExpired? 'kubectl etcdmember explain' lists all findings\n")
+	here(t, "explain", "leaseex").want(t, 2, "error: there is no finding or reason \"leaseex\"\nDid you mean LeaseExpired?\n  kubectl etcdmember explain LeaseExpired\n")
 
 	source, err := os.ReadFile("../apis/druid/v1alpha1/task_reasons.go")
 	reasons := regexp.MustCompile(`TaskReason\w+ += "(\w+)"`).FindAllStringSubmatch(string(source), -1)

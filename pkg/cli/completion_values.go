@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
@@ -129,7 +130,7 @@ func listQuietly(
 ) [][]unstructured.Unstructured {
 	lists := make([][]unstructured.Unstructured, len(resources))
 	cfg, err := f.RESTConfig()
-	if err != nil {
+	if err != nil || cfg.Host == clientcmd.ClusterDefaults.Server { // Without a kubeconfig, the address is only a guess.
 		return lists
 	}
 	cfg.WarningHandler = rest.NoWarnings{}

@@ -11,6 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
@@ -129,6 +131,26 @@ func TestCorrectCommandLooksNothingUp(t *testing.T) {
 	for _, request := range s.Requests() {
 		if slices.Contains([]string{"namespaces in all namespaces", "statefulsets in all namespaces"}, request) {
 			t.Errorf("got a request for %s", request)
+		}
+	}
+}
+
+func TestRefusalPointsOutMistypedFlag(t *testing.T) {
+	kubeconfig := startMistakesServer(t).Kubeconfig(t)
+	const command = "\n  kubectl etcdmember roll-volumes plain -n prod "
+	for _, tc := range []struct{ flags, reason, want string }{
+		{"--storage-class expandible --yes", "StorageClassMissing", "Did you mean expandable?" + command + "--storage-class expandable\n"},
+		{"--storage-class gold", "StorageClassMissing", "Set --storage-class to standard or expandable.\n"},
+		{"--storage-class standard", "StorageClassMissing", ""},
+		{"--size 25", "TooSmall", "A size without a unit is a number of bytes. Did you mean 25Gi?" + command + "--size 25Gi\n"},
+		{"--size 25M", "TooSmall", ""},
+	} {
+		f, _, stderr := testFactory(kubeconfig)
+		f.guide = f.guideFor(NewRootCommand(f), strings.Fields("roll-volumes plain -n prod "+tc.flags))
+		var p printer.TaskPlan
+		p.End.Kind, p.End.Reason = string(decision.KindRefuse), tc.reason
+		if f.suggestForRefusal(p); stderr.String() != tc.want {
+			t.Errorf("%s: got %q, want %q", tc.flags, stderr, tc.want)
 		}
 	}
 }

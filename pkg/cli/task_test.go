@@ -134,12 +134,12 @@ func TestHistoryOf(t *testing.T) {
 	}{
 		{"gone", ExitOK, "TASK   CLUSTER    TYPE       PHASE   REASON   DONE   TOOK     AGE\nroll   sts/gone   rollPods   <new>   <none>   0/0    <none>   <unknown>\n", ""},
 		{"main", ExitOK, "", "No resources found in ns namespace.\n"},
-		{"nix", ExitError, "", "error: no etcd cluster nix in namespace ns: "},
-		{"gone nix -o name", ExitError, "etcdmembertask.druid.gardener.cloud/roll\n", "error: no etcd cluster nix in namespace ns: "},
-		{"nix -o jsonpath={.items}", ExitError, "[]", "error: no etcd cluster nix in namespace ns: "},
+		{"nix", ExitError, "", "error: no etcd cluster nix in namespace ns\n"},
+		{"gone nix -o name", ExitError, "etcdmembertask.druid.gardener.cloud/roll\n", "error: no etcd cluster nix in namespace ns\n"},
+		{"nix -o jsonpath={.items}", ExitError, "[]", "error: no etcd cluster nix in namespace ns\n"},
 		{"-A --no-headers", ExitOK, "elsewhere   other   sts/gone   rollPods   <new>   <none>   0/0   <none>   <unknown>\nns          roll    sts/gone   rollPods   <new>   <none>   0/0   <none>   <unknown>\n", ""},
 		{"main -A", ExitOK, "", "No resources found\n"},
-		{"nix -A", ExitError, "", "error: no etcd cluster nix: "},
+		{"nix -A", ExitError, "", "error: no etcd cluster nix\n"},
 	} {
 		var stdout, stderr buffer
 		code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, append([]string{"rollout", "history"}, strings.Fields(tc.args)...)...)

@@ -288,7 +288,7 @@ func TestFingerprint(t *testing.T) {
 // TestMemberOrCluster: who names the one where the other is asked for is told what it is.
 func TestMemberOrCluster(t *testing.T) {
 	const member = "apiVersion: druid.gardener.cloud/v1alpha1\nkind: EtcdMember\nmetadata: {name: main-0, namespace: ns}\nspec: {clusterRef: {kind: StatefulSet, name: main}}\n---\n"
-	const isMember = "error: main-0 is a member of sts/main, not a cluster; use 'kubectl etcdmember describe main-0 -n ns'\n"
+	const isMember = "error: main-0 is a member of sts/main, not a cluster\nFor the whole cluster:\n"
 	for objects, what := range map[string]string{aSet + aPod: "a plain StatefulSet", aSet + aPod + member: "one with EtcdMembers"} {
 		s := listserver.Start(t, objects)
 		for args, want := range map[string]string{
@@ -296,10 +296,10 @@ func TestMemberOrCluster(t *testing.T) {
 			"status main-0 -A":   isMember,
 			"doctor main-0":      isMember,
 			"plan defrag main-0": isMember,
-			"status sts/main-0":  "error: no etcd cluster sts/main-0 in namespace ns: ",
-			"status main-7":      "error: no etcd cluster main-7 in namespace ns: ",
-			"describe main":      "error: main is a cluster, not a member; use 'kubectl etcdmember status main -n ns'\n",
-			"describe sts/main":  "error: sts/main is a cluster, not a member; use 'kubectl etcdmember status sts/main -n ns'\n",
+			"status sts/main-0":  "error: no etcd cluster sts/main-0 in namespace ns\n",
+			"status main-7":      "error: no etcd cluster main-7 in namespace ns\n",
+			"describe main":      "error: main is a cluster, not a member\n",
+			"describe sts/main":  "error: sts/main is a cluster, not a member\n",
 			"describe other":     "error: no member other in namespace ns\n",
 		} {
 			var stdout, stderr buffer

@@ -184,6 +184,14 @@ func (r Result) WithoutGrants() Result {
 	return r
 }
 
+// FirstError returns the result with only the first line of standard error, and so without the hints that follow a mistake.
+func (r Result) FirstError() Result {
+	if first, _, found := strings.Cut(r.Stderr, "\n"); found {
+		r.Stderr = first + "\n"
+	}
+	return r
+}
+
 // generated matches task names that the API server has generated.
 var generated = regexp.MustCompile(`main-(roll-pods|roll-volumes|defrag|move-leader)-[a-z0-9]{5}`)
 

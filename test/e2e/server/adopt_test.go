@@ -399,7 +399,7 @@ func TestAdopt(t *testing.T) {
 			args   []string
 			stderr string
 		}{
-			{nil, "no cluster is named; see 'kubectl etcdmember adopt --help'"},
+			{nil, "name a cluster"},
 			{[]string{"none"}, "there is no Etcd and no StatefulSet none in namespace bad"},
 			{[]string{"etcd/none"}, "there is no etcd.druid.gardener.cloud/none in namespace bad"},
 			{[]string{"sts/none"}, "there is no statefulset.apps/none in namespace bad"},
@@ -407,14 +407,14 @@ func TestAdopt(t *testing.T) {
 			{[]string{"a\x1b[2Jb"}, `"a\x1b[2Jb" does not name a cluster: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')`},
 			{[]string{"dotted.name"}, `cannot adopt etcd.druid.gardener.cloud/dotted.name in namespace bad: the name must be usable as a label value and as part of pod names: must not contain dots`},
 			{[]string{long}, `can't adopt statefulset.apps/` + long + ` in namespace bad: "` + long + `-0" can't be the name of an EtcdMember: must be no more than 63 characters`},
-			{[]string{"main", "--dry-run=perhaps"}, `invalid argument "perhaps" for "--dry-run" flag: must be "none", "client" or "server"; see 'kubectl etcdmember adopt --help'`},
+			{[]string{"main", "--dry-run=perhaps"}, `invalid argument "perhaps" for "--dry-run" flag: must be "none", "client" or "server"`},
 			{[]string{"main", "--field-manager="}, "--field-manager is empty; leave it out or name a manager"},
 			{[]string{"etcd/main", "--as=nobody"}, forbidden("can't read etcd.druid.gardener.cloud/main in namespace bad", `etcds.druid.gardener.cloud "main"`, `"etcds" in API group "druid.gardener.cloud"`) + "; request the permission from an administrator, or use another user with --context or --as"},
 			{[]string{"main", "--as=nobody"}, forbidden("cannot tell whether there is an Etcd main in namespace bad", `etcds.druid.gardener.cloud "main"`, `"etcds" in API group "druid.gardener.cloud"`) + ". If you mean a StatefulSet, write sts/main"},
 			{[]string{"sts/main", "--as=nobody"}, forbidden("can't read statefulset.apps/main in namespace bad", `statefulsets.apps "main"`, `"statefulsets" in API group "apps"`) + "; request the permission from an administrator, or use another user with --context or --as"},
 		} {
 			t.Run(strings.Join(tc.args, " "), func(t *testing.T) {
-				s.plugin(t, append([]string{"adopt", "-n", ns}, tc.args...)...).WithoutGrants().Want(t, 2, "", lines("error: "+tc.stderr))
+				s.plugin(t, append([]string{"adopt", "-n", ns}, tc.args...)...).FirstError().Want(t, 2, "", lines("error: "+tc.stderr))
 			})
 		}
 	})

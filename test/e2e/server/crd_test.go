@@ -425,21 +425,21 @@ func TestCRDBadInput(t *testing.T) {
 		{[]string{"crd", "uninstall", "--yes"}, refused},
 		{[]string{"crd", "diff"}, refused},
 		{[]string{"crd", "install", "--context=none"}, "error: can't read the connection to a cluster from the kubeconfig: context \"none\" does not exist; set --kubeconfig or --context, or read files with -f"},
-		{[]string{"crd", "install", "--dry-run"}, "error: flag needs an argument: --dry-run; see 'kubectl etcdmember crd install --help'"},
-		{[]string{"crd", "install", "--dry-run=maybe"}, "error: invalid argument \"maybe\" for \"--dry-run\" flag: must be \"none\", \"client\" or \"server\"; see 'kubectl etcdmember crd install --help'"},
+		{[]string{"crd", "install", "--dry-run"}, "error: flag needs an argument: --dry-run"},
+		{[]string{"crd", "install", "--dry-run=maybe"}, "error: invalid argument \"maybe\" for \"--dry-run\" flag: must be \"none\", \"client\" or \"server\""},
 		{[]string{"crd", "install", "--timeout=-1s"}, "error: --timeout must not be negative: -1s"},
 		{[]string{"crd", "uninstall", "--timeout=-1s"}, "error: --timeout must not be negative: -1s"},
-		{[]string{"crd", "install", "--timeout=soon"}, "error: invalid argument \"soon\" for \"--timeout\" flag: must be a duration like \"30s\" or \"5m\"; see 'kubectl etcdmember crd install --help'"},
+		{[]string{"crd", "install", "--timeout=soon"}, "error: invalid argument \"soon\" for \"--timeout\" flag: must be a duration like \"30s\" or \"5m\""},
 		{[]string{"crd", "install", "--field-manager="}, "error: --field-manager is empty"},
-		{[]string{"crd", "install", "--nonsense"}, "error: unknown flag: --nonsense; see 'kubectl etcdmember crd install --help'"},
+		{[]string{"crd", "install", "--nonsense"}, "error: unknown flag: --nonsense"},
 		{[]string{"crd", "install", "-o", "nonsense"}, "error: unable to match a printer suitable for the output format \"nonsense\", allowed formats are: go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,yaml"},
 		{[]string{"crd", "uninstall", "-o", "json"}, "error: unknown output format \"json\"; use name"},
 		{[]string{"crd", "print", "-o", "json\x1b[2J"}, "error: unknown output format \"json\\x1b[2J\"; use yaml or json"},
 		{[]string{"crd", "install", "etcds\x1b[2J"}, "error: no built-in CustomResourceDefinition \"etcds\\x1b[2J\"; use etcdmembers and etcdmembertasks"},
-		{[]string{"crd", "nonsense"}, "error: unknown command \"nonsense\" for \"kubectl etcdmember crd\"; see 'kubectl etcdmember crd --help'"},
+		{[]string{"crd", "nonsense"}, "error: unknown command \"nonsense\" for \"kubectl etcdmember crd\""},
 	} {
 		t.Run(strings.Join(tc.args, " "), func(t *testing.T) {
-			e2e.Invocation{Kubeconfig: nowhere}.Run(t, tc.args...).Want(t, 2, "", lines(tc.stderr))
+			e2e.Invocation{Kubeconfig: nowhere}.Run(t, tc.args...).FirstError().Want(t, 2, "", lines(tc.stderr))
 		})
 	}
 	t.Run("no kubeconfig", func(t *testing.T) {

@@ -34,7 +34,8 @@ func TestDruidOnServer(t *testing.T) {
 	})
 	s.installDruidCRDs(t)
 	t.Run("druid, and no cluster", func(t *testing.T) {
-		s.plugin(t, "status").Want(t, 0, "", lines("No resources found in default namespace.", mustBeNamed+" -n default"))
+		s.plugin(t, "status").Want(t, 0, "", lines("No resources found in default namespace.", mustBeNamed+" -n default",
+			"To search all namespaces:", "  kubectl etcdmember status -A"))
 		s.plugin(t, "status", "-A", "--exit-code").Want(t, 2, "", lines("No resources found", mustBeNamed))
 	})
 	t.Run("no such context", func(t *testing.T) {

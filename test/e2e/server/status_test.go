@@ -115,11 +115,14 @@ func TestStatus(t *testing.T) {
 		t.Fatal(r.Stderr)
 	}
 	t.Run("nothing there", func(t *testing.T) {
-		s.plugin(t, "status").Want(t, 0, "", lines("No resources found in default namespace.", mustBeNamed+" -n default"))
+		s.plugin(t, "status").Want(t, 0, "", lines("No resources found in default namespace.", mustBeNamed+" -n default",
+			"To search all namespaces:", "  kubectl etcdmember status -A"))
 		s.plugin(t, "status", "-A").Want(t, 0, "", lines("No resources found", mustBeNamed))
-		s.plugin(t, "status", "-n", "nosuch").Want(t, 0, "", lines("No resources found in nosuch namespace.", mustBeNamed+" -n nosuch"))
-		s.plugin(t, "status", "-n", "nosuch", "--exit-code").Want(t, 2, "", lines("No resources found in nosuch namespace.", mustBeNamed+" -n nosuch"))
-		s.plugin(t, "status", "main").Want(t, 2, "", lines("error: no etcd cluster main in namespace default: no Etcd, EtcdMember or StatefulSet has that name; see 'kubectl get etcds,statefulsets -n default'"))
+		const noNamespace = "Namespace nosuch does not exist. To list the clusters in all namespaces:"
+		const listAll = "  kubectl etcdmember clusters -A"
+		s.plugin(t, "status", "-n", "nosuch").Want(t, 0, "", lines("No resources found in nosuch namespace.", noNamespace, listAll))
+		s.plugin(t, "status", "-n", "nosuch", "--exit-code").Want(t, 2, "", lines("No resources found in nosuch namespace.", noNamespace, listAll))
+		s.plugin(t, "status", "main").Want(t, 2, "", lines("error: no etcd cluster main in namespace default", "To list the clusters in all namespaces:", listAll))
 	})
 
 	ns := s.Namespace(t, "status")
