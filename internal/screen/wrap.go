@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"sync"
 	"regexp"
 	"slices"
 	"strings"
@@ -34,16 +35,19 @@ func Wrap(first, rest, text string, width int) string {
 	return b.String() + "\n"
 }
 
-// otherCommand matches a command of a program that advice.Find does not know. Such a command fills its line, follows a colon, or is quoted.
-var otherCommand = func() *regexp.Regexp {
-	const start = `(?:[A-Z_]+=\S+ )*(?:etcdctl|etcdutl|helm|argocd|crictl|systemctl|journalctl|sudo|openssl|grep|sed|mv|cp|rm|df|du|chown|chmod) `
-	return regexp.MustCompile(`(?:^|: )(` + start + `(?:'[^']*'|[^;.,]|[;.,]\S)*)|'(` + start + `[^']*)'`)
-}()
+// otherStart matches the beginning of a command that advice.Find does not know.
+const otherStart = `(?:[A-Z_]+=\S+ )*(?:etcdctl|etcdutl|helm|argocd|crictl|kubeadm|talosctl|k3s|rke2|systemctl|journalctl|sudo|openssl|` +
+	`grep|sed|mv|cp|rm|df|du|chown|chmod|\[) `
+
+// otherCommand matches such a command if it fills its line, follows a colon, or is quoted.
+var otherCommand = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?:^|: )(` + otherStart + `(?:'[^']*'|/\. |[^;.,]|[;.,]\S)*)|'(` + otherStart + `[^']*)'`)
+})
 
 // Words splits a text at the spaces where a line may end. A command with its quotes and punctuation is one word.
 func Words(text string) (words []string) {
 	commands := advice.Find(text)
-	for _, at := range otherCommand.FindAllStringSubmatchIndex(text, -1) {
+	for _, at := range otherCommand().FindAllStringSubmatchIndex(text, -1) {
 		commands = append(commands, advice.Span{Start: max(at[2], at[4]), End: max(at[3], at[5])})
 	}
 	isInCommand := func(i int) bool {
@@ -68,7 +72,7 @@ func Words(text string) (words []string) {
 var lineStart = regexp.MustCompile(`^ *(?:(?:\d+\.|[-*]) |[A-Z][\w -]{0,22}:  +)?`)
 
 // commandLine matches a line that has only a command, which may continue with a pipe or a comment.
-var commandLine = regexp.MustCompile(`^ +(?:kubectl|flux|etcdctl|etcdutl|helm|argocd) `)
+var commandLine = regexp.MustCompile(`^ +(?:kubectl |flux |` + otherStart + `)`)
 
 // wrapLines wraps the lines that are wider than width, with a hanging indent.
 func wrapLines(text string, width int) string {

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
@@ -28,8 +29,8 @@ func newDoctorCommand(f *Factory) *cobra.Command {
 		Long: `Show what is wrong with etcd clusters, most severe finding first. Each finding comes with evidence and the next action. The
 command does not change anything.
 
-A cause that several members share is shown once. -o wide shows each member separately, and does not shorten long advice. To read
-more about a finding, use 'explain'.
+A cause that several members share is shown once. A terminal omits findings that only follow from a cause. -o wide shows all findings,
+quotations and advice. To read more about a finding, use 'explain'.
 
 With --drain NODE, the command reports whether the node can be drained now, and if not, why. For each etcd member on the node, in
 any namespace, the command checks that the cluster keeps quorum and data without the member, and that the drain can finish. If a
@@ -122,7 +123,9 @@ func (o *doctorOptions) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if o.output.isTable() {
+	// On a terminal, the next step comes last. A cluster with a problem needs no warning that its health may be outdated.
+	endsWithStep := screen.Fitted(o.Out) != nil && verdictError(reports) != nil
+	if o.output.isTable() && !endsWithStep {
 		o.noteUnverified(reports)
 	}
 	if o.skippedLogs > 0 {

@@ -126,7 +126,7 @@ func (verbosity) Set(s string) error {
 func Main(ctx context.Context, f *Factory, args []string) int {
 	// Some of kubectl's printers ignore write errors. On a full disk the command would seem to succeed.
 	out := &stickyWriter{Writer: f.Out}
-	if !screen.IsTerminal(f.Out) {
+	if !screen.IsTerminal(f.Out) && screen.Fitted(f.Out) == nil {
 		f.Out = out
 	}
 	f.Out, f.ErrOut = screen.Fit(f.Out), screen.Fit(f.ErrOut)

@@ -11,6 +11,7 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -152,6 +153,7 @@ func (o *statusOptions) run(ctx context.Context) error {
 	}
 	if o.output.isTable() {
 		o.noteUnverified(reports)
+		o.nameDoctor(reports)
 	}
 	if err := o.checkClustersFound(); err != nil {
 		return err
@@ -160,6 +162,19 @@ func (o *statusOptions) run(ctx context.Context) error {
 		return verdictError(reports)
 	}
 	return nil
+}
+
+// nameDoctor ends a terminal's screen with the command that explains the first cluster with a problem.
+func (o *statusOptions) nameDoctor(reports []health.Report) {
+	i := slices.IndexFunc(reports, func(r health.Report) bool { return r.Verdict != health.Healthy && r.Verdict != health.Hibernated })
+	if i < 0 || screen.Fitted(o.Out) == nil || o.NoHeaders || o.server == nil || reports[i].Unmanaged != "" {
+		return
+	}
+	doctor := advice.Plugin("doctor").For(reports[i].Key)
+	if o.live.isRequested() {
+		doctor = doctor.With("--live")
+	}
+	o.printMessage(o.Out, "Next: "+doctor.String())
 }
 
 func (o *statusOptions) print(w io.Writer, reports []health.Report) error {

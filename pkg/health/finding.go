@@ -24,19 +24,30 @@ type Finding struct {
 	Steps *advice.Steps
 
 	// These fields are copies from finding.Finding. They record which cause the finding names.
-	cause, brief string
-	rank         finding.Rank
+	cause, brief  string
+	rank          finding.Rank
+	isConsequence bool
 }
 
 // renderFinding returns the public form of a finding. The commands in its advice take the user's route to the cluster.
 func renderFinding(f finding.Finding, route advice.Route) Finding {
 	rendered := Finding{Code: f.Code, Severity: f.Severity, Subject: f.Subject, Message: f.Message, cause: f.Cause, brief: f.Brief, rank: f.Rank}
+	rendered.isConsequence = f.IsConsequence
 	if len(f.Steps) > 0 {
 		steps := f.Steps.Via(route)
 		rendered.Steps, rendered.Advice = &steps, steps.String()
 	}
 	return rendered
 }
+
+// Cause returns the diagnosed cause with which Message begins. It returns an empty string if no cause is known.
+func (f Finding) Cause() string { return f.cause }
+
+// Brief returns a short form of Message. It returns an empty string if Message is short enough.
+func (f Finding) Brief() string { return f.brief }
+
+// IsConsequence reports whether the finding only follows from another finding of the same report.
+func (f Finding) IsConsequence() bool { return f.isConsequence }
 
 // quotation matches the words before a message of another program.
 const quotation = `; (?:(?:the log|the log of container \S+|the termination message|an event) (?:says|also says|ends with|has )|` +

@@ -150,7 +150,7 @@ func TestSurvivorOrArchive(t *testing.T) {
 		"archived on request":        {model.Archive{Recorded: true}, "--from archive=old", "file="},
 		"retained by its class":      {model.Archive{}, "may be in archive old", "--from"},
 		"left by an earlier release": {model.Archive{MemberID: "a1"}, "may be in archive old", "--from"},
-		"of a replaced member":       {model.Archive{MemberID: "a1", Replaced: true}, "plan restore sts/main", "archive old"},
+		"of a replaced member":       {model.Archive{MemberID: "a1", Replaced: true}, "etcdmember restore sts/main", "archive old"},
 		"known only from a task":     {model.Archive{State: model.ArchiveUnknown}, "may be in archive old", "--from"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -196,11 +196,68 @@ func TestTwoLostVolumes(t *testing.T) {
 					t.Errorf("the verdict is %s, and the first finding is %+v", r.Verdict, first)
 				}
 				for _, harmful := range []string{"bring back", "bring the members back", "Parallel"} {
-					wantAdvice(t, r, harmful, "plan restore sts/main")
+					wantAdvice(t, r, harmful, "etcdmember restore sts/main")
 				}
 			})
 		}
 	}
+}
+
+// TestPlanBeforeDecisions checks that doctor advises the plan if the restore may need more than a confirmation.
+func TestPlanBeforeDecisions(t *testing.T) {
+	revision := func(i int, n int64) func(*model.Cluster) {
+		return at(i, func(m *model.Member) { m.Revision = by(model.SourceObserver, n) })
+	}
+	for name, change := range map[string]func(*model.Cluster){
+		"a lost member had a later revision": revision(1, 8),
+		"the backup has a later revision": func(c *model.Cluster) {
+			c.Backups = by(model.SourceWorkload, model.Backups{Delta: model.Snapshot{Time: now, Revision: 8}})
+		},
+		"a task is unfinished": func(c *model.Cluster) {
+			c.MemberTasks = []model.MemberTask{{Name: "t", Type: "rollPods", Phase: "Waiting", Created: now}}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := foundedAgo(20*time.Minute, hangs(0, ""), hangs(1, ""), hangs(2, ""), recreated(30*time.Second, 1, 2), revision(0, 7))
+			wantAdvice(t, Judge(c, Options{Now: now}), "plan restore", "etcdmember restore sts/main")
+			change(&c)
+			wantAdvice(t, Judge(c, Options{Now: now}), "etcdmember restore", "plan restore sts/main")
+		})
+	}
+}
+
+// TestOldIDOnNewVolume checks that a member which has lost its volume is not called removed.
+func TestOldIDOnNewVolume(t *testing.T) {
+	const mismatch = `{"level":"warn","msg":"ignored streaming request; ID mismatch"}`
+	c := foundedAgo(20*time.Minute, endsWith(0, 1, mismatch), hangs(1, ""), hangs(2, ""))
+	if got := causeOf(c); got.Name != "MemberRemoved" || !strings.Contains(got.Meaning, "an old member ID") {
+		t.Errorf("on the old PVC, the cause is %+v", got.Cause)
+	}
+	recreated(30*time.Second, 0, 1)(&c)
+	if got := causeOf(c); got.Meaning != "member data is lost (the PVC is new)" {
+		t.Errorf("on a new PVC, the cause is %+v", got.Cause)
+	}
+}
+
+// TestHungMember checks that a restart is advised only while the other members serve, and only if the member survives a restart.
+func TestHungMember(t *testing.T) {
+	const slow = `{"level":"warn","msg":"request stats"}`
+	frozen := func(changes ...func(*model.Cluster)) Report {
+		c := byPods(3, hangs(1, slow), all(func(m *model.Member) {
+			m.Live = by(model.SourceLive, model.Live{Reached: true, Serves: true})
+			if m.Name == "main-1" {
+				m.Live.Value = model.Live{Reached: true, Err: "the request timed out"}
+			}
+		}))
+		for _, change := range changes {
+			change(&c)
+		}
+		return Judge(c, Options{Now: now})
+	}
+	wantAdvice(t, frozen(), "does not recognize", "probably hangs", "kubectl delete pod main-1 -n ns")
+	wantAdvice(t, frozen(pod(1, func(p *model.Pod) { p.Etcd.LeavesOnStop = true })), "delete pod", "explain MemberNotServing")
+	wantAdvice(t, frozen(claim(1, func(c *model.Claim) { c.Deleting = now })), "kubectl delete pod main-1")
+	wantAdvice(t, frozen(pod(1, func(p *model.Pod) { p.Etcd.Since = now.Add(-5 * time.Minute) })), "delete pod")
 }
 
 func TestRepairsDoNotWaitForWaitingTasks(t *testing.T) {

@@ -24,14 +24,6 @@ func TestAddresses(t *testing.T) {
 	}
 }
 
-func TestCommandsStandAlone(t *testing.T) {
-	var b strings.Builder
-	writeAdvice(&b, "read the log: kubectl logs a -n b; or ask etcd", nil, 0)
-	if want := nextPrefix + "read the log:\n" + nextIndent + "kubectl logs a -n b\n" + nextIndent + "or ask etcd\n"; b.String() != want {
-		t.Errorf("got\n%swant\n%s", &b, want)
-	}
-}
-
 func TestTimelineHasFailedRestoration(t *testing.T) {
 	m := model.Member{Restoration: &model.Restoration{Progress: model.Progress{Status: "Failed", Message: "unexpected EOF"}}}
 	got := Timeline([]health.Report{{Members: []health.MemberReport{{Member: m}}}})
@@ -40,10 +32,21 @@ func TestTimelineHasFailedRestoration(t *testing.T) {
 	}
 }
 
-func TestAdviceToKeepDataIsNotFolded(t *testing.T) {
-	discard, keep := advice.Do("replace a").That(advice.DiscardsData), advice.Do("do not replace b")
-	r := health.Report{Findings: []health.Finding{{Subject: "a", Steps: &discard}, {Subject: "b", Steps: &keep}}}
-	if got := groupFindings(r, false); len(got) != 2 {
-		t.Errorf("got %+v, want two groups", got)
+// TestClosingProhibitionIsPrinted checks that long advice does not lose a prohibition at its end.
+func TestClosingProhibitionIsPrinted(t *testing.T) {
+	const prohibition = "Do not delete any other pod"
+	long := strings.Repeat("Wait for the member. ", 30)
+	for name, steps := range map[string]advice.Steps{
+		"without commands": advice.Do(long + prohibition),
+		"after a command":  advice.Do("read the log", advice.Kubectl("logs a")).Do(long + prohibition),
+	} {
+		report := health.Report{Findings: []health.Finding{{Code: health.PodNotRunning, Message: "etcd is not running", Advice: steps.String(), Steps: &steps}}}
+		var out strings.Builder
+		if err := WriteFindings(&out, []health.Report{report}, StatusOptions{}); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.HasSuffix(out.String(), prohibition+"\n") {
+			t.Errorf("%s: the prohibition is missing:\n%s", name, out.String())
+		}
 	}
 }

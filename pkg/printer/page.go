@@ -4,6 +4,8 @@ import (
 	"io"
 	"regexp"
 	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 )
 
 var (
@@ -44,6 +46,9 @@ func WritePage(w io.Writer, page string, width int) error {
 			code = !code
 		case code:
 			b.WriteString("    " + line + "\n")
+		case strings.HasPrefix(trimmed, "|") && screen.Fitted(w) != nil:
+			flush()
+			b.WriteString(wrap("", "  ", plain(line), width))
 		case trimmed == "", strings.HasPrefix(trimmed, "|"):
 			flush()
 			b.WriteString(plain(line) + "\n")
@@ -64,5 +69,5 @@ func WritePage(w io.Writer, page string, width int) error {
 		}
 	}
 	flush()
-	return trimLines(w, strings.NewReader(b.String()))
+	return trimLines(screen.Raw(w), strings.NewReader(b.String()))
 }

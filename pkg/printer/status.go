@@ -46,7 +46,7 @@ func WriteStatus(w io.Writer, reports []health.Report, o StatusOptions) error {
 					return err
 				}
 			}
-			if _, err := fmt.Fprintln(w, Glance(r, o)); err != nil {
+			if _, err := fmt.Fprintln(w, glanceOn(w, r, o)); err != nil {
 				return err
 			}
 			if line := comparisonLine(r); line != "" {
@@ -77,14 +77,28 @@ func WriteStatus(w io.Writer, reports []health.Report, o StatusOptions) error {
 const lineWidth = 120
 
 // Glance summarizes a cluster in one line, with the name in the form of an argument, the verdict, and the reason.
-func Glance(r health.Report, o StatusOptions) string {
+func Glance(r health.Report, o StatusOptions) string { return glance(r, o, max(lineWidth, o.Width)) }
+
+// glanceOn is like Glance, but shortens the reason for a narrow terminal.
+func glanceOn(w io.Writer, r health.Report, o StatusOptions) string {
+	if screen.Fitted(w) == nil || o.Wide {
+		return Glance(r, o)
+	}
+	return glance(r, o, Width(w))
+}
+
+// shortestReason is the length below which a reason is wrapped instead of shortened, because a shorter reason would not name the cause.
+const shortestReason = 56
+
+func glance(r health.Report, o StatusOptions, width int) string {
 	name := r.Key.Argument()
 	if o.Namespaces && r.Key.Namespace != "" {
 		name += " -n " + r.Key.Namespace
 	}
 	name = Sanitize(name) + ": "
 	verdict := string(r.Verdict)
-	reason := Sanitize(r.Line(max(lineWidth, o.Width) - len(name+verdict+". ")))
+	used := len(name + verdict + ". ")
+	reason := Sanitize(r.Line(max(width, min(used+shortestReason, lineWidth)) - used))
 	if o.Color {
 		verdict = paint(verdict)
 	}

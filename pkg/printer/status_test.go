@@ -53,7 +53,7 @@ func TestColumns(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			table := memberTable(health.Report{Members: tc.members, At: now}, tc.options)
+			table := memberTable(health.Report{Members: tc.members, At: now}, tc.options, false)
 			if !slices.Equal(table.Header, tc.columns) {
 				t.Errorf("columns %v, want %v", table.Header, tc.columns)
 			}

@@ -151,10 +151,17 @@ func Terminal(t *testing.T, typed string) *os.File {
 	return program
 }
 
-// Shown returns what a pseudo-terminal shows while a function prints to it.
+// Shown returns what a pseudo-terminal of unknown width shows while a function prints to it.
 func Shown(t *testing.T, print func(terminal *os.File)) string {
 	t.Helper()
+	return ShownAt(t, 0, print)
+}
+
+// ShownAt is like Shown, for a pseudo-terminal with a number of columns.
+func ShownAt(t *testing.T, columns uint16, print func(terminal *os.File)) string {
+	t.Helper()
 	user, program := OpenTerminal(t)
+	NoError(t, setColumns(program, columns))
 	shown := make(chan []byte, 1)
 	go func() {
 		text, _ := io.ReadAll(user) // ends with an error when the other side is closed

@@ -30,3 +30,7 @@ func OpenTerminal(t *testing.T) (user, program *os.File) {
 	t.Cleanup(func() { program.Close() })
 	return user, program
 }
+
+func setColumns(terminal *os.File, columns uint16) error {
+	return unix.IoctlSetWinsize(int(terminal.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Col: columns})
+}

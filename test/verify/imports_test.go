@@ -52,7 +52,7 @@ var mayImport = map[string][]string{
 	"internal/restore/restorepods":           {"internal/roll/step", "pkg/etcd", "internal/data/transfer", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/nextpod", "internal/kube/placement", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/restore", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/advice":                        {"pkg/model"}, // every package may import it
 	"internal/screen":                        {},
-	"internal/screen/healthview":             {"pkg/apis", "pkg/health", "pkg/model"},
+	"internal/screen/healthview":             {"internal/screen", "internal/util/plural", "pkg/apis", "pkg/health", "pkg/model"},
 	"internal/estimate":                      {"pkg/apis", "pkg/model"},
 	"internal/util/failure":                  {},
 	"internal/member/lifecycle":              {"pkg/apis"},

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"os"
@@ -45,8 +44,6 @@ type runbook struct {
 	// shell runs a command, and shown is what the last example has printed.
 	shell []string
 	shown string
-	// onTerminal: the commands print to a terminal, and the answer is the one that their example shows.
-	onTerminal bool
 	// own are further commands of the script.
 	own map[string]func(*testscript.TestScript, bool, []string)
 }
@@ -145,7 +142,7 @@ var reads = regexp.MustCompile(`^(cat|kubectl (get|describe|wait|etcdmember (sta
 // try runs a command until it shows what the page does, for a while if it only reads.
 func (b *runbook) try(ts *testscript.TestScript, e example) {
 	begun, changes := time.Now(), !reads.MatchString(e.command)
-	if asked := confirmation.FindStringSubmatch(e.shows); asked != nil && b.onTerminal {
+	if asked := confirmation.FindStringSubmatch(e.shows); asked != nil {
 		b.answer = asked[2]
 	}
 	out, err := b.enter(e.command)
@@ -195,29 +192,24 @@ func (b *runbook) useDocumentedRoles(l *lab.Lab) {
 	}
 }
 
+// pageColumns is the width of the terminal whose screens the pages show.
+const pageColumns = 120
+
 // enter runs a command at a terminal on which the answer is typed, and returns what the terminal shows.
 func (b *runbook) enter(command string) (string, error) {
 	ctx, cancel := context.WithTimeout(b.t.Context(), 5*time.Minute)
 	defer cancel()
-	var out bytes.Buffer
 	cmd := exec.CommandContext(ctx, b.shell[0], append(slices.Clone(b.shell[1:]), b.here(command))...)
-	cmd.Dir, cmd.Env, cmd.Stdin, cmd.Stdout, cmd.Stderr = b.dir, b.env, e2e.Terminal(b.t, b.answer+"\n"), &out, &out
+	cmd.Dir, cmd.Env, cmd.Stdin = b.dir, b.env, e2e.Terminal(b.t, b.answer+"\n")
 	if b.operator != nil && b.operated.MatchString(command) {
 		cmd.Env = append(slices.Clone(b.env), "KUBECONFIG="+b.operator.kubeconfig)
 	}
-	run := cmd.Run
-	if b.onTerminal {
-		run = func() error {
-			var err error
-			out.WriteString(e2e.Shown(b.t, func(terminal *os.File) {
-				cmd.Stdout, cmd.Stderr = terminal, terminal
-				err = cmd.Run()
-			}))
-			return err
-		}
-	}
-	err := run()
-	return confirmation.ReplaceAllString(b.asOnPage(out.String()), "$1$2\n"), errors.Join(err, ctx.Err())
+	var err error
+	out := e2e.ShownAt(b.t, pageColumns, func(terminal *os.File) {
+		cmd.Stdout, cmd.Stderr = terminal, terminal
+		err = cmd.Run()
+	})
+	return confirmation.ReplaceAllString(b.asOnPage(out), "$1$2\n"), errors.Join(err, ctx.Err())
 }
 
 // finish wants that all examples were followed, and writes what has changed if that is asked for.

@@ -58,7 +58,7 @@ func TestRunbookTutorial(t *testing.T) {
 		t.Fatalf("make deploy: %v\n%s", err, out)
 	}
 	b := newRunbook(t, repository+"/docs/guide/tutorial", "etcd", l.Kubeconfig(), "main")
-	b.names["$AGENT"], b.onTerminal = string(agent[1]), true
+	b.names["$AGENT"] = string(agent[1])
 	if l.IsOwn() {
 		const defaultClass = `jsonpath={.items[?(@.metadata.annotations.storageclass\.kubernetes\.io/is-default-class=="true")].metadata.name}`
 		b.names["class stays lab-standard"] = "class stays " + strings.TrimSpace(l.Kubectl(t, "get", "storageclass", "-o", defaultClass))

@@ -3,6 +3,7 @@ package diagnosis
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
@@ -89,8 +90,12 @@ func (dg *Diagnoser) Diagnose(m model.Member) Diagnosis {
 		d = dg.DiagnoseContainer(m, p.Etcd)
 	}
 	// A member that was removed and added again has a new ID. Its old data still has the removed ID, but the member counts for the quorum.
-	if d.Name == MemberRemoved && dg.isStillListed(m) {
-		d.Name, d.Meaning = DataLost, "etcd starts with an old member ID, which differs from the ID in the member list"
+	const hasOldID = "etcd starts with an old member ID, which differs from the ID in the member list"
+	switch {
+	case d.Name == MemberRemoved && dg.isStillListed(m):
+		d.Name, d.Meaning = DataLost, hasOldID
+	case d.isOtherID():
+		d.Meaning = hasOldID // Unless a quorum serves, the files must still be kept.
 	}
 	d = dg.correctByObjects(d)
 	if dg.diagnoses == nil {
@@ -98,6 +103,11 @@ func (dg *Diagnoser) Diagnose(m model.Member) Diagnosis {
 	}
 	dg.diagnoses[m.Name] = d
 	return d
+}
+
+// isOtherID reports whether the peers address the member by another ID than its own.
+func (d Diagnosis) isOtherID() bool {
+	return d.Name == MemberRemoved && strings.Contains(d.Quote.Text, "ID mismatch")
 }
 
 // Weight returns how much the diagnosis explains.

@@ -24,6 +24,8 @@ type Finding struct {
 	Cause string
 	// Rank orders findings of equal severity. If Rank is zero, package revise derives it from the code and the member.
 	Rank Rank
+	// IsConsequence is true if the finding only follows from another finding. Package revise sets the field.
+	IsConsequence bool
 	// Latency orders findings about slow members, so that the slowest member comes first.
 	Latency time.Duration
 	// IsAboutClock is true if the finding says that the clock of the member's node is wrong.

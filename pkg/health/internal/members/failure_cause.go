@@ -87,6 +87,9 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 	if d.Name == "" && d.Quote.From == diagnosis.FromLog && (f.Steps.Has(advice.ReadsLog) || m.PodState.Source == model.SourceLog) {
 		f.Steps = ev.advisor.Filter.KeepPossible(ev.advisor.Fixes.Unrecognized(d).Then(remedy.AskLive("Add --live to query the members")))
 	}
+	if d.Name == "" && m.IsSilent() && d.Quote.From == diagnosis.FromLog {
+		f.Steps = ev.advisor.Filter.KeepPossible(ev.advisor.Fixes.Hung(d)).Or(f.Steps)
+	}
 	if m.Health != state.Healthy {
 		m.Message = f.Message
 	}

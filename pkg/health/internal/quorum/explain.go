@@ -46,10 +46,10 @@ func (qc *Count) reportQuorum() {
 			lost = "quorum has been lost" + qc.DescribeDuration(since)
 		}
 		first := "first bring the members back with their own data (see the other findings). Restore only if the members that still have data are too few for a quorum"
-		if qc.diagnoser.IsQuorumDataLost() {
-			first = "too few members have usable data. Do not delete anything. Restore the cluster"
-		}
 		next := advice.Lead(first, qc.advisor.Restoration.Restore("plan restore", ""))
+		if qc.diagnoser.IsQuorumDataLost() {
+			next = advice.Lead("too few members have usable data. Do not delete anything. Restore the cluster", qc.advisor.Restoration.RestoreOrPlan())
+		}
 		switch {
 		case qc.Size() > 1 && qc.diagnoser.AreAllVolumesNew():
 			// No member has data left to restore from, so only a backup helps.

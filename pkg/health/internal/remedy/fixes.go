@@ -14,6 +14,7 @@ type Fixes struct {
 	*facts.Facts
 	connection     *Connection
 	failingPods    *FailingPods
+	pods           *Pods
 	certificates   *Certificates
 	networkFixes   *networkFixes
 	containerFixes *containerFixes
@@ -164,4 +165,21 @@ func (fx *Fixes) Unrecognized(d diagnosis.Diagnosis) advice.Steps {
 	}
 	return advice.Do("doctor does not recognize the cause. Keep the member's data, and do not restart any other member. " +
 		"Check what has changed recently, and search etcd's issues for any quoted error")
+}
+
+// Hung returns the advice for a member that runs, does not respond and logs no error. It returns nil if the member may still be starting.
+func (fx *Fixes) Hung(d diagnosis.Diagnosis) advice.Steps {
+	m, p := d.Member, d.Member.PodState.Value
+	hasServed := p.Etcd.Ready || p.ReadySince.After(p.Etcd.Since.Add(facts.SkewTolerated))
+	if p.Etcd.State != "Running" || !hasServed || d.Weight() > diagnosis.WeightWarning {
+		return nil
+	}
+	const hangs = "etcd probably hangs, because its log has no error. Do not restart any other member. "
+	// Each of these would turn a restart into a loss of the member, or would disturb a task.
+	isRestartUnsafe := facts.HasRemovalHook(m) || !m.Claim.Value.Deleting.IsZero() || fx.Cluster.Set.Value.Template.ErasesData ||
+		len(fx.Cluster.MemberTasks) > 0
+	if isRestartUnsafe || !fx.IsQuorumProvenWithout(m) {
+		return advice.Do(hangs+"Read what to check", advice.Plugin("explain", "MemberNotServing"))
+	}
+	return advice.Lead(hangs+"If the member stays silent and is not being defragmented, ", fx.pods.DeletePod(m))
 }

@@ -78,6 +78,41 @@ func (rs *Restoration) RebuildCluster() advice.Steps {
 		"from the file (etcdutl snapshot restore). To save the data", rs.connection.SaveSnapshot(left[0]))
 }
 
+// RestoreOrPlan continues a sentence with the restore of a cluster in which too few members have data, or with the plan of that restore.
+func (rs *Restoration) RestoreOrPlan() advice.Steps {
+	if rs.needsOnlyConfirmation() {
+		return advice.Lead(". The command shows any loss, and asks you to confirm", rs.Restore("restore", ""))
+	}
+	return rs.Restore("plan restore", "")
+}
+
+// needsOnlyConfirmation reports whether a restore from the survivors is expected to need no decision but its confirmation. A plan would
+// then only read the same volumes once more. Data that is damaged or out of reach, an archive, or a later published revision can each
+// need --allow-data-loss.
+func (rs *Restoration) needsOnlyConfirmation() bool {
+	if archives, _ := rs.findArchives(); len(archives) > 0 || len(rs.Cluster.MemberTasks) > 0 {
+		return false
+	}
+	if !rs.HasWorkload() || rs.HasMember(facts.HasDataOffClaim) {
+		return false
+	}
+	backups := rs.Cluster.Backups.Value
+	published, kept := max(backups.Full.Revision, backups.Delta.Revision), int64(0)
+	hasSurvivor := false
+	for _, m := range rs.Cluster.Members {
+		published = max(published, m.Revision.Value, m.LostRevision, m.HighestRevision.Value)
+		switch {
+		case rs.DescribeLostNode(m) != "" || m.Claim.Value.NoNode:
+			return false
+		case !rs.diagnoser.HasNoData(m):
+			hasSurvivor, kept = true, max(kept, m.Revision.Value)
+		case !m.NoClaim && !rs.HasEmptyClaim(m):
+			return false
+		}
+	}
+	return hasSurvivor && published <= kept
+}
+
 // PreferRebuild returns the advice of RebuildCluster if too much ephemeral data is lost, and otherwise the given advice.
 // The given advice may replace a pod, which could delete the last ephemeral copy. Data on a PVC outlives the pod.
 func (rs *Restoration) PreferRebuild(next advice.Steps) advice.Steps {

@@ -12,6 +12,37 @@ import (
 // One fault causes several findings, and a user who gets a step for each of them may take the wrong one. A consequence therefore stays in
 // the report, but only its cause has advice.
 
+// markConsequences marks the findings that say nothing beyond their cause. Such a finding is not critical, and names no root cause.
+func (rv *reviser) markConsequences() {
+	for i, f := range rv.findings {
+		if f.Severity == finding.Critical || (f.Cause != "" && f.Rank != finding.RankConsequence) {
+			continue
+		}
+		for k, cause := range rv.findings {
+			if k != i && !cause.IsConsequence && cause.Severity != finding.Notice && rv.isExplainedBy(f, cause) {
+				rv.findings[i].IsConsequence = true
+			}
+		}
+	}
+}
+
+// isExplainedBy reports whether a finding can be expected whenever the cause is found.
+func (rv *reviser) isExplainedBy(f, cause finding.Finding) bool {
+	switch {
+	case cause.Code == finding.ClusterSplit:
+		return slices.Contains(ofSplit, f.Code)
+	case f.Code == finding.NoLeaderKnown:
+		return cause.Code == finding.QuorumLost
+	case !slices.Contains(ofFailure, f.Code) || cause.Cause == "":
+		return false
+	case f.Subject == cause.Subject:
+		return f.Cause == ""
+	}
+	m := rv.Cluster.Member(f.Subject)
+	onlyLacksPeers := m != nil && f.Rank == finding.RankConsequence && (f.Cause == "" || rv.diagnoser.Diagnose(*m).IsAboutPeers())
+	return onlyLacksPeers && rv.state.Quorum.State == state.QuorumIsLost && cause.Rank >= finding.RankLogged
+}
+
 // silenceConsequences removes the advice of each finding whose cause has a step to take.
 func (rv *reviser) silenceConsequences() {
 	for i, f := range rv.findings {

@@ -32,6 +32,7 @@ func Findings(found []finding.Finding, s *state.Cluster, count *quorum.Count, dg
 		rv.sortFindings()
 	}
 	rv.overrideAdvice()
+	rv.markConsequences()
 	rv.silenceConsequences()
 	rv.warnOfBadRemoval()
 	rv.warnOfErasingStart()
