@@ -34,16 +34,25 @@ func (l Line) forCommand() []Hint {
 	if len(matches) == 0 {
 		matches = near(word, names)
 	}
-	switch {
-	case len(matches) > 0 && len(matches) <= maxCommands:
-		return rest.suggestCommands(matches)
-	case len(rest.Args) > 0 && slices.Contains(names, rest.Args[0]): // The name precedes the command.
+	if l.isNameBeforeCommand(matches) {
 		return l.WithArgs(slices.Concat([]string{word}, rest.Args[1:])...).suggestCommands(rest.Args[:1])
+	}
+	if len(matches) > 0 && len(matches) <= maxCommands {
+		return rest.suggestCommands(matches)
 	}
 	if m, ok := meaningOf(path); ok && len(l.Args) == 1 {
 		return l.explain(m)
 	}
 	return nil
+}
+
+// isNameBeforeCommand reports whether the second word is a command, as in "main status". matches are the commands that
+// the first word resembles. One of them may have the second word as a subcommand, as in "rollot status".
+func (l Line) isNameBeforeCommand(matches []string) bool {
+	if len(l.Args) < 2 || !slices.Contains(subcommands(l.Command), l.Args[1]) {
+		return false
+	}
+	return !slices.ContainsFunc(matches, func(m string) bool { return find(l.Command.Root(), m+" "+l.Args[1]) != nil })
 }
 
 func subcommands(cmd *cobra.Command) (names []string) {
@@ -76,9 +85,13 @@ func (l Line) findElsewhere(word string) (paths []string) {
 
 // suggestCommands returns the line with each of the paths, which are relative to the line's command.
 func (l Line) suggestCommands(paths []string) (hints []Hint) {
-	text := didYouMean(paths...)
+	var whole []string
 	for _, path := range paths {
-		to := l.at(strings.TrimSpace(pathOf(l.Command) + " " + path))
+		whole = append(whole, strings.TrimSpace(pathOf(l.Command)+" "+path))
+	}
+	text := didYouMean(whole...)
+	for _, path := range whole {
+		to := l.at(path)
 		if more := to.forCommand(); len(paths) == 1 && more != nil { // The next word is a command, too.
 			return more
 		}

@@ -44,7 +44,11 @@ func (g Guide) forUnknownName(e *failure.NameError) []Hint {
 		hints = g.forOtherNamespace(e, len(known) > 0)
 	}
 	isListed := len(known) > 1 && strings.Contains(e.Error(), plural.Enumerate(known))
-	switch names := near(e.Name, known); {
+	names := near(e.Name, known)
+	if len(names) == 0 && hints == nil && g.usesNamespace() {
+		names = g.nearMembers(e.Name)
+	}
+	switch {
 	case len(names) == 1:
 		return append(hints, g.Rename(e.Name, names[0]).Hint(didYouMean(names[0])))
 	case isListed:
@@ -57,6 +61,16 @@ func (g Guide) forUnknownName(e *failure.NameError) []Hint {
 		return []Hint{{Text: fmt.Sprintf("Found %s: %s.", plural.Of(len(known), string(e.Noun)), plural.Enumerate(known))}}
 	}
 	return g.suggestList(e.Noun)
+}
+
+// nearMembers corrects the cluster's name within the name of a member.
+func (g Guide) nearMembers(name string) (names []string) {
+	if suffix := ordinal.FindString(name); suffix != "" {
+		for _, cluster := range mistyped(strings.TrimSuffix(name, suffix), g.Lookup.Clusters()) {
+			names = append(names, cluster+suffix)
+		}
+	}
+	return slices.DeleteFunc(names, func(n string) bool { return n == name })
 }
 
 // forOtherNamespace returns the hints for a name that is right, in a namespace that is wrong.

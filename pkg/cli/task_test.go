@@ -153,8 +153,9 @@ func TestHistoryOf(t *testing.T) {
 func TestTaskByItsName(t *testing.T) {
 	s := listserver.Start(t, "{apiVersion: druid.gardener.cloud/v1alpha1, kind: EtcdMemberTask, metadata: {name: main-defrag-x, namespace: ns}, spec: {clusterRef: {kind: StatefulSet, name: main}}}")
 	for arg, want := range map[string]string{
-		"main-defrag-x":     "error: main-defrag-x is a task, not a cluster: use task/main-defrag-x\n",
-		"sts/main-defrag-x": "error: no task on sts/main-defrag-x in namespace ns; finished tasks are kept for a week\n",
+		"main-defrag-x": "error: main-defrag-x is a task, not a cluster: use task/main-defrag-x\n",
+		"sts/main-defrag-x": "error: no task on sts/main-defrag-x in namespace ns; finished tasks are kept for a week\n" +
+			"To list the clusters in all namespaces:\n  kubectl etcdmember clusters -A\n",
 	} {
 		var stdout, stderr buffer
 		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "rollout", "status", arg); code != ExitError || stdout.String() != "" || stderr.String() != want {

@@ -158,10 +158,10 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	list["items"] = items
-	switch resource {
-	case "leases":
+	switch isProtobuf := strings.Contains(r.Header.Get("Accept"), "protobuf"); {
+	case isProtobuf && resource == "leases":
 		answer(w, list, &coordinationv1.LeaseList{})
-	case "statefulsets":
+	case isProtobuf && resource == "statefulsets":
 		answer(w, list, &appsv1.StatefulSetList{})
 	default:
 		w.Header().Set("Content-Type", "application/json")
