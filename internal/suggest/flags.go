@@ -31,6 +31,8 @@ func (l Line) forUnknownFlag() []Hint {
 		return []Hint{l.without(o.name).Hint("A plan only shows what a task would do, and needs no such flag:")}
 	case slices.Contains(l.offeredValues("output"), o.name):
 		return []Hint{l.release(at).without(o.name).WithFlag("output", o.name).Hint(didYouMean("-o " + o.name))}
+	case o.name == "verbose" && slices.Contains(l.offeredValues("output"), "wide"):
+		return []Hint{l.release(at).without(o.name).WithFlag("output", "wide").Hint("To see more details:")}
 	case strings.Contains(o.name, "pass") && l.Command.Flag("etcd-password-file") != nil:
 		return []Hint{{Text: "Put the password into a file, and name that file with --etcd-password-file."}}
 	case len(names) == 1 && !slices.Contains(consentFlags, names[0]):

@@ -135,7 +135,14 @@ func (g Guide) ForEmptyResult() []Hint {
 	if hints := g.forSingleDash(); hints != nil || !g.usesNamespace() {
 		return hints
 	}
-	return g.forMissingNamespace(g.offeredValues("namespace"))
+	if hints := g.forMissingNamespace(g.offeredValues("namespace")); hints != nil || len(g.Args) != 1 {
+		return hints
+	}
+	// A cluster that does not exist is no error for 'archive list', because archives outlive their cluster.
+	if names := mistyped(g.Args[0], g.Lookup.Clusters()); len(names) == 1 && names[0] != g.Args[0] {
+		return []Hint{g.WithArgs(names[0]).Hint(didYouMean(names[0]))}
+	}
+	return nil
 }
 
 // ForDefaultNamespace suggests searching all namespaces, unless the user has chosen where to search.
@@ -157,7 +164,7 @@ func (g Guide) forMissingName(e *failure.NameError) []Hint {
 	names, _ := g.Command.ValidArgsFunction(g.Command, nil, "")
 	names = slices.DeleteFunc(names, func(name string) bool { return strings.HasPrefix(name, "task/") })
 	switch {
-	case len(names) == 1:
+	case len(names) == 1 && e.Noun != failure.Member: // The name would be a whole cluster, which 'act hold' stops.
 		return []Hint{g.WithArgs(names[0]).Hint(didYouMean(names[0]))}
 	case len(names) > 1 && len(names) <= maxNames:
 		return []Hint{g.Hint("Choose " + plural.Alternatives(names) + ":")}

@@ -96,6 +96,8 @@ func (g Guide) ForError(err error) []Hint {
 		hints = g.forUnknownFlag()
 	case errors.As(err, new(*pflag.InvalidValueError)):
 		hints = g.forQuotedValue(err)
+	case len(g.withFileFlag().Args) < len(g.Args):
+		return []Hint{g.Hint("Name the file with a flag:")}
 	case g.Command.HasSubCommands() && g.Command.HasParent() && len(g.Args) > 0:
 		return []Hint{{"Choose one of the commands " + plural.Alternatives(subcommands(g.Command)) + ". For examples:", g.help()}}
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // knownCommand rejects arguments of a command that has only subcommands.
@@ -52,9 +53,11 @@ func exactlyOne(noun failure.Noun, what string) cobra.PositionalArgs {
 
 var errNoCluster = failure.Missingf(failure.Cluster, "name a cluster")
 
+const findBrokenMember = "To see which member is broken, and the command that repairs it:"
+
 // errNoMember is for the commands that repair one member.
 var errNoMember = suggest.With(errors.New("name a member"), func(l suggest.Line) []suggest.Hint {
-	return []suggest.Hint{l.To("doctor").Hint("To see which member is broken, and the command that repairs it:")}
+	return []suggest.Hint{l.To("doctor").Hint(findBrokenMember)}
 })
 
 // guideFor returns a function that parses the command line. The line is parsed only after a mistake.
@@ -159,8 +162,8 @@ func clusterForMemberError(cluster string) error {
 	})
 }
 
-// suggestMember adds a hint to the error of a repair that names a cluster, but no member. A member is suggested only if
-// it is the only one that is not healthy, and if the cluster has quorum.
+// suggestMember adds hints to the error of a repair that names a cluster, but no member. A member is suggested only for
+// a replacement, only if all other members are healthy, and only if the cluster has quorum.
 func (o *taskOptions) suggestMember(c *model.Cluster, err error) error {
 	if name, is := errors.AsType[*failure.NameError](err); !is || name.Name != "" {
 		return err
@@ -168,17 +171,15 @@ func (o *taskOptions) suggestMember(c *model.Cluster, err error) error {
 	return suggest.With(err, func(l suggest.Line) []suggest.Hint {
 		report := health.Judge(*c, health.Options{Now: o.serverNow()})
 		broken := slices.DeleteFunc(report.Members, func(m health.MemberReport) bool { return m.Health == health.MemberHealthy })
+		isOneBroken := len(broken) == 1 && broken[0].Health == health.MemberUnhealthy && report.Verdict == health.Degraded
 		doctor := l.To("doctor", l.Args...)
 		switch {
 		case len(broken) == 0:
 			return []suggest.Hint{doctor.Hint("All members are healthy. To check the cluster for other problems:")}
-		case len(broken) == 1 && broken[0].Health == health.MemberUnhealthy && report.Verdict == health.Degraded:
+		case isOneBroken && o.kind.typ == task.Replace:
 			name := broken[0].Name
-			return []suggest.Hint{
-				doctor.Hint(name + " is unhealthy. To see why:"),
-				l.WithArgs(name).Hint("To " + strings.TrimSuffix(l.Command.Name(), "-member") + " " + name + ":"),
-			}
+			return []suggest.Hint{doctor.Hint(name + " is unhealthy. To see why:"), l.WithArgs(name).Hint("To replace " + name + ":")}
 		}
-		return []suggest.Hint{doctor.Hint("To see which member is broken, and the command that repairs it:")}
+		return []suggest.Hint{doctor.Hint(findBrokenMember)}
 	})
 }

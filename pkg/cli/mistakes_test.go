@@ -10,8 +10,11 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/spf13/pflag"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
@@ -34,16 +37,27 @@ func checkGolden(t *testing.T, file, got string) {
 }
 
 // startMistakesServer serves the cluster plain in namespace prod, and a cluster shop in two other namespaces. The
-// kubeconfig's namespace is ns, which is empty.
-func startMistakesServer(t *testing.T) *listserver.Server {
+// kubeconfig's namespace is ns, which is empty. serving is the number of ready members in each cluster.
+func startMistakesServer(t *testing.T, serving int) *listserver.Server {
 	t.Helper()
 	const set = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: NAME, namespace: NS}, spec: {replicas: 3,
-  selector: {matchLabels: {app: NAME}}, template: {spec: {containers: [{name: etcd, image: "etcd:v3.6.5", command: [etcd]}]}}}}`
+  selector: {matchLabels: {app: NAME}}, template: {spec: {containers: [{name: etcd, image: "etcd:v3.6.5", command: [etcd],
+  readinessProbe: {httpGet: {path: /readyz, port: 2379}}}]}}}}`
 	const pod = `{apiVersion: v1, kind: Pod, metadata: {name: NAME-%d, namespace: NS, labels: {app: NAME},
-  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: NAME, controller: true}]}}`
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: NAME, controller: true}]},
+  spec: {containers: [{name: etcd, image: "etcd:v3.6.5", command: [etcd], readinessProbe: {httpGet: {path: /readyz, port: 2379}}}]},
+  status: {phase: Running, conditions: [{type: Ready, status: "%s"}], containerStatuses: [{name: etcd, %s}]}}`
+	all := []string{set}
+	for i := range 3 {
+		if i < serving {
+			all = append(all, fmt.Sprintf(pod, i, "True", "ready: true, state: {running: {}}"))
+		} else {
+			all = append(all, fmt.Sprintf(pod, i, "False", "restartCount: 9, state: {waiting: {reason: CrashLoopBackOff}}"))
+		}
+	}
 	var objects []string
 	for _, key := range [][2]string{{"prod", "plain"}, {"east", "shop"}, {"west", "shop"}} {
-		for _, o := range []string{set, fmt.Sprintf(pod, 0), fmt.Sprintf(pod, 1), fmt.Sprintf(pod, 2)} {
+		for _, o := range all {
 			objects = append(objects, strings.NewReplacer("NS", key[0], "NAME", key[1]).Replace(o))
 		}
 	}
@@ -68,7 +82,7 @@ func TestMistakes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	kubeconfig := startMistakesServer(t).Kubeconfig(t)
+	kubeconfig := startMistakesServer(t, 3).Kubeconfig(t)
 	var got strings.Builder
 	for line := range strings.Lines(string(transcript)) {
 		if strings.HasPrefix(line, "# ") {
@@ -110,7 +124,7 @@ func checkSuggestions(t *testing.T, typed, answer string) {
 }
 
 func TestDeniedLookupsAreSilent(t *testing.T) {
-	s := startMistakesServer(t)
+	s := startMistakesServer(t, 3)
 	for _, list := range []string{"namespaces", "statefulsets in all namespaces", "etcdmembers in all namespaces"} {
 		s.Refuse(list, http.StatusForbidden)
 	}
@@ -123,7 +137,7 @@ func TestDeniedLookupsAreSilent(t *testing.T) {
 }
 
 func TestCorrectCommandLooksNothingUp(t *testing.T) {
-	s := startMistakesServer(t)
+	s := startMistakesServer(t, 3)
 	var stdout, stderr buffer
 	if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "status", "plain", "-n", "prod"); code != ExitOK {
 		t.Fatalf("exit code %d: %s", code, &stderr)
@@ -136,7 +150,7 @@ func TestCorrectCommandLooksNothingUp(t *testing.T) {
 }
 
 func TestRefusalPointsOutMistypedFlag(t *testing.T) {
-	kubeconfig := startMistakesServer(t).Kubeconfig(t)
+	kubeconfig := startMistakesServer(t, 3).Kubeconfig(t)
 	const command = "\n  kubectl etcdmember roll-volumes plain -n prod "
 	for _, tc := range []struct{ flags, reason, want string }{
 		{"--storage-class expandible --yes", "StorageClassMissing", "Did you mean expandable?" + command + "--storage-class expandable\n"},
@@ -151,6 +165,36 @@ func TestRefusalPointsOutMistypedFlag(t *testing.T) {
 		p.End.Kind, p.End.Reason = string(decision.KindRefuse), tc.reason
 		if f.suggestForRefusal(p); stderr.String() != tc.want {
 			t.Errorf("%s: got %q, want %q", tc.flags, stderr, tc.want)
+		}
+	}
+}
+
+func TestReplaceSuggestsOnlyTheOneBrokenMember(t *testing.T) {
+	const doctor = "\n  kubectl etcdmember doctor plain -n prod\n"
+	for _, tc := range []struct {
+		kind    *taskType
+		serving int
+		want    string
+	}{
+		{newReplaceType(), 3, "All members are healthy. To check the cluster for other problems:" + doctor},
+		{newReplaceType(), 2, "plain-2 is unhealthy. To see why:" + doctor + "To replace plain-2:\n  kubectl etcdmember replace plain-2 -n prod\n"},
+		{newReplaceType(), 1, findBrokenMember + doctor},
+		{newRemoveMemberType(), 2, findBrokenMember + doctor},
+	} {
+		f, _, _ := testFactory(startMistakesServer(t, tc.serving).Kubeconfig(t))
+		*f.Config.Namespace = "prod"
+		o := newTaskOptions(f, tc.kind)
+		o.flags, o.allPods = pflag.NewFlagSet("", pflag.ContinueOnError), true
+		if err := o.readOptions.complete([]string{"plain"}); err != nil {
+			t.Fatal(err)
+		}
+		c, err := o.cluster(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		guide := f.guideFor(NewRootCommand(f), strings.Fields(tc.kind.typ.Command()+" plain -n prod --yes"))()
+		if got := suggest.Format(guide.ForError(o.suggestMember(c, planner.MissingMember(c, tc.kind.typ)))); got != tc.want {
+			t.Errorf("%s with %d serving members: got %q, want %q", tc.kind.typ, tc.serving, got, tc.want)
 		}
 	}
 }

@@ -14,8 +14,8 @@ import (
 
 // writePlan prints the summary of a plan. The steps are also printed if wide is true, or if the task would wait or be refused.
 func (f *Factory) writePlan(w io.Writer, p printer.TaskPlan, wide bool) error {
+	defer f.suggestForRefusal(p)
 	if wide || p.Summary == nil || p.End.Kind != string(decision.KindDone) {
-		defer f.suggestForRefusal(p)
 		return f.printWithRoute(w, func(w io.Writer) error { return printer.WritePlan(w, p) })
 	}
 	_, err := fmt.Fprintf(w, "%s-o wide shows the %s.\n", planSummary(p, printer.Width(w), f.route()), plural.Of(len(p.Steps), "step"))
