@@ -51,7 +51,7 @@ const (
 	RemoveWorkers step.Name = "RemoveWorkers"
 	// RemoveLostWorker records why the worker in the step's argument was lost, and deletes that worker.
 	RemoveLostWorker step.Name = "RemoveLostWorker"
-	// PlaceVolumes binds the PVCs of the members in the step's argument, or else of the step's member, to the new volumes. The old volumes are kept.
+	// PlaceVolumes binds a member's PVCs to the new volumes, and keeps the old volumes.
 	PlaceVolumes step.Name = "PlaceVolumes"
 	// StartMembers removes the scheduling gate, and sets the StatefulSet's replicas.
 	StartMembers step.Name = "StartMembers"

@@ -153,7 +153,7 @@ func (w *world) take(s step.Step) {
 		w.VolumesRecorded = true
 	case restore.PlaceVolumes:
 		each(func(m *restore.Member) {
-			if slices.Contains(strings.Split(cmp.Or(s.Argument, s.Member), ","), m.Name) {
+			if m.Name == s.Member {
 				m.Claims[0].Volume = m.Claims[0].NewVolume
 			}
 		})
@@ -201,7 +201,7 @@ func want(t *testing.T, steps []string, d decision.Decision, kind decision.Kind,
 
 var restored = []string{
 	"StopMembers", "SurveyData", "RecordSurvey", "RemoveWorkers", "RebuildSource main-2", "RebuildTargets", "RecordVolumes", "RemoveWorkers",
-	"PlaceVolumes", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
+	"PlaceVolumes main-0", "PlaceVolumes main-1", "PlaceVolumes main-2", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
 }
 
 func TestRestoreNewest(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 // The new data is complete, but the members' PVCs are still bound to the old volumes. No member starts before all PVCs are switched, because
 // members with old data and members with new data would be two clusters behind one Service.
 
-// decidePlacing binds the PVCs of all members to the new volumes, and then starts all members.
+// decidePlacing binds the PVCs of one member after another to the new volumes, and then starts all members.
 func decidePlacing(v *restore.View) *decision.Decision {
 	// The gate is lost if a tool replaces the StatefulSet. Members could then start on their old volumes.
 	if !v.Set.Gated {
@@ -31,15 +31,10 @@ func decidePlacing(v *restore.View) *decision.Decision {
 			return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have made the new data")
 		}
 	}
-	var unplaced []string
 	for _, m := range v.Members {
 		if !m.HasNewVolumes() {
-			unplaced = append(unplaced, m.Name)
+			return restore.Act(restore.PlaceVolumes, m.Name, "", "give %s its new volume, and keep the old one", m.Name)
 		}
-	}
-	if len(unplaced) > 0 {
-		return restore.ActWithArgument(restore.PlaceVolumes, strings.Join(unplaced, ","),
-			"bind the PVCs of %s to the new volumes, and keep the old volumes", strings.Join(unplaced, ", "))
 	}
 	if v.Hibernated {
 		return restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate; the restored members start when the cluster wakes up")

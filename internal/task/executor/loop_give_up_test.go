@@ -302,14 +302,13 @@ func TestForcedRestoreReleases(t *testing.T) {
 // TestForcedRestoreCannotHold: if a member with its old volume can't be held, none is started, and etcd-druid stays suspended.
 func TestForcedRestoreCannotHold(t *testing.T) {
 	s := newRestoreSim(t)
-	isOnePlaced := func() bool { return s.restore.member("main-0").Claims[0].Placed() }
+	s.until("one is placed", func() bool { return s.restore.member("main-0").Claims[0].Placed() })
 	s.change = func(method string, effect func() error) error {
-		if isOnePlaced() && (method == "PlaceVolumes" || method == "HoldUnplaced") {
+		if method == "PlaceVolumes" || method == "HoldUnplaced" {
 			return errForGood
 		}
 		return effect()
 	}
-	s.waitsFor(s.executor(), 30, v1alpha1.TaskReasonStepFailed)
 	s.force()
 	if s.finish(s.executor(), v1alpha1.TaskAborted); !s.restore.Set.Gated || len(s.violations) > 0 || !strings.Contains(s.left(), "only after every PVC is bound to its new volume") {
 		t.Errorf("%s\nviolations: %q", s.left(), s.violations)

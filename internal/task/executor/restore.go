@@ -32,7 +32,7 @@ type restorer interface {
 	RebuildSource(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error
 	RebuildTargets(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error
 	RetainRestored(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
-	PlaceVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members ...string) error
+	PlaceVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	RemoveWorkers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error
 	RemoveReaders(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	ReleaseVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error

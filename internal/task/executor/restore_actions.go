@@ -1,7 +1,6 @@
 package executor
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -65,7 +64,7 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		restore.RecordVolumes:  e.recordVolumes,
 		restore.RemoveWorkers:  e.removeWorkers,
 		restore.CleanUp:        func(ctx ctx, _ chosen) error { return r.RemoveWorkers(ctx, c, t, true) },
-		restore.PlaceVolumes:   e.placeVolumes,
+		restore.PlaceVolumes:   func(ctx ctx, s chosen) error { return r.PlaceVolumes(ctx, c, t, s.Member) },
 	}
 }
 
@@ -74,10 +73,6 @@ func (e *restoreEngine) removeWorkers(ctx context.Context, step step.Step) error
 		return e.restorer.RemoveReaders(ctx, e.c, e.t)
 	}
 	return e.restorer.RemoveWorkers(ctx, e.c, e.t, false)
-}
-
-func (e *restoreEngine) placeVolumes(ctx context.Context, step step.Step) error {
-	return e.restorer.PlaceVolumes(ctx, e.c, e.t, strings.Split(cmp.Or(step.Argument, step.Member), ",")...)
 }
 
 func (e *restoreEngine) checkRebuild(ctx context.Context, step step.Step) error {

@@ -305,14 +305,8 @@ func (r *simRestore) RetainRestored(context.Context, *model.Cluster, *v1alpha1.E
 	return r.s.call(func() error { return nil })
 }
 
-// PlaceVolumes makes one call for each member, so that a crash can leave any number of the members placed.
-func (r *simRestore) PlaceVolumes(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, members ...string) error {
-	for _, member := range members {
-		if err := r.s.call(func() error { c := &r.member(member).Claims[0]; c.Volume = c.NewVolume; return nil }); err != nil {
-			return err
-		}
-	}
-	return nil
+func (r *simRestore) PlaceVolumes(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
+	return r.s.call(func() error { c := &r.member(member).Claims[0]; c.Volume = c.NewVolume; return nil })
 }
 
 func (r *simRestore) HoldUnplaced(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
