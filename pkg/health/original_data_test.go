@@ -249,6 +249,7 @@ func TestHungMember(t *testing.T) {
 				m.Live.Value = model.Live{Reached: true, Err: "the request timed out"}
 			}
 		}))
+		c.Members[1].PodState.Value.Etcd.Since = now.Add(-2 * time.Hour)
 		for _, change := range changes {
 			change(&c)
 		}

@@ -254,11 +254,9 @@ func memberTable(r health.Report, o StatusOptions, onTerminal bool) *Table {
 	return t
 }
 
-// terminalCell shortens an unknown value, and marks a role or a state that is only the last known one.
+// terminalCell marks a role or a state that is only the last known one.
 func terminalCell(m health.MemberReport, column, cell string) string {
 	switch {
-	case cell == unknown:
-		return "?"
 	case column == columnRole && m.Role != "" && healthview.IsLastKnown(m, m.SubState):
 		return "was " + m.Role
 	case column == columnState && cell == string(v1alpha1.StateStarted) && healthview.IsLastKnown(m, m.State):

@@ -46,6 +46,10 @@ func (t *Table) mayOmit(wide bool, leastImportantFirst ...string) {
 func (t *Table) Write(w io.Writer) error { return t.write(w, t.NoHeader) }
 
 func (t *Table) write(w io.Writer, noHeader bool) error {
+	terminal := screen.Fitted(w)
+	if noHeader { // Columns without headers are identified by their positions.
+		terminal = nil
+	}
 	rows := make([][]string, len(t.Rows))
 	for i, row := range t.Rows {
 		rows[i] = make([]string, len(t.Header))
@@ -56,12 +60,15 @@ func (t *Table) write(w io.Writer, noHeader bool) error {
 			if rows[i][c] == "" {
 				rows[i][c] = screen.None
 			}
+			if rows[i][c] == unknown && terminal != nil {
+				rows[i][c] = "?"
+			}
 			if t.Style != nil {
 				rows[i][c] = t.Style(i, c, rows[i][c])
 			}
 		}
 	}
-	if terminal := screen.Fitted(w); terminal != nil && !noHeader {
+	if terminal != nil {
 		return terminal.WriteTable(screen.Table{Header: t.Header, Rows: rows, Optional: t.optional})
 	}
 	w = screen.Raw(w)
