@@ -111,7 +111,7 @@ var mayImport = map[string][]string{
 	"internal/data/location":                 {},
 	"internal/data/bucket":                   {"internal/data/location"},
 	"internal/data/snapshots":                {"pkg/model", "internal/data/bucket", "internal/data/snapfile", "internal/util/plural", "pkg/apis", "internal/data/disk", "pkg/etcd", "pkg/datadir"},
-	"internal/data/snapshots/snapshotsource": {"pkg/etcd", "pkg/model", "pkg/apis"},
+	"internal/data/snapshots/snapshotsource": {"internal/util/plural", "pkg/etcd", "pkg/model", "pkg/apis"},
 	"pkg/founding":                           {"pkg/apis", "pkg/model", "internal/member/bootstrap"},
 	"pkg/etcd":                               {"internal/podspec", "internal/util/promtext", "internal/util/textfile"},
 	"pkg/datadir":                            {"internal/data/keyhash", "internal/data/backend", "internal/data/boltfile", "internal/data/raftlog", "pkg/etcd"},

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -17,7 +18,9 @@ import (
 // is the command that errors recommend for details.
 func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	var all []*model.Member
+	var names []string
 	for i := range c.Members {
+		names = append(names, c.Members[i].Name)
 		if m := &c.Members[i]; m.Live.Known() && m.Live.Value.Err == "" && (name == "" || m.Name == name) {
 			all = append(all, m)
 		}
@@ -28,6 +31,9 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	// Without the workload, the settings for connecting are a guess.
 	if i := slices.IndexFunc(c.Members, func(m model.Member) bool { return m.Live.Value.NotAsked }); len(all) == 0 && i >= 0 && !c.Wanted.Known() {
 		return nil, fmt.Errorf("can't query %s: %s. See '%s'", c.Members[i].Name, c.Members[i].Live.Value.Err, see)
+	}
+	if name != "" && len(names) > 0 && !slices.Contains(names, name) {
+		return nil, fmt.Errorf("%s has no member %s. The cluster has %s", c.Key.Argument(), name, plural.Enumerate(names))
 	}
 	if len(all) == 0 {
 		return nil, fmt.Errorf("no member of %s%s responds. See '%s'", c.Key.Argument(), map[bool]string{true: " with the name " + name}[name != ""], see)

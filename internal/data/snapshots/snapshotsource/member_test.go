@@ -40,6 +40,7 @@ func TestChooseMember(t *testing.T) {
 		"all are corrupt":   {[]model.Member{member("m0", "a", "c", corrupt("a", "b")), member("m1", "b", "c")}, "", "", "specify that member with --member"},
 		"any may be":        {[]model.Member{member("m0", "a", "c", corrupt("")), member("m1", "b", "c")}, "", "", "specify that member with --member"},
 		"two clusters":      {[]model.Member{member("m0", "a", "c"), member("m0", "a", "d")}, "", "", "different clusters"},
+		"a wrong name":      {[]model.Member{member("m0", "a", "c")}, "n0", "", "sts/main has no member n0. The cluster has m0"},
 		"nobody answers":    {nil, "", "", "no member of sts/main responds"},
 	} {
 		t.Run(name, func(t *testing.T) {
