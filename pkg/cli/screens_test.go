@@ -29,7 +29,7 @@ func TestCasesFitTheTerminal(t *testing.T) {
 	code := regexp.MustCompile(`(?m)^ *(?:CRITICAL|WARNING|NOTICE) (\w+):`)
 	mayBeFolded := []string{
 		"NoLeaderKnown", "SeveralLeaders", "MembershipDiffers", "MemberLagging", "MemberNotJoined", "MemberUnstarted", "MemberNotStarted",
-		"MemberNotServing", "NeverPublished", "LearnerBlocks",
+		"MemberNotServing", "NeverPublished", "LearnerBlocks", "MemberNotAsked",
 	}
 	for i, s := range situations(t) {
 		t.Run(s.name, func(t *testing.T) {

@@ -233,9 +233,11 @@ func TestOldIDOnNewVolume(t *testing.T) {
 	if got := causeOf(c); got.Name != "MemberRemoved" || !strings.Contains(got.Meaning, "an old member ID") {
 		t.Errorf("on the old PVC, the cause is %+v", got.Cause)
 	}
-	recreated(30*time.Second, 0, 1)(&c)
-	if got := causeOf(c); got.Meaning != "member data is lost (the PVC is new)" {
-		t.Errorf("on a new PVC, the cause is %+v", got.Cause)
+	for _, log := range []string{mismatch, `{"level":"warn","msg":"server error","error":"the member has been permanently removed from the cluster"}`} {
+		c = foundedAgo(20*time.Minute, endsWith(0, 1, log), hangs(1, ""), hangs(2, ""), recreated(30*time.Second, 0, 1))
+		if got := causeOf(c); got.Meaning != "member data is lost (the PVC is new)" {
+			t.Errorf("on a new PVC, the cause is %+v", got.Cause)
+		}
 	}
 }
 

@@ -100,7 +100,7 @@ func WriteMember(w io.Writer, r health.Report, m health.MemberReport, o StatusOp
 	only := r
 	only.Members = []health.MemberReport{m}
 	table := screen.NewBuffer(Width(screen.BufferFor(w)) - 2) // The table is indented.
-	if err := WriteTimeline(table, Timeline([]health.Report{only}), r.At, StatusOptions{}); err != nil {
+	if err := WriteTimeline(table, Timeline([]health.Report{only}), r.At, StatusOptions{Wide: true}); err != nil {
 		return err
 	}
 	_, err := io.WriteString(w, indent(table.String()))

@@ -88,7 +88,7 @@ func glanceOn(w io.Writer, r health.Report, o StatusOptions) string {
 }
 
 // shortestReason is the length below which a reason is wrapped instead of shortened, because a shorter reason would not name the cause.
-const shortestReason = 56
+const shortestReason = 48
 
 func glance(r health.Report, o StatusOptions, width int) string {
 	name := r.Key.Argument()

@@ -71,7 +71,7 @@ func (ck *Checker) checkNewClaims() {
 		// Members that start together without data can form a new cluster.
 		kept := strings.Join(old, ", ")
 		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". The new volumes started without data, and "+kept+", which has older data, does not serve", advice.Do("keep the PVC and the volume of "+kept+", which may hold the only copy"))
-		ck.found.SetBrief("only " + kept + " has data from before " + phrase.Age(ck.Now, last) + " ago")
+		ck.found.SetBrief("only " + kept + " has data that is older than " + phrase.Age(ck.Now, last))
 		ck.found.Last().Rank = finding.RankUnexplained
 	case oldServes && ck.wereAddedByDruid(young, old[0]):
 		ck.reportCopiedData(young, message)

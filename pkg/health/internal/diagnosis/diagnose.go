@@ -94,7 +94,7 @@ func (dg *Diagnoser) Diagnose(m model.Member) Diagnosis {
 	switch {
 	case d.Name == MemberRemoved && dg.isStillListed(m):
 		d.Name, d.Meaning = DataLost, hasOldID
-	case d.isOtherID():
+	case d.Name == MemberRemoved && strings.Contains(d.Quote.Text, "ID mismatch"):
 		d.Meaning = hasOldID // Unless a quorum serves, the files must still be kept.
 	}
 	d = dg.correctByObjects(d)
@@ -103,11 +103,6 @@ func (dg *Diagnoser) Diagnose(m model.Member) Diagnosis {
 	}
 	dg.diagnoses[m.Name] = d
 	return d
-}
-
-// isOtherID reports whether the peers address the member by another ID than its own.
-func (d Diagnosis) isOtherID() bool {
-	return d.Name == MemberRemoved && strings.Contains(d.Quote.Text, "ID mismatch")
 }
 
 // Weight returns how much the diagnosis explains.

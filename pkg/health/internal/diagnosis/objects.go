@@ -31,8 +31,8 @@ func (dg *Diagnoser) correctByObjects(d Diagnosis) Diagnosis {
 		d.Cause = Cause{Name: WaitsToJoin, Meaning: "waiting to join, because etcd admits one new member at a time"}
 	case dg.wasNeverAdded(d):
 		d.Cause = Cause{Name: ScaledOut, Meaning: "never added to the cluster (the StatefulSet was only scaled up)", Traits: InObjects}
-	case (d.Name == DataLost || d.isOtherID()) && dg.HasEmptyClaim(d.Member) && !dg.MayTaskHaveEmptied(d.Member):
-		// An empty member derives the ID that its name had at the cluster's creation. Nobody has removed the member.
+	case (d.Name == DataLost || d.Name == MemberRemoved) && dg.HasEmptyClaim(d.Member) && !dg.MayTaskHaveEmptied(d.Member):
+		// An empty member derives the ID that its name had at the cluster's creation. An earlier replacement may have removed that ID.
 		d.Name, d.Meaning = DataLost, "member data is lost (the PVC is new)"
 	case dg.hasLostVolume(d):
 		// A refused join shows that the member has started without data. Other messages, such as a missing leader, are only consequences, and

@@ -1,12 +1,14 @@
 package remedy
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Fixes selects the fix for a diagnosed cause.
@@ -175,11 +177,12 @@ func (fx *Fixes) Hung(d diagnosis.Diagnosis) advice.Steps {
 		return nil
 	}
 	const hangs = "etcd probably hangs, because its log has no error. Do not restart any other member. "
-	// Each of these would turn a restart into a loss of the member, or would disturb a task.
+	// Each of these would turn a restart into a loss of the member, or would disturb a task or a join.
 	isRestartUnsafe := facts.HasRemovalHook(m) || !m.Claim.Value.Deleting.IsZero() || fx.Cluster.Set.Value.Template.ErasesData ||
-		len(fx.Cluster.MemberTasks) > 0
-	if isRestartUnsafe || !fx.IsQuorumProvenWithout(m) {
+		len(fx.Cluster.MemberTasks) > 0 || slices.ContainsFunc(fx.MemberList(), func(l model.Listed) bool { return l.Learner })
+	restart := fx.pods.DeletePod(m)
+	if isRestartUnsafe || !fx.IsQuorumProvenWithout(m) || !restart.ChangePod(m.Pod) {
 		return advice.Do(hangs+"Read what to check", advice.Plugin("explain", "MemberNotServing"))
 	}
-	return advice.Lead(hangs+"If the member stays silent and is not being defragmented, ", fx.pods.DeletePod(m))
+	return advice.Do(hangs+"Unless you are defragmenting this member, restart the member on its own volume", restart[0].Commands...)
 }

@@ -33,6 +33,8 @@ func (rv *reviser) isExplainedBy(f, cause finding.Finding) bool {
 		return slices.Contains(ofSplit, f.Code)
 	case f.Code == finding.NoLeaderKnown:
 		return cause.Code == finding.QuorumLost
+	case f.Code == finding.MemberNotAsked && f.Severity == finding.Notice:
+		return f.Subject == cause.Subject && cause.Cause != "" && cause.Rank >= finding.RankLogged
 	case !slices.Contains(ofFailure, f.Code) || cause.Cause == "":
 		return false
 	case f.Subject == cause.Subject:
