@@ -22,6 +22,7 @@ func (w *actionFollower) showPlan(ctx context.Context, t request.Target, setting
 	o.flags, o.live.MemberTimeout = w.flags, etcd.DefaultTimeout
 	o.memberNames, o.config = request.Names(t.Members), v1alpha1.TaskConfig{RollVolumes: settings.DeepCopy()}
 	p, err := o.planQuietly(ctx, t.Cluster)
+	defer w.suggestForRefusal(p)
 	for _, g := range o.missingGrants {
 		if len(g.Commands) > 0 {
 			w.printMessage(w.ErrOut, "warning: "+g.Lack+". To grant this permission, have an administrator run: "+strings.Join(g.Commands, " && "))
