@@ -58,7 +58,7 @@ func Words(text string) (words []string) {
 	}
 	from := 0
 	for i := 0; i <= len(text); i++ {
-		if i == len(text) || ((text[i] == ' ' || text[i] == '\t' || text[i] == '\n') && !isInCommand(i)) {
+		if i == len(text) || (strings.IndexByte(" \t\n", text[i]) >= 0 && !isInCommand(i)) {
 			if i > from {
 				words = append(words, text[from:i])
 			}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"golang.org/x/term"
@@ -25,10 +26,13 @@ func confirm(ctx context.Context, f *Factory, yes bool, what, word string) error
 		return fmt.Errorf("can't ask for confirmation to %s: standard input is not a terminal; confirm with --yes", what)
 	}
 	answer, err := ask(ctx, f, fmt.Sprintf("To %s, type %s: ", what, printer.Sanitize(word)))
-	if err == nil && answer != word {
+	switch {
+	case err != nil || answer == word:
+		return err
+	case slices.Contains([]string{"", "n", "no"}, strings.ToLower(answer)):
 		return failure.Refusef("not confirmed: nothing was changed")
 	}
-	return err
+	return failure.Refusef("not confirmed: nothing was changed. To confirm, run the command again, and type %s", word)
 }
 
 // isInteractive reports whether standard input is a terminal, so that the user can be prompted.

@@ -168,7 +168,8 @@ func (o *statusOptions) run(ctx context.Context) error {
 // nameDoctor ends a terminal's screen with the command that explains the first cluster with a problem.
 func (o *statusOptions) nameDoctor(reports []health.Report) {
 	i := slices.IndexFunc(reports, func(r health.Report) bool { return r.Verdict != health.Healthy && r.Verdict != health.Hibernated })
-	if i < 0 || screen.Fitted(o.Out) == nil || o.NoHeaders || o.server == nil || reports[i].Unmanaged != "" {
+	isForPerson := screen.Fitted(o.Out) != nil && !o.NoHeaders
+	if i < 0 || !isForPerson || o.server == nil || reports[i].Unmanaged != "" {
 		return
 	}
 	doctor := advice.Plugin("doctor").For(reports[i].Key)

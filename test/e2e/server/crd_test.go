@@ -338,7 +338,7 @@ func TestCRD(t *testing.T) {
 		}
 		const ask = "To delete 2 CustomResourceDefinitions, type test: "
 		s.plugin(t, "crd", "uninstall").Want(t, 2, "", lines(append(will, "error: can't ask for confirmation to delete 2 CustomResourceDefinitions: standard input is not a terminal; confirm with --yes")...))
-		s.pluginOn(t, e2e.Terminal(t, "y\n"), "crd", "uninstall").Want(t, 3, "", lines(append(will, ask+"error: not confirmed: nothing was changed")...))
+		s.pluginOn(t, e2e.Terminal(t, "n\n"), "crd", "uninstall").Want(t, 3, "", lines(append(will, ask+"error: not confirmed: nothing was changed")...))
 		s.plugin(t, "crd", "uninstall", "--dry-run=client").Want(t, 0, lines(e2e.MembersLine+" deleted (dry run)", e2e.TasksLine+" deleted (dry run)"), "")
 		s.plugin(t, "crd", "uninstall", "--dry-run=server").Want(t, 0, lines(e2e.MembersLine+" deleted (server dry run)", e2e.TasksLine+" deleted (server dry run)"), "")
 		s.pluginOn(t, e2e.Terminal(t, "test\n"), "crd", "uninstall").Want(t, 0, lines(e2e.MembersLine+" deleted", e2e.TasksLine+" deleted"), strings.Join(will, "\n")+"\n"+ask)

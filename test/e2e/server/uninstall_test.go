@@ -31,7 +31,7 @@ func testUninstall(t *testing.T, s *apiServer) {
 			t.Errorf("uninstall --dry-run=server: %+v\nwant the plan\n%s", r, plan)
 		}
 		s.plugin(t, "uninstall", "--abort-tasks").Want(t, 2, "", plan+lines("error: can't ask for confirmation to uninstall: standard input is not a terminal; confirm with --yes"))
-		s.pluginOn(t, e2e.Terminal(t, "yes\n"), "uninstall", "--abort-tasks").Want(t, 3, "", plan+"To uninstall, type test: error: not confirmed: nothing was changed\n")
+		s.pluginOn(t, e2e.Terminal(t, "yes\n"), "uninstall", "--abort-tasks").Want(t, 3, "", plan+"To uninstall, type test: error: not confirmed: nothing was changed. To confirm, run the command again, and type test\n")
 
 		if r := s.plugin(t, "uninstall", "--abort-tasks", "--yes", "--timeout=300ms"); r.Code != 124 || r.Stdout != "" || !strings.Contains(r.Stderr, "the controller has not released ") || !strings.Contains(r.Stderr, " after 300ms, so nothing was deleted") {
 			t.Errorf("uninstall while nobody ends the task: %+v", r)

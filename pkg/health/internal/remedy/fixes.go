@@ -177,11 +177,10 @@ func (fx *Fixes) Hung(d diagnosis.Diagnosis) advice.Steps {
 		return nil
 	}
 	const hangs = "etcd probably hangs, because its log has no error. Do not restart any other member. "
-	// Each of these would turn a restart into a loss of the member, or would disturb a task or a join.
-	isRestartUnsafe := facts.HasRemovalHook(m) || !m.Claim.Value.Deleting.IsZero() || fx.Cluster.Set.Value.Template.ErasesData ||
-		len(fx.Cluster.MemberTasks) > 0 || slices.ContainsFunc(fx.MemberList(), func(l model.Listed) bool { return l.Learner })
+	losesMember := facts.HasRemovalHook(m) || !m.Claim.Value.Deleting.IsZero() || fx.Cluster.Set.Value.Template.ErasesData
+	disturbsWork := len(fx.Cluster.MemberTasks) > 0 || slices.ContainsFunc(fx.MemberList(), func(l model.Listed) bool { return l.Learner })
 	restart := fx.pods.DeletePod(m)
-	if isRestartUnsafe || !fx.IsQuorumProvenWithout(m) || !restart.ChangePod(m.Pod) {
+	if losesMember || disturbsWork || !fx.IsQuorumProvenWithout(m) || !restart.ChangePod(m.Pod) {
 		return advice.Do(hangs+"Read what to check", advice.Plugin("explain", "MemberNotServing"))
 	}
 	return advice.Do(hangs+"Unless you are defragmenting this member, restart the member on its own volume", restart[0].Commands...)
