@@ -235,6 +235,7 @@ func knownStories() []story {
 		{events: reinstalled, outage: "a lagging survivor", way: wayGuide, policy: retain},
 		{events: reinstalled, outage: "a lagging survivor", way: wayGuide, policy: retain, isAged: true},
 		{events: reinstalled, outage: "all PVCs lost", way: waySnapshot, policy: retain},
+		{events: []string{"archive", "many writes", "reinstall", "snapshot"}, outage: "an empty restart", way: waySnapshot, policy: retain},
 		{events: reinstalled, outage: "an empty restart", way: wayGuide, policy: retain},
 	}
 }
