@@ -30,7 +30,7 @@ func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, messag
 	}
 	if p.kind.serves {
 		p.observers.follow(t, p.c)
-		message += describeLostQuorum(t.Status.Evidence) + describeServiceOutage(t, p.c, p.now())
+		message += describeLostQuorum(t, phase) + describeServiceOutage(t, p.c, p.now())
 	}
 	if reason != v1alpha1.TaskReasonClusterGone {
 		message += stillDownMessage(t, p.c)

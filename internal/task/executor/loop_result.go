@@ -12,11 +12,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
+
+// shortGap is the longest gap that a single slow read explains. A busy node causes such a read as well as an election does.
+const shortGap = 3 * sampleTimeout
 
 // describeLostQuorum returns a suffix for the final message of a task during which the cluster had no quorum, and otherwise an empty string. The
 // downtime of a single member is announced, and is no loss of quorum.
-func describeLostQuorum(e *v1alpha1.TaskEvidence) string {
+func describeLostQuorum(t *v1alpha1.EtcdMemberTask, end v1alpha1.TaskPhase) string {
+	e := t.Status.Evidence
 	if e == nil || e.MinimumVoters == nil || e.LongestGap == nil || ptr.Deref(e.Failures, 0) == 0 {
 		return ""
 	}
@@ -24,7 +29,12 @@ func describeLostQuorum(e *v1alpha1.TaskEvidence) string {
 	if quorum := ptr.Deref(e.Quorum, 0); quorum < 2 || *e.MinimumVoters >= quorum || e.LongestGap.Duration < sampleTimeout {
 		return ""
 	}
-	return fmt.Sprintf(". The cluster was without a quorum during the task. No member served clients for up to %s", e.LongestGap.Round(100*time.Millisecond))
+	gap := e.LongestGap.Round(100 * time.Millisecond)
+	if *e.Failures == 1 && gap < shortGap && end == v1alpha1.TaskSucceeded {
+		return fmt.Sprintf(". Clients may have waited once for up to %s, which needs no action", gap)
+	}
+	return fmt.Sprintf(". The cluster was without a quorum during the task. No member served clients for up to %s. To look for the cause, run %s",
+		gap, advice.Plugin("timeline").For(task.Key(t)).Quoted())
 }
 
 // describeServiceOutage returns a suffix for the final message of a task that has restarted a single member, and otherwise an empty string. The

@@ -2,6 +2,7 @@ package executor
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -54,21 +55,31 @@ func TestRefreshBeforeEnd(t *testing.T) {
 }
 
 func TestResultStatesLostQuorum(t *testing.T) {
+	const lost = ". The cluster was without a quorum during the task. No member served clients for up to "
+	const lookUp = ". To look for the cause, run 'kubectl etcdmember timeline sts/main -n ns'"
+	task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "ns"}}
+	task.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"}
 	for name, c := range map[string]struct {
 		voters, quorum int32
 		failures       int64
 		gap            time.Duration
 		want           string
 	}{
-		"lost":              {0, 2, 4, 5123 * time.Millisecond, ". The cluster was without a quorum during the task. No member served clients for up to 5.1s"},
+		"lost":              {0, 2, 4, 5123 * time.Millisecond, lost + "5.1s" + lookUp},
+		"one long read":     {0, 2, 1, 8 * time.Second, lost + "8s" + lookUp},
+		"one slow read":     {0, 2, 1, 1734 * time.Millisecond, ". Clients may have waited once for up to 1.7s, which needs no action"},
 		"kept":              {2, 2, 0, 300 * time.Millisecond, ""},
 		"a new leader":      {0, 2, 1, 500 * time.Millisecond, ""},
 		"a member was slow": {1, 2, 0, 2 * time.Second, ""},
 		"a single member":   {0, 1, 9, 7 * time.Second, ""},
 	} {
-		e := &v1alpha1.TaskEvidence{MinimumVoters: &c.voters, Quorum: &c.quorum, Failures: &c.failures, LongestGap: &metav1.Duration{Duration: c.gap}}
-		if got := describeLostQuorum(e); got != c.want {
+		task.Status.Evidence = &v1alpha1.TaskEvidence{MinimumVoters: &c.voters, Quorum: &c.quorum, Failures: &c.failures, LongestGap: &metav1.Duration{Duration: c.gap}}
+		if got := describeLostQuorum(task, v1alpha1.TaskSucceeded); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+		// The failed read may be the beginning of the outage that has ended the task.
+		if got := describeLostQuorum(task, v1alpha1.TaskFailed); strings.Contains(got, "no action") {
+			t.Errorf("%s: a failed task says %q", name, got)
 		}
 	}
 }
