@@ -3,6 +3,7 @@ package facts
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -180,13 +181,16 @@ func (c *Client) readNodeStates(ctx context.Context, cluster *model.Cluster, t *
 	return model.Known(nodes, model.SourceNode, time.Now()), nil
 }
 
+// ErrSetReplaced means that the StatefulSet was deleted or created between two reads.
+var ErrSetReplaced = errors.New("was deleted or created meanwhile, so the cluster must be read again")
+
 // checkSameSet returns an error if the StatefulSet was deleted or created after the cluster was read. Facts about two different StatefulSets
 // must not be mixed.
 func checkSameSet(cluster *model.Cluster, set *statefulset.Manifest) error {
 	seen, known := cluster.Set.Get()
 	switch {
 	case known && set == nil, known && set.SetUID != seen.UID, cluster.NoSet && set != nil:
-		return fmt.Errorf("StatefulSet %s/%s was deleted or created meanwhile, so the cluster must be read again", cluster.Key.Namespace, cluster.Key.Name)
+		return fmt.Errorf("StatefulSet %s/%s %w", cluster.Key.Namespace, cluster.Key.Name, ErrSetReplaced)
 	}
 	return nil
 }

@@ -90,6 +90,15 @@ type clusterRestorer struct {
 }
 
 func (h *clusterActuator) observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*model.Cluster, *model.Workload, error) {
+	c, w, err := h.observeOnce(ctx, t)
+	if errors.Is(err, facts.ErrSetReplaced) {
+		// The task's own deletion of the StatefulSet often completes between two reads. That is no error to show to the user.
+		return h.observeOnce(ctx, t)
+	}
+	return c, w, err
+}
+
+func (h *clusterActuator) observeOnce(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*model.Cluster, *model.Workload, error) {
 	typ, _ := task.TypeOf(t.Spec.Config)
 	c, err := h.readCluster(ctx, task.Key(t), typ.Has(task.WhileStopped))
 	orphaned := slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(step.OrphanSet) })
