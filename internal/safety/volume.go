@@ -281,11 +281,17 @@ func (v Volume) adviseOtherVolumes(change model.ClaimIntent) string {
 }
 
 // Bytes formats a size as a Kubernetes quantity.
-func Bytes(n int64) string {
-	if n%1024 != 0 && n%1000 == 0 {
-		return resource.NewQuantity(n, resource.DecimalSI).String()
+func Bytes(n int64) string { return Quantity(n).String() }
+
+// Quantity returns a size in the unit in which a person would have written the size, such as 25G or 25Gi.
+func Quantity(n int64) *resource.Quantity {
+	binary, decimal := resource.NewQuantity(n, resource.BinarySI), resource.NewQuantity(n, resource.DecimalSI)
+	// A round decimal size can be a multiple of 1024 too. For example, 10G is 9765625Ki.
+	isRound := n%1_000_000 == 0 && len(decimal.String()) < len(binary.String())
+	if isRound || (n%1024 != 0 && n%1000 == 0) {
+		return decimal
 	}
-	return resource.NewQuantity(n, resource.BinarySI).String()
+	return binary
 }
 
 // wholeMebibytes formats a measured size, rounded up so that the size is easy to compare with a request.

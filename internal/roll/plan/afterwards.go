@@ -4,13 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/resource"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/workload"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -55,7 +54,7 @@ func describeManifestChanges(v *view.View, config v1alpha1.TaskConfig, w *model.
 	case v.Storage.Partial:
 		later := v.Storage.Replacement
 		return leaveManifest + " until you have also rolled " + v.Storage.Unchanged + ". Meanwhile, 'replace' would give a rolled member a volume of " +
-			quantity(later.Size) + advice.Prefixed(" in class ", later.StorageClass)
+			safety.Bytes(later.Size) + advice.Prefixed(" in class ", later.StorageClass)
 	case v.Storage.Intent != model.ClaimIntent{} && v.Workload.Owner.Name != "":
 		return leaveManifest + ". If the manifest has the new values already, revert them, or repeat the command with --keep-template=false"
 	case v.Storage.KeepTemplate:
@@ -71,7 +70,7 @@ func describeManifestChanges(v *view.View, config v1alpha1.TaskConfig, w *model.
 		values = append(values, "volumeAttributesClassName: "+class)
 	}
 	if t, wanted := w.ClaimTemplates, v.Storage.Size; r.Size != nil || (len(t) > 0 && wanted > 0 && wanted != t[0].Size) {
-		values = append(values, sizeField+quantity(wanted))
+		values = append(values, sizeField+safety.Bytes(wanted))
 	}
 	if values = append(values, policy...); len(values) == 0 {
 		return leaveManifest
@@ -82,9 +81,6 @@ func describeManifestChanges(v *view.View, config v1alpha1.TaskConfig, w *model.
 	}
 	return where + plural.Enumerate(values)
 }
-
-// quantity formats a size exactly, as a manifest needs it.
-func quantity(bytes int64) string { return resource.NewQuantity(bytes, resource.BinarySI).String() }
 
 // AfterwardsAtEnd adapts the planned advice, which assumes success, to how a task has ended. For any other end, the advice depends on whether the
 // task has recreated the StatefulSet. The result is empty if nothing was planned, or if the task's record does not show which advice is right.

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -34,7 +35,7 @@ func (p *pass) recordArchive(member string, claim model.Claim, revision int64, n
 		CreatedAt: &metav1.Time{Time: now}, VerifiedAt: &metav1.Time{Time: now}, Revision: revision,
 	}
 	if claim.Capacity > 0 {
-		a.Size = resource.NewQuantity(claim.Capacity, resource.BinarySI)
+		a.Size = safety.Quantity(claim.Capacity)
 	}
 	if !slices.ContainsFunc(p.t.Status.Archives, func(b v1alpha1.TaskArchive) bool { return b.Name == a.Name }) {
 		p.t.Status.Archives = append(p.t.Status.Archives, a)

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -78,7 +78,7 @@ func finishMember(to *memberStatus, from *view.Member, now *metav1.Time) {
 func settingsOf(claim view.Claim) *v1alpha1.TaskClaimSettings {
 	settings := &v1alpha1.TaskClaimSettings{StorageClassName: claim.Class, VolumeAttributesClassName: claim.AttributesClass}
 	if claim.Size > 0 {
-		settings.Size = resource.NewQuantity(claim.Size, resource.BinarySI)
+		settings.Size = safety.Quantity(claim.Size)
 	}
 	return settings
 }

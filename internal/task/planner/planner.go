@@ -9,8 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/resource"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
@@ -92,7 +90,7 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	}
 	steps, end := plan.Simulate(v)
 	if r := t.Spec.Config.RollVolumes; r != nil && r.Size == nil && v.Workload.SizeDiffers && end.Kind != decision.KindRefuse {
-		r.Size = resource.NewQuantity(v.Storage.Size, resource.BinarySI) // Pin the size, even if the Etcd resource is reverted.
+		r.Size = safety.Quantity(v.Storage.Size) // Pin the size, even if the Etcd resource is reverted.
 	}
 	// A task that gives way may free some of the quota, and with assumed classes the controller may only expand the volumes.
 	isNeedKnown := len(ending) == 0 && !(assumed && v.Storage.Copy && t.Spec.Config.RollVolumes.Method == "")

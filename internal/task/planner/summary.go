@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/resource"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -17,6 +15,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -41,7 +40,8 @@ func summarize(p *document.TaskPlan, v *view.View, c *model.Cluster, w *model.Wo
 	}
 	s := &summary{plan: p, view: v, cluster: c, covered: covered, whyCopy: whyCopy}
 	lines := []document.SummaryLine{
-		{Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Order", Text: s.order()},
+		{Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Workload", Text: s.workload()},
+		{Label: "Order", Text: s.order()},
 		{Label: "Skipped", Text: strings.Join(s.members(step.SkipMember), ", ")},
 		{Label: "Downtime", Text: s.downtime()}, {Label: "Duration", Text: s.duration()}, {Label: "Compared", Text: s.compared()},
 		{Label: "Kept", Text: s.kept()},
@@ -83,8 +83,6 @@ func (s *summary) currentValues(value func(*model.Member) string) string {
 	return cmp.Or(strings.Join(slices.Compact(values), " or "), "unknown")
 }
 
-func size(bytes int64) string { return resource.NewQuantity(bytes, resource.BinarySI).String() }
-
 func fromTo(what, from, to string) string {
 	if to == "" || to == from {
 		return what + " stays " + from
@@ -121,12 +119,12 @@ func (s *summary) volumeChange(r *v1alpha1.RollVolumes) string {
 	}
 	wanted := ""
 	if r.Size != nil {
-		wanted = size(r.Size.Value())
+		wanted = safety.Bytes(r.Size.Value())
 	} else if s.view.Storage.Size > 0 {
-		wanted = size(s.view.Storage.Size)
+		wanted = safety.Bytes(s.view.Storage.Size)
 	}
 	text := fromTo("class", s.currentValues(func(m *model.Member) string { return m.Claim.Value.StorageClass }), cmp.Or(r.StorageClassName, s.cluster.ClaimIntent.StorageClass)) +
-		", " + fromTo("size", s.currentValues(func(m *model.Member) string { return size(m.Claim.Value.Requested) }), wanted)
+		", " + fromTo("size", s.currentValues(func(m *model.Member) string { return safety.Bytes(m.Claim.Value.Requested) }), wanted)
 	if r.VolumeAttributesClassName != "" {
 		text += ", " + fromTo("attributes class", s.currentValues(func(m *model.Member) string { return m.Claim.Value.AttributesClass }), r.VolumeAttributesClassName)
 	}
@@ -199,6 +197,14 @@ func explainCopy(v *view.View, c *model.Cluster, w *model.Workload, t *v1alpha1.
 		return "rejoining would be refused (" + end.Message + ")"
 	}
 	return "the volumes cannot be enlarged in place"
+}
+
+// workload announces the deletion of the StatefulSet, which would otherwise alarm a user who watches the namespace.
+func (s *summary) workload() string {
+	if !s.has(step.CreateSet) {
+		return ""
+	}
+	return "the StatefulSet is deleted and recreated, which restarts no pod"
 }
 
 func (s *summary) order() string {

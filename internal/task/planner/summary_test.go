@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -135,4 +137,22 @@ func healthyVoters(n int) (members []view.Member) {
 		members = append(members, view.Member{Name: fmt.Sprint("main-", i), Listed: view.Voter, Answers: true, Votes: true, Serves: true, Pod: view.Pod{Exists: true}})
 	}
 	return members
+}
+
+func TestSummaryOfNewSize(t *testing.T) {
+	request := &v1alpha1.EtcdMemberTask{}
+	request.Spec.Config.RollVolumes = &v1alpha1.RollVolumes{Size: new(resource.MustParse("10G"))}
+	steps := []step.Step{{Name: step.StartCopy, Member: "main-0"}, {Name: step.OrphanSet}, {Name: step.CreateSet}}
+	p := document.NewTaskPlan(request, steps, decision.Decision{Kind: decision.KindDone}, time.Time{})
+	s := summary{plan: &p, view: &view.View{}, cluster: &model.Cluster{Members: []model.Member{{Name: "main-0"}}}}
+	s.cluster.Members[0].Claim.Value = model.Claim{StorageClass: "fast", Requested: 512 << 20}
+	if got, want := s.change(), "class stays fast, size 512Mi -> 10G"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if got, want := s.workload(), "the StatefulSet is deleted and recreated, which restarts no pod"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if p.Steps = p.Steps[:1]; s.workload() != "" {
+		t.Errorf("a plan that keeps the StatefulSet says %q", s.workload())
+	}
 }
