@@ -80,6 +80,7 @@ func newActTypeCommand(f *Factory, kind *actionType) *cobra.Command {
 		},
 	}
 	o.addFlags(cmd)
+	cmd.Flags().Lookup("output").Usage += wideUsage
 	if kind.typ != v1alpha1.MemberActionHold {
 		cmd.Flags().BoolVar(&o.overwrite, "overwrite", false, "Replace a Hold with this action. The member stays stopped until you run 'act clear'.")
 	}

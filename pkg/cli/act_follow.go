@@ -5,15 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
@@ -30,8 +29,11 @@ type followedAction struct {
 	requested, member *v1alpha1.EtcdMember
 	// status is nil until something has responded.
 	status *v1alpha1.MemberActionStatus
-	// reason is the reason in the last status, and line is that status without its numbers.
-	reason, line string
+	// line is the last status without its numbers.
+	line string
+	// view is the state to show, and logged is the activity that the log has last shown.
+	view   taskview.Action
+	logged string
 }
 
 func (a *followedAction) isFinished() bool { return action.Finished(a.requested.Spec.Action, a.status) }
@@ -48,8 +50,12 @@ type actionFollower struct {
 	// warning is the last warning, which is not repeated.
 	warning string
 	shown   shownWarnings
-	// warnedTasks are the tasks whose warnings were read.
-	warnedTasks []string
+	// tasks has the tasks of the actions, by name. mayNotReadTasks is true once the API server has denied that.
+	tasks           map[string]*followedTask
+	mayNotReadTasks bool
+	// redraw is true if progress is a block on a terminal, which is page.
+	redraw bool
+	page   livePage
 }
 
 func (w *actionFollower) add(m *v1alpha1.EtcdMember) {
@@ -91,9 +97,10 @@ func (w *actionFollower) follow(ctx context.Context) error {
 		}
 		switch {
 		case err == nil:
-			w.printProgress()
-			w.printTaskWarnings(ctx)
+			w.readTasks(ctx)
+			w.noteChanges()
 			w.checkController(ctx)
+			w.printProgress()
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case w.Now().Sub(lastPermitted) > forbiddenRetryTimeout:
@@ -102,6 +109,7 @@ func (w *actionFollower) follow(ctx context.Context) error {
 			w.warn(err.Error() + "; retrying")
 		}
 	}
+	w.page.clear(w.ErrOut)
 	return nil
 }
 
@@ -144,32 +152,16 @@ func (w *actionFollower) skipIfDown(ctx context.Context, a *followedAction) erro
 	return err
 }
 
-// printProgress prints the messages whose reason has changed. After a silence, it prints all messages, so a task's passing steps and errors are
-// omitted. Members with the same message share a line.
-func (w *actionFollower) printProgress() {
-	now := w.Now()
-	isDue := now.Sub(w.lastPrinted) >= heartbeatInterval
-	var lines []string
-	members := map[string][]string{}
+// noteChanges updates the views of the actions, and records whether an action has changed.
+func (w *actionFollower) noteChanges() {
 	for _, a := range w.actions {
-		line := "no answer yet"
-		if a.status != nil {
-			line = strings.TrimSuffix(a.status.Reason+": "+a.status.Message, ": ")
-		}
-		isNew := a.status != nil && a.status.Reason != a.reason
-		if a.status != nil && withoutCounts(line) != a.line {
-			a.reason, a.line, w.lastChange = a.status.Reason, withoutCounts(line), now
-		}
-		if a.isFinished() || (!isNew && !isDue) {
+		a.view.Member = a.member.Name
+		if a.view.Update(a.status, w.Now()); a.status == nil {
 			continue
 		}
-		if members[line] = append(members[line], a.member.Name); len(members[line]) == 1 {
-			lines = append(lines, line)
+		if line := withoutCounts(a.status.Reason + ": " + a.status.Message); line != a.line {
+			a.line, w.lastChange = line, w.Now()
 		}
-	}
-	for _, line := range lines {
-		w.lastPrinted = now
-		w.printMessage(w.ErrOut, withElapsed(now.Sub(w.started), plural.Enumerate(members[line])+": "+line))
 	}
 }
 
@@ -203,7 +195,7 @@ func (w *actionFollower) explainSilence(ctx context.Context) string {
 func (w *actionFollower) warn(text string) {
 	if text != w.warning {
 		w.warning = text
-		w.printMessage(w.ErrOut, "warning: "+text)
+		w.printLine("warning: " + text)
 	}
 }
 
@@ -211,16 +203,19 @@ func (w *actionFollower) warn(text string) {
 func (w *actionFollower) explainUnfinished(ctx, limited context.Context, err error) error {
 	members := w.unfinished()
 	subject := fmt.Sprintf("the action %s of %s", w.kind.typ, plural.Enumerate(request.Names(members)))
-	next := "To withdraw the action: " + request.Clear(members...).String()
+	next := "To withdraw the action:\n  " + request.Clear(members...).String()
 	for _, a := range w.actions {
 		if !a.isFinished() && action.HasBegun(a.requested.Spec.Action, a.status) && a.status.Task != "" {
-			next = fmt.Sprintf("To follow its task: %s; to abort: %s", advice.Plugin("rollout status").ForTask(w.client.Namespace, a.status.Task),
-				advice.Plugin("rollout abort").ForTask(w.client.Namespace, a.status.Task))
+			next = "To follow or abort its task:" + listRolloutCommands(w.client.Namespace, a.status.Task, "status", "abort")
 		}
+	}
+	if w.page.rows > 0 {
+		w.drawPage("")
+		w.page = livePage{} // The last state stays on the terminal.
 	}
 	switch {
 	case ctx.Err() != nil:
-		w.printMessage(w.ErrOut, "interrupted; "+subject+" continues. "+next)
+		w.printLines(w.ErrOut, "interrupted; "+subject+" continues. "+next)
 		return ctx.Err()
 	case limited.Err() == nil:
 		return err

@@ -32,6 +32,8 @@ type actOptions struct {
 	dryRun                        kubeapi.DryRun
 	timeout                       time.Duration
 	yes, overwrite, allowDowntime bool
+	// view decides how a task is shown.
+	view followOptions
 
 	selection request.Selection
 	client    actionclient.Client
@@ -87,6 +89,7 @@ func (o *actOptions) complete(cmd *cobra.Command, args []string) (err error) {
 		o.selection.Names = append(o.selection.Names, request.Name{Kind: kind, Name: name})
 	}
 	o.results.suffix = o.dryRun.Suffix()
+	o.view.takeWide(o.results)
 	if err := o.results.validate(); err != nil {
 		return err
 	}

@@ -3,10 +3,8 @@ package cli
 import (
 	"context"
 	"io"
-	"slices"
 	"strings"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -31,7 +29,7 @@ func (w *actionFollower) showPlan(ctx context.Context, t request.Target, setting
 	case err != nil:
 		w.results.Printf("There is no plan, because the cluster could not be read: %v", err)
 	case p.Summary != nil:
-		_, _ = io.WriteString(w.ErrOut, planSummary(p, printer.Width(w.ErrOut), w.route()))
+		_ = w.writePlan(w.ErrOut, p, w.view.wide)
 		w.shown.add(p.Notes)
 	case !p.Nothing():
 		w.results.Printf("There is no plan, and the controller decides when the action is due. As far as your role can see now: %s", p.End)
@@ -54,22 +52,8 @@ func (o *taskOptions) planQuietly(ctx context.Context, cluster model.Key) (print
 	return o.planner.Plan(ctx, c, o.request())
 }
 
-// printTaskWarnings prints the warnings that the controller has found and the plan has not shown, while the user can still abort the task.
-func (w *actionFollower) printTaskWarnings(ctx context.Context) {
-	for _, a := range w.actions {
-		if a.isFinished() || !action.HasBegun(a.requested.Spec.Action, a.status) || slices.Contains(w.warnedTasks, a.status.Task) {
-			continue
-		}
-		if t := w.readTask(ctx, a.status); t == nil || t.Status.StartedAt != nil {
-			if w.warnedTasks = append(w.warnedTasks, a.status.Task); t != nil {
-				w.printWarnings(t.Status.Warnings)
-			}
-		}
-	}
-}
-
 func (w *actionFollower) printWarnings(warnings []string) {
 	for _, text := range w.shown.add(warnings) {
-		w.printMessage(w.ErrOut, "warning: "+text)
+		w.printLine("warning: " + text)
 	}
 }

@@ -13,9 +13,10 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/actiontable"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
 // newAction returns the action that the flags ask for. All members get the same ID, which makes them share a roll.
@@ -32,7 +33,7 @@ func (o *actOptions) run(ctx context.Context, asked *v1alpha1.MemberAction) erro
 	if err != nil {
 		return err
 	}
-	w := &actionFollower{actOptions: o, targets: targets}
+	w := &actionFollower{actOptions: o, targets: targets, redraw: canRedraw(o.ErrOut), tasks: map[string]*followedTask{}}
 	if asked.Type == v1alpha1.MemberActionHold {
 		targets = o.keepHolds(targets, w)
 	}
@@ -100,7 +101,10 @@ func inRounds(targets []request.Target, typ v1alpha1.MemberActionType) [][]*v1al
 func (o *actOptions) announce(targets []request.Target, asked *v1alpha1.MemberAction) {
 	settings, _ := json.Marshal(asked) // The type has no field that can fail.
 	for _, t := range targets {
-		o.results.Printf("Action for %s of %s in namespace %s: %s", plural.Enumerate(request.Names(t.Members)), t.Cluster.Argument(), t.Cluster.Namespace, settings)
+		if o.view.wide || !screen.IsTerminal(o.ErrOut) { // On a terminal, the plan and the prompt say the same in words.
+			o.results.Printf("Action for %s of %s in namespace %s: %s",
+				plural.Enumerate(request.Names(t.Members)), t.Cluster.Argument(), t.Cluster.Namespace, settings)
+		}
 		if held := slices.DeleteFunc(slices.Clone(t.Members), func(m *v1alpha1.EtcdMember) bool { return !request.IsHeld(m) }); len(held) > 0 {
 			o.results.Printf("The hold of %s stays in force until you run %s", plural.Enumerate(request.Names(held)), request.Clear(held...).Quoted())
 		}
@@ -121,41 +125,58 @@ func (o *actOptions) printResults(ctx context.Context, actions []*followedAction
 		isRefused = isRefused && a.status.State == v1alpha1.OutcomeFailed && request.IsRefusal(a.status, tasks[a.status.Task])
 	}
 	err := o.writeResults(actions, tasks)
-	switch {
-	case len(failed) == 0:
+	if len(failed) == 0 {
 		return err
-	case isRefused:
-		return errors.Join(err, exitWith(ExitRefused, fmt.Errorf("the action %s was refused for %s", o.kind.typ, plural.Enumerate(failed))))
 	}
-	return errors.Join(err, exitWith(ExitFindings, fmt.Errorf("the action %s has failed for %s", o.kind.typ, plural.Enumerate(failed))))
+	end := exitWith(ExitFindings, fmt.Errorf("the action %s has failed for %s", o.kind.typ, plural.Enumerate(failed)))
+	if isRefused {
+		end = exitWith(ExitRefused, fmt.Errorf("the action %s was refused for %s", o.kind.typ, plural.Enumerate(failed)))
+	}
+	if err == nil && *o.results.flags.OutputFormat == "" {
+		return withoutRepeatedVerdict(o.Factory, end)
+	}
+	return errors.Join(err, end)
 }
 
 func (o *actOptions) writeResults(actions []*followedAction, tasks map[string]*v1alpha1.EtcdMemberTask) error {
 	if *o.results.flags.OutputFormat != "" {
 		return o.printMembers(actions)
 	}
-	return o.printWithRoute(o.Out, func(w io.Writer) error {
-		var results []actiontable.Result
-		var held []*v1alpha1.EtcdMember
-		for _, a := range actions {
-			// A roll that has started has evidence, which the members' results lack.
-			if t := tasks[a.status.Task]; t != nil && t.Spec.Config.RollVolumes != nil && t.Status.StartedAt != nil {
-				delete(tasks, t.Name)
-				if err := printer.WriteTask(w, t, o.Now()); err != nil {
-					return err
-				}
-				fmt.Fprintln(w)
+	isShort := screen.IsTerminal(o.Out) && !o.view.wide
+	var results []actiontable.Result
+	var views []*taskview.Action
+	var held []*v1alpha1.EtcdMember
+	var written []string
+	for _, a := range actions {
+		// A roll has evidence and advice, which the members' results lack.
+		t := tasks[a.status.Task]
+		isRoll := t != nil && t.Spec.Config.RollVolumes != nil && (t.Status.StartedAt != nil || isShort)
+		if isRoll && !slices.Contains(written, t.Name) {
+			written = append(written, t.Name)
+			if err := o.view.writeTask(o.Factory, o.Out, t); err != nil {
+				return err
 			}
-			if results = append(results, actiontable.Result{Member: a.member.Name, Status: *a.status}); request.IsHeld(a.member) {
-				held = append(held, a.member)
+			if !isShort {
+				fmt.Fprintln(o.Out)
 			}
 		}
-		if err := actiontable.Write(w, results); err != nil || len(held) == 0 {
-			return err
+		if !isRoll || !t.Status.Phase.Finished() {
+			views = append(views, &taskview.Action{Member: a.member.Name, Status: a.status})
 		}
-		_, err := fmt.Fprintln(w, printer.Sanitize("To let etcd start again, run "+request.Clear(held...).Quoted()))
-		return err
-	})
+		if results = append(results, actiontable.Result{Member: a.member.Name, Status: *a.status}); request.IsHeld(a.member) {
+			held = append(held, a.member)
+		}
+	}
+	var err error
+	if isShort {
+		err = writeView(o.Out, taskview.ActionResult(views, o.viewOptions(o.Out)))
+	} else {
+		err = o.printWithRoute(o.Out, func(w io.Writer) error { return actiontable.Write(w, results) })
+	}
+	if err == nil && len(held) > 0 {
+		o.printMessage(o.Out, "To let etcd start again, run "+request.Clear(held...).Quoted())
+	}
+	return err
 }
 
 // printMembers prints the EtcdMembers in the format of -o.

@@ -137,12 +137,12 @@ func (o *restoreOptions) verifyBackup(ctx context.Context) error {
 	}
 	b := restoredBackup(t)
 	if b == nil {
-		return printEnd(o.Factory, o.results, t)
+		return o.printEnd(o.Factory, o.results, t)
 	}
 	if *o.results.flags.OutputFormat == "" {
 		err = printer.WriteBackup(o.Out, b)
 	} else {
-		err = printTask(o.Factory, o.results, t)
+		err = o.printTask(o.Factory, o.results, t)
 	}
 	if t.Status.Phase != v1alpha1.TaskSucceeded {
 		return errors.Join(err, exitWith(ExitFindings, errors.New(t.Status.Message)))

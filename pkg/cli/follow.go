@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -12,8 +11,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -24,8 +21,10 @@ import (
 type followOptions struct {
 	wait    bool
 	timeout time.Duration
-	// wide is true for -o wide, which affects the plan and the progress, but not the result.
+	// wide is true for -o wide, which adds the steps to the plan and to the progress, and the details to a terminal's result.
 	wide bool
+	// isLocal is true if the task runs in this process. namesTask is true if the user has named the task instead of its cluster.
+	isLocal, namesTask bool
 	// onGiveUp is called after a timeout or an interrupt, before the command prints what happens to the task. The function returns the
 	// updated task. The field may be nil.
 	onGiveUp func(context.Context, *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask
@@ -62,13 +61,16 @@ func (o *followOptions) takeWide(r *results) {
 	}
 }
 
+// wideUsage ends the description of -o for the commands that follow a task.
+const wideUsage = " With wide, every step and the whole result are shown."
+
 // followToEnd follows a task until it ends, and prints the result.
 func (o *followOptions) followToEnd(ctx context.Context, f *Factory, client dynamic.Interface, r *results, t *v1alpha1.EtcdMemberTask) error {
 	t, err := o.follow(ctx, f, client, r, t, isFinished)
 	if err != nil {
 		return err
 	}
-	return printEnd(f, r, t)
+	return o.printEnd(f, r, t)
 }
 
 func isFinished(t *v1alpha1.EtcdMemberTask) bool { return t.Status.Phase.Finished() }
@@ -88,6 +90,9 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 	}
 	defer func() { o.last = w.last }()
 	w.redraw, w.wide, w.warnings, w.watch.find = canRedraw(f.ErrOut), o.wide, o.warnings, f.findController
+	if w.hint = hintWatching; o.onGiveUp != nil {
+		w.hint = hintCancels
+	}
 	t, err := w.follow(limited, t, until)
 	seen := t
 	if err != nil && t != nil && limited.Err() != nil && o.onGiveUp != nil {
@@ -98,19 +103,18 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		w.finish()
 		return t, nil
 	case ctx.Err() != nil:
-		f.printMessage(f.ErrOut, fmt.Sprintf("interrupted; task/%s %s", t.Name, describeNextSteps(t)))
+		w.leave(seen, false)
+		f.printLines(f.ErrOut, fmt.Sprintf("interrupted; task/%s %s", t.Name, describeNextSteps(t)))
 		return t, ctx.Err()
 	case limited.Err() != nil:
-		if w.wide = true; !w.redraw {
-			w.logWait(seen, seen) // The wait has become too long for this user.
-		}
+		w.leave(seen, true)
 		err = failure.Timeoutf("task/%s is %s after %s, and %s", t.Name, describeUnfinished(seen), o.timeout, describeNextSteps(t))
 		if w.watch.warned && task.Attended(t) && !t.Status.Phase.Finished() {
-			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller. To follow the task: %s",
+			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller. To follow the task:\n  %s",
 				t.Name, describeUnfinished(seen), o.timeout, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name))
 		}
 		if *r.flags.OutputFormat != "" {
-			err = errors.Join(printTask(f, r, t), err)
+			err = errors.Join(o.printTask(f, r, t), err)
 		}
 		return t, err
 	default:
@@ -125,21 +129,19 @@ func describeUnfinished(t *v1alpha1.EtcdMemberTask) string {
 	return "still " + string(t.Status.Phase)
 }
 
-// describeNextSteps describes what an unfinished task will do after this command has exited, and suggests commands to control the task.
+// describeNextSteps describes what an unfinished task will do after this command has exited. The commands that control the task follow,
+// each on its own line.
 func describeNextSteps(t *v1alpha1.EtcdMemberTask) string {
-	rollout := func(words string) string {
-		return advice.Plugin("rollout").With(words).ForTask(t.Namespace, t.Name).String()
-	}
-	follow := "To follow the task: " + rollout("status")
 	becomes, verb := "continues", "pause"
 	switch {
 	case t.Status.Phase.Finished():
-		return "has ended meanwhile: " + task.PhaseLine(t)
+		return "has ended meanwhile: " + printer.Sanitize(task.PhaseLine(t))
 	case t.Spec.Desired == v1alpha1.DesiredAborted: // An abort cannot be undone.
 		if t.Status.Phase == v1alpha1.TaskWaiting && t.Status.ObservedGeneration == t.Generation && !ptr.Deref(t.Spec.Force, false) {
-			follow += "; to end the task without waiting: " + rollout("abort --force")
+			return "is being aborted. To follow the task, or to end it without waiting:" +
+				listRolloutCommands(t.Namespace, t.Name, "status", "abort --force")
 		}
-		return "is being aborted. " + follow
+		return "is being aborted. To follow the task:" + listRolloutCommands(t.Namespace, t.Name, "status")
 	case t.Spec.Desired == v1alpha1.DesiredPaused && t.Status.Phase == v1alpha1.TaskPaused:
 		becomes, verb = "waits until it is resumed", "resume"
 	case t.Spec.Desired == v1alpha1.DesiredPaused:
@@ -150,45 +152,13 @@ func describeNextSteps(t *v1alpha1.EtcdMemberTask) string {
 	if !task.Attended(t) {
 		becomes = "waits for a controller"
 	}
-	return fmt.Sprintf("%s. %s; to %s: %s; to abort: %s", becomes, follow, verb, rollout(verb), rollout("abort"))
+	return becomes + ". To follow, " + verb + " or abort the task:" + listRolloutCommands(t.Namespace, t.Name, "status", verb, "abort")
 }
 
-// printEnd prints the result of a finished task, and returns the error for its exit code. The reason of a failure is printed once.
-func printEnd(f *Factory, r *results, t *v1alpha1.EtcdMemberTask) error {
-	if t.Status.Reason == v1alpha1.TaskReasonNoAccess {
-		f.noteDenialIn(t.Status.Message)
+// listRolloutCommands returns subcommands of rollout for a task, each on a new line.
+func listRolloutCommands(namespace, name string, subcommands ...string) (text string) {
+	for _, words := range subcommands {
+		text += "\n  " + advice.Plugin("rollout").With(words).ForTask(namespace, name).String()
 	}
-	err := printTask(f, r, t)
-	if err == nil && *r.flags.OutputFormat == "" && !isRejectedRestore(t) {
-		t = t.DeepCopy()
-		t.Status.Message = ""
-	}
-	return errors.Join(err, endError(t))
-}
-
-// endError returns the error for a finished task, or nil if the task succeeded.
-func endError(t *v1alpha1.EtcdMemberTask) error {
-	code := ExitFindings
-	if t.Status.Phase == v1alpha1.TaskSucceeded {
-		return nil
-	}
-	if t.Status.Phase == v1alpha1.TaskRejected {
-		code = ExitRefused
-	}
-	return exitWith(code, fmt.Errorf("task/%s%s: %s", t.Name, document.InNamespace(t.Namespace), printer.PhaseLine(t)))
-}
-
-// printTask prints the result of a task, or the object if -o is set.
-func printTask(f *Factory, r *results, t *v1alpha1.EtcdMemberTask) error {
-	if *r.flags.OutputFormat == "" {
-		if isRejectedRestore(t) {
-			return nil // The caller returns the reason as an error.
-		}
-		return f.printWithRoute(f.Out, func(w io.Writer) error { return printer.WriteTask(w, t, f.Now()) })
-	}
-	obj, err := taskclient.Object(t)
-	if err != nil {
-		return err
-	}
-	return errors.Join(r.Changed(obj, ""), r.flush())
+	return text
 }

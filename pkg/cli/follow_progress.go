@@ -3,9 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"io"
-	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -15,10 +12,9 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
@@ -44,16 +40,17 @@ type taskFollower struct {
 	warnings *shownWarnings
 	// lastAttended is when a controller was last known to have read the current spec, or when following started.
 	lastAttended time.Time
-	// last is the most recently printed state of the task. drawn is the number of lines on the terminal.
-	last  *v1alpha1.EtcdMemberTask
-	drawn int
+	// last is the most recently logged state of the task.
+	last *v1alpha1.EtcdMemberTask
+	// page is the block on the terminal. hint is its last line, which says what an interrupt does.
+	page livePage
+	hint string
 	// lastLogged is when a line of progress was last printed, by the local clock.
 	lastLogged time.Time
 	// elapsed is the time that the last line has shown.
 	elapsed time.Duration
-	// waitingSince is when the task last made progress before its current wait, and causeSince is when the task's message last changed
-	// apart from numbers. Both use the local clock.
-	waitingSince, causeSince time.Time
+	// workedAt is when the task was last seen in a wait that is a part of its work, by the API server's clock.
+	workedAt time.Time
 	// printedCauses lists the causes of waiting that were already printed, with their numbers removed. The list is reset when another step or
 	// phase is printed.
 	printedCauses []string
@@ -62,17 +59,16 @@ type taskFollower struct {
 	failure string
 	// lastPermitted is the time of the most recent request that was not forbidden.
 	lastPermitted time.Time
-	// until is the condition that the caller waits for. The caller reports that state, so the follower does not.
-	until func(*v1alpha1.EtcdMemberTask) bool
+	// isAwaited is true once the task has the state that the caller waits for. The caller reports that state, so the follower does not.
+	isAwaited bool
 }
 
 func (w *taskFollower) follow(ctx context.Context, t *v1alpha1.EtcdMemberTask, until func(*v1alpha1.EtcdMemberTask) bool) (*v1alpha1.EtcdMemberTask, error) {
-	w.until = until
 	tick := time.NewTicker(followInterval)
 	defer tick.Stop()
 	for {
-		w.printProgress(t)
-		if until(t) {
+		w.isAwaited = until(t)
+		if w.printProgress(t); w.isAwaited {
 			return t, nil
 		}
 		select {
@@ -87,7 +83,6 @@ func (w *taskFollower) follow(ctx context.Context, t *v1alpha1.EtcdMemberTask, u
 		if t = now; w.failure != "" {
 			w.watch.status = nil // A failed read is no evidence that the controller is down.
 		} else if warning := w.watch.check(ctx, t, w.Now()); warning != "" {
-			w.clear()
 			w.printf("warning: %s", warning)
 		}
 	}
@@ -150,7 +145,9 @@ func (w *taskFollower) fail(message string) {
 	}
 }
 
+// printf prints a permanent line.
 func (w *taskFollower) printf(format string, a ...any) {
+	w.page.clear(w.ErrOut)
 	w.printMessage(w.ErrOut, fmt.Sprintf(format, a...))
 }
 
@@ -162,7 +159,6 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 	}
 	if !w.warned && w.Now().Sub(w.lastAttended) > pickUpTimeout {
 		w.warned = true
-		w.clear()
 		what, instead := "read the change of task/"+t.Name, ""
 		if !task.PickedUp(t) {
 			what, instead = "picked up task/"+t.Name, fmt.Sprintf(". The task has not started. To delete the task: %s",
@@ -171,66 +167,43 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpTimeout, w.watch.adviseCheck("runs and watches namespace "+t.Namespace), instead)
 	}
 	for _, text := range w.warnings.add(t.Status.Warnings) {
-		w.clear()
 		w.printf("warning: %s", text)
 	}
-	if w.redraw {
-		w.drawPage(t)
-		return
+	if !w.redraw || w.wide {
+		w.logChanges(t)
 	}
-	w.logChanges(t)
-	w.heartbeat(t)
-	w.last = t
+	switch {
+	case !w.redraw:
+		w.heartbeat(t)
+	case !w.isAwaited && !t.Status.Phase.Finished():
+		w.drawPage(t, w.isOverdue(t))
+	}
 }
-
-const (
-	// noWrap and wrap turn a terminal's line wrapping off and on. A page without wrapped lines can be drawn over.
-	noWrap = "\x1b[?7l"
-	wrap   = "\x1b[?7h"
-)
 
 // drawPage draws the task over the previous page.
-func (w *taskFollower) drawPage(t *v1alpha1.EtcdMemberTask) {
-	width, height := screen.Size(w.ErrOut)
-	t, route := t.DeepCopy(), w.route()
-	t.Status.Message = route.Message(t.Status.Message)
-	for i, c := range t.Status.Conditions {
-		t.Status.Conditions[i].Message = route.Message(c.Message)
-	}
-	text := printer.TaskPage(t, w.Now(), width)
-	if w.failure != "" {
-		text += printer.Break("NOT CURRENT: "+printer.Sanitize(w.failure), width) + "\n"
-	}
-	text = fitToHeight(text, height)
-	var b strings.Builder
-	b.WriteString(noWrap)
-	if w.drawn > 0 {
-		fmt.Fprintf(&b, "\x1b[%dA", w.drawn)
-	}
-	b.WriteString(strings.ReplaceAll(text, "\n", "\x1b[K\n"))
-	b.WriteString("\x1b[J" + wrap)
-	w.drawn = strings.Count(text, "\n")
-	_, _ = io.WriteString(w.ErrOut, b.String())
+func (w *taskFollower) drawPage(t *v1alpha1.EtcdMemberTask, withMessage bool) {
+	o := w.viewOptions(w.ErrOut)
+	w.page.draw(w.ErrOut, taskview.Progress(t, withMessage, o)+taskview.Footer(w.failure, w.hint, o))
 }
 
-// fitToHeight shortens a page to the height of the terminal, because lines that have scrolled away cannot be redrawn. The first line is kept for
-// the progress, and the last lines for the current step and reason. A height of 0 means that the height is unknown.
-func fitToHeight(page string, height int) string {
-	lines := slices.Collect(strings.Lines(page))
-	room := max(height-1, 1) // the cursor is below the page
-	if height <= 0 || len(lines) <= room {
-		return page
+// leave shows the last state of a task that continues without this command. isImpatient is true if the wait has become too long for
+// the user, who then needs its cause.
+func (w *taskFollower) leave(t *v1alpha1.EtcdMemberTask, isImpatient bool) {
+	t, w.hint = withoutStaleConfirmation(t), ""
+	if w.redraw {
+		w.drawPage(t, w.isOverdue(t) || (isImpatient && t.Status.Phase != v1alpha1.TaskRunning))
+	} else if isImpatient {
+		w.logWait(t, t, true)
 	}
-	return lines[0] + strings.Join(lines[len(lines)-room+1:], "")
 }
 
-// clear removes the page, so that a permanent line can be printed.
-func (w *taskFollower) clear() {
-	if w.redraw && w.drawn > 0 {
-		fmt.Fprintf(w.ErrOut, "\x1b[%dA\x1b[J", w.drawn)
-		w.drawn = 0
+// isOverdue reports whether the user should see the message of the task.
+func (w *taskFollower) isOverdue(t *v1alpha1.EtcdMemberTask) bool {
+	if taskview.IsWork(t.Status.Reason) {
+		w.workedAt = w.serverNow()
 	}
+	return taskview.IsOverdue(t, w.serverNow(), w.workedAt)
 }
 
 // finish removes the page, because the result is printed next. If there is no result, the last page stays.
-func (w *taskFollower) finish() { w.clear() }
+func (w *taskFollower) finish() { w.page.clear(w.ErrOut) }

@@ -2,7 +2,9 @@ package cli
 
 import (
 	"context"
+	"fmt"
 	"io"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/klog/v2"
@@ -11,23 +13,30 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// createMembers creates the missing EtcdMembers of a planned task, and stores their UIDs in the task. Each EtcdMember is printed to w. A
+// createMembers creates the missing EtcdMembers of a planned task, and stores their UIDs in the task. The EtcdMembers are reported to w. A
 // server-side dry run only checks that the EtcdMembers can be created.
 func (o *taskCommand) createMembers(ctx context.Context, t *v1alpha1.EtcdMemberTask, dryRun kubeapi.DryRun, w io.Writer) error {
 	pending := planner.Pending(t)
 	if len(pending) == 0 || dryRun == kubeapi.DryRunClient {
 		return nil
 	}
-	report := newResults(w, o.ErrOut)
+	var created strings.Builder
+	report := newResults(&created, o.ErrOut)
 	report.suffix = dryRun.Suffix()
 	a := &adopt.Adopter{Client: o.client, Namespace: t.Namespace, FieldManager: o.fieldManager, DryRun: dryRun, Report: report}
 	uids, err := a.CreateMissing(ctx, task.Key(t))
+	if isRoutine := err == nil && dryRun == kubeapi.DryRunNone; isRoutine && !o.wide && screen.IsTerminal(w) {
+		o.printMessage(w, "created the missing EtcdMembers of "+task.Key(t).Argument())
+	} else {
+		fmt.Fprint(w, created.String())
+	}
 	missing := &task.NoEtcdMemberError{Cluster: task.Key(t), Members: pending}
 	if apierrors.IsForbidden(err) {
 		if o.server.Lacks(ctx, v1alpha1.EtcdMemberResource.Resource) {

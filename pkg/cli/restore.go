@@ -17,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
@@ -175,6 +176,7 @@ Exit codes:
 	fs := cmd.Flags()
 	_ = fs.MarkHidden("allow-downtime") // The cluster is already down.
 	o.results.addFlags(cmd)
+	fs.Lookup("output").Usage += wideUsage
 	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
 	o.followOptions.addTimeoutFlag(fs)
 	o.wait = true
@@ -309,14 +311,18 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		o.reportUnchanged(t)
 	}
 	if t.Status.Phase.Finished() {
-		return printEnd(o.Factory, o.results, t)
+		return o.printEnd(o.Factory, o.results, t)
 	}
-	fmt.Fprint(o.ErrOut, restoreSummary(t, printer.Width(o.ErrOut), o.route()))
+	_ = writeView(o.ErrOut, taskview.RestoreSummary(t, o.viewOptions(o.ErrOut)))
 	if o.planOnly {
-		if err := o.abortAndWait(ctx, t); err != nil || *o.results.flags.OutputFormat == "" {
+		if err := o.abortAndWait(ctx, t); err != nil {
 			return err
 		}
-		return printTask(o.Factory, o.results, t)
+		if *o.results.flags.OutputFormat == "" {
+			o.printLines(o.ErrOut, "Nothing was restored. To restore the cluster, run:\n  "+o.restoreCommand(task.Key(t)).String())
+			return nil
+		}
+		return o.printTask(o.Factory, o.results, t)
 	}
 	key := task.Key(t)
 	if err := confirm(ctx, o.Factory, o.yes, "restore "+key.Argument()+" in namespace "+key.Namespace, key.Name); err != nil {
@@ -393,7 +399,7 @@ func (o *restoreOptions) abort(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		return
 	}
 	if t = o.setAborted(ctx, t); !t.Status.Phase.Finished() {
-		o.results.Printf("task/%s %s", t.Name, describeNextSteps(t))
+		o.printLines(o.ErrOut, "task/"+t.Name+" "+describeNextSteps(t))
 	}
 }
 

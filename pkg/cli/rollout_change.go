@@ -36,6 +36,8 @@ func (o *taskChange) addTo(cmd *cobra.Command, run func(context.Context, taskArg
 		if err != nil {
 			return err
 		}
+		o.takeWide(o.results)
+		o.namesTask = arg.task != ""
 		if err := o.complete(); err != nil {
 			return err
 		}
@@ -43,6 +45,7 @@ func (o *taskChange) addTo(cmd *cobra.Command, run func(context.Context, taskArg
 	}
 	addDryRunFlag(cmd, &o.dryRun)
 	o.results.addFlags(cmd)
+	cmd.Flags().Lookup("output").Usage += wideUsage
 	cmd.Flags().StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -113,15 +112,16 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 		}
 		abortedAgain := t.Status.Phase == v1alpha1.TaskAborted && o.desired == v1alpha1.DesiredAborted
 		if t.Status.Phase.Finished() && !abortedAgain {
-			return errors.Join(printTask(o.Factory, o.results, t),
+			return errors.Join(o.printTask(o.Factory, o.results, t),
 				exitWith(ExitFindings, fmt.Errorf("task/%s ended before it could be %s: %s", t.Name, o.verb, printer.PhaseLine(t))))
 		}
 	}
+	err = errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 	if t.Status.Phase.Finished() && (!wasFinished || o.force) {
 		// The result shows which members have changed, and what is left to do.
-		_ = o.printWithRoute(o.ErrOut, func(w io.Writer) error { return printer.WriteTask(w, t, o.Now()) })
+		_ = o.writeTask(o.Factory, o.ErrOut, t)
 	}
-	return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
+	return err
 }
 
 // change updates the task's spec. --force needs confirmation only on a terminal, because every script must be able to end a task.

@@ -47,7 +47,7 @@ Exit codes:
 	cmd.Flags().BoolVarP(&o.wait, "watch", "w", true, "Follow the task until it ends.")
 	o.addTimeoutFlag(cmd.Flags())
 	o.results.addFlags(cmd)
-	cmd.Flags().Lookup("output").Usage += " With wide, the log has every step and every wait."
+	cmd.Flags().Lookup("output").Usage += wideUsage
 	return cmd
 }
 
@@ -59,6 +59,7 @@ func (o *rolloutStatusOptions) complete(arg string) (err error) {
 		return err
 	}
 	o.takeWide(o.results)
+	o.namesTask = o.task.task != ""
 	return o.rolloutOptions.complete()
 }
 
@@ -83,9 +84,9 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 		o.printMessage(o.ErrOut, "warning: "+warning)
 	}
 	if t.Status.Phase.Finished() {
-		return printEnd(o.Factory, o.results, t)
+		return o.printEnd(o.Factory, o.results, t)
 	}
-	err = printTask(o.Factory, o.results, t)
+	err = o.printTask(o.Factory, o.results, t)
 	if warning := controllerWarning(o.findController(ctx), t); warning != "" {
 		o.printMessage(o.ErrOut, "warning: "+warning)
 	}

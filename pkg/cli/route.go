@@ -62,6 +62,11 @@ func (f *Factory) printMessage(w io.Writer, message string) {
 	fmt.Fprintln(w, printer.Sanitize(f.route().Message(message)))
 }
 
+// printLines is like printMessage, for a message whose commands have lines of their own.
+func (f *Factory) printLines(w io.Writer, message string) {
+	fmt.Fprintln(w, printer.SanitizeMultiline(f.route().Message(message)))
+}
+
 // printWithRoute prints the output of write, and adds the user's connection flags to the commands in that output.
 func (f *Factory) printWithRoute(w io.Writer, write func(io.Writer) error) error {
 	if terminal := screen.Fitted(w); terminal != nil {

@@ -75,7 +75,7 @@ func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
 	}
 	addDryRunFlag(cmd, &o.dryRun)
 	o.results.addFlags(cmd)
-	fs.Lookup("output").Usage += " With wide, the plan and the log have every step."
+	fs.Lookup("output").Usage += wideUsage
 	fs.StringVar(&o.planFile, "plan", "",
 		fmt.Sprintf("Run exactly the plan in this file, which '%s' has written. Use '-' for standard input.", advice.Plugin("plan", name).With("-o yaml")))
 	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")

@@ -192,9 +192,15 @@ func (o *taskOptions) noResponseError(c *model.Cluster) error {
 // givenFlags returns the flags that the user has set, out of the task's configuration flags and the flags in more.
 func (o *taskOptions) givenFlags(more ...string) (words []string) {
 	for _, name := range slices.Concat(o.taskFlags, more) {
-		if o.flags.Changed(name) {
-			words = append(words, strings.TrimSuffix("--"+name+"="+o.flags.Lookup(name).Value.String(), "=true"))
+		if !o.flags.Changed(name) {
+			continue
 		}
+		flag := o.flags.Lookup(name).Value
+		value := flag.String()
+		if list, ok := flag.(pflag.SliceValue); ok {
+			value = strings.Join(list.GetSlice(), ",")
+		}
+		words = append(words, strings.TrimSuffix("--"+name+"="+value, "=true"))
 	}
 	return words
 }
@@ -224,7 +230,7 @@ func (o *taskCommand) runLocally(ctx context.Context, p printer.TaskPlan) error 
 		if o.results.isLineOutput() {
 			return nil
 		}
-		return printTask(o.Factory, o.results, p.Task)
+		return o.printTask(o.Factory, o.results, p.Task)
 	}
 	key := task.Key(p.Task)
 	if err := confirm(ctx, o.Factory, o.yes, printer.PlanDoes(p)+" "+key.Argument()+document.InNamespace(key.Namespace), key.Name); err != nil {
@@ -239,19 +245,22 @@ func (o *taskCommand) runLocally(ctx context.Context, p printer.TaskPlan) error 
 		limited, cancel = context.WithTimeoutCause(ctx, o.timeout, failure.Timeoutf("the task has not ended after %s; %s", o.timeout, again))
 	}
 	defer cancel()
-	follower := &taskFollower{Factory: o.Factory, redraw: canRedraw(o.ErrOut), wide: o.wide, lastAttended: o.Now()}
+	follower := &taskFollower{Factory: o.Factory, redraw: canRedraw(o.ErrOut), wide: o.wide, hint: hintLocal, lastAttended: o.Now()}
 	show, stopShowing := follower.followLocal()
 	t, err := o.runner.Run(limited, p.Task, show)
 	stopShowing()
+	if o.isLocal = true; err != nil && t != nil {
+		follower.leave(t, false)
+	}
 	switch {
 	case err == nil:
 		follower.finish()
-		return printEnd(o.Factory, o.results, t)
+		return o.printEnd(o.Factory, o.results, t)
 	case ctx.Err() != nil:
 		fmt.Fprintln(o.ErrOut, "interrupted; "+again)
 		return ctx.Err()
 	case !o.results.isLineOutput():
-		return errors.Join(printTask(o.Factory, o.results, t), err)
+		return errors.Join(o.printTask(o.Factory, o.results, t), err)
 	}
 	return err
 }

@@ -255,6 +255,8 @@ func WriteTasks(w io.Writer, tasks []v1alpha1.EtcdMemberTask, now time.Time, o S
 
 // TaskPage returns the page that a terminal redraws for an unfinished task. The page has a line for the task, a line for each member, and
 // the reason for any wait. Only the reason is wrapped, to stay readable on a narrow terminal. A width of 0 disables wrapping.
+//
+// Deprecated: The plugin no longer draws this page. Use WriteTask.
 func TaskPage(t *v1alpha1.EtcdMemberTask, now time.Time, width int) string {
 	var b strings.Builder
 	typ, _ := task.TypeOf(t.Spec.Config)

@@ -53,6 +53,7 @@ var mayImport = map[string][]string{
 	"internal/advice":                        {"pkg/model"}, // every package may import it
 	"internal/screen":                        {},
 	"internal/screen/healthview":             {"pkg/apis", "pkg/health", "pkg/model"},
+	"internal/screen/taskview":               {"internal/screen", "internal/estimate", "internal/member/action", "internal/restore", "internal/roll", "internal/safety", "internal/task/document", "internal/util/plural", "pkg/apis", "pkg/printer", "pkg/task"},
 	"internal/estimate":                      {"pkg/apis", "pkg/model"},
 	"internal/util/failure":                  {},
 	"internal/member/lifecycle":              {"pkg/apis"},

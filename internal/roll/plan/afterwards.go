@@ -18,7 +18,13 @@ import (
 // A task can change fields that the user's manifest also sets. This file is the only source of the advice on that manifest. The plan shows the
 // advice, and the executor records the advice in the task's status.
 
-const leaveManifest = "leave the manifest as it is"
+const (
+	leaveManifest    = "leave the manifest as it is"
+	noManifestChange = "this task requires no change to the manifest, because the task has not changed the volume claim templates"
+)
+
+// AsksForNothing reports whether advice only says that the manifest needs no change.
+func AsksForNothing(text string) bool { return text == noManifestChange }
 
 // Afterwards says what the user has to change in the manifest if a task that has not begun succeeds. The result is empty if there is no advice.
 func Afterwards(v view.View, config v1alpha1.TaskConfig, w *model.Workload) string {
@@ -103,7 +109,7 @@ func AfterwardsAtEnd(t *v1alpha1.EtcdMemberTask, planned string) string {
 	case isStrategyLeft:
 		return onDelete
 	case t.Spec.Config.RollVolumes != nil && !isRecorded(step.OrphanSet, step.SetCapacity):
-		return "this task requires no change to the manifest, because the task has not changed the volume claim templates"
+		return noManifestChange
 	}
 	return ""
 }

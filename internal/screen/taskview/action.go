@@ -1,0 +1,158 @@
+package taskview
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// Action is what is known about one member's action from the EtcdMember alone. A user who may request actions need not be allowed to
+// read their tasks.
+type Action struct {
+	Member string
+	// Status is nil until something has responded.
+	Status *v1alpha1.MemberActionStatus
+	// Activity says what happens to the member. Wait is the message of the action's task, if that task waits for longer than usual.
+	Activity, Wait string
+	// since is when the task last changed its activity.
+	since time.Time
+	// isAtWork is true while the status quotes the task, which then works on this member or on the whole cluster.
+	isAtWork bool
+}
+
+// taskLine matches the message of an action whose task is unfinished. The groups are the task's phase, reason and message.
+var taskLine = regexp.MustCompile(`^Task \S+ is (\w+)(?: \((\w+)\))?(?:: (.*))?$`)
+
+// waitActivities says what the usual waits of a task mean to an operator.
+var waitActivities = map[string]string{
+	v1alpha1.TaskReasonCopying: copying, v1alpha1.TaskReasonPreparingJoin: preparing, v1alpha1.TaskReasonRejoining: "starting",
+	v1alpha1.TaskReasonSoaking: soaking + "; must stay healthy for a while", v1alpha1.TaskReasonDefragmenting: "defragmenting",
+	v1alpha1.TaskReasonProvingStorage: testingNew, v1alpha1.TaskReasonArchiving: "archiving",
+}
+
+// Update records the current status of an action. The activity stays the same during a minor step or a short wait.
+func (a *Action) Update(s *v1alpha1.MemberActionStatus, now time.Time) {
+	var found []string
+	if a.Status, a.Wait = s, ""; s != nil {
+		found = taskLine.FindStringSubmatch(s.Message)
+	}
+	if found == nil {
+		a.Activity, a.since, a.isAtWork = describeStatus(s), now, false
+		return
+	}
+	isRunning, reason, message := found[1] == string(v1alpha1.TaskRunning), cmp.Or(found[2], found[1]), found[3]
+	activity := waitActivities[reason]
+	if isRunning {
+		activity = activities[step.Name(reason)]
+	}
+	if !a.isAtWork {
+		a.Activity, a.isAtWork = checking, true
+	}
+	if isRunning || reason == v1alpha1.TaskReasonSoaking || (activity != "" && activity != a.Activity) {
+		a.Activity, a.since = cmp.Or(activity, a.Activity), now
+	} else if now.Sub(a.since) >= patienceFor(reason) {
+		a.Wait = message
+	}
+}
+
+// turnLine matches the message of an action while its task changes another member.
+var turnLine = regexp.MustCompile(`^The member (waits for its turn|is done), `)
+
+// describeStatus says what happens to a member on which no task is at work. s may be nil.
+func describeStatus(s *v1alpha1.MemberActionStatus) string {
+	switch {
+	case s == nil:
+		return "no answer yet"
+	case s.State == v1alpha1.OutcomeFailed:
+		return "failed"
+	case s.State == v1alpha1.OutcomeSucceeded:
+		return "done"
+	case turnLine.MatchString(s.Message):
+		return strings.TrimPrefix(turnLine.FindStringSubmatch(s.Message)[1], "is ")
+	case s.Reason == action.ReasonBegun && strings.HasSuffix(s.Message, " was created."):
+		return checking
+	}
+	return cmp.Or(strings.TrimSuffix(s.Message, "."), s.Reason)
+}
+
+func (a *Action) row() row {
+	r := row{stateIdle, a.Member, a.Activity}
+	switch {
+	case a.Activity == "failed":
+		r.state = stateFailed
+	case a.Activity == "done":
+		r.state = stateDone
+	case a.Wait != "":
+		r.state = stateTrouble
+	case a.isAtWork:
+		r.state = stateActive
+	}
+	return r
+}
+
+// ActionProgress returns the block that a terminal redraws for actions whose tasks are unknown. name is the subcommand of act.
+func ActionProgress(name string, actions []*Action, took time.Duration, o Options) string {
+	p := &page{Options: o}
+	var rows []row
+	var waits []string
+	done := 0
+	for _, a := range actions {
+		if rows = append(rows, a.row()); a.row().state == stateDone {
+			done++
+		}
+		if a.Wait != "" && !slices.Contains(waits, a.Wait) {
+			waits = append(waits, a.Wait)
+		}
+	}
+	p.line("", "  ", fmt.Sprintf("Running the action %s: %d of %d done, %s so far", name, done, len(rows), duration.HumanDuration(took)))
+	p.rows(rows)
+	for _, text := range waits {
+		p.paragraph(p.paint(screen.Yellow, "Waiting:")+" ", "  ", text)
+	}
+	return p.String()
+}
+
+// ActionResult returns the ending of actions: a row for each member, and then the messages. Members with the same message share a line.
+// The status of each action must not be nil.
+func ActionResult(actions []*Action, o Options) string {
+	p := &page{Options: o}
+	var rows []row
+	var messages []string
+	members := map[string][]string{}
+	for _, a := range actions {
+		s := a.Status
+		r := row{stateTrouble, a.Member, string(s.State)}
+		switch {
+		case s.State == v1alpha1.OutcomeFailed:
+			r.state = stateFailed
+		case s.State == v1alpha1.OutcomeSucceeded, s.Reason == action.ReasonHeld:
+			r.state = stateDone
+		}
+		if s.Reason != "" && s.Reason != "-" {
+			r.text += " (" + s.Reason + ")"
+		}
+		if s.Hash != "" && s.CompactRevision != nil {
+			r.text += fmt.Sprintf(": hash %s (revision %d, compactRevision %d)", s.Hash, s.Revision, *s.CompactRevision)
+		}
+		rows = append(rows, r)
+		if members[s.Message] = append(members[s.Message], a.Member); s.Message != "" && len(members[s.Message]) == 1 {
+			messages = append(messages, s.Message)
+		}
+	}
+	p.rows(rows)
+	for _, message := range messages {
+		p.paragraph("", "  ", plural.Enumerate(members[message])+": "+message)
+	}
+	return p.String()
+}

@@ -1,0 +1,209 @@
+package taskview
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+// These activities are shared by several steps or waits. A member's line does not change between such steps.
+const (
+	checking   = "checking the cluster"
+	preparing  = "preparing new volumes"
+	copying    = "copying the data"
+	stopping   = "stopping"
+	restarting = "restarting"
+	rejoining  = "rejoining on an empty volume"
+	switching  = "switching to the new volumes"
+	starting   = "starting on the new volumes"
+	syncing    = "getting the data from the leader"
+	soaking    = "healthy again"
+	recreating = "recreating the StatefulSet, which restarts no pod"
+	verifying  = "verifying the data"
+	cleaningUp = "cleaning up"
+	reading    = "reading the members' data"
+	testingNew = "testing the new volumes"
+	rebuilding = "writing the restored data to new volumes"
+)
+
+// activities says what each step means to an operator. A step with an empty activity only prepares or completes another step.
+// A step that is not listed is rare or has details that matter, and is described by its own message.
+var activities = map[step.Name]string{
+	step.ProveStorage: testingNew, step.OrphanSet: recreating, step.CreateSet: recreating,
+	step.CompareHashes: "comparing the members' data", step.CheckHashes: "comparing the members' data",
+	step.MeasureVolume: "checking the volume", step.CheckFiles: "checking the volume",
+	step.ProbeWrites: "testing a write through each member", step.ProveVersion: "verifying the cluster's version",
+
+	step.StartCopy: copying, step.HoldMember: stopping, step.CompleteCopy: switching, step.SwitchVolumes: switching,
+	step.StartOnCopy: starting, step.RevertVolumes: "returning to the old volumes",
+	step.EvictPod: restarting, step.DeletePod: restarting, step.DeleteOnlyPod: restarting, step.DeleteClaim: rejoining,
+	step.LocateData: preparing, step.PrepareVolumes: preparing, step.AddLearner: "joining as a learner",
+	step.PromoteLearner: syncing, step.GrowClaim: "enlarging the volume",
+
+	step.SuspendDruid: "", step.UnprotectDruid: "", step.ReleaseDruid: "", step.CreateBudget: "", step.DeleteBudget: "",
+	step.RemoveProof: "", step.KeepManifest: "", step.HoldStrategy: "", step.RestoreStrategy: "", step.RecordIntent: "",
+	step.RetainVolume: "", step.RetainCopy: "", step.ResetReclaimPolicy: "", step.DiscardCopy: "", step.CreatePod: "",
+	step.EndMeasurement: "", step.DenyEvictions: "", step.GiveUp: "", step.BeginMember: "", step.RecordLayout: "",
+
+	restore.SurveyData: reading, restore.SurveyArchives: "reading the archives", restore.ReadBackup: "reading the backup",
+	restore.CheckRebuild: testingNew, restore.TryTransfer: testingNew, restore.StopMembers: "stopping all members",
+	restore.RebuildSource: "preparing the data to restore", restore.RebuildTargets: rebuilding,
+	restore.CheckEmptyVolumes: "checking the old volumes", restore.PlaceVolumes: switching,
+	restore.StartMembers: "starting the members", restore.CompareWithSurvey: verifying, restore.CleanUp: cleaningUp,
+
+	restore.RecordSurvey: "", restore.RecordArchives: "", restore.RecordBackup: "", restore.RecordMembers: "",
+	restore.RecordTrial: "", restore.EndTrial: "", restore.RecordVolumes: "", restore.RemoveWorkers: "", restore.ReadAsOwner: "",
+}
+
+// Activity is something that a task does for a while.
+type Activity struct {
+	// Member is empty if the activity concerns the whole cluster.
+	Member, Text string
+	// Step is the step with which the activity has begun.
+	Step v1alpha1.TaskStep
+}
+
+// String returns the activity as a line of a log.
+func (a Activity) String() string {
+	if a.Member == "" {
+		return a.Text
+	}
+	return a.Member + ": " + a.Text
+}
+
+// Activities translates the steps of a task, in order. Consecutive steps with the same meaning are one activity.
+func Activities(t *v1alpha1.EtcdMemberTask) (all []Activity) {
+	ofMember := map[string]string{}
+	for _, s := range t.Status.Steps {
+		a := Activity{Member: s.Member, Text: describeStep(t, s, ofMember[s.Member]), Step: s}
+		if t.Spec.Config.Restore != nil {
+			a.Member = "" // A restore works on all members at once.
+		}
+		isRepeated := len(all) > 0 && all[len(all)-1].String() == a.String()
+		if a.Text != "" && !isRepeated {
+			all, ofMember[s.Member] = append(all, a), a.Text
+		}
+	}
+	return all
+}
+
+// describeStep returns the activity of a step. before is the previous activity of the step's member.
+func describeStep(t *v1alpha1.EtcdMemberTask, s v1alpha1.TaskStep, before string) string {
+	name := step.Name(s.Name)
+	text, isListed := activities[name]
+	switch {
+	case step.IsFinalComparison(s):
+		return verifying + ", while the members serve clients"
+	case text == restarting && (before == stopping || before == rejoining):
+		return "" // The pod stops as a part of that activity.
+	case name == step.PrepareVolumes && s.Object != "":
+		return "" // The volumes exist, and only get the learner's ID.
+	case name == step.TransferLeader && s.Object != "":
+		return "handing the leadership to " + s.Object
+	case name == step.RemoveMember && t.Status.RecordOf(s.Member).Join != nil:
+		return "leaving the member list, to join again"
+	case name == restore.StartMembers && !strings.HasPrefix(s.Message, "start"):
+		return s.Message // A hibernated cluster stays stopped.
+	case isListed:
+		return text
+	}
+	return cmp.Or(s.Message, s.Name)
+}
+
+// describeMember says what happens to a member that is in progress.
+func describeMember(t *v1alpha1.EtcdMemberTask, m *v1alpha1.TaskMemberStatus, now time.Time, withBar bool) string {
+	if m.VotingSince != nil {
+		if left := m.VotingSince.Add(task.Soak(t.Spec.Config)).Sub(now); left > 0 && t.Status.Reason == v1alpha1.TaskReasonSoaking {
+			return soaking + "; must stay healthy for " + duration.HumanDuration(left+time.Second-1) + " more"
+		}
+		return soaking
+	}
+	text := "getting ready"
+	for _, a := range Activities(t) {
+		// A member can have a second turn, for example when an upgrade is rolled back.
+		if a.Member == m.Name && (m.StartedAt == nil || !a.Step.RecordedAt.Time.Before(m.StartedAt.Time)) {
+			text = a.Text
+		}
+	}
+	switch {
+	case text == copying:
+		return describeCopy(m.Copy, t.Status.Message, withBar)
+	case text == starting && m.Join != nil:
+		return syncing
+	}
+	return text
+}
+
+// passLeft matches the executor's estimate for a pass of a copy, which has no field in the task's status.
+var passLeft = regexp.MustCompile(`, about \w+ left`)
+
+func describeCopy(c *v1alpha1.TaskCopy, message string, withBar bool) string {
+	if c == nil || c.Copied == nil || c.Total == nil || c.Total.Sign() <= 0 {
+		return preparing
+	}
+	done, total := max(c.Copied.Value(), 0), c.Total.Value()
+	if done >= total {
+		return "copied " + printer.Bytes(total) + "; catching up with new writes"
+	}
+	text := "copying "
+	if withBar {
+		const width = 16
+		filled := int(float64(done) / float64(total) * width)
+		text += "[" + strings.Repeat("#", filled) + strings.Repeat("-", width-filled) + "] "
+	}
+	return text + printer.Bytes(done) + " of " + printer.Bytes(total) + passLeft.FindString(message)
+}
+
+// describeCluster says what an unfinished task does apart from its work on a member. It returns an empty string if there is no such work.
+func describeCluster(t *v1alpha1.EtcdMemberTask) string {
+	var last Activity
+	if all := Activities(t); len(all) > 0 {
+		last = all[len(all)-1]
+	}
+	isLastForCluster, progress := last.Text != "" && last.Member == "", task.ProgressOf(t)
+	switch {
+	case !task.PickedUp(t), t.Spec.Config.Restore != nil && !task.Attended(t):
+		return "waiting for the controller"
+	case waitsForUser(t):
+		return ""
+	case t.Status.Reason == v1alpha1.TaskReasonAwaitingFile:
+		return "receiving the snapshot file"
+	case t.Spec.Config.Restore == nil && progress.Current != "":
+		if isLastForCluster && last.Step.DoneAt == nil {
+			return last.Text
+		}
+		return ""
+	case t.Status.GaveUpAt != nil, t.Spec.Desired == v1alpha1.DesiredAborted && !hasStep(t, restore.StopMembers):
+		return cleaningUp
+	case isLastForCluster:
+		return last.Text
+	case last.Text != "" && !hasMemberRows(t):
+		return last.String()
+	}
+	return checking
+}
+
+// Current says in one line what an unfinished task does.
+func Current(t *v1alpha1.EtcdMemberTask, now time.Time) string {
+	if text := describeCluster(t); text != "" {
+		return text
+	}
+	if name := task.ProgressOf(t).Current; name != "" && !waitsForUser(t) {
+		return name + ": " + describeMember(t, t.Status.RecordOf(name), now, false)
+	}
+	return "waiting for you"
+}
+
+func hasStep(t *v1alpha1.EtcdMemberTask, name step.Name) bool {
+	return slices.ContainsFunc(t.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(name) })
+}
