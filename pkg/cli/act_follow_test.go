@@ -8,22 +8,37 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// TestActProgressOmitsPassingSteps checks that a task's steps are printed only after a silence.
-func TestActProgressOmitsPassingSteps(t *testing.T) {
+// TestActLogWithoutTheTask follows a roll for a user who may not read tasks.
+func TestActLogWithoutTheTask(t *testing.T) {
 	var out strings.Builder
 	now := time.Now()
 	f := &Factory{Now: func() time.Time { return now }}
 	f.ErrOut = &out
 	w := &actionFollower{actOptions: &actOptions{Factory: f}, started: now, lastPrinted: now}
 	m := &v1alpha1.EtcdMember{Spec: v1alpha1.EtcdMemberSpec{Action: &v1alpha1.MemberAction{ID: "a", Type: v1alpha1.MemberActionRollVolume}}}
+	m.Name = "main-0"
 	w.add(m)
-	for _, step := range []string{"StartCopy", "HoldMember", "EvictPod"} {
-		w.actions[0].status = &v1alpha1.MemberActionStatus{ID: "a", State: v1alpha1.OutcomeInProgress, Reason: "Begun", Message: step}
-		w.printProgress()
+	show := func(seconds int, message string) {
+		w.actions[0].status = &v1alpha1.MemberActionStatus{ID: "a", State: v1alpha1.OutcomeInProgress, Reason: "Begun", Message: message}
+		for range seconds {
+			w.noteChanges()
+			w.printProgress()
+			now = now.Add(time.Second)
+		}
 	}
-	now = now.Add(heartbeatInterval)
-	w.printProgress()
-	if got := out.String(); strings.Count(got, "\n") != 2 || !strings.Contains(got, "EvictPod") {
-		t.Errorf("want the first step and the last, got:\n%s", got)
+	show(1, "The member waits for its turn, while task roll changes main-1.")
+	show(1, "Task roll is Running (StartCopy): create new volumes for main-0")
+	show(5, "Task roll is Waiting (Copying): copying the volumes of main-0: pod copy has not mounted its volume yet")
+	show(1, "Task roll is Running (RetainCopy): set the old and the new volumes of main-0 to Retain")
+	show(1, "Task roll is Running (HoldMember): make sure that main-0 stays down")
+	show(26, "Task roll is Waiting (EvictionRefused): the PDB forbids the eviction")
+	const want = `[0s] main-0: waits for its turn
+[1s] main-0: copying the data
+[8s] main-0: stopping
+[18s] main-0: stopping; waiting: the PDB forbids the eviction
+[33s] main-0: stopping; waiting: the PDB forbids the eviction
+`
+	if out.String() != want {
+		t.Errorf("got\n%swant\n%s", &out, want)
 	}
 }

@@ -32,10 +32,9 @@ func TestLogHasTimesAndHeartbeat(t *testing.T) {
 		now = now.Add(time.Second)
 	}
 	want := []string{
-		"[1s] main-0: EvictPod: evict the pod of main-0",
+		"[1s] main-0: restarting",
 		"[1m0s] main-0: done in 1m0s (1 of 2 members done, at main-1)",
-		"[1m1s] main-1: EvictPod: evict the pod of main-1",
-		"[1m20s] Waiting (Rejoining): main-1 is a learner",
+		"[1m1s] main-1: restarting",
 		"[1m35s] main-1 is a learner (1 of 2 members done, at main-1; about 25s until the last member is done)",
 		"[1m50s] main-1 is a learner (1 of 2 members done, at main-1; about 10s until the last member is done)",
 		"[2m5s] main-1 is a learner (1 of 2 members done, at main-1)",
@@ -70,11 +69,10 @@ func TestLogOmitsWhatIsUsual(t *testing.T) {
 	take("CompareHashes")
 	show(15, v1alpha1.TaskRunning, "CompareHashes", "comparing: 5 of 9 MiB")
 	want := []string{
-		"[5s] EvictPod",
-		"[16s] Waiting (EvictionRefused): the PDB forbids the eviction",
-		"[31s] still Waiting (EvictionRefused) (0 of 2 members done)",
-		"[36s] the members are done and serve clients. The task now verifies their data",
-		"[36s] CompareHashes",
+		"[5s] restarting",
+		"[15s] Waiting (EvictionRefused): the PDB forbids the eviction",
+		"[30s] still Waiting (EvictionRefused) (0 of 2 members done)",
+		"[36s] verifying the data, while the members serve clients",
 		"[51s] comparing: 5 of 9 MiB (0 of 2 members done)",
 	}
 	if d := cmp.Diff(want, strings.Split(strings.TrimSpace(out.String()), "\n")); d != "" {
@@ -88,7 +86,7 @@ func TestResultEndsWithWhatIsLeft(t *testing.T) {
 	f.Out, task.Spec.Config = &out, v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{}}
 	task.Annotations = map[string]string{v1alpha1.AnnotationAfterwards: "set the new image"}
 	task.Status.Phase, task.Status.Message, task.Status.RestartedMembers = v1alpha1.TaskSucceeded, "restored. Restart the clients", []string{"main-1"}
-	err := printEnd(f, f.newResults(), task)
+	err := new(followOptions).printEnd(f, f.newResults(), task)
 	if !regexp.MustCompile(`(?s)restored\.\n  Restart the clients\n.*\nRestarted, but not by the task: main-1\..*\nAfterwards: set the new image\n$`).Match(out.Bytes()) || err != nil {
 		t.Errorf("got error %v and\n%s", err, &out)
 	}
@@ -102,10 +100,11 @@ func TestHeartbeatDuringLocalStep(t *testing.T) {
 		w.redraw, w.Now = false, time.Now
 		task.CreationTimestamp, task.Status.Steps, task.Status.Members = metav1.Now(), nil, nil
 		show, stop := w.followLocal()
+		task.Status.StartedAt = nil
 		show(task)
 		time.Sleep(40 * time.Second)
 		stop()
-		if !strings.Contains(out.String(), "\n[15s] main-1 is a learner") || !strings.Contains(out.String(), "\n[30s] main-1 is a learner") {
+		if !strings.Contains(out.String(), "[15s] checking the cluster") || !strings.Contains(out.String(), "\n[30s] main-1 is a learner") {
 			t.Errorf("want lines after 15s and 30s in\n%s", &out)
 		}
 	})

@@ -52,30 +52,38 @@ func newFollower(out *bytes.Buffer) *taskFollower {
 	return &taskFollower{redraw: true, Factory: &Factory{IOStreams: genericiooptions.IOStreams{ErrOut: out}, Now: func() time.Time { return followedAt }}, lastAttended: followedAt}
 }
 
-// TestFollowPage: on a terminal one page is drawn over the other, and long lines do not break.
+// TestFollowPage checks that a page is drawn over the previous page, and only if the page has changed.
 func TestFollowPage(t *testing.T) {
 	var out bytes.Buffer
 	w := newFollower(&out)
 	w.printProgress(followed())
-	page := strings.Join([]string{
-		"task/roll on sts/main: Waiting, 1 of 2 members done, at main-1, for 2m",
-		"  main-0   done in 60s",
-		"> main-1   for 60s: evict the pod of main-1",
-		"Waiting (Rejoining): main-1 is a learner^[[2J",
-	}, "\x1b[K\n") + "\x1b[K\n"
-	if d := cmp.Diff("\x1b[?7l"+page+"\x1b[J\x1b[?7h", out.String()); d != "" {
+	w.printProgress(followed())
+	const page = `Replacing the pods of sts/main: 1 of 2 done, 2m so far
+  ok  main-0  done in 60s
+  >   main-1  getting ready
+main-1 is a learner^[[2J.
+`
+	if d := cmp.Diff(page, out.String()); d != "" {
 		t.Errorf("first page (-want +got):\n%s", d)
 	}
 	out.Reset()
 	w.fail("can't read task/roll")
 	w.printProgress(followed())
-	if d := cmp.Diff("\x1b[?7l\x1b[4A"+page+"NOT CURRENT: can't read task/roll\x1b[K\n\x1b[J\x1b[?7h", out.String()); d != "" {
+	if d := cmp.Diff("\r\x1b[4A\x1b[J"+page+"NOT CURRENT: can't read task/roll\n", out.String()); d != "" {
 		t.Errorf("second page (-want +got):\n%s", d)
 	}
 	out.Reset()
 	w.finish()
-	if out.String() != "\x1b[5A\x1b[J" {
+	if out.String() != "\r\x1b[5A\x1b[J" {
 		t.Errorf("the page is taken away by %q", out.String())
+	}
+}
+
+func TestPageCountsTheRowsOfALongCommand(t *testing.T) {
+	for length, want := range map[int]int{0: 1, 80: 1, 81: 2, 160: 2, 161: 3} {
+		if got := countRows(strings.Repeat("x", length)+"\n", 80); got != want {
+			t.Errorf("%d characters take %d rows, want %d", length, got, want)
+		}
 	}
 }
 
@@ -84,7 +92,7 @@ func TestFollowAwaited(t *testing.T) {
 	for awaited, want := range map[bool]int{false: 1, true: 0} {
 		var out bytes.Buffer
 		w := newFollower(&out)
-		w.redraw, w.until = false, func(*v1alpha1.EtcdMemberTask) bool { return awaited }
+		w.redraw, w.wide, w.isAwaited = false, true, awaited
 		w.printProgress(followed())
 		if n := strings.Count(out.String(), "Waiting (Rejoining)"); n != want {
 			t.Errorf("awaited %t: it is told %d times, not %d:\n%s", awaited, n, want, out.String())
@@ -98,7 +106,7 @@ func TestFit(t *testing.T) {
 	for height, want := range map[int]string{
 		0: page, 6: page, 7: page, 5: "head\nmain-1\nstep\nwhy\n", 3: "head\nwhy\n", 2: "head\n", 1: "head\n",
 	} {
-		if got := fitToHeight(page, height); got != want {
+		if got := fitToHeight(page, 80, height); got != want {
 			t.Errorf("on %d lines: %q, want %q", height, got, want)
 		}
 	}
@@ -118,7 +126,7 @@ func TestFollowWarning(t *testing.T) {
 		t.Errorf("%d warnings: %q", n, out.String())
 	}
 	// What was drawn is gone before the warning, and it is not drawn over.
-	if !regexp.MustCompile(`\x1b\[\d+A\x1b\[Jwarning: [^\n]*\n\x1b\[\?7ltask/roll`).MatchString(out.String()) {
+	if !regexp.MustCompile(`\x1b\[\d+A\x1b\[Jwarning: [^\n]*\nReplacing`).MatchString(out.String()) {
 		t.Errorf("%q", out.String())
 	}
 	// So it is where a controller has gone since it began.
@@ -176,7 +184,7 @@ func TestFollowOutage(t *testing.T) {
 		t.Errorf("%d warnings:\n%s", n, out.String())
 	}
 	// What was told before is not told again.
-	if n := strings.Count(out.String(), "main-1: EvictPod"); n != 1 {
+	if n := strings.Count(out.String(), "main-1: restarting"); n != 1 {
 		t.Errorf("a step is told %d times:\n%s", n, out.String())
 	}
 }
@@ -240,17 +248,20 @@ func TestFollowHung(t *testing.T) {
 
 // TestWhatFollows: what is offered for a task that nobody follows is what can be done about it.
 func TestWhatFollows(t *testing.T) {
-	const follow = ". To follow the task: kubectl etcdmember rollout status task/roll -n ns"
+	const rollout = "\n  kubectl etcdmember rollout "
+	const follow, abort = rollout + "status task/roll -n ns", rollout + "abort task/roll -n ns"
+	const orPause = ". To follow, pause or abort the task:" + follow + rollout + "pause task/roll -n ns" + abort
+	const orResume = ". To follow, resume or abort the task:" + follow + rollout + "resume task/roll -n ns" + abort
 	for _, tc := range []struct {
 		desired v1alpha1.TaskDesired
 		phase   v1alpha1.TaskPhase
 		want    string
 	}{
-		{v1alpha1.DesiredRun, v1alpha1.TaskRunning, "continues" + follow + "; to pause: kubectl etcdmember rollout pause task/roll -n ns; to abort: kubectl etcdmember rollout abort task/roll -n ns"},
-		{v1alpha1.DesiredPaused, v1alpha1.TaskPaused, "waits until it is resumed" + follow + "; to resume: kubectl etcdmember rollout resume task/roll -n ns; to abort: kubectl etcdmember rollout abort task/roll -n ns"},
-		{v1alpha1.DesiredPaused, v1alpha1.TaskWaiting, "continues" + follow + "; to resume: kubectl etcdmember rollout resume task/roll -n ns; to abort: kubectl etcdmember rollout abort task/roll -n ns"},
-		{v1alpha1.DesiredRun, v1alpha1.TaskPaused, "continues" + follow + "; to pause: kubectl etcdmember rollout pause task/roll -n ns; to abort: kubectl etcdmember rollout abort task/roll -n ns"},
-		{v1alpha1.DesiredAborted, v1alpha1.TaskPaused, "is being aborted" + follow},
+		{v1alpha1.DesiredRun, v1alpha1.TaskRunning, "continues" + orPause},
+		{v1alpha1.DesiredPaused, v1alpha1.TaskPaused, "waits until it is resumed" + orResume},
+		{v1alpha1.DesiredPaused, v1alpha1.TaskWaiting, "continues" + orResume},
+		{v1alpha1.DesiredRun, v1alpha1.TaskPaused, "continues" + orPause},
+		{v1alpha1.DesiredAborted, v1alpha1.TaskPaused, "is being aborted. To follow the task:" + follow},
 	} {
 		task := followed()
 		task.Spec.Desired, task.Status.Phase = tc.desired, tc.phase
@@ -268,7 +279,7 @@ func TestGivingUpBeforeConfirmation(t *testing.T) {
 	}{
 		{false, false, "task/roll is still Waiting after 1ms, and is being aborted. To follow the task"},
 		{true, false, "interrupted; task/roll is being aborted. To follow the task"},
-		{true, true, "interrupted; task/roll continues. To follow the task"},
+		{true, true, "interrupted; task/roll continues. To follow, pause or abort the task"},
 	} {
 		waiting := followed()
 		waiting.SetGroupVersionKind(v1alpha1.EtcdMemberTaskKind)
@@ -319,7 +330,7 @@ func TestFollowTimeout(t *testing.T) {
 		task.SetGroupVersionKind(v1alpha1.EtcdMemberTaskKind)
 		o := followOptions{wait: true, timeout: time.Millisecond}
 		err := o.followToEnd(t.Context(), f, dynamicfake.NewSimpleDynamicClient(runtime.NewScheme()), r, task)
-		if exitCode(err) != ExitTimeout || !strings.HasPrefix(err.Error(), "task/roll is still Waiting after 1ms, and continues. To follow the task: ") || out.String() != want {
+		if exitCode(err) != ExitTimeout || !strings.HasPrefix(err.Error(), "task/roll is still Waiting after 1ms, and continues. To follow, pause or abort the task:\n") || out.String() != want {
 			t.Errorf("-o %s: %v, %q, want %q", format, err, &out, want)
 		}
 	}
@@ -361,16 +372,5 @@ func TestFollowCause(t *testing.T) {
 	want := []string{starting, pull, "main-1 has 3 of 200 MiB, 1m5s left", "main-2 has 3 of 200 MiB, 1m5s left"}
 	if d := cmp.Diff("[0s] Waiting (Rejoining): "+strings.Join(want, "\n[0s] Waiting (Rejoining): ")+"\n", out.String()); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
-	}
-}
-
-// TestPageDuringWait: a step that is done does not stay on its member's line, where it would look stuck.
-func TestPageDuringWait(t *testing.T) {
-	waiting := followed()
-	waiting.Status.Steps[1].DoneAt = waiting.Status.Steps[0].DoneAt
-	var out bytes.Buffer
-	newFollower(&out).printProgress(waiting)
-	if !strings.Contains(out.String(), "> main-1   for 60s\x1b") || strings.Contains(out.String(), "evict") {
-		t.Errorf("page: %q", out.String())
 	}
 }

@@ -5,8 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/spf13/cobra"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 func unconfirmedRestore(s *v1alpha1.RestoreStatement) *v1alpha1.EtcdMemberTask {
@@ -34,11 +37,11 @@ func TestRestoreSummary(t *testing.T) {
 		},
 	} {
 		s.Source = "the backup"
-		if got := restoreSummary(unconfirmedRestore(&s), 0, advice.Route{}); got != head+want+details {
+		if got := taskview.RestoreSummary(unconfirmedRestore(&s), taskview.Options{}); got != head+want+details {
 			t.Errorf("got\n%swant\n%s", got, head+want+details)
 		}
 	}
-	if got := restoreSummary(unconfirmedRestore(nil), 0, advice.Route{}); got != "the evidence\n" {
+	if got := taskview.RestoreSummary(unconfirmedRestore(nil), taskview.Options{}); got != "the evidence\n" {
 		t.Errorf("without a statement: got %q, want only the message", got)
 	}
 }
@@ -47,7 +50,7 @@ func TestRestoreSummaryPrintsNotesInsteadOfDetails(t *testing.T) {
 	restore := unconfirmedRestore(&v1alpha1.RestoreStatement{Loss: v1alpha1.LossNone, Identity: v1alpha1.IdentitySame})
 	restore.Status.Restore.Notes = []string{"first", "second"}
 	const want = "  Data loss:  none\n  Note:       first\n  Note:       second\n"
-	if got := restoreSummary(restore, 0, advice.Route{}); !strings.HasSuffix(got, want) {
+	if got := taskview.RestoreSummary(restore, taskview.Options{}); !strings.HasSuffix(got, want) {
 		t.Errorf("got\n%swant the ending\n%s", got, want)
 	}
 }
@@ -81,7 +84,7 @@ func TestRejectedRestorePrintsReasonOnce(t *testing.T) {
 	f, restore := NewFactory(), unconfirmedRestore(nil)
 	f.Out = &out
 	restore.Status.Phase, restore.Status.Reason, restore.Status.Message = v1alpha1.TaskRejected, v1alpha1.TaskReasonQuorumPossible, "the reason"
-	if err := printTask(f, f.newResults(), restore); err != nil || out.Len() > 0 {
+	if err := new(followOptions).printTask(f, f.newResults(), restore); err != nil || out.Len() > 0 {
 		t.Errorf("got %q and error %v, want no output", out.String(), err)
 	}
 	if err := endError(restore); exitCode(err) != ExitRefused || !strings.HasSuffix(err.Error(), "the reason") {
@@ -89,7 +92,30 @@ func TestRejectedRestorePrintsReasonOnce(t *testing.T) {
 	}
 	asJSON := f.newResults()
 	*asJSON.flags.OutputFormat = "json"
-	if err := printTask(f, asJSON, restore); err != nil || !strings.Contains(out.String(), `"Rejected"`) {
+	if err := new(followOptions).printTask(f, asJSON, restore); err != nil || !strings.Contains(out.String(), `"Rejected"`) {
 		t.Errorf("with -o json: got %q and error %v, want the task", out.String(), err)
+	}
+}
+
+func TestPlanRestoreNamesTheMatchingRestore(t *testing.T) {
+	for flags, want := range map[string]string{
+		"main --timeout=5m":                      "sts/main -n ns",
+		"main --from member=main-1 --fenced a,b": "sts/main -n ns --fenced=a,b --from=member=main-1",
+		"main --from backup --allow-data-loss":   "sts/main -n ns --allow-data-loss --from=backup",
+		"old --into main":                        "old -n ns --into=main",
+	} {
+		f, _, _ := testFactory("")
+		o, cmd := &restoreOptions{restore: &restoreFlags{}}, &cobra.Command{}
+		o.taskOptions = newTaskOptions(f, newRestoreType(o.restore))
+		o.taskOptions.addFlags(cmd)
+		o.addTimeoutFlag(cmd.Flags())
+		if err := cmd.ParseFlags(strings.Fields(flags)); err != nil {
+			t.Fatal(err)
+		}
+		o.restore.target.sourceArg = cmd.Flags().Arg(0)
+		got := o.restoreCommand(model.Key{Kind: model.KindStatefulSet, Namespace: "ns", Name: "main"}).String()
+		if got != "kubectl etcdmember restore "+want {
+			t.Errorf("plan restore %s advises %q, want the arguments %q", flags, got, want)
+		}
 	}
 }

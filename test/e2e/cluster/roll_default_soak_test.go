@@ -27,7 +27,7 @@ func TestDefaultMethodRejoins(t *testing.T) {
 	}
 
 	e2e.Step(t, "nothing is missing", func(t *testing.T) {
-		r.says(t, roll, 0, plannedCopy, "StartCopy")
+		r.says(t, roll, 0, plannedCopy, ": copying the data")
 		r.wantNoImagePods(t)
 	})
 	e2e.Step(t, "the controller lacks the role", func(t *testing.T) {

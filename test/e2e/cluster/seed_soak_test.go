@@ -233,7 +233,7 @@ func testSeedRestore(t *testing.T) {
 	s.Damage(t, others[1])
 	var once sync.Once
 	restore := e2e.Invocation{Kubeconfig: s.Lab.Kubeconfig(), OnStderr: func(text string) {
-		if strings.Contains(text, "RebuildSource") {
+		if strings.Contains(text, "preparing the data to restore") {
 			once.Do(func() { s.ReplaceAnnotations(t) })
 		}
 	}}.Run(t, "restore", s.Ref, "-n", s.Namespace, "--yes", "--timeout=10m", e2e.Patiently)

@@ -68,7 +68,7 @@ func TestTaskCommands(t *testing.T) {
 	if p := plan(0, "move-leader", "main", "--to", to); kinds(p, "TransferLeader") != leads || p.Steps[0].To != to {
 		t.Errorf("%+v", p)
 	}
-	plugin("move-leader", "main", "--to", to, e2e.Patiently, "--yes", "--timeout=2m").Contains(t, 0, "Succeeded", leads+": TransferLeader: transfer leadership from "+leads+" to "+to)
+	plugin("move-leader", "main", "--to", to, e2e.Patiently, "--yes", "--timeout=2m").Contains(t, 0, "Succeeded", leads+": handing the leadership to "+to)
 	if now := leader(); now != to {
 		t.Errorf("%s leads, want %s", now, to)
 	}
@@ -78,7 +78,7 @@ func TestTaskCommands(t *testing.T) {
 
 	before := r.claims(t)
 	out := plugin("roll-volumes", "main", "main-2", "--renew", "--soak=1s", e2e.Patiently, "--yes", "--timeout=5m")
-	out.Contains(t, 0, "copy, since that is the default", "main-2: StartCopy", "main-2: done in ", " (1 of 1 members done)", "Evidence:", "Linearizable reads:", "equal on all members: hash ", "Archives, kept until you delete them:")
+	out.Contains(t, 0, "copy, since that is the default", "main-2: copying the data", "main-2: done in ", " (1 of 1 members done)", "Evidence:", "Linearizable reads:", "equal on all members: hash ", "Archives, kept until you delete them:")
 	after := r.claims(t)
 	for name, c := range before {
 		kept := "main-2  RetainVolume  " + c.Spec.VolumeName

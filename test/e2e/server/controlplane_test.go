@@ -119,7 +119,7 @@ func (p plane) full(t *testing.T) {
 	if code := first.RunTo(ctx, &said, &said, command...); code != 130 || !strings.Contains(said.String(), "run the command again") {
 		t.Fatalf("interrupted: exit code %d\n%s", code, &said)
 	}
-	e2e.Invocation{Kubeconfig: "/nonexistent", In: e2e.Terminal(t, "etcd\n")}.Run(t, command...).Contains(t, 0, "Succeeded", "Skipped", "ProbeWrites:")
+	e2e.Invocation{Kubeconfig: "/nonexistent", In: e2e.Terminal(t, "etcd\n")}.Run(t, command...).Contains(t, 0, "Succeeded", "Skipped", "testing a write through each member")
 	cured()
 }
 
@@ -207,7 +207,7 @@ func (p plane) statefulSet(t *testing.T) {
 	// run calls meanwhile at the first step of a compaction.
 	run := func(meanwhile func(), args ...string) e2e.Result {
 		return e2e.Invocation{Kubeconfig: kubeconfig, OnStderr: func(line string) {
-			if strings.Contains(line, "] NoteRevision:") {
+			if strings.Contains(line, "] record revision ") {
 				meanwhile()
 			}
 		}}.Run(t, slices.Concat([]string{"--timeout=3m"}, args, p.TLSFlags(), []string{"--local", "--yes", e2e.Patiently})...)
@@ -215,7 +215,7 @@ func (p plane) statefulSet(t *testing.T) {
 	compact := []string{"defrag", "sts/main", "--compact", "--compact-after=0s", "--free-space=1Gi"}
 	run(func() {
 		run(nil, "move-leader", "sts/main", "--timeout=3s").Contains(t, 124, "another controller or plugin command holds the cluster's lock")
-	}, compact...).Contains(t, 0, "NoteRevision:", "Succeeded")
+	}, compact...).Contains(t, 0, "] record revision ", "Succeeded")
 	if _, err := leases.Get(t.Context(), name, metav1.GetOptions{}); !apierrors.IsNotFound(err) {
 		t.Errorf("the lock is not released: %v", err)
 	}
@@ -234,7 +234,7 @@ func (p plane) statefulSet(t *testing.T) {
 		e2e.NoError(t, err)
 	}, compact...)
 	lost.Contains(t, 3, "another task has taken the cluster's lock")
-	if _, err := leases.Get(t.Context(), name, metav1.GetOptions{}); err != nil || strings.Contains(lost.Stderr, "CompactRevision:") {
+	if _, err := leases.Get(t.Context(), name, metav1.GetOptions{}); err != nil || strings.Contains(lost.Stderr, "] compact all members") {
 		t.Errorf("it has gone on, or deleted the other's lock: %v\n%s", err, lost.Stderr)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -141,7 +142,11 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 				cancel()
 			}
 		}}.RunTo(ctx, &stdout, &stderr, "roll-pods", "main", "-n", ns, "--yes")
-		(e2e.Result{Stdout: stdout.String(), Stderr: stderr.String(), Code: code}).Masked().Contains(t, 130, "interrupted; task/main-roll-pods-GEN waits for a controller. To follow the task: kubectl etcdmember rollout status task/main-roll-pods-GEN -n interrupted; to pause: kubectl etcdmember rollout pause task/main-roll-pods-GEN -n interrupted; to abort: kubectl etcdmember rollout abort task/main-roll-pods-GEN -n interrupted")
+		(e2e.Result{Stdout: stdout.String(), Stderr: stderr.String(), Code: code}).Masked().Contains(t, 130, lines(
+			"interrupted; task/main-roll-pods-GEN waits for a controller. To follow, pause or abort the task:",
+			"  kubectl etcdmember rollout status task/main-roll-pods-GEN -n interrupted",
+			"  kubectl etcdmember rollout pause task/main-roll-pods-GEN -n interrupted",
+			"  kubectl etcdmember rollout abort task/main-roll-pods-GEN -n interrupted"))
 		if tasks := s.tasks(t, ns); len(tasks) != 1 || tasks[0].Spec.Desired != v1alpha1.DesiredRun {
 			t.Errorf("an interrupt is no abort: %+v", tasks)
 		}
