@@ -50,7 +50,7 @@ var planeStep = regexp.MustCompile(`(NoteRevision|CompactRevision|DefragmentMemb
 // killedAt fills the database, kills the cure when it announces that step, and runs it again. It reports whether there was such a step.
 func (p plane) killedAt(t *testing.T, plugin string, step int) bool {
 	cured := p.fill(t)
-	args := append(p.advised(t), "--yes", "--timeout=2m")
+	args := append(p.advised(t), "--yes", "--timeout=2m", "-o", "wide")
 	cmd := exec.CommandContext(t.Context(), plugin, args...)
 	stderr, err := cmd.StderrPipe()
 	e2e.NoError(t, err)
