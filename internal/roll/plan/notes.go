@@ -52,7 +52,7 @@ func noteShrinking(s *state.State) string {
 	if size == 0 || m == nil {
 		return ""
 	}
-	note := fmt.Sprintf("the new volumes are smaller: PVC %s requests %s now", m.Claims[0].Name, quantity(m.Claims[0].Size))
+	note := fmt.Sprintf("the new volumes are smaller: PVC %s requests %s now", m.Claims[0].Name, safety.Bytes(m.Claims[0].Size))
 	if safe := safety.SizeForFullLog(s.LargestDB); size < safe {
 		note += fmt.Sprintf(". The new volumes may fill up, which stops etcd. The WAL grows to %dMi, and defragmenting needs a copy of the database. "+
 			"Use at least %dMi", safety.FullLog/mebi, safe/mebi+1)
