@@ -58,7 +58,8 @@ func TestFollowPage(t *testing.T) {
 	w := newFollower(&out)
 	w.printProgress(followed())
 	w.printProgress(followed())
-	const page = `Replacing the pods of sts/main: 1 of 2 done, 2m so far
+	const page = `Replacing the pods of sts/main
+1 of 2 done, 2m so far
   ok  main-0  done in 60s
   >   main-1  getting ready
 main-1 is a learner^[[2J.
@@ -69,12 +70,12 @@ main-1 is a learner^[[2J.
 	out.Reset()
 	w.fail("can't read task/roll")
 	w.printProgress(followed())
-	if d := cmp.Diff("\r\x1b[4A\x1b[J"+page+"NOT CURRENT: can't read task/roll\n", out.String()); d != "" {
+	if d := cmp.Diff("\r\x1b[5A\x1b[J"+page+"NOT CURRENT: can't read task/roll\n", out.String()); d != "" {
 		t.Errorf("second page (-want +got):\n%s", d)
 	}
 	out.Reset()
 	w.finish()
-	if out.String() != "\r\x1b[5A\x1b[J" {
+	if out.String() != "\r\x1b[6A\x1b[J" {
 		t.Errorf("the page is taken away by %q", out.String())
 	}
 }

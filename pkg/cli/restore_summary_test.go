@@ -74,7 +74,7 @@ func TestProgressOfAbortedRestoreDoesNotAskForConfirmation(t *testing.T) {
 	restore := unconfirmedRestore(nil)
 	restore.Spec.Desired = v1alpha1.DesiredAborted
 	newFollower(&out).printProgress(restore)
-	if got := out.String(); strings.Contains(got, "rollout finish") || !strings.Contains(got, "the restore is aborted") {
+	if got := out.String(); strings.Contains(got, "rollout finish") || !strings.Contains(got, "cleaning up") {
 		t.Errorf("got %q", got)
 	}
 }

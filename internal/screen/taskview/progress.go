@@ -48,13 +48,16 @@ func Progress(t *v1alpha1.EtcdMemberTask, withMessage bool, o Options) string {
 // headline adds the purpose of a task, and how far the task is.
 func (p *page) headline(t *v1alpha1.EtcdMemberTask) {
 	var parts []string
-	if progress := task.ProgressOf(t); hasMemberRows(t) && t.Spec.Config.Restore == nil && progress.Members > 1 {
+	progress := task.ProgressOf(t)
+	isCounted := hasMemberRows(t) && t.Spec.Config.Restore == nil && progress.Members > 1
+	if isCounted {
 		parts = append(parts, fmt.Sprintf("%d of %d done", progress.Done+progress.Skipped, progress.Members))
 	}
-	if left, ok := estimate.MembersLeft(t, p.Now); ok && t.Spec.Config.Restore == nil {
-		parts = append(parts, "about "+estimate.Format(left)+" left")
-	} else if took, hasBegun := task.Took(t, p.Now); hasBegun {
+	if took, hasBegun := task.Took(t, p.Now); hasBegun {
 		parts = append(parts, duration.HumanDuration(took)+" so far")
+	}
+	if left, ok := estimate.MembersLeft(t, p.Now); ok && isCounted {
+		parts = append(parts, "about "+estimate.Format(left)+" left")
 	}
 	label := ""
 	switch {
@@ -70,7 +73,13 @@ func (p *page) headline(t *v1alpha1.EtcdMemberTask) {
 	if label != "" {
 		label = p.paint(screen.Yellow, "["+label+"]") + " "
 	}
-	p.line(label, "  ", title(t)+advice.Prefixed(": ", strings.Join(parts, ", ")))
+	if !isCounted {
+		p.line(label, "  ", title(t)+advice.Prefixed(": ", strings.Join(parts, ", ")))
+		return
+	}
+	// The counts have their own line, so that the rows do not jump when the counts become longer.
+	p.line(label, "  ", title(t))
+	p.line("", "  ", strings.Join(parts, ", "))
 }
 
 // title says what a task is for.

@@ -69,13 +69,18 @@ func (p *page) leftForUser(t *v1alpha1.EtcdMemberTask, fromMessage []string) {
 	}
 	for i, item := range items {
 		number := fmt.Sprintf("  %d. ", i+1)
-		if item == afterwards && strings.Contains(item, ", set ") && len(sentences(item)) == 1 {
-			p.line(number, spaces(len(number)), capitalize(item)) // A full stop could be copied with the value.
+		indent := spaces(len(number))
+		if where, values, found := strings.Cut(item, ", set "); found && item == afterwards && isSetting.MatchString(values) {
+			p.line(number, indent, capitalize(where)+", set:")
+			p.line(indent, indent, values) // A full stop could be copied with the value.
 		} else {
-			p.paragraph(number, spaces(len(number)), capitalize(item))
+			p.paragraph(number, indent, capitalize(item))
 		}
 	}
 }
+
+// isSetting matches a list of a manifest's fields and their values.
+var isSetting = regexp.MustCompile(`^(?:\w+: \S+(?: and | |$))+$`)
 
 // adviseOnArchives says what to do with the old volumes. It returns an empty string if there are none.
 func adviseOnArchives(t *v1alpha1.EtcdMemberTask) string {

@@ -57,7 +57,7 @@ func waitsForUser(t *v1alpha1.EtcdMemberTask) bool {
 func IsOverdue(t *v1alpha1.EtcdMemberTask, now, workedAt time.Time) bool {
 	st := &t.Status
 	switch {
-	case st.Message == "", st.Phase.Finished(), st.Reason == v1alpha1.TaskReasonSoaking:
+	case st.Message == "", st.Reason == "", st.Phase.Finished(), st.Reason == v1alpha1.TaskReasonSoaking:
 		return false
 	case st.Phase == v1alpha1.TaskRunning:
 		// The message of a running step repeats the step, unless the message reports the step's progress.
