@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -28,8 +30,12 @@ func (w *actionFollower) showPlan(ctx context.Context, t request.Target, setting
 	switch {
 	case err != nil:
 		w.results.Printf("There is no plan, because the cluster could not be read: %v", err)
+	case p.Summary != nil && w.view.wide:
+		_ = w.writePlan(w.ErrOut, p, true)
+		w.shown.add(p.Notes)
 	case p.Summary != nil:
-		_ = w.writePlan(w.ErrOut, p, w.view.wide)
+		p.End.Kind = string(decision.KindDone) // A narrow role sees waits that the controller does not have.
+		_ = writeView(w.ErrOut, taskview.Plan(p, w.viewOptions(w.ErrOut)))
 		w.shown.add(p.Notes)
 	case !p.Nothing():
 		w.results.Printf("There is no plan, and the controller decides when the action is due. As far as your role can see now: %s", p.End)

@@ -10,6 +10,8 @@ import (
 	"golang.org/x/term"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -102,7 +104,11 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 	if o.dryRun != kubeapi.DryRunNone {
 		return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 	}
-	o.printMessage(o.ErrOut, taskclient.WhatNext(t, o.desired))
+	if next := taskclient.WhatNext(t, o.desired); screen.IsTerminal(o.ErrOut) {
+		_ = writeView(o.ErrOut, taskview.Message(next, o.viewOptions(o.ErrOut)))
+	} else {
+		o.printMessage(o.ErrOut, next)
+	}
 	if o.wait && !t.Status.Phase.Finished() {
 		if t, err = o.follow(ctx, o.Factory, o.client, o.results, t, o.hasReachedDesired); err != nil {
 			return err

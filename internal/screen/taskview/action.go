@@ -123,36 +123,48 @@ func ActionProgress(name string, actions []*Action, took time.Duration, o Option
 	return p.String()
 }
 
-// ActionResult returns the ending of actions: a row for each member, and then the messages. Members with the same message share a line.
-// The status of each action must not be nil.
+// ActionResult returns the ending of actions: the verdict, a row for each member, and the messages. Members with the same message share
+// a line. The status of each action must not be nil.
 func ActionResult(actions []*Action, o Options) string {
 	p := &page{Options: o}
 	var rows []row
 	var messages []string
-	members := map[string][]string{}
+	members, counts := map[string][]string{}, map[state]int{}
 	for _, a := range actions {
-		s := a.Status
-		r := row{stateTrouble, a.Member, string(s.State)}
-		switch {
-		case s.State == v1alpha1.OutcomeFailed:
-			r.state = stateFailed
-		case s.State == v1alpha1.OutcomeSucceeded, s.Reason == action.ReasonHeld:
-			r.state = stateDone
-		}
-		if s.Reason != "" && s.Reason != "-" {
-			r.text += " (" + s.Reason + ")"
-		}
-		if s.Hash != "" && s.CompactRevision != nil {
-			r.text += fmt.Sprintf(": hash %s (revision %d, compactRevision %d)", s.Hash, s.Revision, *s.CompactRevision)
-		}
+		s, r := a.Status, resultRow(a.Member, a.Status)
 		rows = append(rows, r)
+		counts[r.state]++
 		if members[s.Message] = append(members[s.Message], a.Member); s.Message != "" && len(members[s.Message]) == 1 {
 			messages = append(messages, s.Message)
 		}
 	}
+	verdicts := map[state]string{stateFailed: "Failed", stateTrouble: "Not finished", stateDone: "Succeeded"}
+	for _, worst := range []state{stateFailed, stateTrouble, stateDone} {
+		if n := counts[worst]; n > 0 {
+			p.line(p.paint(worst.style, verdicts[worst])+" ", "  ", fmt.Sprintf("for %d of %s.", n, plural.Of(len(rows), "member")))
+			break
+		}
+	}
 	p.rows(rows)
 	for _, message := range messages {
-		p.paragraph("", "  ", plural.Enumerate(members[message])+": "+message)
+		if names := plural.Enumerate(members[message]); !strings.HasPrefix(message, names+" ") {
+			message = names + ": " + message
+		}
+		p.paragraph("", "  ", message)
 	}
 	return p.String()
+}
+
+func resultRow(member string, s *v1alpha1.MemberActionStatus) row {
+	r := row{stateTrouble, member, string(s.State)}
+	switch s.State {
+	case v1alpha1.OutcomeFailed:
+		r.state, r.text = stateFailed, cmp.Or(s.Reason, r.text)
+	case v1alpha1.OutcomeSucceeded:
+		r.state, r.text = stateDone, cmp.Or(s.Reason, r.text)
+	}
+	if s.Hash != "" && s.CompactRevision != nil {
+		r.text += fmt.Sprintf(": hash %s (revision %d, compactRevision %d)", s.Hash, s.Revision, *s.CompactRevision)
+	}
+	return r
 }

@@ -21,7 +21,7 @@ import (
 // message is dropped, unless another line has the same fact. details is the command that shows the whole result, and may be zero.
 func Result(t *v1alpha1.EtcdMemberTask, details advice.Command, o Options) string {
 	p := &page{Options: o}
-	message, loss := t.Status.Message, restoredStatement(t)
+	message, loss := strings.TrimPrefix(t.Status.Message, "the task was aborted, and "), restoredStatement(t)
 	if loss != nil {
 		message = strings.Replace(message, "; "+statement.DescribeLoss(loss), "", 1)
 	}

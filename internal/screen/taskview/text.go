@@ -51,6 +51,13 @@ func (p *page) line(first, rest, text string) {
 	p.WriteString(screen.Wrap(first, rest, text, p.Width))
 }
 
+// Message lays out a message whose sentences may end with commands.
+func Message(text string, o Options) string {
+	p := &page{Options: o}
+	p.paragraph("", "  ", text)
+	return p.String()
+}
+
 // paragraph is like line, but a command that ends a sentence gets a line of its own, from which the user can copy the command.
 func (p *page) paragraph(first, rest, text string) {
 	var pending []string
