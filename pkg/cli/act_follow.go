@@ -215,7 +215,7 @@ func (w *actionFollower) explainUnfinished(ctx, limited context.Context, err err
 	}
 	switch {
 	case ctx.Err() != nil:
-		w.printLines(w.ErrOut, "interrupted; "+subject+" continues. "+next)
+		w.printLines(w.ErrOut, "interrupted; "+subject+" continues.\n"+next)
 		return ctx.Err()
 	case limited.Err() == nil:
 		return err
@@ -223,7 +223,7 @@ func (w *actionFollower) explainUnfinished(ctx, limited context.Context, err err
 	if why := w.explainSilence(ctx); why != "" {
 		w.warn(why)
 	}
-	return errors.Join(w.printUnfinished(), failure.Timeoutf("%s has not finished after %s, and stays requested. %s", subject, w.timeout, next))
+	return errors.Join(w.printUnfinished(), failure.Timeoutf("%s has not finished after %s, and stays requested.\n%s", subject, w.timeout, next))
 }
 
 // printUnfinished prints the results so far.

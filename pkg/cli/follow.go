@@ -110,7 +110,7 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		w.leave(seen, true)
 		err = failure.Timeoutf("task/%s is %s after %s, and %s", t.Name, describeUnfinished(seen), o.timeout, describeNextSteps(t))
 		if w.watch.warned && task.Attended(t) && !t.Status.Phase.Finished() {
-			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller. To follow the task:\n  %s",
+			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller.\nTo follow the task:\n  %s",
 				t.Name, describeUnfinished(seen), o.timeout, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name))
 		}
 		if *r.flags.OutputFormat != "" {
@@ -138,10 +138,10 @@ func describeNextSteps(t *v1alpha1.EtcdMemberTask) string {
 		return "has ended meanwhile: " + printer.Sanitize(task.PhaseLine(t))
 	case t.Spec.Desired == v1alpha1.DesiredAborted: // An abort cannot be undone.
 		if t.Status.Phase == v1alpha1.TaskWaiting && t.Status.ObservedGeneration == t.Generation && !ptr.Deref(t.Spec.Force, false) {
-			return "is being aborted. To follow the task, or to end it without waiting:" +
+			return "is being aborted.\nTo follow the task, or to end it without waiting:" +
 				listRolloutCommands(t.Namespace, t.Name, "status", "abort --force")
 		}
-		return "is being aborted. To follow the task:" + listRolloutCommands(t.Namespace, t.Name, "status")
+		return "is being aborted.\nTo follow the task:" + listRolloutCommands(t.Namespace, t.Name, "status")
 	case t.Spec.Desired == v1alpha1.DesiredPaused && t.Status.Phase == v1alpha1.TaskPaused:
 		becomes, verb = "waits until it is resumed", "resume"
 	case t.Spec.Desired == v1alpha1.DesiredPaused:
@@ -152,7 +152,7 @@ func describeNextSteps(t *v1alpha1.EtcdMemberTask) string {
 	if !task.Attended(t) {
 		becomes = "waits for a controller"
 	}
-	return becomes + ". To follow, " + verb + " or abort the task:" + listRolloutCommands(t.Namespace, t.Name, "status", verb, "abort")
+	return becomes + ".\nTo follow, " + verb + " or abort the task:" + listRolloutCommands(t.Namespace, t.Name, "status", verb, "abort")
 }
 
 // listRolloutCommands returns subcommands of rollout for a task, each on a new line.

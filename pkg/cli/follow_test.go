@@ -251,8 +251,8 @@ func TestFollowHung(t *testing.T) {
 func TestWhatFollows(t *testing.T) {
 	const rollout = "\n  kubectl etcdmember rollout "
 	const follow, abort = rollout + "status task/roll -n ns", rollout + "abort task/roll -n ns"
-	const orPause = ". To follow, pause or abort the task:" + follow + rollout + "pause task/roll -n ns" + abort
-	const orResume = ". To follow, resume or abort the task:" + follow + rollout + "resume task/roll -n ns" + abort
+	const orPause = ".\nTo follow, pause or abort the task:" + follow + rollout + "pause task/roll -n ns" + abort
+	const orResume = ".\nTo follow, resume or abort the task:" + follow + rollout + "resume task/roll -n ns" + abort
 	for _, tc := range []struct {
 		desired v1alpha1.TaskDesired
 		phase   v1alpha1.TaskPhase
@@ -262,7 +262,7 @@ func TestWhatFollows(t *testing.T) {
 		{v1alpha1.DesiredPaused, v1alpha1.TaskPaused, "waits until it is resumed" + orResume},
 		{v1alpha1.DesiredPaused, v1alpha1.TaskWaiting, "continues" + orResume},
 		{v1alpha1.DesiredRun, v1alpha1.TaskPaused, "continues" + orPause},
-		{v1alpha1.DesiredAborted, v1alpha1.TaskPaused, "is being aborted. To follow the task:" + follow},
+		{v1alpha1.DesiredAborted, v1alpha1.TaskPaused, "is being aborted.\nTo follow the task:" + follow},
 	} {
 		task := followed()
 		task.Spec.Desired, task.Status.Phase = tc.desired, tc.phase
@@ -278,9 +278,9 @@ func TestGivingUpBeforeConfirmation(t *testing.T) {
 		interrupted, forbidden bool
 		says                   string
 	}{
-		{false, false, "task/roll is still Waiting after 1ms, and is being aborted. To follow the task"},
-		{true, false, "interrupted; task/roll is being aborted. To follow the task"},
-		{true, true, "interrupted; task/roll continues. To follow, pause or abort the task"},
+		{false, false, "task/roll is still Waiting after 1ms, and is being aborted.\nTo follow the task"},
+		{true, false, "interrupted; task/roll is being aborted.\nTo follow the task"},
+		{true, true, "interrupted; task/roll continues.\nTo follow, pause or abort the task"},
 	} {
 		waiting := followed()
 		waiting.SetGroupVersionKind(v1alpha1.EtcdMemberTaskKind)
@@ -331,7 +331,7 @@ func TestFollowTimeout(t *testing.T) {
 		task.SetGroupVersionKind(v1alpha1.EtcdMemberTaskKind)
 		o := followOptions{wait: true, timeout: time.Millisecond}
 		err := o.followToEnd(t.Context(), f, dynamicfake.NewSimpleDynamicClient(runtime.NewScheme()), r, task)
-		if exitCode(err) != ExitTimeout || !strings.HasPrefix(err.Error(), "task/roll is still Waiting after 1ms, and continues. To follow, pause or abort the task:\n") || out.String() != want {
+		if exitCode(err) != ExitTimeout || !strings.HasPrefix(err.Error(), "task/roll is still Waiting after 1ms, and continues.\nTo follow, pause or abort the task:\n") || out.String() != want {
 			t.Errorf("-o %s: %v, %q, want %q", format, err, &out, want)
 		}
 	}

@@ -143,7 +143,8 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 			}
 		}}.RunTo(ctx, &stdout, &stderr, "roll-pods", "main", "-n", ns, "--yes")
 		(e2e.Result{Stdout: stdout.String(), Stderr: stderr.String(), Code: code}).Masked().Contains(t, 130, lines(
-			"interrupted; task/main-roll-pods-GEN waits for a controller. To follow, pause or abort the task:",
+			"interrupted; task/main-roll-pods-GEN waits for a controller.",
+			"To follow, pause or abort the task:",
 			"  kubectl etcdmember rollout status task/main-roll-pods-GEN -n interrupted",
 			"  kubectl etcdmember rollout pause task/main-roll-pods-GEN -n interrupted",
 			"  kubectl etcdmember rollout abort task/main-roll-pods-GEN -n interrupted"))
