@@ -42,7 +42,7 @@ func TestTasks(t *testing.T) {
 		case r := <-lonely:
 			r.Masked().Contains(t, 124,
 				"warning: no controller has picked up task/main-move-leader-GEN for 30s; check that etcdmember-controller runs and watches namespace nobody. To install the controller: kubectl etcdmember install. The task has not started. To delete the task: kubectl delete etcdmembertasks main-move-leader-GEN -n nobody",
-				"error: task/main-move-leader-GEN is not picked up by a controller after 35s, and waits for a controller.\nTo follow the task:\n  kubectl etcdmember rollout status task/main-move-leader-GEN -n nobody")
+				"error: task/main-move-leader-GEN is not picked up by a controller after 35s, and waits for a controller.\nTo follow, pause or abort the task:\n  kubectl etcdmember rollout status task/main-move-leader-GEN -n nobody")
 		case <-time.After(90 * time.Second):
 			t.Error("the command does not end at --timeout")
 		}
