@@ -12,6 +12,7 @@ import (
 
 // writePlan prints the summary of a plan. The steps are also printed if wide is true, or if a log has a task that would wait or be refused.
 func (f *Factory) writePlan(w io.Writer, p printer.TaskPlan, wide bool) error {
+	defer f.suggestForRefusal(p)
 	isSummarized := p.Summary != nil && p.End.Kind == string(decision.KindDone)
 	if wide || (!isSummarized && !screen.IsTerminal(w)) {
 		return f.printWithRoute(w, func(w io.Writer) error { return printer.WritePlan(w, p) })

@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
@@ -167,7 +168,8 @@ func (o *statusOptions) run(ctx context.Context) error {
 // nameDoctor ends a terminal's screen with the command that explains the first cluster with a problem.
 func (o *statusOptions) nameDoctor(reports []health.Report) {
 	i := slices.IndexFunc(reports, func(r health.Report) bool { return r.Verdict != health.Healthy && r.Verdict != health.Hibernated })
-	if i < 0 || screen.Fitted(o.Out) == nil || o.NoHeaders || o.server == nil || reports[i].Unmanaged != "" {
+	isForPerson := screen.Fitted(o.Out) != nil && !o.NoHeaders
+	if i < 0 || !isForPerson || o.server == nil || reports[i].Unmanaged != "" {
 		return
 	}
 	doctor := advice.Plugin("doctor").For(reports[i].Key)
@@ -195,10 +197,10 @@ func (o *statusOptions) print(w io.Writer, reports []health.Report) error {
 	}
 	if len(reports) == 0 {
 		if o.checkClustersFound() == nil {
-			fmt.Fprintln(o.ErrOut, o.noResourcesMessage())
-			if o.server != nil && len(o.found) == 0 {
+			if isMistake := o.printEmpty(o.noResourcesMessage()); !isMistake && o.server != nil && len(o.found) == 0 {
 				fmt.Fprintln(o.ErrOut, "note: If a StatefulSet runs etcd but was not recognized, name the StatefulSet: "+
 					advice.Plugin("status sts/NAME --live").In(o.namespace).Via(o.route()).String())
+				o.printHints(suggest.Guide.ForDefaultNamespace)
 			}
 		}
 		return nil

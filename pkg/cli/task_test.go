@@ -134,12 +134,12 @@ func TestHistoryOf(t *testing.T) {
 	}{
 		{"gone", ExitOK, "TASK   CLUSTER    TYPE       PHASE   REASON   DONE   TOOK     AGE\nroll   sts/gone   rollPods   <new>   <none>   0/0    <none>   <unknown>\n", ""},
 		{"main", ExitOK, "", "No resources found in ns namespace.\n"},
-		{"nix", ExitError, "", "error: no etcd cluster nix in namespace ns: "},
-		{"gone nix -o name", ExitError, "etcdmembertask.druid.gardener.cloud/roll\n", "error: no etcd cluster nix in namespace ns: "},
-		{"nix -o jsonpath={.items}", ExitError, "[]", "error: no etcd cluster nix in namespace ns: "},
+		{"nix", ExitError, "", "error: no etcd cluster nix in namespace ns\n"},
+		{"gone nix -o name", ExitError, "etcdmembertask.druid.gardener.cloud/roll\n", "error: no etcd cluster nix in namespace ns\n"},
+		{"nix -o jsonpath={.items}", ExitError, "[]", "error: no etcd cluster nix in namespace ns\n"},
 		{"-A --no-headers", ExitOK, "elsewhere   other   sts/gone   rollPods   <new>   <none>   0/0   <none>   <unknown>\nns          roll    sts/gone   rollPods   <new>   <none>   0/0   <none>   <unknown>\n", ""},
 		{"main -A", ExitOK, "", "No resources found\n"},
-		{"nix -A", ExitError, "", "error: no etcd cluster nix: "},
+		{"nix -A", ExitError, "", "error: no etcd cluster nix\n"},
 	} {
 		var stdout, stderr buffer
 		code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, append([]string{"rollout", "history"}, strings.Fields(tc.args)...)...)
@@ -153,8 +153,9 @@ func TestHistoryOf(t *testing.T) {
 func TestTaskByItsName(t *testing.T) {
 	s := listserver.Start(t, "{apiVersion: druid.gardener.cloud/v1alpha1, kind: EtcdMemberTask, metadata: {name: main-defrag-x, namespace: ns}, spec: {clusterRef: {kind: StatefulSet, name: main}}}")
 	for arg, want := range map[string]string{
-		"main-defrag-x":     "error: main-defrag-x is a task, not a cluster: use task/main-defrag-x\n",
-		"sts/main-defrag-x": "error: no task on sts/main-defrag-x in namespace ns; finished tasks are kept for a week\n",
+		"main-defrag-x": "error: main-defrag-x is a task, not a cluster: use task/main-defrag-x\n",
+		"sts/main-defrag-x": "error: no task on sts/main-defrag-x in namespace ns; finished tasks are kept for a week\n" +
+			"To list the clusters in all namespaces:\n  kubectl etcdmember clusters -A\n",
 	} {
 		var stdout, stderr buffer
 		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "rollout", "status", arg); code != ExitError || stdout.String() != "" || stderr.String() != want {
