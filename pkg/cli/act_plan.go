@@ -32,7 +32,7 @@ func (w *actionFollower) showPlan(ctx context.Context, t request.Target, setting
 	case err != nil:
 		w.results.Printf("There is no plan, because the cluster could not be read: %v", err)
 	case p.Summary != nil && w.view.wide:
-		_ = w.writePlan(w.ErrOut, p, true)
+		_ = w.printWithRoute(w.ErrOut, func(out io.Writer) error { return printer.WritePlan(out, p) })
 		w.shown.add(p.Notes)
 	case p.Summary != nil:
 		p.End.Kind = string(decision.KindDone) // A narrow role sees waits that the controller does not have.

@@ -252,7 +252,7 @@ func (o *taskCommand) runLocally(ctx context.Context, p printer.TaskPlan) error 
 	t, err := o.runner.Run(limited, p.Task, show)
 	stopShowing()
 	if o.isLocal = true; err != nil && t != nil {
-		follower.leave(t, false)
+		follower.leave(t, ctx.Err() == nil)
 	}
 	switch {
 	case err == nil:
