@@ -162,6 +162,8 @@ func resultRow(member string, s *v1alpha1.MemberActionStatus) row {
 		r.state, r.text = stateFailed, cmp.Or(s.Reason, r.text)
 	case v1alpha1.OutcomeSucceeded:
 		r.state, r.text = stateDone, cmp.Or(s.Reason, r.text)
+	case v1alpha1.OutcomeInProgress:
+		r.text = "not finished"
 	}
 	if s.Hash != "" && s.CompactRevision != nil {
 		r.text += fmt.Sprintf(": hash %s (revision %d, compactRevision %d)", s.Hash, s.Revision, *s.CompactRevision)
