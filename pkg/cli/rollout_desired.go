@@ -4,13 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -103,7 +104,11 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 	if o.dryRun != kubeapi.DryRunNone {
 		return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 	}
-	o.printMessage(o.ErrOut, taskclient.WhatNext(t, o.desired))
+	if next := taskclient.WhatNext(t, o.desired); screen.IsTerminal(o.ErrOut) {
+		_ = writeView(o.ErrOut, taskview.Message(next, o.viewOptions(o.ErrOut)))
+	} else {
+		o.printMessage(o.ErrOut, next)
+	}
 	if o.wait && !t.Status.Phase.Finished() {
 		if t, err = o.follow(ctx, o.Factory, o.client, o.results, t, o.hasReachedDesired); err != nil {
 			return err
@@ -113,15 +118,16 @@ func (o *desiredOptions) run(ctx context.Context, arg taskArg) error {
 		}
 		abortedAgain := t.Status.Phase == v1alpha1.TaskAborted && o.desired == v1alpha1.DesiredAborted
 		if t.Status.Phase.Finished() && !abortedAgain {
-			return errors.Join(printTask(o.Factory, o.results, t),
+			return errors.Join(o.printTask(o.Factory, o.results, t),
 				exitWith(ExitFindings, fmt.Errorf("task/%s ended before it could be %s: %s", t.Name, o.verb, printer.PhaseLine(t))))
 		}
 	}
+	err = errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
 	if t.Status.Phase.Finished() && (!wasFinished || o.force) {
 		// The result shows which members have changed, and what is left to do.
-		_ = o.printWithRoute(o.ErrOut, func(w io.Writer) error { return printer.WriteTask(w, t, o.Now()) })
+		_ = o.writeTask(o.Factory, o.ErrOut, t)
 	}
-	return errors.Join(o.results.Changed(obj, o.verb), o.results.flush())
+	return err
 }
 
 // change updates the task's spec. --force needs confirmation only on a terminal, because every script must be able to end a task.
