@@ -1,10 +1,10 @@
 package screen
 
 import (
-	"sync"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )

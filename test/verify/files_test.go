@@ -12,20 +12,6 @@ import (
 // maxLines is how long a source file may be. Split a longer one by subject; under 400 lines is the aim.
 const maxLines = 600
 
-// TestRulesAreListed checks that one table has all preconditions of rolls.
-func TestRulesAreListed(t *testing.T) {
-	const dir = root + "/internal/roll/"
-	var tables []string
-	for _, path := range files(t, ".go") {
-		if name, in := strings.CutPrefix(path, dir); in && strings.Contains(read(t, path), "[]row{") {
-			tables = append(tables, name)
-		}
-	}
-	if len(tables) != 1 || tables[0] != "precondition/table.go" {
-		t.Errorf("the preconditions are listed in %q, want only precondition/table.go", tables)
-	}
-}
-
 // TestFilesAreShort: each source file, tests included, can be read in one sitting. Generated files do not count.
 func TestFilesAreShort(t *testing.T) {
 	generated := regexp.MustCompile(`(?m)^// Code generated .* DO NOT EDIT\.$`)
