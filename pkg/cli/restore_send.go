@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -21,6 +22,7 @@ import (
 // provideFile sends the snapshot file to each pod that waits for the file, and returns the task when no pod waits any more. The task starts another pod
 // if a pod is lost, or if the snapshot has more voters than the task assumed.
 func (o *restoreOptions) provideFile(ctx context.Context, t *v1alpha1.EtcdMemberTask) (_ *v1alpha1.EtcdMemberTask, err error) {
+	began := time.Now()
 	for sentTo := ""; err == nil && t.Status.Reason == v1alpha1.TaskReasonAwaitingFile; {
 		isSent, failure := o.send(ctx, t)
 		if failure != nil {
@@ -29,8 +31,11 @@ func (o *restoreOptions) provideFile(ctx context.Context, t *v1alpha1.EtcdMember
 		if isSent {
 			sentTo = receiverOf(t)
 		}
-		reads := 0 // The first state is the one from before the attempt.
-		t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { reads++; return reads > 1 && needsUser(t, sentTo) })
+		// The next attempt needs a newer state of the task. After the timeout there is no further attempt, so that following can time out.
+		before, isOverdue := t, o.timeout > 0 && time.Since(began) > o.timeout
+		t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool {
+			return t != before && needsUser(t, sentTo) && !(isOverdue && t.Status.Reason == v1alpha1.TaskReasonAwaitingFile)
+		})
 	}
 	return t, err
 }

@@ -146,5 +146,8 @@ func TestRetainedVolumesFromBeforeRestore(t *testing.T) {
 		if got := [2]int{len(e.restoreStatus().Archives), len(skipped)}; got != want {
 			t.Errorf("from %s: got %v archives that are read and skipped, want %v", from, got, want)
 		}
+		if latest := all[len(all)-1].Name; slices.Contains(skipped, latest) {
+			t.Errorf("from %s: the latest volume %s is not read", from, latest)
+		}
 	}
 }

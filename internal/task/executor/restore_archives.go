@@ -89,9 +89,12 @@ func (e *restoreEngine) selectArchives(all []model.Archive) (skipped []string) {
 	// A snapshot or an archive can be from before an earlier restore. Volumes that only their StorageClass has kept may then be newer, whatever
 	// their age.
 	if v.Request.Source != v1alpha1.RestoreFromSurvivor {
-		candidates = append(candidates, slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool {
+		retained := slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool {
 			return a.Recorded || a.State != model.ArchiveKept || a.SharedWith != "" || safety.IsWorkVolume(a)
-		})...)
+		})
+		// If there are too many volumes to read, the earliest are left out.
+		slices.SortStableFunc(retained, func(a, b model.Archive) int { return b.Time.Compare(a.Time) })
+		candidates = append(candidates, retained...)
 	}
 	// If the members have every write of their own history, an archive only matters if that history has started empty.
 	var complete int64
