@@ -88,6 +88,8 @@ func (g Guide) ForError(err error) []Hint {
 	switch {
 	case isUsage && usage.hints != nil:
 		return usage.hints(g.Line)
+	case isName && strings.HasSuffix(name.Name, ".db") && len(g.withFileFlag().Args) < len(g.Args):
+		return []Hint{g.Hint("Name the file with a flag:")}
 	case isName && name.Name == "":
 		return g.forMissingName(name)
 	case isName:

@@ -230,7 +230,7 @@ func memberTable(r health.Report, o StatusOptions, onTerminal bool) *Table {
 				cells[i] = "" // The source cluster reports this value.
 			}
 			if onTerminal {
-				cells[i] = terminalCell(m, c.name, cells[i])
+				cells[i] = terminalCell(r, m, c.name, cells[i])
 			}
 		}
 		// Omit a column whose values are all unknown. Without headers, keep the column, because columns are then identified by position.
@@ -255,9 +255,9 @@ func memberTable(r health.Report, o StatusOptions, onTerminal bool) *Table {
 }
 
 // terminalCell marks a role or a state that is only the last known one.
-func terminalCell(m health.MemberReport, column, cell string) string {
+func terminalCell(r health.Report, m health.MemberReport, column, cell string) string {
 	switch {
-	case column == columnRole && m.Role != "" && healthview.IsLastKnown(m, m.SubState):
+	case column == columnRole && m.Role != "" && (healthview.IsLastKnown(m, m.SubState) || healthview.IsFormerLeader(r, m)):
 		return "was " + m.Role
 	case column == columnState && cell == string(v1alpha1.StateStarted) && healthview.IsLastKnown(m, m.State):
 		return "was " + cell

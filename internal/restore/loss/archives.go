@@ -28,8 +28,8 @@ func FindInArchives(v *restore.View) (all []Omission) {
 		switch relation := relate(v, a); {
 		// An unread archive counts only against a source that has no write at all.
 		case !datasource.IsArchiveRestorable(a) && history.MaxRevision(source.RestoreData) > 1:
-		// A snapshot without writes fits every history, so an archive may as well belong to an earlier installation.
-		case relation == history.Newer && source.Revision == 1 && source.Index == 0 && datasource.RequestedArchive(v) == nil:
+		// A snapshot or an archive without writes fits every history, so a newer archive may as well belong to an earlier installation.
+		case relation == history.Newer && history.MaxRevision(source.RestoreData) == 1 && datasource.IsExternal(v):
 			mustChoose = true
 		case relation == history.Newer:
 			newer = append(newer, history.Of(&a.Data))

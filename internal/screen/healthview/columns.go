@@ -31,12 +31,22 @@ var memberColumns = []struct {
 
 // OptionalColumns returns the columns of a cluster's members that a narrow terminal may omit, the least important first.
 func OptionalColumns(r health.Report) (names []string) {
+	// Without a response from the members, only SEEN shows how old the health is.
+	isPublished := slices.ContainsFunc(r.Members, func(m health.MemberReport) bool { return m.Basis != model.SourceLive })
 	for _, c := range memberColumns {
-		if !slices.ContainsFunc(r.Findings, func(f health.Finding) bool { return slices.Contains(c.explains, f.Code) }) {
+		isExplaining := slices.ContainsFunc(r.Findings, func(f health.Finding) bool { return slices.Contains(c.explains, f.Code) })
+		if !isExplaining && (c.name != "SEEN" || !isPublished) {
 			names = append(names, c.name)
 		}
 	}
 	return names
+}
+
+// IsFormerLeader reports whether a member's last published role is leader, although the cluster has another leader or no quorum.
+func IsFormerLeader(r health.Report, m health.MemberReport) bool {
+	hasOtherLeader := r.Leader != "" && r.Leader != m.Name
+	isOutvoted := hasOtherLeader || slices.ContainsFunc(r.Findings, func(f health.Finding) bool { return f.Code == health.QuorumLost })
+	return m.Role == string(v1alpha1.SubStateLeader) && m.SubState.Source != model.SourceLive && isOutvoted
 }
 
 // IsLastKnown reports whether a fact about a member's process, such as its role, may date from before the member failed.

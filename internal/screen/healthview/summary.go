@@ -42,7 +42,7 @@ func summarize(f health.Finding) summary {
 	case len(quotations) == 0:
 		return s
 	case hasCause && further < 0, !hasCause && further < 0 && !strings.Contains(quotations[0], " says: ") && f.IsConsequence():
-		s.evidence = quotations[0]
+		s.evidence = strings.Replace(quotations[0], "the log says: ", "log: ", 1)
 	case hasCause:
 		s.unexplained, quotations = quotations[further], quotations[further:]
 	default:

@@ -236,6 +236,10 @@ func knownStories() []story {
 		{events: reinstalled, outage: "a lagging survivor", way: wayGuide, policy: retain, isAged: true},
 		{events: reinstalled, outage: "all PVCs lost", way: waySnapshot, policy: retain},
 		{events: []string{"archive", "many writes", "reinstall", "snapshot"}, outage: "an empty restart", way: waySnapshot, policy: retain},
+		{
+			events: []string{"reinstall", "archive", "few writes", "replace", "reinstall", "reinstall", "roll"},
+			outage: "a stopped survivor", way: wayYoungest, policy: corev1.PersistentVolumeReclaimDelete, isAged: true,
+		},
 		{events: reinstalled, outage: "an empty restart", way: wayGuide, policy: retain},
 	}
 }

@@ -22,7 +22,7 @@ import (
 type EndedError struct{ Task *v1alpha1.EtcdMemberTask }
 
 func (e *EndedError) Error() string {
-	return fmt.Sprintf("task/%s in namespace %s has ended: %s", e.Task.Name, e.Task.Namespace, task.PhaseLine(e.Task))
+	return fmt.Sprintf("task/%s in namespace %s has ended: %s. There is nothing to pause, resume or abort", e.Task.Name, e.Task.Namespace, e.Task.Status.Phase)
 }
 
 // SetDesired pauses, resumes or aborts a task.

@@ -85,7 +85,7 @@ func testRollout(t *testing.T, s *apiServer) {
 	obey(v1alpha1.DesiredAborted, `{phase: Aborted, reason: Aborted, message: aborted}`)
 	s.plugin(t, "rollout", "abort", arg, "-n", ns, "--timeout=30s").Contains(t, 0, arg+" ends when the disrupted member main-1 is a healthy voter again", printed("aborted"))
 	s.plugin(t, "rollout", "abort", arg, "-n", ns).Want(t, 0, printed("aborted"), lines(arg+" is already aborted"))
-	s.plugin(t, "rollout", "pause", arg, "-n", ns).Contains(t, 1, "error: "+arg+" in namespace rollout has ended: Aborted: aborted")
+	s.plugin(t, "rollout", "pause", arg, "-n", ns).Contains(t, 1, "error: "+arg+" in namespace rollout has ended: Aborted. There is nothing to")
 
 	first := name
 	name = s.ask(t, ns)
