@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -94,6 +95,9 @@ func (u *update) loss(revision int64) (string, loss) {
 	top := u.reached()
 	if revision == 0 || top.revision <= revision {
 		return ": later writes may be lost", lossPossible
+	}
+	if history.MayHaveRestoreBetween(revision, top.revision) { // The jump of a restore is not a number of writes.
+		return fmt.Sprintf(": %s had revision %d at %s, so the writes of the earlier data are lost", top.member, top.revision, clock(top.at)), lossProven
 	}
 	return fmt.Sprintf(": %s had revision %d at %s, so the writes of at least %d revisions are lost", top.member, top.revision, clock(top.at), top.revision-revision), lossProven
 }

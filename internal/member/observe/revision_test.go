@@ -39,3 +39,15 @@ func TestRevisionOfAnother(t *testing.T) {
 		}
 	}
 }
+
+// TestJumpIsNoNumberOfWrites has a restored cluster that starts again empty, or is installed again.
+func TestJumpIsNoNumberOfWrites(t *testing.T) {
+	m := running(t, 3, false)
+	m.sample(func(s *Sample) { s.Current, s.Revision = true, 2_000_000_040 })
+	for range 4 {
+		m.sample(func(s *Sample) { s.Current, s.Revision = true, 5 })
+	}
+	if got := m.restoration(); !strings.HasSuffix(got, "so the writes of the earlier data are lost") {
+		t.Errorf("got %q", got)
+	}
+}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
@@ -159,6 +160,9 @@ func (rs *Restoration) isLeftBehind(a model.Archive) bool {
 	return a.Successor != "" || a.MemberID != "" || isScaledIn || a.IsUnread()
 }
 
+// mostNamedArchives keeps the advice short. The restore lists all archives that matter.
+const mostNamedArchives = 3
+
 // findArchives returns the archives that may have newer data than the members, and a sentence that names them. Both are empty if there is no such
 // archive, or if no restore can run.
 func (rs *Restoration) findArchives() (candidates []model.Archive, sentence string) {
@@ -167,12 +171,15 @@ func (rs *Restoration) findArchives() (candidates []model.Archive, sentence stri
 		return nil, ""
 	}
 	var names []string
-	for _, a := range candidates {
+	for _, a := range candidates[:min(len(candidates), mostNamedArchives)] {
 		name := "archive " + a.Name
 		if a.Revision > 0 {
 			name += fmt.Sprintf(" (at least revision %d)", a.Revision)
 		}
 		names = append(names, name)
+	}
+	if others := len(candidates) - len(names); others > 0 {
+		names = append(names, plural.Of(others, "other archive"))
 	}
 	return candidates, "The newest data may be in " + strings.Join(names, " or ") + ". The command compares the archives with the other data first"
 }
@@ -192,7 +199,8 @@ func (rs *Restoration) Restore(verb, flags string) advice.Steps {
 	hasSurvivor := rs.HasMember(func(m model.Member) bool { return !rs.diagnoser.IsDataGone(m) })
 	isBetter := !rs.isLeftBehind(newest) && !rs.CanServe() && (newest.Recorded || !hasSurvivor)
 	switch hasNoSource := flags == "--from "+rs.SomeSnapshot(); {
-	case isOneHistory && (hasNoSource || (flags == "" && isBetter)):
+	// A cluster that serves may be a new installation, so the restore must list the histories.
+	case isOneHistory && ((hasNoSource && !rs.CanServe()) || (flags == "" && isBetter)):
 		flags = fromArchive + newest.Name
 	case hasNoSource:
 		flags = fromAuto
