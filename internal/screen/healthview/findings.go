@@ -47,7 +47,7 @@ func Findings(r health.Report, width int, color bool) string {
 	switch next := paintIf(color, screen.Bold, nextLabel(groups, lead)) + " "; {
 	case endsWithLead:
 		b.WriteString(Advice(groups[lead].Finding, AdviceLayout{First: next, Rest: "  ", Width: width, Short: true}))
-	case lead >= 0 && endsWithCommand(b.String()) && (groups[lead].Severity != health.Notice || !isImmediate(lastAdvised)):
+	case lead >= 0 && (groups[lead].Severity != health.Notice || (endsWithCommand(b.String()) && !isImmediate(lastAdvised))):
 		b.WriteString(screen.Wrap(next, "  ", "follow the advice of "+string(groups[lead].Code)+" from its beginning.", width))
 	}
 	return b.String()
