@@ -45,7 +45,7 @@ kubectl exec plain-0 -- etcdctl put greeting hello
 
 # termtosvg stops at the end of its input, which a FIFO that is also open for writing never reaches.
 mkfifo "$WORK/input"
-TERM=xterm-256color termtosvg record "$WORK/session.cast" --screen-geometry 166x32 --command 'hack/recording.sh session' <>"$WORK/input"
+TERM=xterm-256color termtosvg record "$WORK/session.cast" --screen-geometry 100x32 --command 'hack/recording.sh session' <>"$WORK/input"
 [[ -e $WORK/succeeded ]] || { echo "a command of the session failed, so the recording was not saved" >&2; exit 1; }
 
 # Play the roll four times as fast: shorten the time before each redraw of its progress, which begins by turning line wrap off.

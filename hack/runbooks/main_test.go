@@ -50,6 +50,10 @@ func TestPages(t *testing.T) {
 			t.Errorf("%s has the parts %q: want %q", name, got, headings)
 		}
 		prose := consoleBlock.ReplaceAllString(text, "")
+		// The test on the lab compares the shell blocks of such a page with the steps that doctor prints, and takes those steps.
+		if script, _ := os.ReadFile(source); strings.Contains(string(script), "\nshows-steps\n") {
+			prose = regexp.MustCompile("(?s)\n```sh\n.*?```\n").ReplaceAllString(prose, "")
+		}
 		if n := strings.Count(prose, "\n"); n > maxText {
 			t.Errorf("%s has %d lines beside its examples: want %d at most", name, n, maxText)
 		}

@@ -69,7 +69,7 @@ func Words(text string) (words []string) {
 }
 
 // lineStart matches what the continuation of a line is aligned behind: the indentation, and a list marker or a padded label.
-var lineStart = regexp.MustCompile(`^ *(?:(?:\d+\.|[-*]) |[A-Z][\w -]{0,22}:  +)?`)
+var lineStart = regexp.MustCompile(`^ *(?:(?:\d+\.|[-*]) |[A-Z][\w -]{0,22}:  +|[A-Z][a-z]{6,10}: )?`)
 
 // commandLine matches a line that has only a command, which may continue with a pipe or a comment.
 var commandLine = regexp.MustCompile(`^ +(?:kubectl |flux |` + otherStart + `)`)

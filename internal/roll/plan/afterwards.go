@@ -24,7 +24,7 @@ const (
 )
 
 // AsksForNothing reports whether advice only says that the manifest needs no change.
-func AsksForNothing(text string) bool { return text == noManifestChange }
+func AsksForNothing(text string) bool { return text == noManifestChange || text == leaveManifest }
 
 // Afterwards says what the user has to change in the manifest if a task that has not begun succeeds. The result is empty if there is no advice.
 func Afterwards(v view.View, config v1alpha1.TaskConfig, w *model.Workload) string {

@@ -15,11 +15,11 @@ var memberColumns = []struct {
 	name     string
 	explains []health.Code
 }{
-	{"PEER-TLS", []health.Code{health.PeerTLSMixed, health.PeerTLSNotAsWanted, health.PeerTLSNotAsConfigured}},
 	{"IN-USE", []health.Code{health.DatabaseNearQuota, health.AlarmRaised}},
+	{"AGE", nil},
+	{"PEER-TLS", []health.Code{health.PeerTLSMixed, health.PeerTLSNotAsWanted, health.PeerTLSNotAsConfigured}},
 	{"ID", []health.Code{health.DuplicateMemberID, health.NotInMembership, health.MembershipDiffers, health.MemberUnstarted}},
 	{"STATE", []health.Code{health.MemberNotStarted, health.MemberNotVoting, health.MemberNotJoined}},
-	{"AGE", nil},
 	{"SEEN", []health.Code{health.PublisherGone, health.LeaseExpired, health.HeartbeatInFuture, health.NodeLost}},
 	{"LAG", []health.Code{health.MemberLagging}},
 	{"QUOTA%", []health.Code{health.DatabaseNearQuota, health.AlarmRaised}},

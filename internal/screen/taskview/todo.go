@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -103,8 +104,11 @@ func adviseOnArchives(t *v1alpha1.EtcdMemberTask) string {
 	} else if isSizeKnown {
 		what += " (" + size + ")"
 	}
-	// After a restore or an unverified change, the old volumes may have the only copy of some writes.
-	if t.Status.Phase != v1alpha1.TaskSucceeded || t.Spec.Config.Restore != nil || len(listUnverified(t)) > 0 {
+	// After a restore, an unverified change or a difference, the old volumes may have the only copy of some writes.
+	hasDiffered := slices.ContainsFunc(t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool {
+		return m.Comparison != nil && slices.Contains(m.Comparison.Differing, m.Name)
+	})
+	if t.Status.Phase != v1alpha1.TaskSucceeded || t.Spec.Config.Restore != nil || len(listUnverified(t)) > 0 || hasDiffered {
 		return "Keep " + what + " until you have checked the data. To see what can be deleted, run " +
 			advice.Plugin("archive list").For(task.Key(t)).With("-o wide").Quoted()
 	}

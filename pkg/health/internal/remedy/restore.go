@@ -199,8 +199,9 @@ func (rs *Restoration) Restore(verb, flags string) advice.Steps {
 	hasSurvivor := rs.HasMember(func(m model.Member) bool { return !rs.diagnoser.IsDataGone(m) })
 	isBetter := !rs.isLeftBehind(newest) && !rs.CanServe() && (newest.Recorded || !hasSurvivor)
 	switch hasNoSource := flags == "--from "+rs.SomeSnapshot(); {
-	// A cluster that serves may be a new installation, so the restore must list the histories.
-	case isOneHistory && ((hasNoSource && !rs.CanServe()) || (flags == "" && isBetter)):
+	case hasNoSource && rs.CanServe():
+		flags = fromAuto // The cluster may be a new installation, so the restore must list the histories.
+	case isOneHistory && (hasNoSource || (flags == "" && isBetter)):
 		flags = fromArchive + newest.Name
 	case hasNoSource:
 		flags = fromAuto
