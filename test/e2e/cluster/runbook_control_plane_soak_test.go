@@ -150,7 +150,7 @@ func retryOn(t *testing.T, m *lab.Machine, script string) (out string) {
 }
 
 // stepCommand is a command below a numbered step of doctor's.
-var stepCommand = regexp.MustCompile(`(?m)^ {9}(\S.*)$`)
+var stepCommand = regexp.MustCompile(`(?m)^(?: {9}| {13})(\S.*)$`)
 
 // follow follows a page. Its script can go 'on MACHINE', 'power-off MACHINE', run a script 'until' it succeeds, and 'take-steps' that were last shown.
 func (c staticPods) follow(t *testing.T, name string) {
@@ -182,7 +182,7 @@ func checkPageShowsSteps(b *runbook) error {
 // takeSteps runs the commands of the first procedure in what doctor has printed, except kubeadm, which the lab lacks, and the question to
 // other members, whose machines the test has turned off.
 func takeSteps(b *runbook) error {
-	procedures := strings.Split(b.shown, "\n    1. ")
+	procedures := regexp.MustCompile(`\n +1\. `).Split(b.shown, -1)
 	if len(procedures) < 2 {
 		return fmt.Errorf("doctor has printed no steps:\n%s", b.shown)
 	}
