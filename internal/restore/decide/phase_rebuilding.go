@@ -35,26 +35,12 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	}
 	// Running members may have changed their data since the first survey.
 	if d := surveyData(v, afterStop); d != nil {
-		return cmp.Or(releaseOldVolumes(v, d), d)
+		return d
 	}
 	if d := precondition.AfterSecondSurvey.Check(v); d != nil {
 		return d
 	}
 	return buildData(v)
-}
-
-// releaseOldVolumes ends the trial before a second survey that was not expected. The listening worker may have mounted old volumes that only
-// one pod can use. It returns nil if next is another decision.
-func releaseOldVolumes(v *restore.View, next *decision.Decision) *decision.Decision {
-	if next.Step.Name != restore.SurveyData || v.IdleAtSurvey == "" {
-		return nil
-	}
-	for _, m := range v.Members {
-		if d := restore.DataOf(v.Data, m.Name); m.Trial.Exists && d != nil && d.State == v1alpha1.RestoreDataSound && !v.CanReuseSurvey(m.Name) {
-			return restore.Act(restore.EndTrial, "", "", "delete the pods that have tried the new volumes, so that the old volumes can be read again")
-		}
-	}
-	return nil
 }
 
 // buildData builds the sender's new data, copies the data to the other members' new volumes, and records the volumes.

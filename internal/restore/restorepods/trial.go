@@ -53,7 +53,6 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 		} else { // Do not mount the sender's new volume, which another worker may be using.
 			worker.RunOn(pod, cmp.Or(m.Maker.Node, m.Checker.Node, r.dataNode(m.Name)))
 			r.mountCertificate(pod)
-			r.keepSourceAttached(pod, m.Name)
 			err = c.createTransferPod(ctx, r, pod)
 		}
 		if err != nil {
@@ -61,19 +60,6 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 		}
 	}
 	return nil
-}
-
-// keepSourceAttached mounts a member's intact volumes in the listening worker, if the cluster is idle. A cloud would otherwise detach the
-// volumes after the survey, and attach them again during the outage.
-func (r *objects) keepSourceAttached(listener *corev1.Pod, member string) {
-	st := r.t.Status.Restore
-	if st == nil || st.IdleChecksum == "" || r.member(member).Pod.Exists {
-		return
-	}
-	isFromMember := cmp.Or(r.t.Spec.Config.Restore.Source, v1alpha1.RestoreFromSurvivor) == v1alpha1.RestoreFromSurvivor
-	if d := restore.DataOf(st.Data, member); isFromMember && d != nil && d.State == v1alpha1.RestoreDataSound {
-		r.mountOld(listener, member)
-	}
 }
 
 // deleteUnconnected deletes the workers that still try to reach a previous listening worker. They would blame the network for their failure.

@@ -56,27 +56,3 @@ func TestRequestTarget(t *testing.T) {
 		}
 	}
 }
-
-// TestSourceStaysAttached checks that the listening worker mounts only the intact volume of an idle cluster.
-func TestSourceStaysAttached(t *testing.T) {
-	for name, c := range map[string]struct {
-		change func(*v1alpha1.EtcdMemberTask)
-		want   bool
-	}{
-		"idle and intact":  {func(*v1alpha1.EtcdMemberTask) {}, true},
-		"members may run":  {func(t *v1alpha1.EtcdMemberTask) { t.Status.Restore.IdleChecksum = "" }, false},
-		"unreadable data":  {func(t *v1alpha1.EtcdMemberTask) { t.Status.Restore.Data[0].State = v1alpha1.RestoreDataUnknown }, false},
-		"an external file": {func(t *v1alpha1.EtcdMemberTask) { t.Spec.Config.Restore.Source = v1alpha1.RestoreFromFile }, false},
-	} {
-		r := &objects{set: aManifest(t, kubetest.EtcdSet), cluster: &model.Cluster{Key: model.Key{Name: "main"}}, t: &v1alpha1.EtcdMemberTask{}, agentImage: "agent"}
-		r.t.Spec.Config.Restore = &v1alpha1.Restore{}
-		r.t.Status.Restore = &v1alpha1.TaskRestore{IdleChecksum: "sum", Data: []v1alpha1.RestoreData{{Member: "main-0", State: v1alpha1.RestoreDataSound}}}
-		c.change(r.t)
-		claim := model.ClaimName(r.templates()[0].Name, "main-0")
-		r.claims = []corev1.PersistentVolumeClaim{{ObjectMeta: metav1.ObjectMeta{Name: claim}, Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}}}
-		pod := &corev1.Pod{Spec: corev1.PodSpec{Containers: make([]corev1.Container, 1)}}
-		if r.keepSourceAttached(pod, "main-0"); (len(pod.Spec.Volumes) > 0) != c.want {
-			t.Errorf("%s: the volumes are %v", name, pod.Spec.Volumes)
-		}
-	}
-}

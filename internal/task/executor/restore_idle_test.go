@@ -36,12 +36,7 @@ func TestSurveyIsReused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newIdleSim(t)
 			var readAgain []string
-			s.restore.onStoppedRead = func(m *restore.Member) {
-				readAgain = append(readAgain, m.Name)
-				if wasIdle := s.task.Status.Restore.IdleChecksum != ""; wasIdle && m.Name == "main-2" && m.Trial.Exists {
-					t.Error("the listening worker may still have mounted the volume of main-2")
-				}
-			}
+			s.restore.onStoppedRead = func(m *restore.Member) { readAgain = append(readAgain, m.Name) }
 			c.beforeSurvey(s.restore)
 			s.until("the data is being read", func() bool { return s.restore.member("main-2").Reader.Exists })
 			c.duringSurvey(s.restore)
