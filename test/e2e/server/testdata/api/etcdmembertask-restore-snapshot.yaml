@@ -28,6 +28,7 @@ status:
   - {name: main-0, message: it has no pod, error: exceeded quota}
   restore:
     snapshotOwner: 65532
+    idleChecksum: 0f1e2d3c4b5a69788796a5b4c3d2e1f0
     askedAt: "2026-12-01T10:05:00Z"
     statement: {source: the data of main-0, revision: 98765, identity: Same, voters: 3, formerVoters: 5, loss: AtLeast, lostWrites: 12}
     notes: [the cluster is known to have reached revision 98777]
@@ -41,6 +42,9 @@ status:
     setUID: 0d3b0a5c-6a57-4f9b-8f3a-3f6e6a3f9f11
     data:
     - &data
+      idFile: /data/member_id
+      otherFiles: settings.env
+      checkpoints: "2:1a2b3c4d"
       member: main-0
       state: Sound
       message: all entries are there

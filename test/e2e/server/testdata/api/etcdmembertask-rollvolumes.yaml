@@ -31,6 +31,8 @@ spec:
   allowDowntime: true
   compareFirst: true
 status:
+  warnings: ["the new volumes are smaller"]
+  afterwards: leave the manifest as it is
   observedGeneration: 1
   phase: Running
   step: WaitForVoter
@@ -69,6 +71,7 @@ status:
       releasedAt: "2026-12-01T00:00:20.000000Z"
       failure: no space left on device
     join:
+      idFile: /data/member_id
       peerURLs: ["https://main-0.main.etcd.svc:2380"]
       dataDir: data/etcd
       walDir: data/wal
@@ -81,6 +84,7 @@ status:
     finishedAt: "2026-12-01T00:01:00Z"
   restartedMembers: [main-2]
   workload:
+    partial: false
     etcdUID: e1
     oldSetUID: s1
     manifest: etcdmember-statefulset-main/task-1
