@@ -87,7 +87,7 @@ func TestResultEndsWithWhatIsLeft(t *testing.T) {
 	task.Annotations = map[string]string{v1alpha1.AnnotationAfterwards: "set the new image"}
 	task.Status.Phase, task.Status.Message, task.Status.RestartedMembers = v1alpha1.TaskSucceeded, "restored. Restart the clients", []string{"main-1"}
 	err := new(followOptions).printEnd(f, f.newResults(), task)
-	if !regexp.MustCompile(`(?s)restored\.\n  Restart the clients\n.*\nRestarted, but not by the task: main-1\..*\nAfterwards: set the new image\n$`).Match(out.Bytes()) || err != nil {
+	if !regexp.MustCompile(`(?s)restored\.\n  Restart the clients\n.*\nRestarted unexpectedly: main-1\..*\nAfterwards: set the new image\n$`).Match(out.Bytes()) || err != nil {
 		t.Errorf("got error %v and\n%s", err, &out)
 	}
 }

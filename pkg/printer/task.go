@@ -57,7 +57,7 @@ func writeOutcome(b *strings.Builder, t *v1alpha1.EtcdMemberTask, now time.Time)
 // writeRestarts names the members that restarted although the task had not stopped them.
 func writeRestarts(b *strings.Builder, t *v1alpha1.EtcdMemberTask) {
 	if names := t.Status.RestartedMembers; len(names) > 0 {
-		fmt.Fprintln(b, Sanitize(fmt.Sprintf("Restarted, but not by the task: %s. To check the cluster, run %s",
+		fmt.Fprintln(b, Sanitize(fmt.Sprintf("Restarted unexpectedly: %s. To check the cluster, run %s",
 			plural.Enumerate(names), advice.Plugin("doctor").For(task.Key(t)).With("--live").Quoted())))
 	}
 }
