@@ -47,6 +47,14 @@ const (
 	Reset = "\x1b[0m"
 )
 
+// If returns the style if colours are allowed, and the empty Style otherwise.
+func (s Style) If(color bool) Style {
+	if !color {
+		return ""
+	}
+	return s
+}
+
 // Paint returns the text in this style.
 func (s Style) Paint(text string) string {
 	if s == "" || text == "" {

@@ -18,13 +18,13 @@ func WriteFindings(w io.Writer, reports []health.Report, o StatusOptions) error 
 			b.WriteByte('\n')
 		}
 		glance := glanceOn(w, r, o)
-		b.WriteString(wrap("", "    ", glance, o.Width))
+		b.WriteString(screen.Wrap("", "    ", glance, o.Width))
 		// The first line includes the addresses only if they fit.
 		if addresses := Sanitize(strings.Join(r.External, ", ")); addresses != "" && !strings.Contains(glance, addresses) {
-			b.WriteString(wrap("  ", "    ", "externally managed at "+addresses, o.Width))
+			b.WriteString(screen.Wrap("  ", "    ", "externally managed at "+addresses, o.Width))
 		}
 		if line := comparisonLine(r); line != "" {
-			b.WriteString(wrap("  ", "    ", line, o.Width))
+			b.WriteString(screen.Wrap("  ", "    ", line, o.Width))
 		}
 		if screen.Fitted(w) != nil && !o.Wide {
 			b.WriteString(healthview.Findings(r, o.Width, o.Color))
@@ -39,9 +39,9 @@ func writeAllFindings(b *strings.Builder, r health.Report, o StatusOptions) {
 	said := map[string]bool{}
 	for _, g := range healthview.Groups(r, o.Wide) {
 		parts := g.Parts()
-		b.WriteString(wrap("  ", "    ", g.Title(o.Color)+Sanitize(parts[0]), o.Width))
+		b.WriteString(screen.Wrap("  ", "    ", g.Title(o.Color)+Sanitize(parts[0]), o.Width))
 		for _, part := range parts[1:] {
-			b.WriteString(wrap("    ", "    ", Sanitize(part), o.Width))
+			b.WriteString(screen.Wrap("    ", "    ", Sanitize(part), o.Width))
 		}
 		if o.Wide || !said[g.Advice] {
 			b.WriteString(healthview.Advice(g.Finding, healthview.PipeLayout(o.Width, !o.Wide)))

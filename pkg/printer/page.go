@@ -33,7 +33,7 @@ func WritePage(w io.Writer, page string, width int) error {
 	}
 	flush := func() {
 		if text != "" {
-			b.WriteString(wrap(first, strings.Repeat(" ", len(first)), plain(text), width))
+			b.WriteString(screen.Wrap(first, strings.Repeat(" ", len(first)), plain(text), width))
 		}
 		text = ""
 	}
@@ -48,7 +48,7 @@ func WritePage(w io.Writer, page string, width int) error {
 			b.WriteString("    " + line + "\n")
 		case strings.HasPrefix(trimmed, "|") && screen.Fitted(w) != nil:
 			flush()
-			b.WriteString(wrap("", "  ", plain(line), width))
+			b.WriteString(screen.Wrap("", "  ", plain(line), width))
 		case trimmed == "", strings.HasPrefix(trimmed, "|"):
 			flush()
 			b.WriteString(plain(line) + "\n")

@@ -11,5 +11,3 @@ func Width(w io.Writer) int {
 	width, _ := screen.Size(w)
 	return width
 }
-
-func wrap(first, rest, text string, width int) string { return screen.Wrap(first, rest, text, width) }

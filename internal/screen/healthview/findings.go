@@ -44,7 +44,7 @@ func Findings(r health.Report, width int, color bool) string {
 	case isShortened:
 		b.WriteString("Details: -o wide\n")
 	}
-	switch next := paintIf(color, screen.Bold, nextLabel(groups, lead)) + " "; {
+	switch next := screen.Bold.If(color).Paint(nextLabel(groups, lead)) + " "; {
 	case endsWithLead:
 		b.WriteString(Advice(groups[lead].Finding, AdviceLayout{First: next, Rest: "  ", Width: width, Short: true}))
 	case lead >= 0 && (groups[lead].Severity != health.Notice || (endsWithCommand(b.String()) && !isImmediate(lastAdvised))):
@@ -60,13 +60,6 @@ func nextLabel(groups []Group, lead int) string {
 		return "Next, for " + screen.Sanitize(groups[lead].Subject) + ":"
 	}
 	return "Next:"
-}
-
-func paintIf(color bool, style screen.Style, text string) string {
-	if !color {
-		return text
-	}
-	return style.Paint(text)
 }
 
 // keepsData matches advice that protects data.

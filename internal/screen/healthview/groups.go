@@ -22,7 +22,7 @@ type Group struct {
 // Title returns what precedes the message: the severity, the code and the names of the members.
 func (g Group) Title(color bool) string {
 	style := map[health.Severity]screen.Style{health.Critical: screen.Red, health.Warning: screen.Yellow}[g.Severity]
-	title := paintIf(color, style, strings.ToUpper(string(g.Severity))) + " " + string(g.Code) + ": "
+	title := style.If(color).Paint(strings.ToUpper(string(g.Severity))) + " " + string(g.Code) + ": "
 	switch {
 	case g.Subject == "":
 		return title

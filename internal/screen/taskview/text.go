@@ -32,10 +32,7 @@ type page struct {
 
 // paint sanitises a text, and gives the text a style if the output has colours.
 func (o Options) paint(style screen.Style, text string) string {
-	if text = printer.Sanitize(text); !o.Color {
-		return text
-	}
-	return style.Paint(text)
+	return style.If(o.Color).Paint(printer.Sanitize(text))
 }
 
 // line adds wrapped text. first is the prefix of the first line, and rest is the prefix of the other lines.
