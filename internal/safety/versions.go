@@ -56,5 +56,14 @@ func BadRemoval(version string) string {
 	return "after a removal, members on etcd 3.5.0 can crash at every start. Restart them only with the newest 3.5 release, which starts on the same data"
 }
 
+// ClusterMinor is like Minor, for the cluster version in a member's data. etcd records 3.0 until the leader has reached every founding member, so
+// that version is unknown.
+func ClusterMinor(version string) string {
+	if minor := Minor(version); minor != "3.0" {
+		return minor
+	}
+	return ""
+}
+
 // Minor returns the minor version, such as 3.6 for 3.6.12. It returns an empty string for an invalid version.
 func Minor(version string) string { return strings.TrimPrefix(semver.MajorMinor("v"+version), "v") }

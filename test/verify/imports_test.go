@@ -100,7 +100,7 @@ var mayImport = map[string][]string{
 	"internal/task/lock":                     {"pkg/apis"},
 	"internal/task/reconciler":               {"pkg/apis", "pkg/task", "internal/task/executor", "internal/task/lock"},
 	"internal/task/executor":                 {"internal/data/backend", "internal/util/sleep", "internal/member/compare", "internal/util/plural", "internal/estimate", "internal/task/removal", "internal/task/repair", "internal/task/lock", "internal/kube", "internal/safety", "pkg/apis", "pkg/model", "internal/roll", "pkg/task", "pkg/etcd", "pkg/source", "internal/restore", "internal/inspect/live", "internal/member/membership"},
-	"internal/data/rebuild":                  {"internal/safety/history", "internal/data/boltfile", "internal/data/backend", "internal/data/snapfile", "internal/data/raftlog", "internal/data/rescue", "internal/util/failure", "pkg/apis", "internal/data/disk", "pkg/model", "pkg/etcd", "pkg/datadir", "internal/restore", "internal/data/snapshots", "internal/data/transfer"},
+	"internal/data/rebuild":                  {"internal/safety", "internal/data/boltfile", "internal/data/backend", "internal/data/snapfile", "internal/data/raftlog", "internal/data/rescue", "internal/util/failure", "pkg/apis", "internal/data/disk", "pkg/model", "pkg/etcd", "pkg/datadir", "internal/restore", "internal/data/snapshots", "internal/data/transfer"},
 	"internal/data/snapfile":                 {"internal/data/disk", "pkg/datadir"},
 	"internal/data/boltfile":                 {},
 	"internal/data/backend":                  {"internal/data/boltfile", "pkg/etcd"},

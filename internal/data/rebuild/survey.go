@@ -17,6 +17,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
@@ -92,7 +93,7 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 	if !found.InUse { // bbolt would wait for the lock in vain
 		found.Hashes, found.Checkpoints = hashes(d.Bases[0].Contents)
 		if version, err := valueOf(databaseIn(paths.Data), "cluster", "clusterVersion"); err == nil {
-			found.Version = restore.Minor(string(version))
+			found.Version = safety.ClusterMinor(string(version))
 		}
 	}
 	found.V2Keys, found.Terms = s.V2Keys, lastTerms(s.Terms)

@@ -97,7 +97,9 @@ func (b *Base) isFlawless() bool {
 }
 
 // version returns the minor version that the members had agreed on, or an empty string if they had not agreed yet.
-func (b *Base) version() string { return safety.Minor(string(b.Buckets[bucketCluster][keyVersion])) }
+func (b *Base) version() string {
+	return safety.ClusterMinor(string(b.Buckets[bucketCluster][keyVersion]))
+}
 
 func (b *Base) corrupt(detail string) error {
 	return &datadir.CorruptError{Part: datadir.PartDatabase, Path: b.Path, Detail: detail}

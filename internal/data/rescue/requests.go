@@ -99,7 +99,7 @@ func readRequests(ctx context.Context, log *raftlog.Log) (*requests, error) {
 		} else if e.GetType() == raftpb.EntryNormal {
 			q.v2Keys = q.v2Keys || raftlog.WritesV2Key(e.GetData())
 			if path, value := raftlog.V2Write(e.GetData()); path == "/0/version" {
-				q.versions = append(q.versions, versionChange{e.GetIndex(), safety.Minor(value)})
+				q.versions = append(q.versions, versionChange{e.GetIndex(), safety.ClusterMinor(value)})
 			}
 		}
 		return nil
@@ -182,7 +182,7 @@ func (q *requests) note(index uint64, r *pb.InternalRaftRequest) {
 	q.noteLease(index, r)
 	q.noteSettings(index, r)
 	if v := r.GetClusterVersionSet(); v != nil {
-		q.versions = append(q.versions, versionChange{index, safety.Minor(v.GetVer())})
+		q.versions = append(q.versions, versionChange{index, safety.ClusterMinor(v.GetVer())})
 	}
 }
 

@@ -21,6 +21,9 @@ func checkSourceExists(v *restore.View) *decision.Decision {
 		return nil
 	}
 	next := "restore a snapshot with --from file=PATH or --from pvc/NAME"
+	if v.Request.Member != "" {
+		next = "run the command without --from, or " + next
+	}
 	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataUnknown }) {
 		next = "first make the unknown data readable, because that data may be intact. If that is not possible, " + next
 	}
@@ -29,8 +32,12 @@ func checkSourceExists(v *restore.View) *decision.Decision {
 	} else {
 		next = "To continue, " + next
 	}
+	who := "no member has data"
+	if named := v.Request.Member; named != "" {
+		who = named + " has no data"
+	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource,
-		"no member has data that can be restored%s%s. %s", statement.ListUnusableData(v), statement.MentionBackup(v), next)
+		"%s that can be restored%s%s. %s", who, statement.ListUnusableData(v), statement.MentionBackup(v), next)
 }
 
 // checkSourceOutlivesStop refuses a source whose PVC is being deleted. The PVC would disappear when the task stops the member, and the task

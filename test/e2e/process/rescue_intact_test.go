@@ -1,20 +1,25 @@
 package process
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"math/rand/v2"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
 	"syscall"
 	"testing"
+	"time"
 
 	"go.etcd.io/bbolt"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/rebuild"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -120,6 +125,35 @@ func TestRescueOlderCopy(t *testing.T) {
 	must(t, os.WriteFile(later, snapshotOf(t, c), 0o600))
 	plugin(t, "doctor", "--data-dir", aside).Contains(t, 0, "intact")
 	plugin(t, "rescue", aside, "--base", later, "--etcd", c.path, "--to", later+".new").Contains(t, 3, "restore the snapshot directly")
+}
+
+// TestRescueWithoutThirdFounder: while a founding member has never started, etcd 3.5 records the cluster version 3.0.
+func TestRescueWithoutThirdFounder(t *testing.T) {
+	t.Parallel()
+	c := newRawCluster(t, "etcd35")
+	m := c.members[0]
+	c.start(m)
+	c.start(c.members[1])
+	c.ready(m)
+	request := e2e.MustGet[*http.Request](t)(http.NewRequestWithContext(t.Context(), http.MethodGet, m.client+"/version", http.NoBody))
+	e2e.Eventually(t, time.Minute, func() error {
+		if response, err := http.DefaultClient.Do(request); err == nil {
+			defer response.Body.Close()
+			if text, _ := io.ReadAll(response.Body); bytes.Contains(text, []byte(`"etcdcluster":"3.0.0"`)) {
+				return nil
+			}
+		}
+		return e2e.ErrNotYet
+	})
+	e2e.MustGet[*clientv3.PutResponse](t)(connect(t, m, "").Put(t.Context(), "key", "value"))
+	c.stop(m, syscall.SIGTERM)
+	if found := rebuild.Survey(t.Context(), m.paths.Data); found.Revision != 2 || found.Version != "" {
+		t.Errorf("the survey finds revision %d and the version %q, want 2 and no version, because a restore would need an image of that version", found.Revision, found.Version)
+	}
+	must(t, os.Remove(filepath.Join(m.paths.Data, "member/snap/db")))
+	if said, file := followDoctor(t, c.path, m.paths.Data); len(said.Recovery.Losses) > 0 || len(stateIn(t, file)) != 1 {
+		t.Errorf("got %+v and the keys %v, want no loss and 1 key", said, stateIn(t, file))
+	}
 }
 
 // TestRescue34: etcd 3.5 applies the WAL of 3.4, as in an upgrade.
