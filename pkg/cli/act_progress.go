@@ -44,7 +44,7 @@ func (w *actionFollower) readTasks(ctx context.Context) {
 			w.tasks[name] = &followedTask{follower: taskFollower{Factory: w.Factory, wide: w.view.wide}}
 		}
 		w.tasks[name].latest = t
-		w.printWarnings(t.Status.Warnings)
+		w.printWarnings(taskview.Warnings(t))
 	}
 }
 

@@ -166,7 +166,7 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 		}
 		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpTimeout, w.watch.adviseCheck("runs and watches namespace "+t.Namespace), instead)
 	}
-	for _, text := range w.warnings.add(t.Status.Warnings) {
+	for _, text := range w.warnings.add(taskview.Warnings(t)) {
 		w.printf("warning: %s", text)
 	}
 	if !w.redraw || w.wide {

@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"github.com/spf13/cobra"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 )
 
 type rolloutStatusOptions struct {
@@ -80,7 +82,7 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 			}
 		}
 	}
-	for _, warning := range o.warnings.add(t.Status.Warnings) {
+	for _, warning := range o.warnings.add(taskview.Warnings(t)) {
 		o.printMessage(o.ErrOut, "warning: "+warning)
 	}
 	if t.Status.Phase.Finished() {

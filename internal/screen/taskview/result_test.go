@@ -7,8 +7,11 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
@@ -19,6 +22,17 @@ func TestGoodRollEndsInTenRows(t *testing.T) {
 	}
 	if rows > 10 || !strings.HasSuffix(ending, " --older-than 0\n") {
 		t.Errorf("the ending has %d rows, want at most 10 and the command that frees the old volumes:\n%s", rows, ending)
+	}
+}
+
+func TestSkippedCheckIsWarnedOfOnce(t *testing.T) {
+	roll := lastFrame(t, "roll").Task
+	roll.Status.Warnings = nil
+	for i := range 2 {
+		roll.Status.Steps[i].Message += safety.Unchecked(&model.NextPod{Unchecked: []string{"Secret extra"}})
+	}
+	if got := taskview.Warnings(roll); len(got) != 1 || got[0] != "not checked for the replacement pod: Secret extra" {
+		t.Errorf("got the warnings %q, want one about the Secret", got)
 	}
 }
 
