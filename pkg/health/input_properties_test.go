@@ -128,7 +128,7 @@ func changedByPrefix(t *testing.T, in input) (bool, string) {
 		return false, ""
 	}
 	want := answer(writeFile(t, dir, filepath.Base(in.name), text))
-	prefixes := []string{"    ", "\t", "> ", "[2027-01-03T10:00:01.196Z] ", "\x1b[0m"}
+	prefixes := []string{"    ", "\t", "> ", "[2027-01-03T10:00:01.196Z] ", "\x1b[0m", "[10:00:01] ", "check\tRun doctor\t2027-01-03T10:00:01.1960469Z "}
 	prefix := prefixes[len(text)%len(prefixes)] // One prefix for each input keeps the test quick.
 	prefixed := regexp.MustCompile(`(?m)^`).ReplaceAllString(strings.TrimSuffix(text, "\n"), prefix) + "\n"
 	if got := answer(writeFile(t, dir, filepath.Base(in.name), prefixed)); got != want {

@@ -24,7 +24,10 @@ func worseThan(less, more health.Report) string {
 		return "" // the cure depends on what has been settled
 	}
 	for _, effect := range []advice.Effect{advice.ChangesPods, advice.DiscardsData, advice.StartsCluster} {
-		has := func(f health.Finding) bool { return f.Steps != nil && f.Steps.Has(effect) }
+		// A log without errors is the evidence for a hung member, whose cure is a restart.
+		has := func(f health.Finding) bool {
+			return f.Steps != nil && f.Steps.Has(effect) && !strings.HasPrefix(f.Advice, "etcd probably hangs")
+		}
 		if i := slices.IndexFunc(more.Findings, has); i >= 0 && !slices.ContainsFunc(less.Findings, has) {
 			return fmt.Sprintf("%s has a new destructive step: %s\nbefore: %s", more.Findings[i].Code, more.Findings[i].Advice, less.Message)
 		}

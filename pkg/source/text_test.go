@@ -93,6 +93,24 @@ func TestSavedAgain(t *testing.T) {
 	}
 }
 
+func TestDumpAmongPromptsAndLabels(t *testing.T) {
+	want, _ := parse(t, strings.Join(dumped, "---\n"))
+	texts := map[string]string{}
+	for _, prompt := range []string{"$ cat objects.yaml", "➜  ~ kubectl get sts", "$ sudo k3s kubectl get sts", "[root@bastion ~]# ", "ops@laptop:~$ cat a", `PS C:\Users\ops> cat a`} {
+		texts[prompt] = prompt + "\n" + strings.Join(dumped, prompt+"\n") + prompt + "\n"
+	}
+	for _, label := range []string{"[08:11:09] ", "etcd-1  | ", "web | ", "[pod/job-x/main] ", "2026-12-14T08:11:02.1Z stdout F ", "Dec 14 08:11:02 box bash[77]: "} {
+		for line := range strings.Lines(strings.Join(dumped, "---\n")) {
+			texts[label] += label + line
+		}
+	}
+	for name, text := range texts {
+		if got, err := parse(t, text); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("with %q: got %+v, %v, want the objects", name, got, err)
+		}
+	}
+}
+
 // TestCodePage: what another encoding has in place of letters is lost, and that is said.
 func TestCodePage(t *testing.T) {
 	s, err := parse(t, strings.Replace(dumped[0], "ns\n", "ns # gr\xf6\xdfer\n", 1))
@@ -128,7 +146,6 @@ func TestNoDump(t *testing.T) {
 		{"etcdctl's table", "+----------+------+\n| ENDPOINT |  ID  |\n+----------+------+\n", "has an etcdctl table without a complete row"},
 		{"a description", "Name:         etcd-0\nNamespace:    ns\nLabels:       app=etcd\n", "has the text that 'kubectl describe' prints"},
 		{"an error", "error: the server doesn't have a resource type \"etcds\"\n", "has a message of kubectl"},
-		{"a command among the objects", dumped[0] + "$ kubectl get sts -o yaml\n" + dumped[0], "is a command; remove it"},
 		{"only a denial", "Error from server (Forbidden): nodes is forbidden\n", "has a message of kubectl"},
 		{"tabs", dumped[0] + "---\n" + strings.ReplaceAll(dumped[2], "  ", "\t"), "line 12 begins with a tab"},
 		{"text above the fence", "This is my cluster:\n```yaml\n" + dumped[0] + "```\n", "is not a Kubernetes object"},

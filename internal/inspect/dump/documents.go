@@ -49,17 +49,20 @@ func (s *scanner) skipLine() {
 	}
 }
 
-// isSeparator reports whether a line separates documents. Separators are YAML document markers, Markdown fences, and the text that kubectl and
-// Helm print around objects.
+// isSeparator reports whether a line separates documents. Separators are YAML document markers, Markdown fences, a shell's prompts, and the text
+// that kubectl and Helm print around objects.
 func isSeparator(line []byte) bool {
 	switch line[0] {
 	case '-', '.':
 		return (hasPrefix(line, "---") || hasPrefix(line, "...")) && (len(line) == 3 || bytes.IndexByte([]byte(" \t\n"), line[3]) >= 0)
+	case ' ', '\t', '#', '{', '"':
+		return false
 	case '`', '~', '=', 'C', 'N':
 		fence := hasPrefix(line, "```") || hasPrefix(line, "~~~")
-		return fence || hasPrefix(line, logBegins) || hasPrefix(line, "Cluster info dumped to ") || string(line) == helmNotes
+		isOfTool := hasPrefix(line, logBegins) || hasPrefix(line, "Cluster info dumped to ") || string(line) == helmNotes
+		return fence || isOfTool || isPrompt(line)
 	default:
-		return hasPrefix(line, kubectlFailure)
+		return hasPrefix(line, kubectlFailure) || isPrompt(line)
 	}
 }
 
@@ -84,7 +87,7 @@ func (r *reader) nextDocument(f file, s *scanner) bool {
 		case hasPrefix(line, kubectlFailure):
 			s.failures = append(s.failures, string(text))
 			s.skipLine()
-		case len(text) == 0, text[0] == '#', line[0] == '%', s.begins && command.Match(text): // for example %YAML 1.2
+		case len(text) == 0, text[0] == '#', line[0] == '%': // for example %YAML 1.2
 			s.skipLine()
 		case !s.begins || !isSeparator(line):
 			return true

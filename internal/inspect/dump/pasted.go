@@ -29,11 +29,15 @@ var (
 )
 
 const (
-	// prompt matches a shell's line with a command of kubectl. A prompt can have the form user@host:directory$.
-	prompt = `([^\n:{]*|\S+@\S+:\S*)[$#>] *(kubectl|oc|k) [^\n]*`
+	// prompt matches a shell's line, with or without a command. Before a command of kubectl, the prompt can have nearly any form.
+	prompt = `(?:(?:[^\n:{]*|\S+@\S+:\S*)[$#>] *(?:kubectl|oc|k) [^\n]*|` +
+		`(?:(?:\[[^\]\n]*\]|(?:\(\S+\) )?\S+@[\w.-]+(?:[: ]\S* ?)?|PS [A-Z]:[^>\n]*)[$#>%]|[\w.~/-]* ?\$|[➜❯])(?: [^\n]*)?)`
 	// kubectlFailure begins the line that kubectl prints beside the objects if one kind cannot be listed.
 	kubectlFailure = "Error from server "
 )
+
+// isPrompt reports whether a line is a shell's prompt. The first test spares the lines of a large dump the regular expression.
+func isPrompt(line []byte) bool { return bytes.ContainsAny(line, "$#>%➜❯") && command.Match(line) }
 
 // explain returns a specific error if a document contains text that is commonly mistaken for a dump. Otherwise the result is nil.
 func explain(from string, text []byte, firstLine int) *fault {
@@ -42,12 +46,8 @@ func explain(from string, text []byte, firstLine int) *fault {
 			return faultOf(from, "has %s, and no objects: save them with '%s', and those of etcd-druid with '%s'", p.is, saveAll(dumpKinds), saveAll("etcds"))
 		}
 	}
-	line := func(at []int) int { return firstLine + bytes.Count(text[:at[0]], []byte("\n")) }
-	if at := command.FindIndex(text); at != nil {
-		return faultOf(from, "is neither YAML nor JSON: line %d is a command; remove it", line(at))
-	}
 	if at := tabbed.FindIndex(text); at != nil {
-		return faultOf(from, "is neither YAML nor JSON: line %d begins with a tab, and YAML allows only spaces there; save the objects again", line(at))
+		return faultOf(from, "is neither YAML nor JSON: line %d begins with a tab, and YAML allows only spaces there; save the objects again", firstLine+bytes.Count(text[:at[0]], []byte("\n")))
 	}
 	return nil
 }

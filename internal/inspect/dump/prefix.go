@@ -12,8 +12,10 @@ import (
 // the kind of the text is detected.
 
 var (
-	// stamp matches the time that a CI system adds.
-	stamp  = regexp.MustCompile(`^\[?\d{4}-\d\d-\d\dT[\d:.]+Z\]?( |$)`)
+	// stamp matches the time or the label that a CI system, a container runtime, 'docker compose' or 'kubectl logs --prefix' adds, or the journal
+	// for a shell script. The log of a GitHub job has the job and the step before the time.
+	stamp = regexp.MustCompile(`^(?:(?:[^\t]+\t[^\t]+\t)?\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)(?: std(?:out|err) F)?|` +
+		`\[[\w ./:+,-]*[\d/][\w ./:+,-]*\]|[\w.-]+ +\||(?:\w{3} +\d+ [\d:]{8}|\S+T\S+) \S+ (?:ba)?sh\[\d+\]:)(?: |$)`)
 	colour = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 )
 
@@ -40,9 +42,9 @@ func withoutLayer(text *bufio.Reader) *bufio.Reader {
 }
 
 func findPrefix(head []byte) prefix {
-	p := prefix{isColoured: colour.Match(head), isStamped: true}
+	p := prefix{isColoured: colour.Match(head), isStamped: len(head) > 0}
 	for line := range bytes.Lines(prefix{isColoured: p.isColoured}.removeFromAll(head)) {
-		p.isStamped = p.isStamped && (stamp.Match(bytes.TrimSuffix(line, []byte("\n"))) || len(bytes.TrimSpace(line)) == 0)
+		p.isStamped = p.isStamped && (stamp.Match(bytes.TrimSuffix(line, []byte("\n"))) || len(bytes.TrimSpace(line)) == 0 || isPrompt(line))
 	}
 	isFirst := true
 	for line := range bytes.Lines(p.removeFromAll(head)) {
@@ -57,16 +59,16 @@ func findPrefix(head []byte) prefix {
 			p.indent = p.indent[:len(p.indent)-1]
 		}
 	}
-	// 'kubectl logs --timestamps' and the journal begin each line with a time too. The parser of logs needs those times.
+	// The parser of logs needs the times and the writers that it knows, such as those of the journal and of 'kubectl logs'.
 	if p.isStamped && len(p.indent) == 0 && !hasOwnFormat(head, p.removeFromAll(head)) {
 		p.isStamped = false
 	}
 	return p
 }
 
-// hasOwnFormat reports whether the times before the lines of a text are not those of a log. rest is the text without the times.
+// hasOwnFormat reports whether the stamps before the lines of a text are not those of a log. rest is the text without the stamps.
 func hasOwnFormat(text, rest []byte) bool {
-	return bytes.HasPrefix(text, []byte("[")) || objectsBegin.Match(rest) || logs.IsCarried(string(rest)) || isOnlyEtcdctl(rest)
+	return !logs.IsWrapped(string(text)) || objectsBegin.Match(rest) || logs.IsCarried(string(rest)) || isOnlyEtcdctl(rest)
 }
 
 func (p prefix) removeFromAll(text []byte) (rest []byte) {

@@ -35,13 +35,17 @@ func assignLogs(c *model.Cluster, all []Log, choose func(writer) (member int, is
 	note := func(l Log, text string) {
 		c.Problems = append(c.Problems, model.Problem{Subject: l.File, Err: errors.New(text)})
 	}
+	var writers []writer
 	for _, l := range slices.SortedStableFunc(slices.Values(all), func(x, y Log) int { return x.End().Compare(y.End()) }) {
-		o := logs.OriginOf(l.Text)
+		writers = append(writers, writer{l, logs.OriginOf(l.Text)})
+	}
+	for _, w := range skipOtherClusters(c, writers) {
+		l, o := w.Log, w.Origin
 		if !o.IsEtcd {
 			note(l, "skipped: no line was written by etcd"+logs.WorstLine(l.Entries))
 			continue
 		}
-		i, isAssumed := choose(writer{l, o})
+		i, isAssumed := choose(w)
 		if i < 0 {
 			note(l, "skipped: the log does not match any member in the member list. Rename the file to MEMBER.log"+logs.WorstLine(l.Entries))
 			continue
@@ -53,7 +57,7 @@ func assignLogs(c *model.Cluster, all []Log, choose func(writer) (member int, is
 			c.Distribution = d.Name
 		}
 		entries[i], last = append(entries[i], logs.WithCutCrash(l.Text, l.Entries)...), o
-		addLogFacts(&c.Members[i], o, entries[i])
+		addLogFacts(&c.Members[i], o, entries[i], distribution.Of(c))
 	}
 	return last
 }
@@ -130,7 +134,7 @@ func (b *builder) logs(all []Log) {
 }
 
 // addLogFacts adds the facts from a member's log. The member's own response takes precedence.
-func addLogFacts(m *model.Member, o logs.Origin, entries []model.LogEntry) {
+func addLogFacts(m *model.Member, o logs.Origin, entries []model.LogEntry, d *distribution.Distribution) {
 	etcd := model.Container{Name: "etcd", State: "Running"}
 	state, since := logs.End(entries)
 	answers := m.Live.Known() && m.Live.Value.Err == ""
@@ -149,11 +153,12 @@ func addLogFacts(m *model.Member, o logs.Origin, entries []model.LogEntry) {
 		etcd.Ready = state == logs.Working
 		earlier, entries = entries, slices.DeleteFunc(slices.Clone(entries), isFatal)
 	}
-	node := "NODE"
+	name := o.Name
 	if m.ID.Known() && m.Name != m.ID.Value && !strings.Contains(m.Name, ":") {
-		node = m.Name // Distributions name a member after its node.
+		name = cmp.Or(name, m.Name)
 	}
-	pod := model.Pod{Etcd: etcd, Node: cmp.Or(o.Machine, o.Name, m.PodState.Value.Node, node), NoAgent: true, Host: cmp.Or(o.Host, m.PodState.Value.Host), Peers: strings.Join(o.Founders, " ")}
+	node := cmp.Or(o.Machine, d.NodeOf(name), m.PodState.Value.Node, distribution.UnknownNode)
+	pod := model.Pod{Etcd: etcd, Node: node, NoAgent: true, Host: cmp.Or(o.Host, m.PodState.Value.Host), Peers: strings.Join(o.Founders, " ")}
 	m.PodState, m.Logs = model.Known(pod, model.SourceLog, time.Time{}), []model.Log{{Container: etcd.Name, Entries: entries}}
 	if crashes := slices.DeleteFunc(slices.Clone(earlier), func(e model.LogEntry) bool { return !isFatal(e) }); len(crashes) > 0 {
 		m.Logs = append(m.Logs, model.Log{Container: etcd.Name, Previous: true, Entries: crashes})

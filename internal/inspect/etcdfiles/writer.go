@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"net"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -117,12 +117,9 @@ func (w writer) hasSameAddress(m identity) bool {
 	return hasClientURL || isAdvertised(w.PeerURLs) || slices.Contains(m.hosts, w.Address)
 }
 
-// generatedSuffix is what k3s and RKE2 append to a node's name to name its member.
-var generatedSuffix = regexp.MustCompile(`-[0-9a-f]{8}$`)
-
 // isNamedAfter reports whether the file or the machine has the member's name.
 func (w writer) isNamedAfter(m identity) bool {
-	return slices.ContainsFunc([]string{m.name, generatedSuffix.ReplaceAllString(m.name, "")}, func(name string) bool {
+	return slices.ContainsFunc([]string{m.name, distribution.K3s.NodeOf(m.name)}, func(name string) bool {
 		before, endsWithName := strings.CutSuffix(w.baseName(), name)
 		return name == w.Machine || (endsWithName && (before == "" || strings.ContainsAny(before[len(before)-1:], "-_.@ ")))
 	})

@@ -112,6 +112,16 @@ func IsLogged(line string) bool {
 	return logged || unwrap(line).line != line
 }
 
+// IsWrapped reports whether a line of a text has a prefix that the parser knows.
+func IsWrapped(text string) bool {
+	for line := range strings.Lines(text) {
+		if c := unwrap(line); c.machine+c.writer != "" || envelope().FindString(line) != "" {
+			return true
+		}
+	}
+	return false
+}
+
 // IsCarried reports whether a text has lines of journalctl or 'docker compose logs', or begins like the output of talosctl.
 func IsCarried(text string) bool {
 	for i, line := range strings.Split(text, "\n") {

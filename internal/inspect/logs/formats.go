@@ -17,6 +17,10 @@ type parser struct {
 	entries []model.LogEntry
 	// skipping is true inside a usage text or a stack trace, until the next line in a logger's format.
 	skipping bool
+	// borrowed has the indexes of the entries whose time comes from the prefix of their line. isSkewed is true if the prefixes contradict the
+	// times that the logger wrote.
+	borrowed []int
+	isSkewed bool
 }
 
 var (
@@ -64,11 +68,26 @@ func (p *parser) add(line string) {
 	default:
 		e = model.LogEntry{Text: line}
 	}
-	if e.Time.IsZero() {
-		e.Time = c.at
+	if strings.TrimSpace(e.Text) == "" {
+		return
 	}
-	if strings.TrimSpace(e.Text) != "" {
-		p.entries = append(p.entries, e)
+	if e.Time.IsZero() {
+		e.Time, p.borrowed = c.at, append(p.borrowed, len(p.entries))
+	} else if !c.at.IsZero() && e.Time.Year() > 0 && c.at.Sub(e.Time) > maxDelay {
+		p.isSkewed = true
+	}
+	p.entries = append(p.entries, e)
+}
+
+// maxDelay is the longest time that a line takes from the logger to the journal or the container runtime.
+const maxDelay = time.Minute
+
+// forgetSkewedTimes removes the times of a CI job that has printed an older log. Otherwise the lines with their own time would seem outdated.
+func (p *parser) forgetSkewedTimes() {
+	for _, i := range p.borrowed {
+		if p.isSkewed {
+			p.entries[i].Time = time.Time{}
+		}
 	}
 }
 

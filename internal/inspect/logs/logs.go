@@ -30,6 +30,7 @@ func ParseAfter(earlier []string, log string) []model.LogEntry {
 	for _, line := range slices.Concat(earlier, tail(log)) {
 		p.add(line)
 	}
+	p.forgetSkewedTimes()
 	markStops(p.entries)
 	var kept []model.LogEntry
 	at, count := map[string]int{}, map[model.LogLevel]int{}

@@ -74,7 +74,7 @@ type Origin struct {
 	// IsEtcd is true if the log contains lines from etcd, or lines in one of etcd's formats.
 	IsEtcd bool
 	model.Host
-	ID, Version string
+	ID, ClusterID, Version string
 	// Machine and Program come from the journal. Program is etcd, or one of the distributions k3s, rke2 and k0s.
 	Machine, Program string
 	// Address is the member's own end of a connection, or the node that talosctl has read the log from.
@@ -95,6 +95,7 @@ var (
 	ownName  = pattern(`"(?:starting an|closing|closed) etcd server".*?"name":"([\w.-]+)|"--name=([\w.-]+)|(?:embed|etcdserver|etcd\[\d+\]): name = ([\w.-]+)|` +
 		`attributes":"\{Name:([\w.-]+)|\], expect: ([\w.-]+)=`)
 	ownID    = pattern(`"local-member-id":"([0-9a-f]+)|\b([0-9a-f]{12,16}) is starting a new election`)
+	cluster  = pattern(`"cluster-id":"([0-9a-f]{2,})|starting member [0-9a-f]+ in cluster ([0-9a-f]+)`)
 	version  = pattern(`(?:"etcd-version":"|etcd Version: )(\d[\w.-]*)`)
 	dataDir  = pattern(`(?:"data-dir":"|"--data-dir=|: data dir = )(/[\w./-]+)`)
 	walDir   = pattern(`(?:"wal-dir":"|"--wal-dir=)(/[\w./-]+)`)
@@ -153,7 +154,7 @@ func OriginOf(log string) Origin {
 		return value
 	}
 	o := Origin{IsEtcd: true, ID: last(ownID), Version: last(version), Machine: group(hostName, writer.machine), Program: writer.program}
-	o.Address = last(ownAddress)
+	o.Address, o.ClusterID = last(ownAddress), last(cluster)
 	o.Host = model.Host{Name: last(ownName), DataDir: last(dataDir), WALDir: last(walDir), PeerURLs: last(peerURLs), ClientURLs: last(clients)}
 	for entry := range strings.SplitSeq(last(founders), ",") {
 		if name, url, ok := strings.Cut(entry, "="); ok && !slices.Contains(o.Founders, name) {

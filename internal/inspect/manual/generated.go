@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
@@ -28,13 +29,13 @@ func (c Cluster) untestedNote() advice.Steps {
 }
 
 func deleteNode(m Member) advice.Command {
-	return advice.Kubectl("delete node", cmp.Or(m.Node, "NODE"))
+	return advice.Kubectl("delete node", cmp.Or(m.Node, distribution.UnknownNode))
 }
 
 // drain returns the command that must precede the deletion of a node. Otherwise containers that still run on the node would be started a
 // second time elsewhere.
 func drain(m Member) advice.Command {
-	return advice.Kubectl("drain", cmp.Or(m.Node, "NODE")).With("--ignore-daemonsets --delete-emptydir-data --timeout=5m")
+	return advice.Kubectl("drain", cmp.Or(m.Node, distribution.UnknownNode)).With("--ignore-daemonsets --delete-emptydir-data --timeout=5m")
 }
 
 // rancher implements the repairs for k3s and RKE2. port is the port through which other servers join.
@@ -67,17 +68,23 @@ func (r rancher) joinSettings(to Member) string {
 		"' and the cluster's token, and no cluster-init. Otherwise the server starts an empty cluster"
 }
 
-func (r rancher) database() string { return path.Dir(r.Distribution.DataDir) }
+// database returns the folder that contains etcd's data directory. --data-dir of the server changes only the start of that path.
+func (r rancher) database(m Member) string {
+	if dir := path.Dir(m.DataDir); strings.HasSuffix(dir, "/server/db") {
+		return advice.Quote(dir)
+	}
+	return path.Dir(r.Distribution.DataDir)
+}
 
-func (r rancher) moveAside() string {
-	return "mv " + r.database() + " " + r.database() + ".old" + uniqueSuffix
+func (r rancher) moveAside(m Member) string {
+	return "mv " + r.database(m) + " " + r.database(m) + ".old" + uniqueSuffix
 }
 
 func (r rancher) rejoin(m Member) advice.Steps {
 	// A server whose etcd is down has no kubelet, so the node cannot be drained.
 	return advice.Steps{
 		r.stopAll(m), r.deleteNode(m), shell(m.on() + r.joinSettings(r.servingPeer(m)) + "."),
-		shell("Move the member's data aside:", r.moveAside()), r.start(),
+		shell("Move the member's data aside:", r.moveAside(m)), r.start(),
 	}
 }
 
@@ -90,28 +97,32 @@ func (r rancher) force(m Member) advice.Steps {
 }
 
 func (r rancher) restore(m Member) advice.Steps {
-	rescue := r.rescue(r.database()+"/etcd", "")
+	rescue := r.rescue(r.database(m)+"/etcd", "")
 	if r.program == "k3s" && rescue != nil {
 		rescue[0].Text = "k3s does not include an etcd binary. Download the release that the k3s log shows as etcd-version. " + rescue[0].Text
 	}
 	// The path must be absolute, because the server changes the working directory. If S3 is configured, the server would look for the file
 	// there.
-	return r.reset(m, r.withOthers(fence), rescue, "restore the snapshot (the server's own snapshots are in "+r.database()+"/snapshots)",
+	return r.reset(m, r.withOthers(fence), rescue, "restore the snapshot (the server's own snapshots are in "+r.database(m)+"/snapshots)",
 		` --cluster-reset-restore-path="$(realpath SNAPSHOT)" --etcd-s3=false`)
 }
 
 func (r rancher) reset(m Member, first, stopped advice.Steps, what, flags string) advice.Steps {
-	return slices.Concat(first, advice.Steps{r.stop(m), shell("Keep a copy of the member's data:", copyOf(r.database()))}, stopped, advice.Steps{
+	return slices.Concat(first, advice.Steps{r.stop(m), shell("Keep a copy of the member's data:", copyOf(r.database(m)))}, stopped, advice.Steps{
 		shell("Remove 'server' from "+r.config()+", and "+what+". Add any other flags that the service has:", r.program+" server --cluster-reset"+flags),
 		r.start(),
-	}, r.withOthers(shell("On each of the other servers, one at a time, "+r.joinSettings(m)+". Then:", r.moveAside(), "systemctl start "+r.service)))
+	}, r.withOthers(shell("On each of the other servers, one at a time, "+r.joinSettings(m)+". Then:", r.moveAside(m), "systemctl start "+r.service)))
 }
 
 type k0s struct{ Cluster }
 
 func (k k0s) stop(m Member) advice.Step {
-	return shell(m.on()+"stop k0s, and keep a copy of etcd's data and the certificates:",
-		"k0s stop", "tar -C /var/lib/k0s -cf /var/lib/k0s-copy"+uniqueSuffix+".tar etcd pki")
+	root, flag := path.Dir(k.Distribution.DataDir), ""
+	if dir := path.Dir(m.DataDir); m.DataDir != "" && dir != root {
+		root, flag = advice.Quote(dir), ". k0s does not use /var/lib/k0s here, so add the service's --data-dir to the later k0s commands, except start and stop"
+	}
+	return shell(m.on()+"stop k0s, and keep a copy of etcd's data and the certificates"+flag+":",
+		"k0s stop", "tar -C "+root+" -cf /var/lib/k0s-copy"+uniqueSuffix+".tar etcd pki")
 }
 
 func (k k0s) leave(m Member) advice.Step {
@@ -121,7 +132,7 @@ func (k k0s) leave(m Member) advice.Step {
 func (k k0s) join() advice.Steps {
 	return advice.Steps{
 		shell("On a controller that serves, create a token:", "k0s token create --role=controller --expiry=1h > /root/k0s-token"),
-		shell("Copy the token to the machine that joins. A former controller first needs 'k0s reset', which deletes /var/lib/k0s, and a reboot. "+
+		shell("Copy the token to the machine that joins. A former controller first needs 'k0s reset', which deletes k0s's data directory, and a reboot. "+
 			"Add the flags of the other controllers to the install command:",
 			"k0s install controller --token-file /root/k0s-token", "k0s start"),
 	}
@@ -129,7 +140,7 @@ func (k k0s) join() advice.Steps {
 
 func (k k0s) forget(m Member) advice.Step {
 	return Do("Delete the controller's ControlNode and, if the controller is also a worker, its node:", deleteNode(m).With("--ignore-not-found"),
-		advice.Kubectl("delete controlnode.autopilot.k0sproject.io", cmp.Or(m.Node, "NODE")).With("--ignore-not-found"))
+		advice.Kubectl("delete controlnode.autopilot.k0sproject.io", cmp.Or(m.Node, distribution.UnknownNode)).With("--ignore-not-found"))
 }
 
 func (k k0s) rejoin(m Member) advice.Steps {
@@ -152,7 +163,7 @@ func (k k0s) force(m Member) advice.Steps {
 
 func (k k0s) restore(m Member) advice.Steps {
 	return slices.Concat(k.withOthers(fence), advice.Steps{k.stop(m)}, k.rescueInto(k.dataDir(m), "etcd-snapshot.db in a copy of the archive"), advice.Steps{
-		shell("Continue only if SNAPSHOT is an archive from 'k0s backup' and is stored outside of /var/lib/k0s. Delete that directory, and restore:", "k0s reset", "k0s restore SNAPSHOT"),
+		shell("Continue only if SNAPSHOT is an archive from 'k0s backup' and is stored outside of k0s's data directory. Delete that directory, and restore:", "k0s reset", "k0s restore SNAPSHOT"),
 		shell("Install the controller with the same flags as before, but without a token. For a single controller, this is the last step:", "k0s install controller", "k0s start"),
 	}, k.join())
 }
@@ -212,7 +223,7 @@ func (o openShift) patch(text, patch string) advice.Step {
 }
 
 func (o openShift) replace(m Member, stop, create advice.Step) advice.Steps {
-	helper, node := o.servingPeer(m), valueOrPlaceholder(m.Node, "NODE")
+	helper, node := o.servingPeer(m), valueOrPlaceholder(m.Node, distribution.UnknownNode)
 	ctl := o.etcdctl(helper)
 	return advice.Steps{
 		shell("Compare these steps with 'Replacing an unhealthy etcd member' in your release's manual. "+helper.on()+"take a backup:", openShiftBackup),

@@ -1,6 +1,7 @@
 package distribution
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -35,4 +36,18 @@ func ByPath(text string) *Distribution {
 // ByProgram returns the distribution whose program has this name, or nil if there is none.
 func ByProgram(name string) *Distribution {
 	return map[string]*Distribution{"k3s": K3s, "rke2": RKE2, "k0s": K0s}[name]
+}
+
+// generatedSuffix is what k3s and RKE2 append to a node's name to name its member.
+var generatedSuffix = regexp.MustCompile(`-[0-9a-f]{8}$`)
+
+// NodeOf returns the node that a member is named after. Without a distribution, a member can have any name, and the result is empty.
+func (d *Distribution) NodeOf(member string) string {
+	switch d {
+	case nil:
+		return ""
+	case K3s, RKE2:
+		return generatedSuffix.ReplaceAllString(member, "")
+	}
+	return member
 }

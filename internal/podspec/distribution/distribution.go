@@ -7,6 +7,9 @@ import "github.com/etcdmember/kubectl-etcdmember/internal/advice"
 // LocalEndpoint is where a control-plane node reaches its own member.
 const LocalEndpoint = "https://127.0.0.1:2379"
 
+// UnknownNode is the placeholder for the name of a node.
+const UnknownNode = "NODE"
+
 // Distribution has the defaults of one distribution.
 type Distribution struct {
 	Name string

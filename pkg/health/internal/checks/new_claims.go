@@ -28,7 +28,7 @@ func (ck *Checker) checkNewClaims() {
 	}
 	var young, old []string
 	var created []time.Time
-	oldServes := false
+	oldServes, youngServes := false, false
 	restored := map[string][]string{} // The keys are the names of tasks.
 	for _, m := range ck.State.Members() {
 		c, known := m.Claim.Get()
@@ -43,6 +43,7 @@ func (ck *Checker) checkNewClaims() {
 		}
 		if ck.IsClaimYoung(c) {
 			young, created = append(young, m.Name), append(created, ck.DataSince(c))
+			youngServes = youngServes || m.IsReady()
 			continue
 		}
 		old, oldServes = append(old, m.Name), oldServes || m.IsReady()
@@ -65,7 +66,7 @@ func (ck *Checker) checkNewClaims() {
 	message := fmt.Sprintf("%s created %s ago, but the cluster was created %s ago", describeClaims(young, "was", "were"), phrase.Age(ck.Now, last), phrase.Age(ck.Now, began))
 	b, backups := ck.Cluster.Backups.Get()
 	wanted := ck.Cluster.Wanted.Or(0)
-	// The first four cases apply if some member may have kept the data. In the others, every PVC is new, and only a backup can help.
+	// The first five cases apply if some member may have kept the data. In the others, every PVC is new, and only a backup can help.
 	switch copied := ck.WereReplacedOneByOne(created); {
 	case !copied && len(old) > 0 && !oldServes && len(young) >= model.Quorum(wanted):
 		// Members that start together without data can form a new cluster.
@@ -75,6 +76,10 @@ func (ck *Checker) checkNewClaims() {
 		ck.found.Last().Rank = finding.RankUnexplained
 	case oldServes && ck.wereAddedByDruid(young, old[0]):
 		ck.reportCopiedData(young, message)
+	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted) && !youngServes:
+		kept := strings.Join(old, ", ")
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". Only "+kept+" can have kept the data", advice.Do("keep the PVC and the volume of "+kept+", which may hold the only copy"))
+		ck.found.SetBrief("only " + kept + " has data that is older than " + phrase.Age(ck.Now, last))
 	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted):
 		// An older member serves. However, a write needs only a quorum, so the latest writes may have been only on the lost volumes.
 		kept := strings.Join(old, ", ")

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 )
 
 // A finding can be true and still mislead. For example, a cluster that has never formed has no backup, but the backup is not what the user
@@ -49,6 +50,11 @@ func (rv *reviser) dropIfNeverFormed() {
 	rv.findings = slices.DeleteFunc(rv.findings, func(f finding.Finding) bool {
 		return f.Code == finding.ProbeFailsOnAlarm && f.Severity == finding.Notice
 	})
+	for i, f := range rv.findings {
+		if f.IsMemberFailure() && f.Steps.Has(advice.StartsCluster) {
+			rv.findings[i].Steps = advice.Do("keep the volume. The cluster has never formed, so check the member's settings and where its volume came from")
+		}
+	}
 }
 
 // attributeToScaleDown makes a scale-down below the quorum the first finding. The remaining members need no repair, the stopped
