@@ -7,7 +7,8 @@ package precondition
 
 // These lists apply before a member leaves service. A function named ensure... may first return a step that establishes the precondition.
 var (
-	// BeforeEviction applies before a pod is evicted, or is deleted because it is not ready. Guard then adds BeforeStop.
+	// BeforeEviction applies before a pod is evicted, or is deleted because it is not ready. Guard then adds BeforeStop, and BeforeDiscardingData
+	// if the task replaces data. Guard also calls ensureBudgetExists and checkImagesAreAvailable.
 	BeforeEviction = List{
 		checkPodWillBeRecreated,
 		checkMembershipIsStable,

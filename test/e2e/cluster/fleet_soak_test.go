@@ -134,7 +134,8 @@ func TestRunbookFleet(t *testing.T) {
 	}
 	b := newRunbook(t, runbooks+"fleet-volumes", fleet[0].namespace(), fleet[0].lab.Kubeconfig(), "6")
 	b.names["--older-than 7d"] = "--older-than 0s"
-	b.names["--size 320Mi"] = "--size 320Mi --soak 1s " + e2e.Patiently
+	b.names["--size 25Gi"], b.names["--window 22:00-04:00"] = "--size 320Mi", "--soak 1s "+e2e.Patiently
+	b.names["slow-hdd"], b.names["fast-ssd"] = lab.ClassStandard, lab.ClassExpandable
 	b.names["--timeout 7h"] = "--timeout 7h " + e2e.Patiently
 	l := fleet[0].lab
 	b.useDocumentedRoles(l)

@@ -57,11 +57,11 @@ func (r *rollingCluster) rebindTerminatingClaims(t *testing.T, running string) {
 	t.Helper()
 	report := r.plugin(t, "doctor", "main", "--live").Stdout
 	t.Log(report)
-	retain := retainCommand.FindStringSubmatch(report)
-	if retain == nil {
+	if retain := retainCommand.FindStringSubmatch(report); retain != nil {
+		r.lab.Kubectl(t, strings.Fields(strings.ReplaceAll(retain[1], "'", ""))...)
+	} else if !strings.Contains(report, "its reclaim policy is Retain") {
 		t.Fatal("doctor does not print a command that retains the volumes")
 	}
-	r.lab.Kubectl(t, strings.Fields(strings.ReplaceAll(retain[1], "'", ""))...)
 	r.plugin(t, "snapshot", "main", "--member", running, "--to", filepath.Join(t.TempDir(), "before.db")).Contains(t, 0)
 	claims := r.claims(t)
 	r.etcd.Scale(t, 0)

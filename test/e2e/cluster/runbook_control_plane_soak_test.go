@@ -169,8 +169,10 @@ func (c staticPods) follow(t *testing.T, name string) {
 	retryOn(t, c["cp-1"], "ctl get canary | grep alive && ctl put written after")
 }
 
-// checkPageShowsSteps requires that the page has each command that doctor has printed, except for kubeadm's.
+// checkPageShowsSteps requires that the page has each command that doctor has printed, except for kubeadm's. The page cannot know the member's
+// address, so the steps are checked and taken with the loopback address.
 func checkPageShowsSteps(b *runbook) error {
+	b.shown = strings.ReplaceAll(b.shown, "--endpoints https://10.40.0.11:", "--endpoints https://127.0.0.1:")
 	for _, found := range stepCommand.FindAllStringSubmatch(b.shown, -1) {
 		if !strings.HasPrefix(found[1], "kubeadm ") && !strings.Contains(string(b.page().Data), "\n"+found[1]+"\n") {
 			return fmt.Errorf("the page lacks the command %s", found[1])

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
@@ -71,7 +72,14 @@ func TestRunbookPeerTLS(t *testing.T) {
 	t.Parallel()
 	bin := t.TempDir()
 	e2e.BuildCommand(t, bin, "kubectl-etcdmember")
-	followRunbook(t, startRolling(t, lab.EtcdOptions{Mutate: func(set *appsv1.StatefulSet) { changePeerScheme(set, "https", "http") }}), bin, "peer-tls")
+	followRunbook(t, startRolling(t, lab.EtcdOptions{Mutate: func(set *appsv1.StatefulSet) {
+		changePeerScheme(set, "https", "http")
+		pod := &set.Spec.Template.Spec
+		etcd := &pod.Containers[0]
+		etcd.Command = slices.DeleteFunc(etcd.Command, func(argument string) bool { return strings.HasPrefix(argument, "--peer-") })
+		etcd.VolumeMounts = slices.DeleteFunc(etcd.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == "peer-tls" })
+		pod.Volumes = slices.DeleteFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == "peer-tls" })
+	}}), bin, "peer-tls")
 }
 
 // TestRunbookUndo follows the page about deleted keys, which no snapshot has.

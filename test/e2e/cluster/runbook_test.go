@@ -60,6 +60,7 @@ func TestRunbooks(t *testing.T) {
 func followRunbook(t *testing.T, r *rollingCluster, bin, name string) {
 	b := newRunbook(t, runbooks+name, r.namespace(), r.lab.Kubeconfig(), "main")
 	b.rollingCluster = r
+	b.names["--size 16Gi"], b.names["fast-ssd"] = "--size 768Mi", lab.ClassExpandable
 	b.useDocumentedRoles(r.lab)
 	b.wantHealthy("before it begins")
 	b.lead("main-0")
