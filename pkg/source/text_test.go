@@ -95,7 +95,7 @@ func TestSavedAgain(t *testing.T) {
 
 func TestDumpAmongPromptsAndLabels(t *testing.T) {
 	want, _ := parse(t, strings.Join(dumped, "---\n"))
-	texts := map[string]string{}
+	texts := map[string]string{"an indented prompt": " $ kubectl get sts\n" + strings.Join(dumped, "---\n")}
 	for _, prompt := range []string{"$ cat objects.yaml", "➜  ~ kubectl get sts", "$ sudo k3s kubectl get sts", "[root@bastion ~]# ", "ops@laptop:~$ cat a", `PS C:\Users\ops> cat a`} {
 		texts[prompt] = prompt + "\n" + strings.Join(dumped, prompt+"\n") + prompt + "\n"
 	}

@@ -87,7 +87,7 @@ func (r *reader) nextDocument(f file, s *scanner) bool {
 		case hasPrefix(line, kubectlFailure):
 			s.failures = append(s.failures, string(text))
 			s.skipLine()
-		case len(text) == 0, text[0] == '#', line[0] == '%': // for example %YAML 1.2
+		case len(text) == 0, text[0] == '#', line[0] == '%', s.begins && isPrompt(text): // for example %YAML 1.2
 			s.skipLine()
 		case !s.begins || !isSeparator(line):
 			return true
