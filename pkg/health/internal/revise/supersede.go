@@ -3,8 +3,8 @@ package revise
 import (
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 )
 
 // A finding can be true and still mislead. For example, a cluster that has never formed has no backup, but the backup is not what the user
