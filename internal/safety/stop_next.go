@@ -84,15 +84,5 @@ func Unchecked(p *model.NextPod) string {
 	if p == nil || len(p.Unchecked) == 0 {
 		return ""
 	}
-	return "; " + uncheckedLabel + strings.Join(p.Unchecked, ", ")
-}
-
-const uncheckedLabel = "not checked for the replacement pod: "
-
-// UncheckedIn returns the text that Unchecked has added to a message, or an empty string.
-func UncheckedIn(message string) string {
-	if at := strings.Index(message, uncheckedLabel); at >= 0 {
-		return message[at:]
-	}
-	return ""
+	return "; not checked for the replacement pod: " + strings.Join(p.Unchecked, ", ")
 }

@@ -40,7 +40,9 @@ func (w *actionFollower) showPlan(ctx context.Context, t request.Target, setting
 		w.shown.add(p.Notes)
 	case !p.Nothing():
 		w.results.Printf("There is no plan, and the controller decides when the action is due. As far as your role can see now: %s", p.End)
-		w.printWarnings(p.Notes)
+		for _, text := range w.shown.add(p.Notes) {
+			w.printLine("warning: " + text)
+		}
 	}
 }
 
@@ -57,10 +59,4 @@ func (o *taskOptions) planQuietly(ctx context.Context, cluster model.Key) (print
 	}
 	o.missingGrants = o.findMissingGrants(ctx, c)
 	return o.planner.Plan(ctx, c, o.request())
-}
-
-func (w *actionFollower) printWarnings(warnings []string) {
-	for _, text := range w.shown.add(warnings) {
-		w.printLine("warning: " + text)
-	}
 }

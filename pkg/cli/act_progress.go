@@ -44,7 +44,9 @@ func (w *actionFollower) readTasks(ctx context.Context) {
 			w.tasks[name] = &followedTask{follower: taskFollower{Factory: w.Factory, wide: w.view.wide}}
 		}
 		w.tasks[name].latest = t
-		w.printWarnings(taskview.Warnings(t))
+		for _, line := range w.shown.addTask(t) {
+			w.printLine(line)
+		}
 	}
 }
 

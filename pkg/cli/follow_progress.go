@@ -166,8 +166,8 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 		}
 		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpTimeout, w.watch.adviseCheck("runs and watches namespace "+t.Namespace), instead)
 	}
-	for _, text := range w.warnings.add(taskview.Warnings(t)) {
-		w.printf("warning: %s", text)
+	for _, line := range w.warnings.addTask(t) {
+		w.printf("%s", line)
 	}
 	if !w.redraw || w.wide {
 		w.logChanges(t)

@@ -4,8 +4,6 @@ import (
 	"context"
 
 	"github.com/spf13/cobra"
-
-	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 )
 
 type rolloutStatusOptions struct {
@@ -82,8 +80,8 @@ func (o *rolloutStatusOptions) run(ctx context.Context) error {
 			}
 		}
 	}
-	for _, warning := range o.warnings.add(taskview.Warnings(t)) {
-		o.printMessage(o.ErrOut, "warning: "+warning)
+	for _, line := range o.warnings.addTask(t) {
+		o.printMessage(o.ErrOut, line)
 	}
 	if t.Status.Phase.Finished() {
 		return o.printEnd(o.Factory, o.results, t)

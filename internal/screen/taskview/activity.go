@@ -97,6 +97,19 @@ func Activities(t *v1alpha1.EtcdMemberTask) (all []Activity) {
 	return all
 }
 
+// remark matches what the executor appends to a step's message if the step deviates from the plan, or if a check was skipped.
+var remark = regexp.MustCompile(`[.;] ((?:not checked for|The images of) the replacement pod.*|The members rejoin, since .*|(?:A|The) previous helper pod .*)`)
+
+// Remarks returns the parts of the steps' messages that the activities must not hide.
+func Remarks(t *v1alpha1.EtcdMemberTask) (all []string) {
+	for _, s := range t.Status.Steps {
+		if found := remark.FindStringSubmatch(s.Message); found != nil && !slices.Contains(all, found[1]) {
+			all = append(all, found[1])
+		}
+	}
+	return all
+}
+
 // describeStep returns the activity of a step. before is the previous activity of the step's member.
 func describeStep(t *v1alpha1.EtcdMemberTask, s v1alpha1.TaskStep, before string) string {
 	name := step.Name(s.Name)

@@ -3,7 +3,6 @@ package taskview
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -11,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -92,15 +90,4 @@ func hasMovedData(t *v1alpha1.EtcdMemberTask) bool {
 	movesVolumes := c.RollVolumes != nil && (w == nil || w.Method != v1alpha1.VolumesExpanded)
 	movesData := movesVolumes || c.Replace != nil || c.Upgrade != nil
 	return restoredStatement(t) != nil || (movesData && task.ProgressOf(t).Done > 0)
-}
-
-// Warnings returns a task's warnings, and the checks that its steps have skipped. The steps themselves are shown only with -o wide.
-func Warnings(t *v1alpha1.EtcdMemberTask) []string {
-	all := slices.Clone(t.Status.Warnings)
-	for _, s := range t.Status.Steps {
-		if text := safety.UncheckedIn(s.Message); text != "" && !slices.Contains(all, text) {
-			all = append(all, text)
-		}
-	}
-	return all
 }

@@ -1,6 +1,7 @@
 package taskview_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -25,14 +26,18 @@ func TestGoodRollEndsInTenRows(t *testing.T) {
 	}
 }
 
-func TestSkippedCheckIsWarnedOfOnce(t *testing.T) {
+func TestRemarksOnSteps(t *testing.T) {
 	roll := lastFrame(t, "roll").Task
-	roll.Status.Warnings = nil
-	for i := range 2 {
-		roll.Status.Steps[i].Message += safety.Unchecked(&model.NextPod{Unchecked: []string{"Secret extra"}})
+	if got := taskview.Remarks(roll); got != nil {
+		t.Errorf("got the remarks %q for a good roll, want none", got)
 	}
-	if got := taskview.Warnings(roll); len(got) != 1 || got[0] != "not checked for the replacement pod: Secret extra" {
-		t.Errorf("got the warnings %q, want one about the Secret", got)
+	unchecked := safety.Unchecked(&model.NextPod{Unchecked: []string{"Secret extra"}})
+	for i, remark := range []string{". The members rejoin, since a copy would be denied", unchecked, unchecked} {
+		roll.Status.Steps[i].Message += remark
+	}
+	want := []string{"The members rejoin, since a copy would be denied", "not checked for the replacement pod: Secret extra"}
+	if got := taskview.Remarks(roll); !slices.Equal(got, want) {
+		t.Errorf("got the remarks %q, want %q", got, want)
 	}
 }
 

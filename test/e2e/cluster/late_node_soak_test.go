@@ -109,9 +109,9 @@ func TestRestoreWithLateNode(t *testing.T) {
 			t.Parallel()
 			j := beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain}))
 			writes := startLedger(t, j.Cluster)
+			held := writes.grown(t) // The survivor may lack a write that the others acknowledge while all members stop.
 			writes.grown(t)
 			j.stop()
-			held := writes.acknowledged()
 			j.kubectl("delete", "pvc", j.Claims(j.Pods()[1])[0], j.Claims(j.Pods()[2])[0])
 			j.withholdNodes(v1alpha1.LabelRestoreRole+"=trial,"+v1alpha1.LabelRestoreMember+"="+j.Pods()[2], reason)
 			restore := "restore " + j.Ref + " --allow-data-loss --yes --timeout=10m"
