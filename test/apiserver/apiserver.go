@@ -92,7 +92,7 @@ func StartOn(t testing.TB, flags ...string) *Server {
 	}
 	var last error
 	if err := wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, startTimeout, true, func(ctx context.Context) (bool, error) {
-		// client-go caches a CA file by its name, even if the file is still empty. The server writes its key after the certificate.
+		// client-go caches a CA file by name, even if the file is still empty. The server writes the key after the certificate.
 		if _, last = os.Stat(filepath.Join(certs, "apiserver.key")); last == nil {
 			last = s.connect(ctx)
 		}

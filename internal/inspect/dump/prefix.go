@@ -59,14 +59,14 @@ func findPrefix(head []byte) prefix {
 			p.indent = p.indent[:len(p.indent)-1]
 		}
 	}
-	// The parser of logs needs the times and the writers that it knows, such as those of the journal and of 'kubectl logs'.
+	// The parser of logs reads the time and the writer from some stamps, such as the stamps of 'kubectl logs'.
 	if p.isStamped && len(p.indent) == 0 && !hasOwnFormat(head, p.removeFromAll(head)) {
 		p.isStamped = false
 	}
 	return p
 }
 
-// hasOwnFormat reports whether the stamps before the lines of a text are not those of a log. rest is the text without the stamps.
+// hasOwnFormat reports whether a text can be read without its stamps. rest is the text without the stamps.
 func hasOwnFormat(text, rest []byte) bool {
 	return !logs.IsWrapped(string(text)) || objectsBegin.Match(rest) || logs.IsCarried(string(rest)) || isOnlyEtcdctl(rest)
 }

@@ -37,7 +37,7 @@ func (w writer) fails() bool {
 	return w.IsEtcd && (state == logs.Ended || state == logs.Leaderless)
 }
 
-// isInOtherCluster reports whether two members are known to be in different clusters. A member with damaged data exits before it logs its cluster ID.
+// isInOtherCluster reports whether two members are known to be in different clusters. A member with damaged data exits before logging the cluster ID.
 func (w writer) isInOtherCluster(o writer) bool {
 	if w.ClusterID != "" && o.ClusterID != "" {
 		return w.ClusterID != o.ClusterID
@@ -47,7 +47,7 @@ func (w writer) isInOtherCluster(o writer) bool {
 	return servesAlone && o.fails() && w.Name != "" && o.Name != ""
 }
 
-// mentions reports whether the log names a member as its writer or as a peer. Such a member has split off if its cluster ID differs.
+// mentions reports whether the log names a member as the writer or as a peer. Such a member has split off if the cluster IDs differ.
 func (w writer) mentions(o writer) bool {
 	isSame := w.Name == o.Name && w.Name != "" && w.Name != "default"
 	return isSame || slices.Contains(w.Founders, o.Name) || slices.Contains(w.Voters, o.ID) || slices.Contains(w.Peers, o.ID)
