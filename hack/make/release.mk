@@ -45,7 +45,7 @@ bin/tools/helm: $(wildcard hack/tools/helm/go.*)
 	$(call step,building helm,go build -C $(<D) -o $(CURDIR)/$@ helm.sh/helm/v4/cmd/helm)
 
 # The last release, whose tasks and archives must keep working.
-RELEASE_COMMIT := 719ede07
+RELEASE_COMMIT := c44d5a54
 
 bin/released: FORCE
 	@rm -rf $@ && mkdir -p $@ && git archive $(RELEASE_COMMIT) | tar -x -C $@
