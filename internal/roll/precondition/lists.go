@@ -1,35 +1,46 @@
-// Package precondition checks whether a task or a step is safe. This file lists the checks in order, and the other files contain the checks and their
-// messages, by subject. The first failure in a list decides whether the task waits, is refused or gives up.
+// Package precondition checks whether a task or a step is safe. This file lists the checks in order, and the other
+// files contain the checks and their messages, by subject. The first failure in a list decides whether the task waits,
+// is refused or gives up.
 //
-// A procedure checks a list before it chooses a step. The engine then passes the step through Guard, which checks the lists that belong to the
-// step, so that a procedure cannot omit them. Before any of that, Preflight checks the effects of the whole task.
+// A procedure checks a list before it chooses a step. The engine then passes the step through Guard, which checks the
+// lists that belong to the step. Guard does not check the quorum before DeletePod, HoldMember and RemoveMember, so a
+// procedure that chooses one of these steps must check the quorum itself. Before any of that, Preflight checks the
+// effects of the whole task.
 package precondition
+
+import "slices"
+
+// The lists share these parts.
+var (
+	// clusterIsStable shows that the member list is not changing, and that the other members are voters with data.
+	clusterIsStable = List{checkMembershipIsStable, forOtherMembers(checkOtherMembersAreStable)}
+	// clusterIsServing shows that the cluster is stable and has a quorum, which may depend on every member.
+	clusterIsServing = slices.Concat(clusterIsStable, List{checkClusterHasQuorum})
+	// memberCanBeSpared shows that the cluster can do without a member that is already down, or that stops later.
+	memberCanBeSpared = slices.Concat(clusterIsStable, List{
+		checkClaimsAreFree,
+		checkQuorumWithoutMember,
+		checkMemberCanRejoin,
+	})
+	// memberCanStopNow is memberCanBeSpared with two more checks, because the step may interrupt a member that serves.
+	memberCanStopNow = slices.Concat(clusterIsStable, List{
+		checkClaimsAreFree,
+		checkQuorumWithoutMember,
+		checkQuorumHasSettled, // Not in memberCanBeSpared.
+		checkMemberCanRejoin,
+		ensureMemberIsNotLeader, // Not in memberCanBeSpared.
+	})
+)
 
 // These lists apply before a member leaves service. A function named ensure... may first return a step that establishes the precondition.
 var (
 	// BeforeEviction applies before a pod is evicted, or is deleted because it is not ready. Guard then adds BeforeStop, and BeforeDiscardingData
 	// if the task replaces data. Guard also calls ensureBudgetExists and checkImagesAreAvailable.
-	BeforeEviction = List{
-		checkPodWillBeRecreated,
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClaimsAreFree,
-		checkQuorumWithoutMember,
-		checkQuorumHasSettled,
-		checkMemberCanRejoin,
-		ensureMemberIsNotLeader,
-	}
+	BeforeEviction = slices.Concat(List{checkPodWillBeRecreated}, memberCanStopNow)
 	// BeforeStop shows that the member can come back. It applies to every step that stops a member, and when a member begins.
 	BeforeStop = List{waitOnceBegun(checkMemberCanReturn), ensureDataIsOnClaim, ensureFilesExist}
 	// BeforeBeginningMember applies before a member becomes the member in progress.
-	BeforeBeginningMember = List{
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClaimsAreFree,
-		checkQuorumWithoutMember,
-		checkMemberCanRejoin,
-		checkMemberCanBegin,
-	}
+	BeforeBeginningMember = slices.Concat(memberCanBeSpared, List{checkMemberCanBegin})
 	// BeforeInspectingMember applies whenever the task decides whether and how to change a member.
 	BeforeInspectingMember = List{checkMemberIsObserved, ensureMeasuredSpaceSuffices}
 	// BeforeSpreadingTemplate applies before one more pod gets the new pod template.
@@ -39,79 +50,23 @@ var (
 	// BeforeDiscardingData applies to each step that leads to a member giving up its data.
 	BeforeDiscardingData = List{ensureLeaderHasMajorityData}
 	// BeforeLastPass applies before a member is held for the last pass of its copy.
-	BeforeLastPass = List{
-		checkCopyFitsDowntime,
-		checkReadyForLastPass,
-		checkPodWillBeRecreated,
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClaimsAreFree,
-		checkQuorumWithoutMember,
-		checkQuorumHasSettled,
-		checkMemberCanRejoin,
-		ensureMemberIsNotLeader,
-	}
+	BeforeLastPass = slices.Concat(List{checkCopyFitsDowntime, checkReadyForLastPass}, BeforeEviction)
 	// BeforeResizeRestart applies in addition to BeforeEviction if a pod restarts so that its file system grows.
 	BeforeResizeRestart = List{checkRestartIsAllowed, checkBudgetProtectsQuorum}
 	// BeforeImageRestart applies in addition to BeforeEviction if a pod restarts with another etcd image.
-	BeforeImageRestart = List{
-		checkOwnerKeepsUpgrade,
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClaimsAreFree,
-		checkQuorumWithoutMember,
-		checkQuorumHasSettled,
-		checkMemberCanRejoin,
-		ensureMemberIsNotLeader,
-		checkFinishIsConfirmed,
-	}
+	BeforeImageRestart = slices.Concat(List{checkOwnerKeepsUpgrade}, memberCanStopNow, List{checkFinishIsConfirmed})
 	// BeforeForcedDeletion applies before a pod is deleted without its kubelet.
-	BeforeForcedDeletion = List{
-		checkNodeIsFenced,
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClaimsAreFree,
-		checkQuorumWithoutMember,
-		checkMemberCanRejoin,
-	}
+	BeforeForcedDeletion = slices.Concat(List{checkNodeIsFenced}, memberCanBeSpared)
 	// BeforeDefragmentation applies before a member is blocked while it rewrites its database.
-	BeforeDefragmentation = List{
-		checkSpaceStillSuffices,
-		checkNoSlowDefragmentation,
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClaimsAreFree,
-		checkQuorumWithoutMember,
-		checkQuorumHasSettled,
-		checkMemberCanRejoin,
-		ensureMemberIsNotLeader,
-	}
+	BeforeDefragmentation = slices.Concat(List{checkSpaceStillSuffices, checkNoSlowDefragmentation}, memberCanStopNow)
 	// WhileRenewingClaims applies while a member is on its way to new PVCs from the StatefulSet.
 	WhileRenewingClaims = List{checkStorageIsNotShared}
 	// BeforeDeletingClaim applies before a member's PVC is deleted.
-	BeforeDeletingClaim = List{
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClaimsAreFree,
-		checkQuorumWithoutMember,
-		checkQuorumHasSettled,
-		checkMemberCanRejoin,
-		ensureMemberIsNotLeader,
-	}
+	BeforeDeletingClaim = memberCanStopNow
 	// BeforeEmptyVolumes applies before a stopped member gets empty volumes, and its keeper adds it again.
-	BeforeEmptyVolumes = List{
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClaimsAreFree,
-		checkQuorumWithoutMember,
-		checkMemberCanRejoin,
-	}
+	BeforeEmptyVolumes = memberCanBeSpared
 	// BeforeEditingMemberList applies before a stopped member is removed from etcd's member list, or added to it.
-	BeforeEditingMemberList = List{
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkMemberIsRemovable,
-	}
+	BeforeEditingMemberList = slices.Concat(clusterIsStable, List{checkMemberIsRemovable})
 )
 
 // These lists apply to the whole task, and to changes that disrupt no member.
@@ -125,27 +80,13 @@ var (
 	// BeforeNewClaimTemplates applies while the task gives the StatefulSet new claim templates.
 	BeforeNewClaimTemplates = List{checkSetIsDeletedOnce}
 	// BeforeHarmlessChange applies to a step that disrupts no member.
-	BeforeHarmlessChange = List{
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClusterHasQuorum,
-	}
+	BeforeHarmlessChange = clusterIsServing
 	// BeforeCallingAllMembers applies to a harmless step that needs a response from each member.
-	BeforeCallingAllMembers = List{
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClusterHasQuorum,
-		forAllMembers(checkMembersRespond),
-	}
+	BeforeCallingAllMembers = slices.Concat(clusterIsServing, List{forAllMembers(checkMembersRespond)})
 	// BeforeCompaction applies before a compaction, which cannot be undone.
 	BeforeCompaction = List{forTaskMembers(ensureFreeSpaceIsKnown)}
 	// BeforeOrphaningPods applies before the StatefulSet is deleted without its pods.
-	BeforeOrphaningPods = List{
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClusterHasQuorum,
-		forAllMembers(ensurePodsOutliveSet),
-	}
+	BeforeOrphaningPods = slices.Concat(clusterIsServing, List{forAllMembers(ensurePodsOutliveSet)})
 	// BeforeDeletingSet applies to each step that deletes the StatefulSet.
 	BeforeDeletingSet = List{waitOnceBegun(checkOwnerAllowsDeletion)}
 	// BeforeMakingVolume applies to each step that creates or expands a PVC, or causes the StatefulSet to create one.
@@ -159,12 +100,7 @@ var (
 		forTaskMembers(ensureFilesExist),
 	}
 	// BeforeUpgrade applies before an upgrade makes its first change.
-	BeforeUpgrade = List{
-		forAllMembers(checkHealthyForUpgrade),
-		checkMembershipIsStable,
-		forOtherMembers(checkOtherMembersAreStable),
-		checkClusterHasQuorum,
-	}
+	BeforeUpgrade = slices.Concat(List{forAllMembers(checkHealthyForUpgrade)}, clusterIsServing)
 )
 
 // These lists verify a member before the next member begins, and the cluster before the task ends.
