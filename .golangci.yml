@@ -113,7 +113,7 @@ linters:
         text: 'optionalfields: .*does not allow the zero value\. (It must have the omitzero tag|The field does not need to be a pointer)'
       # A list without a pointer would make the released struct incomparable.
       - linters: [kubeapilinter]
-        text: 'optionalfields: .*MemberActionPolicy\.AdditionalTypes underlying type does not need to be a pointer'
+        text: 'optionalfields: .*(MemberActionPolicy\.AdditionalTypes|RestoreBackup\.Alarms) underlying type does not need to be a pointer'
       # omitzero leaves an empty status out, which would say nothing.
       - linters: [kubeapilinter]
         text: 'optionalfields: .*(EtcdMember|EtcdMemberTask)\.Status (has a valid zero value|should have the omitempty tag)'

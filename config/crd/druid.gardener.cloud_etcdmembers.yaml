@@ -63,6 +63,12 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.action.type
+      name: Action
+      type: string
+    - jsonPath: .status.action.state
+      name: Action-State
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -798,6 +804,40 @@ spec:
                       lack writes that the cluster had acknowledged.
                     type: boolean
                 type: object
+              lastVerification:
+                description: |-
+                  lastVerification is the result of the last action of type Verify that has read the member's database. The
+                  controller writes this field, which outlasts status.action.
+                properties:
+                  memberID:
+                    description: memberID is the ID that the member had. The result
+                      does not apply to a member with another ID.
+                    maxLength: 16
+                    minLength: 1
+                    pattern: ^[0-9a-f]{1,16}$
+                    type: string
+                  message:
+                    description: message describes the damage.
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                  result:
+                    description: result is Intact or Damaged.
+                    enum:
+                    - Intact
+                    - Damaged
+                    type: string
+                  verifiedAt:
+                    description: verifiedAt is when the action ended.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                required:
+                - memberID
+                - result
+                - verifiedAt
+                type: object
+                x-kubernetes-map-type: atomic
               observation:
                 description: |-
                   observation records what the controller's observer has already processed, so that each event is reported only once. The field is
@@ -887,6 +927,33 @@ spec:
                 format: int64
                 minimum: 0
                 type: integer
+              otherAlarms:
+                description: |-
+                  otherAlarms lists the alarms that this member reports for other member IDs, including IDs that are no longer in
+                  the member list. Each alarm stops the writes of the whole cluster. The field does not affect condition Ready.
+                items:
+                  description: MemberAlarm is an alarm, with the member that has raised
+                    the alarm.
+                  properties:
+                    memberID:
+                      description: memberID is the ID that the alarm names.
+                      maxLength: 16
+                      minLength: 1
+                      pattern: ^[0-9a-f]{1,16}$
+                      type: string
+                    type:
+                      description: type is the name of the alarm, for example NOSPACE
+                        or CORRUPT.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                  required:
+                  - memberID
+                  - type
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               peerTLSEnabled:
                 description: |-
                   peerTLSEnabled is true if every peer URL that the running etcd advertises uses https. The configured peer URLs can

@@ -1874,6 +1874,16 @@ spec:
                     description: backup is the result of reading the latest backup
                       from the store.
                     properties:
+                      alarms:
+                        description: |-
+                          alarms lists the alarms that are stored in the backup, such as NOSPACE. A restored cluster can refuse writes
+                          until the alarms are disarmed.
+                        items:
+                          maxLength: 64
+                          type: string
+                        maxItems: 8
+                        type: array
+                        x-kubernetes-list-type: set
                       dbSize:
                         anyOf:
                         - type: integer

@@ -85,6 +85,8 @@ type Cluster struct {
 	Zones int
 	// Members are all known members, sorted by name with numbers in their natural order.
 	Members []Member
+	// SavedList is the output of 'etcdctl member list' that was found beside the cluster's objects in files, or nil.
+	SavedList []Listed `json:",omitempty"`
 	// Etcd is the Etcd resource. NoEtcd is true if the cluster belongs to etcd-druid but the Etcd resource does not exist.
 	Etcd   Fact[Etcd]
 	NoEtcd bool
@@ -222,6 +224,8 @@ type Member struct {
 	State, SubState Fact[string]
 	// Ready is condition Ready.
 	Ready Fact[Condition]
+	// Stalled is condition Stalled, which says why a scaled-in member is still in etcd's member list.
+	Stalled Fact[Condition] `json:",omitzero"`
 	// PeerTLS says whether all peer URLs that the running etcd advertises are https.
 	PeerTLS Fact[bool]
 	// DBSize, DBSizeInUse and DBSizeQuota are in bytes.
@@ -233,12 +237,16 @@ type Member struct {
 	// HighestRevision is the highest revision that the controller has observed on the member, including the time before the member
 	// restarted without data.
 	HighestRevision Fact[int64]
+	// PublishedRevision is status.revision. Unlike Revision, the member's own response does not replace the value.
+	PublishedRevision Fact[int64] `json:",omitzero"`
 	// RaftTerm, RaftIndex and RaftAppliedIndex are as the member itself reports them.
 	RaftTerm, RaftIndex, RaftAppliedIndex Fact[int64]
 	// Version is the version of the running etcd.
 	Version Fact[string]
 	// Alarms are the member's own alarms. A known, empty list means that there are no alarms.
 	Alarms Fact[[]string]
+	// OtherAlarms are the alarms of other member IDs in the published status. Only reports read them, and tasks do not.
+	OtherAlarms []Alarm `json:",omitempty"`
 	// Volume is the member's data volume.
 	Volume Fact[Volume]
 	// VolumeReadOnly and DataCorrupt are the conditions DataVolumeReadOnly and DataCorrupt.
@@ -259,6 +267,9 @@ type Member struct {
 	// PublishedComparison is status.lastComparison, and TaskComparison is the newest comparison that a task has recorded. Each is nil if there is
 	// none. Either can be out of date, so use Cluster.LastComparison.
 	PublishedComparison, TaskComparison *Comparison
+	// Verification is the result of the last action of type Verify, or nil if there is none. The result can be out of
+	// date, so use Cluster.Damage.
+	Verification *Verification `json:",omitempty"`
 	// Unobserved lists the sources that the observer could not read, with the reasons. The field is empty if all sources were read.
 	Unobserved string
 

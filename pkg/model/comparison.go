@@ -77,7 +77,7 @@ func (c *Cluster) IsDisputedMajority(names []string) bool {
 
 // isReplacedSince reports whether the member may have got other data after a comparison.
 func (m *Member) isReplacedSince(c *Comparison) bool {
-	if r := m.Restoration; r != nil && r.Status != "Failed" && r.Start.After(c.At) {
+	if m.isRestoredSince(c.At) {
 		return true
 	}
 	if c.MemberID == "" {
@@ -85,4 +85,9 @@ func (m *Member) isReplacedSince(c *Comparison) bool {
 		return !m.HasEtcdMember || m.Created.After(c.At)
 	}
 	return m.ID.Known() && m.ID.Value != c.MemberID
+}
+
+func (m *Member) isRestoredSince(at time.Time) bool {
+	r := m.Restoration
+	return r != nil && r.Status != "Failed" && r.Start.After(at)
 }

@@ -83,6 +83,10 @@ const (
 // for the result Differs, and Unknown for the result Disputed.
 const DataCorruptReasonHashesDiffer = "HashesDiffer"
 
+// DataCorruptReasonVerifyFoundDamage is the reason of condition DataCorrupt while status.lastVerification shows damage
+// in the member's present data.
+const DataCorruptReasonVerifyFoundDamage = "VerifyFoundDamage"
+
 // Types of an EtcdMember's conditions.
 const (
 	// ConditionReady is True if the member is a voter, serves a linearizable read, and has no alarm that prevents serving. The agent or the

@@ -64,6 +64,12 @@ type EtcdMemberStatus struct {
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=64
 	Alarms []string `json:"alarms,omitempty"`
+	// otherAlarms lists the alarms that this member reports for other member IDs, including IDs that are no longer in
+	// the member list. Each alarm stops the writes of the whole cluster. The field does not affect condition Ready.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	OtherAlarms []MemberAlarm `json:"otherAlarms,omitempty"`
 	// snapshots describes the backups that this member has taken.
 	// +optional
 	Snapshots *Snapshots `json:"snapshots,omitempty"`
@@ -77,6 +83,10 @@ type EtcdMemberStatus struct {
 	// this field, and removes the field when the member is replaced.
 	// +optional
 	LastComparison *Comparison `json:"lastComparison,omitempty"`
+	// lastVerification is the result of the last action of type Verify that has read the member's database. The
+	// controller writes this field, which outlasts status.action.
+	// +optional
+	LastVerification *Verification `json:"lastVerification,omitempty"`
 	// volume is the volume that holds the member's data.
 	// +optional
 	Volume *Volume `json:"volume,omitempty"`
@@ -131,6 +141,21 @@ type EtcdID string
 // +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=64
 type UID string
+
+// MaxOtherAlarms is the number of entries that status.otherAlarms can have.
+const MaxOtherAlarms = 16
+
+// MemberAlarm is an alarm, with the member that has raised the alarm.
+type MemberAlarm struct {
+	// type is the name of the alarm, for example NOSPACE or CORRUPT.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	Type string `json:"type,omitempty"`
+	// memberID is the ID that the alarm names.
+	// +required
+	MemberID EtcdID `json:"memberID,omitempty"`
+}
 
 // RaftStatus is a member's view of the raft log. None of the fields changes while the member is disconnected from the other members.
 type RaftStatus struct {
@@ -324,6 +349,36 @@ type Comparison struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Task string `json:"task,omitempty"`
+}
+
+// VerificationResult is the result of an action of type Verify: Intact or Damaged.
+// +kubebuilder:validation:Enum=Intact;Damaged
+type VerificationResult string
+
+const (
+	// VerificationIntact means that the action has found no damage.
+	VerificationIntact VerificationResult = "Intact"
+	// VerificationDamaged means that the action has found damage in the member's files.
+	VerificationDamaged VerificationResult = "Damaged"
+)
+
+// Verification is what an action of type Verify has shown about a member's data.
+// +structType=atomic
+type Verification struct {
+	// result is Intact or Damaged.
+	// +required
+	Result VerificationResult `json:"result,omitempty"`
+	// verifiedAt is when the action ended.
+	// +required
+	VerifiedAt metav1.Time `json:"verifiedAt,omitempty,omitzero"`
+	// memberID is the ID that the member had. The result does not apply to a member with another ID.
+	// +required
+	MemberID EtcdID `json:"memberID,omitempty"`
+	// message describes the damage.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
 }
 
 // Volume is the volume that holds a member's data.

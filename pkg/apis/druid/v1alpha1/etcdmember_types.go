@@ -29,6 +29,8 @@ import (
 // +kubebuilder:printcolumn:name="Volume",type=string,JSONPath=`.status.volume.volume`,priority=1
 // +kubebuilder:printcolumn:name="Published",type=date,JSONPath=`.status.publishedAt`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Action",type=string,JSONPath=`.status.action.type`
+// +kubebuilder:printcolumn:name="Action-State",type=string,JSONPath=`.status.action.state`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 63",message="metadata.name must be no longer than 63 characters: it is a pod's name and the value of a label"
 // +kubebuilder:validation:XValidation:rule="self.metadata.name == self.spec.podName || self.metadata.name.endsWith('-' + self.spec.podName)",message="metadata.name must be spec.podName, or a member name prefix, a hyphen and spec.podName"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.spec.action) || !has(self.spec.action) || self.spec.action.id == oldSelf.spec.action.id || (has(oldSelf.status) && has(oldSelf.status.action) && oldSelf.status.action.id == oldSelf.spec.action.id && oldSelf.status.action.state in ['Succeeded', 'Failed'])",message="spec.action may be replaced only after it has finished, see status.action; remove it first to withdraw it"

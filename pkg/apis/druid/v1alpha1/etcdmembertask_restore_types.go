@@ -212,6 +212,13 @@ type RestoreBackup struct {
 	// revision. The field is absent if the time is unknown.
 	// +optional
 	TakenAt *metav1.Time `json:"takenAt,omitempty"`
+	// alarms lists the alarms that are stored in the backup, such as NOSPACE. A restored cluster can refuse writes
+	// until the alarms are disarmed.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MaxLength=64
+	Alarms *[]string `json:"alarms,omitempty"` // The pointer keeps code compiling that compares this struct with ==.
 }
 
 // RestoreDataState is the state of a member's data: Sound, Corrupt, Lost, InUse or Unknown.
