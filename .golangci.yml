@@ -89,7 +89,7 @@ linters:
         path-except: ^pkg/apis/
       # A task has one phase at a time and ends in one of four ways, as etcd-druid's EtcdOpsTask does; conditions say it for 'kubectl wait'.
       - linters: [kubeapilinter]
-        text: 'nophase: .*(EtcdMemberTaskStatus\.Phase|TaskMemberStatus\.Phase)'
+        text: 'nophase: .*(EtcdMemberTaskStatus\.Phase|TaskMemberStatus\.Phase|MemberActionProgress\.Phase)'
       # DEP-04 has these names. Where it has a bool, it is a pointer here, and absent is not known.
       - linters: [kubeapilinter]
         text: 'notimestamp: .*Snapshot\.Timestamp|nobools: .*EtcdMemberStatus\.PeerTLSEnabled'

@@ -405,6 +405,43 @@ spec:
                     description: message describes the state in a sentence.
                     maxLength: 1024
                     type: string
+                  progress:
+                    description: progress is the state of that task while the task
+                      is unfinished.
+                    properties:
+                      message:
+                        description: message is the task's message.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      phase:
+                        description: phase is the phase of the task. It is absent
+                          while the task changes another member.
+                        enum:
+                        - Pending
+                        - Running
+                        - Waiting
+                        - Paused
+                        - Succeeded
+                        - Failed
+                        - Aborted
+                        - Rejected
+                        type: string
+                      reason:
+                        description: reason is the reason for the task's phase.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      turn:
+                        description: turn is set while the task changes another member.
+                          It is Pending before this member's turn, and Done afterwards.
+                        enum:
+                        - Pending
+                        - InProgress
+                        - Done
+                        - Skipped
+                        type: string
+                    type: object
                   reason:
                     description: reason is the reason for the state, in CamelCase.
                     maxLength: 128

@@ -675,6 +675,11 @@ spec:
                   after a roll. The advice assumes success until the task has ended.
                 maxLength: 1024
                 type: string
+              afterwardsValues:
+                description: afterwardsValues are the manifest's fields and their
+                  values, if afterwards ends with such a list.
+                maxLength: 1024
+                type: string
               archives:
                 description: archives lists the data that the task has kept.
                 items:
@@ -1321,6 +1326,12 @@ spec:
                           format: int64
                           minimum: 0
                           type: integer
+                        secondsLeft:
+                          description: secondsLeft is the estimated time until the
+                            current pass of the copy is complete.
+                          format: int32
+                          minimum: 1
+                          type: integer
                         total:
                           anyOf:
                           - type: integer
@@ -1489,6 +1500,34 @@ spec:
                 format: int64
                 minimum: 0
                 type: integer
+              outline:
+                description: outline divides the message for display. It is set for
+                  a task that has ended or waits for the user.
+                properties:
+                  instructions:
+                    description: instructions say what the user still has to do, each
+                      with its reason.
+                    items:
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  notes:
+                    description: notes are further statements that need no action.
+                    maxLength: 2048
+                    minLength: 1
+                    type: string
+                  summary:
+                    description: summary says what has happened. It omits what other
+                      fields of the status show.
+                    maxLength: 2048
+                    minLength: 1
+                    type: string
+                required:
+                - summary
+                type: object
               phase:
                 description: phase is the phase of the task. Succeeded, Failed, Aborted
                   and Rejected are final.
@@ -2474,6 +2513,11 @@ spec:
                       description: recordedAt is when the step was recorded.
                       format: date-time
                       pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                      type: string
+                    remark:
+                      description: remark is the part of the message that says how
+                        the step deviates from the plan, or which check was skipped.
+                      maxLength: 512
                       type: string
                   required:
                   - name

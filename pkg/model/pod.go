@@ -169,6 +169,8 @@ type Container struct {
 	Bitnami bool
 	// LeavesOnStop is true if the preStop hook removes the member from the cluster.
 	LeavesOnStop bool
+	// HasUnknownStopHook is true if a preStop hook might remove the member or delete data, and is not declared harmless.
+	HasUnknownStopHook bool `json:",omitempty"`
 	// NeverCompacts is true if etcd's settings are known and do not enable automatic compaction. A client, such as an API server, may still
 	// compact.
 	NeverCompacts bool `json:",omitempty"`

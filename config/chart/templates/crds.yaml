@@ -408,6 +408,43 @@ spec:
                     description: message describes the state in a sentence.
                     maxLength: 1024
                     type: string
+                  progress:
+                    description: progress is the state of that task while the task
+                      is unfinished.
+                    properties:
+                      message:
+                        description: message is the task's message.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      phase:
+                        description: phase is the phase of the task. It is absent
+                          while the task changes another member.
+                        enum:
+                        - Pending
+                        - Running
+                        - Waiting
+                        - Paused
+                        - Succeeded
+                        - Failed
+                        - Aborted
+                        - Rejected
+                        type: string
+                      reason:
+                        description: reason is the reason for the task's phase.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      turn:
+                        description: turn is set while the task changes another member.
+                          It is Pending before this member's turn, and Done afterwards.
+                        enum:
+                        - Pending
+                        - InProgress
+                        - Done
+                        - Skipped
+                        type: string
+                    type: object
                   reason:
                     description: reason is the reason for the state, in CamelCase.
                     maxLength: 128
@@ -1967,6 +2004,11 @@ spec:
                   after a roll. The advice assumes success until the task has ended.
                 maxLength: 1024
                 type: string
+              afterwardsValues:
+                description: afterwardsValues are the manifest's fields and their
+                  values, if afterwards ends with such a list.
+                maxLength: 1024
+                type: string
               archives:
                 description: archives lists the data that the task has kept.
                 items:
@@ -2613,6 +2655,12 @@ spec:
                           format: int64
                           minimum: 0
                           type: integer
+                        secondsLeft:
+                          description: secondsLeft is the estimated time until the
+                            current pass of the copy is complete.
+                          format: int32
+                          minimum: 1
+                          type: integer
                         total:
                           anyOf:
                           - type: integer
@@ -2781,6 +2829,34 @@ spec:
                 format: int64
                 minimum: 0
                 type: integer
+              outline:
+                description: outline divides the message for display. It is set for
+                  a task that has ended or waits for the user.
+                properties:
+                  instructions:
+                    description: instructions say what the user still has to do, each
+                      with its reason.
+                    items:
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  notes:
+                    description: notes are further statements that need no action.
+                    maxLength: 2048
+                    minLength: 1
+                    type: string
+                  summary:
+                    description: summary says what has happened. It omits what other
+                      fields of the status show.
+                    maxLength: 2048
+                    minLength: 1
+                    type: string
+                required:
+                - summary
+                type: object
               phase:
                 description: phase is the phase of the task. Succeeded, Failed, Aborted
                   and Rejected are final.
@@ -3766,6 +3842,11 @@ spec:
                       description: recordedAt is when the step was recorded.
                       format: date-time
                       pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                      type: string
+                    remark:
+                      description: remark is the part of the message that says how
+                        the step deviates from the plan, or which check was skipped.
+                      maxLength: 512
                       type: string
                   required:
                   - name

@@ -136,6 +136,9 @@ type MemberActionStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Task string `json:"task,omitempty"`
+	// progress is the state of that task while the task is unfinished.
+	// +optional
+	Progress *MemberActionProgress `json:"progress,omitempty"`
 	// location is where an action of type Archive or RollVolume kept the data: the name of the PersistentVolume or the VolumeSnapshot.
 	// If the member has several PVCs, the names are separated by commas.
 	// +optional

@@ -67,6 +67,9 @@ type EtcdMemberTaskStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
 	Message string `json:"message,omitempty"`
+	// outline divides the message for display. It is set for a task that has ended or waits for the user.
+	// +optional
+	Outline *TaskOutline `json:"outline,omitempty"`
 	// stepError is the error of the current step, without advice. It is set only while the task retries a step with the reason StepFailed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
@@ -98,6 +101,10 @@ type EtcdMemberTaskStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Afterwards string `json:"afterwards,omitempty"`
+	// afterwardsValues are the manifest's fields and their values, if afterwards ends with such a list.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	AfterwardsValues string `json:"afterwardsValues,omitempty"`
 	// clusterID is the ID of the etcd cluster on which the task started. The task stops if its members report another ID.
 	// +optional
 	ClusterID EtcdID `json:"clusterID,omitempty"`
@@ -273,6 +280,10 @@ type TaskCopy struct {
 	// progressAt is when the value of copied last increased.
 	// +optional
 	ProgressAt *metav1.Time `json:"progressAt,omitempty"`
+	// secondsLeft is the estimated time until the current pass of the copy is complete.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	SecondsLeft int32 `json:"secondsLeft,omitempty"`
 	// revision is the member's revision before the member was stopped. The member must report at least this revision afterwards.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -453,37 +464,6 @@ type TaskWorkload struct {
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=253
 	GuardedPods []string `json:"guardedPods,omitempty"`
-}
-
-// TaskStep is one step of a task. Each step is recorded before being carried out.
-type TaskStep struct {
-	// number is the step's number. The first step of a task has number 1.
-	// +required
-	// +kubebuilder:validation:Minimum=1
-	Number int32 `json:"number,omitempty"`
-	// name is the type of the step, in CamelCase.
-	// +required
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=64
-	Name string `json:"name,omitempty"`
-	// member is the member that the step changes. It is absent if the step changes the cluster.
-	// +optional
-	// +kubebuilder:validation:MaxLength=63
-	Member string `json:"member,omitempty"`
-	// object is the UID of the object that the step changes, or the name of the new leader.
-	// +optional
-	// +kubebuilder:validation:MaxLength=253
-	Object string `json:"object,omitempty"`
-	// recordedAt is when the step was recorded.
-	// +required
-	RecordedAt MicroTime `json:"recordedAt,omitzero"`
-	// doneAt is when the effect of the step was observed. If it is absent, the step may or may not have been carried out.
-	// +optional
-	DoneAt *MicroTime `json:"doneAt,omitempty"`
-	// message describes the step in a sentence.
-	// +optional
-	// +kubebuilder:validation:MaxLength=512
-	Message string `json:"message,omitempty"`
 }
 
 // TaskArchive is data that a task has kept.
