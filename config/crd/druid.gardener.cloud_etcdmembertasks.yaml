@@ -1545,6 +1545,29 @@ spec:
                 description: reason is the reason for the phase, in CamelCase.
                 maxLength: 128
                 type: string
+              refusal:
+                description: refusal is why a roll fails. From then on the task only
+                  cleans up. A restore has its refusal in status.restore.
+                properties:
+                  message:
+                    description: message explains the refusal.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                  reason:
+                    description: reason is the reason with which the task ends.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  rule:
+                    description: rule is the number of the safety rule that stops
+                      the task.
+                    format: int32
+                    minimum: 1
+                    type: integer
+                required:
+                - reason
+                type: object
               restartedMembers:
                 description: restartedMembers lists the members that restarted while
                   the task ran, although the task had not stopped them.
@@ -2355,8 +2378,8 @@ spec:
                         minLength: 1
                         type: string
                       rule:
-                        description: rule is the number of the safety rule that prevents
-                          the restore.
+                        description: rule is the number of the safety rule that stops
+                          the task.
                         format: int32
                         minimum: 1
                         type: integer

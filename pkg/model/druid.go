@@ -151,6 +151,8 @@ type Claim struct {
 	ReclaimPolicy string
 	// SingleMount is true if the access mode or the driver prevents a second pod from mounting the volume.
 	SingleMount bool
+	// Driver is the storage driver of the volume, according to the PersistentVolume or else the PVC. The field is empty if neither names one.
+	Driver string `json:",omitempty"`
 	// Provisioner is the provisioner that created the volume. The field is empty if the volume has no provisioner or was not read.
 	Provisioner string
 	Created     time.Time

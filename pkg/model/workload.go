@@ -57,6 +57,8 @@ type Workload struct {
 	SharedStorage string
 	// NoAttributesClasses is true if the task requests a VolumeAttributesClass, but the Kubernetes cluster has no such classes.
 	NoAttributesClasses bool
+	// AttributesClass is the VolumeAttributesClass that the task requests. It is the zero value if the class was not looked up.
+	AttributesClass AttributesClass
 	// Snapshots holds the VolumeSnapshots that the task has taken, by PVC. The fact is unknown if VolumeSnapshots are not installed or
 	// cannot be listed.
 	Snapshots Fact[map[string]VolumeSnapshot]
@@ -150,6 +152,14 @@ type StorageClass struct {
 	// volume, or 0 if there is none.
 	Static    bool
 	Available Fact[int64]
+}
+
+// AttributesClass holds the facts about a Kubernetes VolumeAttributesClass.
+type AttributesClass struct {
+	// Driver is the CSI driver to whose volumes the class applies. It is empty if the class is missing or unread.
+	Name, Driver string
+	// Missing is true if the class does not exist. Denied is true if the permission to read the class is missing.
+	Missing, Denied bool
 }
 
 // VolumeSnapshot is a snapshot of a PVC. Message is the last error that the storage driver reported.

@@ -85,7 +85,7 @@ type TaskRestore struct {
 	Version string `json:"version,omitempty"`
 	// refusal explains why the task cleans up and ends without restoring the cluster.
 	// +optional
-	Refusal *RestoreRefusal `json:"refusal,omitempty"`
+	Refusal *TaskRefusal `json:"refusal,omitempty"`
 }
 
 // RestoreStatement is the source, size and loss of a restore.
@@ -171,7 +171,10 @@ type RestoreMade struct {
 }
 
 // RestoreRefusal explains why a task does not restore the cluster.
-type RestoreRefusal struct {
+type RestoreRefusal = TaskRefusal
+
+// TaskRefusal explains why a task that has begun does not continue.
+type TaskRefusal struct {
 	// reason is the reason with which the task ends.
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -182,7 +185,7 @@ type RestoreRefusal struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	Message string `json:"message,omitempty"`
-	// rule is the number of the safety rule that prevents the restore.
+	// rule is the number of the safety rule that stops the task.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Rule int32 `json:"rule,omitempty"`

@@ -74,6 +74,9 @@ type EtcdMemberTaskStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
 	StepError string `json:"stepError,omitempty"`
+	// refusal is why a roll fails. From then on the task only cleans up. A restore has its refusal in status.restore.
+	// +optional
+	Refusal *TaskRefusal `json:"refusal,omitempty"`
 	// startedAt is when the first step started.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`

@@ -199,6 +199,8 @@ const (
 	TaskReasonTooSmall            = "TooSmall"
 	TaskReasonBackupNotFresh      = "BackupNotFresh"
 	TaskReasonNoRoom              = "NoRoom"
+	// TaskReasonWrongAttributesClass means that a VolumeAttributesClass does not exist, or belongs to another driver than a volume.
+	TaskReasonWrongAttributesClass = "WrongAttributesClass"
 	// TaskReasonSharedStorage means that a new volume uses, or would use, the same storage as the old volume.
 	TaskReasonSharedStorage = "SharedStorage"
 	// TaskReasonLiveKeys means that current keys fill the database, so neither compaction nor defragmentation can free space.
