@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts etcd from its variables, with the habits of the scripts in Bitnami's image. docs/contribute/shapes.md lists those habits.
+# Starts etcd from its variables, with the habits of the scripts in Bitnami's image. test/shapes/README.md lists those habits.
 set -eu
 . "${0%/*}/common.sh"
 
