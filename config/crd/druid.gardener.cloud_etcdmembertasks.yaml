@@ -224,7 +224,7 @@ spec:
                     properties:
                       allowDataLoss:
                         description: allowDataLoss permits a restore although a member
-                          has data that may be newer than the source.
+                          or an archive has data that may be newer than the source.
                         type: boolean
                       archive:
                         description: archive configures how the data of every old
@@ -315,6 +315,11 @@ spec:
                         maxLength: 63
                         minLength: 1
                         type: string
+                      newCluster:
+                        description: |-
+                          newCluster declares that the task fills a new cluster with another cluster's data, as 'restore --into' does. If the members have never
+                          had data, archives of an earlier cluster with the same name then need no allowDataLoss.
+                        type: boolean
                       path:
                         description: |-
                           path is the path of the snapshot file on the PVC. The path can also be a directory with snapshots from 'kubectl etcdmember snapshot
@@ -1584,7 +1589,7 @@ spec:
                 properties:
                   archives:
                     description: archives lists the requested archive, and the archives
-                      that may have newer data than the members.
+                      whose data is not proven to exist in another copy.
                     items:
                       description: RestoreArchive describes the archived volumes of
                         one member.
@@ -1604,6 +1609,11 @@ spec:
                           maxItems: 15
                           type: array
                           x-kubernetes-list-type: atomic
+                        createdAt:
+                          description: createdAt is since when the volume exists.
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                          type: string
                         data:
                           description: data describes the archived data. If the state
                             is Unknown, the revision is a lower bound from the time
@@ -1616,8 +1626,8 @@ spec:
                               type: boolean
                             checkpoints:
                               description: |-
-                                checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint is
-                                evidence that two copies of data have one history.
+                                checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
+                                shows that two copies of data have one history up to that revision.
                               maxLength: 512
                               type: string
                             clusterID:
@@ -1909,10 +1919,24 @@ spec:
                           maxLength: 253
                           minLength: 1
                           type: string
+                        newMemberID:
+                          description: newMemberID is the ID with which the member
+                            has rejoined after giving up this data.
+                          maxLength: 16
+                          minLength: 1
+                          pattern: ^[0-9a-f]{1,16}$
+                          type: string
                         pending:
                           description: pending is true if the task has yet to read
                             the archive.
                           type: boolean
+                        restoredClusterID:
+                          description: restoredClusterID is the ID of the cluster
+                            that a restore has made from this data.
+                          maxLength: 16
+                          minLength: 1
+                          pattern: ^[0-9a-f]{1,16}$
+                          type: string
                         volumeSnapshot:
                           description: volumeSnapshot is true if the archive is a
                             VolumeSnapshot.
@@ -1989,6 +2013,77 @@ spec:
                     required:
                     - state
                     type: object
+                  choices:
+                    description: |-
+                      choices lists the newest copy of each history, and the task's own source. The task sets the list when it refuses the source, and
+                      when it asks you to confirm a source that leaves out another copy.
+                    items:
+                      description: RestoreChoice is a copy of data that a restore
+                        can use as its source.
+                      properties:
+                        allowDataLoss:
+                          description: allowDataLoss is true if a restore of this
+                            data needs allowDataLoss.
+                          type: boolean
+                        command:
+                          description: command is the command that restores the data.
+                          maxLength: 4096
+                          minLength: 1
+                          type: string
+                        createdAt:
+                          description: createdAt is since when the volume exists.
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                          type: string
+                        leavesOut:
+                          description: leavesOut says which data a restore from this
+                            source lacks, or may lack.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        recommended:
+                          description: recommended is true if the data is proven to
+                            contain all other copies.
+                          type: boolean
+                        requested:
+                          description: requested is true for the source of this task.
+                          type: boolean
+                        revision:
+                          description: revision is a lower bound for the revision
+                            of the data. The field is absent if the revision is unknown.
+                          format: int64
+                          minimum: 0
+                          type: integer
+                        source:
+                          description: source describes the data, such as "the data
+                            of main-2".
+                          maxLength: 2048
+                          minLength: 1
+                          type: string
+                        state:
+                          description: state is Sound (intact), Corrupt (damaged),
+                            InUse (the member is running) or Unknown (the data was
+                            not read).
+                          enum:
+                          - Sound
+                          - Corrupt
+                          - Lost
+                          - InUse
+                          - Unknown
+                          type: string
+                        writtenAt:
+                          description: writtenAt is when the data was last written.
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                          type: string
+                      required:
+                      - command
+                      - source
+                      - state
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
                   confirmedRevision:
                     description: |-
                       confirmedRevision is the revision that the source member's data had when the restore was confirmed. The task does not restore older
@@ -2009,8 +2104,8 @@ spec:
                           type: boolean
                         checkpoints:
                           description: |-
-                            checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint is
-                            evidence that two copies of data have one history.
+                            checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
+                            shows that two copies of data have one history up to that revision.
                           maxLength: 512
                           type: string
                         clusterID:
@@ -2472,6 +2567,31 @@ spec:
                     - source
                     - voters
                     type: object
+                  summary:
+                    description: summary is a short form of the statement and the
+                      notes, for display. The wording can change between releases.
+                    items:
+                      description: RestoreLine is one labelled line of a restore's
+                        summary.
+                      properties:
+                        label:
+                          description: label is the subject of the line, such as Downtime
+                            or Warning.
+                          maxLength: 32
+                          minLength: 1
+                          type: string
+                        text:
+                          description: text is the content of the line.
+                          maxLength: 2048
+                          minLength: 1
+                          type: string
+                      required:
+                      - label
+                      - text
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   version:
                     description: version is the cluster's minor version of etcd, such
                       as 3.6. The field is absent if the version is unknown.

@@ -38,6 +38,10 @@ type Archive struct {
 	Revision            int64
 	// Replaced is true if a task has recorded that the member gave up this data, and rejoined with a new ID.
 	Replaced bool
+	// NewMemberID is that new ID.
+	NewMemberID string
+	// Created is when the volume was created. It is zero if the time is unknown.
+	Created time.Time
 	// Task is the task that archived the data, and Time is when that happened. Each has its zero value if unknown.
 	Task string
 	Time time.Time

@@ -186,7 +186,7 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 		Size: int64(v.Spec.Value.Capacity.Value.Storage.Value), UID: v.Metadata.UID.Value, Version: v.Metadata.ResourceVersion.Value,
 		Manual: v.Metadata.Annotations.Value[annotationProvisioner] == "", Message: st.Message.Value,
 	}
-	a.SharedWith, a.NFS = s.sharedWith[a.Name], s.onNFS[a.Name]
+	a.SharedWith, a.NFS, a.Created = s.sharedWith[a.Name], s.onNFS[a.Name], time.Time(v.Metadata.CreationTimestamp.Value)
 	former, wasRead := safety.FormerClaimOf(v.Metadata.Annotations.Value, ref.Name.Value)
 	if wasRead {
 		a.Claim, a.Time = former.Name, former.Released
@@ -229,7 +229,7 @@ func (s *archiveSet) addRecord(a *model.Archive, meta *objectMeta) bool {
 	a.Cluster.Kind, a.Cluster.Name, a.Member = model.Kind(r.Cluster.Kind), r.Cluster.Name, r.Member
 	a.ClusterID, a.MemberID, a.Revision, a.Task, a.Time = string(r.ClusterID), string(r.MemberID), r.Revision, r.Task, r.Time.Time
 	a.Successor, a.NoSuccessor, a.RestoredClusterID, a.RestoredRevision = r.Successor, r.NoSuccessor, string(r.RestoredClusterID), r.RestoredRevision
-	a.Replaced = r.NewMemberID != ""
+	a.Replaced, a.NewMemberID = r.NewMemberID != "", string(r.NewMemberID)
 	a.SuccessorGone = r.SuccessorUID != "" && s.uids[r.Successor] != string(r.SuccessorUID)
 	return true
 }

@@ -194,9 +194,13 @@ type Restore struct {
 	// keep serving.
 	// +optional
 	VerifyOnly *bool `json:"verifyOnly,omitempty"`
-	// allowDataLoss permits a restore although a member has data that may be newer than the source.
+	// allowDataLoss permits a restore although a member or an archive has data that may be newer than the source.
 	// +optional
 	AllowDataLoss *bool `json:"allowDataLoss,omitempty"`
+	// newCluster declares that the task fills a new cluster with another cluster's data, as 'restore --into' does. If the members have never
+	// had data, archives of an earlier cluster with the same name then need no allowDataLoss.
+	// +optional
+	NewCluster *bool `json:"newCluster,omitempty"`
 	// claimName is the PersistentVolumeClaim with the snapshot file, in the namespace of the task.
 	// +optional
 	// +kubebuilder:validation:MinLength=1

@@ -19,6 +19,17 @@ type TaskRestore struct {
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=2048
 	Notes []string `json:"notes,omitempty"`
+	// summary is a short form of the statement and the notes, for display. The wording can change between releases.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	Summary []RestoreLine `json:"summary,omitempty"`
+	// choices lists the newest copy of each history, and the task's own source. The task sets the list when it refuses the source, and
+	// when it asks you to confirm a source that leaves out another copy.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Choices []RestoreChoice `json:"choices,omitempty"`
 	// askedAt is when the task began to wait for confirmation. From then on, the number of voters does not change.
 	// +optional
 	AskedAt *metav1.Time `json:"askedAt,omitempty"`
@@ -58,7 +69,7 @@ type TaskRestore struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	IdleChecksum string `json:"idleChecksum,omitempty"`
-	// archives lists the requested archive, and the archives that may have newer data than the members.
+	// archives lists the requested archive, and the archives whose data is not proven to exist in another copy.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -366,8 +377,8 @@ type RestoreData struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	Hashes []RestoreHash `json:"hashes,omitempty"`
-	// checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint is
-	// evidence that two copies of data have one history.
+	// checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
+	// shows that two copies of data have one history up to that revision.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Checkpoints string `json:"checkpoints,omitempty"`
@@ -481,6 +492,15 @@ type RestoreArchive struct {
 	// final is true if the member is known not to have continued on a copy of this data.
 	// +optional
 	Final *bool `json:"final,omitempty"`
+	// createdAt is since when the volume exists.
+	// +optional
+	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
+	// newMemberID is the ID with which the member has rejoined after giving up this data.
+	// +optional
+	NewMemberID EtcdID `json:"newMemberID,omitempty"`
+	// restoredClusterID is the ID of the cluster that a restore has made from this data.
+	// +optional
+	RestoredClusterID EtcdID `json:"restoredClusterID,omitempty"`
 	// pending is true if the task has yet to read the archive.
 	// +optional
 	Pending *bool `json:"pending,omitempty"`

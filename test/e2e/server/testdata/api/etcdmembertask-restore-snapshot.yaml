@@ -13,6 +13,7 @@ spec:
     restore:
       source: Survivor
       member: main-0
+      newCluster: false
       image: registry.example.com/etcdmember:v1.0.0
       archive:
         mode: VolumeSnapshot
@@ -81,4 +82,9 @@ status:
         id: 8e9e05c52164694d
         peerURLs: [https://main-0.main-peer:2380]
     archives:
-    - {name: pvc-1, companions: [pvc-2], cluster: main, volumeSnapshot: false, final: true, pending: false, data: *data}
+    - {name: pvc-1, companions: [pvc-2], cluster: main, volumeSnapshot: false, final: true, pending: false, data: *data,
+      createdAt: "2026-11-01T10:00:00Z", newMemberID: 8e9e05c52164694e, restoredClusterID: cdf818194e3a8c34}
+    summary: [{label: Kept, text: the old volumes}]
+    choices:
+    - {source: the data of main-0, state: Sound, revision: 98765, createdAt: "2026-11-01T10:00:00Z", writtenAt: "2026-12-01T10:00:00Z",
+      requested: true, recommended: false, allowDataLoss: true, leavesOut: archive pvc-1, command: kubectl etcdmember restore main}
