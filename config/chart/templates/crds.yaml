@@ -954,6 +954,11 @@ spec:
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
+                  stateUnconfirmed:
+                    description: |-
+                      stateUnconfirmed is true if state and subState are only the last values that the sidecar's log has shown. The
+                      member may have started since, although the member has not responded.
+                    type: boolean
                   unread:
                     description: unread lists the sources that the observer could
                       not read, with the reasons. Information that only these sources

@@ -502,6 +502,10 @@ type Observation struct {
 	// logReadUntil is the time of the last line of the sidecar's log that was read.
 	// +optional
 	LogReadUntil *MicroTime `json:"logReadUntil,omitempty"`
+	// stateUnconfirmed is true if state and subState are only the last values that the sidecar's log has shown. The
+	// member may have started since, although the member has not responded.
+	// +optional
+	StateUnconfirmed *bool `json:"stateUnconfirmed,omitempty"`
 	// unread lists the sources that the observer could not read, with the reasons. Information that only these sources provide is unknown.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

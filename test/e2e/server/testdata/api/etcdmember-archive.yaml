@@ -35,6 +35,9 @@ status:
     appliedIndex: 5000
   version: 3.7.3
   alarms: [NOSPACE]
+  otherAlarms:
+  - type: NOSPACE
+    memberID: b7
   snapshots:
     lastFull:
       timestamp: "2026-12-01T00:00:00Z"
@@ -66,6 +69,11 @@ status:
     revision: 4690
     memberID: a2
     task: main-replace-1
+  lastVerification:
+    result: Damaged
+    verifiedAt: "2026-12-01T00:02:00Z"
+    memberID: a2
+    message: page 16 is in use, but is malformed
   lastDefragmentation:
     status: Failed
     reason: TimedOut
@@ -134,6 +142,7 @@ status:
     sidecarReadAt: "2026-12-01T00:06:00Z"
     restorations: 1
     logReadUntil: "2026-11-30T00:01:00.000000Z"
+    stateUnconfirmed: true
     unread: "its claim: forbidden"
   publishedAt: "2026-12-01T00:06:00.000000Z"
   publishedBy:

@@ -26,4 +26,5 @@ status:
       revision: 98700
       keys: 1200
       dbSize: 40Mi
+      alarms: [NOSPACE]
       takenAt: "2026-12-01T10:00:00Z"
