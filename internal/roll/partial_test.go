@@ -67,7 +67,8 @@ func TestPartialRoll(t *testing.T) {
 				changes = append(changes, string(s.Name))
 			}
 		}
-		text := strings.Join(append(plan.Warnings(v), plan.Afterwards(v, o.t.Spec.Config, o.w)), "\n")
+		afterwards, _ := plan.Afterwards(v, o.t.Spec.Config, o.w)
+		text := strings.Join(append(plan.Warnings(v), afterwards), "\n")
 		if end.Kind != decision.KindDone || strings.Join(changes, " ") != c.steps || !strings.Contains(text, c.text) || !strings.Contains(text, "PVC data-main-1 requests 10Gi") {
 			t.Errorf("%s: the plan has %v, ends with %+v, and says:\n%s", name, changes, end, text)
 		}

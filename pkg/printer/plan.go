@@ -91,16 +91,7 @@ func PlanDoes(p TaskPlan) string {
 
 // PlanGlance summarizes the task of a plan in one line.
 func PlanGlance(p TaskPlan) string {
-	var names []string
-	for _, m := range p.Task.Spec.Members {
-		names = append(names, m.Name)
-	}
-	text := fmt.Sprintf("%s%s: %s", task.Key(p.Task).Argument(), document.InNamespace(p.Metadata.Namespace), PlanDoes(p))
-	if task.Type(p.Type).Has(task.NotByMember) {
-		text += " the cluster"
-	} else {
-		text = strings.TrimSuffix(text, " a member of") + " " + strings.Join(names, ", ")
-	}
+	text := document.DescribeWork(p, PlanDoes(p))
 	if settings := taskSettings(p.Task.Spec.Config); len(settings) > 0 {
 		text += " (" + strings.Join(settings, ", ") + ")"
 	}

@@ -50,7 +50,7 @@ var mayImport = map[string][]string{
 	"internal/kube/volumes":                  {"internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/kube/worker":                   {"internal/util/helperprobe", "internal/kube/volumes", "pkg/etcd", "internal/inspect/logs", "internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/restore/restorepods":           {"internal/roll/step", "pkg/etcd", "internal/data/transfer", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/nextpod", "internal/kube/placement", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/restore", "internal/safety", "pkg/apis", "pkg/model"},
-	"internal/advice":                        {"pkg/model"}, // every package may import it
+	"internal/advice":                        {"pkg/apis", "pkg/model"}, // every package may import it
 	"internal/screen":                        {},
 	"internal/screen/healthview":             {"internal/screen", "internal/util/plural", "pkg/apis", "pkg/health", "pkg/model"},
 	"internal/screen/taskview":               {"internal/screen", "internal/estimate", "internal/member/action", "internal/restore", "internal/roll", "internal/safety", "internal/task/document", "internal/util/plural", "pkg/apis", "pkg/printer", "pkg/task"},

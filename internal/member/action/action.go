@@ -65,6 +65,8 @@ type Result struct {
 	Hash *etcd.Hash
 	// Task is the name of the action's EtcdMemberTask, and Location is where the task has kept the data. Both may be empty.
 	Task, Location string
+	// Progress is the state of that task. It is nil if the action has no unfinished task.
+	Progress *v1alpha1.MemberActionProgress
 }
 
 // InProgress is the result of an action that has not finished.
@@ -87,6 +89,9 @@ func (r Result) Status(asked *v1alpha1.MemberAction, last *v1alpha1.MemberAction
 	now := metav1.NewTime(at.UTC().Truncate(time.Second))
 	s := &v1alpha1.MemberActionStatus{ID: asked.ID, Type: asked.Type, State: r.State, Reason: r.Reason, Message: lifecycle.Clip(r.Message), StartedAt: &now}
 	s.Task, s.Location = r.Task, lifecycle.Clip(r.Location)
+	if s.Progress = r.Progress.DeepCopy(); s.Progress != nil {
+		s.Progress.Message = lifecycle.Clip(s.Progress.Message)
+	}
 	if last != nil && last.ID == asked.ID && last.StartedAt != nil {
 		s.StartedAt = last.StartedAt
 	}

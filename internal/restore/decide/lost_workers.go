@@ -34,8 +34,7 @@ func handlingLosses(phase func(*restore.View) *decision.Decision) func(*restore.
 		case attempts > step.MaxLosses:
 			return refuseAfterLosses(attempts, step.Deleted)
 		case attempts > 0:
-			d.Message += ". A previous helper pod was lost"
-			d.Step.Message = d.Message
+			return decision.WithRemark(d, ". A previous helper pod was lost")
 		}
 		return d
 	}

@@ -16,7 +16,7 @@ func decideAborting(v *restore.View) *decision.Decision {
 	if v.HasStoppedMembers() && v.Set.Gated && !v.VolumesRecorded {
 		// The members stay stopped if the cluster was already scaled to zero, or if a start could lose data.
 		if ReplicasToStart(v) == 0 {
-			return restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate, and leave the members stopped")
+			return decision.WithRemark(restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate"), "; the members stay stopped")
 		}
 		return restore.Act(restore.StartMembers, "", v.Set.UID, "start the members with their old data")
 	}

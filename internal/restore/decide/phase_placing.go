@@ -36,7 +36,8 @@ func decidePlacing(v *restore.View) *decision.Decision {
 		}
 	}
 	if v.Hibernated {
-		return restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate; the restored members start when the cluster wakes up")
+		return decision.WithRemark(restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate"),
+			"; the restored members start when the cluster wakes up")
 	}
 	return startRestoredMembers(v)
 }

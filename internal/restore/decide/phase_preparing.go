@@ -86,7 +86,7 @@ func confirmAndStop(v *restore.View) *decision.Decision {
 	}
 	stop := restore.Act(restore.StopMembers, "", v.Set.UID, "stop all members, and retain their volumes")
 	// The members share one template, so the same checks were skipped for every replacement pod.
-	stop.Step.Message += safety.Unchecked(v.Members[0].Restart.Next)
+	stop = decision.WithRemark(stop, safety.Unchecked(v.Members[0].Restart.Next))
 	return stop
 }
 

@@ -8,7 +8,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // A user may have scaled a cluster to zero although a quorum still has intact data. Starting those members is better than a restore, because
@@ -29,12 +28,13 @@ func awaitRestart(v *restore.View) *decision.Decision {
 	if d := cmp.Or(refuseIfDataLost(v), awaitMembers(v), compareWithSurvey(v)); d != nil {
 		return d
 	}
-	message := "the members serve again with their existing data, so nothing was restored, and " + statement.DescribeLoss(statement.Build(v))
+	done := decision.Succeed("the members serve again with their existing data, so nothing was restored, and " + statement.DescribeLoss(statement.Build(v)))
 	// The task has waited only for the members that can serve. A member with unusable data still needs a repair.
 	for _, m := range v.Members {
 		if !v.Live[m.Name].Serves {
-			message += ". " + m.Name + " does not serve: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
+			done.Message += done.Marks.Instruction(". " + m.Name + " does not serve: see " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted())
 		}
 	}
-	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: message + statement.DescribeReadiness(v)}
+	done.Message += done.Marks.Instruction(statement.DescribeReadiness(v))
+	return done
 }

@@ -23,10 +23,11 @@ func decideVerifying(v *restore.View) *decision.Decision {
 		return decidePlacing(v)
 	}
 	if v.WantsNoMembers() {
-		message := "the members have the restored data, and " + statement.DescribeLoss(v.Statement) + ". The cluster is scaled to zero, so the result was " +
-			"not verified. When the cluster runs again, check the data with " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted() +
-			". The old volumes are kept" + statement.AdviseInitialState(v)
-		return cmp.Or(releaseCluster(v), &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: message})
+		done := decision.Succeed("the members have the restored data, and " + statement.DescribeLoss(v.Statement))
+		done.Message += done.Marks.Instruction(". The cluster is scaled to zero, so the result was not verified. When the cluster runs again, "+
+			"check the data with "+advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted()) +
+			done.Marks.Repeat(". The old volumes are kept") + done.Marks.Instruction(statement.AdviseInitialState(v))
+		return cmp.Or(releaseCluster(v), done)
 	}
 	// Check each member as soon as the member responds, because clients could write to a member with the wrong data while the task waits for the
 	// others.
@@ -114,19 +115,22 @@ func reportSuccess(v *restore.View) *decision.Decision {
 	if v.StatusLags && mayWait {
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonStarting, "the cluster serves; waiting until etcd-druid's Leases and conditions show the new members")
 	}
+	done := decision.Succeed("the cluster is restored" + backup)
+	marks := &done.Marks
 	if v.StatusLags {
-		backup += ". The status of the Etcd resource does not show the new members yet. See " + advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted()
+		done.Message += marks.Instruction(". The status of the Etcd resource does not show the new members yet. See " +
+			advice.Plugin("doctor").For(v.Cluster).With("--live").Quoted())
 	}
-	message := "the cluster is restored" + backup + "; " + statement.DescribeLoss(v.Statement) +
-		". Restart programs that watch keys or hold leases, such as API servers and controllers"
+	done.Message += marks.Repeat("; "+statement.DescribeLoss(v.Statement)) +
+		marks.Instruction(". Restart programs that watch keys or hold leases, such as API servers and controllers")
 	if newcluster.IsSmaller(v, v.Statement) {
-		message += fmt.Sprintf(". Put replicas: %d into your manifest, since scaling up can start a second cluster", v.Statement.Voters)
+		done.Message += marks.Instruction(fmt.Sprintf(". Put replicas: %d into your manifest, since scaling up can start a second cluster", v.Statement.Voters))
 	}
 	if len(v.OldVolumes) > 0 {
-		message += ". The old volumes are kept"
+		done.Message += marks.Repeat(". The old volumes are kept")
 	}
-	message += statement.DescribeReadiness(v) + statement.AdviseInitialState(v)
-	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: message}
+	done.Message += marks.Instruction(statement.DescribeReadiness(v)) + marks.Instruction(statement.AdviseInitialState(v))
+	return done
 }
 
 // ExplainUnverifiable says why the started members cannot be queried to verify the result. For an aborted task, a member that does not serve is also

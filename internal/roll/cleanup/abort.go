@@ -16,7 +16,9 @@ func Abort(s *state.State) *decision.Decision {
 	if d := NextStep(s); d != nil {
 		return d
 	}
-	message, left := "the task was aborted, and finished members keep their changes", ""
+	var marks advice.Marks
+	aborted := marks.Repeat("the task was aborted, and ")
+	message, left := aborted+"finished members keep their changes", ""
 	// An aborted task waits only a limited time for its member. If the member is still down, the message must say what to do next.
 	if m, _ := s.FindMemberInProgress(); s.HasEffect(effect.CreatesEmptyClaims) {
 		left = describeUnfinishedJoin(s, m)
@@ -24,10 +26,10 @@ func Abort(s *state.State) *decision.Decision {
 		left = ". " + m.Name + " has its new volumes, but " + s.ExplainUnhealthy(m) + repair.MentionOldVolumes(s)
 	}
 	if s.EndsForHibernation {
-		return endForHibernation(s, left+DescribeLeftovers(s))
+		return WithLeftovers(s, endForHibernation(s, left))
 	}
 	if s.HasEffect(effect.RevertsImage) {
-		message = "the task was aborted, and all members have the old image"
+		message = aborted + "all members have the old image"
 	}
 	if s.Task.Type == view.RollVolumes && left == "" && !s.AreMembersFinished() {
 		message += ". Members whose volumes were not changed yet stay on their old volumes. If you still want to change those volumes, run the original command again"
@@ -35,7 +37,7 @@ func Abort(s *state.State) *decision.Decision {
 	if s.Workload.Druid && s.Storage.RejoinRequested && s.HasOutdatedPod() {
 		message += ". etcd-druid does not keep OnDelete, so the rolling update continues. If a pod then stays Pending, run " + advice.Plugin("doctor").For(s.Key).Quoted()
 	}
-	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted, Message: message + left + DescribeLeftovers(s)}
+	return WithLeftovers(s, &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonAborted, Message: message + left, Marks: marks})
 }
 
 // endForHibernation ends a task because the cluster is being hibernated.

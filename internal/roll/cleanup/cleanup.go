@@ -47,6 +47,12 @@ func awaitStoppedMember(s *state.State) *decision.Decision {
 	return precondition.BeforeUnblockingRollouts.Check(s, m)
 }
 
+// WithLeftovers adds what a task leaves behind to the decision that ends the task. The user has to deal with each leftover.
+func WithLeftovers(s *state.State, end *decision.Decision) *decision.Decision {
+	end.Message += end.Marks.Instruction(DescribeLeftovers(s))
+	return end
+}
+
 // DescribeLeftovers says what the task could not clean up, in sentences to append to a message.
 func DescribeLeftovers(s *state.State) string {
 	if why := s.ExplainKeepingOnDelete(); why != "" && (s.Workload.StrategyHeld || s.Workload.StrategyLost || s.Workload.StrategyLeft) {

@@ -6,8 +6,10 @@ package decision
 import (
 	"fmt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // Kind is the kind of a decision.
@@ -32,6 +34,8 @@ type Decision struct {
 	Rule int
 	// Reason is one of v1alpha1's TaskReason constants, or the name of the step. Message explains it.
 	Reason, Message string
+	// Marks has the purpose of parts of Message, for a decision that ends the task.
+	Marks advice.Marks
 	// NeedsPerson is true for a wait that does not end with time, and for the refusal that replaces such a wait before the first change.
 	NeedsPerson bool
 	// Repair is the task that the message advises then. It is the zero value if the fix needs no such task.
@@ -44,6 +48,20 @@ type Decision struct {
 func Act(s step.Step, message string, args ...any) *Decision {
 	s.Message, s.Effects = fmt.Sprintf(message, args...), step.EffectsOf(s.Name)
 	return &Decision{Kind: KindAct, Step: s, Reason: string(s.Name), Message: s.Message}
+}
+
+// WithRemark returns the decision to take a step, with a remark that the user sees even if the step is not shown. Use a remark for a
+// skipped check, or a deviation from the plan. The remark begins with the punctuation that joins it to the message, and may be empty.
+func WithRemark(d *Decision, remark string) *Decision {
+	with := *d
+	with.Message += remark
+	with.Step.Message, with.Step.Remark = with.Message, d.Step.Remark+remark
+	return &with
+}
+
+// Succeed returns the decision that a task has succeeded.
+func Succeed(message string) *Decision {
+	return &Decision{Kind: KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: message}
 }
 
 // Wait returns the decision to wait because of a safety rule. Use safety.RuleNone for a wait that is ordinary progress.

@@ -59,8 +59,7 @@ func finishTask(s *state.State) *decision.Decision {
 		return d
 	}
 	if s.IsHibernatedCopy() {
-		return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded,
-			Message: cleanup.DescribeResult(s) + ". The cluster is hibernated, so no member was queried" + cleanup.DescribeLeftovers(s)}
+		return cleanup.WithLeftovers(s, decision.Succeed(cleanup.DescribeResult(s)+". The cluster is hibernated, so no member was queried"))
 	}
 	for i := range s.Members {
 		// A member may have failed after it was done, or after the hashes were compared.
@@ -70,16 +69,18 @@ func finishTask(s *state.State) *decision.Decision {
 				"all members are done, but %s %s. The task ends when the member is healthy again or when you abort the task", m.Name, s.ExplainUnhealthy(m))
 		}
 	}
-	done := &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: cleanup.DescribeResult(s)}
+	done := decision.Succeed(cleanup.DescribeResult(s))
 	if w := &s.Workload; s.HasEffect(effect.AppliesTemplate) && w.RollingUpdate && !w.Druid {
-		done.Message += ". Set updateStrategy to OnDelete before you change the template again. Otherwise, the StatefulSet's controller replaces pods without checking etcd"
+		done.Message += done.Marks.Instruction(". Set updateStrategy to OnDelete before you change the template again. " +
+			"Otherwise, the StatefulSet's controller replaces pods without checking etcd")
 	}
 	// NOSPACE stays raised until someone disarms the alarm, even if the task has given the members more space or a higher quota.
 	if s.IsFull() && s.Task.Type != view.Defragment {
-		done.Message += ". The cluster still refuses writes because of the alarm NOSPACE. Run " + advice.Plugin("defrag").For(s.Key).With("--disarm").Quoted()
+		done.Message += done.Marks.Instruction(". The cluster still refuses writes because of the alarm NOSPACE. Run " +
+			advice.Plugin("defrag").For(s.Key).With("--disarm").Quoted())
 	}
-	done.Message += advice.Prefixed(". ", DescribeVersionDefect(s)) + describeOutvoted(s) + describeUnconfirmedFinish(s) + cleanup.DescribeLeftovers(s)
-	return done
+	done.Message += done.Marks.Instruction(advice.Prefixed(". ", DescribeVersionDefect(s))) + describeOutvoted(s) + describeUnconfirmedFinish(s)
+	return cleanup.WithLeftovers(s, done)
 }
 
 // mustCompareLast also covers a roll that has nothing left to do. A repeated roll must not succeed while the data still differs.

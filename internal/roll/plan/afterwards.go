@@ -26,20 +26,21 @@ const (
 // AsksForNothing reports whether advice only says that the manifest needs no change.
 func AsksForNothing(text string) bool { return text == noManifestChange || text == leaveManifest }
 
-// Afterwards says what the user has to change in the manifest if a task that has not begun succeeds. The result is empty if there is no advice.
-func Afterwards(v view.View, config v1alpha1.TaskConfig, w *model.Workload) string {
+// Afterwards says what the user has to change in the manifest if a task that has not begun succeeds. The text is empty if there is no advice.
+// values lists the fields that the text asks to set, and may be empty.
+func Afterwards(v view.View, config v1alpha1.TaskConfig, w *model.Workload) (text, values string) {
 	steps, end := Simulate(v)
 	if end.Kind == decision.KindWait {
 		steps, _ = Simulate(AfterWait(v))
 	}
-	text := describeManifestChanges(&v, config, w, slices.ContainsFunc(steps, func(s step.Step) bool { return s.Name == step.CreateSet }))
+	text, values = describeManifestChanges(&v, config, w, slices.ContainsFunc(steps, func(s step.Step) bool { return s.Name == step.CreateSet }))
 	if v.Storage.MayRejoin && !v.Workload.Parallel && !v.Workload.Druid {
 		text += ". If the members have rejoined, set podManagementPolicy: Parallel"
 	}
-	return text
+	return text, values
 }
 
-func describeManifestChanges(v *view.View, config v1alpha1.TaskConfig, w *model.Workload, recreatesSet bool) string {
+func describeManifestChanges(v *view.View, config v1alpha1.TaskConfig, w *model.Workload, recreatesSet bool) (text, list string) {
 	where, sizeField := "in the StatefulSet's manifest or Helm values, set ", "storage: "
 	if v.Workload.Druid {
 		where, sizeField = "in the Etcd's manifest, set ", "storageCapacity: "
@@ -52,19 +53,19 @@ func describeManifestChanges(v *view.View, config v1alpha1.TaskConfig, w *model.
 	r, intent := config.RollVolumes, v.Storage.RecordedIntent
 	switch {
 	case config.Upgrade != nil && len(config.Upgrade.SetFlags)+len(config.Upgrade.RemoveFlags) > 0:
-		return where + "the new image and flags"
+		return where + "the new image and flags", ""
 	case config.Upgrade != nil:
-		return where + "the new image"
+		return where + "the new image", ""
 	case r == nil:
-		return advice.Prefixed(where, plural.Enumerate(policy))
+		return advice.Prefixed(where, plural.Enumerate(policy)), plural.Enumerate(policy)
 	case v.Storage.Partial:
 		later := v.Storage.Replacement
 		return leaveManifest + " until you have also rolled " + v.Storage.Unchanged + ". Meanwhile, 'replace' would give a rolled member a volume of " +
-			safety.Bytes(later.Size) + advice.Prefixed(" in class ", later.StorageClass)
+			safety.Bytes(later.Size) + advice.Prefixed(" in class ", later.StorageClass), ""
 	case v.Storage.Intent != model.ClaimIntent{} && v.Workload.Owner.Name != "":
-		return leaveManifest + ". If the manifest has the new values already, revert them, or repeat the command with --keep-template=false"
+		return leaveManifest + ". If the manifest has the new values already, revert them, or repeat the command with --keep-template=false", ""
 	case v.Storage.KeepTemplate:
-		return leaveManifest
+		return leaveManifest, ""
 	}
 	// A value is named even if the claim templates have it already. An aborted task may have changed the templates, while the manifest is still old.
 	// The StorageClass of an Etcd is never named, because that class cannot change.
@@ -79,13 +80,13 @@ func describeManifestChanges(v *view.View, config v1alpha1.TaskConfig, w *model.
 		values = append(values, sizeField+safety.Bytes(wanted))
 	}
 	if values = append(values, policy...); len(values) == 0 {
-		return leaveManifest
+		return leaveManifest, ""
 	}
 	if w.HelmRelease != "" && recreatesSet {
 		return where + plural.Enumerate(values) + ". 'helm rollback' and --atomic cannot return to a revision with the old values. " +
-			"A roll with --keep-template avoids that"
+			"A roll with --keep-template avoids that", ""
 	}
-	return where + plural.Enumerate(values)
+	return where + plural.Enumerate(values), plural.Enumerate(values)
 }
 
 // AfterwardsAtEnd adapts the planned advice, which assumes success, to how a task has ended. For any other end, the advice depends on whether the

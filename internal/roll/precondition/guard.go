@@ -43,7 +43,7 @@ func Guard(s *state.State, d *decision.Decision) *decision.Decision {
 	if instead := listOfStep(s, d.Step, m).Check(s, m); instead != nil {
 		d = instead
 	} else if d.Step.Name.Disrupts() && !isPlan { // A plan lists skipped checks in its notes instead.
-		d = decision.Act(d.Step, "%s%s", d.Message, safety.Unchecked(m.Restart.Next))
+		d = decision.WithRemark(d, safety.Unchecked(m.Restart.Next))
 	}
 	if d.Kind == decision.KindAct && needsBudget(s, d.Step.Name) {
 		d = cmp.Or(ensureBudgetExists(s, nil), d)

@@ -36,7 +36,7 @@ func checkImagesAreAvailable(s *state.State, d *decision.Decision) *decision.Dec
 			result = decision.Wait(safety.RuleNone, v1alpha1.TaskReasonTryingImages,
 				"pod %s is trying the images of the replacement pod of %s on node %s", trial.Pod, m.Name, chooseTrialNode(m))
 		case trial.Skipped != "" && d.Step.Name.Disrupts():
-			result = decision.Act(d.Step, "%s. The images of the replacement pod were not tried: %s", d.Message, trial.Skipped)
+			result = decision.WithRemark(d, ". The images of the replacement pod were not tried: "+trial.Skipped)
 		}
 	}
 	return result

@@ -22,8 +22,8 @@ type Step struct {
 	Argument string
 	// Claim is the name of the PVC. To is the name of the new leader.
 	Claim, To string
-	// Message describes the step.
-	Message string
+	// Message describes the step. Remark is the end of Message that says how the step deviates from the plan, and may be empty.
+	Message, Remark string
 	// Effects are the dangerous effects that the table of steps declares for this step.
 	Effects safety.Effect
 	// Takes is the estimated time for the step, including the wait that the step ends. Only Plan sets it.

@@ -43,5 +43,5 @@ func StartHelper(m *view.Member, start *decision.Decision, lost Loss, abandon fu
 	case lost.Attempts >= step.MaxLosses && !m.Join.Committed:
 		return abandon(m, fmt.Sprintf("the helper pod was lost %d times without progress (%s)", lost.Attempts, lost.Cause))
 	}
-	return decision.Act(start.Step, "%s. The previous helper pod was lost (%s)", start.Message, lost.Cause)
+	return decision.WithRemark(start, ". The previous helper pod was lost ("+lost.Cause+")")
 }

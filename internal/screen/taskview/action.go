@@ -3,14 +3,13 @@ package taskview
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
@@ -31,9 +30,6 @@ type Action struct {
 	isAtWork bool
 }
 
-// taskLine matches the message of an action whose task is unfinished. The groups are the task's phase, reason and message.
-var taskLine = regexp.MustCompile(`^Task \S+ is (\w+)(?: \((\w+)\))?(?:: (.*))?$`)
-
 // waitActivities says what the usual waits of a task mean to an operator.
 var waitActivities = map[string]string{
 	v1alpha1.TaskReasonCopying: copying, v1alpha1.TaskReasonPreparingJoin: preparing, v1alpha1.TaskReasonRejoining: "starting",
@@ -43,15 +39,13 @@ var waitActivities = map[string]string{
 
 // Update records the current status of an action. The activity stays the same during a minor step or a short wait.
 func (a *Action) Update(s *v1alpha1.MemberActionStatus, now time.Time) {
-	var found []string
-	if a.Status, a.Wait = s, ""; s != nil {
-		found = taskLine.FindStringSubmatch(s.Message)
-	}
-	if found == nil {
-		a.Activity, a.since, a.isAtWork = describeStatus(s), now, false
+	a.Status, a.Wait = s, ""
+	at := advice.ProgressOf(s)
+	if at == nil || at.Turn != "" {
+		a.Activity, a.since, a.isAtWork = describeStatus(s, at), now, false
 		return
 	}
-	isRunning, reason, message := found[1] == string(v1alpha1.TaskRunning), cmp.Or(found[2], found[1]), found[3]
+	isRunning, reason := at.Phase == v1alpha1.TaskRunning, cmp.Or(at.Reason, string(at.Phase))
 	activity := waitActivities[reason]
 	if isRunning {
 		activity = activities[step.Name(reason)]
@@ -62,26 +56,21 @@ func (a *Action) Update(s *v1alpha1.MemberActionStatus, now time.Time) {
 	if isRunning || reason == v1alpha1.TaskReasonSoaking || (activity != "" && activity != a.Activity) {
 		a.Activity, a.since = cmp.Or(activity, a.Activity), now
 	} else if now.Sub(a.since) >= patienceFor(reason) {
-		a.Wait = message
+		a.Wait = at.Message
 	}
 }
 
-// turnLine matches the message of an action while its task changes another member.
-var turnLine = regexp.MustCompile(`^The member (waits for its turn|is done), `)
-
-// describeStatus says what happens to a member on which no task is at work. s may be nil.
-func describeStatus(s *v1alpha1.MemberActionStatus) string {
+// describeStatus says what happens to a member on which no task is at work. Both arguments may be nil.
+func describeStatus(s *v1alpha1.MemberActionStatus, at *v1alpha1.MemberActionProgress) string {
 	switch {
 	case s == nil:
 		return "no answer yet"
 	case s.State == v1alpha1.OutcomeFailed:
-		return "failed"
-	case s.State == v1alpha1.OutcomeSucceeded:
-		return "done"
-	case turnLine.MatchString(s.Message):
-		return strings.TrimPrefix(turnLine.FindStringSubmatch(s.Message)[1], "is ")
-	case s.Reason == action.ReasonBegun && strings.HasSuffix(s.Message, " was created."):
-		return checking
+		return failed
+	case s.State == v1alpha1.OutcomeSucceeded, at != nil && at.Turn == v1alpha1.TaskMemberDone:
+		return finished
+	case at != nil:
+		return awaitingTurn
 	}
 	return cmp.Or(strings.TrimSuffix(s.Message, "."), s.Reason)
 }
@@ -89,9 +78,9 @@ func describeStatus(s *v1alpha1.MemberActionStatus) string {
 func (a *Action) row() row {
 	r := row{stateIdle, a.Member, a.Activity}
 	switch {
-	case a.Activity == "failed":
+	case a.Activity == failed:
 		r.state = stateFailed
-	case a.Activity == "done":
+	case a.Activity == finished:
 		r.state = stateDone
 	case a.Wait != "":
 		r.state = stateTrouble

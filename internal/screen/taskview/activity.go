@@ -2,13 +2,14 @@ package taskview
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -34,6 +35,8 @@ const (
 	reading    = "reading the members' data"
 	testingNew = "testing the new volumes"
 	rebuilding = "writing the restored data to new volumes"
+
+	awaitingTurn, finished, failed = "waits for its turn", "done", "failed"
 )
 
 // activities says what each step means to an operator. A step with an empty activity only prepares or completes another step.
@@ -97,14 +100,11 @@ func Activities(t *v1alpha1.EtcdMemberTask) (all []Activity) {
 	return all
 }
 
-// remark matches what the executor appends to a step's message if the step deviates from the plan, or if a check was skipped.
-var remark = regexp.MustCompile(`[.;] ((?:not checked for|The images of) the replacement pod.*|The members rejoin, since .*|(?:A|The) previous helper pod .*)`)
-
 // Remarks returns the parts of the steps' messages that the activities must not hide.
 func Remarks(t *v1alpha1.EtcdMemberTask) (all []string) {
 	for _, s := range t.Status.Steps {
-		if found := remark.FindStringSubmatch(s.Message); found != nil && !slices.Contains(all, found[1]) {
-			all = append(all, found[1])
+		if remark := advice.RemarkOf(s); remark != "" && !slices.Contains(all, remark) {
+			all = append(all, remark)
 		}
 	}
 	return all
@@ -125,8 +125,8 @@ func describeStep(t *v1alpha1.EtcdMemberTask, s v1alpha1.TaskStep, before string
 		return "handing the leadership to " + s.Object
 	case name == step.RemoveMember && t.Status.RecordOf(s.Member).Join != nil:
 		return "leaving the member list, to join again"
-	case name == restore.StartMembers && !strings.HasPrefix(s.Message, "start"):
-		return s.Message // A hibernated cluster stays stopped.
+	case name == restore.StartMembers && advice.RemarkOf(s) != "":
+		return "" // The remark says that the members stay stopped.
 	case isListed:
 		return text
 	}
@@ -157,9 +157,6 @@ func describeMember(t *v1alpha1.EtcdMemberTask, m *v1alpha1.TaskMemberStatus, no
 	return text
 }
 
-// passLeft matches the executor's estimate for a pass of a copy, which has no field in the task's status.
-var passLeft = regexp.MustCompile(`, about \w+ left`)
-
 func describeCopy(c *v1alpha1.TaskCopy, message string, withBar bool) string {
 	if c == nil || c.Copied == nil || c.Total == nil || c.Total.Sign() <= 0 {
 		return preparing
@@ -174,7 +171,11 @@ func describeCopy(c *v1alpha1.TaskCopy, message string, withBar bool) string {
 		filled := int(float64(done) / float64(total) * width)
 		text += "[" + strings.Repeat("#", filled) + strings.Repeat("-", width-filled) + "] "
 	}
-	return text + printer.Bytes(done) + " of " + printer.Bytes(total) + passLeft.FindString(message)
+	text += printer.Bytes(done) + " of " + printer.Bytes(total)
+	if left := advice.PassLeftOf(c, message); left > 0 {
+		text += ", about " + estimate.Format(left) + " left"
+	}
+	return text
 }
 
 // describeCluster says what an unfinished task does apart from its work on a member. It returns an empty string if there is no such work.

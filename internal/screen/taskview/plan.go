@@ -1,8 +1,8 @@
 package taskview
 
 import (
+	"cmp"
 	"slices"
-	"strings"
 
 	"k8s.io/utils/ptr"
 
@@ -18,7 +18,7 @@ func Plan(plan printer.TaskPlan, o Options) string {
 	summary := ptr.Deref(plan.Summary, document.Summary{})
 	head := printer.PlanGlance(plan)
 	if plan.Summary != nil {
-		head, _, _ = strings.Cut(head, " (") // The summary's lines already show the settings.
+		head = document.DescribeWork(plan, printer.PlanDoes(plan)) // The summary's lines already show the settings.
 	}
 	p.line("", "  ", head)
 	if plan.End.Kind != string(decision.KindRefuse) {
@@ -34,7 +34,7 @@ func Plan(plan printer.TaskPlan, o Options) string {
 			p.labelled("Warning", screen.Yellow, note)
 		}
 	}
-	if label, message, _ := strings.Cut(plan.End.String(), ": "); plan.End.Kind != string(decision.KindDone) {
+	if label, message := document.LabelOf(plan.End), cmp.Or(plan.End.Message, plan.End.Reason); plan.End.Kind != string(decision.KindDone) {
 		p.paragraph(p.paint(screen.Yellow, label+":")+" ", "  ", message)
 	} else if plan.Summary == nil {
 		p.paragraph(label+": ", "  ", message)

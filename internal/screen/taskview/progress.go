@@ -147,7 +147,7 @@ func memberRows(t *v1alpha1.EtcdMemberTask, now time.Time) (rows []row) {
 	names := t.MemberNames()
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(turn(a), turn(b)) })
 	for _, name := range names {
-		r := row{stateIdle, name, "waits for its turn"}
+		r := row{stateIdle, name, awaitingTurn}
 		switch m := t.Status.RecordOf(name); {
 		case m.Phase == v1alpha1.TaskMemberDone:
 			took, _ := task.MemberTook(*m, now)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -21,17 +21,11 @@ import (
 // message is dropped, unless another line has the same fact. details is the command that shows the whole result, and may be zero.
 func Result(t *v1alpha1.EtcdMemberTask, details advice.Command, o Options) string {
 	p := &page{Options: o}
-	message, loss := strings.TrimPrefix(t.Status.Message, "the task was aborted, and "), restoredStatement(t)
-	if loss != nil {
-		message = strings.Replace(message, "; "+statement.DescribeLoss(loss), "", 1)
+	outline, loss := advice.OutlineOf(&t.Status), restoredStatement(t)
+	if t.Status.Phase == v1alpha1.TaskSucceeded {
+		outline.Summary = shortenResult(t, outline.Summary)
 	}
-	var notes, todo []string
-	if all := sentences(message); t.Status.Phase == v1alpha1.TaskSucceeded && len(all) > 0 {
-		message = shortenResult(t, all[0])
-		notes, todo = splitAdvice(all[1:], len(t.Status.Archives) > 0)
-	}
-	// The message of any other task stays in one piece, because the order of its instructions matters.
-	p.paragraph(p.verdict(t)+" ", "  ", cmp.Or(message, "the task has ended"))
+	p.paragraph(p.verdict(t)+" ", "  ", cmp.Or(outline.Summary, "the task has ended"))
 	if t.Status.StartedAt != nil {
 		if loss != nil {
 			p.line(p.paint(styleOfLoss(loss), "Data loss:")+" ", "  ", describeLoss(loss)+". Source: "+loss.Source+".")
@@ -39,11 +33,11 @@ func Result(t *v1alpha1.EtcdMemberTask, details advice.Command, o Options) strin
 		p.changedMembers(t)
 		p.evidence(t)
 	}
-	p.paragraph("", "", strings.Join(notes, ". "))
+	p.paragraph("", "", outline.Notes)
 	if !details.IsZero() && t.Status.StartedAt != nil {
 		p.line("Details: ", "  ", details.String())
 	}
-	p.leftForUser(t, todo)
+	p.leftForUser(t, outline.Instructions)
 	return p.String()
 }
 
@@ -80,9 +74,7 @@ func restoredStatement(t *v1alpha1.EtcdMemberTask) *v1alpha1.RestoreStatement {
 // shortenResult counts the members in the first sentence of a success, and names the settings that the sentence refers to.
 func shortenResult(t *v1alpha1.EtcdMemberTask, result string) string {
 	if r := t.Spec.Config.RollVolumes; r != nil && describeVolumes(r) != "" {
-		result = strings.NewReplacer(
-			"have the requested volumes", "use "+describeVolumes(r), "has the requested volumes", "uses "+describeVolumes(r),
-		).Replace(result)
+		result = strings.NewReplacer(cleanup.HaveVolumes, "use "+describeVolumes(r), cleanup.HasVolumes, "uses "+describeVolumes(r)).Replace(result)
 	}
 	if names := t.MemberNames(); len(names) > 2 {
 		result = strings.Replace(result, plural.Enumerate(names), plural.Of(len(names), "member")+" of "+task.Key(t).Argument(), 1)

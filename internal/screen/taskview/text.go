@@ -4,7 +4,6 @@ package taskview
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
 
@@ -122,12 +121,10 @@ func endSentence(sentence string) string {
 	return sentence + "."
 }
 
-// lowerWord matches a first word that cannot be the name of a member or of a program.
-var lowerWord = regexp.MustCompile(`^(?:the|this|in|no|all|leave|if|a|an|cleanup) `)
-
-// capitalize turns a stored message into the start of a sentence.
+// capitalize turns a stored message into the start of a sentence, unless the first word can be the name of a member or of a program.
 func capitalize(text string) string {
-	if !lowerWord.MatchString(text) {
+	word, _, _ := strings.Cut(text, " ")
+	if word == "" || strings.HasPrefix(word, "etcd") || strings.ContainsFunc(word, func(r rune) bool { return r < 'a' || r > 'z' }) {
 		return text
 	}
 	return strings.ToUpper(text[:1]) + text[1:]

@@ -3,7 +3,6 @@ package taskview
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,36 +14,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
-
-// The executor appends warnings and instructions to the message of a success. They have no fields of their own.
-var (
-	// instruction matches a sentence that asks the user to do something. A sentence that it misses is still shown, as a note.
-	instruction = regexp.MustCompile(`^(?:Set|Run|Restart|Put|Upgrade|Check|See|To|When) `)
-	// continuation matches a sentence that belongs to the previous sentence.
-	continuation = regexp.MustCompile(`^(?:Otherwise|Also), `)
-)
-
-// splitAdvice divides the later sentences of a success into notes and instructions. A statement that precedes an instruction is
-// usually its reason, and stays with the instruction.
-func splitAdvice(all []string, listsArchives bool) (notes, todo []string) {
-	afterNote := false
-	for _, sentence := range all {
-		isInstruction := instruction.MatchString(sentence)
-		switch {
-		case listsArchives && sentence == "The old volumes are kept":
-			afterNote = false
-		case continuation.MatchString(sentence) && !afterNote && len(todo) > 0:
-			todo[len(todo)-1] += ". " + sentence
-		case isInstruction && afterNote:
-			todo, notes, afterNote = append(todo, notes[len(notes)-1]+". "+sentence), notes[:len(notes)-1], false
-		case isInstruction:
-			todo = append(todo, sentence)
-		default:
-			notes, afterNote = append(notes, sentence), true
-		}
-	}
-	return notes, todo
-}
 
 // leftForUser adds the numbered list, the most urgent item first. fromMessage has the instructions in the task's message.
 func (p *page) leftForUser(t *v1alpha1.EtcdMemberTask, fromMessage []string) {
@@ -71,17 +40,14 @@ func (p *page) leftForUser(t *v1alpha1.EtcdMemberTask, fromMessage []string) {
 	for i, item := range items {
 		number := fmt.Sprintf("  %d. ", i+1)
 		indent := spaces(len(number))
-		if where, values, found := strings.Cut(item, ", set "); found && item == afterwards && isSetting.MatchString(values) {
-			p.line(number, indent, capitalize(where)+", set:")
+		if values := advice.ValuesOf(&t.Status, item); values != "" && item == afterwards {
+			p.line(number, indent, capitalize(strings.TrimSuffix(item, " "+values))+":")
 			p.line(indent, indent, values) // A full stop could be copied with the value.
 		} else {
 			p.paragraph(number, indent, capitalize(item))
 		}
 	}
 }
-
-// isSetting matches a list of a manifest's fields and their values.
-var isSetting = regexp.MustCompile(`^(?:\w+: \S+(?: and | |$))+$`)
 
 // adviseOnArchives says what to do with the old volumes. It returns an empty string if there are none.
 func adviseOnArchives(t *v1alpha1.EtcdMemberTask) string {

@@ -1,12 +1,12 @@
 package taskview
 
 import (
-	"regexp"
 	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -94,14 +94,11 @@ func lastProgress(t *v1alpha1.EtcdMemberTask) time.Time {
 	return last
 }
 
-// ruleNumber matches the safety rule at the end of a message.
-var ruleNumber = regexp.MustCompile(` \(safety rule \d+\)$`)
-
 // wait adds the message of an unfinished task.
 func (p *page) wait(t *v1alpha1.EtcdMemberTask) {
 	switch st := &t.Status; {
 	case waitsForUser(t):
-		p.paragraph("", "", capitalize(ruleNumber.ReplaceAllString(st.Message, "")))
+		p.paragraph("", "", capitalize(advice.OutlineOf(st).Summary))
 	case !HasObstacle(t):
 		p.paragraph("", "", capitalize(st.Message))
 	default:

@@ -54,10 +54,11 @@ func resultOf(t *v1alpha1.EtcdMemberTask, member string) action.Result {
 	switch phase := t.Status.Phase; {
 	case phase == "":
 		result = action.InProgress(action.ReasonBegun, "Task "+t.Name+" was created.")
+		result.Progress = &v1alpha1.MemberActionProgress{Phase: v1alpha1.TaskPending}
 	case t.Spec.Config.RollVolumes != nil:
 		result = rolled(t, member)
 	case !phase.Finished():
-		result = action.InProgress(action.ReasonBegun, "Task "+t.Name+" is "+task.PhaseLine(t))
+		result = atWork(t)
 	case phase != v1alpha1.TaskSucceeded:
 		result = failed(t, "")
 	case t.Spec.Config.Archive != nil:
@@ -68,6 +69,13 @@ func resultOf(t *v1alpha1.EtcdMemberTask, member string) action.Result {
 	if result.Task = t.Name; t.Status.Phase.Finished() {
 		result.Message = withAdvice(result.Message, t)
 	}
+	return result
+}
+
+// atWork is the result of an action whose task is unfinished, and does not work on another member.
+func atWork(t *v1alpha1.EtcdMemberTask) action.Result {
+	result := action.InProgress(action.ReasonBegun, "Task "+t.Name+" is "+task.PhaseLine(t))
+	result.Progress = &v1alpha1.MemberActionProgress{Phase: t.Status.Phase, Reason: t.Status.Reason, Message: t.Status.Message}
 	return result
 }
 

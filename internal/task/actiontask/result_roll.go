@@ -13,22 +13,25 @@ func rolled(t *v1alpha1.EtcdMemberTask, member string) action.Result {
 	if t.Status.Phase.Finished() {
 		result = rollOutcome(t, member)
 	} else {
-		result = action.InProgress(action.ReasonBegun, rollProgress(t, member))
+		result = rollProgress(t, member)
 	}
 	result.Location = locationOf(t, member)
 	return result
 }
 
 // rollProgress shows the task's steps only for the member that they concern, so that a step does not cause a write for each member.
-func rollProgress(t *v1alpha1.EtcdMemberTask, member string) string {
+func rollProgress(t *v1alpha1.EtcdMemberTask, member string) action.Result {
 	current := task.ProgressOf(t).Current
-	switch {
-	case current == "" || current == member || t.Status.Phase == v1alpha1.TaskPaused:
-		return "Task " + t.Name + " is " + task.PhaseLine(t)
-	case t.Status.RecordOf(member).Phase == v1alpha1.TaskMemberPending:
-		return "The member waits for its turn, while task " + t.Name + " changes " + current + "."
+	if current == "" || current == member || t.Status.Phase == v1alpha1.TaskPaused {
+		return atWork(t)
 	}
-	return "The member is done, and waits while task " + t.Name + " changes " + current + "."
+	turn, state := v1alpha1.TaskMemberDone, "The member is done, and waits while"
+	if t.Status.RecordOf(member).Phase == v1alpha1.TaskMemberPending {
+		turn, state = v1alpha1.TaskMemberPending, "The member waits for its turn, while"
+	}
+	result := action.InProgress(action.ReasonBegun, state+" task "+t.Name+" changes "+current+".")
+	result.Progress = &v1alpha1.MemberActionProgress{Turn: turn}
+	return result
 }
 
 func rollOutcome(t *v1alpha1.EtcdMemberTask, member string) action.Result {

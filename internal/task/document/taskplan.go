@@ -3,6 +3,7 @@ package document
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -108,20 +109,31 @@ func (p TaskPlan) Nothing() bool {
 }
 
 // String returns the result as a sentence.
-func (e PlanEnd) String() string {
+func (e PlanEnd) String() string { return LabelOf(e) + ": " + cmp.Or(e.Message, e.Reason) }
+
+// LabelOf returns the words that precede the message of a plan's result.
+func LabelOf(e PlanEnd) string {
 	rule := ""
 	if e.Rule != 0 {
 		rule = fmt.Sprintf(" by safety rule %d", e.Rule)
 	}
-	message := cmp.Or(e.Message, e.Reason)
 	switch decision.Kind(e.Kind) {
 	case decision.KindRefuse:
-		return "Refused" + rule + ": " + message
+		return "Refused" + rule
 	case decision.KindWait:
-		return "The task would wait here" + rule + ": " + message
+		return "The task would wait here" + rule
 	default:
-		return "Expected result: " + message
+		return "Expected result"
 	}
+}
+
+// DescribeWork names the cluster of a plan, what the task does, and to which members.
+func DescribeWork(p TaskPlan, does string) string {
+	text := fmt.Sprintf("%s%s: %s", task.Key(p.Task).Argument(), InNamespace(p.Metadata.Namespace), does)
+	if task.Type(p.Type).Has(task.NotByMember) {
+		return text + " the cluster"
+	}
+	return strings.TrimSuffix(text, " a member of") + " " + strings.Join(p.Task.MemberNames(), ", ")
 }
 
 // InNamespace returns the words that follow the name of a cluster or a task in a message. The result is empty for a cluster that is given

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -105,6 +106,8 @@ type pass struct {
 	hurry bool
 	// retries is true if the step of the previous pass has failed, and the task's status already has the reason.
 	retries bool
+	// marks has the purpose of parts of the message that this pass writes.
+	marks advice.Marks
 	// engine makes the decisions, and kind describes the engine. supported is false if this version does not know the task's type.
 	engine    taskEngine
 	kind      engineType
@@ -223,6 +226,7 @@ func (p *pass) carryOut(ctx context.Context, d decision.Decision) (time.Duration
 		p.updateUnverified("")
 	}
 	p.markDone(d)
+	p.marks = d.Marks
 	switch d.Kind {
 	case decision.KindRefuse, decision.KindDone:
 		if d.Reason == v1alpha1.TaskReasonDenied { // The message is usually an error from Kubernetes, which has no advice.
@@ -242,6 +246,9 @@ func (p *pass) carryOut(ctx context.Context, d decision.Decision) (time.Duration
 			phase, again = v1alpha1.TaskPaused, idleInterval
 		} else if t.Status.StartedAt == nil && d.Reason != v1alpha1.TaskReasonTryingImages {
 			again = untilNotAfter(t, idleInterval, p.now())
+		}
+		if d.Rule != safety.RuleNone {
+			p.marks.Repeat(strings.TrimPrefix(messageWithRule(d), d.Message)) // The user needs no rule to confirm or resume a task.
 		}
 		return again, p.save(ctx, phase, t.Status.Step, d.Reason, messageWithRule(d))
 	default: // decision.KindAct

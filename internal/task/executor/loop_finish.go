@@ -30,10 +30,10 @@ func (p *pass) end(ctx context.Context, phase v1alpha1.TaskPhase, reason, messag
 	}
 	if p.kind.serves {
 		p.observers.follow(t, p.c)
-		message += describeLostQuorum(t, phase) + describeServiceOutage(t, p.c, p.now())
+		message += describeLostQuorum(t, phase, &p.marks) + describeServiceOutage(t, p.c, p.now())
 	}
 	if reason != v1alpha1.TaskReasonClusterGone {
-		message += stillDownMessage(t, p.c)
+		message += p.marks.Instruction(stillDownMessage(t, p.c))
 	}
 	t.Status.FinishedAt = &metav1.Time{Time: p.now()}
 	t.Status.Phase, t.Status.Reason = phase, reason

@@ -170,6 +170,7 @@ func (p *pass) endUnobserved(ctx context.Context, cause error) (time.Duration, e
 
 func (p *pass) endGivenUp(ctx context.Context) (time.Duration, error) {
 	d := p.lastDecision()
+	p.marks = d.Marks
 	return p.end(ctx, finalPhase(d), d.Reason, messageWithRule(d))
 }
 

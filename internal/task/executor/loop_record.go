@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -89,6 +90,7 @@ func (p *pass) recordStep(step step.Step, now time.Time) (repeated bool) {
 	t.Status.Steps = append(t.Status.Steps, v1alpha1.TaskStep{
 		Number: number, Name: string(step.Name), Member: step.Member, Object: stepObject(step),
 		RecordedAt: v1alpha1.NewMicroTime(now), Message: truncate(step.Message, 512),
+		Remark: truncate(advice.Unjoined(step.Remark), 512),
 	})
 	t.Status.Steps = forgetOldest(t.Status.Steps)
 	return false

@@ -20,7 +20,7 @@ const shortGap = 3 * sampleTimeout
 
 // describeLostQuorum returns a suffix for the final message of a task during which the cluster had no quorum, and otherwise an empty string. The
 // downtime of a single member is announced, and is no loss of quorum.
-func describeLostQuorum(t *v1alpha1.EtcdMemberTask, end v1alpha1.TaskPhase) string {
+func describeLostQuorum(t *v1alpha1.EtcdMemberTask, end v1alpha1.TaskPhase, marks *advice.Marks) string {
 	e := t.Status.Evidence
 	if e == nil || e.MinimumVoters == nil || e.LongestGap == nil || ptr.Deref(e.Failures, 0) == 0 {
 		return ""
@@ -33,8 +33,8 @@ func describeLostQuorum(t *v1alpha1.EtcdMemberTask, end v1alpha1.TaskPhase) stri
 	if *e.Failures == 1 && gap < shortGap && end == v1alpha1.TaskSucceeded {
 		return fmt.Sprintf(". Clients may have waited once for up to %s, which needs no action", gap)
 	}
-	return fmt.Sprintf(". The cluster was without a quorum during the task. No member served clients for up to %s. To look for the cause, run %s",
-		gap, advice.Plugin("timeline").For(task.Key(t)).Quoted())
+	return marks.Instruction(fmt.Sprintf(". The cluster was without a quorum during the task. No member served clients for up to %s. To look for the cause, run %s",
+		gap, advice.Plugin("timeline").For(task.Key(t)).Quoted()))
 }
 
 // describeServiceOutage returns a suffix for the final message of a task that has restarted a single member, and otherwise an empty string. The

@@ -8,6 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -74,11 +75,11 @@ func TestResultStatesLostQuorum(t *testing.T) {
 		"a single member":   {0, 1, 9, 7 * time.Second, ""},
 	} {
 		task.Status.Evidence = &v1alpha1.TaskEvidence{MinimumVoters: &c.voters, Quorum: &c.quorum, Failures: &c.failures, LongestGap: &metav1.Duration{Duration: c.gap}}
-		if got := describeLostQuorum(task, v1alpha1.TaskSucceeded); got != c.want {
+		if got := describeLostQuorum(task, v1alpha1.TaskSucceeded, &advice.Marks{}); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 		// The failed read may be the beginning of the outage that has ended the task.
-		if got := describeLostQuorum(task, v1alpha1.TaskFailed); strings.Contains(got, "no action") {
+		if got := describeLostQuorum(task, v1alpha1.TaskFailed, &advice.Marks{}); strings.Contains(got, "no action") {
 			t.Errorf("%s: a failed task says %q", name, got)
 		}
 	}

@@ -23,6 +23,10 @@ const evidenceEvery = 15 * time.Second
 func (p *pass) save(ctx context.Context, phase v1alpha1.TaskPhase, step, reason, message string) error {
 	st := &p.t.Status
 	st.Phase, st.Step, st.Reason, st.Message = phase, truncate(step, 256), reason, truncate(message, 2048)
+	st.Outline = nil
+	if phase.Finished() || phase == v1alpha1.TaskPaused || reason == v1alpha1.TaskReasonFinishNotConfirmed {
+		st.Outline = p.marks.Outline(st.Message, phase)
+	}
 	if reason != v1alpha1.TaskReasonStepFailed {
 		st.StepError = ""
 	}

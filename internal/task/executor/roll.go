@@ -69,7 +69,8 @@ const maxWarnings, maxAdvice = 16, 1024
 func (e *rollEngine) recordAdvice(t *v1alpha1.EtcdMemberTask, w *model.Workload) {
 	v := e.view
 	v.Storage.MayRejoin = false // The first step fixes the method.
-	t.Status.Warnings, t.Status.Afterwards = nil, truncate(plan.Afterwards(v, t.Spec.Config, w), maxAdvice)
+	afterwards, values := plan.Afterwards(v, t.Spec.Config, w)
+	t.Status.Warnings, t.Status.Afterwards, t.Status.AfterwardsValues = nil, truncate(afterwards, maxAdvice), truncate(values, maxAdvice)
 	for _, warning := range plan.Warnings(v) {
 		if len(t.Status.Warnings) < maxWarnings {
 			t.Status.Warnings = append(t.Status.Warnings, truncate(warning, maxAdvice))

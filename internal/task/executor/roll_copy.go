@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
@@ -190,7 +191,10 @@ func (e *rollEngine) trackCopy(t *v1alpha1.EtcdMemberTask) {
 	advanced := !first && p.Done > to.Copied.Value() && to.Copied.Cmp(*to.Total) < 0
 	if p.Total > 0 && (first || advanced) {
 		to.Copied, to.Total = resource.NewQuantity(p.Done, resource.BinarySI), resource.NewQuantity(p.Total, resource.BinarySI)
-		to.ProgressAt = &metav1.Time{Time: e.now()}
+		to.ProgressAt, to.SecondsLeft = &metav1.Time{Time: e.now()}, 0
+		if left, ok := estimate.PassLeft(p.Done, p.Total, time.Duration(p.ElapsedMilliseconds)*time.Millisecond); ok {
+			to.SecondsLeft = int32(left.Seconds()) + 1
+		}
 	}
 	if from := e.c.Member(m.Name); from != nil && state.Pod.Held && from.Live.Value.Serves {
 		to.Revision = max(to.Revision, from.Revision.Or(0))

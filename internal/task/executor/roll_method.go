@@ -87,7 +87,7 @@ func judgeAgentTrials(trials map[string]model.ImageTrial) (whyNotCopy string, wa
 // mentionRejoin adds the reason for a rejoin to the task's first step, because the plan may have shown a copy.
 func (e *rollEngine) mentionRejoin(d decision.Decision) decision.Decision {
 	if why := e.view.Storage.WhyNotCopy; why != "" && d.Kind == decision.KindAct {
-		return *decision.Act(d.Step, "%s. The members rejoin, since %s", d.Message, why)
+		return *decision.WithRemark(&d, ". The members rejoin, since "+why)
 	}
 	return d
 }

@@ -76,6 +76,9 @@ func (s *sim) wantPhase(phases ...v1alpha1.TaskPhase) {
 	if st := s.task.Status; !slices.Contains(phases, st.Phase) {
 		s.t.Fatalf("crash at call %d (after it: %t): the task is %s with reason %s, want %v: %s", s.failAt, s.after, st.Phase, st.Reason, phases, s.left())
 	}
+	if s.failAt == 0 && s.task.Status.Phase.Finished() {
+		s.wantResultShown()
+	}
 }
 
 // wantEnd checks the result of a roll of volumes.

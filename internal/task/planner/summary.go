@@ -47,7 +47,7 @@ func summarize(p *document.TaskPlan, v *view.View, c *model.Cluster, w *model.Wo
 		{Label: "Kept", Text: s.kept()},
 	}
 	lines = slices.DeleteFunc(lines, func(l document.SummaryLine) bool { return l.Text == "" })
-	afterwards := plan.Afterwards(*v, p.Task.Spec.Config, w)
+	afterwards, _ := plan.Afterwards(*v, p.Task.Spec.Config, w)
 	return &document.Summary{Lines: lines, Covered: s.covered, Downtime: s.outage(), Afterwards: afterwards}
 }
 

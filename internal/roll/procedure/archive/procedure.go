@@ -64,9 +64,9 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 	if next != nil {
 		return next
 	}
-	return &decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonSucceeded, Message: describeResult(s) + ". " +
-		"To list the archives, run " +
-		advice.Plugin("archive list").In(s.Key.Namespace).Quoted()}
+	done := decision.Succeed(describeResult(s))
+	done.Message += done.Marks.Instruction(". To list the archives, run " + advice.Plugin("archive list").In(s.Key.Namespace).Quoted())
+	return done
 }
 
 // neverTaken matches the errors of Kubernetes' snapshot controller for a missing VolumeSnapshotClass, and for a volume without a CSI driver.
