@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+	_ "time/tzdata" // Schedules name time zones, and Windows and minimal images have no zone database.
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
 )

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+	_ "time/tzdata" // Schedules name time zones, and Windows and minimal images have no zone database.
 
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // the same authentication plugins as kubectl
 	"k8s.io/klog/v2"

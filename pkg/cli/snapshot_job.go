@@ -153,11 +153,10 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 
 // useClaim configures a Job to use a PVC. The PVC must exist.
 func useClaim(ctx context.Context, api *kubeclient.Clients, s *snapshotjob.Snapshots, at location.Location) error {
-	claim, err := api.Core.PersistentVolumeClaims(s.Cluster.Namespace).Get(ctx, at.Name, metav1.GetOptions{})
-	if err != nil {
+	if _, err := api.Core.PersistentVolumeClaims(s.Cluster.Namespace).Get(ctx, at.Name, metav1.GetOptions{}); err != nil {
 		return kubeapi.Explain(err, "read PVC %s in namespace %s for the snapshots", at.Name, s.Cluster.Namespace)
 	}
-	s.Claim, s.ClaimUID, s.Dir = at.Name, string(claim.UID), at.Path
+	s.Claim, s.Dir = at.Name, at.Path
 	return nil
 }
 

@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
@@ -41,8 +40,8 @@ type Snapshots struct {
 	Endpoints []string
 	Access    model.Access
 	// Claim and Dir are the PVC and the directory for the files. Keep is the number of snapshots to keep, and 0 keeps all.
-	Claim, ClaimUID, Dir string
-	Keep                 int
+	Claim, Dir string
+	Keep       int
 	// Bucket is an alternative to the PVC, and S3 says how to reach the bucket. Origin marks which snapshots in the bucket belong to this
 	// cluster.
 	Bucket location.Location
@@ -73,19 +72,16 @@ func (s *Snapshots) Job() *batchv1.Job {
 	return &batchv1.Job{TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"}, ObjectMeta: meta, Spec: spec}
 }
 
-// CronJob returns a CronJob that takes snapshots on a schedule, one at a time. The PVC owns the CronJob, so that the CronJob survives when
-// a task recreates the StatefulSet. A CronJob for a bucket has no owner. The bucket's Secret would be unsuitable, because users often
-// update a Secret by recreating it.
+// CronJob returns a CronJob that takes snapshots on a schedule, one at a time. The CronJob has no owner. Tasks recreate the
+// StatefulSet, and users recreate the PVC or the bucket's Secret, which must not end the backups silently.
 func (s *Snapshots) CronJob(schedule string) *batchv1.CronJob {
 	meta := s.meta()
 	meta.Name = CronJobName(s.Cluster)
-	if s.Claim != "" {
-		meta.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "PersistentVolumeClaim", Name: s.Claim, UID: types.UID(s.ClaimUID)}}
-	}
 	return &batchv1.CronJob{
 		TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"}, ObjectMeta: meta,
 		Spec: batchv1.CronJobSpec{
-			Schedule: schedule, ConcurrencyPolicy: batchv1.ForbidConcurrent, StartingDeadlineSeconds: new(int64(startingDeadlineSeconds)),
+			Schedule: schedule, TimeZone: new("Etc/UTC"),
+			ConcurrencyPolicy: batchv1.ForbidConcurrent, StartingDeadlineSeconds: new(int64(startingDeadlineSeconds)),
 			SuccessfulJobsHistoryLimit: new(int32(1)), FailedJobsHistoryLimit: new(int32(1)),
 			JobTemplate: batchv1.JobTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: meta.Labels, Annotations: meta.Annotations}, Spec: s.jobSpec()},
 		},

@@ -26,11 +26,11 @@ import (
 func TestSnapshotJob(t *testing.T) {
 	s := &Snapshots{
 		Cluster: model.Key{Namespace: "etcd", Kind: model.KindStatefulSet, Name: "main"}, Endpoints: []string{"https://a:2379", "https://b:2379"},
-		Access: model.Access{TLS: true, CASecret: "ca", CAKey: "bundle.crt", ClientSecret: "client"}, Claim: "backups", ClaimUID: "u", Dir: "etcd", Keep: 3, Image: "agent:1",
+		Access: model.Access{TLS: true, CASecret: "ca", CAKey: "bundle.crt", ClientSecret: "client"}, Claim: "backups", Dir: "etcd", Keep: 3, Image: "agent:1",
 	}
 	job := s.CronJob("0 * * * *")
-	if owner := job.OwnerReferences[0]; owner.Kind != "PersistentVolumeClaim" || owner.Name != "backups" {
-		t.Errorf("it belongs to %+v", owner)
+	if zone := job.Spec.TimeZone; len(job.OwnerReferences) > 0 || zone == nil || *zone != "Etc/UTC" {
+		t.Errorf("got the owners %+v and the time zone %v, want no owner and Etc/UTC", job.OwnerReferences, zone)
 	}
 	pod := job.Spec.JobTemplate.Spec.Template.Spec
 	want := []string{
@@ -75,7 +75,7 @@ func TestSchedules(t *testing.T) {
 		}
 		job := s.CronJob("@daily")
 		pod := &job.Spec.JobTemplate.Spec.Template.Spec
-		if to, s3, origin := destination(pod); to != want || origin != s.Origin || s3 != s.S3 || (len(job.OwnerReferences) > 0) != (s.Claim != "") {
+		if to, s3, origin := destination(pod); to != want || origin != s.Origin || s3 != s.S3 || len(job.OwnerReferences) > 0 {
 			t.Errorf("%+v is read as %+v, %+v, and belongs to %v", s, to, s3, job.OwnerReferences)
 		}
 		for _, v := range pod.Containers[0].Env {
