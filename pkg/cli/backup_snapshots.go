@@ -270,6 +270,9 @@ func asBackup(s snapshots.Snapshot) *v1alpha1.RestoreBackup {
 	if s.Keys != nil {
 		b.Keys, b.DBSize = *s.Keys, resource.NewQuantity(s.Size, resource.BinarySI)
 	}
+	if len(s.Alarms) > 0 {
+		b.Alarms = &s.Alarms
+	}
 	if !s.Time.IsZero() {
 		b.TakenAt = &metav1.Time{Time: s.Time}
 	}

@@ -76,7 +76,11 @@ func WriteBackup(w io.Writer, b *v1alpha1.RestoreBackup) error {
 	if b.DBSize != nil {
 		size = Bytes(b.DBSize.Value())
 	}
-	table.Rows = [][]string{{string(b.State), backupRevision(b), keys, size, takenAt(b), cmp.Or(b.Message, "every snapshot and page is valid")}}
+	details := cmp.Or(b.Message, "every snapshot and page is valid")
+	if b.Alarms != nil {
+		details = "has alarm " + strings.Join(*b.Alarms, " and ") + ", so a restored cluster may refuse writes; " + details
+	}
+	table.Rows = [][]string{{string(b.State), backupRevision(b), keys, size, takenAt(b), details}}
 	return table.Write(w)
 }
 

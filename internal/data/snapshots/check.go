@@ -5,13 +5,18 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // contents is what a snapshot holds.
-type contents struct{ revision, keys int64 }
+type contents struct {
+	revision, keys int64
+	// alarms are the sorted names of the stored alarms.
+	alarms []string
+}
 
 // check reads every page of a snapshot.
 func check(ctx context.Context, file string) (contents, error) {
@@ -19,8 +24,13 @@ func check(ctx context.Context, file string) (contents, error) {
 	if err != nil {
 		return contents{}, err
 	}
+	var alarms []string
+	for _, a := range s.Alarms {
+		alarms = append(alarms, a.Type)
+	}
+	slices.Sort(alarms)
 	keys, err := datadir.CountKeys(ctx, file)
-	return contents{s.Revision, keys}, err
+	return contents{s.Revision, keys, slices.Compact(alarms)}, err
 }
 
 // Damaged reports whether an error is about the pages of a snapshot.

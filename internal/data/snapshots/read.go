@@ -35,6 +35,8 @@ type Snapshot struct {
 	State   v1alpha1.RestoreDataState `json:"state,omitempty"`
 	Keys    *int64                    `json:"keys,omitempty"`
 	Message string                    `json:"message,omitempty"`
+	// Alarms are the alarms that a verification has found in the snapshot, such as NOSPACE.
+	Alarms []string `json:"alarms,omitempty"`
 }
 
 // Selection is one file, or a cluster's snapshots in a directory or a bucket.
@@ -267,7 +269,7 @@ func verifyFile(ctx context.Context, file string, found *Snapshot) error {
 	}
 	has, err := check(ctx, file)
 	if err == nil {
-		found.Revision, found.Keys = has.revision, &has.keys
+		found.Revision, found.Keys, found.Alarms = has.revision, &has.keys, has.alarms
 	}
 	return err
 }

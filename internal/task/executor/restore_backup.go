@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -81,10 +82,24 @@ func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 	case found.Sound:
 		b.State, b.Revision, b.Keys = v1alpha1.RestoreDataSound, found.Revision, found.Keys
 		b.DBSize = resource.NewQuantity(found.Size, resource.BinarySI)
+		b.Alarms = alarmNames(found.Alarms)
 		b.TakenAt, b.Message = backupCompleteness(found.Revision, reader.Announced)
 	}
 	b.Message = truncate(b.Message, 1024)
 	return b
+}
+
+// alarmNames returns the sorted names of the alarms, or nil if there are none.
+func alarmNames(alarms []model.Alarm) *[]string {
+	if len(alarms) == 0 {
+		return nil
+	}
+	var names []string
+	for _, a := range alarms {
+		names = append(names, a.Type)
+	}
+	slices.Sort(names)
+	return new(slices.Compact(names))
 }
 
 // backupCompleteness returns the time up to which a backup contains all writes, or a message about snapshots that are missing from the store. last is
