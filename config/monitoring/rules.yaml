@@ -13,11 +13,17 @@ spec:
   # A cluster that wakes up has no quorum yet, so the alerts about quorum ignore the first 10 minutes after a hibernation.
   - name: etcdmember-findings
     rules:
+    # The controller cannot tell why a member is silent. If no member serves and one reports that it has no leader, the
+    # quorum counts as lost. Without that report, the alert waits 30 seconds longer, because the members may be restarting.
     - alert: EtcdQuorumLost
       expr: |
-        max without (instance, pod) (etcdmember_finding{code="QuorumLost", severity="Critical"}) == 1
+        max without (instance, pod) (
+          label_replace(etcdmember_finding{code=~"QuorumLost|QuorumUnknown", severity="Critical"}, "code", "QuorumLost", "", "")
+          and on (namespace, cluster, kind) (etcdmember_cluster_leaderless_members > 0 and etcdmember_cluster_healthy_voters == 0)
+          or etcdmember_finding{code="QuorumLost", severity="Critical"} and etcdmember_finding{code="QuorumLost"} offset 30s
+        ) == 1
         unless on (namespace, cluster, kind) min_over_time(etcdmember_cluster_desired_members[10m]) == 0
-      for: 1m
+      for: 30s
       keep_firing_for: 5m
       labels: {severity: critical}
       annotations:
@@ -27,6 +33,7 @@ spec:
     - alert: EtcdQuorumUnknown
       expr: |
         max without (instance, pod) (etcdmember_finding{code="QuorumUnknown", severity="Critical"}) == 1
+        unless on (namespace, cluster, kind) (etcdmember_cluster_leaderless_members > 0 and etcdmember_cluster_healthy_voters == 0)
         unless on (namespace, cluster, kind) min_over_time(etcdmember_cluster_desired_members[10m]) == 0
       for: 5m
       keep_firing_for: 5m
@@ -92,12 +99,12 @@ spec:
         description: "What clients read depends on the member that they reach. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/HashesDiffer.md
     - alert: EtcdAlarmRaised
-      expr: max without (instance, pod, member) (etcdmember_finding{code="AlarmRaised", severity="Critical"}) == 1
+      expr: max without (instance, pod, member) (etcdmember_finding{code=~"AlarmRaised|AlarmOfRemovedMember", severity="Critical"}) == 1
       for: 1m
       keep_firing_for: 5m
       labels: {severity: critical}
       annotations:
-        summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} has a full database"
+        summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }} refuses writes"
         description: "Alarm NOSPACE stops all writes until space is freed and the alarm is disarmed. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/AlarmRaised.md
     - alert: EtcdDataRestored

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -78,6 +79,13 @@ func (c *core) learn(o *observation) {
 	k.Raft = &v1alpha1.RaftStatus{Term: signed(s.RaftTerm), Index: c.durableIndex(o), AppliedIndex: signed(s.RaftAppliedIndex)}
 	k.Version = s.Version
 	k.Alarms = etcd.OwnAlarms(s.Alarms, s.MemberID)
+	var alarms []v1alpha1.MemberAlarm
+	for _, a := range s.Alarms {
+		if a.Member != 0 {
+			alarms = append(alarms, v1alpha1.MemberAlarm{Type: a.Type, MemberID: idOf(a.Member)})
+		}
+	}
+	k.OtherAlarms = lifecycle.OtherAlarms(alarms, k.ID)
 	c.setHistory(c.history.Advance(stage, o.at))
 }
 

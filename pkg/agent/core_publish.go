@@ -172,7 +172,7 @@ func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 	s := c.known.DeepCopy()
 	s.Volume = c.volume()
 	s.Action = c.actionStatus()
-	s.ActionPolicy, s.FinishedRolls = nil, nil // Only the controller writes these fields.
+	s.ActionPolicy, s.FinishedRolls, s.LastVerification = nil, nil, nil // Only the controller writes these fields.
 	s.Transitions = slices.Clone(c.history)
 	s.ObservedGeneration = c.object.Generation
 	if c.undecided {
@@ -191,8 +191,8 @@ func (c *core) status(now time.Time) *v1alpha1.EtcdMemberStatus {
 		}
 		s.Conditions = append(s.Conditions, c.condition(v1alpha1.ConditionDataVolumeReadOnly, status, reason, message, now))
 	}
-	if differs := lifecycle.DifferenceCondition(c.object.Status.LastComparison, s.ID); differs != nil && c.corrupt == "" {
-		s.Conditions = append(s.Conditions, c.condition(differs.Type, differs.Status, differs.Reason, differs.Message, now))
+	if found := lifecycle.RecordedCondition(&c.object.Status, s.ID); found != nil && c.corrupt == "" {
+		s.Conditions = append(s.Conditions, c.condition(found.Type, found.Status, found.Reason, found.Message, now))
 	} else if c.checked {
 		status, reason, message := metav1.ConditionFalse, v1alpha1.ReasonDBValidationSucceeded, "the data has passed its last validation, or is being copied from the leader"
 		if c.corrupt != "" {

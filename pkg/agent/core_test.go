@@ -126,7 +126,7 @@ func TestWhatIsWorthAWrite(t *testing.T) {
 		"raft":             {func(o *observation) { o.status.RaftTerm, o.status.RaftIndex = 9, 99 }, ""},
 		"sizes":            {func(o *observation) { o.status.DBSize, o.status.DBSizeInUse = 1<<30, 1<<29 }, ""},
 		"free space":       {func(o *observation) { o.volume = &fileSystem{capacity: 100, available: 1} }, "condition DataVolumeReadOnly"}, // First known.
-		"another's alarm":  {func(o *observation) { o.status.Alarms = []etcd.Alarm{{Member: 0xb2, Type: "NOSPACE"}} }, ""},
+		"another's alarm":  {func(o *observation) { o.status.Alarms = []etcd.Alarm{{Member: 0xb2, Type: "NOSPACE"}} }, "otherAlarms"},
 		"own alarm":        {func(o *observation) { o.status.Alarms = []etcd.Alarm{{Member: ownID, Type: "NOSPACE"}} }, "alarms"},
 		"role":             {func(o *observation) { o.status.Leader = ownID }, "state"},
 		"learner":          {func(o *observation) { o.status.Learner = true }, "state"},

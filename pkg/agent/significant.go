@@ -51,7 +51,7 @@ func significantChange(want, seen *v1alpha1.EtcdMemberStatus) string {
 	case want.LastDefragmentation != nil && !equality.Semantic.DeepEqual(want.LastDefragmentation, withoutReason(seen.LastDefragmentation)):
 		return "lastDefragmentation"
 	}
-	if s := meta.FindStatusCondition(seen.Conditions, v1alpha1.ConditionDataCorrupt); s != nil && s.Reason == v1alpha1.DataCorruptReasonHashesDiffer &&
+	if s := meta.FindStatusCondition(seen.Conditions, v1alpha1.ConditionDataCorrupt); s != nil && lifecycle.IsRecordedReason(s.Reason) &&
 		meta.FindStatusCondition(want.Conditions, s.Type) == nil {
 		return "condition " + s.Type
 	}

@@ -169,6 +169,18 @@ func alertStories() map[string]alertStory {
 		"one ID":           lasting(7, "DuplicateMemberID Unhealthy", func(_ int, s *memberStatus) { s.ID = "a" }),
 		"alarm CORRUPT":    lasting(3, "DataCorrupt", func(_ int, s *memberStatus) { s.Alarms = []string{"CORRUPT"} }),
 		"alarm NOSPACE":    lasting(3, "AlarmRaised", func(_ int, s *memberStatus) { s.Alarms = []string{"NOSPACE"} }),
+		"the alarm of a removed member": lasting(3, "AlarmRaised", func(_ int, s *memberStatus) {
+			s.OtherAlarms = []v1alpha1.MemberAlarm{{Type: "NOSPACE", MemberID: "dead"}}
+		}),
+		"one member without a leader, and two that are silent": lasting(7, "QuorumLost", func(i int, s *memberStatus) {
+			if leaderless(i, s); i > 0 {
+				s.Conditions[0].Status, s.Conditions[0].Reason = metav1.ConditionUnknown, v1alpha1.ReadyReasonNotAnswering
+			}
+		}),
+		"damage that Verify has found": lasting(3, "DataCorrupt", func(i int, s *memberStatus) {
+			result := []v1alpha1.VerificationResult{v1alpha1.VerificationIntact, v1alpha1.VerificationDamaged}[i%2]
+			s.LastVerification = &v1alpha1.Verification{Result: result, VerifiedAt: metav1.Now(), MemberID: s.ID}
+		}),
 		"other hashes": lasting(3, "HashesDiffer", func(i int, s *memberStatus) {
 			result := []v1alpha1.ComparisonResult{v1alpha1.ComparisonEqual, v1alpha1.ComparisonEqual, v1alpha1.ComparisonDiffers}[i]
 			s.LastComparison = &v1alpha1.Comparison{Result: result, ComparedAt: new(metav1.Now()), MemberID: s.ID}

@@ -68,7 +68,10 @@ func needsConditionsUpdate(e event.UpdateEvent) bool {
 	otherIdentity := a.UID != b.UID || a.Status.ID != b.Status.ID || a.Status.ClusterID != b.Status.ClusterID
 	otherPublisher := hasWithdrawnConditions(b) || core.PublishedBy(a) != core.PublishedBy(b)
 	otherState := core.ReadyReason(a) != core.ReadyReason(b) || a.Status.State != b.Status.State || a.Status.SubState != b.Status.SubState
-	return otherIdentity || otherPublisher || otherState || !equality.Semantic.DeepEqual(a.Status.LastRestoration, b.Status.LastRestoration)
+	same := equality.Semantic.DeepEqual
+	otherData := !same(a.Status.LastRestoration, b.Status.LastRestoration) ||
+		!same(a.Status.LastVerification, b.Status.LastVerification) || !slices.Equal(a.Status.OtherAlarms, b.Status.OtherAlarms)
+	return otherIdentity || otherPublisher || otherState || otherData
 }
 
 // hasWithdrawnConditions reports whether an agent has withdrawn the cluster conditions because no controller was running.

@@ -42,6 +42,8 @@ type exportedCluster struct {
 	desired, healthy, quorum int
 	findings                 []exportedFinding
 	members                  []exportedMember
+	// leaderless is the number of members that respond, and cannot serve a linearizable read.
+	leaderless int
 	// at is when the heartbeats were last decided, or the cluster was first seen.
 	at time.Time
 }
@@ -157,6 +159,9 @@ func exportedClusterOf(c *model.Cluster, now time.Time) *exportedCluster {
 	}
 	e.members = make([]exportedMember, 0, len(r.Members))
 	for _, m := range r.Members {
+		if m.Reason == v1alpha1.ReadyReasonNoLeader || m.Reason == v1alpha1.ReadyReasonReadFailed {
+			e.leaderless++
+		}
 		name := labelText(m.Name)
 		if !named[name] {
 			named[name] = true

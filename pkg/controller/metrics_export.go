@@ -30,6 +30,8 @@ var (
 	metricQuorum  = gauge("cluster_quorum", "Healthy voters that the cluster needs to serve.")
 	metricFinding = gauge("finding", "1 while the controller reports this finding. The label member is empty if the finding concerns the whole cluster.")
 
+	metricLeaderless = gauge("cluster_leaderless_members", "Members that respond, but reach no leader.")
+
 	metricHealth = gauge("member_health", "1 for the member's health.")
 	metricRole   = gauge("member_role", "1 for the member's role, if it is known.")
 	metricSize   = gauge("member_database_size_bytes", "Size of the member's database file.")
@@ -120,6 +122,7 @@ func (c *exportedCluster) collect(out chan<- prometheus.Metric, labels labelSet)
 	}
 	out <- &series{metricHealthy, labels, float64(c.healthy)}
 	out <- &series{metricQuorum, labels, float64(c.quorum)}
+	out <- &series{metricLeaderless, labels, float64(c.leaderless)}
 	for _, f := range c.findings {
 		out <- &series{metricFinding, labels.with("code", string(f.code)).with("severity", string(f.severity)).with("member", f.member), 1}
 	}

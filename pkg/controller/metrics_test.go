@@ -120,6 +120,7 @@ func TestMetrics(t *testing.T) {
 	want := []string{
 		`etcdmember_cluster_desired_members` + of + `} 3`,
 		`etcdmember_cluster_healthy_voters` + of + `} 3`,
+		`etcdmember_cluster_leaderless_members` + of + `} 0`,
 		`etcdmember_cluster_quorum` + of + `} 2`,
 		`etcdmember_cluster_verdict` + of + `,verdict="Degraded"} 0`,
 		`etcdmember_cluster_verdict` + of + `,verdict="Healthy"} 1`,

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/observe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/internal/core"
@@ -26,7 +27,7 @@ import (
 
 // resultsReconciler publishes on each EtcdMember what tasks have established about the member, so that the facts outlive the tasks. These are
 // status.lastComparison, and for a member with an agent the restoration by a task and the reason for a defragmentation.
-// The observer publishes these two for other members.
+// The observer publishes these two for other members. status.lastVerification outlives status.action in the same way.
 type resultsReconciler struct {
 	querier MemberQuerier
 	cache   client.Reader
@@ -53,7 +54,7 @@ func (r *resultsReconciler) SetupWithManager(mgr manager.Manager) error {
 func hasOtherData(e event.UpdateEvent) bool {
 	a, b := &e.ObjectOld.(*v1alpha1.EtcdMember).Status, &e.ObjectNew.(*v1alpha1.EtcdMember).Status
 	same := equality.Semantic.DeepEqual
-	if !same(a.LastDefragmentation, b.LastDefragmentation) {
+	if !same(a.LastDefragmentation, b.LastDefragmentation) || !same(lifecycle.LastVerification(b), b.LastVerification) {
 		return true
 	}
 	return a.ID != b.ID || a.ClusterID != b.ClusterID || !same(a.LastRestoration, b.LastRestoration) || !same(a.LastComparison, b.LastComparison)
@@ -130,7 +131,7 @@ const firstSchemaWithResults = 5
 func (r *resultsReconciler) publish(ctx context.Context, members []v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask, comparisons map[string]*v1alpha1.Comparison) error {
 	for i := range members {
 		m := &members[i]
-		want := v1alpha1.EtcdMemberStatus{LastComparison: comparisons[m.Name]}
+		want := v1alpha1.EtcdMemberStatus{LastComparison: comparisons[m.Name], LastVerification: lifecycle.LastVerification(&m.Status)}
 		// An older agent would write its own last restoration again and again.
 		if by := m.Status.PublishedBy; by != nil && by.Type == v1alpha1.PublisherAgent && by.SchemaVersion >= firstSchemaWithResults {
 			want.LastRestoration = observe.RestorationByTask(tasks, m)
@@ -158,7 +159,8 @@ func (r *resultsReconciler) publish(ctx context.Context, members []v1alpha1.Etcd
 // needsResults reports whether a member's status differs from the results.
 func needsResults(m *v1alpha1.EtcdMember, want *v1alpha1.EtcdMemberStatus) bool {
 	has := m.Status.LastRestoration
-	if !equality.Semantic.DeepEqual(want.LastComparison, m.Status.LastComparison) {
+	same := equality.Semantic.DeepEqual
+	if !same(want.LastComparison, m.Status.LastComparison) || !same(want.LastVerification, m.Status.LastVerification) {
 		return true
 	}
 	if d := m.Status.LastDefragmentation; d != nil && core.PublishedBy(m) == v1alpha1.PublisherAgent {
@@ -167,7 +169,7 @@ func needsResults(m *v1alpha1.EtcdMember, want *v1alpha1.EtcdMemberStatus) bool 
 		}
 	}
 	if want.LastRestoration != nil {
-		return !equality.Semantic.DeepEqual(want.LastRestoration, has)
+		return !same(want.LastRestoration, has)
 	}
 	// An agent's later restoration replaces only the fields that the agent sets. The fields about the loss must be released.
 	hasStaleLoss := has != nil && has.Reason != v1alpha1.ReasonRestoredByTask && has.WritesMayBeLost != nil

@@ -194,7 +194,7 @@ tests:
       exp_alerts:
       - exp_labels: {namespace: etcd, cluster: main, kind: StatefulSet, code: AlarmRaised, severity: critical}
         exp_annotations:
-          summary: "etcd cluster etcd/main has a full database"
+          summary: "etcd cluster etcd/main refuses writes"
           description: "Alarm NOSPACE stops all writes until space is freed and the alarm is disarmed. Details: kubectl etcdmember doctor main -n etcd"
           runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/AlarmRaised.md
     - alertname: EtcdAlarmRaised

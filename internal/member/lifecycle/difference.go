@@ -9,9 +9,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// DifferenceCondition returns condition DataCorrupt for a member whose last comparison has found a difference. Agent and observer publish that
-// condition, unless they have found the data corrupt themselves. It returns nil if there is no difference, or if the member has another ID now.
-func DifferenceCondition(c *v1alpha1.Comparison, id v1alpha1.EtcdID) *metav1.Condition {
+// differenceCondition returns condition DataCorrupt for a member whose last comparison has found a difference. It returns
+// nil if there is no difference, or if the member has another ID now.
+func differenceCondition(c *v1alpha1.Comparison, id v1alpha1.EtcdID) *metav1.Condition {
 	if c == nil || c.ComparedAt == nil || c.MemberID != id {
 		return nil
 	}

@@ -1,6 +1,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -26,8 +27,25 @@ func ChangedField(want, seen *v1alpha1.EtcdMemberStatus) string {
 		return "version"
 	case !slices.Equal(slices.Sorted(slices.Values(want.Alarms)), slices.Sorted(slices.Values(seen.Alarms))):
 		return "alarms"
+	case !slices.Equal(want.OtherAlarms, seen.OtherAlarms):
+		return "otherAlarms"
 	case !equality.Semantic.DeepEqual(want.DBSizeQuota, seen.DBSizeQuota):
 		return "dbSizeQuota"
 	}
 	return ""
+}
+
+// OtherAlarms returns status.otherAlarms, given all alarms that the member with the ID reports. An alarm without an ID
+// belongs to status.alarms. The result is sorted, because etcd lists alarms in a different order each time.
+func OtherAlarms(all []v1alpha1.MemberAlarm, id v1alpha1.EtcdID) []v1alpha1.MemberAlarm {
+	var others []v1alpha1.MemberAlarm
+	for _, a := range all {
+		if a.MemberID != id && a.MemberID != "" {
+			others = append(others, a)
+		}
+	}
+	slices.SortFunc(others, func(a, b v1alpha1.MemberAlarm) int {
+		return cmp.Or(cmp.Compare(a.MemberID, b.MemberID), cmp.Compare(a.Type, b.Type))
+	})
+	return others[:min(len(others), v1alpha1.MaxOtherAlarms)]
 }

@@ -136,11 +136,12 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 		}
 	}
 	if c := meta.FindStatusCondition(before.Conditions, v1alpha1.ConditionDataCorrupt); c != nil && before.Observation != nil {
-		if c.Reason != v1alpha1.DataCorruptReasonHashesDiffer { // That reason is derived from status.lastComparison each time.
+		if !lifecycle.IsRecordedReason(c.Reason) { // Such a condition is derived from its record each time.
 			u.data = *c
 		}
 	}
-	if stage := (lifecycle.Stage{State: before.State, SubState: before.SubState}); before.Observation != nil && !isRunningStage(stage) {
+	isConfirmed := before.Observation != nil && u.seen.StateUnconfirmed == nil
+	if stage := (lifecycle.Stage{State: before.State, SubState: before.SubState}); isConfirmed && !isRunningStage(stage) {
 		u.logged = stage
 	}
 	wasLogged := u.logged != lifecycle.Unknown
@@ -156,8 +157,9 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 		lifecycle.FixMismatches(u.mismatches, *stamp(u.At))
 		u.findRestoration()
 		u.recordResponse()
+		u.seen.StateUnconfirmed = nil
 	} else if wasLogged || len(u.history) != length || !u.lastTime().Equal(end) {
-		next.State, next.SubState = u.logged.State, u.logged.SubState
+		u.publishLoggedStage(next)
 	}
 	u.findDefragmentation()
 	if d := u.defragmentation; d != nil && d.Reason == "" {
@@ -165,8 +167,9 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 	}
 	isOtherCluster := s.Answers() && s.ClusterID != u.seen.ClusterID
 	u.remember()
-	if differs := lifecycle.DifferenceCondition(before.LastComparison, u.seen.ID); differs != nil && !u.isCorrupt() {
-		u.data = *differs
+	before.LastRestoration = u.restoration // A restoration in this sample already supersedes a verification.
+	if found := lifecycle.RecordedCondition(before, u.seen.ID); found != nil && !u.isCorrupt() {
+		u.data = *found
 	}
 
 	next.Transitions, next.LastRestoration, next.LastDefragmentation, next.Observation = u.history, u.restoration, u.defragmentation, u.seen
@@ -186,6 +189,16 @@ func Update(next, before *v1alpha1.EtcdMemberStatus, s Sample) []Event {
 		next.Snapshots = nil // Snapshots belong to the cluster, and only the leader has the current list.
 	}
 	return u.events
+}
+
+// publishLoggedStage sets the state of a member that does not respond. If the log no longer shows what the member is
+// doing, the state keeps its last value, and is marked as unconfirmed.
+func (u *update) publishLoggedStage(next *v1alpha1.EtcdMemberStatus) {
+	stage := u.logged
+	if u.seen.StateUnconfirmed = nil; stage == lifecycle.Unknown {
+		stage, u.seen.StateUnconfirmed = u.history.Last(), new(true)
+	}
+	next.State, next.SubState = stage.State, stage.SubState
 }
 
 // resetUnverifiedData sets DataCorrupt to Unknown if there is no validation result or the result is outdated.

@@ -107,9 +107,11 @@ func (b *viewBuilder) buildMember(from *model.Member) view.Member {
 	if !m.Answers {
 		m.Alarms = append(m.Alarms, b.listAlarmsFromPeers(from)...)
 	}
-	// A difference that an earlier task has found is not an alarm. This task makes its own comparison, which may find equal data.
+	// What an earlier task or Verify has found is not an alarm. This task makes its own comparison, which may find equal data.
 	corrupt := from.DataCorrupt.Value
-	if corrupt.Status == "True" && corrupt.Reason != v1alpha1.DataCorruptReasonHashesDiffer && !slices.Contains(m.Alarms, "CORRUPT") {
+	isRecorded := corrupt.Reason == v1alpha1.DataCorruptReasonHashesDiffer ||
+		corrupt.Reason == v1alpha1.DataCorruptReasonVerifyFoundDamage
+	if corrupt.Status == "True" && !isRecorded && !slices.Contains(m.Alarms, "CORRUPT") {
 		m.Alarms = append(m.Alarms, "CORRUPT")
 	}
 	m.Pod = b.buildPod(from)

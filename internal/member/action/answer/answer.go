@@ -6,28 +6,24 @@ import (
 	"fmt"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
-	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Writer writes status.action, and sends an Event for each action that fails.
+// Writer writes status.action.
 type Writer struct {
 	client client.Client
-	events recorder.EventRecorder
 }
 
 // NewWriter returns a Writer that uses the manager's client.
 func NewWriter(mgr manager.Manager) Writer {
-	return Writer{client: mgr.GetClient(), events: mgr.GetEventRecorder(v1alpha1.FieldManagerController)}
+	return Writer{client: mgr.GetClient()}
 }
 
 // Write publishes the result of an action, and updates the status and the resource version of m.
@@ -64,9 +60,5 @@ func (w Writer) write(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alph
 		return fmt.Errorf("writing the result of action %s to EtcdMember %s/%s: %w", asked.ID, m.Namespace, m.Name, err)
 	}
 	m.Status.Action, m.ResourceVersion = status, u.GetResourceVersion()
-	if result.State == v1alpha1.OutcomeFailed {
-		note := fmt.Sprintf("Action %s (%s) has failed: %s", asked.ID, asked.Type, result.Message)
-		w.events.Eventf(m, nil, corev1.EventTypeWarning, "ActionFailed", string(asked.Type), "%s", lifecycle.Clip(note))
-	}
 	return nil
 }

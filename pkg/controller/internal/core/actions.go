@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -13,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
@@ -28,6 +30,7 @@ const (
 )
 
 // ActionAnswerer responds to the actions that nothing has started, so that no client waits without knowing why. It carries out no action.
+// It also records an Event for each action that finishes, because agents have no permission to create Events.
 //
 // It never fails an action that an agent may still receive. An agent adopts a published failure, so failing a Hold would let a fenced member start.
 type ActionAnswerer struct {
@@ -43,6 +46,7 @@ type ActionAnswerer struct {
 // SetupWithManager registers the reconciler.
 func (r *ActionAnswerer) SetupWithManager(mgr manager.Manager) error {
 	r.cache, r.client, r.answers = mgr.GetCache(), mgr.GetClient(), answer.NewWriter(mgr)
+	events := mgr.GetEventRecorder(v1alpha1.FieldManagerController)
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	enqueue := func(o client.Object, q queue) {
 		if m := o.(*v1alpha1.EtcdMember); r.needsAnswer(m) || hasObsoleteAnswer(m) {
@@ -52,13 +56,30 @@ func (r *ActionAnswerer) SetupWithManager(mgr manager.Manager) error {
 	err := builder.ControllerManagedBy(mgr).Named("etcdmember-action-answers").
 		Watches(&v1alpha1.EtcdMember{}, handler.Funcs{
 			CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueue(e.Object, q) },
-			UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) { enqueue(e.ObjectNew, q) },
+			UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
+				announceResult(events, e.ObjectOld.(*v1alpha1.EtcdMember), e.ObjectNew.(*v1alpha1.EtcdMember))
+				enqueue(e.ObjectNew, q)
+			},
 		}).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("setting up the reconciler that answers waiting actions: %w", err)
 	}
 	return nil
+}
+
+// announceResult records an Event if an update of the EtcdMember shows that an action has finished.
+func announceResult(events recorder.EventRecorder, before, m *v1alpha1.EtcdMember) {
+	a, last := m.Status.Action, before.Status.Action
+	if a == nil || a.State == v1alpha1.OutcomeInProgress || action.Finished(&v1alpha1.MemberAction{ID: a.ID}, last) {
+		return
+	}
+	kind, reason, verb := corev1.EventTypeNormal, "ActionSucceeded", "succeeded"
+	if a.State == v1alpha1.OutcomeFailed {
+		kind, reason, verb = corev1.EventTypeWarning, "ActionFailed", "failed"
+	}
+	note := fmt.Sprintf("Action %s (%s) has %s%s", a.ID, a.Type, verb, advice.Prefixed(": ", a.Message))
+	events.Eventf(m, nil, kind, reason, string(a.Type), "%s", Clip(note, MaxNote))
 }
 
 func (r *ActionAnswerer) needsAnswer(m *v1alpha1.EtcdMember) bool {

@@ -185,7 +185,9 @@ func (r *ObserverReconciler) sample(ctx context.Context, key model.Key, urgent b
 			if hasStartedWithoutAgent(spec, f) {
 				r.updateSample(client.ObjectKeyFromObject(m), func(s *memberSample) { s.started = true })
 			}
-			all = append(all, r.startReading(m, f))
+			one := r.startReading(m, f)
+			one.isPublishable = one.isPublishable || r.hasJustStopped(ctx, one)
+			all = append(all, one)
 		}
 	}
 	if err := r.inspect(ctx, spec, c, members, all); err != nil {
@@ -362,6 +364,9 @@ func (r *ObserverReconciler) debounceReady(name types.NamespacedName, f *model.M
 	}
 	s.started = s.started || f.Live.Value.Err == "" || f.Live.Value.Denied
 	if problem := ready.Reason; passing {
+		if problem == v1alpha1.ReadyReasonReadFailed {
+			problem = v1alpha1.ReadyReasonNoLeader // Reads already fail before a member notices that its leader is gone.
+		}
 		if problem != s.problem {
 			s.problem, s.consecutiveSamples = problem, 0
 		}
@@ -433,7 +438,7 @@ func observedStatus(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condit
 	if f.Live.Value.Err != "" {
 		s.ID, s.ClusterID, s.State, s.SubState, s.PeerTLSEnabled = before.ID, before.ClusterID, before.State, before.SubState, before.PeerTLSEnabled
 		s.DBSize, s.DBSizeInUse, s.DBSizeQuota, s.Revision, s.Raft = before.DBSize, before.DBSizeInUse, before.DBSizeQuota, before.Revision, before.Raft
-		s.Version, s.Alarms = before.Version, before.Alarms
+		s.Version, s.Alarms, s.OtherAlarms = before.Version, before.Alarms, before.OtherAlarms
 	}
 	// etcd-druid's Lease provides the ID of an unresponsive member. The role in the Lease is not used, because the role lags and does not
 	// distinguish learners from voters.
@@ -449,7 +454,7 @@ func observedStatus(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condit
 		s.Revision = f.Revision.Value
 		s.Raft = raftOf(f, &m.Status)
 		s.Version = Clip(f.Version.Value, 64)
-		s.Alarms = f.Alarms.Value
+		s.Alarms, s.OtherAlarms = f.Alarms.Value, otherAlarmsOf(f)
 		s.PeerTLSEnabled = before.PeerTLSEnabled
 		if tls, ok := f.PeerTLS.Get(); ok && f.PeerTLS.Source == model.SourceLive {
 			s.PeerTLSEnabled = &tls
@@ -468,6 +473,14 @@ func observedStatus(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condit
 		Type: v1alpha1.PublisherObserver, Version: Clip(version.Version, 64), SchemaVersion: v1alpha1.SchemaVersion, SamplingInterval: &metav1.Duration{Duration: interval},
 	}
 	return s
+}
+
+func otherAlarmsOf(f *model.Member) []v1alpha1.MemberAlarm {
+	var all []v1alpha1.MemberAlarm
+	for _, a := range f.Live.Value.Alarms {
+		all = append(all, v1alpha1.MemberAlarm{Type: a.Type, MemberID: v1alpha1.EtcdID(a.MemberID)})
+	}
+	return lifecycle.OtherAlarms(all, v1alpha1.EtcdID(f.ID.Value))
 }
 
 func bytes(f model.Fact[int64]) *resource.Quantity {
@@ -505,6 +518,7 @@ func inferredStatus(s *v1alpha1.EtcdMemberStatus) v1alpha1.EtcdMemberStatus {
 		// Compare only the source of the error, because the text can contain a different port number each time.
 		unread, _, _ := strings.Cut(o.Unread, ":")
 		part.Observation = &v1alpha1.Observation{EtcdStartedAt: o.EtcdStartedAt, Restorations: o.Restorations, Unread: unread}
+		part.Observation.StateUnconfirmed = o.StateUnconfirmed
 	}
 	return part
 }

@@ -5,13 +5,42 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/observe"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // crashLines is how many lines are read from the end of a container's log. A stack trace can follow the error.
 const crashLines = 200
+
+// hasJustStopped reports whether a member that is published as Ready does not respond because its pod has stopped. No
+// second sample is needed then. The pod is read only in that situation, so a serving member causes no request.
+func (r *ObserverReconciler) hasJustStopped(ctx context.Context, m *reading) bool {
+	seen := m.object.Status.Observation
+	wasReady := seen != nil && meta.IsStatusConditionTrue(m.object.Status.Conditions, v1alpha1.ConditionReady)
+	hasOwnPod := r.pods != nil && m.facts.Address == "" && PublishedBy(m.object) == v1alpha1.PublisherObserver
+	if !wasReady || !hasOwnPod || m.ready.Reason != v1alpha1.ReadyReasonNotAnswering {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	pod, err := r.pods.Pods(m.object.Namespace).Get(ctx, m.object.Spec.PodName, metav1.GetOptions{})
+	if err != nil {
+		return apierrors.IsNotFound(err)
+	}
+	answered := m.read.answer.At
+	if answered.IsZero() && seen.AnsweredAt != nil {
+		answered = seen.AnsweredAt.Time
+	}
+	hasStopped := func(c corev1.ContainerStatus) bool {
+		return c.State.Running == nil || c.State.Running.StartedAt.After(answered)
+	}
+	isRunning := pod.DeletionTimestamp == nil && pod.Status.Phase == corev1.PodRunning
+	return !isRunning || slices.ContainsFunc(pod.Status.ContainerStatuses, hasStopped)
+}
 
 // readCrash reads the ends of the logs of a member that does not respond. It reads those containers that mount the data volume.
 func (r *ObserverReconciler) readCrash(ctx context.Context, spec *ClusterSpec, m *reading) {

@@ -76,3 +76,39 @@ func TestReadCrash(t *testing.T) {
 		t.Error("the logs are read with every sample")
 	}
 }
+
+func TestStoppedPodNeedsOneSample(t *testing.T) {
+	answered := time.Now()
+	since := func(d time.Duration) corev1.ContainerState {
+		return corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(answered.Add(d))}}
+	}
+	for name, tc := range map[string]struct {
+		pod, reason string
+		state       corev1.ContainerState
+		want        bool
+		requests    int
+	}{
+		"serves":    {"main-0", v1alpha1.ReadyReasonServing, since(-time.Hour), false, 0},
+		"is slow":   {"main-0", v1alpha1.ReadyReasonNotAnswering, since(-time.Hour), false, 1},
+		"has ended": {"main-0", v1alpha1.ReadyReasonNotAnswering, corev1.ContainerState{}, true, 1},
+		"restarted": {"main-0", v1alpha1.ReadyReasonNotAnswering, since(time.Second), true, 1},
+		"is gone":   {"other", v1alpha1.ReadyReasonNotAnswering, since(-time.Hour), true, 1},
+	} {
+		api := fake.NewClientset(&corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Name: tc.pod},
+			Status:     corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{State: tc.state}}},
+		})
+		m := &reading{facts: &model.Member{}, ready: metav1.Condition{Reason: tc.reason}, object: &v1alpha1.EtcdMember{
+			Spec: v1alpha1.EtcdMemberSpec{PodName: "main-0"},
+			Status: v1alpha1.EtcdMemberStatus{
+				Conditions:  []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}},
+				Observation: &v1alpha1.Observation{}, PublishedBy: &v1alpha1.Publisher{Type: v1alpha1.PublisherObserver},
+			},
+		}}
+		m.read.answer.At = answered
+		got := (&ObserverReconciler{pods: api.CoreV1()}).hasJustStopped(t.Context(), m)
+		if got != tc.want || len(api.Actions()) != tc.requests {
+			t.Errorf("%s: got %t after %d requests, want %t after %d", name, got, len(api.Actions()), tc.want, tc.requests)
+		}
+	}
+}

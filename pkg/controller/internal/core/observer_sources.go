@@ -219,7 +219,11 @@ func sidecarOf(spec *ClusterSpec) live.Sidecar {
 func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
 	s, read, status := &m.sample, &m.read, &m.object.Status
 	since, needed := observe.LogSince(status, s)
-	starting := status.State == v1alpha1.StateNew || status.State == v1alpha1.StateInitializing
+	state := status.State
+	if seen := status.Observation; seen != nil && seen.StateUnconfirmed != nil {
+		state = ""
+	}
+	starting := state == v1alpha1.StateNew || state == v1alpha1.StateInitializing
 	rests := !s.Answers() && !starting && !read.hasRespondedRecently(s.At) && s.At.Sub(read.logAt) < logEvery
 	if !s.HasSidecar || !needed || rests || r.pods == nil {
 		return
@@ -239,7 +243,7 @@ func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
 		s.LogErr = err.Error()
 		return
 	}
-	if status.State == v1alpha1.StateInitializing && !s.Answers() {
+	if state == v1alpha1.StateInitializing && !s.Answers() {
 		// The data may make the sidecar crash, which only the previous container's log shows. That log exists only after a restart.
 		if before, err := get(true); err == nil {
 			text = before[:strings.LastIndex(before, "\n")+1] + text
