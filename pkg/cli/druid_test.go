@@ -74,7 +74,7 @@ func (r ran) want(t *testing.T, code int, stderr string) {
 }
 
 // unproven is said to people, and not to programs, where a member counts as healthy by its pod and its Lease alone.
-const unproven = "note: Health is derived from pods and Leases, which can be 45 s old.\n"
+const unproven = "note: Health is derived from pods and Leases, which lag and do not show alarms.\n"
 
 // golden compares a text with a file beside a state, or writes it.
 func golden(t *testing.T, state, name, got string) {

@@ -42,6 +42,8 @@ type readResults struct {
 	noPods bool
 	// skippedLogs is the number of ready pods whose logs were not read because of the limit.
 	skippedLogs int
+	// withoutLogs are the clusters on the node of --drain whose logs could not be read.
+	withoutLogs []model.Key
 	// warnings describe what could not be read.
 	warnings []string
 }
@@ -90,8 +92,12 @@ func (o *readOptions) observeOnce(ctx context.Context) ([]model.Cluster, health.
 			return nil, judgement, err
 		}
 	}
-	if o.withLogs && !o.failingOnly && o.server != nil && o.drain == "" {
+	switch {
+	case !o.withLogs || o.failingOnly || o.server == nil:
+	case o.drain == "":
 		o.skippedLogs = o.server.ReadReady(ctx, clusters)
+	default:
+		o.withoutLogs = o.server.ReadReadyOn(ctx, clusters, o.drain)
 	}
 	if err := o.queryMembers(ctx, clusters, &judgement); err != nil {
 		return nil, judgement, err
@@ -274,16 +280,16 @@ func (o *readOptions) warnUnreadable(reports []health.Report) {
 	}
 }
 
-// noteUnverified prints a note if the health of a member is derived from its pod and Lease, which verify neither roles nor replication.
+// noteUnverified prints a note if the health of a member is derived from its pod and Lease, which show no alarms, roles or replication.
 // A Healthy cluster gets the note too, because the note says what that verdict does not prove.
 func (o *readOptions) noteUnverified(reports []health.Report) {
 	for _, r := range reports {
 		for _, m := range r.Members {
 			from := map[model.Source]string{model.SourcePod: "pods and Leases", model.SourceMemberLease: "Leases"}[m.Basis]
 			if from != "" && m.Health == health.MemberHealthy {
-				note := "note: Health is derived from " + from + ", which can be 45 s old."
+				note := "note: Health is derived from " + from + ", which lag and do not show alarms."
 				if len(o.Files) == 0 && o.live.querier == nil {
-					note += " Use --live to verify roles and replication."
+					note += " Use --live to query the members."
 				}
 				fmt.Fprintln(o.ErrOut, note)
 				return

@@ -34,6 +34,9 @@ func newTimelineCommand(f *Factory) *cobra.Command {
 An EtcdMember records the member's last 20 changes. Members without an EtcdMember have no timeline. The most recent
 defragmentation is also shown.
 
+The timeline does not list outages, alarms, a lost quorum or changes of volumes, because these do not change a member's state. Use
+'doctor' for current problems, and 'rollout history' for tasks.
+
 For a member without an agent, the controller records the changes. Changes marked "(reconstructed)" were inferred afterwards from
 the log of etcd-druid's backup sidecar, from counters, or by comparing two samples.`,
 		Example: `  # Show the changes of all members of a cluster

@@ -25,11 +25,12 @@ func TestLine(t *testing.T) {
 		"healthy":                            {druid(3), []string{"3 of 3 ready", "3 of 3 ready, leader etcd-main-0", "3 of 3 voters ready, leader etcd-main-0"}},
 		"healthy, and proven by the members": {cluster(3), []string{"3 of 3 healthy", "3 of 3 healthy, leader main-0", "3 of 3 voters healthy, leader main-0"}},
 		"full, which stops the writes of all": {cluster(1, at(0, alarmed)), []string{
-			"1 of 1 respond; AlarmRaised", "main-0: raises alarm NOSPACE", "1 of 1 respond; main-0: raises alarm NOSPACE",
-			"1 of 1 respond, leader main-0; main-0: raises alarm NOSPACE", "1 of 1 voters respond, leader main-0; main-0: raises alarm NOSPACE",
+			"1 of 1 respond, refuses writes; AlarmRaised", "refuses writes; main-0: raises alarm NOSPACE",
+			"1 of 1 respond, refuses writes; main-0: raises alarm NOSPACE",
+			"1 of 1 respond, but the cluster refuses writes; main-0: raises alarm NOSPACE",
 		}},
 		"corrupt": {cluster(1, at(0, func(m *model.Member) { m.Alarms = known([]string{"CORRUPT"}) })), []string{
-			"1 of 1 respond; DataCorrupt", "main-0: raises alarm CORRUPT", "1 of 1 respond; main-0: raises alarm CORRUPT",
+			"1 of 1 respond, refuses writes; DataCorrupt", "refuses writes; main-0: raises alarm CORRUPT",
 		}},
 		"no quorum, and data that is lost": {onEmptyDirs(3, pod(1, ended), pod(2, ended)), []string{"no quorum; data is on an emptyDir"}},
 		"one member is pending": {druid(3, pending), []string{

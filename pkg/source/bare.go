@@ -80,6 +80,26 @@ func AddLogFiles(ctx context.Context, c *model.Cluster, names []string, stdin io
 	return nil
 }
 
+// addEtcdctlToObjects uses the member list in the output of etcdctl, and reports the rest of that output as skipped.
+func (f *fileSink) addEtcdctlToObjects() {
+	list, isOnlyList := f.etcdctl.MemberList()
+	isUsed := f.placeMemberList(list)
+	why := "skipped, because the output of etcdctl cannot be evaluated together with Kubernetes objects"
+	switch {
+	case isUsed:
+		why = "only a member list is evaluated together with Kubernetes objects, and other output of etcdctl is skipped"
+	case len(list) > 0 && isOnlyList:
+		why = "skipped, because the member list does not match exactly one cluster in the Kubernetes objects"
+	}
+	f.logs = slices.DeleteFunc(f.logs, func(l savedLog) bool {
+		isOutput := l.Etcdctl && filepath.Ext(l.File) != ".log"
+		if isAllUsed := isUsed && isOnlyList; isOutput && l.Near && !isAllUsed {
+			f.set.problem(l.File, errors.New(why+". Pass this file alone"+logs.WorstLine(l.entries)))
+		}
+		return isOutput
+	})
+}
+
 // addBare builds a cluster from logs and etcdctl output if no Kubernetes object shows a cluster, and reports whether a cluster was built. A
 // manifest alone does not show a cluster.
 func (f *fileSink) addBare() bool {
@@ -92,13 +112,7 @@ func (f *fileSink) addBare() bool {
 		return s.isDiscoverable(&o) || slices.Contains(f.Names, o.Metadata.Name.Value)
 	})
 	if runs || deployed || len(s.members)+len(s.etcds)+len(s.reports) > 0 {
-		f.logs = slices.DeleteFunc(f.logs, func(l savedLog) bool {
-			unused := l.Etcdctl && filepath.Ext(l.File) != ".log"
-			if unused && l.Near {
-				s.problem(l.File, errors.New("skipped, because the output of etcdctl cannot be evaluated together with Kubernetes objects. Pass this file alone"+logs.WorstLine(l.entries)))
-			}
-			return unused
-		})
+		f.addEtcdctlToObjects()
 		return false
 	}
 	all, skipped := f.limitedLogs()

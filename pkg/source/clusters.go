@@ -54,7 +54,7 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 		model.SortMembers(c.Members)
 		clusters = append(clusters, c.Cluster)
 	}
-	return s.withLogs(s.withReported(clusters))
+	return s.withSavedLists(s.withLogs(s.withReported(clusters)))
 }
 
 // builder assembles clusters from the objects of a set.

@@ -3,6 +3,9 @@ package source
 import (
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -13,6 +16,27 @@ func publishedComparison(c *v1alpha1.Comparison) *model.Comparison {
 		return nil
 	}
 	return &model.Comparison{Result: model.ComparisonResult(c.Result), At: c.ComparedAt.Time, Revision: c.Revision, MemberID: string(c.MemberID), Task: c.Task}
+}
+
+// lastVerification returns the newest result of Verify, which the controller may not have recorded yet. It returns nil if
+// there is no result.
+func lastVerification(m *model.Member, recorded *v1alpha1.Verification) *model.Verification {
+	if a := m.Action; a != nil && !a.End.IsZero() {
+		recorded = lifecycle.LastVerification(&v1alpha1.EtcdMemberStatus{
+			ID: v1alpha1.EtcdID(m.ID.Value), LastVerification: recorded,
+			Action: &v1alpha1.MemberActionStatus{
+				Type: v1alpha1.MemberActionType(a.Type), State: v1alpha1.Outcome(a.Status), Reason: a.Reason,
+				Message: a.Message, FinishedAt: &metav1.Time{Time: a.End},
+			},
+		})
+	}
+	if recorded == nil {
+		return nil
+	}
+	return &model.Verification{
+		IsDamaged: recorded.Result == v1alpha1.VerificationDamaged, Message: recorded.Message,
+		At: recorded.VerifiedAt.Time, MemberID: string(recorded.MemberID),
+	}
 }
 
 // taskComparisons adds to each member the newest comparison that a task has recorded. The controller may not have published that comparison.

@@ -100,7 +100,9 @@ func (r *causeReading) log(ctx context.Context, of LogOf) {
 	defer r.mu.Unlock()
 	switch {
 	case apierrors.IsForbidden(err):
-		r.skipIfDenied(err, "Logs", of.Namespace, "errors in the members' logs")
+		if !r.hidesDenials {
+			r.skipIfDenied(err, "Logs", of.Namespace, "errors in the members' logs")
+		}
 		r.set.addUnreadLog(of, "you may not get pods/log in namespace "+of.Namespace)
 	case err != nil && ctx.Err() != nil:
 		r.set.addUnreadLog(of, "the kubelet did not send the log within "+logsTimeout.String())

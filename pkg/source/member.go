@@ -43,17 +43,25 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	m.ClusterID = text(&r, "status.clusterID", st.ClusterID)
 	m.State = text(&r, "status.state", st.State)
 	m.SubState = text(&r, "status.subState", st.SubState)
+	if st.Observation.Value.StateUnconfirmed.Value { // The member may have left that state long ago.
+		m.State, m.SubState = model.Fact[string]{}, model.Fact[string]{}
+	}
 	m.PeerTLS = fact(&r, "status.peerTLSEnabled", st.PeerTLSEnabled, func(v bool) bool { return v })
 	m.DBSize = intFact(&r, "status.dbSize", st.DBSize)
 	m.DBSizeInUse = intFact(&r, "status.dbSizeInUse", st.DBSizeInUse)
 	m.DBSizeQuota = intFact(&r, "status.dbSizeQuota", st.DBSizeQuota)
 	m.Revision = intFact(&r, "status.revision", st.Revision)
+	m.PublishedRevision = m.Revision
 	reportMalformed(&r, "status.raft", st.Raft)
 	m.RaftTerm = intFact(&r, "status.raft.term", st.Raft.Value.Term)
 	m.RaftIndex = intFact(&r, "status.raft.index", st.Raft.Value.Index)
 	m.RaftAppliedIndex = intFact(&r, "status.raft.appliedIndex", st.Raft.Value.AppliedIndex)
 	m.Version = text(&r, "status.version", st.Version)
 	m.Alarms = r.alarms(st)
+	reportMalformed(&r, "status.otherAlarms", st.OtherAlarms)
+	for _, a := range st.OtherAlarms.Value {
+		m.OtherAlarms = append(m.OtherAlarms, model.Alarm{MemberID: string(a.MemberID), Type: a.Type})
+	}
 	noData := !st.ID.OK && !st.Raft.OK && !st.DBSize.OK
 	if r.source == model.SourceAgent && m.Revision.Known() && noData {
 		m.LostRevision, m.Revision, m.Alarms = m.Revision.Value, model.Fact[int64]{}, model.Fact[[]string]{}
@@ -67,6 +75,8 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	m.Action = fact(&r, "status.action", st.Action, func(o *progressObject) *model.Progress { return new(o.progress()) }).Value
 	m.Held = isHeld(&m, o.Spec.Value.Action.Value)
 	m.PublishedComparison = fact(&r, "status.lastComparison", st.LastComparison, publishedComparison).Value
+	reportMalformed(&r, "status.lastVerification", st.LastVerification)
+	m.Verification = lastVerification(&m, st.LastVerification.Value)
 	m.Unobserved = st.Observation.Value.Unread.Value
 	if seen := st.Observation.Value; seen.HighestRevision.OK {
 		m.HighestRevision = model.Known(seen.HighestRevision.Value, r.source, time.Time(seen.HighestRevisionAt.Value))
@@ -182,6 +192,8 @@ func (r *reader) conditions(m *model.Member, st memberStatus) {
 			m.VolumeReadOnly = f
 		case v1alpha1.ConditionDataCorrupt:
 			m.DataCorrupt = f
+		case v1alpha1.ConditionStalled:
+			m.Stalled = f
 		case v1alpha1.ConditionEarlierWritesLost:
 			m.EarlierLoss = earlierLoss(f.Value)
 		}

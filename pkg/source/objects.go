@@ -111,7 +111,11 @@ type memberStatus struct {
 	}] `json:"raft"`
 	Version lax[string]   `json:"version"`
 	Alarms  lax[[]string] `json:"alarms"`
-	Volume  lax[struct {
+
+	OtherAlarms      lax[[]v1alpha1.MemberAlarm] `json:"otherAlarms"`
+	LastVerification lax[*v1alpha1.Verification] `json:"lastVerification"`
+
+	Volume lax[struct {
 		Claim        lax[string] `json:"claim"`
 		ClaimUID     lax[string] `json:"claimUID"`
 		Volume       lax[string] `json:"volume"`
@@ -138,6 +142,7 @@ type memberStatus struct {
 	Action              lax[*progressObject]      `json:"action"`
 	Observation         lax[struct {
 		Unread            lax[string]  `json:"unread"`
+		StateUnconfirmed  lax[bool]    `json:"stateUnconfirmed"`
 		HighestRevision   lax[int64]   `json:"highestRevision"`
 		HighestRevisionAt lax[instant] `json:"highestRevisionAt"`
 	}] `json:"observation"`

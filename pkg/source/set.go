@@ -52,6 +52,8 @@ type Set struct {
 	at time.Time
 	// reports holds the facts from saved reports.
 	reports []report.Facts
+	// savedLists has the output of 'etcdctl member list' that was found beside the objects, by cluster.
+	savedLists map[model.Key][]model.Listed
 	// bare is a cluster that is known only from logs and etcdctl output, or nil if there is none. bareAt is the time at which the logs end.
 	bare   *model.Cluster
 	bareAt time.Time

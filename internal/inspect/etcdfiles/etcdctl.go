@@ -259,3 +259,8 @@ func (o *Output) readJSON(text string) int {
 }
 
 const noLeader = "etcdserver: no leader"
+
+// MemberList returns the member list, or nil if there is none. isAll is true if the output has nothing else.
+func (o *Output) MemberList() (list []model.Listed, isAll bool) {
+	return o.list, len(o.statuses)+len(o.checks)+len(o.alarms)+len(o.problems) == 0
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -55,7 +56,7 @@ func (ck *Checker) checkAlarmList() {
 	// Every member returns the same cluster-wide list, so report each alarm only once.
 	told := map[model.Alarm]bool{}
 	for _, m := range ck.State.Members() {
-		for _, a := range m.Live.Value.Alarms {
+		for _, a := range facts.ListAlarms(m) {
 			if told[a] {
 				continue
 			}
@@ -64,7 +65,7 @@ func (ck *Checker) checkAlarmList() {
 			// CORRUPT means that the data differs, so the alarm is critical even if it names no current member.
 			if a.Type == "CORRUPT" && !slices.Contains(ck.alarmsOf(name), a.Type) {
 				ck.effects.IsCorrupt = true
-				who := "member " + a.MemberID + ", which is no longer in the member list"
+				who := ck.describeUnknownMember(a.MemberID)
 				switch {
 				case a.MemberID == "0" || a.MemberID == "":
 					who = "an unspecified member (etcd-io/etcd#14849)"
@@ -80,8 +81,7 @@ func (ck *Checker) checkAlarmList() {
 				ck.found.Add(finding.AlarmRaised, finding.Warning, "", "alarm "+a.Type+" is raised and names no member (etcd-io/etcd#14849)", advice.Do(ck.advisor.Connection.AddHash()+" to compare the hashes of all members "+
 					"before you replace any member"))
 			case !is:
-				ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", fmt.Sprintf("alarm %s is raised for member %s, which is no longer in the member list", a.Type, a.MemberID), advice.Do("the alarm still affects the whole cluster. If no other alarm is raised, run 'etcdctl alarm "+
-					"disarm'. That command disarms all alarms of all members"))
+				ck.reportAlarmOfRemovedMember(a, m)
 			case a.Type == "NOSPACE" && !slices.Contains(ck.alarmsOf(name), a.Type):
 				ck.reportSpaceAlarmOf(name)
 			case !slices.Contains(ck.alarmsOf(name), a.Type):
@@ -89,6 +89,28 @@ func (ck *Checker) checkAlarmList() {
 			}
 		}
 	}
+}
+
+// reportAlarmOfRemovedMember reports an alarm whose ID belongs to none of the members. Such an alarm outlives a removal
+// and a restore. witness is a member that reports the alarm.
+func (ck *Checker) reportAlarmOfRemovedMember(a model.Alarm, witness state.Member) {
+	message := "alarm " + a.Type + " is raised for " + ck.describeUnknownMember(a.MemberID)
+	if a.Type != "NOSPACE" {
+		ck.found.Add(finding.AlarmOfRemovedMember, finding.Warning, "", message, advice.Do("the alarm still affects the "+
+			"whole cluster. If no other alarm is raised, run 'etcdctl alarm disarm'. That command disarms all alarms of all members"))
+		return
+	}
+	_, next := ck.advisor.Quota.DescribeSpaceAlarm(*witness.Member)
+	ck.found.Add(finding.AlarmOfRemovedMember, finding.Critical, "", message+": the whole cluster refuses writes until the alarm is disarmed", next)
+	ck.found.SetBrief("alarm NOSPACE is raised")
+}
+
+// describeUnknownMember names a member ID that none of the members is known to have.
+func (ck *Checker) describeUnknownMember(id string) string {
+	if !ck.State.IsMemberListKnown() && ck.State.HasMember(func(m state.Member) bool { return !m.ID.Known() }) {
+		return "member " + id
+	}
+	return "member " + id + ", which is no longer in the member list"
 }
 
 // reportSpaceAlarmOf reports an alarm NOSPACE that only other members list. The alarm stops all writes, even while its member is down.

@@ -20,6 +20,7 @@ var (
 	OfMember = []MemberCheck{
 		(*Checker).checkMountedVolume,
 		(*Checker).checkOwnAlarms,
+		(*Checker).checkCorruption,
 		(*Checker).checkDatabase,
 		(*Checker).checkStatusErrors,
 		(*Checker).checkWriteLatency,
@@ -40,6 +41,7 @@ var (
 		(*Checker).checkClaims,
 		(*Checker).checkNewClaims,
 		(*Checker).checkRestorations,
+		(*Checker).checkLostRevisions,
 		(*Checker).checkPodReadiness,
 		(*Checker).checkRestarts,
 		(*Checker).checkDisruptionBudgets,

@@ -50,22 +50,47 @@ func (ck *Checker) checkWriteLatency(m state.Member) {
 	}
 }
 
-// checkDatabase reports a database that is corrupt or near its quota.
-func (ck *Checker) checkDatabase(m state.Member) {
-	if c := m.DataCorrupt.Value; c.Status == "True" && c.Reason != v1alpha1.DataCorruptReasonHashesDiffer { // See checkRecordedComparisons.
-		ck.markUnhealthy(m, string(finding.DataCorrupt), cmp.Or(c.Message, "data is corrupt"))
-		ck.effects.IsCorrupt = true
-		next := advice.Do("replace the member's volume while the other members have quorum").That(advice.DiscardsData)
-		corrupt := ck.SelectMembers(func(o model.Member) bool { return o.DataCorrupt.Value.Status == "True" })
-		switch n := ck.Cluster.Wanted.Or(0); {
-		case n == 1:
-			next = advice.Lead("no other member has the data, so ", ck.advisor.Restoration.RestoreSingleMember(*m.Member, "plan restore"))
-		case n > 1 && n-len(corrupt) < model.Quorum(n) && ck.HasWorkload():
-			// A replaced member needs a quorum from which to copy the data. Without one, a replacement would only discard a copy.
-			next = advice.Lead("too few members have intact data for a quorum. Do not delete anything. See what can be restored", ck.advisor.Restoration.Restore("plan restore", ""))
-		}
-		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "data is corrupt: "+cmp.Or(c.Message, "no details were published"), next)
+// checkCorruption reports a member whose data was found corrupt by a validation or by the action Verify.
+func (ck *Checker) checkCorruption(m state.Member) {
+	details, isCorrupt := ck.describeCorruption(*m.Member)
+	if !isCorrupt {
+		return
 	}
+	ck.markUnhealthy(m, string(finding.DataCorrupt), cmp.Or(details, "data is corrupt"))
+	ck.effects.IsCorrupt = true
+	next := advice.Do("replace the member's volume while the other members have quorum").That(advice.DiscardsData)
+	corrupt := ck.SelectMembers(func(o model.Member) bool {
+		return o.DataCorrupt.Value.Status == "True" || ck.Cluster.Damage(&o) != nil
+	})
+	switch n := ck.Cluster.Wanted.Or(0); {
+	case n == 1:
+		next = advice.Lead("no other member has the data, so ", ck.advisor.Restoration.RestoreSingleMember(*m.Member, "plan restore"))
+	case n > 1 && n-len(corrupt) < model.Quorum(n) && ck.HasWorkload():
+		// A replaced member needs a quorum from which to copy the data. Without one, a replacement would only discard a copy.
+		next = advice.Lead("too few members have intact data for a quorum. Do not delete anything. See what can be restored", ck.advisor.Restoration.Restore("plan restore", ""))
+	case ck.Cluster.Damage(m.Member) != nil:
+		next = ck.advisor.Replacement.ReplaceDiffering("replace this member while the other members have quorum", *m.Member)
+	}
+	ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "data is corrupt: "+cmp.Or(details, "no details were published"), next)
+}
+
+// describeCorruption reports whether a member's data is known to be corrupt, with the details that were published.
+func (ck *Checker) describeCorruption(m model.Member) (details string, isCorrupt bool) {
+	// With --hash, the database has just been read, and checkHashes has the newer result.
+	isReadNow := m.Live.Value.Hash != nil || m.Live.Value.Damaged
+	if v := ck.Cluster.Damage(&m); v != nil && !isReadNow {
+		return "action Verify found damage" + ck.DescribeAgo(v.At) + advice.Prefixed(": ", v.Message), true
+	}
+	c := m.DataCorrupt.Value
+	switch c.Reason {
+	case v1alpha1.DataCorruptReasonHashesDiffer, v1alpha1.DataCorruptReasonVerifyFoundDamage:
+		return "", false // The condition only repeats a record, and can lag behind. See also checkRecordedComparisons.
+	}
+	return c.Message, c.Status == "True"
+}
+
+// checkDatabase reports a database that is near its quota.
+func (ck *Checker) checkDatabase(m state.Member) {
 	size, sizeKnown := m.DBSize.Get()
 	quota, quotaKnown := m.DBSizeQuota.Get()
 	if sizeKnown && quotaKnown && quota > 0 && float64(size) >= facts.QuotaWarning*float64(quota) {

@@ -2,6 +2,7 @@ package checks
 
 import (
 	"cmp"
+	"fmt"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -55,6 +56,57 @@ func (ck *Checker) checkRestorations() {
 				advice.Do("if that happens again, check the member's volume and node. See what was found", ck.advisor.Commands.Plugin("timeline", m.Name)))
 		}
 	}
+}
+
+// checkLostRevisions reports a current leader that is below a revision which a member has published. The controller
+// applies the same rule, but only with its next sample.
+func (ck *Checker) checkLostRevisions() {
+	leader := ck.Cluster.Member(ck.State.Leader())
+	if leader == nil || !isCurrentLeader(*leader) || ck.State.IsSplit() {
+		return
+	}
+	holder, peak := ck.findPublishedPeak()
+	// A revision that any member still has is not lost.
+	isKept := ck.HasMember(func(m model.Member) bool {
+		return m.Revision.Source == model.SourceLive && m.Revision.Value >= peak.Value
+	})
+	if isKept {
+		return
+	}
+	message := fmt.Sprintf("has lost data: the member leads the cluster at revision %d, but %s had revision %d%s",
+		leader.Revision.Value, holder, peak.Value, ck.DescribeAgo(peak.Time))
+	ck.reportLostWrites(*leader, true, message, "")
+	ck.found.Last().Severity, ck.found.Last().Brief = finding.Critical, ""
+}
+
+// isCurrentLeader reports whether a member has just responded as a serving leader that has applied its log. No member can
+// then have had a later revision.
+func isCurrentLeader(m model.Member) bool {
+	hasApplied := m.RaftAppliedIndex.Source == model.SourceLive && m.RaftAppliedIndex.Value >= m.RaftIndex.Value
+	return hasApplied && m.Live.Value.Serves && m.Live.Value.Leader == m.ID.Value
+}
+
+// findPublishedPeak returns the highest revision that a member has published since the data was last restored. The loss
+// of an earlier revision is already recorded with the restoration. The revision is 0 if none was published.
+func (ck *Checker) findPublishedPeak() (holder string, peak model.Fact[int64]) {
+	var restored time.Time
+	for _, m := range ck.Cluster.Members {
+		if r := m.Restoration; r != nil && r.Type != string(v1alpha1.RestorationFromLeader) {
+			restored = facts.Later(restored, r.End)
+		}
+	}
+	for _, m := range ck.Cluster.Members {
+		published := []model.Fact[int64]{m.HighestRevision}
+		if m.Ready.Value.Status == "True" { // A member that is down publishes its last revision again with a new time.
+			published = append(published, m.PublishedRevision)
+		}
+		for _, p := range published {
+			if p.Value > peak.Value && p.Time.After(restored) {
+				holder, peak = m.Name, p
+			}
+		}
+	}
+	return holder, peak
 }
 
 // checkSidecarRestoration reports a member that has the IDs which the backup sidecar gives to restored data. The IDs are permanent, so they

@@ -111,15 +111,29 @@ func (fs *Facts) CountSourceMembers() int {
 
 // HasNoSpaceAlarm reports whether the alarm NOSPACE is raised, according to the members or to the message of a failed probe.
 func (fs *Facts) HasNoSpaceAlarm() bool {
-	const alarm = "NOSPACE"
+	return fs.HasAlarm("NOSPACE")
+}
+
+// HasAlarm reports whether an alarm is raised, according to the members or to the message of a failed probe.
+func (fs *Facts) HasAlarm(alarm string) bool {
 	return fs.State.HasMember(func(m state.Member) bool {
 		if m.Alarms.Known() {
 			return slices.Contains(m.Alarms.Value, alarm)
 		}
 		return strings.Contains(m.PodState.Value.Trouble.Message, alarm)
 	}) || fs.State.HasMember(func(m state.Member) bool {
-		return slices.ContainsFunc(m.Live.Value.Alarms, func(a model.Alarm) bool { return a.Type == alarm })
+		return slices.ContainsFunc(ListAlarms(m), func(a model.Alarm) bool { return a.Type == alarm })
 	})
+}
+
+// ListAlarms returns the alarms that a member currently reports for any member ID. The member's own alarms may be
+// missing. The published list of a member that is down may be outdated, and is not used.
+func ListAlarms(m state.Member) []model.Alarm {
+	isPublished := m.Basis == model.SourceAgent || m.Basis == model.SourceObserver
+	if isPublished && m.Vote == state.VoteUp {
+		return m.OtherAlarms
+	}
+	return m.Live.Value.Alarms
 }
 
 // CountVoters returns the number of voters in the member list, or Size if the list is unknown.

@@ -21,12 +21,11 @@ import (
 
 // compareMemberList matches the members with the entries of the most reliable member list, and reports what has no match on either side.
 func (cp *Comparer) compareMemberList() {
-	reference := cp.findBestList()
+	from, isKnown := cp.findBestList()
 	// Each clone lists only itself, so no list describes all members.
-	if cp.reportClones() || reference < 0 {
+	if cp.reportClones() || !isKnown {
 		return
 	}
-	from := cp.state.Members[reference]
 	cp.compareLists(from)
 	// In a split, no list is the reference. Matching would report the other side as removed, and advise discarding its data.
 	if cp.reportDisjointLists() {
@@ -56,15 +55,19 @@ func (cp *Comparer) compareMemberList() {
 	cp.state.IsMemberListKnown = true
 }
 
-// findBestList returns the index of the member with the most reliable member list, or -1 if no member has reported a list.
-func (cp *Comparer) findBestList() int {
-	best := -1
-	for i, m := range cp.state.Members {
-		if m.Live.Value.List != nil && (best < 0 || hasBetterList(*m.Member, *cp.state.Members[best].Member)) {
-			best = i
+// findBestList returns the member with the most reliable member list, and reports whether there is a list. For a list that
+// was saved beside the objects, the result stands for etcdctl.
+func (cp *Comparer) findBestList() (best state.Member, isKnown bool) {
+	for _, m := range cp.state.Members {
+		if m.Live.Value.List != nil && (!isKnown || hasBetterList(*m.Member, *best.Member)) {
+			best, isKnown = m, true
 		}
 	}
-	return best
+	if list := cp.Cluster.SavedList; !isKnown && list != nil {
+		saved := model.Known(model.Live{List: list}, model.SourceMemberList, cp.Now)
+		return state.Member{Member: &model.Member{Name: "etcdctl", Live: saved}}, true
+	}
+	return best, isKnown
 }
 
 // reportUnlisted handles a member that is not in the member list, and so has no vote.
@@ -196,9 +199,10 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 		// The missing pod proves that the member is down only if the pods were read.
 		m.Vote = state.VoteDown
 	}
+	next := advice.Lead("remove the entry from the member list only if that member is permanently gone",
+		cp.advisor.Connection.RunOnMembers("remove-member", entry.ID))
 	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name, fmt.Sprintf("%s lists the member with ID %s, but %s. "+
-		"The entry is left over%s", teller, entry.ID, why, harm), advice.Do("remove the entry from the member list only if that "+
-		"member is permanently gone").That(advice.RemovesMember))
+		"The entry is left over%s", teller, entry.ID, why, harm), next.That(advice.RemovesMember))
 	return m
 }
 

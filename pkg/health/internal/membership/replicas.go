@@ -1,6 +1,7 @@
 package membership
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -81,13 +82,41 @@ func (cp *Comparer) compareReplicas() {
 	// Surplus members are expected while etcd-druid removes them.
 	if surplus > 0 && !cp.IsScaling(model.ScalingIn) {
 		if len(adopted) > 0 {
-			cp.found.Add(finding.MembersSurplus, finding.Warning, "", fmt.Sprintf("EtcdMembers beyond the desired members: %d", surplus), advice.Do("if these members are permanently gone, first "+
-				"remove them from etcd's member list (etcdctl member remove), where they count for the quorum. Then delete their EtcdMembers", cp.advisor.Commands.Plugin("adopt --prune", cp.Cluster.Key.Argument())).That(advice.RemovesMember))
+			cp.reportSurplusEtcdMembers(surplus)
 		} else {
 			cp.found.Add(finding.MembersSurplus, finding.Warning, "", fmt.Sprintf("members beyond the desired ones: %d", surplus), remedy.AskLive("add --live to check whether these members are "+
 				"still in the member list"))
 		}
 	}
+}
+
+// reportSurplusEtcdMembers reports the members that a scale-in has left, and why the controller does not remove them.
+func (cp *Comparer) reportSurplusEtcdMembers(count int) {
+	stall, list := "", cp.MemberList()
+	var removals []advice.Command
+	// The controller removes the highest ordinal first, and reports the stall on that member.
+	for _, m := range slices.Backward(cp.state.Members) {
+		if !m.IsSurplus || m.SourceCluster {
+			continue
+		}
+		if c := m.Stalled.Value; c.Status == "True" {
+			stall = cmp.Or(stall, ". "+m.Name+" is "+cp.Route.Message(c.Message))
+		}
+		isEntry := func(e model.Listed) bool { return model.MatchEntry(e, []*model.Member{m.Member}).Found() }
+		if list == nil || slices.ContainsFunc(list, isEntry) {
+			_, remove := cp.advisor.Connection.BuildMemberCommand("remove-member", advice.Quote(m.Name))
+			removals = append(removals, remove)
+		}
+	}
+	prune := cp.advisor.Commands.Plugin("adopt --prune", cp.Cluster.Key.Argument())
+	next := advice.Do("etcd no longer lists these members. Delete their EtcdMembers", prune)
+	if len(removals) > 0 {
+		next = advice.Do("only if these members are permanently gone, remove them from etcd's member list, "+
+			"where they count for the quorum", removals...).Do("Then delete their EtcdMembers", prune).That(advice.RemovesMember)
+	}
+	brief := fmt.Sprintf("EtcdMembers beyond the desired members: %d", count)
+	cp.found.Add(finding.MembersSurplus, finding.Warning, "", brief+stall, next)
+	cp.found.SetBrief(brief)
 }
 
 // reportUnknownSize reports members whose StatefulSet or Etcd resource was deleted, or could not be read.

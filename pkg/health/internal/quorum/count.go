@@ -172,10 +172,11 @@ func (qc *Count) countByList() {
 		return
 	}
 	switch {
-	case q.Healthy > 0:
-		// One linearizable read proves a quorum, even if the other members cannot be reached from here.
+	case q.Healthy >= q.Needed, q.Healthy > 0 && qc.MemberList() != nil:
+		// One linearizable read proves a quorum, even if the other members cannot be reached from here. With a list that
+		// was saved beside the objects, no member was read.
 		q.State = state.QuorumHeld
-	case q.Unknown < q.Needed:
+	case q.Healthy == 0 && q.Unknown < q.Needed:
 		q.State = state.QuorumIsLost
 	default:
 		q.State = state.QuorumIsUnknown

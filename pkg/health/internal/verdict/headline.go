@@ -21,8 +21,8 @@ type Headline struct {
 	// Voters says how many voters serve, and ShortVoters does so in fewer words. Both are empty for a split cluster, whose voters do not
 	// add up.
 	Voters, ShortVoters string
-	// Quorum says that quorum is lost or may be lost, and is empty if quorum holds. ShortQuorum omits the duration, and is also empty if
-	// the verdict says as much.
+	// Quorum says that quorum is lost or may be lost, or that an alarm stops all writes. Quorum is empty otherwise.
+	// ShortQuorum omits the duration, and is also empty if the verdict says as much.
 	Quorum, ShortQuorum string
 	Notes               []string
 	// External says where externally managed members run. Only the longest form shows it.
@@ -234,6 +234,9 @@ func (sm *summarizer) buildHeadline(causes []finding.Finding) Headline {
 	case q.State == state.QuorumIsUnknown:
 		h.Quorum = "quorum may be lost"
 	}
+	if h.Quorum == "" && sm.isRefusingWrites() {
+		h.Quorum, h.ShortQuorum = "but the cluster refuses writes", "refuses writes"
+	}
 	if c, scales := sm.Cluster.Etcd.Value.Scaling(); scales {
 		h.Notes = append(h.Notes, sm.DescribeScaling(c))
 	}
@@ -247,4 +250,11 @@ func (sm *summarizer) buildHeadline(causes []finding.Finding) Headline {
 		h.External = sm.describeExternal()
 	}
 	return h
+}
+
+// isRefusingWrites reports whether an alarm stops the writes of all members. Only NOSPACE makes these findings critical.
+func (sm *summarizer) isRefusingWrites() bool {
+	return sm.HasAlarm("CORRUPT") || slices.ContainsFunc(sm.findings, func(f finding.Finding) bool {
+		return f.Severity == finding.Critical && (f.Code == finding.AlarmRaised || f.Code == finding.AlarmOfRemovedMember)
+	})
 }

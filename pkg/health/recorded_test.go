@@ -1,0 +1,86 @@
+package health
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// TestRecordedFacts checks that no report is better than a recorded fact, and that an outdated fact raises nothing.
+func TestRecordedFacts(t *testing.T) {
+	earlier, later := now.Add(-10*time.Minute), now.Add(-time.Minute)
+	foreignAlarm := func(m *model.Member) { m.OtherAlarms = []model.Alarm{{MemberID: "dead", Type: "NOSPACE"}} }
+	damaged := at(1, func(m *model.Member) {
+		m.Verification = &model.Verification{IsDamaged: true, Message: "page 16 is malformed", At: earlier, MemberID: "a1"}
+		m.DataCorrupt = known(model.Condition{Status: "True", Reason: "VerifyFoundDamage"})
+	})
+	had := func(revision int64) func(*model.Cluster) {
+		return at(2, func(m *model.Member) { m.HighestRevision = model.Known(revision, model.SourceObserver, earlier) })
+	}
+	restored := func(kind string) func(*model.Member) {
+		return func(m *model.Member) {
+			m.Restoration = &model.Restoration{Progress: model.Progress{Type: kind, Status: "Succeeded", Start: later, End: later}}
+		}
+	}
+	scaledIn := func(c *model.Cluster) {
+		c.Wanted.Value = 3
+		c.Members[3].Stalled = known(model.Condition{Status: "True", Message: "scaled in, but the Secret cannot be read"})
+	}
+	for name, tc := range map[string]struct {
+		cluster model.Cluster
+		code    Code
+		// want has parts of the finding. It is nil if there must be no such finding.
+		want []string
+	}{
+		"the alarm of a removed member": {
+			cluster(3, at(0, foreignAlarm), at(1, foreignAlarm)), AlarmOfRemovedMember,
+			[]string{"Critical", "refuses writes", "kubectl etcdmember defrag sts/main --disarm"},
+		},
+		"an alarm that only a member which is down lists": {
+			cluster(3, at(1, foreignAlarm), at(1, notServing("NotAnswering"))), AlarmOfRemovedMember, nil,
+		},
+		"an alarm that was disarmed since its publication": {asked(3, at(1, foreignAlarm)), AlarmOfRemovedMember, nil},
+
+		"damage": {
+			cluster(3, damaged), DataCorrupt,
+			[]string{"Critical main-1", "page 16", "kubectl etcdmember replace sts/main main-1"},
+		},
+		"damage of a member that was replaced": {cluster(3, damaged, at(1, func(m *model.Member) { m.ID = known("b1") })), DataCorrupt, nil},
+		"damage of data that was restored":     {cluster(3, damaged, at(1, restored("FromSnapshot"))), DataCorrupt, nil},
+		"damage before an equal comparison": {cluster(3, damaged, at(1, func(m *model.Member) {
+			m.PublishedComparison = &model.Comparison{Result: model.ComparisonEqual, At: later, MemberID: "a1"}
+		})), DataCorrupt, nil},
+
+		"a leader below a published revision": {
+			asked(3, had(159)), DataRestored, []string{"Critical", "at revision 100, but etcd-main-2 had revision 159"},
+		},
+		"the same after a rejoin":              {asked(3, had(159), at(1, restored("FromLeader"))), DataRestored, []string{"159"}},
+		"a leader at the published revision":   {asked(3, had(100)), DataRestored, nil},
+		"a revision from before a restoration": {asked(3, had(159), at(0, restored("FromSnapshot"))), DataRestored, nil},
+		"a leader that has not applied its log": {
+			asked(3, had(159), at(0, func(m *model.Member) { m.RaftIndex.Value += 60 })), DataRestored, nil,
+		},
+		"a revision that another member still has": {
+			asked(3, had(159), at(2, func(m *model.Member) { m.Revision.Value = 159 })), DataRestored, nil,
+		},
+
+		"a scale-in that has stalled": {
+			cluster(4, scaledIn), MembersSurplus,
+			[]string{"main-3 is scaled in, but the Secret cannot be read", "kubectl etcdmember remove-member sts/main main-3"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := findingsOf(tc.cluster, tc.code)
+			if tc.want == nil && got != "" {
+				t.Errorf("got %s, want no %s", got, tc.code)
+			}
+			for _, part := range tc.want {
+				if !strings.Contains(got, part) {
+					t.Errorf("got %q, want a finding with %q", got, part)
+				}
+			}
+		})
+	}
+}
