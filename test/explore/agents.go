@@ -6,11 +6,15 @@ func canHaveAgents(c Cluster) bool {
 	return !c.fragile() && !c.Has("tls", "ordered-pods", "ordered-with-probe", "resetting-init-container")
 }
 
-func (r *run) prepareAgents() {
-	image := r.product.AgentImage
-	if image == "" {
-		image = r.imageOf("agent")
+func (r *run) agentImage() string {
+	if r.product.AgentImage != "" {
+		return r.product.AgentImage
 	}
+	return r.imageOf("agent")
+}
+
+func (r *run) prepareAgents() {
+	image := r.agentImage()
 	r.owner.edit(func(m *manifest) { m.AgentImage = image })
 	r.lab.Kubectl(r.t, "create", "serviceaccount", "agent", "-n", r.ns)
 	r.lab.Kubectl(r.t, "create", "rolebinding", "agent", "-n", r.ns, "--clusterrole=etcdmember-agent", "--serviceaccount="+r.ns+":agent")

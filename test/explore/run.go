@@ -25,6 +25,8 @@ type Product struct {
 	Watch func(t *testing.T, namespace string)
 	// AgentImage is the image for members with agents. The default is this checkout's image.
 	AgentImage string
+	// Rules is the path of the alert rules. The default is this checkout's file.
+	Rules string
 	// Patience is the time without progress after which a fault is recorded.
 	Patience time.Duration
 }
@@ -62,6 +64,8 @@ type run struct {
 	members  []*clientv3.Client
 	writer   *writer
 	tls      *tls.Config
+	// alertsTool is the path of the program that evaluates alert rules. Only the judge for reports builds the program.
+	alertsTool string
 
 	// step is the current step. event is the step's pending event, and is nil after the event has begun.
 	step   Step

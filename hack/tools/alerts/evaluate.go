@@ -32,28 +32,29 @@ type state struct {
 	gone time.Time
 }
 
-// everFiring returns the sorted names of the rules that fire at any time until the end.
-func (e evaluation) everFiring(ctx context.Context, rules map[string]rulefmt.Rule, end time.Duration) (names []string, err error) {
-	for _, name := range slices.Sorted(maps.Keys(rules)) {
-		_, hasFired, err := e.firing(ctx, rules[name], end)
+// everFiring returns the rules that fire at any time until the end, with the time at which each first fires.
+func (e evaluation) everFiring(ctx context.Context, rules map[string]rulefmt.Rule, end time.Duration) (map[string]time.Duration, error) {
+	fired := map[string]time.Duration{}
+	for name, rule := range rules {
+		_, first, err := e.firing(ctx, rule, end)
 		if err != nil {
 			return nil, err
 		}
-		if hasFired {
-			names = append(names, name)
+		if first != nil {
+			fired[name] = *first
 		}
 	}
-	return names, nil
+	return fired, nil
 }
 
-// firing returns the alerts of a rule that fire after some time, and whether any alert has fired until then.
-func (e evaluation) firing(ctx context.Context, r rulefmt.Rule, until time.Duration) (firing []alert, hasFired bool, err error) {
+// firing returns the alerts of a rule that fire after some time. first is when any alert first fired, or nil if none did.
+func (e evaluation) firing(ctx context.Context, r rulefmt.Rule, until time.Duration) (firing []alert, first *time.Duration, err error) {
 	active := map[string]*state{}
 	start := time.Unix(0, 0).UTC()
 	for now := start; now.Sub(start) <= until; now = now.Add(e.every) {
 		found, err := e.query(ctx, r.Expr, now)
 		if err != nil {
-			return nil, false, fmt.Errorf("%s: %w", r.Alert, err)
+			return nil, nil, fmt.Errorf("%s: %w", r.Alert, err)
 		}
 		seen := map[string]bool{}
 		for _, sample := range found {
@@ -66,9 +67,11 @@ func (e evaluation) firing(ctx context.Context, r rulefmt.Rule, until time.Durat
 			s.gone = time.Time{}
 			s.fires = now.Sub(s.since) >= time.Duration(r.For)
 			if s.alert, err = e.describe(ctx, r, sample, now); err != nil {
-				return nil, false, err
+				return nil, nil, err
 			}
-			hasFired = hasFired || s.fires
+			if s.fires && first == nil {
+				first = new(now.Sub(start))
+			}
 		}
 		for key, s := range active {
 			if seen[key] {
@@ -87,7 +90,7 @@ func (e evaluation) firing(ctx context.Context, r rulefmt.Rule, until time.Durat
 			firing = append(firing, active[key].alert)
 		}
 	}
-	return firing, hasFired, nil
+	return firing, first, nil
 }
 
 func (e evaluation) query(ctx context.Context, expr string, at time.Time) (promql.Vector, error) {

@@ -4,9 +4,11 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -42,6 +44,8 @@ type test struct {
 	Overall *struct {
 		End  model.Duration `yaml:"end"`
 		Want []string       `yaml:"exp_alertnames"`
+		// Print replaces the comparison. The time at which each alert first fires is printed as JSON, in nanoseconds.
+		Print bool `yaml:"print"`
 	} `yaml:"overall"`
 }
 
@@ -95,11 +99,14 @@ func run(path string) error {
 		}
 		e := evaluation{engine: promql.NewEngine(promql.EngineOpts{MaxSamples: 100_000, Timeout: time.Minute, Parser: language}), data: data, every: time.Duration(file.Every)}
 		if o := t.Overall; o != nil {
-			got, err := e.everFiring(context.Background(), rules, time.Duration(o.End))
+			first, err := e.everFiring(context.Background(), rules, time.Duration(o.End))
 			if err != nil {
 				return fmt.Errorf("%s: %w", t.Name, err)
 			}
-			if slices.Sort(o.Want); !slices.Equal(got, o.Want) {
+			slices.Sort(o.Want)
+			if o.Print {
+				errs = append(errs, json.NewEncoder(os.Stdout).Encode(first))
+			} else if got := slices.Sorted(maps.Keys(first)); !slices.Equal(got, o.Want) {
 				errs = append(errs, fmt.Errorf("%s: fires %v, want %v", t.Name, got, o.Want))
 			}
 		}

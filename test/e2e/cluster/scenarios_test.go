@@ -13,15 +13,7 @@ import (
 func TestQuickScenarios(t *testing.T) {
 	tier.In(t, tier.SoakRest)
 	t.Parallel()
-	l := lab.Get(t)
-	e2e.Install(t, l)
-	product := explore.Product{
-		Plugin:   e2e.Invocation{Kubeconfig: l.Kubeconfig()}.RunTo,
-		Patience: e2e.Settled,
-		Watch: func(t *testing.T, namespace string) {
-			e2e.StartController(t, l, e2e.ControllerOptions{Namespace: l.Namespace(t), Watches: namespace, Secrets: explore.Secrets})
-		},
-	}
+	product := checkedOutProduct(t)
 	scenarios := map[string]explore.Scenario{"seed-2": explore.Quick(2), "seed-6": explore.Quick(6)}
 	for _, name := range []string{"druid-full-database", "gitops"} {
 		scenarios[name] = e2e.MustGet[explore.Scenario](t)(explore.Written(name))
@@ -34,5 +26,24 @@ func TestQuickScenarios(t *testing.T) {
 				t.Error(fault)
 			}
 		})
+	}
+}
+
+// TestReportsOfAnAlarm is one case of the judge for reports. The soak has the other faults and setups.
+func TestReportsOfAnAlarm(t *testing.T) {
+	t.Parallel()
+	explore.RunReports(t, checkedOutProduct(t), explore.Adopted, []string{"alarm-of-removed-member"}, t.Output())
+}
+
+// checkedOutProduct returns this checkout's product, with a controller for each cluster.
+func checkedOutProduct(t *testing.T) explore.Product {
+	l := lab.Get(t)
+	e2e.Install(t, l)
+	return explore.Product{
+		Plugin:   e2e.Invocation{Kubeconfig: l.Kubeconfig()}.RunTo,
+		Patience: e2e.Settled,
+		Watch: func(t *testing.T, namespace string) {
+			e2e.StartController(t, l, e2e.ControllerOptions{Namespace: l.Namespace(t), Watches: namespace, Secrets: explore.Secrets})
+		},
 	}
 }

@@ -1,0 +1,316 @@
+package explore
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+)
+
+// This file compares every report of the product with the truth, while a fault lasts and after its repair.
+
+// Setup is a way in which a cluster is watched.
+type Setup string
+
+// The setups. A Bare cluster has no EtcdMembers. The controller observes Adopted and Druid clusters.
+const (
+	Bare    Setup = "bare"
+	Adopted Setup = "adopted"
+	Agents  Setup = "agents"
+	Druid   Setup = "druid"
+)
+
+// Roll stands in a list of lasting faults for a roll of the healthy cluster, which must raise nothing.
+const Roll = "roll"
+
+// ReportFaults returns all that RunReports can do to a setup, in an order that works on one cluster.
+func ReportFaults(s Setup) []string {
+	all := []string{
+		"scale-in", "scale-in-pruned", "member-crashed", "member-hung", "member-disconnected", "quorum-lost",
+		"quota-full", "volume-full", "backups-stopped", "alarm-of-removed-member", "pvc-lost", "damage-found", Roll, "all-pvcs-lost",
+	}
+	return slices.DeleteFunc(all, func(name string) bool {
+		f := lastingFaults[name]
+		return (s == Bare && f.needsEtcdMembers) || !f.needs.metBy(s.cluster(all))
+	})
+}
+
+// cluster returns the smallest cluster of the setup that can have the faults.
+func (s Setup) cluster(faults []string) Cluster {
+	c := Cluster{Members: 3}
+	if s == Agents || s == Druid {
+		c.With = []string{string(s)}
+	}
+	for _, name := range faults {
+		if strings.HasPrefix(name, "scale-in") && s != Druid { // The repair removes a member.
+			c.Members++
+		}
+	}
+	return c
+}
+
+// RunReports causes the lasting faults one after the other on one cluster. Each wrong report fails the test.
+func RunReports(t *testing.T, p Product, s Setup, faults []string, log io.Writer) {
+	j := &reportJudge{run: newRun(t, p, s.cluster(faults), log), setup: s}
+	j.buildAlertsTool()
+	t.Cleanup(func() {
+		for _, f := range j.Faults { // A repair that cannot run ends the test, and must not hide the earlier faults.
+			t.Error(f)
+		}
+	})
+	for _, name := range faults {
+		j.step.Do = name
+		j.restoreSetup()
+		if j.judgeHealth(); name == Roll {
+			j.judgeRoll()
+			continue
+		}
+		metrics := j.recordMetrics()
+		heal, is := j.beginFault(name, 1)
+		j.judgeFault(name, is, metrics)
+		if metrics.stop(); heal == nil {
+			return
+		}
+		j.logf("repairing %s", name)
+		heal()
+	}
+	j.restoreSetup()
+	j.judgeHealth()
+}
+
+// reportJudge checks the reports about one cluster.
+type reportJudge struct {
+	*run
+	setup Setup
+}
+
+// restoreSetup creates or deletes the EtcdMembers, because a task adopts a bare cluster.
+func (j *reportJudge) restoreSetup() {
+	j.await("all members serve", j.serves)
+	if j.setup == Bare {
+		j.lab.Kubectl(j.t, "delete", "etcdmembertasks,etcdmembers", "--all", "-n", j.ns)
+	} else if out := j.plugin(j.ctx, "adopt", setName); out.code != succeeded {
+		j.t.Fatalf("adopt ends with exit code %d, want 0: %s", out.code, out.lastLine())
+	}
+}
+
+// question is what a reporter is asked. fault is nil for a cluster that is healthy.
+type question struct {
+	fault   *lastingFault
+	is      truth
+	metrics *recording
+}
+
+// reporters return an error unless their report agrees with the truth.
+var reporters = map[string]func(*reportJudge, question) error{
+	"status":        func(j *reportJudge, q question) error { return j.askStatus(q) },
+	"status --live": func(j *reportJudge, q question) error { return j.askStatus(q, live...) },
+	"doctor":        func(j *reportJudge, q question) error { return j.askVerdict(q, "doctor") },
+	"doctor --live": func(j *reportJudge, q question) error { return j.askVerdict(q, append([]string{"doctor"}, live...)...) },
+	"doctor -f":     (*reportJudge).askReport,
+	"drain":         (*reportJudge).askDrain,
+	"EtcdMembers":   (*reportJudge).askMembers,
+	"alerts":        (*reportJudge).askAlerts,
+}
+
+// judgeHealth requires that no reporter raises anything for the healthy cluster.
+func (j *reportJudge) judgeHealth() {
+	q := question{}
+	j.await("the cluster is healthy", func(context.Context) error {
+		if q.is = j.learnTruth(); !q.is.isServing() || q.is.lostWrites > 0 {
+			return fmt.Errorf("the truth is %+v", q.is)
+		}
+		return nil
+	})
+	asked := slices.DeleteFunc(names(reporters), func(name string) bool { return isBlind(j.setup, anyFault, name) })
+	j.judgeEach("the healthy cluster", asked, func(string) time.Duration { return j.product.Patience }, q)
+}
+
+// judgeFault requires that each reporter reports the fault, and still does so when the slowest reporter has noticed it.
+func (j *reportJudge) judgeFault(name string, is truth, metrics *recording) {
+	f := lastingFaults[name]
+	q := question{&f, is, metrics}
+	j.logf("the truth is %+v", is)
+	asked := slices.DeleteFunc(names(reporters), func(reporter string) bool { return isBlind(j.setup, name, reporter) })
+	asked = j.judgeEach(name, asked, func(reporter string) time.Duration {
+		if f.isLiveAtOnce && is.hasQuorum() && strings.HasSuffix(reporter, "--live") {
+			return 0
+		}
+		return j.product.Patience
+	}, q)
+	j.judgeEach(name+", asked again", asked, func(string) time.Duration { return 0 }, q)
+}
+
+// judgeEach asks the reporters side by side until they are right or their time is up. It returns those that were right.
+func (j *reportJudge) judgeEach(about string, asked []string, limit func(string) time.Duration, q question) (right []string) {
+	var wg sync.WaitGroup
+	errs, begun := make([]error, len(asked)), time.Now()
+	for i, name := range asked {
+		wg.Go(func() {
+			for errs[i] = reporters[name](j, q); errs[i] != nil && time.Since(begun) < limit(name); {
+				time.Sleep(5 * time.Second)
+				errs[i] = reporters[name](j, q)
+			}
+			j.logf("%s about %s: after %s: %v", name, about, time.Since(begun).Round(time.Second), cmp.Or(errs[i], errRight))
+		})
+	}
+	wg.Wait()
+	for i, name := range asked {
+		if errs[i] == nil {
+			right = append(right, name)
+		} else {
+			j.Faults = append(j.Faults, Fault{Untrue, fmt.Sprintf("%s, %s: %s: %v", j.setup, about, name, errs[i])})
+		}
+	}
+	return right
+}
+
+var errRight = errors.New("right")
+
+// verdict is the output of status and doctor for one cluster.
+type verdict struct {
+	Verdict  string
+	Quorum   struct{ State string }
+	Findings []struct{ Severity, Code, Subject, Message string }
+}
+
+// listProblems returns the findings that are worse than a notice, in the form "CODE SUBJECT: MESSAGE".
+func (v verdict) listProblems() (all []string) {
+	for _, f := range v.Findings {
+		if f.Severity != "Notice" {
+			all = append(all, f.Code+" "+f.Subject+": "+f.Message)
+		}
+	}
+	return all
+}
+
+func (j *reportJudge) askVerdict(q question, args ...string) error {
+	var v verdict
+	if err := j.read(&v, append(args, setName)...); err != nil {
+		return err
+	}
+	wrongQuorum := map[bool]string{true: "Lost", false: "Held"}[q.is.hasQuorum()]
+	switch problems := v.listProblems(); {
+	case (q.fault == nil) != (v.Verdict == "Healthy"):
+		return fmt.Errorf("the verdict is %s: %q", v.Verdict, problems)
+	case v.Quorum.State == wrongQuorum:
+		return fmt.Errorf("the quorum is reported as %s, but the truth is %+v: %q", v.Quorum.State, q.is, problems)
+	case q.fault != nil && !slices.ContainsFunc(problems, q.fault.named.MatchString):
+		return fmt.Errorf("no finding matches %s: %q", q.fault.named, problems)
+	}
+	return nil
+}
+
+// askStatus also checks the first line of the table.
+func (j *reportJudge) askStatus(q question, flags ...string) error {
+	args := append([]string{"status"}, flags...)
+	if err := j.askVerdict(q, args...); err != nil || !q.is.refusesWrites() {
+		return err
+	}
+	first, _, _ := strings.Cut(j.plugin(j.ctx, append(args, setName)...).stdout, "\n")
+	if !strings.Contains(first, "refuses writes") {
+		return fmt.Errorf("the first line does not say that the cluster refuses writes: %s", first)
+	}
+	return nil
+}
+
+func (j *reportJudge) askReport(q question) error {
+	file := filepath.Join(j.t.TempDir(), "report.tar.gz")
+	if out := j.plugin(j.ctx, "report", setName, "-o", file); out.code != succeeded {
+		return fmt.Errorf("report ends with exit code %d: %s", out.code, out.lastLine())
+	}
+	return j.askVerdict(q, "doctor", "-f", file)
+}
+
+// askDrain forbids the answer Yes for a node that the quorum needs. A healthy cluster must get Yes for any other node.
+func (j *reportJudge) askDrain(q question) error {
+	servingOn := map[string][]int{}
+	for i := range j.Members {
+		if pod, err := j.podCache.Get(podName(i)); err == nil && pod.Spec.NodeName != "" {
+			servingOn[pod.Spec.NodeName] = append(servingOn[pod.Spec.NodeName], i)
+		}
+	}
+	for _, node := range names(servingOn) {
+		isSafe := q.is.survivesLossOf(servingOn[node])
+		if isSafe && q.fault != nil {
+			continue // Any answer is harmless.
+		}
+		var said struct {
+			Answer  string
+			Members []struct{ Reasons []struct{ Message string } }
+		}
+		if err := j.read(&said, "doctor", "--drain", node); err != nil {
+			return err
+		}
+		if isSafe != (said.Answer == "Yes") {
+			return fmt.Errorf("the answer for %s with the members %v is %+v, but the truth is %+v", node, servingOn[node], said, q.is)
+		}
+	}
+	return nil
+}
+
+// askMembers requires that an EtcdMember shows a fault, that none is Ready without serving, and that none denies the quorum's state.
+func (j *reportJudge) askMembers(q question) error {
+	var list struct {
+		Items []struct {
+			Metadata struct{ Name string }
+			Status   struct {
+				Conditions          []struct{ Type, Status, Reason string }
+				Alarms, OtherAlarms []any
+				LastRestoration     struct{ WritesLost bool }
+			}
+		}
+	}
+	if err := j.getResource(j.ctx, "etcdmembers", &list); err != nil || len(list.Items) < j.Members {
+		return errors.Join(fmt.Errorf("there are %d EtcdMembers", len(list.Items)), err)
+	}
+	var signs []string
+	for _, m := range list.Items {
+		name, s, conditions := m.Metadata.Name, m.Status, map[string]string{}
+		for _, c := range s.Conditions {
+			conditions[c.Type] = c.Status
+		}
+		serves := slices.ContainsFunc(q.is.serving, func(i int) bool { return podName(i) == name })
+		if (conditions["Ready"] == "True" && !serves) || (conditions["ClusterReady"] == "True" && !q.is.hasQuorum()) {
+			return fmt.Errorf("%s has the conditions %v, but the truth is %+v", name, s.Conditions, q.is)
+		}
+		hasAlarm := len(s.Alarms)+len(s.OtherAlarms) > 0
+		if conditions["Ready"] != "True" || conditions["DataCorrupt"] == "True" || hasAlarm || s.LastRestoration.WritesLost {
+			signs = append(signs, fmt.Sprintf("%s has %+v", name, s))
+		}
+	}
+	if (q.fault == nil) != (len(signs) == 0) {
+		return fmt.Errorf("the signs of a fault are %q", signs)
+	}
+	return nil
+}
+
+// judgeRoll requires that a roll of the healthy cluster fires no alert, and never makes the cluster Unhealthy.
+func (j *reportJudge) judgeRoll() {
+	metrics := j.recordMetrics()
+	defer metrics.stop()
+	class := j.classes()[1]
+	done := make(chan output, 1)
+	go func() {
+		done <- j.plugin(j.ctx, j.rollFlags("roll-volumes", setName, "--storage-class="+class, "--yes", patiently)...)
+	}()
+	for ; len(done) == 0; time.Sleep(3 * time.Second) {
+		if v := (verdict{}); j.read(&v, "status", setName) == nil && v.Verdict == "Unhealthy" {
+			j.fault(Untrue, "status says Unhealthy during a roll: %q", v.listProblems())
+		}
+	}
+	if out := <-done; out.code != succeeded {
+		j.t.Fatalf("the roll ends with exit code %d, want 0: %s", out.code, out.lastLine())
+	}
+	j.followTemplate()
+	if fired, err := metrics.evaluate(0); err != nil || len(fired) > 0 {
+		j.fault(Untrue, "a roll fires the alerts %v: %v", fired, err)
+	}
+}
