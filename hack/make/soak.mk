@@ -77,7 +77,7 @@ test-krew: bin/tools/krew ## Install the plugin as an archive and with krew itse
 	$(call step,krew,KREW='$(CURDIR)/$<' ETCDMEMBER_LAB=1 go test -tags soak -count=1 -v -run '^TestInstall' ./test/krew)
 
 .PHONY: runbooks
-runbooks: ## Follow the tutorial and every runbook on the lab, with the commands that it shows; UPDATE_GOLDEN=1 writes what they print into the sources
+runbooks: ## Follow the guide and every runbook on the lab, with the commands that they show; UPDATE_GOLDEN=1 writes what they print into the sources
 	@$(LAB_UP)
 	@$(LAB) build etcd36
 	ETCDMEMBER_LAB=1 SOAK=1 go test -tags soak -count=1 -v -timeout 60m -run '^TestRunbook' ./test/e2e/cluster

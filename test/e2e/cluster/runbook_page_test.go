@@ -20,10 +20,13 @@ import (
 )
 
 // runbook is one page while it is followed. Its source is an archive: a script for testscript, the page, its symptom, and files that the page uses.
+// An archive without a page is for the guide's page of the same name.
 type runbook struct {
 	*rollingCluster // nil if the page needs no etcd
 	t               *testing.T
 	file            string
+	// guide is the file of the page. It is empty if the page is in the archive.
+	guide string
 	// in is the namespace, which the page calls etcd.
 	in, kubeconfig string
 	// operator runs the commands that match operated. An administrator runs all other commands.
@@ -63,7 +66,11 @@ func newRunbook(t *testing.T, name, namespace, kubeconfig, answer string) *runbo
 	var err error
 	b.archive, err = txtar.ParseFile(b.file)
 	e2e.NoError(t, err)
-	for _, part := range strings.Split(string(b.page().Data), "\n## ")[1:] {
+	if !slices.ContainsFunc(b.archive.Files, func(f txtar.File) bool { return f.Name == "page" }) {
+		b.guide = "docs/guide/" + filepath.Base(name) + ".md"
+		b.archive.Files = append(b.archive.Files, txtar.File{Name: "page", Data: []byte(readPage(t, b.guide))})
+	}
+	for part := range strings.SplitSeq(strings.TrimPrefix(string(b.page().Data), "# "), "\n## ") {
 		heading, text, _ := strings.Cut(part, "\n")
 		for _, block := range consoleBlock.FindAllStringSubmatch(text, -1) {
 			for _, e := range strings.Split("\n"+block[1], "\n$ ")[1:] {
@@ -220,7 +227,11 @@ func (b *runbook) finish() {
 		}
 		b.t.Errorf("%s: the examples below %q were not followed", b.file, heading)
 	}
-	if os.Getenv("UPDATE_GOLDEN") != "" {
+	switch {
+	case os.Getenv("UPDATE_GOLDEN") == "":
+	case b.guide != "":
+		e2e.NoError(b.t, os.WriteFile(e2e.RepoPath(b.guide), b.page().Data, 0o644))
+	default:
 		e2e.NoError(b.t, os.WriteFile(b.file, txtar.Format(b.archive), 0o644))
 	}
 }
