@@ -146,9 +146,10 @@ func (r *run) followDoctor(name string) {
 	if command == nil {
 		r.t.Fatalf("doctor does not print the command %s: %v\n%s", name, err, d)
 	}
-	if name == "remove-member" { // The command saves a snapshot in the working directory.
+	switch name {
+	case "remove-member": // By default, the command saves a snapshot in the working directory.
 		command = append(command, "--snapshot="+r.t.TempDir()+"/before.db")
-	} else {
+	case "replace":
 		command = r.rollFlags(command...)
 	}
 	if out := r.plugin(r.ctx, append(command, "--yes", patiently)...); out.code != succeeded {
