@@ -62,6 +62,16 @@ func Defragmentation(inUse, memoryLimit int64) time.Duration {
 // ColdDefragmentation is Defragmentation for a database that is not in the page cache.
 func ColdDefragmentation(inUse int64) time.Duration { return timeFor(inUse, pageFaultRate) }
 
+// Restore returns the time from the confirmation of a restore until the members serve. The data is read, copied, rebuilt and sent to the other
+// members. The sidecars of etcd-druid wait before they start etcd.
+func Restore(database int64, hasSidecar bool) time.Duration {
+	total := 6*HelperPod + timeFor(database, backgroundRate)
+	if hasSidecar {
+		total += 80 * time.Second
+	}
+	return total
+}
+
 // Compaction returns the time for removing old revisions from a database. All members do that at the same time.
 func Compaction(database int64) time.Duration { return timeFor(database, backgroundRate) }
 

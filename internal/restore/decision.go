@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 )
@@ -32,6 +34,14 @@ func Wait(rule int, reason, message string, args ...any) *decision.Decision {
 // Refuse returns the decision to end the task without success. The rule is a constant of package safety.
 func Refuse(rule int, reason, message string, args ...any) *decision.Decision {
 	return &decision.Decision{Kind: decision.KindRefuse, Rule: rule, Reason: reason, Message: fmt.Sprintf(message, args...)}
+}
+
+// OptionalTime returns the value for an optional field. It returns nil for the zero time.
+func OptionalTime(t time.Time) *metav1.Time {
+	if t.IsZero() {
+		return nil
+	}
+	return &metav1.Time{Time: t}
 }
 
 // FormatTime formats a time for the message of a decision.

@@ -26,6 +26,7 @@
 //	decide        the next step, with one file for each phase
 //	precondition  what must hold before a step, listed in one file
 //	statement     the statement, and other text for the user
+//	choice        whether the source needs consent, and which other copies the user can choose
 //	restart       whether the members can start with their old data
 //	loss          which writes the source lacks
 //	newcluster    the size, peer URLs and directories of the restored cluster

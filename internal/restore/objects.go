@@ -114,6 +114,7 @@ type Pod struct {
 // Claim describes a PVC of a member, and the volume that replaces the PVC's current volume.
 type Claim struct {
 	Name, UID string
+	Created   time.Time
 	// Volume is the bound volume. It is empty if the PVC does not exist or is not bound.
 	Volume string
 	// NewVolume is the volume with the restored data. It is empty until that volume exists.

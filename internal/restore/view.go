@@ -44,6 +44,8 @@ type View struct {
 	StartedAt time.Time
 	// Refused is the recorded reason why the task fails, or nil.
 	Refused *v1alpha1.RestoreRefusal
+	// Choices is the list that was recorded with that refusal, or with the request for confirmation.
+	Choices []v1alpha1.RestoreChoice
 
 	// The following fields come from the task's status, and describe the progress within the phases.
 
@@ -55,7 +57,7 @@ type View struct {
 	Data []v1alpha1.RestoreData
 	// IdleAtSurvey is the IdleChecksum from before the first survey. It is empty if members may have run during that survey.
 	IdleAtSurvey string
-	// Archives lists the requested archive, and the archives that may have newer data than the members.
+	// Archives lists the requested archive, and the archives whose data is not proven to exist in another copy.
 	Archives []v1alpha1.RestoreArchive
 	// ArchivesUnlisted says why that list may be incomplete. It is empty if all archives could be listed.
 	ArchivesUnlisted string
@@ -168,6 +170,16 @@ type Live struct {
 
 // HasStoppedMembers reports whether the task has recorded step StopMembers. The result stays true after the members have started again.
 func (v *View) HasStoppedMembers() bool { return v.StoppedReplicas > 0 }
+
+// HasUserConfirmed reports whether the choice of the source is behind the task. A task that was created with its confirmation has shown the user
+// nothing, so that task is confirmed only when the members stop.
+func (v *View) HasUserConfirmed() bool { return (v.Asked && v.Confirmed) || v.HasStoppedMembers() }
+
+// IsSurveyed reports whether the task has tried to read the data of every member and of every archive.
+func (v *View) IsSurveyed() bool {
+	return len(v.Data) > 0 && !slices.ContainsFunc(v.All(), func(m Member) bool { return DataOf(v.Data, m.Name) == nil }) &&
+		!slices.ContainsFunc(v.Archives, func(a v1alpha1.RestoreArchive) bool { return IsTrue(a.Pending) })
+}
 
 // AreVolumesPlaced reports whether the PVCs of all members are bound to the new volumes.
 func (v *View) AreVolumesPlaced() bool {

@@ -9,47 +9,87 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// An archive can have the cluster's newest data, so nothing proposes a loss before it has looked at the archives (RuleStateLoss).
+// An archive can have the cluster's newest data, so nothing proposes a loss before it has looked at the archives (RuleStateLoss). A record of a
+// later roll, replacement or restore says nothing once the later data is gone. An archive is therefore skipped only with proof.
 
-// ArchiveCandidates returns the archives that may have data which the members lack, the latest archive first. That order is no ranking. isReadable
-// reports whether a member's current data can be read.
-func ArchiveCandidates(c *model.Cluster, all []model.Archive, isReadable func(*model.Member) bool) (candidates []model.Archive) {
+// OwnArchives returns the archives that may have data of a cluster, the latest archive first. That order is no ranking. inUse lists the volumes of
+// the members.
+func OwnArchives(cluster model.Key, all []model.Archive, inUse []string) []model.Archive {
 	own := slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool {
-		return a.Cluster.Namespace != c.Key.Namespace || a.Cluster.Name != c.Key.Name || IsWorkVolume(a)
+		isOwn := a.Cluster.Namespace == cluster.Namespace && a.Cluster.Name == cluster.Name
+		exists := a.State == model.ArchiveKept || a.State == model.ArchiveUnknown || a.State == model.ArchiveInUse
+		isMemberData := slices.Contains(inUse, a.Name) || (a.SharedWith != "" && slices.Contains(inUse, a.SharedWith))
+		hasNoData := IsWorkVolume(a) || a.NoSuccessor == v1alpha1.ArchiveEmpty
+		return !isOwn || !exists || isMemberData || hasNoData
 	})
 	slices.SortStableFunc(own, func(a, b model.Archive) int { return b.Time.Compare(a.Time) })
-	readable, byName := Heir{}, map[string]model.Archive{}
-	for i := range c.Members {
-		if isReadable(&c.Members[i]) {
-			readable.Add(&c.Members[i])
-		}
-	}
+	return own
+}
+
+// Survey is what a restore has read so far. Data that has yet to be read is expected to be intact, so call ArchivesToRead again after each read.
+type Survey struct {
+	// Volumes has the data of the members' volumes and of the selected archives. The value is nil until the volume was read.
+	Volumes map[string]*v1alpha1.RestoreData
+	// Source is the member's data that is restored, or nil.
+	Source *v1alpha1.RestoreData
+	// AwaitsSource is true if a member's data is to be restored, and has not been read yet.
+	AwaitsSource bool
+}
+
+// ArchivesToRead returns those of a cluster's own archives whose data is not proven to exist in other data of the survey.
+func ArchivesToRead(own []model.Archive, s Survey) (unproven []model.Archive) {
+	byName := map[string]model.Archive{}
 	for _, a := range own {
 		byName[a.Name] = a
 	}
-	for _, a := range own {
-		_, _, isContinued := followSuccessors(a, byName, readable.Volumes)
-		hasOwnData := (a.State == model.ArchiveKept || a.State == model.ArchiveUnknown) && a.SharedWith == "" && !slices.Contains(readable.Volumes, a.Name)
-		hasLater := slices.ContainsFunc(candidates, func(later model.Archive) bool { return later.Member == a.Member && later.Snapshot == a.Snapshot })
-		// A later volume proves nothing on its own, because that volume may be an unfinished copy.
-		isSuperseded := hasLater && (a.Snapshot || byName[a.Successor].Name != "")
-		isObsolete := isContinued || isSuperseded || isOfReplacedMember(c, a) || predatesRestore(c, own, a)
-		if hasOwnData && !isObsolete {
-			candidates = append(candidates, a)
+	var holders []string
+	for volume, d := range s.Volumes {
+		if d == nil || (history.IsUsable(d) && d.Revision > 1) {
+			holders = append(holders, volume)
 		}
 	}
-	return candidates
+	// The latest archive comes first, so each successor is settled before the archives that lead to it.
+	for _, a := range own {
+		if _, isSelected := s.Volumes[a.Name]; isSelected || s.isInSuccessor(a, byName, holders) || hasLaterSnapshot(a, own) {
+			continue
+		}
+		if holders = append(holders, a.Name); !s.isInSource(a) {
+			unproven = append(unproven, a)
+		}
+	}
+	return unproven
 }
 
-// isOfReplacedMember prefers the archive's record, because a member that has lost its volume shows no ID.
-func isOfReplacedMember(c *model.Cluster, a model.Archive) bool {
-	m := c.Member(a.Member)
-	return a.Replaced || (m != nil && a.MemberID != "" && m.ID.Or(a.MemberID) != a.MemberID)
+// isInSuccessor reports whether the successors of an archive lead to intact data that has the recorded cluster ID and revision.
+func (s Survey) isInSuccessor(a model.Archive, archives map[string]model.Archive, holders []string) bool {
+	want, links, found := followSuccessors(a, archives, holders)
+	if len(links) > 0 {
+		a = archives[links[len(links)-1]]
+	}
+	d := s.Volumes[a.Successor]
+	return found && (d == nil || (!history.AreDifferent(want.clusterID, string(d.ClusterID)) && history.MaxRevision(d) >= want.revision))
+}
+
+// isInSource reports whether the source descends from an archive.
+func (s Survey) isInSource(a model.Archive) bool {
+	if s.AwaitsSource {
+		return a.NewMemberID != "" || a.RestoredClusterID != ""
+	}
+	return s.Source != nil && history.Descends(s.Source, v1alpha1.EtcdID(a.NewMemberID), v1alpha1.EtcdID(a.RestoredClusterID))
+}
+
+// hasLaterSnapshot reports whether a later VolumeSnapshot of the same member has recorded at least the same revision. A restore does not read
+// VolumeSnapshots, so the earlier one would add no fact.
+func hasLaterSnapshot(a model.Archive, own []model.Archive) bool {
+	return a.Snapshot && slices.ContainsFunc(own, func(o model.Archive) bool {
+		isSameMember := o.Member == a.Member && o.ClusterID == a.ClusterID
+		return o.Snapshot && isSameMember && o.Time.After(a.Time) && o.Revision >= a.Revision
+	})
 }
 
 // predatesRestore reports whether the user has restored the cluster since the archive was made. PVCs, EtcdMembers and other archives can each
 // show a restore, and any of them may be lost. After an unfinished restore, the archives may have the only data.
-func predatesRestore(c *model.Cluster, own []model.Archive, a model.Archive) bool {
+func predatesRestore(c *model.Cluster, all []model.Archive, a model.Archive) bool {
 	if c.Set.Value.UnfinishedRestore != "" {
 		return false
 	}
@@ -63,16 +103,17 @@ func predatesRestore(c *model.Cluster, own []model.Archive, a model.Archive) boo
 			return true
 		}
 	}
-	return slices.ContainsFunc(own, func(o model.Archive) bool {
+	return slices.ContainsFunc(all, func(o model.Archive) bool {
 		isFromRestore := o.RestoredClusterID != "" || o.NoSuccessor == v1alpha1.ArchiveLeftOut || o.NoSuccessor == v1alpha1.ArchiveEmpty
-		return isFromRestore && !a.Time.After(o.Time)
+		return isFromRestore && o.Cluster.Name == a.Cluster.Name && !a.Time.After(o.Time)
 	})
 }
 
-// IsFinalArchive reports whether a volume was retained on request, and no task has moved the member to a copy since. Such a task would have
-// recorded the member's ID or a successor. A final archive has every log entry that the member has ever acknowledged.
-func IsFinalArchive(a model.Archive) bool {
-	return !a.Snapshot && a.ClusterID != "" && a.MemberID == "" && a.NoSuccessor == v1alpha1.ArchiveNotVerified
+// IsFinalArchive reports whether a volume was retained on request, and no task has moved the member to a copy or restored the cluster since. A
+// task that moves the member records the member's ID or a successor. A final archive has every log entry that the member has ever acknowledged.
+func IsFinalArchive(c *model.Cluster, all []model.Archive, a model.Archive) bool {
+	isUntouched := a.ClusterID != "" && a.MemberID == "" && a.NoSuccessor == v1alpha1.ArchiveNotVerified
+	return !a.Snapshot && isUntouched && a.Cluster.Name == c.Key.Name && !predatesRestore(c, all, a)
 }
 
 // ArchiveCompanions returns the other archives that complete a member's data, such as the volume of the WAL. claims is the number of PVCs that
@@ -94,24 +135,4 @@ func ArchiveCompanions(all []model.Archive, a model.Archive, claims int) (compan
 // together.
 func isSameOccasion(a, b model.Archive) bool {
 	return a.Task == b.Task && (a.Task != "" || a.Time.Sub(b.Time).Abs() < time.Minute)
-}
-
-// NewestArchive returns the candidate with the newest data, as far as the records tell. ok is false if the candidates may belong to several
-// histories, which only a restore can compare by reading them.
-func NewestArchive(candidates []model.Archive) (newest model.Archive, ok bool) {
-	var copies []history.Copy
-	for i, a := range candidates {
-		c := history.Of(&v1alpha1.RestoreData{Member: a.Name, ClusterID: v1alpha1.EtcdID(a.ClusterID), Revision: a.Revision})
-		// A PVC that has left two volumes was created again in between.
-		hasTwin := slices.ContainsFunc(candidates[:i], func(o model.Archive) bool { return a.Claim != "" && o.Claim == a.Claim })
-		if isSameOccasion(a, candidates[0]) && !hasTwin {
-			c.Line = "latest occasion"
-		}
-		copies = append(copies, c)
-	}
-	groups := history.Partition(copies)
-	if len(groups) != 1 {
-		return model.Archive{}, false
-	}
-	return candidates[slices.Index(copies, groups[0][0])], true
 }

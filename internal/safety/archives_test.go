@@ -1,6 +1,7 @@
 package safety_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -9,53 +10,65 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-func TestArchiveCandidates(t *testing.T) {
-	at, key := time.Unix(1000, 0), model.Key{Namespace: "ns", Name: "main"}
+func TestOwnArchives(t *testing.T) {
+	key := model.Key{Namespace: "ns", Name: "main"}
 	for name, test := range map[string]struct {
-		change func(*model.Archive, *model.Member)
+		change func(*model.Archive)
 		want   int
 	}{
-		"retained":            {func(*model.Archive, *model.Member) {}, 1},
-		"lost successor":      {func(a *model.Archive, _ *model.Member) { a.Successor = "lost" }, 1},
-		"readable successor":  {func(a *model.Archive, _ *model.Member) { a.Successor = "current" }, 0},
-		"in use":              {func(a *model.Archive, _ *model.Member) { a.State = model.ArchiveInUse }, 0},
-		"other cluster":       {func(a *model.Archive, _ *model.Member) { a.Cluster.Name = "events" }, 0},
-		"other namespace":     {func(a *model.Archive, _ *model.Member) { a.Cluster.Namespace = "other" }, 0},
-		"replaced member":     {func(a *model.Archive, _ *model.Member) { a.MemberID = "former" }, 0},
-		"replaced, then lost": {func(a *model.Archive, m *model.Member) { a.Replaced, *m = true, model.Member{Name: m.Name} }, 0},
-		"left out":            {func(a *model.Archive, _ *model.Member) { a.NoSuccessor = v1alpha1.ArchiveLeftOut }, 0},
-		"after a restore":     {func(_ *model.Archive, m *model.Member) { m.Claim.Value.RestoredBy = "restore" }, 1},
-		"before a restore": {func(_ *model.Archive, m *model.Member) {
-			m.Claim.Value.RestoredBy, m.Claim.Value.Created = "restore", at.Add(time.Hour)
-		}, 0},
+		"retained":              {func(*model.Archive) {}, 1},
+		"of a replaced member":  {func(a *model.Archive) { a.Replaced = true }, 1},
+		"left out by a restore": {func(a *model.Archive) { a.NoSuccessor = v1alpha1.ArchiveLeftOut }, 1},
+		"used by another PVC":   {func(a *model.Archive) { a.State = model.ArchiveInUse }, 1},
+		"used by a member":      {func(a *model.Archive) { a.Name, a.State = "current", model.ArchiveInUse }, 0},
+		"a member's storage":    {func(a *model.Archive) { a.SharedWith = "current" }, 0},
+		"found empty":           {func(a *model.Archive) { a.NoSuccessor = v1alpha1.ArchiveEmpty }, 0},
+		"a work volume":         {func(a *model.Archive) { a.Claim = "data-main-0-restore-37173e16" }, 0},
+		"other cluster":         {func(a *model.Archive) { a.Cluster.Name = "events" }, 0},
+		"other namespace":       {func(a *model.Archive) { a.Cluster.Namespace = "other" }, 0},
 	} {
-		a := model.Archive{Name: "old", State: model.ArchiveKept, Cluster: key, Member: "main-0", Task: "archive", Time: at}
-		m := model.Member{Name: "main-0", ID: model.Known("id", model.SourceLive, at), Claim: model.Known(model.Claim{Phase: "Bound", Volume: "current"}, model.SourceLive, at)}
-		test.change(&a, &m)
-		c := &model.Cluster{Key: key, Members: []model.Member{m}}
-		if got := safety.ArchiveCandidates(c, []model.Archive{a}, func(*model.Member) bool { return true }); len(got) != test.want {
-			t.Errorf("%s: got %d candidates, want %d", name, len(got), test.want)
+		a := model.Archive{Name: "old", State: model.ArchiveKept, Cluster: key, Member: "main-0"}
+		test.change(&a)
+		if got := safety.OwnArchives(key, []model.Archive{a}, []string{"current"}); len(got) != test.want {
+			t.Errorf("%s: got %d archives, want %d", name, len(got), test.want)
 		}
 	}
 }
 
-func TestNewestArchive(t *testing.T) {
-	kept := func(name, claim, task string, revision, hour int64) model.Archive {
-		return model.Archive{Name: name, Claim: claim, Task: task, ClusterID: "c1", Revision: revision, Time: time.Unix(3600*hour, 0)}
+// A roll has moved a member from volume "rolled" to volume "replaced". The member has then rejoined as f1.
+func TestArchivesToRead(t *testing.T) {
+	type volumes = map[string]*v1alpha1.RestoreData
+	own := []model.Archive{
+		{Name: "replaced", ClusterID: "c1", Revision: 50, NewMemberID: "f1", Successor: "current"},
+		{Name: "rolled", ClusterID: "c1", Revision: 20, Successor: "replaced"},
 	}
+	data := func(state v1alpha1.RestoreDataState, clusterID v1alpha1.EtcdID, revision int64, ids ...v1alpha1.EtcdID) *v1alpha1.RestoreData {
+		return &v1alpha1.RestoreData{State: state, ClusterID: clusterID, Revision: revision, KnownIDs: ids}
+	}
+	const intact, damaged = v1alpha1.RestoreDataSound, v1alpha1.RestoreDataCorrupt
 	for name, test := range map[string]struct {
-		candidates []model.Archive
-		want       string
+		survey safety.Survey
+		want   string
 	}{
-		"one task":                   {[]model.Archive{kept("a", "data-0", "x", 70, 2), kept("b", "data-1", "x", 90, 1)}, "b"},
-		"two tasks":                  {[]model.Archive{kept("a", "data-0", "x", 70, 2), kept("b", "data-1", "y", 90, 1)}, ""},
-		"retained together":          {[]model.Archive{kept("a", "data-0", "", 0, 1), kept("b", "data-1", "", 0, 1)}, "a"},
-		"retained at two times":      {[]model.Archive{kept("a", "data-0", "", 0, 2), kept("b", "data-1", "", 0, 1)}, ""},
-		"reinstalled within seconds": {[]model.Archive{kept("a", "data-0", "", 0, 1), kept("b", "data-0", "", 0, 1)}, ""},
-		"none":                       {nil, ""},
+		"the successor is not read yet":   {safety.Survey{Volumes: volumes{"current": nil}}, ""},
+		"the successor is intact":         {safety.Survey{Volumes: volumes{"current": data(intact, "c1", 60)}}, ""},
+		"the successor is gone":           {safety.Survey{}, "replaced"},
+		"the successor is damaged":        {safety.Survey{Volumes: volumes{"current": data(damaged, "c1", 60)}}, "replaced"},
+		"the successor has started again": {safety.Survey{Volumes: volumes{"current": data(intact, "c1", 5)}}, "replaced"},
+		"the successor has another ID":    {safety.Survey{Volumes: volumes{"current": data(intact, "c2", 60)}}, "replaced"},
+		"the later archive is intact":     {safety.Survey{Volumes: volumes{"replaced": data(intact, "c1", 55)}}, ""},
+		"the later archive is damaged":    {safety.Survey{Volumes: volumes{"replaced": data(damaged, "c1", 55)}}, "rolled"},
+		"the source is not read yet":      {safety.Survey{AwaitsSource: true}, ""},
+		"the source has the new ID":       {safety.Survey{Source: data(intact, "c1", 60, "f1")}, ""},
+		"the source lacks the new ID":     {safety.Survey{Source: data(intact, "c1", 60, "a1")}, "replaced"},
+		"the source is damaged":           {safety.Survey{Source: data(damaged, "c1", 60, "f1")}, "replaced"},
 	} {
-		if got, ok := safety.NewestArchive(test.candidates); got.Name != test.want || ok != (test.want != "") {
-			t.Errorf("%s: got %q and %t, want %q", name, got.Name, ok, test.want)
+		var names []string
+		for _, a := range safety.ArchivesToRead(own, test.survey) {
+			names = append(names, a.Name)
+		}
+		if got := strings.Join(names, " "); got != test.want {
+			t.Errorf("%s: got the archives %q, want %q", name, got, test.want)
 		}
 	}
 }
@@ -72,14 +85,14 @@ func TestIsWorkVolume(t *testing.T) {
 	}
 }
 
-// A start script has erased the restored data, so the volume from before the restore has the only copy.
-func TestArchiveOfUnfinishedRestore(t *testing.T) {
-	for unfinished, want := range map[string]int{"": 0, "restore": 1} {
+// After a finished restore, the cluster has continued without the archive. After an unfinished restore, the archive may have the only copy.
+func TestIsFinalArchive(t *testing.T) {
+	old := model.Archive{Name: "old", Member: "main-0", ClusterID: "c1", NoSuccessor: v1alpha1.ArchiveNotVerified, Time: time.Unix(1000, 0)}
+	for unfinished, want := range map[string]bool{"": false, "restore": true} {
 		c := &model.Cluster{Members: []model.Member{{Name: "main-0"}}}
-		c.Members[0].Claim.Value.RestoredBy, c.Set.Value.UnfinishedRestore = "restore", unfinished
-		old := model.Archive{Name: "old", Member: "main-0", Task: "restore", State: model.ArchiveKept}
-		if got := safety.ArchiveCandidates(c, []model.Archive{old}, func(*model.Member) bool { return false }); len(got) != want {
-			t.Errorf("with the unfinished restore %q, got the candidates %v", unfinished, got)
+		c.Members[0].Claim.Value, c.Set.Value.UnfinishedRestore = model.Claim{RestoredBy: "restore", Created: time.Unix(2000, 0)}, unfinished
+		if got := safety.IsFinalArchive(c, []model.Archive{old}, old); got != want {
+			t.Errorf("with the unfinished restore %q: got %t, want %t", unfinished, got, want)
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package health
 
 import (
-	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -88,9 +87,12 @@ func TestEmptyMajorityIsNoEvidence(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := Judge(c, Options{Now: now})
-			wantAdvice(t, r, "replace", "main-0 has the real data", "plan restore sts/main", "restore sts/main --from member=main-0")
+			wantAdvice(t, r, "replace", "main-0 has the real data", "restore sts/main")
+			wantAdvice(t, r, "--allow-data-loss", "restore sts/main")
 			if c.Members[0].PodState.Value.Etcd.Ready {
-				wantAdvice(t, r, "replace", "snapshot sts/main --member main-0", "set replicas to 0 in sts/main", "plan restore")
+				wantAdvice(t, r, "replace", "snapshot sts/main --member main-0", "set replicas to 0 in sts/main", "etcdmember restore sts/main -n")
+			} else {
+				wantAdvice(t, r, "replace", "plan restore sts/main --from member=main-0")
 			}
 			if got := findingsOf(c, ClaimYoung); strings.Contains(got, "caught up") || r.Verdict == Healthy {
 				t.Errorf("the verdict is %s, with %s", r.Verdict, got)
@@ -127,7 +129,7 @@ func TestSplitKeepsSurvivors(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := Judge(c, Options{Now: now})
 			check(t, "the reason", r.Reason, ClusterSplit)
-			wantAdvice(t, r, "etcdmember replace", "plan restore sts/main")
+			wantAdvice(t, r, "etcdmember replace", "restore sts/main")
 		})
 	}
 }
@@ -139,26 +141,31 @@ func TestLoneMemberIsReplaced(t *testing.T) {
 	newPVC := foundedAgo(5*time.Minute, recreated(time.Minute, 2), respondingAsFounders, alone)
 	wantAdvice(t, Judge(newPVC, Options{Now: now}), "restore", "snapshot sts/main --member main-2", "etcdmember replace sts/main main-2")
 	oldPVC := foundedAgo(5*time.Minute, respondingAsFounders, alone)
-	wantAdvice(t, Judge(oldPVC, Options{Now: now}), "replace", "do not change anything", "plan restore")
+	wantAdvice(t, Judge(oldPVC, Options{Now: now}), "replace", "do not change anything", "etcdmember restore")
 }
 
+// Only a restore reads archives, so doctor chooses none. Without a survivor, doctor prefers the scheduled snapshot.
 func TestSurvivorOrArchive(t *testing.T) {
 	for name, test := range map[string]struct {
-		archive   model.Archive
-		want, not string
+		lost           []int
+		schedule, want string
 	}{
-		"archived on request":        {model.Archive{Recorded: true}, "--from archive=old", "file="},
-		"retained by its class":      {model.Archive{}, "may be in archive old", "--from"},
-		"left by an earlier release": {model.Archive{MemberID: "a1"}, "may be in archive old", "--from"},
-		"of a replaced member":       {model.Archive{MemberID: "a1", Replaced: true}, "etcdmember restore sts/main", "archive old"},
-		"known only from a task":     {model.Archive{State: model.ArchiveUnknown}, "may be in archive old", "--from"},
+		"a survivor":           {[]int{1, 2}, "", "etcdmember restore sts/main -n ns"},
+		"no survivor":          {[]int{0, 1, 2}, "", "etcdmember restore sts/main -n ns"},
+		"a scheduled snapshot": {[]int{0, 1, 2}, "backups", "etcdmember restore sts/main --from pvc/backups"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := foundedAgo(20*time.Minute, hangs(0, ""), hangs(1, ""), hangs(2, ""), recreated(30*time.Second, 1, 2))
-			a := test.archive
-			a.Name, a.State, a.Cluster, a.Member = "old", cmp.Or(a.State, model.ArchiveKept), c.Key, c.Members[1].Name
-			c.Archives = []model.Archive{a}
-			wantAdvice(t, Judge(c, Options{Now: now}), test.not, test.want)
+			c := foundedAgo(20*time.Minute, hangs(0, ""), hangs(1, ""), hangs(2, ""), recreated(30*time.Second, test.lost...))
+			c.Archives = []model.Archive{{Name: "old", State: model.ArchiveKept, Cluster: c.Key, Member: "main-1", Recorded: true}}
+			c.Schedule.Value.Claim = test.schedule
+			restoration := advisorFor(c, Options{Now: now}).Restoration
+			next := restoration.RestoreSurvivors()
+			if len(test.lost) == 3 {
+				next = restoration.RestoreBackup()
+			}
+			if got := next.String(); !strings.Contains(got, test.want) || !strings.Contains(got, "reads the archives") {
+				t.Errorf("got %q, want %q and a word on the archives", got, test.want)
+			}
 		})
 	}
 }
@@ -203,8 +210,8 @@ func TestTwoLostVolumes(t *testing.T) {
 	}
 }
 
-// TestPlanBeforeDecisions checks that doctor advises the plan if the restore may need more than a confirmation.
-func TestPlanBeforeDecisions(t *testing.T) {
+// TestRestoreWithoutPlan checks that doctor advises no plan if the restore needs a decision. The refusal lists the choices.
+func TestRestoreWithoutPlan(t *testing.T) {
 	revision := func(i int, n int64) func(*model.Cluster) {
 		return at(i, func(m *model.Member) { m.Revision = by(model.SourceObserver, n) })
 	}
@@ -219,9 +226,8 @@ func TestPlanBeforeDecisions(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := foundedAgo(20*time.Minute, hangs(0, ""), hangs(1, ""), hangs(2, ""), recreated(30*time.Second, 1, 2), revision(0, 7))
-			wantAdvice(t, Judge(c, Options{Now: now}), "plan restore", "etcdmember restore sts/main")
 			change(&c)
-			wantAdvice(t, Judge(c, Options{Now: now}), "etcdmember restore", "plan restore sts/main")
+			wantAdvice(t, Judge(c, Options{Now: now}), "plan restore", "etcdmember restore sts/main")
 		})
 	}
 }
@@ -334,5 +340,5 @@ func TestArchivesOfTwoInstallations(t *testing.T) {
 			Name: name, State: model.ArchiveKept, Cluster: c.Key, Member: c.Members[1].Name, Time: now.Add(-age), Revision: int64(age.Minutes()) + 20,
 		})
 	}
-	wantAdvice(t, Judge(c, Options{Now: now}), "--from archive=", "plan restore sts/main")
+	wantAdvice(t, Judge(c, Options{Now: now}), "--from", "etcdmember restore sts/main")
 }

@@ -7,15 +7,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// TestAdviceOnMembersWithoutWrites checks that a member at revision 1 is neither the source of a restore, nor a reason to accept a loss.
+// TestAdviceOnMembersWithoutWrites checks that a member at revision 1 is not the source of a restore, and that doctor accepts no loss.
 func TestAdviceOnMembersWithoutWrites(t *testing.T) {
 	for name, tc := range map[string]struct {
 		older, younger, unapplied int64
-		isSource, acceptsLoss     bool
+		isSource                  bool
 	}{
-		"both sides have writes":             {older: 20, younger: 5, isSource: true, acceptsLoss: true},
+		"both sides have writes":             {older: 20, younger: 5, isSource: true},
 		"the younger members have none":      {older: 20, younger: 1, isSource: true},
-		"they have not applied every entry":  {older: 20, younger: 1, unapplied: 1, isSource: true, acceptsLoss: true},
+		"they have not applied every entry":  {older: 20, younger: 1, unapplied: 1, isSource: true},
 		"the older member has never had one": {older: 1, younger: 5},
 	} {
 		c := asked(3)
@@ -25,7 +25,7 @@ func TestAdviceOnMembersWithoutWrites(t *testing.T) {
 			m.RaftIndex.Value, m.RaftAppliedIndex.Value = 30+tc.unapplied, 30
 		}
 		next := advisorFor(c, Options{Now: now}).OriginalData.KeepDataOf(c.Members[0], []string{c.Members[1].Name, c.Members[2].Name}).String()
-		if strings.Contains(next, "--from member=") != tc.isSource || strings.Contains(next, "--allow-data-loss") != tc.acceptsLoss {
+		if strings.Contains(next, "etcdmember restore") != tc.isSource || strings.Contains(next, "--allow-data-loss") {
 			t.Errorf("%s: %s", name, next)
 		}
 	}

@@ -133,12 +133,12 @@ func WriteArchive(w io.Writer, a model.Archive, now time.Time) error {
 	return err
 }
 
-// WriteArchivedData prints what a pod has found on an archived volume, and the command that restores the data.
+// WriteArchivedData prints what a pod has found on an archived volume, and the command that compares the data with the other copies.
 func WriteArchivedData(w io.Writer, a model.Archive, data *model.ArchivedData) error {
 	if !data.Sound {
 		return nil // The caller reports the problem as an error.
 	}
-	next := "To restore:   " + advice.Plugin("restore").For(a.Cluster).With("--from", "archive="+a.Name).String()
+	next := "To restore:   " + advice.Plugin("plan restore").For(a.Cluster).With("--from", "archive="+a.Name).String()
 	if safety.IsWorkVolume(a) {
 		next = "Warning:      " + safety.WorkVolumeWarning
 	}

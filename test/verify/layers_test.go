@@ -24,7 +24,7 @@ var deciders = []decider{
 	},
 	{
 		dir:    "internal/restore",
-		layers: "datasource newcluster loss restart statement precondition decide",
+		layers: "datasource newcluster loss restart choice statement precondition decide",
 		shared: []string{"internal/estimate", "internal/util/plural", "internal/restore", "internal/safety", "pkg/apis", "pkg/model", "internal/roll"},
 	},
 	{

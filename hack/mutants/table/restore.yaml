@@ -155,20 +155,6 @@ mutants:
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
-  description: a snapshot replaces a split cluster that serves
-  file: internal/restore/precondition/quorum.go
-  old: 'case history.IsSplit(v.Data) && v.Request.Member == "":'
-  new: 'case false:'
-  tests:
-  - {package: ./internal/restore/decide, run: '^Test'}
-- rule: 8
-  description: a restore chooses the side of a split
-  file: internal/restore/precondition/split.go
-  old: 'v.Request.Source == v1alpha1.RestoreFromSurvivor && v.Request.Member == ""'
-  new: 'false'
-  tests:
-  - {package: ./internal/restore/decide, run: '^Test'}
-- rule: 8
   description: the writes of another history are left out unasked
   file: internal/restore/loss/volumes.go
   old: 'if datasource.MayHaveWrites(h) {'
@@ -540,13 +526,6 @@ mutants:
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreAdviceEndsTask$'}
 - rule: 21
-  description: a restore overlooks a newer archive
-  file: internal/restore/loss/omission.go
-  old: 'FindInArchives(v), '
-  new: ''
-  tests:
-  - {package: ./internal/task/executor, run: '^TestRestoreModelWithArchives$'}
-- rule: 21
   description: a stopped cluster forgets its retained volumes
   file: pkg/source/archives.go
   old: '(!isReserved && s.attributeByTemplate(&a))'
@@ -631,13 +610,6 @@ mutants:
   tests:
   - {package: ./internal/restore/decide, run: '^TestLossOfOtherSide$'}
 - rule: 21
-  description: a return to earlier data overlooks a retained volume
-  file: internal/task/executor/restore_archives.go
-  old: 'return a.Recorded || a.State'
-  new: 'return true || a.State'
-  tests:
-  - {package: ./internal/task/executor, run: '^TestRetainedVolumesFromBeforeRestore$'}
-- rule: 21
   description: an archive proves no loss although its member continued on a copy
   file: internal/restore/loss/archives.go
   old: 'restore.IsTrue(a.Final) && '
@@ -666,13 +638,6 @@ mutants:
   tests:
   - {package: ./internal/task/executor, run: '^TestSurveyIsReused$'}
 - rule: 21
-  description: a restore forgets an archive that its own pod is reading
-  file: internal/task/executor/restore_archives.go
-  old: 'if isRead && all[i].State == model.ArchiveInUse {'
-  new: 'if isRead && false {'
-  tests:
-  - {package: ./internal/task/executor, run: '^TestArchivesAreReadWithMembers$'}
-- rule: 21
   description: an older copy of the data counts as unknown
   file: internal/safety/history/relation.go
   old: 'case bHasAll && b.Revision > MaxRevision(a.RestoreData):'
@@ -694,26 +659,12 @@ mutants:
   tests:
   - {package: ./internal/safety/history, run: '^TestCompare$'}
 - rule: 21
-  description: a copy of another history is ranked by its revision
-  file: internal/safety/history/relation.go
-  old: 'case isEqual:'
-  new: 'case isEqual || true:'
-  tests:
-  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
-- rule: 21
   description: a copy of an unknown history is ranked by its revision
   file: internal/safety/history/relation.go
   old: 'kinship != Equal {'
   new: 'kinship == Other {'
   tests:
   - {package: ./internal/safety/history, run: '^TestCompare$'}
-- rule: 17
-  description: a work volume is advised as a source
-  file: internal/safety/archives.go
-  old: ' || IsWorkVolume(a)'
-  new: ''
-  tests:
-  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 17
   description: a refused restore leaves its work volumes
   file: internal/restore/restorepods/clean_up.go
@@ -728,3 +679,220 @@ mutants:
   new: 'false'
   tests:
   - {package: ./internal/restore/restorepods, run: '^TestWorkVolumeOfRetainingClass$'}
+- rule: 8
+  description: a snapshot replaces a split cluster that serves
+  file: internal/restore/datasource/split.go
+  old: "return v.HasServed(m.Name) })\n}\n\n// MayHaveWrites"
+  new: "return false })\n}\n\n// MayHaveWrites"
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestSplitRefused$'}
+- rule: 8
+  description: a restore chooses the side of a split
+  file: internal/restore/datasource/split.go
+  old: 'return v.Request.Source == v1alpha1.RestoreFromSurvivor || '
+  new: 'return '
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestSplitRefused$'}
+- rule: 21
+  description: naming an archive chooses no side of a split
+  file: internal/restore/datasource/split.go
+  old: ' || v.Request.Source == v1alpha1.RestoreFromArchive {'
+  new: ' {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: a restore overlooks a newer archive
+  file: internal/restore/loss/omission.go
+  old: 'findInArchives(v), '
+  new: ''
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithArchives$'}
+- rule: 21
+  description: a restore forgets an archive that its own pod is reading
+  file: internal/safety/archives.go
+  old: ' || a.State == model.ArchiveInUse'
+  new: ''
+  tests:
+  - {package: ./internal/task/executor, run: '^TestArchivesAreReadWithMembers$'}
+- rule: 17
+  description: a work volume is advised as a source
+  file: internal/safety/archives.go
+  old: 'hasNoData := IsWorkVolume(a) || '
+  new: 'hasNoData := '
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: an archive is skipped because its member was replaced
+  file: internal/safety/archives.go
+  old: "\tif s.AwaitsSource {"
+  new: "\tif s.AwaitsSource || a.NewMemberID != \"\" {"
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: an archive is skipped because its cluster was restored
+  file: internal/safety/archives.go
+  old: "\tif s.AwaitsSource {"
+  new: "\tif s.AwaitsSource || a.RestoredClusterID != \"\" {"
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: an archive is skipped although its successor is damaged
+  file: internal/safety/archives.go
+  old: '(history.IsUsable(d) && d.Revision > 1)'
+  new: 'd.Revision > 1'
+  tests:
+  - {package: ./internal/safety, run: '^TestArchivesToRead$'}
+- rule: 21
+  description: an archive is skipped although its successor has an earlier revision
+  file: internal/safety/archives.go
+  old: ' && history.MaxRevision(d) >= want.revision'
+  new: ''
+  tests:
+  - {package: ./internal/safety, run: '^TestArchivesToRead$'}
+- rule: 21
+  description: an archive is skipped although its successor has another cluster ID
+  file: internal/safety/archives.go
+  old: '!history.AreDifferent(want.clusterID, string(d.ClusterID)) && '
+  new: ''
+  tests:
+  - {package: ./internal/safety, run: '^TestArchivesToRead$'}
+- rule: 21
+  description: an archive that is ahead of the source needs no consent
+  file: internal/restore/loss/archives.go
+  old: '(history.IsAhead(archive, source) || isWorkVolume(v, source))'
+  new: 'isWorkVolume(v, source)'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: naming a member waives the consent for an archive
+  file: internal/restore/choice/choose.go
+  old: "\tcase isNewCluster(v):"
+  new: "\tcase isNewCluster(v), v.Request.Member != \"\":"
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+- rule: 21
+  description: an unread archive does not count with its recorded revision
+  file: internal/restore/loss/archives.go
+  old: 'case isUnread && (history.IsAhead(archive, source) || '
+  new: 'case isUnread && ('
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+- rule: 21
+  description: an unread archive without a record does not count
+  file: internal/restore/loss/archives.go
+  old: '(a.Data.Revision == 0 && !hasEveryWrite(v))'
+  new: '(false && !hasEveryWrite(v))'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+- rule: 21
+  description: an unread archive counts against a source that is proven complete
+  file: internal/restore/loss/archives.go
+  old: '(a.Data.Revision == 0 && !hasEveryWrite(v))'
+  new: 'a.Data.Revision == 0'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 21
+  description: a doubt about an archive fails a confirmed restore
+  file: internal/restore/choice/choose.go
+  old: 'case v.HasUserConfirmed():'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 21
+  description: a task that is created with its confirmation needs no consent
+  file: internal/restore/view.go
+  old: '(v.Asked && v.Confirmed)'
+  new: 'v.Confirmed'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 21
+  description: an archive of another history blocks a start with the own data
+  file: internal/restore/choice/choose.go
+  old: "\tcase onlyStarts:"
+  new: "\tcase false:"
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 21
+  description: any empty cluster counts as the target of --into
+  file: internal/restore/choice/choose.go
+  old: 'restore.IsTrue(v.Request.NewCluster) && v.IsFresh()'
+  new: 'v.IsFresh()'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 21
+  description: a cluster that had data counts as the target of --into
+  file: internal/restore/choice/choose.go
+  old: 'restore.IsTrue(v.Request.NewCluster) && v.IsFresh()'
+  new: 'restore.IsTrue(v.Request.NewCluster)'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 21
+  description: a loss is offered before the snapshot was read
+  file: internal/restore/choice/choose.go
+  old: ' || !datasource.IsRead(v) {'
+  new: ' {'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 21
+  description: a loss is offered before the archives were read
+  file: internal/restore/choice/list.go
+  old: '!v.IsSurveyed() || isNewCluster(v)'
+  new: 'len(v.Data) == 0 || isNewCluster(v)'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestNoChoicesBeforeArchivesAreRead$'}
+- rule: 21
+  description: a common ancestor counts as one history
+  file: internal/safety/history/relation.go
+  old: 'case isEqual && revision >= min(a.Revision, b.Revision):'
+  new: 'case isEqual:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: copies with different checksums count as one history
+  file: internal/safety/history/relation.go
+  old: 'case isEqual && revision >= min(a.Revision, b.Revision):'
+  new: 'case revision >= min(a.Revision, b.Revision):'
+  tests:
+  - {package: ./internal/safety/history, run: '^TestCompare$'}
+- rule: 21
+  description: an archive with a longer log is not named
+  file: internal/safety/history/relation.go
+  old: '(relation == Equal && order >= 0)'
+  new: '(relation == Equal && order >= -1)'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+- rule: 21
+  description: a row lacks the flag that its command needs
+  file: internal/restore/choice/list.go
+  old: ', command.With("--allow-data-loss")'
+  new: ', command'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 21
+  description: a row that accepts a loss comes first
+  file: internal/restore/choice/list.go
+  old: 'needsFlag(a) - needsFlag(b)'
+  new: 'needsFlag(b) - needsFlag(a)'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+- rule: 21
+  description: one of several histories is recommended
+  file: internal/restore/choice/list.go
+  old: 'len(listed) == 1 && HasMemberData(v)'
+  new: 'HasMemberData(v)'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+- rule: 21
+  description: an archive is recommended although no member has data
+  file: internal/restore/choice/list.go
+  old: 'len(listed) == 1 && HasMemberData(v)'
+  new: 'len(listed) == 1'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+- rule: 21
+  description: a return to the data before a restore has an unknown loss
+  file: internal/restore/loss/split.go
+  old: ', countWritesAfterRestore(v, d))'
+  new: ')'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestReturnBeforeRestoreLosesWrites$'}

@@ -3,7 +3,6 @@ package datasource
 import (
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -41,28 +40,28 @@ func WithArchiveAsMember(v *restore.View) *restore.View {
 	return &with
 }
 
-// OtherArchives returns the archives other than the source that have or may have restorable writes.
+// MayHaveRestorableWrites reports whether an archive has writes that a restore can use, or was not read.
+func MayHaveRestorableWrites(a *v1alpha1.RestoreArchive) bool {
+	d := &a.Data
+	return d.State == v1alpha1.RestoreDataUnknown || history.IsRecoverable(d) || (history.IsReadable(d) && !history.HasNoWrites(d))
+}
+
+// OtherArchives returns the archives that may have restorable writes, except for the source and the archives from which the source descends.
 func OtherArchives(v *restore.View) (all []*v1alpha1.RestoreArchive) {
+	if len(v.Archives) == 0 {
+		return nil
+	}
+	source := AsCopy(v)
 	for i := range v.Archives {
 		a := &v.Archives[i]
-		mayHaveWrites := (IsArchiveRestorable(a) && !history.HasNoWrites(&a.Data)) || a.Data.State == v1alpha1.RestoreDataUnknown
-		if a != RequestedArchive(v) && mayHaveWrites {
+		if a != RequestedArchive(v) && MayHaveRestorableWrites(a) && !history.Descends(source.RestoreData, a.NewMemberID, a.RestoredClusterID) {
 			all = append(all, a)
 		}
 	}
 	return all
 }
 
-// ArchiveCommand returns the command that restores an archive instead of the source.
-func ArchiveCommand(v *restore.View, a *v1alpha1.RestoreArchive) advice.Command {
-	return Command(v, "archive="+a.Name)
-}
-
-// Command returns the task's command with another value of --from.
-func Command(v *restore.View, from string) advice.Command {
-	command := advice.Plugin("restore").For(v.Cluster).With("--from", from).Flag("--image", v.Request.Image)
-	for _, member := range v.Request.Fenced {
-		command = command.With("--fenced", member)
-	}
-	return command
+// DescribeArchive names an archive and its member.
+func DescribeArchive(a *v1alpha1.RestoreArchive) string {
+	return "archive " + a.Name + " of " + a.Data.Member
 }

@@ -25,6 +25,12 @@ func Revisions(v *restore.View) (certain, highest int64) {
 	return source.Revision, history.MaxRevision(source)
 }
 
+// IsRead reports whether a worker has read the source. The source must exist.
+func IsRead(v *restore.View) bool {
+	_, highest := Revisions(v)
+	return !IsExternal(v) || highest > 0 || ExternalSender(v).Maker.Made.Source
+}
+
 // ReplayedRevision returns the revision of the member's data after the sender's worker has applied the WAL, or 0 if that revision is unknown. The
 // revision can be lower than expected, because not every entry is a write.
 func ReplayedRevision(v *restore.View) int64 {

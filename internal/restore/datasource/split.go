@@ -23,6 +23,15 @@ func OtherHistories(v *restore.View) []history.History {
 	return slices.DeleteFunc(histories, func(h history.History) bool { return !IsExternal(v) && slices.Contains(h, MemberData(v)) })
 }
 
+// NeedsSide reports whether the cluster is split, and the user has yet to choose a side by naming a member or an archive. A snapshot or a backup
+// replaces all sides, but only if no side serves.
+func NeedsSide(v *restore.View) bool {
+	if !history.IsSplit(v.Data) || v.Request.Member != "" || v.Request.Source == v1alpha1.RestoreFromArchive {
+		return false
+	}
+	return v.Request.Source == v1alpha1.RestoreFromSurvivor || slices.ContainsFunc(v.All(), func(m restore.Member) bool { return v.HasServed(m.Name) })
+}
+
 // MayHaveWrites reports whether clients may have written to a history. A cluster without writes has revision 1. If clients write to a serving
 // history before its members stop, the second survey finds those writes.
 func MayHaveWrites(h history.History) bool {

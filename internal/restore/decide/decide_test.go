@@ -69,7 +69,7 @@ func oneSurvivor() *world {
 // take gives a step its effect.
 func (w *world) take(s step.Step) {
 	w.Statement = statement.Build(&w.View)
-	w.Refused, w.Begun = RefusalToRecord(&w.View), true
+	w.Refused, w.Choices, w.Begun = RefusalToRecord(&w.View), ChoicesToRecord(&w.View), true
 	each := func(do func(m *restore.Member)) {
 		for i := range w.Members {
 			do(&w.Members[i])
@@ -241,7 +241,7 @@ func TestRestoreRefused(t *testing.T) {
 			kind:   decision.KindRefuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "is the only member. To return to earlier data"},
 		{name: "a quorum holds, and the snapshot is not checked", world: lost(), change: func(w *world) {
 			w.Live["main-2"], w.Request.Source = restore.Live{Answers: true, Serves: true}, v1alpha1.RestoreFromFile
-		}, kind: decision.KindRefuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "--from SNAPSHOT'. Only if the source is intact, scale"},
+		}, kind: decision.KindRefuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "--from SNAPSHOT'. (2) Only if the source is intact, scale"},
 		{name: "a member could not be asked", world: lost(), change: func(w *world) { w.Live["main-2"] = restore.Live{NotAsked: true, Why: "no right"} },
 			kind: decision.KindWait, reason: v1alpha1.TaskReasonNotObserved, words: "no right"},
 		{name: "a member may run on a lost node", world: lost(), change: func(w *world) { w.Members[1].Pod.Lost = true },
@@ -307,7 +307,7 @@ func TestSnapshotOverSoundData(t *testing.T) {
 			w.Members[i].Pod = restore.Pod{}
 		}
 		steps, d := w.run(t)
-		if slices.Contains(steps, "RebuildSource main-0") != accepted || (d.Reason == v1alpha1.TaskReasonNewerData) == accepted {
+		if slices.Contains(steps, "StopMembers") != accepted || (d.Reason == v1alpha1.TaskReasonNewerData) == accepted {
 			t.Errorf("the loss is accepted: %t; the steps are %q, and the end is %+v", accepted, steps, d)
 		}
 	}

@@ -1,39 +1,142 @@
 package decide
 
 import (
-	"slices"
+	"strings"
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// The survivor has index 100 in term 7, and an archive is far ahead.
-func TestChoiceOfHistory(t *testing.T) {
+// withArchive returns a surveyed cluster whose survivor has revision 200, beside one archive.
+func withArchive(archived v1alpha1.RestoreData) *world {
+	w := oneSurvivor()
+	w.Confirmed, w.Archives = false, []v1alpha1.RestoreArchive{{Name: "pv", Data: archived}}
+	for _, m := range w.Members {
+		w.Data = append(w.Data, w.on[m.Name])
+	}
+	w.Data[2].Origin = "first"
+	return w
+}
+
+func ofOrigin(d v1alpha1.RestoreData, origin string) v1alpha1.RestoreData {
+	d.Origin = origin
+	return d
+}
+
+// describeRows returns the arguments of each command. A recommended row has a star.
+func describeRows(rows []v1alpha1.RestoreChoice) string {
+	var all []string
+	for _, row := range rows {
+		text := strings.TrimPrefix(row.Command, "kubectl etcdmember restore ")
+		if restore.IsTrue(row.Recommended) {
+			text = "*" + text
+		}
+		all = append(all, text)
+	}
+	return strings.Join(all, "; ")
+}
+
+func TestChoices(t *testing.T) {
+	const archive, survivor, flag = "main --from archive=pv", "main", " --allow-data-loss"
+	ahead, behind := sound("main-1", 7, 1000), sound("main-1", 7, 50)
+	unread := func(revision int64) v1alpha1.RestoreData {
+		return v1alpha1.RestoreData{Member: "main-1", State: v1alpha1.RestoreDataUnknown, Revision: revision}
+	}
+	laterUsers := ofOrigin(sound("main-1", 7, 100), "first")
+	laterUsers.Index += 4
 	for name, c := range map[string]struct {
-		isOtherHistory, isNamed bool
-		published, firstEntry   int64
-		mustChoose              bool
+		archived  v1alpha1.RestoreData
+		change    func(*world)
+		isRefused bool
+		writes    int64
+		rows      string
 	}{
-		"another history":                        {isOtherHistory: true},
-		"a published revision of either history": {isOtherHistory: true, published: 500, mustChoose: true},
-		"the same, with a named member":          {isOtherHistory: true, published: 500, isNamed: true},
-		"an unknown history":                     {firstEntry: 800, mustChoose: true},
-		"an unknown history, and a named member": {firstEntry: 800, isNamed: true},
-		"a WAL that continues the named member":  {firstEntry: 50, isNamed: true, mustChoose: true},
+		"newer":                     {archived: ofOrigin(ahead, "first"), isRefused: true, writes: 1800, rows: "*" + archive + "; " + survivor + flag},
+		"older":                     {archived: ofOrigin(behind, "first")},
+		"equal, with a longer log":  {archived: laterUsers, rows: "*" + archive + "; " + survivor},
+		"ahead, of unknown history": {archived: ahead, isRefused: true, rows: archive + "; " + survivor + flag},
+		"ahead, of another history": {archived: ofOrigin(ahead, "other"), isRefused: true, rows: survivor + flag + "; " + archive + flag},
+		"behind, unranked":          {archived: behind, rows: survivor + "; " + archive + flag},
+		"unread, recorded ahead":    {archived: unread(300), isRefused: true, rows: survivor + flag + "; " + archive},
+		"unread, recorded behind":   {archived: unread(100), rows: survivor + "; " + archive},
+		"unread, without a record":  {archived: unread(0), isRefused: true, rows: survivor + flag + "; " + archive},
+		"the source descends from the archive": {archived: ofOrigin(ahead, "other"), change: func(w *world) {
+			w.Archives[0].NewMemberID, w.Data[2].KnownIDs = "f1", []v1alpha1.EtcdID{"f1"}
+		}},
+		"naming a member is no consent": {archived: ahead, isRefused: true, change: func(w *world) {
+			w.Request.Member, w.Request.Image, w.Request.Fenced = "main-2", "mirror/etcd", []string{"main-0"}
+		}, rows: archive + " --image mirror/etcd --fenced main-0; main --from member=main-2 --image mirror/etcd --fenced main-0" + flag},
+		"no member has data": {archived: ahead, change: func(w *world) {
+			w.Data[2], w.Request.Source, w.Members[0].Maker.Made.From.Revision = bad("main-2", v1alpha1.RestoreDataLost), v1alpha1.RestoreFromFile, 1
+		}, isRefused: true, rows: archive + "; main --from SNAPSHOT" + flag},
 	} {
-		w, survivor, archived := oneSurvivor(), sound("main-2", 7, 100), sound("main-1", 7, 1000)
-		archived.Terms = []v1alpha1.RestoreTerm{{Term: 7, First: c.firstEntry, Last: 1000}}
-		if c.isOtherHistory {
-			survivor.Origin, archived.Origin = "a", "b"
+		w := withArchive(c.archived)
+		if c.change != nil {
+			c.change(w)
 		}
-		if c.isNamed {
-			w.Request.Member = survivor.Member
+		chosen := choice.Choose(&w.View)
+		isRefused, writes, rows := len(chosen.Unaccepted) > 0, loss.CountLostWrites(chosen.LeftOut), describeRows(chosen.ListIfAnyIsLeftOut())
+		if isRefused != c.isRefused || writes != c.writes || rows != c.rows {
+			t.Errorf("%s: got refusal %t, %d lost writes and the rows %q, want %t, %d and %q", name, isRefused, writes, rows, c.isRefused, c.writes, c.rows)
 		}
-		w.Data, w.Archives, w.Published = []v1alpha1.RestoreData{survivor}, []v1alpha1.RestoreArchive{{Name: "pv", Data: archived}}, c.published
-		all := loss.Find(&w.View)
-		if got := slices.ContainsFunc(all, func(o loss.Omission) bool { return o.IsChoice }); got != c.mustChoose || loss.CountLostWrites(all) > 0 {
-			t.Errorf("%s: got the omissions %+v", name, all)
+	}
+}
+
+// An archive of another history is ahead. Only a restore that the user has yet to confirm needs consent.
+func TestWhenAnArchiveNeedsConsent(t *testing.T) {
+	lose := func(w *world) {
+		w.Data[2], w.Request.Source, w.Members[0].Maker.Made.From.Revision = bad("main-2", v1alpha1.RestoreDataLost), v1alpha1.RestoreFromFile, 20
+	}
+	for name, c := range map[string]struct {
+		change func(*world)
+		want   bool
+	}{
+		"before the confirmation":     {func(*world) {}, true},
+		"created with a confirmation": {func(w *world) { w.Confirmed = true }, true},
+		"after the confirmation":      {func(w *world) { w.Asked, w.Confirmed = true, true }, false},
+		"a start with the own data":   {func(w *world) { w.Data[1] = ofOrigin(sound("main-1", 7, 100), "first") }, false},
+		"a snapshot over empty PVCs":  {lose, true},
+		"a new cluster":               {func(w *world) { lose(w); w.Request.NewCluster = new(true) }, false},
+		"a new cluster that had data": {func(w *world) { lose(w); w.Request.NewCluster, w.Identified = new(true), true }, true},
+		"a snapshot that is not read": {func(w *world) { w.Request.Source = v1alpha1.RestoreFromFile }, false},
+		"unread, beside complete data": {func(w *world) {
+			w.Archives[0].Data = bad("main-1", v1alpha1.RestoreDataUnknown)
+			w.Data[2].Voters, w.Data[2].WrittenAt = w.Data[2].Voters[2:], restore.OptionalTime(w.Now)
+			w.Data[2].State, w.Data[2].Recovery = v1alpha1.RestoreDataCorrupt, v1alpha1.RecoveryWhole
+		}, false},
+	} {
+		w := withArchive(ofOrigin(sound("main-1", 7, 1000), "other"))
+		c.change(w)
+		if got := choice.Choose(&w.View).Unaccepted; (len(got) > 0) != c.want {
+			t.Errorf("%s: got the omissions %+v", name, got)
 		}
+	}
+}
+
+func TestNoChoicesBeforeArchivesAreRead(t *testing.T) {
+	w := withArchive(bad("main-1", v1alpha1.RestoreDataUnknown))
+	w.Archives[0].Pending, w.Members[0].Pod.Lost, w.Published = new(true), true, 5000
+	if rows := choice.Choose(&w.View).List(); rows != nil {
+		t.Errorf("got the choices %+v", rows)
+	}
+	if d := Next(&w.View); d.Reason != v1alpha1.TaskReasonNotFenced || strings.Contains(d.Message, "--allow-data-loss") {
+		t.Errorf("got %s: %s", d.Reason, d.Message)
+	}
+}
+
+// The user returns to the data from before a restore. The restored cluster has taken 40 writes, besides the 6 writes of its verification.
+func TestReturnBeforeRestoreLosesWrites(t *testing.T) {
+	const first = restore.Bump + 200
+	w := withArchive(sound("main-2", 7, 100))
+	w.Data[2].ClusterID, w.Data[2].Revision = "c2", first+46
+	w.Data[2].Checkpoints = history.FormatCheckpoints(first, first+46, func(int64) uint32 { return 1 })
+	w.Request.Source, w.Request.ArchiveName = v1alpha1.RestoreFromArchive, "pv"
+	if s := statement.Build(&w.View); s.Loss != v1alpha1.LossAtLeast || s.LostWrites != 40 {
+		t.Errorf("got the statement %+v, want at least 40 lost writes", s)
 	}
 }

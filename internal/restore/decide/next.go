@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -18,6 +19,9 @@ func Next(v *restore.View) decision.Decision {
 		return *workload.SuspendAgain()
 	}
 	d := decidePhase(v)
+	if d.Kind == decision.KindRefuse {
+		d.Message += choice.Offer(listChoices(v, d))
+	}
 	if d.Kind == decision.KindRefuse && v.Begun {
 		// A task cleans up before it reports a refusal.
 		switch back := decideAborting(v); {

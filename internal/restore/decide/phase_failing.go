@@ -2,6 +2,8 @@ package decide
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -12,6 +14,20 @@ import (
 // decideFailing repeats the recorded refusal. The function Next takes the steps of decideAborting before it reports any refusal.
 func decideFailing(v *restore.View) *decision.Decision {
 	return restore.Refuse(int(v.Refused.Rule), v.Refused.Reason, "%s", v.Refused.Message)
+}
+
+// ChoicesToRecord returns the choices that the caller must record together with the result of RefusalToRecord.
+func ChoicesToRecord(v *restore.View) []v1alpha1.RestoreChoice { return listChoices(v, decidePhase(v)) }
+
+// listChoices returns the choices that a refusal offers. It returns nil unless the refusal is about the source.
+func listChoices(v *restore.View, refusal *decision.Decision) []v1alpha1.RestoreChoice {
+	switch {
+	case v.Refused != nil:
+		return v.Choices
+	case precondition.IsAboutSource(v, refusal):
+		return choice.Choose(v).List()
+	}
+	return nil
 }
 
 // RefusalToRecord returns the reason why the task fails, or nil. The caller must record the refusal together with the next step, because that step

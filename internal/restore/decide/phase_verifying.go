@@ -125,6 +125,8 @@ func reportSuccess(v *restore.View) *decision.Decision {
 		marks.Instruction(". Restart programs that watch keys or hold leases, such as API servers and controllers")
 	if newcluster.IsSmaller(v, v.Statement) {
 		done.Message += marks.Instruction(fmt.Sprintf(". Put replicas: %d into your manifest, since scaling up can start a second cluster", v.Statement.Voters))
+	} else if v.ScaledToZero && !v.Druid {
+		done.Message += marks.Instruction(fmt.Sprintf(". Put replicas: %d into your manifest, since applying replicas: 0 would stop all members", len(v.Members)))
 	}
 	if len(v.OldVolumes) > 0 {
 		done.Message += marks.Repeat(". The old volumes are kept")

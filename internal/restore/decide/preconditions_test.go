@@ -16,6 +16,7 @@ import (
 
 // TestGuard: newer data is never passed over by mistake, and nothing is stopped for what can't succeed. The survivor has revision 200.
 func TestGuard(t *testing.T) {
+	readSource := []string{"RebuildSource main-0"}
 	const restored = 1_000_000_200 // revisions after an earlier restore
 	elsewhere := func(source v1alpha1.RestoreSource) func(w *world) {
 		return func(w *world) {
@@ -34,7 +35,7 @@ func TestGuard(t *testing.T) {
 		{"a survivor is newer than the backup", func(w *world) {
 			withStore(w, 150)
 			w.Request.Source, w.Request.CompareBackup = v1alpha1.RestoreFromBackup, nil
-		}, v1alpha1.TaskReasonNewerData, "main-2 has data of revision 200, and that member may have later writes than the backup, which has revision 150. To continue, restore that member's data with --from member=main-2", readBack},
+		}, v1alpha1.TaskReasonNewerData, "main-2 has data of revision 200, and that member may have later writes than the backup, which has revision 150. Choose", readBack},
 		{"a survivor's log can be newer than the backup", func(w *world) {
 			withStore(w, 200)
 			w.Request.Source, w.Request.CompareBackup = v1alpha1.RestoreFromBackup, nil
@@ -42,9 +43,9 @@ func TestGuard(t *testing.T) {
 			d.Unapplied = 1
 			w.on["main-2"] = d
 		}, v1alpha1.TaskReasonNewerData, "may have later writes", readBack},
-		{"a second restore, from an older snapshot file", elsewhere(v1alpha1.RestoreFromFile), v1alpha1.TaskReasonNewerData, "later writes than the snapshot file", nil},
-		{"a second restore, from an older snapshot on a claim", elsewhere(v1alpha1.RestoreFromClaim), v1alpha1.TaskReasonNewerData, "later writes than the snapshot on PVC", nil},
-		{"a second restore, from the volume that the first one has kept", elsewhere(v1alpha1.RestoreFromArchive), v1alpha1.TaskReasonNewerData, "later writes than the data of archive", nil},
+		{"a second restore, from an older snapshot file", elsewhere(v1alpha1.RestoreFromFile), v1alpha1.TaskReasonNewerData, "later writes than the snapshot file", readSource},
+		{"a second restore, from an older snapshot on a claim", elsewhere(v1alpha1.RestoreFromClaim), v1alpha1.TaskReasonNewerData, "later writes than the snapshot on PVC", readSource},
+		{"a second restore, from the volume that the first one has kept", elsewhere(v1alpha1.RestoreFromArchive), v1alpha1.TaskReasonNewerData, "later writes than the data of archive", readSource},
 		{"another member is newer than the requested one", func(w *world) {
 			older := sound("main-1", 7, 90)
 			older.Removed = new(true) // or both could serve together

@@ -21,7 +21,7 @@ func splitWorld() *world {
 
 // TestSplitRefused: nobody is told to replace the member with the data, or to start all members, and the task chooses no side.
 func TestSplitRefused(t *testing.T) {
-	const command = ": kubectl etcdmember restore main --from member=main-2"
+	const command = "'kubectl etcdmember restore main --from member=main-2"
 	sameIDs := func() *world {
 		return newWorld(at("main-0", 3, 9, 1), at("main-1", 3, 9, 1), at("main-2", 2, 204, 196))
 	}
@@ -50,6 +50,18 @@ func TestSplitRefused(t *testing.T) {
 				t.Error("the members were stopped or started")
 			}
 		})
+	}
+}
+
+// The side that started empty has overtaken the real data, so each side gets a command.
+func TestSplitListsBothSides(t *testing.T) {
+	w := splitWorld()
+	w.on["main-2"], w.Published = at("main-2", 2, 204, 196, running), 196
+	w.Live["main-2"], w.Request.Image = restore.Live{Answers: true, ClusterID: "c1", Revision: 196}, "mirror/etcd"
+	_, d := w.run(t)
+	const want = "main --from member=main-2 --image mirror/etcd --allow-data-loss; main --from member=main-1 --image mirror/etcd --allow-data-loss"
+	if got := describeRows(ChoicesToRecord(&w.View)); d.Reason != v1alpha1.TaskReasonSplitCluster || got != want {
+		t.Errorf("got %s with the rows %q, want %q", d.Reason, got, want)
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -61,7 +61,7 @@ func awaitSnapshotClaim(v *restore.View) *decision.Decision {
 		return nil
 	case v.Now.Sub(v.LastProgress) > snapshotClaimTimeout:
 		return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoSource, "there is no PVC %s with the data of VolumeSnapshot %s. Run %s, which creates that PVC",
-			v.MissingSnapshotClaim, v.Request.ArchiveName, datasource.ArchiveCommand(v, datasource.RequestedArchive(v)).Quoted())
+			v.MissingSnapshotClaim, v.Request.ArchiveName, choice.Command(v).Quoted())
 	}
 	return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonSurveying, "waiting for PVC %s with the data of the VolumeSnapshot", v.MissingSnapshotClaim)
 }

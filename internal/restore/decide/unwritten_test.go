@@ -62,7 +62,7 @@ func TestLossOfOtherSide(t *testing.T) {
 		"started empty after a restore":         {restored, at("main-1", 2, 17, 11, otherID), 10},
 		"started empty, and has overtaken":      {source, at("main-1", 2, 60, 51, otherID), 50},
 		"started with a snapshot":               {source, at("main-1", 2, 8, 15, otherID), 0},
-		"started with a snapshot, and is ahead": {source, at("main-1", 2, 18, 25, otherID), 0},
+		"started with a snapshot, and is ahead": {source, at("main-1", 2, 18, 25, otherID), 1},
 		"has the source's beginning":            {at("main-0", 2, 30, 21, hashed("a")), at("main-1", 2, 27, 20, otherID, hashed("a")), 0},
 		"was the origin of the source":          {at("main-0", 2, 8, 21), at("main-1", 2, 27, 20, otherID), 0},
 		"was left behind by a restore":          {toOneVoter, at("main-1", 2, 27, 20, otherID), 0},

@@ -1,6 +1,7 @@
 package loss
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -10,72 +11,63 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// A retained volume outlives its PVC, and can then have writes that no member has. Such a volume can also belong to an earlier installation.
-// Data cannot tell that case from members that have started again empty, so only the user can choose between histories. An old or unreadable
-// archive does not stand in the way of a restore.
+// A retained volume outlives its PVC, and can then have writes that no member has. Such a volume can also belong to an earlier installation, or to
+// a history that the user has abandoned. Data cannot always tell these cases apart, so every archive that is ahead of the source is an omission.
 
-// FindInArchives returns an omission for the newest archive of the source's history, or an omission that makes the user choose a history.
-func FindInArchives(v *restore.View) (all []Omission) {
-	source, archives := datasource.AsCopy(v), datasource.OtherArchives(v)
-	if source.Revision == 0 {
+// findInArchives returns an omission for each archive that is ahead of the source, the highest revision first.
+func findInArchives(v *restore.View) (all []Omission) {
+	archives := datasource.OtherArchives(v)
+	if len(archives) == 0 || datasource.AsCopy(v).Revision == 0 {
 		return nil // A later decision compares again, when a worker has read the source.
 	}
-	var newer []history.Copy
-	// A published revision beyond the source may belong to the other history, so the user chooses instead of accepting a number of writes.
-	_, highest := datasource.Revisions(v)
-	mustChoose := v.Request.Member == "" && v.Published > highest && hasOtherHistoryReached(v, v.Published)
+	slices.SortStableFunc(archives, func(a, b *v1alpha1.RestoreArchive) int { return cmp.Compare(b.Data.Revision, a.Data.Revision) })
 	for _, a := range archives {
-		switch relation := relate(v, a); {
-		// An unread archive counts only against a source that has no write at all.
-		case !datasource.IsArchiveRestorable(a) && history.MaxRevision(source.RestoreData) > 1:
-		// A snapshot or an archive without writes fits every history, so a newer archive may as well belong to an earlier installation.
-		case relation == history.Newer && history.MaxRevision(source.RestoreData) == 1 && datasource.IsExternal(v):
-			mustChoose = true
-		case relation == history.Newer:
-			newer = append(newer, history.Of(&a.Data))
-		case isWorkVolume(v, source), history.IsAhead(history.Of(&a.Data), source) && !isHistoryChosen(v, source, a):
-			mustChoose = true
+		if o := findInArchive(v, a); o.What != "" {
+			all = append(all, o)
 		}
-	}
-	// A source without writes is older than the archives of every history. An unread archive is no rival of an archive that was read.
-	if slices.ContainsFunc(newer, func(c history.Copy) bool { return c.Index > 0 }) {
-		newer = slices.DeleteFunc(newer, func(c history.Copy) bool { return c.Index == 0 })
-	}
-	groups := history.Partition(newer)
-	if mustChoose || len(groups) > 1 {
-		return []Omission{{What: "an archive that may belong to another history may have writes that " + datasource.Name(v) + " lacks", IsChoice: true}}
-	}
-	for _, group := range groups {
-		a := archiveOf(v, group[0])
-		all = append(all, Omission{
-			Writes: countMissingWrites(v, a.Data.Revision), What: describeArchive(a) + " is newer than " + datasource.Name(v),
-			Remedy:      "restore that archive with " + datasource.ArchiveCommand(v, a).Quoted(),
-			IsAvoidable: datasource.IsArchiveRestorable(a) || restore.IsTrue(a.VolumeSnapshot),
-		})
 	}
 	return all
 }
 
-// relate returns the relation of an archive to the source. Two installations can begin with the same writes, so an equal checkpoint is no
-// evidence if the source also fits an archive of another history.
-func relate(v *restore.View, a *v1alpha1.RestoreArchive) history.Relation {
-	source, archive := datasource.AsCopy(v), history.Of(&a.Data)
-	relation := history.Compare(archive, source)
-	isRival := func(o *v1alpha1.RestoreArchive) bool {
-		return history.Compare(history.Of(&o.Data), archive) == history.Other && history.Compare(history.Of(&o.Data), source).IsRanked()
+// findInArchive returns the zero value unless an archive is ahead of the source. An unread archive counts with its recorded revision.
+func findInArchive(v *restore.View, a *v1alpha1.RestoreArchive) Omission {
+	source, archive, name := datasource.AsCopy(v), history.Of(&a.Data), datasource.DescribeArchive(a)
+	isUnread, relation := a.Data.State == v1alpha1.RestoreDataUnknown, history.Compare(archive, source)
+	o := Omission{Archive: UnrankedArchive, Short: "the data of archive " + a.Name}
+	switch {
+	case relation == history.Newer:
+		o.Archive, o.Short = NewerArchive, "later writes in archive "+a.Name
+		o.What = fmt.Sprintf("%s has revision %d, and is newer than %s", name, a.Data.Revision, datasource.Name(v))
+		if hasOneHistory(v, a) {
+			o.Writes = countMissingWrites(v, a.Data.Revision)
+		}
+	case isUnread && (history.IsAhead(archive, source) || (a.Data.Revision == 0 && !hasEveryWrite(v))):
+		o.Archive = UnreadArchive
+		o.What = fmt.Sprintf("%s was not read (%s), and may have later writes than %s", name, a.Data.Message, datasource.Name(v))
+	case !isUnread && (history.IsAhead(archive, source) || isWorkVolume(v, source)):
+		// A published revision beyond the source suggests that the other history is the cluster's own.
+		if relation == history.Other && !isPublishedRevisionOf(v, a) {
+			o.Archive = ForeignArchive
+		}
+		o.What = fmt.Sprintf("%s has revision %d, and may have writes that %s lacks", name, a.Data.Revision, datasource.Name(v))
 	}
-	if relation.IsRanked() && source.Revision > 1 && slices.ContainsFunc(datasource.OtherArchives(v), isRival) {
-		return history.Unknown
-	}
-	return relation
+	return o
 }
 
-// isHistoryChosen reports whether the restore proceeds although an archive of another or unknown history is ahead of the source. The
-// confirmation then names that archive.
-func isHistoryChosen(v *restore.View, source history.Copy, a *v1alpha1.RestoreArchive) bool {
-	isAtRest := source.Index > 0 && source.State != v1alpha1.RestoreDataInUse
-	isProvenApart := history.AreDifferent(a.Data.ClusterID, source.ClusterID) || (isAtRest && relate(v, a) == history.Other)
-	return isProvenApart || (v.Request.Member != "" && !history.MayContinue(history.Of(&a.Data), source))
+// hasOneHistory reports whether the source fits no other history than that of an archive. Two installations can begin with the same writes, and a
+// snapshot without writes fits every history.
+func hasOneHistory(v *restore.View, a *v1alpha1.RestoreArchive) bool {
+	source := datasource.AsCopy(v)
+	isRival := func(o *v1alpha1.RestoreArchive) bool {
+		isRead := o.Data.State != v1alpha1.RestoreDataUnknown
+		return o != a && isRead && history.Compare(history.Of(&o.Data), source).IsRanked() && !history.Compare(history.Of(&o.Data), history.Of(&a.Data)).IsRanked()
+	}
+	return (source.Revision > 1 || !datasource.IsExternal(v)) && !slices.ContainsFunc(datasource.OtherArchives(v), isRival)
+}
+
+// hasEveryWrite reports whether the source is proven complete. Members that have started empty prove nothing about the data before that start.
+func hasEveryWrite(v *restore.View) bool {
+	return history.MaxRevision(datasource.AsCopy(v).RestoreData) > 1 && IsProvenComplete(v)
 }
 
 // isWorkVolume reports whether the source is an archive with restored data on which no member has run. The revision of such data has only
@@ -91,41 +83,10 @@ func HasHigherArchive(v *restore.View) bool {
 	return slices.ContainsFunc(datasource.OtherArchives(v), func(a *v1alpha1.RestoreArchive) bool { return a.Data.Revision > highest || a.Data.Revision == 0 })
 }
 
-// hasOtherHistoryReached reports whether an archive of another history than the source has reached a revision.
-func hasOtherHistoryReached(v *restore.View, revision int64) bool {
-	return slices.ContainsFunc(datasource.OtherArchives(v), func(a *v1alpha1.RestoreArchive) bool {
-		return history.MaxRevision(&a.Data) >= revision && relate(v, a) == history.Other
-	})
-}
-
-// archiveOf returns the archive that a copy stands for, or nil if the copy is a member's data.
-func archiveOf(v *restore.View, c history.Copy) *v1alpha1.RestoreArchive {
-	for i := range v.Archives {
-		if &v.Archives[i].Data == c.RestoreData {
-			return &v.Archives[i]
-		}
-	}
-	return nil
-}
-
-func describeArchive(a *v1alpha1.RestoreArchive) string {
-	return fmt.Sprintf("archive %s of %s (%s)", a.Name, a.Data.Member, describeData(&a.Data))
-}
-
-// describeData gives the facts by which the user can recognize a history.
-func describeData(d *v1alpha1.RestoreData) string {
-	facts := fmt.Sprint("revision ", d.Revision)
-	switch {
-	case d.Revision == 0:
-		return "not read"
-	case d.State == v1alpha1.RestoreDataUnknown:
-		return "not read, at least " + facts
-	case d.State == v1alpha1.RestoreDataInUse:
-		return facts + ", running now"
-	case d.WrittenAt != nil:
-		return facts + ", last written " + restore.FormatTime(d.WrittenAt.Time)
-	}
-	return facts
+// isPublishedRevisionOf reports whether an archive of another history has reached a published revision that the source lacks.
+func isPublishedRevisionOf(v *restore.View, a *v1alpha1.RestoreArchive) bool {
+	_, highest := datasource.Revisions(v)
+	return v.Published > highest && a.Data.Revision >= v.Published && history.Compare(history.Of(&a.Data), datasource.AsCopy(v)) == history.Other
 }
 
 // withFinalArchives returns a View in which each final archive stands for its member. It returns v if the source cannot take part in a proof.
@@ -135,26 +96,21 @@ func withFinalArchives(v *restore.View) *restore.View {
 		isSameVoter := func(d v1alpha1.RestoreData) bool { return d.MemberID == a.Data.MemberID && !history.IsEmpty(&d) }
 		return restore.IsTrue(a.Final) && datasource.IsArchiveRestorable(a) && !slices.ContainsFunc(counted, isSameVoter)
 	}
-	if a := datasource.RequestedArchive(v); datasource.IsExternal(&with) || (a != nil && (!counts(a, v.Data) || len(listUnrelatedMembers(v)) > 0)) {
+	if a := datasource.RequestedArchive(v); datasource.IsExternal(&with) || (a != nil && (!counts(a, v.Data) || hasUnrelatedMember(v))) {
 		return v
 	}
 	with.Request.Member = datasource.MemberData(&with).Member
 	for _, a := range datasource.OtherArchives(v) {
-		if counts(a, with.Data) && relate(v, a).IsRanked() {
+		if counts(a, with.Data) && history.Compare(history.Of(&a.Data), datasource.AsCopy(v)).IsRanked() {
 			with.Data = append(slices.Clip(with.Data), datasource.ArchiveAsMember(a))
 		}
 	}
 	return &with
 }
 
-// listUnrelatedMembers returns the members with writes of which it is unknown whether the requested archive continues their history.
-func listUnrelatedMembers(v *restore.View) (names []string) {
-	for i := range v.Data {
-		d := &v.Data[i]
-		hasWrites := history.IsReadable(d) && history.MaxRevision(d) > 1
-		if hasWrites && datasource.IsArchiveRestorable(datasource.RequestedArchive(v)) && history.Compare(history.Of(d), datasource.AsCopy(v)) == history.Unknown {
-			names = append(names, d.Member)
-		}
-	}
-	return names
+// hasUnrelatedMember reports whether a member has writes of which it is unknown whether the requested archive continues their history.
+func hasUnrelatedMember(v *restore.View) bool {
+	return slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool {
+		return history.IsReadable(&d) && history.MaxRevision(&d) > 1 && history.Compare(history.Of(&d), datasource.AsCopy(v)) == history.Unknown
+	})
 }

@@ -40,8 +40,8 @@ func compareVoters(v *restore.View) (all []Omission, agree int) {
 		// Revision 0 means that the two members have no hash at a common revision. Such a voter neither agrees nor differs.
 		case revision > 0:
 			all = append(all, Omission{
-				What:   fmt.Sprintf("%s and %s have different keys or values at revision %d, so one of the two members is corrupt", source.Member, d.Member, revision),
-				Remedy: "restore the other member's data with --from member=" + d.Member + " --allow-data-loss",
+				What:  fmt.Sprintf("%s and %s have different keys or values at revision %d, so one of the two members is corrupt", source.Member, d.Member, revision),
+				Short: "the different values on " + d.Member,
 			})
 		}
 	}

@@ -1,7 +1,6 @@
 package loss
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -9,24 +8,35 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 )
 
-// Several kinds of evidence can point to the same lost writes. This file combines the evidence into one lower bound for the statement, and one
-// remedy for the refusal.
+// Several kinds of evidence can point to the same lost writes. This file collects the evidence, and combines it into one lower bound.
 
 // Omission describes data that the restored cluster will or may lack.
 type Omission struct {
 	// Writes is the number of writes that are certainly missing. It is 0 if the number is unknown.
 	Writes int64
-	// What describes the data for the user.
-	What string
-	// Remedy tells the user how to keep the data. It is empty if there is no way.
+	// What describes the data in a sentence. Short names the data, and continues "leaves out".
+	What, Short string
+	// Remedy tells the user how to keep the data, other than by a source from the list of choices. It may be empty.
 	Remedy string
-	// IsAvoidable is true if the remedy does not itself require --allow-data-loss.
-	IsAvoidable bool
-	// IsNewerMember is true if the data is a member's later data, which the table of the survey also shows.
+	// IsNewerMember is true if the data is a member's later data.
 	IsNewerMember bool
-	// IsChoice is true if the data may belong to another history. No writes are counted, and ListHistories replaces the remedy.
-	IsChoice bool
+	// Archive is set if the data is in an archive.
+	Archive ArchiveKind
 }
+
+// ArchiveKind says what is known about an archive that is ahead of the source.
+type ArchiveKind int
+
+const (
+	// NewerArchive is proven to continue the source.
+	NewerArchive ArchiveKind = iota + 1
+	// UnrankedArchive may continue the source, or may be the cluster's own history.
+	UnrankedArchive
+	// ForeignArchive is proven to have another history.
+	ForeignArchive
+	// UnreadArchive is known only from its record.
+	UnreadArchive
+)
 
 // Find compares the source with everything else that is known about the cluster's data.
 func Find(v *restore.View) []Omission {
@@ -40,7 +50,7 @@ func FindInStoredData(v *restore.View) []Omission {
 	if len(v.Archives) > 0 && len(findOnVolumes(v)) > 0 {
 		compared = datasource.WithArchiveAsMember(v)
 	}
-	return slices.Concat(findOnVolumes(compared), findInHashes(compared), FindInArchives(v), findInBackup(v))
+	return slices.Concat(findOnVolumes(compared), findInHashes(compared), findInArchives(v), findInBackup(v))
 }
 
 // CountLostWrites returns a lower bound for the number of lost writes. Omissions overlap, so their numbers are not added up.
@@ -59,22 +69,4 @@ func countMissingWrites(v *restore.View, revision int64) int64 {
 		return 0
 	}
 	return max(0, revision-highest)
-}
-
-// MostActionable returns the omission with the best remedy. Among equals, it returns the omission with the most writes. The list must not be empty.
-func MostActionable(all []Omission) Omission {
-	return slices.MaxFunc(all, func(a, b Omission) int {
-		return cmp.Or(cmp.Compare(a.rankRemedy(), b.rankRemedy()), cmp.Compare(a.Writes, b.Writes))
-	})
-}
-
-// rankRemedy returns a higher number for a better remedy.
-func (o Omission) rankRemedy() int {
-	switch {
-	case o.IsAvoidable:
-		return 2
-	case o.Remedy != "":
-		return 1
-	}
-	return 0
 }

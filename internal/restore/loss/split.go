@@ -15,11 +15,22 @@ import (
 // countSeparateWrites returns the number of writes that another history is proven to have made on its own.
 func countSeparateWrites(v *restore.View, side ...*v1alpha1.RestoreData) (writes int64) {
 	for _, d := range side {
+		// A higher revision proves a loss, although the difference is no number of writes.
+		writes = max(writes, min(countMissingWrites(v, d.Revision), 1), countWritesAfterRestore(v, d))
 		if !datasource.IsExternal(v) && sharesNoWrite(d, datasource.MemberData(v)) {
 			writes = max(writes, d.Revision-1) // Every cluster starts at revision 1.
 		}
 	}
 	return writes
+}
+
+// countWritesAfterRestore returns how many writes of clients a member has taken since a restore, if the source is from before that restore.
+func countWritesAfterRestore(v *restore.View, d *v1alpha1.RestoreData) int64 {
+	if _, highest := datasource.Revisions(v); highest == 0 || !history.MayHaveRestoreBetween(highest, d.Revision) {
+		return 0
+	}
+	// The restore has written and deleted a test key through each member.
+	return max(0, history.CountWritesSinceCompaction(d)-2*int64(len(d.Voters)))
 }
 
 // sharesNoWrite reports whether d has started empty, and the source was not made from d.

@@ -21,7 +21,7 @@ func findOnVolumes(v *restore.View) (all []Omission) {
 			all = append(all, Omission{
 				Writes: countSeparateWrites(v, h...),
 				What:   "all writes to the separate cluster of " + datasource.DescribeHistory(v, h) + " would be left out, and remain only on the old volumes",
-				Remedy: "restore that cluster's data with --from member=" + h[0].Member,
+				Short:  "the separate cluster of " + h[0].Member,
 			})
 		}
 	}
@@ -35,7 +35,7 @@ func findOnVolumes(v *restore.View) (all []Omission) {
 			all = append(all, o)
 		}
 		if restore.IsTrue(d.V2Keys) {
-			all = append(all, Omission{What: d.Member + " has keys of etcd's v2 API, which remain only on the old volumes"})
+			all = append(all, Omission{What: d.Member + " has keys of etcd's v2 API, which remain only on the old volumes", Short: "the keys of the v2 API"})
 		}
 	}
 	return all
@@ -49,18 +49,26 @@ func findInMember(v *restore.View, d *v1alpha1.RestoreData) Omission {
 		return Omission{}
 	case d.State == v1alpha1.RestoreDataUnknown:
 		return Omission{
-			What: fmt.Sprintf("the data of %s is unknown (%s), and may have later writes than %s", d.Member, d.Message, datasource.Name(v)), Remedy: "make that member's data readable",
+			What:  fmt.Sprintf("the data of %s is unknown (%s), and may have later writes than %s", d.Member, d.Message, datasource.Name(v)),
+			Short: "the unread data of " + d.Member, Remedy: "make that member's data readable",
 		}
 	case isSource && restore.IsTrue(d.Inconsistent):
-		return Omission{What: "any key in the data of " + d.Member + " may be missing or old", Remedy: "restore a snapshot with --from"}
+		return Omission{
+			What: "any key in the data of " + d.Member + " may be missing or old", Short: "the keys that the damage has destroyed",
+			Remedy: "restore a snapshot with --from",
+		}
 	case isSource && d.Recovery == v1alpha1.RecoveryPartial:
 		return Omission{
-			What: fmt.Sprintf("the data of %s may have had later writes than can be recovered", d.Member), Remedy: "restore a snapshot with --from",
+			What:  fmt.Sprintf("the data of %s may have had later writes than can be recovered", d.Member),
+			Short: "the writes that cannot be recovered", Remedy: "restore a snapshot with --from",
 		}
 	// A separate cluster has its own writes even if its revision is lower. Revision 1 means that there are no writes. Higher revisions are handled
 	// below.
 	case !datasource.IsExternal(v) && isSplitFromSource(v, d) && history.MaxRevision(d) != 1 && history.MaxRevision(d) <= history.MaxRevision(datasource.MemberData(v)):
-		return Omission{Writes: countSeparateWrites(v, d), What: d.Member + " has the data of a separate cluster, whose writes remain only on the old volumes"}
+		return Omission{
+			Writes: countSeparateWrites(v, d), What: d.Member + " has the data of a separate cluster, whose writes remain only on the old volumes",
+			Short: "the separate cluster of " + d.Member,
+		}
 	case isSource || !mayBeNewer(v, d):
 		return Omission{}
 	}
@@ -69,35 +77,41 @@ func findInMember(v *restore.View, d *v1alpha1.RestoreData) Omission {
 
 // describeNewerData returns the omission for a member that may have later writes than the source.
 func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
-	// The remedy is erased where restoring that member would not help. A WAL that needs a snapshot cannot be the source, and inconsistent data may lack
-	// keys that the current source has.
-	has, remedy := fmt.Sprintf("%s has data of revision %d", d.Member, d.Revision), "restore that member's data with --from member="+d.Member
+	has, short := fmt.Sprintf("%s has data of revision %d", d.Member, d.Revision), "the data of "+d.Member
 	switch {
 	case d.Recovery == v1alpha1.RecoveryWithSnapshot:
-		has, remedy = fmt.Sprintf("%s has a WAL up to entry %d without a database", d.Member, d.Index), ""
+		has, short = fmt.Sprintf("%s has a WAL up to entry %d without a database", d.Member, d.Index), "the WAL of "+d.Member
 	case restore.IsTrue(d.Inconsistent):
-		has, remedy = d.Member+" has damaged data in which any key may be missing or old", ""
+		has = d.Member + " has damaged data in which any key may be missing or old"
 	case history.IsRecoverable(d):
 		has = d.Member + " has damaged data that can be recovered"
 	case history.MaxRevision(d) == 1:
-		has, remedy = d.Member+" has no keys, but its WAL could not be read while etcd is running", ""
+		has = d.Member + " has no keys, but its WAL could not be read while etcd is running"
 	case d.Revision == 0:
 		has = "a running etcd uses the data of " + d.Member
 	case restore.IsTrue(d.Alarmed):
 		has += " with alarm CORRUPT"
 	}
-	than, whole := datasource.Name(v), history.IsUsable(d) || d.Recovery == v1alpha1.RecoveryWhole
+	than := datasource.Name(v)
 	if revision, _ := datasource.Revisions(v); revision > 0 {
 		than += fmt.Sprintf(", which has revision %d", revision)
 	}
-	var writes int64
-	if history.Compare(history.Of(d), datasource.AsCopy(v)) != history.Other {
-		writes = countMissingWrites(v, d.Revision)
+	writes := max(countMissingWrites(v, d.Revision), countWritesAfterRestore(v, d))
+	if history.Compare(history.Of(d), datasource.AsCopy(v)) == history.Other {
+		writes = countSeparateWrites(v, d)
 	}
-	return Omission{
-		Writes: writes, What: has + ", and that member may have later writes than " + than, Remedy: remedy,
-		IsNewerMember: true, IsAvoidable: whole && !history.IsSurpassed(v.Data, d),
+	return Omission{Writes: writes, What: has + ", and that member may have later writes than " + than, Short: short, IsNewerMember: true}
+}
+
+// HasDataOf reports whether the source has everything that can be restored from a member's data. The source is a member's data or the backup.
+func HasDataOf(v *restore.View, d *v1alpha1.RestoreData) bool {
+	if !datasource.IsExternal(v) {
+		revision, isEqual := history.CompareHashes(datasource.MemberData(v), d)
+		if (revision > 0 && !isEqual) || isSplitFromSource(v, d) {
+			return false
+		}
 	}
+	return !slices.Contains(slices.Concat(datasource.OtherHistories(v)...), d) && !mayBeNewer(v, d)
 }
 
 // mayBeNewer reports whether a member's data is not proven to be contained in the source.

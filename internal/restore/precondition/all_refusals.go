@@ -18,19 +18,38 @@ func AddOtherRefusals(v *restore.View, first *decision.Decision) *decision.Decis
 	if first == nil || first.Kind != decision.KindRefuse {
 		return first
 	}
-	hasQuorum := first.Reason == v1alpha1.TaskReasonQuorumHolds || first.Reason == v1alpha1.TaskReasonQuorumPossible
-	// If the cluster needs no restore, further refusals would only send the user to fix problems that do not matter.
-	needsNoRestore := hasQuorum && v.Request.Source == v1alpha1.RestoreFromSurvivor
-	if v.HasStoppedMembers() || v.Started || needsNoRestore {
-		return first
-	}
 	all, seen := *first, []string{first.Message}
-	for _, d := range slices.Concat(listClusterRefusals(v), listDataRefusals(v)) {
-		if d != nil && d.Kind == decision.KindRefuse && !slices.Contains(seen, d.Message) {
+	for _, d := range listOtherRefusals(v, first) {
+		if !slices.Contains(seen, d.Message) {
 			all.Message, seen = all.Message+". The restore is also refused because "+d.Message, append(seen, d.Message)
 		}
 	}
 	return &all
+}
+
+// IsAboutSource reports whether a refusal, or another refusal in its message, asks for another source or for consent.
+func IsAboutSource(v *restore.View, first *decision.Decision) bool {
+	reasons := []string{v1alpha1.TaskReasonNewerData, v1alpha1.TaskReasonNoSource, v1alpha1.TaskReasonSplitCluster, v1alpha1.TaskReasonBackupUnusable}
+	// Members may have run since the survey if the scheduling gate is missing.
+	if first.Kind != decision.KindRefuse || v.Started || (v.HasStoppedMembers() && !v.Set.Gated) {
+		return false
+	}
+	return slices.ContainsFunc(append(listOtherRefusals(v, first), first), func(d *decision.Decision) bool { return slices.Contains(reasons, d.Reason) })
+}
+
+// listOtherRefusals returns every refusal that the user would meet after the first one.
+func listOtherRefusals(v *restore.View, first *decision.Decision) []*decision.Decision {
+	hasQuorum := first.Reason == v1alpha1.TaskReasonQuorumHolds || first.Reason == v1alpha1.TaskReasonQuorumPossible
+	// If the cluster needs no restore, further refusals would only send the user to fix problems that do not matter.
+	needsNoRestore := hasQuorum && v.Request.Source == v1alpha1.RestoreFromSurvivor
+	if v.HasStoppedMembers() || v.Started || needsNoRestore {
+		return nil
+	}
+	all := listClusterRefusals(v)
+	if !hasQuorum { // The data of serving members changes until the user stops them.
+		all = append(all, listDataRefusals(v)...)
+	}
+	return slices.DeleteFunc(all, func(d *decision.Decision) bool { return d == nil || d.Kind != decision.KindRefuse })
 }
 
 // listClusterRefusals evaluates the preconditions that do not depend on the members' data. The result contains nil for each precondition that holds.
@@ -43,7 +62,7 @@ func listClusterRefusals(v *restore.View) []*decision.Decision {
 }
 
 // listDataRefusals evaluates the preconditions that depend on the members' data, if the survey is complete. For a split cluster, the preconditions
-// are evaluated for the command that refuseToChooseSide prints. The result contains nil for each precondition that holds.
+// are evaluated for one of the sides. The result contains nil for each precondition that holds.
 func listDataRefusals(v *restore.View) []*decision.Decision {
 	if slices.ContainsFunc(v.All(), func(m restore.Member) bool { return restore.DataOf(v.Data, m.Name) == nil }) {
 		return nil

@@ -31,10 +31,10 @@ var (
 var (
 	// BeforeSurvey establishes that the cluster needs a restore, and that no member can run unnoticed.
 	BeforeSurvey = List{checkQuorumLost, checkStartKeepsData, checkAccess, checkFenced, checkFencedMembersSilent, checkWorkersCanStart}
-	// BeforeChoosing applies when the members' data is known.
+	// BeforeChoosing applies when the data of the members and of the archives is known.
 	BeforeChoosing = List{checkSideNamed, checkSize}
 	// BeforeRestart replaces the following lists if a quorum has usable data.
-	BeforeRestart = List{checkScaledToZero, checkKnownLossAccepted}
+	BeforeRestart = List{checkScaledToZero, checkLossAccepted}
 	// BeforeReadingBackup and AfterReadingBackup apply if the choice of the source depends on the backup.
 	BeforeReadingBackup = List{checkTargetOfOtherBackup}
 	AfterReadingBackup  = List{checkRequestedBackupIntact}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
@@ -20,7 +21,7 @@ import (
 // A restore stops all members and gives the cluster a new identity, so a restore is the last resort. These checks refuse a cluster that has a
 // quorum or can regain one, and tell the user the less disruptive repair.
 
-// checkQuorumLost refuses to restore a cluster that serves, unless the cluster is split and the user has named the side to keep.
+// checkQuorumLost refuses to restore a cluster that serves, unless the cluster is split.
 func checkQuorumLost(v *restore.View) *decision.Decision {
 	i := slices.IndexFunc(v.All(), func(m restore.Member) bool { return v.HasServed(m.Name) })
 	switch {
@@ -28,22 +29,14 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 		return nil
 	case len(v.Data) == 0 && mayBeSplit(v):
 		return nil // The survey will show whether the cluster is split.
-	case history.IsSplit(v.Data) && v.Request.Member == "":
-		return refuseToChooseSide(v)
-	// The user has named the side to keep. A quorum is no reason to refuse, because the side that serves may consist of members that started empty.
+	// The side that serves may consist of members that started empty. checkSideNamed lets the user choose when the archives were read.
 	case history.IsSplit(v.Data):
 		return nil
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
-		accept := " with --allow-data-loss"
-		// The next restore compares an archive with the members' data, and asks for the flag only if a write would be lost. A cluster at revision 1
-		// has no write to lose.
-		if v.Request.Source == v1alpha1.RestoreFromArchive || v.Published == 1 {
-			accept = ""
-		}
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
-			"the cluster has a quorum: %s serves. You can still replace the cluster's data with %s, for example if the cluster has started empty. "+
-				"This task has not checked that source, so first run %s. Only if the source is intact, %s, and run the command again%s",
-			v.All()[i].Name, datasource.Name(v), sourceCheckCommand(v).Quoted(), statement.AdviseManualStop(v), accept)
+			"the cluster has a quorum: %s serves. To replace the cluster's data with %s, follow these steps. (1) Check the source: %s. "+
+				"(2) Only if the source is intact, %s. (3) Restore again, which shows any loss, and starts the members afterwards: %s",
+			v.All()[i].Name, datasource.Name(v), sourceCheckCommand(v).Quoted(), statement.AdviseManualStop(v), choice.Command(v).Quoted())
 	case statement.AdviseRetainingVolumes(v) != "":
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. Do not delete any pod. First %s. Then follow %s",
@@ -85,7 +78,7 @@ func adviseComparingData(v *restore.View) string {
 			return unless + statement.AdviseManualStop(v) + ", so that their WALs can be compared too: " + advice.Plugin("plan restore").For(v.Cluster).String()
 		}
 	}
-	if v.Request.Member != "" {
+	if named := restore.DataOf(v.Data, v.Request.Member); v.Request.Member != "" && (named == nil || !history.IsEmpty(named)) {
 		return ". If the members have different data, and the data of " + v.Request.Member + " is correct, " + statement.AdviseManualStop(v) + ", and run the command again"
 	}
 	return ""

@@ -6,7 +6,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -27,8 +26,8 @@ func checkSourceExists(v *restore.View) *decision.Decision {
 	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataUnknown }) {
 		next = "first make the unknown data readable, because that data may be intact. If that is not possible, " + next
 	}
-	if archives := loss.MentionArchives(v); archives != "" {
-		next = "However, " + archives + ". Otherwise, " + next
+	if slices.ContainsFunc(v.Archives, func(a v1alpha1.RestoreArchive) bool { return datasource.MayHaveRestorableWrites(&a) }) {
+		next = "A snapshot may be newer than the archives. To compare them, " + next
 	} else {
 		next = "To continue, " + next
 	}
@@ -37,7 +36,7 @@ func checkSourceExists(v *restore.View) *decision.Decision {
 		who = named + " has no data"
 	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource,
-		"%s that can be restored%s%s. %s", who, statement.ListUnusableData(v), statement.MentionBackup(v), next)
+		"%s that can be restored%s%s. %s%s", who, statement.ListUnusableData(v), statement.MentionBackup(v), next, statement.WarnOfUnlistedArchives(v))
 }
 
 // checkSourceOutlivesStop refuses a source whose PVC is being deleted. The PVC would disappear when the task stops the member, and the task
@@ -61,7 +60,7 @@ func checkSameCluster(v *restore.View) *decision.Decision {
 	// v.Archive says why the archived volume is unusable. Another cluster's volume is accepted if this cluster has never had data, as with restore
 	// --into.
 	if v.Archive != "" && !(v.OtherCluster && v.IsFresh()) {
-		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource, "%s. To list the volumes for --from archive=VOLUME, run %s",
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource, "%s. To list the archives, run %s",
 			v.Archive, advice.Plugin("archive list").In(v.Cluster.Namespace).Quoted())
 	}
 	if identity, why := datasource.Identify(v); identity == v1alpha1.IdentityOther {

@@ -218,6 +218,7 @@ func (r *objects) member(name string) restore.Member {
 		claim := restore.Claim{Name: model.ClaimName(template.Name, r.podName(name))}
 		if now := r.claim(claim.Name); now != nil {
 			claim.UID, claim.Volume, claim.Terminating = string(now.UID), now.Spec.VolumeName, now.DeletionTimestamp != nil
+			claim.Created = now.CreationTimestamp.Time
 		}
 		claim.NewVolume = r.newVolume(name, claim.Name)
 		m.Claims = append(m.Claims, claim)

@@ -4,9 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
@@ -35,30 +36,57 @@ func Notes(v *restore.View) []string {
 	return append([]string{next}, slices.DeleteFunc(listFacts(v, s), isInFields)...)
 }
 
-// listFacts returns the statement, followed by the omissions, the unusable data and the side effects.
+// listFacts returns the statement, followed by the omissions, the unusable data, the side effects and the other copies.
 func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
+	c := choice.Choose(v)
+	var facts []string
 	if restart.IsSufficient(v) {
-		facts := []string{"the StatefulSet is scaled to zero, and " + restart.DescribeQuorum(v), DescribeSize(v, s), DescribeLoss(s), warnOfScript(v), loss.MentionArchives(v)}
-		return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
+		facts = []string{"the StatefulSet is scaled to zero, and " + restart.DescribeQuorum(v), DescribeSize(v, s), DescribeLoss(s)}
+	} else {
+		_, identity := datasource.Identify(v)
+		facts = append([]string{describeSource(v), identity, DescribeSize(v, s), DescribeLoss(s)}, describeOmissions(c)...)
+		facts = append(facts, advice.Prefixed("some data is missing, damaged or unreadable", ListUnusableData(v)))
 	}
-	_, identity := datasource.Identify(v)
-	facts := []string{describeSource(v), identity, DescribeSize(v, s), DescribeLoss(s)}
-	// Name only the first member with newer data. The table of the survey shows the others, and the message has a limited length.
-	namesNewer := false
-	for _, o := range loss.Find(v) {
-		if !o.IsChoice && (!o.IsNewerMember || !namesNewer) { // MentionArchives names the other histories.
-			facts, namesNewer = append(facts, o.What), namesNewer || o.IsNewerMember
+	facts = append(append(facts, listWarnings(v)...), choice.Mention(c.List()))
+	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
+}
+
+// describeOmissions names only the first member and the first archive with newer data, because a message has a limited length.
+func describeOmissions(c choice.Choice) (facts []string) {
+	namesMember, namesArchive := false, false
+	for _, o := range c.LeftOut {
+		isArchive := o.Archive != 0
+		if isRepeated := (o.IsNewerMember && namesMember) || (isArchive && namesArchive); !isRepeated {
+			facts, namesMember, namesArchive = append(facts, o.What), namesMember || o.IsNewerMember, namesArchive || isArchive
 		}
 	}
-	if unusable := ListUnusableData(v); unusable != "" {
-		facts = append(facts, "some data is missing, damaged or unreadable"+unusable)
+	return facts
+}
+
+// listWarnings returns the side effects and the limits of the task. Some items are empty.
+func listWarnings(v *restore.View) []string {
+	unlisted := advice.Prefixed("an archive with newer data may have been overlooked: ", v.ArchivesUnlisted)
+	if restart.IsSufficient(v) {
+		return []string{warnOfScript(v), unlisted}
 	}
+	warnings := []string{safety.WarnOfOtherFiles(newcluster.OtherFiles(v)), warnOfWaitingScript(v), unlisted, warnOfUnverifiedResult(v), warnOfBlockedOwner(v)}
 	if v.Script.InPods {
-		facts = append(facts, safety.PodsStillErase)
+		return append([]string{safety.PodsStillErase}, warnings...)
 	}
-	facts = append(facts, safety.WarnOfOtherFiles(newcluster.OtherFiles(v)), warnOfWaitingScript(v))
-	facts = append(facts, loss.MentionUnrelatedMembers(v), loss.MentionArchives(v), warnOfUnverifiedResult(v), warnOfBlockedOwner(v))
-	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
+	return warnings
+}
+
+// WarnOfUnlistedArchives returns a sentence for a refusal, if the list of choices may be incomplete.
+func WarnOfUnlistedArchives(v *restore.View) string {
+	return advice.Prefixed(". An archive with newer data may have been overlooked: ", v.ArchivesUnlisted)
+}
+
+// WarnOfOtherData returns the sentences for a refusal that say which data the list of choices cannot show.
+func WarnOfOtherData(v *restore.View) string {
+	if choice.HasMemberData(v) || len(v.Archives) == 0 {
+		return WarnOfUnlistedArchives(v)
+	}
+	return ". No member has data, so a snapshot that is not listed may be newer" + WarnOfUnlistedArchives(v)
 }
 
 // warnOfWaitingScript warns of a script that runs 'etcdctl member update' or a similar command first. All restored members start at once.

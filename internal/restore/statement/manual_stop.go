@@ -38,7 +38,7 @@ func AdviseRetainingVolumes(v *restore.View) string {
 }
 
 func adviseScalingToZero(v *restore.View) string {
-	scale := fmt.Sprintf("scale the StatefulSet to zero (%s)", advice.Kubectl("scale statefulset").For(v.Cluster).With("--replicas 0"))
+	scale := "scale the StatefulSet to zero with " + advice.Kubectl("scale statefulset").For(v.Cluster).With("--replicas 0").Quoted()
 	switch {
 	case v.Druid:
 		return fmt.Sprintf("hibernate the cluster (%s)", advice.Kubectl("patch etcd").For(v.Cluster).

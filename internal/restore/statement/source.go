@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
@@ -29,7 +30,7 @@ func describeSource(v *restore.View) string {
 		return fmt.Sprintf("%s is damaged, and is recovered up to entry %d, which gives revision %d at most%s", text, d.Index, history.MaxRevision(d), MentionBackup(v))
 	case d.Revision == 0:
 		return text + " is used by a running etcd, so the revision is unknown until that etcd is stopped"
-	case v.Request.Member == "" && len(loss.FindInStoredData(v)) == 0:
+	case v.Request.Member == "" && len(loss.FindInStoredData(v)) == 0 && choice.Choose(v).ListIfAnyIsLeftOut() == nil:
 		text += fmt.Sprintf(" is the newest that is left: revision %d", d.Revision)
 	default:
 		text += fmt.Sprintf(" has revision %d", d.Revision)
@@ -47,11 +48,14 @@ func describeSnapshot(v *restore.View) (text string) {
 	} else if a := datasource.RequestedArchive(v); a != nil && a.Data.Revision > 0 {
 		text = fmt.Sprintf(", which has at least revision %d", a.Data.Revision)
 	}
-	text += describeSnapshotWAL(v) + DescribeAlarms(v.ReportedData())
-	if v.Store && v.Announced > 0 {
-		text += fmt.Sprintf(". The restored data supersedes the backup, which has revision %d", v.Announced)
+	return text + describeSnapshotWAL(v) + DescribeAlarms(v.ReportedData()) + describeSupersededBackup(v)
+}
+
+func describeSupersededBackup(v *restore.View) string {
+	if !v.Store || v.Announced == 0 {
+		return ""
 	}
-	return text
+	return fmt.Sprintf(". The restored data supersedes the backup, which has revision %d", v.Announced)
 }
 
 // describeSnapshotWAL says whether the snapshot lacks writes from a WAL, and whether a member's WAL was applied.

@@ -29,7 +29,7 @@ func MarkAlarms(data []v1alpha1.RestoreData, known map[string][]model.Alarm) {
 		case !IsUsable(d) || len(raised) == 0:
 		case slices.Contains(raised, "CORRUPT"):
 			d.State, d.Alarmed = v1alpha1.RestoreDataCorrupt, new(true)
-			d.Message = "alarm CORRUPT is raised, so keys may be wrong or missing. This data is restored only with --from member=" + d.Member
+			d.Message = "alarm CORRUPT is raised, so keys may be wrong or missing. This data is restored only if you name it"
 		// Other alarms, such as NOSPACE, do not put the keys in doubt, and are only reported.
 		case d.Message == "":
 			d.Message = "alarm " + raised[0] + " is raised"

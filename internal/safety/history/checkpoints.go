@@ -44,6 +44,15 @@ func FormatCheckpoints(compacted, last int64, hashAt func(revision int64) uint32
 	return strings.Join(words, " ")
 }
 
+// CountWritesSinceCompaction returns a lower bound for the writes that some data has taken since its last compaction. A restore compacts all
+// revisions, so the result never includes the jump of a restore.
+func CountWritesSinceCompaction(d *v1alpha1.RestoreData) int64 {
+	if all := parseCheckpoints(d.Checkpoints); len(all) > 0 {
+		return d.Revision - all[0].Revision
+	}
+	return 0
+}
+
 // parseCheckpoints is the inverse of FormatCheckpoints. It skips invalid words.
 func parseCheckpoints(text string) (all []v1alpha1.RestoreHash) {
 	for word := range strings.FieldsSeq(text) {

@@ -67,7 +67,9 @@ func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	voters := slices.DeleteFunc(slices.Clone(all), func(o *v1alpha1.RestoreData) bool {
 		// Count only members that may have started again: they serve, or their log still has its beginning while the log of b does not.
 		young := isTrue(o.Served) || (o.Origin != "" && b.Origin == "")
-		return !young || !lacksAppliedEntry(o, b) || AreDifferent(o.ClusterID, b.ClusterID) || !MayBeVoter(o, b.Voters)
+		// A member that starts again gets its first ID, which b no longer lists if the member was replaced.
+		isVoter := isTrue(o.Served) || MayBeVoter(o, b.Voters)
+		return !young || !lacksAppliedEntry(o, b) || AreDifferent(o.ClusterID, b.ClusterID) || !isVoter
 	})
 	return len(b.Voters) > 0 && len(voters) >= model.Quorum(len(b.Voters))
 }

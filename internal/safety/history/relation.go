@@ -8,7 +8,8 @@ import (
 )
 
 // A reinstalled cluster has the names and the IDs of its predecessor, and counts its revisions from 1 again. A restore adds Bump to the
-// revision. A higher revision is therefore newer only within one history, and one history needs evidence (safety rule 21).
+// revision. A higher revision is therefore newer only within one history, and one history needs evidence (safety rule 21). An equal
+// cluster ID is no evidence, because etcdutl derives the ID from the peer URLs and the token.
 
 // Relation says how one copy of data relates to another copy.
 type Relation int
@@ -54,34 +55,23 @@ func Compare(a, b Copy) Relation {
 // IsAhead reports whether a would be newer than b if both copies had one history.
 func IsAhead(a, b Copy) bool { return rank(a, b) == Newer }
 
-// MayContinue reports whether the WAL of a has the last entry of b, as far as terms and indexes show. That does not prove one history. However, it is
-// the only sign that is left if the WALs have lost their beginning, and a has compacted every revision of b.
-func MayContinue(a, b Copy) bool {
-	hasLastEntry := func(t v1alpha1.RestoreTerm) bool {
-		// Failed elections may have raised the term of a running member.
-		return t.First <= b.Index && b.Index <= t.Last && (t.Term == b.Term || IsFromLiveStatus(b.RestoreData))
-	}
-	return Compare(a, b) == Unknown && a.Origin == b.Origin && slices.ContainsFunc(a.Terms, hasLastEntry)
+// Contains reports whether a is proven to have every write of b. Changes of users and leases make no revision, so among copies with equal
+// revisions, the log decides.
+func Contains(a, b Copy) bool {
+	relation := Compare(a, b)
+	order, _ := orderLogs(a, b)
+	return relation == Newer || (relation == Equal && order >= 0)
 }
 
-// Partition sorts copies into the groups that are known to have one history. The newest copy of each group comes first. The groups keep the
-// order of the copies, because nothing ranks histories.
-func Partition(all []Copy) (groups [][]Copy) {
-	for _, c := range all {
-		i := slices.IndexFunc(groups, func(group []Copy) bool {
-			return slices.ContainsFunc(group, func(o Copy) bool { return findKinship(c, o) == Equal }) &&
-				!slices.ContainsFunc(group, func(o Copy) bool { return findKinship(c, o) == Other })
-		})
-		switch {
-		case i < 0:
-			groups = append(groups, []Copy{c})
-		case IsAhead(c, groups[i][0]):
-			groups[i] = slices.Insert(groups[i], 0, c)
-		default:
-			groups[i] = append(groups[i], c)
-		}
+// Descends reports whether intact data is known to continue an archive. The member of the archive has rejoined that cluster, or a restore has
+// made that cluster from the archive. The IDs come from the archive's record, and may be empty.
+func Descends(d *v1alpha1.RestoreData, newMemberID, restoredClusterID v1alpha1.EtcdID) bool {
+	if d.State == v1alpha1.RestoreDataCorrupt || d.State == v1alpha1.RestoreDataUnknown {
+		return false
 	}
-	return groups
+	isVoter := slices.ContainsFunc(d.Voters, func(v v1alpha1.RestoreVoter) bool { return v.ID == newMemberID })
+	hasRejoined := newMemberID != "" && (isVoter || slices.Contains(d.KnownIDs, newMemberID))
+	return hasRejoined || (restoredClusterID != "" && d.ClusterID == restoredClusterID)
 }
 
 func isBlank(c Copy) bool { return MaxRevision(c.RestoreData) == 1 && !isUnread(c) }
@@ -91,12 +81,10 @@ func isUnread(c Copy) bool { return c.State == v1alpha1.RestoreDataUnknown }
 // findKinship returns Equal for one history, and otherwise Other or Unknown.
 func findKinship(a, b Copy) Relation {
 	both := History{a.RestoreData, b.RestoreData}
-	// Only a restore raises a revision this far, and each restore task chooses a new cluster ID.
-	haveOneRestore := a.ClusterID != "" && a.ClusterID == b.ClusterID && MayHaveRestoreBetween(1, min(a.Revision, b.Revision))
 	switch {
 	case Contradicts(both, both[0], both[1]), Contradicts(both, both[1], both[0]):
 		return Other
-	case a.Line != "" && a.Line == b.Line, a.Origin != "" && a.Origin == b.Origin, haveOneRestore:
+	case a.Line != "" && a.Line == b.Line, a.Origin != "" && a.Origin == b.Origin:
 		return Equal
 	// A database lists every member that its cluster has had. Equal hashes would only show that both clusters were restored from one source.
 	case haveNoCommonMember(a, b):
@@ -105,8 +93,10 @@ func findKinship(a, b Copy) Relation {
 	switch revision, isEqual := compareChecksums(a, b); {
 	case revision <= 1:
 		return Unknown
-	case isEqual:
+	case isEqual && revision >= min(a.Revision, b.Revision):
 		return Equal
+	case isEqual:
+		return Unknown // The copies have a common ancestor. A rollback may have forked the history afterwards.
 	case a.Index > 0 && b.Index > 0:
 		return Unknown // The logs do not contradict each other, so a value may only have changed on a disk.
 	}

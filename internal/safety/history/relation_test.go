@@ -1,7 +1,6 @@
 package history
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -24,15 +23,18 @@ func TestCompare(t *testing.T) {
 		a, b Copy
 		want Relation
 	}{
-		"an earlier snapshot":               {snapshot(1, 0, 22), snapshot(1, 0, 237), Older},
-		"the same snapshot":                 {snapshot(1, 0, 22), snapshot(1, 0, 22), Equal},
-		"an earlier installation":           {snapshot(1, 0, 22), snapshot(2, 0, 237), Other},
-		"no common revision":                {snapshot(1, 0, 22), snapshot(1, 100, 237), Unknown},
-		"no common revision, but a record":  {linked(snapshot(1, 0, 22)), linked(snapshot(1, 100, 237)), Older},
-		"no writes":                         {snapshot(1, 0, 1), snapshot(2, 0, 237), Older},
-		"the jump of a restore":             {snapshot(1, 0, 30), snapshot(1, restored+2, restored+2), Unknown},
-		"after one restore":                 {snapshot(1, restored, restored+5), snapshot(1, restored+50, restored+90), Older},
-		"two restores from the same source": {with(snapshot(1, 0, 22), "a"), with(snapshot(1, 0, 237), "b"), Other},
+		"an earlier snapshot":                 {snapshot(1, 0, 32), snapshot(1, 0, 237), Older},
+		"only a common ancestor":              {snapshot(1, 0, 22), snapshot(1, 0, 237), Unknown},
+		"the same snapshot":                   {snapshot(1, 0, 22), snapshot(1, 0, 22), Equal},
+		"an earlier installation":             {snapshot(1, 0, 22), snapshot(2, 0, 237), Other},
+		"other keys at the last revision":     {snapshot(1, 0, 32), snapshot(2, 0, 237), Other},
+		"no common revision":                  {snapshot(1, 0, 22), snapshot(1, 100, 237), Unknown},
+		"no common revision, but a record":    {linked(snapshot(1, 0, 22)), linked(snapshot(1, 100, 237)), Older},
+		"no writes":                           {snapshot(1, 0, 1), snapshot(2, 0, 237), Older},
+		"the jump of a restore":               {snapshot(1, 0, 30), snapshot(1, restored+2, restored+2), Unknown},
+		"two raised revisions with one ID":    {snapshot(1, restored, restored+20), snapshot(2, restored, restored+40), Other},
+		"the same, without a common revision": {snapshot(1, restored, restored+5), snapshot(2, restored+50, restored+90), Unknown},
+		"two restores from the same source":   {with(snapshot(1, 0, 22), "a"), with(snapshot(1, 0, 237), "b"), Other},
 	} {
 		if got, back := Compare(c.a, c.b), Compare(c.b, c.a); got != c.want || back != opposite[c.want] {
 			t.Errorf("%s: got relations %d and %d, want %d and %d", name, got, back, c.want, opposite[c.want])
@@ -40,14 +42,14 @@ func TestCompare(t *testing.T) {
 	}
 }
 
-// Copies whose revisions overlap are never ranked across histories, and are always ranked within one history.
+// Copies whose revisions overlap are never ranked across histories, and are never taken for two histories within one history.
 func TestCheckpointsMeet(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 5000 {
 		bounds := []int64{2 + random.Int64N(200), 2 + random.Int64N(200), 2 + random.Int64N(200), 2 + random.Int64N(200)}
 		slices.Sort(bounds)
 		earlier := snapshot(1, bounds[0], bounds[2])
-		if got := Compare(earlier, snapshot(1, bounds[1], bounds[3])); got != Older && got != Equal {
+		if got := Compare(earlier, snapshot(1, bounds[1], bounds[3])); got == Other || got == Newer {
 			t.Fatalf("one history with the revisions %v has relation %d", bounds, got)
 		}
 		if got := Compare(earlier, snapshot(2, bounds[1], bounds[3])); got != Other {
@@ -67,16 +69,16 @@ func TestCheckpointsFitTheStatus(t *testing.T) {
 	}
 }
 
-func TestPartition(t *testing.T) {
-	var got [][]int64
-	for _, group := range Partition([]Copy{snapshot(1, 0, 20), snapshot(2, 0, 237), snapshot(1, 0, 22)}) {
-		var revisions []int64
-		for _, c := range group {
-			revisions = append(revisions, c.Revision)
-		}
-		got = append(got, revisions)
+func TestContains(t *testing.T) {
+	withLog := func(index int64) Copy {
+		c := snapshot(1, 0, 22)
+		c.Term, c.Index, c.Origin = 2, index, "first"
+		return c
 	}
-	if fmt.Sprint(got) != "[[22 20] [237]]" {
-		t.Errorf("got the groups %v", got)
+	if !Contains(withLog(30), withLog(30)) || !Contains(withLog(34), withLog(30)) {
+		t.Error("a copy with the same revision and at least the same log does not contain the other copy")
+	}
+	if Contains(withLog(30), withLog(34)) {
+		t.Error("a copy contains a longer log, which may have changed the users")
 	}
 }

@@ -1,6 +1,8 @@
 package executor
 
 import (
+	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -36,24 +38,28 @@ func (u *adviceFollower) run(command restoreCommand) outcome {
 }
 
 var (
-	advisesMember   = regexp.MustCompile(`--from member=(main-\d)`)
+	offersRestore   = regexp.MustCompile(`'kubectl etcdmember restore main -n ns(?: --from (?:member=)?([^ ']+))?( --allow-data-loss)?'`)
 	advisesSnapshot = regexp.MustCompile(`(restore a (later )?snapshot|own data) with --from`)
 	advisesScaling  = regexp.MustCompile(`Scale the cluster back to (\d)`)
 )
 
+// listOffers returns the restores that a message prints, in their order.
+func listOffers(refused restoreCommand, message string) (offers []restoreCommand) {
+	for _, match := range offersRestore.FindAllStringSubmatch(message, -1) {
+		offer := restoreCommand{cmp.Or(match[1], fromAuto), match[2] != ""}
+		if slices.Contains([]string{"SNAPSHOT", "pvc", "archive="}, offer.from) { // The model's requests have no location.
+			offer.from = refused.from
+		}
+		offers = append(offers, offer)
+	}
+	return offers
+}
+
 // advisedCommands returns the commands that a refusal offers.
-func advisedCommands(refused restoreCommand, message string) (commands []restoreCommand) {
-	if member := advisesMember.FindStringSubmatch(message); member != nil {
-		commands = append(commands, restoreCommand{member[1], refused.allowLoss})
-	}
+func advisedCommands(refused restoreCommand, message string) []restoreCommand {
+	commands := listOffers(refused, message)
 	if advisesSnapshot.MatchString(message) {
-		commands = append(commands, restoreCommand{fromFile, refused.allowLoss})
-	}
-	if strings.Contains(message, "--from backup") {
-		commands = append(commands, restoreCommand{fromBackup, refused.allowLoss})
-	}
-	if strings.Contains(message, "--allow-data-loss") {
-		commands = append(commands, restoreCommand{refused.from, true})
+		commands = append(commands, restoreCommand{from: fromFile})
 	}
 	return commands
 }
@@ -75,6 +81,14 @@ func (u *adviceFollower) judgeAdvice(first restoreCommand) (faults []string) {
 	for _, command := range u.reachableFrom(first) {
 		if out := u.run(command); !slices.ContainsFunc(u.reachableFrom(command), u.endsOutage) {
 			faults = append(faults, "no advice ends the outage after a refusal with "+out.refused)
+		}
+	}
+	out := u.run(first)
+	for _, offer := range listOffers(first, out.message+out.asked) {
+		// A running member's WAL is read only after the confirmation, so no list can foresee a later refusal.
+		without := u.run(restoreCommand{from: offer.from})
+		if needsFlag := without.refused == v1alpha1.TaskReasonNewerData && without.asked == ""; needsFlag != offer.allowLoss && out.isBeforeStop() {
+			faults = append(faults, fmt.Sprintf("a printed command has --allow-data-loss: %t, and needs that flag: %t", offer.allowLoss, needsFlag))
 		}
 	}
 	return faults

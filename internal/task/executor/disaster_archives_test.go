@@ -3,8 +3,8 @@ package executor
 import (
 	"fmt"
 	"iter"
-	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -75,7 +75,13 @@ func archiveDisasters() iter.Seq[disaster] {
 	}
 }
 
-var advisesArchive = regexp.MustCompile(`--from (archive=\w+-\d)'`)
+// firstArchive returns the first printed command if that command restores an archive, and otherwise the zero value.
+func firstArchive(message string) restoreCommand {
+	if offers := listOffers(restoreCommand{}, message); len(offers) > 0 && strings.HasPrefix(offers[0].from, "archive=") {
+		return offers[0]
+	}
+	return restoreCommand{}
+}
 
 func TestRestoreModelWithArchives(t *testing.T) {
 	t.Parallel()
@@ -107,11 +113,12 @@ func TestRestoreModelWithArchives(t *testing.T) {
 			fault(out.end() == "loss None" && out.revision < acknowledged, "it says that nothing is lost")
 			continue
 		}
-		advised := advisesArchive.FindStringSubmatch(out.message)
-		if fault(out.refused == "" || advised == nil, "it does not name a newer archive"); advised == nil {
+		advised := firstArchive(out.message)
+		if fault(out.refused == "" || advised.from == "", "it does not name a newer archive"); advised.from == "" {
 			continue
 		}
-		out = api.restore(&d, c, advised[1], best < e.published)
+		fault(advised.allowLoss != (best < e.published), "the command does not have --allow-data-loss exactly for a known loss")
+		out = api.restore(&d, c, advised.from, advised.allowLoss)
 		fault(out.refused != "" || out.revision != best, "the advised command does not restore the newest data")
 		fault(out.end() == "loss None" && best < acknowledged, "it says that the archive has every write")
 		fault(out.end() != "loss None" && completeWALs >= 2, "it does not say that nothing is lost")

@@ -67,6 +67,9 @@ func TestRestoreModel(t *testing.T) {
 	}
 }
 
+// isBeforeStop reports whether the message is from before the members were stopped.
+func (o outcome) isBeforeStop() bool { return o.refused == "" || o.asked == "" }
+
 func (o outcome) end() string {
 	switch {
 	case o.refused != "":

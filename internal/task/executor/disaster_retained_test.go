@@ -113,13 +113,15 @@ func TestRestoreModelAfterReinstallation(t *testing.T) {
 				}
 				continue
 			}
-			fault(strings.Contains(out.message, "--from member="), "it advises a member that has no write")
 			if out.refused != "" {
-				advised := advisesArchive.FindStringSubmatch(out.message)
-				if fault(advised == nil, "it refuses without naming an archive"); advised == nil {
+				advised := firstArchive(out.message)
+				if best == 0 && from != fromAuto && from != memberNamed(1) { // Only consent is left if no archive can be read.
+					advised = restoreCommand{from, true}
+				}
+				if fault(advised.from == "", "the first command restores no archive"); advised.from == "" {
 					continue
 				}
-				out = api.restore(&d, c, advised[1], false)
+				out = api.restore(&d, c, advised.from, advised.allowLoss)
 				if fault(out.refused != "", "the advised command is refused"); out.refused != "" {
 					continue
 				}
@@ -127,27 +129,24 @@ func TestRestoreModelAfterReinstallation(t *testing.T) {
 			fault(out.revision < best, "newer data is left out unasked")
 			fault(out.statements[0].Loss == v1alpha1.LossNone && out.revision < acknowledged, "it says that nothing is lost")
 			for ordinal, a := range d.archives {
-				fault(!a.sound() && !strings.Contains(out.asked, fmt.Sprintf("archive data-%d of main-%[1]d (not read)", ordinal)), "it does not name an unread archive")
+				fault(!a.sound() && !strings.Contains(out.asked, fmt.Sprintf("archive data-%d of main-%[1]d (not read", ordinal)), "it does not name an unread archive")
 			}
 		}
 	}
 }
 
-// TestRetainedVolumesFromBeforeRestore checks that a return to earlier data reads the retained volumes of that time, or names those that it cannot read.
-func TestRetainedVolumesFromBeforeRestore(t *testing.T) {
-	all := []model.Archive{{Name: "left-out", Cluster: disasterKey, Recorded: true, NoSuccessor: v1alpha1.ArchiveLeftOut, Time: time.Unix(1e6, 0)}}
+// TestTooManyArchives checks that a restore reads the latest volumes, even from before another restore, and names those that it cannot read.
+func TestTooManyArchives(t *testing.T) {
+	var all []model.Archive
 	for i := range maxSurveyedArchives + 2 {
 		all = append(all, model.Archive{Name: fmt.Sprint("retained-", i), State: model.ArchiveKept, Cluster: disasterKey, Time: time.Unix(int64(100*i), 0)})
 	}
-	for from, want := range map[string][2]int{fromAuto: {0, 0}, fromFile: {maxSurveyedArchives, 2}, "archive=retained-0": {maxSurveyedArchives, 2}} {
+	all[len(all)-1].NoSuccessor = v1alpha1.ArchiveLeftOut
+	for from, want := range map[string]string{fromAuto: "[retained-1 retained-0]", fromFile: "[retained-1 retained-0]", "archive=retained-0": "[retained-2 retained-1]"} {
 		e := &restoreEngine{pass: &pass{t: &v1alpha1.EtcdMemberTask{}, c: &model.Cluster{Key: disasterKey}}}
 		e.view.Request, e.view.Members = *requestOf(from, false), []restore.Member{{Name: "main-0"}}
-		skipped := e.selectArchives(all)
-		if got := [2]int{len(e.restoreStatus().Archives), len(skipped)}; got != want {
-			t.Errorf("from %s: got %v archives that are read and skipped, want %v", from, got, want)
-		}
-		if latest := all[len(all)-1].Name; slices.Contains(skipped, latest) {
-			t.Errorf("from %s: the latest volume %s is not read", from, latest)
+		if skipped := e.selectArchives(all); fmt.Sprint(skipped) != want || len(e.restoreStatus().Archives) != maxSurveyedArchives {
+			t.Errorf("from %s: %d archives are read, and %v are skipped, want %s", from, len(e.restoreStatus().Archives), skipped, want)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -102,6 +103,12 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 		}
 	}
 	status := e.restoreStatus()
+	readArchives := func() {
+		o.ArchiveReaders = map[string]restore.Worker{}
+		for _, archive := range status.Archives {
+			o.ArchiveReaders[archive.Name] = finishedReader(d.reportArchive(archive.Name))
+		}
+	}
 	out.engine = e
 	for range 30 {
 		o.Store, o.Archive = from == fromBackup, ""
@@ -118,26 +125,27 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 				a.t.Fatalf("%+v from %s: the task waits for a confirmation, and does not print the command: %s", d, from, next.Message)
 			}
 			out.asked = next.Message
+			status.AskedAt = &metav1.Time{}
 			t.Spec.Finish, out.statements = new(true), append(out.statements, *statement.Build(&e.view))
 		case step.Name == restore.SurveyData:
 			each(step.Argument, func(m *restore.Member) { m.Reader = finishedReader(d.report(ordinalOf(m.Name))) })
 			if len(status.Data)+len(status.Archives) == 0 {
 				e.selectArchives(d.findArchives(a))
+				readArchives()
 			}
 		case step.Name == restore.RecordSurvey:
 			e.recordSurvey(step.Argument == restore.WhileStopped)
 			each("", func(m *restore.Member) { m.Reader = restore.Worker{} })
-			if isFirst := len(e.view.Data) == 0; step.Argument != restore.WhileStopped && (isFirst || len(status.Archives) == 0) {
-				status.Archives = nil
+			if step.Argument != restore.WhileStopped {
+				e.forgetPendingArchives()
 				e.selectArchives(d.findArchives(a))
 			}
 		case step.Name == restore.SurveyArchives:
-			o.ArchiveReaders = map[string]restore.Worker{}
-			for _, archive := range status.Archives {
-				o.ArchiveReaders[archive.Name] = finishedReader(d.reportArchive(archive.Name))
-			}
+			readArchives()
 		case step.Name == restore.RecordArchives:
 			e.recordArchiveReports()
+			e.selectArchives(d.findArchives(a))
+			o.ArchiveReaders = nil
 		case step.Name == restore.RecordMembers:
 			t.Status.Members = pendingMembers(strings.Split(step.Argument, ","))
 			o = a.read(c, t)

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -50,7 +51,10 @@ var (
 				t.restore(restoreCommand{fromFile, true}, false)
 			}
 		},
-		"restore": func(t *teller) { t.write(2, 0, 1, 2); t.repair("a stopped survivor", wayGuide) },
+		"restore":    func(t *teller) { t.write(2, 0, 1, 2); t.repair("a stopped survivor", wayGuide) },
+		"compaction": func(t *teller) { t.compact(0, 1, 2) },
+		"short WALs": func(t *teller) { t.shortenWALs(0, 1, 2) },
+		"rollback":   func(t *teller) { t.snapshot = t.current; t.write(20, 0, 1, 2); t.rollBack() },
 	}
 
 	pastOutages = map[string]func(*teller){
@@ -58,7 +62,29 @@ var (
 		"a running survivor": func(t *teller) { t.loseClaims(1, 2); t.keepRunning() },
 		"a lagging survivor": func(t *teller) { t.write(3, 1, 2); t.loseClaims(1, 2); t.keepRunning() },
 		"all PVCs lost":      func(t *teller) { t.write(3, 0, 1); t.loseClaims(0, 1, 2); t.scale(0) },
-		"an empty restart":   func(t *teller) { t.loseClaims(0, 1, 2); t.startEmpty(); t.scale(0) },
+		"an empty restart":   func(t *teller) { t.loseClaims(0, 1, 2); t.bootstrap(stored{}, 0, 1, 2); t.scale(0) },
+		"a survivor far behind": func(t *teller) {
+			t.write(40, 1, 2)
+			t.compact(1, 2)
+			t.shortenWALs(1, 2)
+			t.loseClaims(1, 2)
+			t.keepRunning()
+		},
+		"a split that serves": func(t *teller) {
+			t.write(3, 1, 2)
+			t.split(1)
+			t.scale(3)
+			t.running, t.serving = []int{0, 1, 2}, []int{1, 2}
+		},
+		"a stopped split": func(t *teller) {
+			// Only the beginning of the WALs shows a split whose new side has overtaken the old side.
+			writes := 1
+			if !t.isAged && !t.current.hasShortWAL {
+				writes = len(t.current.writes) + 30
+			}
+			t.split(writes)
+			t.scale(0)
+		},
 	}
 )
 
@@ -104,11 +130,11 @@ func (t *teller) tell(s story) {
 	}
 }
 
-// countSurviving returns the most writes of the current cluster that a volume has.
+// countSurviving returns the most acknowledged writes that any volume has. A work volume is no copy, because its data may be incomplete.
 func (t *teller) countSurviving() (best int) {
 	for _, pv := range t.api.volumes {
-		if s := t.volumes[pv.Name]; s.lineage == t.current.lineage && !s.isReplaced {
-			best = max(best, len(s.writes))
+		if s := t.volumes[pv.Name]; !s.isWork {
+			best = max(best, countKept(t.current, s))
 		}
 	}
 	return best
@@ -126,33 +152,54 @@ func countKept(acknowledged, s stored) (n int) {
 func (t *teller) repair(outage, way string) {
 	pastOutages[outage](t)
 	acknowledged, best := t.current, t.countSurviving()
-	command, tried := restoreCommand{from: fromAuto}, map[restoreCommand]bool{}
-	if way != wayGuide && t.snapshot.lineage == t.current.lineage {
+	command, refusals := restoreCommand{from: fromAuto}, map[restoreCommand]string{}
+	if way != wayGuide && t.hasOwnSnapshot() {
 		command.from, best = fromFile, max(best, len(t.snapshot.writes))
 	}
-	for !tried[command] {
-		tried[command] = true
+	// shown is the most that a copy has whose command the user has seen. isOffered is true if the command comes from a list.
+	shown, isOffered := 0, false
+	for refusals[command] == "" {
+		if command.allowLoss {
+			without, _ := t.restore(restoreCommand{from: command.from}, false)
+			t.fault(without.refused == "", "it prints --allow-data-loss for a source that needs no consent")
+		}
 		out, result := t.restore(command, true)
+		refusals[command] = out.refused
 		t.log = append(t.log, fmt.Sprintf("%+v: %s %s", command, out.refused, out.message))
 		t.ends[out.end()]++
-		t.judgeMessage(out, acknowledged, t.dataOf(command.from))
+		t.judgeMessage(out, acknowledged, command)
 		if out.refused == "" {
 			kept := countKept(acknowledged, result)
-			t.fault(kept < best, "the user ends without writes that a volume or the snapshot still has")
-			for _, s := range out.statements {
-				t.fault(s.Loss == v1alpha1.LossNone && kept < best, "it says that nothing is lost")
-				t.fault(s.LostWrites > int64(len(acknowledged.writes)-kept) && best > 0, "it states more than is lost")
-			}
+			t.fault(kept < best && !(command.allowLoss && shown >= best), "the loss was avoidable")
+			t.fault(kept < best && command.allowLoss && shown >= best, "the first command is not the best one")
+			t.judgeStatements(out, acknowledged, result, best)
 			return
 		}
-		next := t.choose(command, out.message)
-		if youngest := t.findYoungestArchive(); way == wayYoungest && youngest != "" {
-			next, way = restoreCommand{from: "archive=" + youngest}, wayGuide
+		t.fault(isOffered, "a printed command is refused")
+		for _, offer := range listOffers(command, out.message) {
+			shown = max(shown, countKept(acknowledged, t.dataOf(offer.from)))
 		}
-		command = next
+		if command, isOffered = t.choose(command, out.message); way == wayYoungest && t.findYoungestArchive() != "" {
+			command, isOffered, way = restoreCommand{from: "archive=" + t.findYoungestArchive()}, false, wayGuide
+		}
 	}
 	t.fault(best > 0, "no advice ends the outage")
 	t.isOver = true
+}
+
+// hasOwnSnapshot reports whether the user's snapshot has only writes of the present history.
+func (t *teller) hasOwnSnapshot() bool {
+	return len(t.snapshot.writes) > 0 && countKept(t.current, t.snapshot) == len(t.snapshot.writes)
+}
+
+// judgeStatements compares the stated loss with the writes that the result lacks, on either side of a split.
+func (t *teller) judgeStatements(out outcome, acknowledged, result stored, best int) {
+	kept := countKept(acknowledged, result)
+	lost := max(len(acknowledged.writes)-kept, len(t.stray.writes)-countKept(t.stray, result))
+	for _, s := range out.statements {
+		t.fault(s.Loss == v1alpha1.LossNone && kept < best, "it says that nothing is lost")
+		t.fault(s.LostWrites > int64(lost) && best > 0, "it states more than is lost")
+	}
 }
 
 // dataOf returns the data that a value of --from names. For the automatic choice, that is the data of the survivor.
@@ -160,52 +207,45 @@ func (t *teller) dataOf(from string) stored {
 	if name, ok := strings.CutPrefix(from, "archive="); ok {
 		return t.volumes[name]
 	}
-	if from == fromFile {
+	switch from {
+	case fromFile:
 		return t.snapshot
+	case fromAuto:
+		return t.volumes[t.volumeOf(0)]
 	}
-	return t.volumes[t.volumeOf(0)]
+	return t.volumes[t.volumeOf(ordinalOf(from))]
 }
 
-var (
-	offersSource = regexp.MustCompile(`--from (?:member=(main-\d)|(archive=pv\d+))( --allow-data-loss)?`)
-	countsWrites = regexp.MustCompile(`loses at least (\d+) write`)
-)
-
-func listOffers(message string) (offers []restoreCommand) {
-	for _, match := range offersSource.FindAllStringSubmatch(message, -1) {
-		if offer := (restoreCommand{match[1] + match[2], match[3] != ""}); !slices.Contains(offers, offer) {
-			offers = append(offers, offer)
-		}
-	}
-	return offers
-}
+var countsWrites = regexp.MustCompile(`loses at least (\d+) write`)
 
 // judgeMessage checks what a refusal or a confirmation advises and counts.
-func (t *teller) judgeMessage(out outcome, acknowledged, source stored) {
-	for _, offer := range listOffers(out.message + out.asked) {
+func (t *teller) judgeMessage(out outcome, acknowledged stored, command restoreCommand) {
+	for _, offer := range listOffers(command, out.message+out.asked) {
 		t.fault(t.dataOf(offer.from).isWork, "it advises a work volume")
 	}
+	source := t.dataOf(command.from)
 	if count := countsWrites.FindStringSubmatch(out.message); count != nil && source.lineage == acknowledged.lineage {
-		var writes int
-		_, _ = fmt.Sscan(count[1], &writes)
-		t.fault(writes > len(acknowledged.writes)-len(source.writes), "it counts the writes of another history as lost")
+		writes, _ := strconv.Atoi(count[1])
+		t.fault(writes > max(len(acknowledged.writes)-len(source.writes), len(t.stray.writes)), "it counts the writes of another history as lost")
 	}
 }
 
-// choose returns the user's next command. The user trusts a refusal that offers one source. Among several sources, the user recognizes the own
-// cluster by the facts. Only a user who has nothing else adds --allow-data-loss.
-func (t *teller) choose(refused restoreCommand, message string) restoreCommand {
-	offers := listOffers(message)
-	if isChoice := len(offers) > 1 || strings.Contains(message, "Choose"); isChoice {
-		offers = slices.DeleteFunc(offers, func(o restoreCommand) bool { return t.dataOf(o.from).lineage != t.current.lineage })
-		if t.dataOf(refused.from).lineage == t.current.lineage && refused.from != fromAuto {
-			offers = append(offers, restoreCommand{refused.from, true})
-		}
-	}
+// choose returns the next command of a tired user, who runs the first printed command. Only if the message leaves the choice to the user does
+// the user recognize the right data. The second result is false if the message prints no command.
+func (t *teller) choose(refused restoreCommand, message string) (_ restoreCommand, isOffered bool) {
+	offers := listOffers(refused, message)
 	if len(offers) == 0 {
-		return refused
+		return refused, false
 	}
-	return slices.MaxFunc(offers, func(a, b restoreCommand) int { return len(t.dataOf(a.from).writes) - len(t.dataOf(b.from).writes) })
+	if !strings.Contains(message, "Choose") {
+		return offers[0], true
+	}
+	rate := func(c restoreCommand) []int {
+		data := t.dataOf(c.from)
+		kept := countKept(t.current, data)
+		return []int{kept, kept - len(data.writes)}
+	}
+	return slices.MaxFunc(offers, func(a, b restoreCommand) int { return slices.Compare(rate(a), rate(b)) }), true
 }
 
 // findYoungestArchive returns the last archive of the list that is intact and has no warning. It returns an empty string if the user can tell
@@ -215,7 +255,7 @@ func (t *teller) findYoungestArchive() string {
 		s := t.volumes[a.Name]
 		switch {
 		case s.lineage == nil || a.Message != "":
-		case s.isWork || (s.lineage == t.current.lineage && !s.isReplaced):
+		case s.isWork || s.lineage == t.current.lineage:
 			return a.Name
 		default:
 			return ""
@@ -226,7 +266,8 @@ func (t *teller) findYoungestArchive() string {
 
 // knownStories have lost writes in trials. They are always told.
 func knownStories() []story {
-	const retain = corev1.PersistentVolumeReclaimRetain
+	const retain, discard = corev1.PersistentVolumeReclaimRetain, corev1.PersistentVolumeReclaimDelete
+	rolledBack := []string{"many writes", "few writes", "few writes", "rollback", "few writes", "snapshot"}
 	reinstalled := []string{"many writes", "reinstall", "few writes", "snapshot"}
 	return []story{
 		{events: []string{"snapshot", "many writes"}, outage: "all PVCs lost", way: wayYoungest, policy: retain},
@@ -238,9 +279,16 @@ func knownStories() []story {
 		{events: []string{"archive", "many writes", "reinstall", "snapshot"}, outage: "an empty restart", way: waySnapshot, policy: retain},
 		{
 			events: []string{"reinstall", "archive", "few writes", "replace", "reinstall", "reinstall", "roll"},
-			outage: "a stopped survivor", way: wayYoungest, policy: corev1.PersistentVolumeReclaimDelete, isAged: true,
+			outage: "a stopped survivor", way: wayYoungest, policy: discard, isAged: true,
 		},
 		{events: reinstalled, outage: "an empty restart", way: wayGuide, policy: retain},
+		{events: []string{"snapshot"}, outage: "a survivor far behind", way: waySnapshot, policy: retain},
+		{events: []string{"snapshot", "many writes", "replace"}, outage: "an empty restart", way: waySnapshot, policy: discard},
+		{events: []string{"snapshot", "many writes", "restore"}, outage: "all PVCs lost", way: wayGuide, policy: discard},
+		{events: []string{"restore"}, outage: "a split that serves", way: wayGuide, policy: retain},
+		{events: []string{"few writes"}, outage: "a stopped split", way: wayGuide, policy: discard},
+		{events: rolledBack, outage: "all PVCs lost", way: waySnapshot, policy: discard},
+		{events: rolledBack, outage: "a stopped survivor", way: wayGuide, policy: discard, isAged: true},
 	}
 }
 

@@ -36,8 +36,22 @@ type stored struct {
 	writes  []int
 	ordinal int
 	at      time.Time
-	// isWork is true if no member has used the data. isReplaced is true if the member has rejoined with another ID.
-	isWork, isReplaced bool
+	// newIDs lists the IDs with which the second member has rejoined.
+	newIDs []string
+	// compacted is the compact revision.
+	compacted int64
+	// hasShortWAL is true if the WAL has lost its beginning. isWork is true if no member has used the data.
+	hasShortWAL, isWork bool
+}
+
+// replacedOrdinal is the member that a past replaces.
+const replacedOrdinal = 1
+
+func (s stored) memberID(ordinal int) string {
+	if ordinal == replacedOrdinal && len(s.newIDs) > 0 {
+		return s.newIDs[len(s.newIDs)-1]
+	}
+	return fmt.Sprint(s.clusterID, ordinal)
 }
 
 func (s stored) revision() int64 { return s.jump + int64(len(s.writes)) + 1 }
@@ -51,12 +65,14 @@ type past struct {
 	isAged bool
 	// current is what the clients of today's cluster know to be written.
 	current stored
+	// stray is the data of the other side of a split.
+	stray   stored
 	volumes map[string]stored
 	// snapshot is the last one that the user has saved.
 	snapshot  stored
 	lastWrite int
-	// running lists the members that answer without a quorum.
-	running []int
+	// running lists the members that answer. serving lists those of them that have a quorum.
+	running, serving []int
 }
 
 func newPast(a *disasterAPI, policy corev1.PersistentVolumeReclaimPolicy, isAged bool) *past {
@@ -81,16 +97,52 @@ func (p *past) provisionFor(ordinal int, annotations map[string]string) string {
 	return p.api.provision(meta, p.policy)
 }
 
-// startEmpty lets members without PVCs bootstrap a cluster, and returns its data.
-func (p *past) startEmpty() stored {
-	empty := stored{lineage: &lineage{clusterID: "a", origin: p.api.newName("origin")}, at: p.api.tick(time.Hour)}
-	for empty.ordinal = range 3 {
-		p.volumes[p.provisionFor(empty.ordinal, nil)] = empty
+// bootstrap gives members without PVCs new volumes, and returns the data of their cluster. The cluster has the keys of from, and the IDs that
+// the manifest determines.
+func (p *past) bootstrap(from stored, ordinals ...int) stored {
+	data := stored{writes: from.writes, compacted: from.compacted, at: p.api.tick(time.Hour), lineage: &lineage{
+		clusterID: "a", origin: p.api.newName("origin"), inherited: len(from.writes),
+	}}
+	if from.lineage != nil {
+		data.jump = from.jump
 	}
-	return empty
+	for _, data.ordinal = range ordinals {
+		p.volumes[p.provisionFor(data.ordinal, nil)] = data
+	}
+	return data
 }
 
-func (p *past) install() { p.current = p.startEmpty() }
+func (p *past) install() { p.current = p.bootstrap(stored{}, 0, 1, 2) }
+
+// rollBack restores the snapshot with etcdutl, which keeps the revisions. The user retains the abandoned volumes.
+func (p *past) rollBack() {
+	for i := range 3 {
+		p.api.volume(p.volumeOf(i)).Spec.PersistentVolumeReclaimPolicy = corev1.PersistentVolumeReclaimRetain
+	}
+	p.loseClaims(0, 1, 2)
+	p.current = p.bootstrap(p.snapshot, 0, 1, 2)
+}
+
+// split lets the last two members form an empty cluster, which takes writes of its own.
+func (p *past) split(writes int) {
+	original := p.current
+	p.loseClaims(1, 2)
+	p.current = p.bootstrap(stored{}, 1, 2)
+	p.write(writes, 1, 2)
+	p.current, p.stray = original, p.current
+}
+
+// compact compacts the keys of the given members.
+func (p *past) compact(ordinals ...int) {
+	p.current.compacted = p.current.revision()
+	p.write(1, ordinals...)
+}
+
+// shortenWALs lets the given members delete the beginning of their WALs.
+func (p *past) shortenWALs(ordinals ...int) {
+	p.current.hasShortWAL = true
+	p.write(1, ordinals...)
+}
 
 func (p *past) loseClaims(ordinals ...int) {
 	p.api.tick(time.Hour)
@@ -132,7 +184,10 @@ func (p *past) retain(t *v1alpha1.EtcdMemberTask, ordinal int) {
 
 // swap gives a member a new volume with the current data, and retains the old volume.
 func (p *past) swap(t *v1alpha1.EtcdMemberTask, ordinal int, annotations map[string]string) {
-	old := p.volumeOf(ordinal)
+	old, oldID := p.volumeOf(ordinal), ""
+	if data := p.volumes[old]; data.lineage != nil {
+		oldID = data.memberID(ordinal)
+	}
 	if old != "" {
 		p.retain(t, ordinal)
 		p.api.deleteClaim(claimOf(ordinal))
@@ -141,7 +196,7 @@ func (p *past) swap(t *v1alpha1.EtcdMemberTask, ordinal int, annotations map[str
 	fresh := p.provisionFor(ordinal, annotations)
 	p.volumes[fresh] = p.current
 	m := &t.Status.Members[ordinal]
-	m.Phase, m.OldID = v1alpha1.TaskMemberDone, v1alpha1.EtcdID(fmt.Sprint(p.current.clusterID, ordinal))
+	m.Phase, m.OldID = v1alpha1.TaskMemberDone, v1alpha1.EtcdID(oldID)
 	m.Claims = []v1alpha1.TaskClaim{{Name: claimOf(ordinal), OldVolume: old, NewVolume: fresh}}
 }
 
@@ -165,11 +220,11 @@ func (p *past) roll() {
 }
 
 func (p *past) replace() {
-	t, old := p.newTask(v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}), p.volumes[p.volumeOf(1)]
-	old.isReplaced = true
-	p.volumes[p.volumeOf(1)] = old
-	p.swap(t, 1, nil)
-	t.Status.Members[1].NewID = "ff"
+	t, id := p.newTask(v1alpha1.TaskConfig{Replace: &v1alpha1.Replace{}}), p.api.newName("f")
+	p.current.newIDs = append(slices.Clip(p.current.newIDs), id)
+	p.write(0, 0, 2)
+	p.swap(t, replacedOrdinal, nil)
+	t.Status.Members[replacedOrdinal].NewID = v1alpha1.EtcdID(id)
 	p.end(t, v1alpha1.TaskSucceeded)
 }
 
@@ -206,7 +261,9 @@ func (p *past) restore(command restoreCommand, confirms bool) (out outcome, resu
 	clear(a.objects)
 	c := a.readCluster()
 	for _, i := range p.running {
-		runWithoutQuorum(c.Member(memberNamed(i)), p.report(i))
+		m := c.Member(memberNamed(i))
+		runWithoutQuorum(m, p.report(i))
+		m.Live.Value.Serves = slices.Contains(p.serving, i)
 	}
 	if len(a.claims) == 0 { // The plugin prepares such a StatefulSet as a new cluster.
 		for i := range 3 {
@@ -226,7 +283,7 @@ func (p *past) restore(command restoreCommand, confirms bool) (out outcome, resu
 		p.current = result
 		return out, result
 	}
-	p.current, p.running = p.rebuilt(result), nil
+	p.current, p.running, p.serving = p.rebuilt(result), nil, nil
 	t.Status.Members = pendingMembers(out.voters)
 	t.Status.Restore.Made = &v1alpha1.RestoreMade{ClusterID: v1alpha1.EtcdID(p.current.clusterID), Revision: p.current.revision()}
 	for i := range 3 {
@@ -238,7 +295,7 @@ func (p *past) restore(command restoreCommand, confirms bool) (out outcome, resu
 
 // rebuilt returns the data of the cluster that a restore makes from a source.
 func (p *past) rebuilt(source stored) stored {
-	return stored{writes: source.writes, at: p.api.tick(time.Second), lineage: &lineage{
+	return stored{writes: source.writes, compacted: source.revision() + restore.Bump, at: p.api.tick(time.Second), lineage: &lineage{
 		clusterID: p.api.newName("c"), origin: p.api.newName("origin"), inherited: len(source.writes), jump: source.jump + restore.Bump,
 	}}
 }
@@ -285,15 +342,16 @@ func (p *past) describe(s stored) restore.Found {
 		return restore.Found{Empty: true}
 	}
 	f := restore.Found{
-		Sound: true, Layout: restore.Layout{Data: "data/etcd"}, ClusterID: s.clusterID, MemberID: fmt.Sprint(s.clusterID, s.ordinal), Origin: s.origin,
+		Sound: true, Layout: restore.Layout{Data: "data/etcd"}, ClusterID: s.clusterID, MemberID: s.memberID(s.ordinal), Origin: s.origin,
 		Term: 2, Index: uint64(len(s.writes) - s.inherited + notWrites), Revision: s.revision(), Written: s.at,
 	}
 	f.Voters, f.IDs = listed(s.clusterID, 3)
-	var compacted int64
-	if s.jump > 0 {
-		compacted = s.jump + int64(s.inherited) + 1
+	f.Voters[replacedOrdinal].ID, f.IDs = s.memberID(replacedOrdinal), append(f.IDs, s.newIDs...)
+	compacted := s.compacted
+	if s.hasShortWAL {
+		f.Origin = ""
 	}
-	if p.isAged && len(s.writes) > s.inherited {
+	if p.isAged && len(s.writes) > s.inherited && s.lineage != p.stray.lineage {
 		f.Origin, compacted = "", max(compacted, s.revision()/8*8-8)
 	}
 	if s.isWork {

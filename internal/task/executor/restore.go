@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -96,7 +97,7 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 	}
 	if refusal := decide.RefusalToRecord(&e.view); refusal != nil {
 		refusal.Message = truncate(refusal.Message, 4096)
-		e.restoreStatus().Refusal = refusal
+		e.restoreStatus().Refusal, e.restoreStatus().Choices = refusal, decide.ChoicesToRecord(&e.view)
 	}
 	return e.withStatement(decide.Next(&e.view)), nil
 }
@@ -106,9 +107,13 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 func (e *restoreEngine) withStatement(d decision.Decision) decision.Decision {
 	if s := statement.Build(&e.view); s != nil {
 		status := e.restoreStatus()
-		status.Statement, status.Notes = s, nil
+		status.Statement, status.Notes, status.Summary = s, nil, nil
 		if d.Reason == v1alpha1.TaskReasonFinishNotConfirmed {
-			status.Notes = truncateNotes(statement.Notes(&e.view))
+			status.Notes, status.Summary = truncateNotes(statement.Notes(&e.view)), statement.Summarize(&e.view)
+			status.Choices = choice.Choose(&e.view).ListIfAnyIsLeftOut()
+			for i := range status.Summary {
+				status.Summary[i].Text = truncate(status.Summary[i].Text, 2048)
+			}
 		}
 	}
 	if d.Reason == v1alpha1.TaskReasonFinishNotConfirmed && !e.view.Asked {
@@ -255,6 +260,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	})
 	if st.Restore != nil {
 		v.Data, v.Backup, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
+		v.Choices = st.Restore.Choices
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
 		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision
 		v.Made, v.Statement, v.ScaledToZero = st.Restore.Made, st.Restore.Statement, ptr.Deref(st.Restore.ScaledToZero, false)

@@ -15,8 +15,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -45,27 +43,13 @@ func (h *clusterActuator) listArchives(ctx context.Context, c *model.Cluster) ([
 	return all, err
 }
 
-// findArchives lists the archives, and records those that matter. Before the survey, every member counts as lost. The call after the survey replaces
-// that selection.
+// findArchives lists the archives, and records those that the task has to read. Call it before the survey, and after each read.
 func (e *restoreEngine) findArchives(ctx context.Context) {
-	status := e.restoreStatus()
 	all, err := e.restorer.listArchives(ctx, e.c)
-	early := status.Archives
-	for i := range all {
-		isRead := slices.ContainsFunc(early, func(a v1alpha1.RestoreArchive) bool { return slices.Contains(restore.VolumesOf(&a), all[i].Name) })
-		if isRead && all[i].State == model.ArchiveInUse {
-			all[i].State = model.ArchiveKept // The task's own PVC uses the volume.
-		}
+	if err == nil {
+		e.forgetPendingArchives()
 	}
-	status.Archives = nil
 	skipped := e.selectArchives(all)
-	for _, a := range early {
-		// An interrupted step may have reserved the volume for a PVC that does not exist yet. Only reading the archive ends that reservation.
-		mayBeReserved := restore.IsTrue(a.Pending) && !e.view.ArchiveReaders[a.Name].Exists
-		if (mayBeReserved || err != nil) && restore.ArchiveNamed(status.Archives, a.Name) == nil && len(status.Archives) < maxSurveyedArchives {
-			status.Archives = append(status.Archives, a)
-		}
-	}
 	if len(skipped) > 0 {
 		err = errors.Join(err, fmt.Errorf("a task reads at most %d archives, and has not read %s", maxSurveyedArchives, strings.Join(skipped, ", ")))
 	}
@@ -78,54 +62,77 @@ func (e *restoreEngine) findArchives(ctx context.Context) {
 	}
 }
 
-// selectArchives records the requested archive, and the archives that are worth reading. It returns the archives for which the status has no room.
-func (e *restoreEngine) selectArchives(all []model.Archive) (skipped []string) {
-	status, v := e.restoreStatus(), e.view
-	v.Data = status.Data
-	candidates := safety.ArchiveCandidates(e.c, all, func(m *model.Member) bool {
-		d := restore.DataOf(v.Data, m.Name)
-		return d != nil && history.IsReadable(d) && !history.IsEmpty(d)
+// forgetPendingArchives lets the next selection skip the archives that were read as a precaution. An archive without a worker stays, because an
+// interrupted step may have reserved its volume. Only reading the archive ends that reservation.
+func (e *restoreEngine) forgetPendingArchives() {
+	status := e.restoreStatus()
+	status.Archives = slices.DeleteFunc(slices.Clone(status.Archives), func(a v1alpha1.RestoreArchive) bool {
+		return restore.IsTrue(a.Pending) && e.view.ArchiveReaders[a.Name].Exists
 	})
-	// A snapshot or an archive can be from before an earlier restore. Volumes that only their StorageClass has kept may then be newer, whatever
-	// their age.
-	if v.Request.Source != v1alpha1.RestoreFromSurvivor {
-		retained := slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool {
-			return a.Recorded || a.State != model.ArchiveKept || a.SharedWith != "" || safety.IsWorkVolume(a)
-		})
-		// If there are too many volumes to read, the earliest are left out.
-		slices.SortStableFunc(retained, func(a, b model.Archive) int { return b.Time.Compare(a.Time) })
-		candidates = append(candidates, retained...)
+}
+
+// selectArchives records the requested archive, and the archives that no proof lets the task skip. It returns the archives for which the status has
+// no room.
+func (e *restoreEngine) selectArchives(all []model.Archive) (skipped []string) {
+	status, name := e.restoreStatus(), e.view.Request.ArchiveName
+	survey, inUse := e.summarizeSurvey()
+	selected := safety.ArchivesToRead(safety.OwnArchives(e.c.Key, all, inUse), survey)
+	if i := slices.IndexFunc(all, func(a model.Archive) bool { return a.Name == name && (!a.Snapshot || a.State == model.ArchiveKept) }); i >= 0 {
+		selected = slices.Insert(selected, 0, all[i])
 	}
-	// If the members have every write of their own history, an archive only matters if that history has started empty.
-	var complete int64
-	if datasource.Exists(&v) && !datasource.IsExternal(&v) && (restart.IsSufficient(&v) || loss.IsProvenComplete(&v)) {
-		_, complete = datasource.Revisions(&v)
-	}
-	isRequested := func(a model.Archive) bool {
-		return a.Name == v.Request.ArchiveName && (!a.Snapshot || a.State == model.ArchiveKept)
-	}
-	var taken []string
-	for _, a := range slices.Concat(slices.DeleteFunc(slices.Clone(all), func(a model.Archive) bool { return !isRequested(a) }), candidates) {
-		isOutdated := a.Revision > 0 && ((complete > 1 && a.Revision <= complete) || history.MayHaveRestoreBetween(a.Revision, datasource.HighestKnownRevision(&v)))
-		if slices.Contains(taken, a.Name) || (isOutdated && !isRequested(a)) {
-			continue
+	for _, a := range selected {
+		switch {
+		case slices.ContainsFunc(status.Archives, func(r v1alpha1.RestoreArchive) bool { return slices.Contains(restore.VolumesOf(&r), a.Name) }):
+		case len(status.Archives) == maxSurveyedArchives:
+			skipped = append(skipped, a.Name)
+		default:
+			record := describeUnreadArchive(a, safety.ArchiveCompanions(all, a, len(e.view.Members[0].Claims)), a.Name == name)
+			record.Final = onlyTrue(safety.IsFinalArchive(e.c, all, a))
+			status.Archives = append(status.Archives, record)
 		}
-		if len(status.Archives) == maxSurveyedArchives {
-			skipped, taken = append(skipped, a.Name), append(taken, a.Name)
-			continue
-		}
-		record := describeUnreadArchive(a, safety.ArchiveCompanions(all, a, len(v.Members[0].Claims)), isRequested(a))
-		isCandidate := slices.ContainsFunc(candidates, func(c model.Archive) bool { return slices.Contains(restore.VolumesOf(&record), c.Name) })
-		record.Final = onlyTrue(isCandidate && safety.IsFinalArchive(a))
-		status.Archives, taken = append(status.Archives, record), append(taken, restore.VolumesOf(&record)...)
 	}
 	return skipped
 }
 
+// summarizeSurvey returns what the task has read so far, and the volumes of the members.
+func (e *restoreEngine) summarizeSurvey() (s safety.Survey, inUse []string) {
+	v := e.view
+	v.Data, v.Archives = e.restoreStatus().Data, e.restoreStatus().Archives
+	s.Volumes = map[string]*v1alpha1.RestoreData{}
+	for _, m := range v.All() {
+		for _, claim := range m.Claims {
+			if claim.Volume == "" {
+				continue
+			}
+			// Only a member that responds is expected to be intact. The archives of the other members are read at the same time as their volumes.
+			d := restore.DataOf(v.Data, m.Name)
+			if inUse = append(inUse, claim.Volume); d != nil || v.Live[m.Name].Answers {
+				s.Volumes[claim.Volume] = d
+			}
+		}
+	}
+	for i := range v.Archives {
+		a := &v.Archives[i]
+		for _, volume := range restore.VolumesOf(a) {
+			if s.Volumes[volume] = &a.Data; restore.IsTrue(a.Pending) {
+				s.Volumes[volume] = nil
+			}
+		}
+	}
+	if !datasource.IsExternal(&v) && !datasource.NeedsSide(&v) {
+		s.Source, s.AwaitsSource = datasource.MemberData(&v), len(v.Data) == 0 && len(inUse) > 0
+	}
+	return s, inUse
+}
+
 func describeUnreadArchive(a model.Archive, companions []model.Archive, isRequested bool) v1alpha1.RestoreArchive {
-	record := v1alpha1.RestoreArchive{Name: a.Name, Cluster: a.Cluster.Name, VolumeSnapshot: onlyTrue(a.Snapshot), Data: v1alpha1.RestoreData{
-		Member: cmp.Or(a.Member, "unknown"), State: v1alpha1.RestoreDataUnknown, ClusterID: v1alpha1.EtcdID(a.ClusterID), Revision: a.Revision,
-	}}
+	record := v1alpha1.RestoreArchive{
+		Name: a.Name, Cluster: a.Cluster.Name, VolumeSnapshot: onlyTrue(a.Snapshot), CreatedAt: restore.OptionalTime(a.Created),
+		NewMemberID: v1alpha1.EtcdID(a.NewMemberID), RestoredClusterID: v1alpha1.EtcdID(a.RestoredClusterID),
+		Data: v1alpha1.RestoreData{
+			Member: cmp.Or(a.Member, "unknown"), State: v1alpha1.RestoreDataUnknown, ClusterID: v1alpha1.EtcdID(a.ClusterID), Revision: a.Revision,
+		},
+	}
 	for _, companion := range companions {
 		record.Companions = append(record.Companions, companion.Name)
 	}
@@ -159,6 +166,7 @@ func (e *restoreEngine) surveyArchives(ctx context.Context, step step.Step) erro
 
 func (e *restoreEngine) recordArchives(ctx context.Context, step step.Step) error {
 	e.recordArchiveReports()
+	e.findArchives(ctx) // An archive that is not intact proves nothing about the archives that lead to it.
 	if err := e.saveStep(ctx, step); err != nil {
 		return err
 	}

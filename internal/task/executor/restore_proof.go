@@ -67,6 +67,7 @@ func (e *restoreEngine) refusingIfDenied(execute func(context.Context, step.Step
 		mayEnd := preparing && chosen.Name != step.CreatePod
 		if kubeclient.IsRefusal(err) && mayEnd && e.now().Sub(e.lastStepAt()) > engine.ObstacleGrace {
 			e.restoreStatus().Refusal = &v1alpha1.RestoreRefusal{Reason: v1alpha1.TaskReasonDenied, Message: truncate(err.Error(), 4096), Rule: safety.RuleTryFirst}
+			e.restoreStatus().Choices = nil
 		}
 		return err
 	}

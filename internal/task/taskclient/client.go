@@ -55,6 +55,10 @@ func (c Client) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstru
 	case apierrors.IsBadRequest(err) && t.Spec.CompareFirst != nil:
 		return nil, fmt.Errorf("cannot create a task with --compare-first in namespace %s: %w. Omit the flag, because an older controller "+
 			"always compares first, or upgrade with '%s'", t.Namespace, err, advice.Plugin("install"))
+	case apierrors.IsBadRequest(err) && t.Spec.Config.Restore != nil && t.Spec.Config.Restore.NewCluster != nil:
+		t = t.DeepCopy()
+		t.Spec.Config.Restore.NewCluster = nil // An older CRD lacks the field, and an older controller does not need it.
+		return c.Create(ctx, t)
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed, or namespace %s does not exist; "+
 			"run '%s': %w", t.Namespace, advice.Plugin("install"), err)

@@ -64,10 +64,10 @@ func (ck *Checker) checkCorruption(m state.Member) {
 	})
 	switch n := ck.Cluster.Wanted.Or(0); {
 	case n == 1:
-		next = advice.Lead("no other member has the data, so ", ck.advisor.Restoration.RestoreSingleMember(*m.Member, "plan restore"))
+		next = advice.Lead("no other member has the data, so ", ck.advisor.Restoration.RestoreSingleMember(*m.Member))
 	case n > 1 && n-len(corrupt) < model.Quorum(n) && ck.HasWorkload():
 		// A replaced member needs a quorum from which to copy the data. Without one, a replacement would only discard a copy.
-		next = advice.Lead("too few members have intact data for a quorum. Do not delete anything. See what can be restored", ck.advisor.Restoration.Restore("plan restore", ""))
+		next = advice.Lead("too few members have intact data for a quorum. Do not delete anything. See what can be restored", ck.advisor.Restoration.Restore(""))
 	case ck.Cluster.Damage(m.Member) != nil:
 		next = ck.advisor.Replacement.ReplaceDiffering("replace this member while the other members have quorum", *m.Member)
 	}

@@ -102,7 +102,7 @@ func (ck *Checker) checkNewClaims() {
 		s := ck.Cluster.Schedule.Value
 		ck.found.Add(finding.ClaimYoung, finding.Critical, "", message+". etcd started without data. The last snapshot is "+phrase.Age(ck.Now, s.Last)+" old",
 			advice.Lead("stop the clients that write to the cluster. Do not delete anything. If the old volume is not among the Released PersistentVolumes, "+
-				"restore the snapshot", ck.advisor.Restoration.Restore("plan restore", "--from "+remedy.LocateSnapshots(s))))
+				"restore the snapshot", ck.advisor.Restoration.Restore("--from "+remedy.LocateSnapshots(s))))
 		ck.found.SetBrief("etcd started without data " + phrase.Age(ck.Now, last) + " ago")
 	default:
 		backup := "there is no backup"

@@ -139,7 +139,7 @@ func (ck *Checker) reportLostWrites(m model.Member, recent bool, message, when s
 	if ck.Cluster.Key.Kind == model.KindEtcd {
 		next = next.Do("Find out why the data was replaced", ck.advisor.Commands.ReadLogs(m.Pod, "backup-restore"))
 	} else {
-		next = next.Then(advice.Lead("Unless you have installed the cluster again on purpose, restore a snapshot or an archive that has more data", ck.advisor.Restoration.Restore("plan restore", "--from "+cmp.Or(remedy.LocateSnapshots(ck.Cluster.Schedule.Value), ck.advisor.Restoration.SomeSnapshot()))))
+		next = next.Then(advice.Lead("Unless you have installed the cluster again on purpose, restore a snapshot or an archive that has more data", ck.advisor.Restoration.Restore("--from "+cmp.Or(remedy.LocateSnapshots(ck.Cluster.Schedule.Value), ck.advisor.Restoration.SomeSnapshot()))))
 	}
 	if !recent {
 		ck.found.Add(finding.DataRestored, finding.Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless you have already done so"))

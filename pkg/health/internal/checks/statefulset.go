@@ -129,7 +129,7 @@ func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
 	cure := advice.Do(change+"The existing pods and PVCs are kept", ck.advisor.Commands.Kubectl("get statefulset", ck.Cluster.Key.Name).With("-o yaml").
 		Pipe(advice.Program("sed", "s/: OrderedReady/: Parallel/")).Pipe(advice.Kubectl("replace --force --cascade=orphan -f -")))
 	if ck.diagnoser.IsQuorumDataLost() {
-		cure = advice.Lead("do not create the missing pods, because they have no data and can form an empty cluster. Restore the cluster instead", ck.advisor.Restoration.RestoreOrPlan())
+		cure = advice.Lead("do not create the missing pods, because they have no data and can form an empty cluster. Restore the cluster instead", ck.advisor.Restoration.RestoreSurvivors())
 	}
 	ck.found.Add(finding.StatefulSetWaits, finding.Critical, "", fmt.Sprintf("the StatefulSet waits until %s is ready before it creates %s "+
 		"(podManagementPolicy OrderedReady), but %s needs the missing pods for a quorum. This deadlock does not resolve automatically",

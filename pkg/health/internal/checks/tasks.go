@@ -82,7 +82,7 @@ func (ck *Checker) checkUnfinishedRestore() {
 	message := "task/" + name + " has not finished its restore"
 	if ck.IsScaledToZero() {
 		ck.found.Add(finding.RestoreUnfinished, finding.Critical, "", message+", and the members are stopped: a start could serve clients without the data",
-			advice.Lead("do not scale the StatefulSet up, and do not let any tool do so. Run the restore again", ck.advisor.Restoration.Restore("restore", "")))
+			advice.Lead("do not scale the StatefulSet up, and do not let any tool do so. Run the restore again", ck.advisor.Restoration.Restore("")))
 		return
 	}
 	ck.found.Add(finding.RestoreUnfinished, finding.Warning, "", message+", so the members may lack data",

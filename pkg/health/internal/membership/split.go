@@ -61,7 +61,7 @@ func (cp *Comparer) adviseOnSplit() advice.Steps {
 	if !cp.HasWorkload() || cp.HasMember(facts.HasDataOffClaim) {
 		return advice.Do(next)
 	}
-	return cp.advisor.OriginalData.ReplaceLoneMember().Or(advice.Lead(next+". To compare the data of the clusters", cp.advisor.Restoration.Restore("plan restore", "")))
+	return cp.advisor.OriginalData.ReplaceLoneMember().Or(advice.Lead(next+". To compare the data of the clusters, and to choose one", cp.advisor.Restoration.Restore("")))
 }
 
 // isIDCurrent reports whether an ID from this source is current.

@@ -46,14 +46,14 @@ func (qc *Count) reportQuorum() {
 			lost = "quorum has been lost" + qc.DescribeDuration(since)
 		}
 		first := "first bring the members back with their own data (see the other findings). Restore only if the members that still have data are too few for a quorum"
-		next := advice.Lead(first, qc.advisor.Restoration.Restore("plan restore", ""))
+		next := advice.Lead(first, qc.advisor.Restoration.PlanRestore())
 		if qc.diagnoser.IsQuorumDataLost() {
-			next = advice.Lead("too few members have usable data. Do not delete anything. Restore the cluster", qc.advisor.Restoration.RestoreOrPlan())
+			next = advice.Lead("too few members have usable data. Do not delete anything. Restore the cluster", qc.advisor.Restoration.RestoreSurvivors())
 		}
 		switch {
 		case qc.Size() > 1 && qc.diagnoser.AreAllVolumesNew():
 			// No member has data left to restore from, so only a backup helps.
-			next = qc.advisor.Restoration.RestoreBackup("plan restore")
+			next = qc.advisor.Restoration.RestoreBackup()
 		case qc.CanComeBack():
 			next = advice.Do("keep all volumes, and bring the members back with their own data (see the findings below)").That(advice.Refers)
 		case qc.Size() == 1 && qc.diagnoser.Diagnose(*qc.state.Members[0].Member).Weight() == diagnosis.WeightRootCause:

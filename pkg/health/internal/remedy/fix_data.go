@@ -82,11 +82,11 @@ func (dt *dataFixes) provideNewData(d diagnosis.Diagnosis) advice.Steps {
 		return advice.Do("the remaining data is not enough to restore quorum. Keep a copy of each member's data. " +
 			"Start a new cluster from the newest intact copy, or from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	case dt.Size() == 1:
-		return advice.Lead("no other member has the data, so ", dt.restoration.RestoreSingleMember(m, "restore"))
+		return advice.Lead("no other member has the data, so ", dt.restoration.RestoreSingleMember(m))
 	case dt.diagnoser.AreAllVolumesNew():
-		return dt.restoration.RestoreBackup("restore")
+		return dt.restoration.RestoreBackup()
 	default:
-		return advice.Lead("the remaining data is not enough for a quorum. Do not delete any PVC. Restore the newest data that is left", dt.restoration.Restore("restore", ""))
+		return advice.Lead("the remaining data is not enough for a quorum. Do not delete any PVC. Restore the newest data that is left", dt.restoration.Restore(""))
 	}
 }
 
@@ -184,7 +184,7 @@ func (dt *dataFixes) skipDeltas(d diagnosis.Diagnosis) advice.Steps {
 	return advice.Lead("keep the volume and the bucket. The snapshots may be intact, but overlap. A restart or a new volume only repeats the restoration", numberSteps(
 		advice.Do("set a newer sidecar in spec.backup.image, which may be able to apply all snapshots. Stop here if the member starts").
 			Do("otherwise, download the newest full snapshot from the bucket, decompress it to "+file+", and check the file", dt.commands.PluginOnCluster("backup verify", "--from "+file)).
-			Then(advice.Lead("restore that file, which loses all writes after the full snapshot", dt.restoration.restoreFrom("restore", "--from file="+file+" --allow-data-loss")))))
+			Then(advice.Lead("restore that file, which loses all writes after the full snapshot", dt.restoration.Restore("--from file="+file)))))
 }
 
 // fixV2Data is the fix for v2 data that etcd 3.6 refuses. Detail is set if the data is in the WAL, which a new raft snapshot supersedes.

@@ -64,16 +64,13 @@ func (od *OriginalData) KeepDataOf(m model.Member, younger []string) advice.Step
 	if !restorable || od.diagnoser.Diagnose(m).Name == diagnosis.DataDamaged {
 		return keep.Then(save).Then(od.connection.CompareMembers())
 	}
-	flags := "--from " + advice.Quote("member="+m.Name)
-	if len(od.SelectOthers(m, facts.MayHaveWrites)) > 0 {
-		flags += " --allow-data-loss"
-	}
-	restore := od.tasks.startTask(od.tasks.listRepairPrerequisites(), "restore", flags)
+	// Beside a quorum, a restore reads a member that is down only if the user names that member.
+	verb, flags := "plan restore", "--from "+advice.Quote("member="+m.Name)
 	if m.PodState.Value.Etcd.Ready { // Only the files show that the members have different histories, and restore reads no member that serves.
-		save = save.Do("stop all members. To do so, " + od.tasks.describeScaleToZero())
+		save, verb, flags = save.Do("stop all members. To do so, "+od.tasks.describeScaleToZero()), "restore", ""
 	}
-	return keep.Then(numberSteps(save.Do("compare their data, which changes nothing", od.commands.PluginOnCluster("plan restore", "")).
-		Then(advice.Lead("if "+m.Name+" has the real data, restore that data. What the other members have written stays only on their retained volumes", restore))))
+	return keep.Then(numberSteps(save.Then(advice.Lead("compare their data, and run the command that is listed for the real data. "+
+		"What the other members have written stays only on their retained volumes", od.tasks.startTask(od.tasks.listRepairPrerequisites(), verb, flags)))))
 }
 
 // keepLaterWrites returns the advice for a leaderless member that has writes which all serving members have lost. It returns nil for other

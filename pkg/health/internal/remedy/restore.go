@@ -1,12 +1,10 @@
 package remedy
 
 import (
-	"fmt"
-	"strings"
+	"cmp"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
@@ -34,17 +32,16 @@ type Restoration struct {
 }
 
 // RestoreSingleMember continues a sentence with the restore of a single member whose data is unusable.
-// The verb is the restore command, or the command that plans the restore.
-func (rs *Restoration) RestoreSingleMember(m model.Member, verb string) advice.Steps {
+func (rs *Restoration) RestoreSingleMember(m model.Member) advice.Steps {
 	switch r := m.Restoration; {
 	case rs.Cluster.Key.Kind != model.KindEtcd:
 		// Only etcd-druid's clusters have a backup store. For other clusters, the user supplies a snapshot file.
-		return advice.Lead("keep the PVC, and restore a snapshot", rs.Restore(verb, "--from "+rs.SomeSnapshot()))
+		return advice.Lead("keep the PVC, and restore a snapshot", rs.Restore("--from "+rs.SomeSnapshot()))
 	case r != nil && r.Status == string(v1alpha1.OutcomeFailed):
 		// The sidecar has failed on this backup already, so another restore would probably fail too.
 		return advice.Lead("keep the volume and the bucket. Restoring the backup has failed"+phrase.InBrackets("", phrase.OneLine(r.Message))+", so find out how much of the backup is intact", rs.tasks.startTask(nil, "backup verify", ""))
 	}
-	return advice.Lead("restore the backup", rs.Restore(verb, "--from backup"))
+	return advice.Lead("restore the backup", rs.Restore("--from backup"))
 }
 
 // RebuildCluster returns the advice for a cluster that has lost too much data for a quorum. Unless all data is known to be lost, it returns
@@ -72,46 +69,19 @@ func (rs *Restoration) RebuildCluster() advice.Steps {
 		return advice.Do("All members have lost their data. Restore a backup to a new cluster")
 	}
 	if !rs.HasEphemeralData() {
-		return advice.Lead("Too few members have data for a quorum, so restore the newest data that is left", rs.Restore("restore", ""))
+		return advice.Lead("Too few members have data for a quorum, so restore the newest data that is left", rs.Restore(""))
 	}
 	// A restore task stops the pods, which would delete the last ephemeral copy of the data.
 	return advice.Do("Do not delete or restart any pod. Quorum cannot return, because data remains only on "+phrase.JoinNames(left)+". Save that data, and then start a new cluster "+
 		"from the file (etcdutl snapshot restore). To save the data", rs.connection.SaveSnapshot(left[0]))
 }
 
-// RestoreOrPlan continues a sentence with the restore of a cluster in which too few members have data, or with the plan of that restore.
-func (rs *Restoration) RestoreOrPlan() advice.Steps {
-	if rs.needsOnlyConfirmation() {
-		return advice.Lead(". The command shows any loss, and asks you to confirm", rs.Restore("restore", ""))
+// RestoreSurvivors continues a sentence with the restore of a cluster in which too few members have data.
+func (rs *Restoration) RestoreSurvivors() advice.Steps {
+	if !rs.canRestore() {
+		return rs.Restore("")
 	}
-	return rs.Restore("plan restore", "")
-}
-
-// needsOnlyConfirmation reports whether a restore from the survivors is expected to need no decision but its confirmation. A plan would
-// then only read the same volumes once more. Data that is damaged or out of reach, an archive, or a later published revision can each
-// need --allow-data-loss.
-func (rs *Restoration) needsOnlyConfirmation() bool {
-	if archives, _ := rs.findArchives(); len(archives) > 0 || len(rs.Cluster.MemberTasks) > 0 {
-		return false
-	}
-	if !rs.HasWorkload() || rs.HasMember(facts.HasDataOffClaim) {
-		return false
-	}
-	backups := rs.Cluster.Backups.Value
-	published, kept := max(backups.Full.Revision, backups.Delta.Revision), int64(0)
-	hasSurvivor := false
-	for _, m := range rs.Cluster.Members {
-		published = max(published, m.Revision.Value, m.LostRevision, m.HighestRevision.Value)
-		switch {
-		case rs.DescribeLostNode(m) != "" || m.Claim.Value.NoNode:
-			return false
-		case !rs.diagnoser.HasNoData(m):
-			hasSurvivor, kept = true, max(kept, m.Revision.Value)
-		case !m.NoClaim && !rs.HasEmptyClaim(m):
-			return false
-		}
-	}
-	return hasSurvivor && published <= kept
+	return advice.Lead(". The command shows any loss, and asks you to confirm", rs.Restore(""))
 }
 
 // PreferRebuild returns the advice of RebuildCluster if too much ephemeral data is lost, and otherwise the given advice.
@@ -123,22 +93,17 @@ func (rs *Restoration) PreferRebuild(next advice.Steps) advice.Steps {
 	return next
 }
 
-// RestoreBackup returns the advice for a cluster whose members have all lost their volumes. The verb is restore, or its plan.
-func (rs *Restoration) RestoreBackup(verb string) advice.Steps {
+// RestoreBackup returns the advice for a cluster whose members have all lost their volumes.
+func (rs *Restoration) RestoreBackup() advice.Steps {
 	const lost = "all members have lost their volumes. "
-	// A restore compares an archive with etcd-druid's backup, but does not know about scheduled snapshots.
-	archives, _ := rs.findArchives()
-	if newest, ok := safety.NewestArchive(archives); ok && !rs.isLeftBehind(newest) && rs.Cluster.Backups.Known() {
-		return advice.Lead(lost+"Restore the cluster", rs.Restore(verb, fromArchive+newest.Name))
-	}
 	if rs.Cluster.Backups.Known() {
-		return advice.Lead(lost+"Keep the backups, and restore the latest one", rs.Restore(verb, "--from backup"))
+		return advice.Lead(lost+"Keep the backups, and restore the latest one", rs.Restore("--from backup"))
 	}
-	from := LocateSnapshots(rs.Cluster.Schedule.Value)
-	if from == "" {
-		from = rs.SomeSnapshot()
+	from := cmp.Or(LocateSnapshots(rs.Cluster.Schedule.Value), rs.SomeSnapshot())
+	if from == rs.SomeSnapshot() && rs.hasArchives() {
+		return advice.Lead(lost+"Restore the cluster", rs.Restore(""))
 	}
-	return advice.Lead(lost+"Restore a snapshot", rs.Restore(verb, "--from "+from)).Do("if there is no snapshot, look for the old volumes", ListReleasedVolumes())
+	return advice.Lead(lost+"Restore a snapshot", rs.Restore("--from "+from)).Do("if there is no snapshot, look for the old volumes", ListReleasedVolumes())
 }
 
 // LocateSnapshots returns the argument of --from for a schedule's snapshots. It returns an empty string if other software saves the
@@ -150,81 +115,48 @@ func LocateSnapshots(s model.SnapshotSchedule) string {
 	return s.Bucket
 }
 
-const fromArchive, fromAuto = "--from archive=", "--from auto"
-
-// isLeftBehind reports whether the member has probably continued after the archive was made, so that other data is likely to be newer. Only a task that
-// gives the member another volume records the member's ID. A cluster that was scaled in has also continued. An unread archive counts too,
-// because most archives are left behind, and the restore itself reads the records.
-func (rs *Restoration) isLeftBehind(a model.Archive) bool {
-	isScaledIn := rs.Cluster.Wanted.Or(0) > 0 && !rs.Cluster.IsDesired(strings.TrimPrefix(a.Member, rs.Cluster.MemberPrefix+"-"))
-	return a.Successor != "" || a.MemberID != "" || isScaledIn || a.IsUnread()
+// canRestore reports whether a restore task can work on the cluster.
+func (rs *Restoration) canRestore() bool {
+	return rs.HasWorkload() && !rs.HasMember(facts.HasDataOffClaim)
 }
 
-// mostNamedArchives keeps the advice short. The restore lists all archives that matter.
-const mostNamedArchives = 3
-
-// findArchives returns the archives that may have newer data than the members, and a sentence that names them. Both are empty if there is no such
-// archive, or if no restore can run.
-func (rs *Restoration) findArchives() (candidates []model.Archive, sentence string) {
-	candidates = safety.ArchiveCandidates(&rs.Cluster, rs.Cluster.Archives, func(m *model.Member) bool { return !rs.diagnoser.IsDataGone(*m) })
-	if len(candidates) == 0 || !rs.HasWorkload() || rs.HasMember(facts.HasDataOffClaim) {
-		return nil, ""
+// hasArchives reports whether a restore would find archives. Only a restore reads archives, so doctor never chooses one.
+func (rs *Restoration) hasArchives() bool {
+	var inUse safety.Heir
+	for i := range rs.Cluster.Members {
+		inUse.Add(&rs.Cluster.Members[i])
 	}
-	var names []string
-	for _, a := range candidates[:min(len(candidates), mostNamedArchives)] {
-		name := "archive " + a.Name
-		if a.Revision > 0 {
-			name += fmt.Sprintf(" (at least revision %d)", a.Revision)
-		}
-		names = append(names, name)
-	}
-	if others := len(candidates) - len(names); others > 0 {
-		names = append(names, plural.Of(others, "other archive"))
-	}
-	return candidates, "The newest data may be in " + strings.Join(names, " or ") + ". The command compares the archives with the other data first"
+	return rs.canRestore() && len(safety.OwnArchives(rs.Cluster.Key, rs.Cluster.Archives, inUse.Volumes)) > 0
 }
 
 // SomeSnapshot is the source to advise if the location of the snapshots is unknown.
 func (rs *Restoration) SomeSnapshot() string { return "file=" + rs.Cluster.Key.Name + ".db" }
 
-// Restore continues a sentence with a restore, or with the plan of a restore. Archives that may be a better source are named too.
-func (rs *Restoration) Restore(verb, flags string) advice.Steps {
-	archives, sentence := rs.findArchives()
-	if len(archives) == 0 {
-		return rs.restoreFrom(verb, flags)
+// PlanRestore continues a sentence with the plan of a restore, for a cluster that may not need a restore.
+func (rs *Restoration) PlanRestore() advice.Steps { return rs.restoreFrom("plan restore", "", false) }
+
+// Restore continues a sentence with a restore. If no snapshot is known but archives exist, the command has no source, and lists the archives.
+func (rs *Restoration) Restore(flags string) advice.Steps {
+	needsStop := flags != "" && rs.CanServe() // A restore does not overwrite a serving cluster.
+	if !rs.hasArchives() {
+		return rs.restoreFrom("restore", flags, needsStop)
 	}
-	// Do not choose between histories. A restore without a named source reads all archives, and lists their histories. A volume that no task has
-	// recorded may belong to an earlier installation than a member that has data.
-	newest, isOneHistory := safety.NewestArchive(archives)
-	hasSurvivor := rs.HasMember(func(m model.Member) bool { return !rs.diagnoser.IsDataGone(m) })
-	isBetter := !rs.isLeftBehind(newest) && !rs.CanServe() && (newest.Recorded || !hasSurvivor)
-	switch hasNoSource := flags == "--from "+rs.SomeSnapshot(); {
-	case hasNoSource && rs.CanServe():
-		flags = fromAuto // The cluster may be a new installation, so the restore must list the histories.
-	case isOneHistory && (hasNoSource || (flags == "" && isBetter)):
-		flags = fromArchive + newest.Name
-	case hasNoSource:
-		flags = fromAuto
+	if flags == "--from "+rs.SomeSnapshot() {
+		flags = ""
 	}
-	return advice.Lead(". "+sentence, rs.restoreFrom(verb, flags))
+	return advice.Lead(". The command also reads the archives, which may have the newest data", rs.restoreFrom("restore", flags, needsStop))
 }
 
-func (rs *Restoration) restoreFrom(verb, flags string) advice.Steps {
-	if !rs.HasWorkload() || rs.HasMember(facts.HasDataOffClaim) {
+func (rs *Restoration) restoreFrom(verb, flags string, needsStop bool) advice.Steps {
+	if !rs.canRestore() {
 		return advice.Do(". Keep a copy of each member's data, and start a new cluster from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	}
 	first := rs.tasks.listRepairPrerequisites()
 	if rs.Cluster.NoSet {
 		first = append(first, "create the StatefulSet again, with replicas: 0")
 	}
-	// A restore does not overwrite a serving cluster. The user must stop the members, and accept the loss of the writes that the source
-	// lacks.
-	if strings.Contains(flags, "--from") && rs.CanServe() {
+	if needsStop {
 		first = append(first, rs.tasks.describeScaleToZero())
-		// A restore compares an archive with the members, and may find no loss.
-		if flags != fromAuto && !strings.HasPrefix(flags, fromArchive) && rs.HasMember(facts.MayHaveWrites) {
-			flags += " --allow-data-loss"
-		}
 	}
 	return rs.tasks.startTask(first, verb, flags)
 }

@@ -1,0 +1,151 @@
+package choice
+
+import (
+	"cmp"
+	"path"
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// mostOmissions is how many omissions a row names.
+const mostOmissions = 3
+
+// List returns the choices. It returns nil until all copies were read, so that nothing offers to accept a loss that nobody has seen.
+func (c Choice) List() []v1alpha1.RestoreChoice {
+	v := c.view
+	if !v.IsSurveyed() || isNewCluster(v) {
+		return nil
+	}
+	all := listCandidates(v, c.Source != "")
+	listed := selectNewest(all)
+	// Without a member's data, nothing shows how old the archives are. A backup is ranked only by its revision, which is no proof.
+	mayRecommend := len(listed) == 1 && HasMemberData(v) && !slices.ContainsFunc(all, candidate.isBackup)
+	isRequested := func(o candidate) bool { return o.isRequested }
+	if i := slices.IndexFunc(all, isRequested); i >= 0 && !slices.ContainsFunc(listed, isRequested) {
+		listed = append(listed, all[i])
+	}
+	var rows, unread []v1alpha1.RestoreChoice
+	for i, o := range listed {
+		if o.isRequested {
+			if identity, _ := datasource.Identify(v); identity == v1alpha1.IdentityOther {
+				continue
+			}
+			o.task = asUnconfirmed(v)
+		}
+		row := o.describe()
+		if i == 0 && mayRecommend && row.State != v1alpha1.RestoreDataUnknown && len(loss.FindInStoredData(o.task)) == 0 {
+			row.Recommended = new(true)
+		}
+		if c.isLastResort(o) {
+			unread = append(unread, row)
+		} else {
+			rows = append(rows, row)
+		}
+	}
+	needsFlag := func(row v1alpha1.RestoreChoice) int {
+		if restore.IsTrue(row.AllowDataLoss) && !restore.IsTrue(row.Recommended) {
+			return 1
+		}
+		return 0
+	}
+	slices.SortStableFunc(rows, func(a, b v1alpha1.RestoreChoice) int { return needsFlag(a) - needsFlag(b) })
+	return append(rows, unread...)
+}
+
+// ListIfAnyIsLeftOut returns the choices for a confirmation. It returns nil if the source contains all other copies.
+func (c Choice) ListIfAnyIsLeftOut() []v1alpha1.RestoreChoice {
+	rows := c.List()
+	if !slices.ContainsFunc(rows, func(row v1alpha1.RestoreChoice) bool { return !restore.IsTrue(row.Requested) }) {
+		return nil
+	}
+	return rows
+}
+
+// isLastResort reports whether a copy is a volume that the task could not read, or a VolumeSnapshot whose record is behind the source. Such a row
+// comes last, although its command cannot have the flag.
+func (c Choice) isLastResort(o candidate) bool {
+	if o.archive == nil || o.data.State != v1alpha1.RestoreDataUnknown || o.isRequested {
+		return false
+	}
+	return !restore.IsTrue(o.archive.VolumeSnapshot) || (c.Source != "" && o.data.Revision <= datasource.AsCopy(c.view).Revision)
+}
+
+// asUnconfirmed returns the view of the same request without --allow-data-loss.
+func asUnconfirmed(v *restore.View) *restore.View {
+	with := *v
+	with.Request.AllowDataLoss, with.Asked = nil, false
+	return &with
+}
+
+// HasMemberData reports whether any member has writes that can be restored.
+func HasMemberData(v *restore.View) bool {
+	return slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return isRestorable(&d) })
+}
+
+// describe returns the row of a copy.
+func (c candidate) describe() v1alpha1.RestoreChoice {
+	row := v1alpha1.RestoreChoice{
+		Source: c.name, State: c.data.State, Revision: c.data.Revision, CreatedAt: restore.OptionalTime(c.created), WrittenAt: c.data.WrittenAt,
+	}
+	if c.isRequested {
+		row.Requested = new(true)
+	}
+	omissions := Choose(c.task).Unaccepted
+	if c.archive != nil && c.data.Recovery == v1alpha1.RecoveryPartial { // The sender's worker asks for this consent.
+		omissions = append(omissions, loss.Omission{Short: "the writes that cannot be recovered"})
+	}
+	command := Command(c.task)
+	if len(omissions) > 0 {
+		if wal := datasource.WALForSnapshot(c.task); wal != nil { // With the flag, the snapshot is restored unchanged.
+			omissions = slices.Insert(omissions, 0, loss.Omission{Short: "the WAL of " + wal.Member})
+		}
+		row.AllowDataLoss, row.LeavesOut, command = new(true), summarize(omissions), command.With("--allow-data-loss")
+	}
+	row.Command = command.String()
+	return row
+}
+
+// summarize names some omissions, and their least number of writes.
+func summarize(omissions []loss.Omission) string {
+	var names []string
+	for _, o := range omissions {
+		if !slices.Contains(names, o.Short) {
+			names = append(names, o.Short)
+		}
+	}
+	if len(names) > mostOmissions {
+		names = append(names[:mostOmissions-1], "other data")
+	}
+	if writes := loss.CountLostWrites(omissions); writes > 0 {
+		return plural.Enumerate(names) + " (at least " + plural.Of(writes, "write") + ")"
+	}
+	return plural.Enumerate(names)
+}
+
+// Command returns the command that creates a task's request, without --allow-data-loss.
+func Command(v *restore.View) advice.Command {
+	r, from := v.Request, ""
+	switch r.Source {
+	case v1alpha1.RestoreFromSurvivor:
+		from = advice.Prefixed("member=", r.Member)
+	case v1alpha1.RestoreFromArchive:
+		from = "archive=" + r.ArchiveName
+	case v1alpha1.RestoreFromBackup:
+		from = "backup"
+	case v1alpha1.RestoreFromClaim:
+		from = path.Join("pvc", r.ClaimName, r.Path)
+	case v1alpha1.RestoreFromFile:
+		from = cmp.Or(v.SnapshotLocation, "SNAPSHOT")
+	}
+	command := advice.Plugin("restore").For(v.Cluster).Flag("--from", from).Flag("--image", r.Image)
+	for _, member := range r.Fenced {
+		command = command.With("--fenced", member)
+	}
+	return command
+}

@@ -1,0 +1,83 @@
+package choice
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// A terminal shows the stored list. Pipes and older plugins show the task's message, which therefore has the commands too.
+
+// messageRoom is how many bytes of a task's message the rows may take. The message is cut off at 2048 bytes, which must not shorten a command.
+const messageRoom = 1200
+
+// Introduce returns the sentence before the list, without its colon. The list must not be empty.
+func Introduce(rows []v1alpha1.RestoreChoice) string {
+	switch {
+	case len(rows) == 1 && restore.IsTrue(rows[0].AllowDataLoss):
+		return "To accept the loss, restore this data"
+	case len(rows) == 1:
+		return "You can restore this data"
+	case restore.IsTrue(rows[0].Recommended):
+		return "Restore the first of these copies, which contains all others"
+	}
+	return "Choose the data that you need by the times. A higher revision may belong to an earlier installation, or to a history that was abandoned"
+}
+
+// Facts returns what lets a user recognize a copy.
+func Facts(row v1alpha1.RestoreChoice) string {
+	var facts []string
+	add := func(applies bool, fact string) {
+		if applies {
+			facts = append(facts, fact)
+		}
+	}
+	add(row.State == v1alpha1.RestoreDataUnknown, "not read")
+	add(row.State == v1alpha1.RestoreDataCorrupt, "damaged")
+	add(row.Revision > 0 && row.State == v1alpha1.RestoreDataUnknown, fmt.Sprint("at least revision ", row.Revision))
+	add(row.Revision > 0 && row.State != v1alpha1.RestoreDataUnknown, fmt.Sprint("revision ", row.Revision))
+	if row.CreatedAt != nil {
+		add(true, "volume since "+restore.FormatTime(row.CreatedAt.Time))
+	}
+	if row.WrittenAt != nil {
+		add(true, "last written "+restore.FormatTime(row.WrittenAt.Time))
+	}
+	add(row.State == v1alpha1.RestoreDataInUse, "running now")
+	return strings.Join(facts, ", ")
+}
+
+// Offer returns the sentences that end a refusal. It returns an empty string for an empty list.
+func Offer(rows []v1alpha1.RestoreChoice) string {
+	if len(rows) == 0 {
+		return ""
+	}
+	return ". " + Introduce(rows) + ": " + enumerate(rows)
+}
+
+// Mention names the copies that a confirmed source leaves out. It returns an empty string if there is no such copy.
+func Mention(rows []v1alpha1.RestoreChoice) string {
+	return advice.Prefixed("other writes may be in these copies: ", enumerate(Others(rows)))
+}
+
+// Others returns the rows without the task's own source.
+func Others(rows []v1alpha1.RestoreChoice) []v1alpha1.RestoreChoice {
+	return slices.DeleteFunc(slices.Clone(rows), func(row v1alpha1.RestoreChoice) bool { return restore.IsTrue(row.Requested) })
+}
+
+func enumerate(rows []v1alpha1.RestoreChoice) string {
+	var items []string
+	room := messageRoom
+	for i, row := range rows {
+		item := fmt.Sprintf("(%d) %s (%s)%s, with '%s'", i+1, row.Source, Facts(row), advice.Prefixed(", which leaves out ", row.LeavesOut), row.Command)
+		if room -= len(item); room < 0 && i > 0 {
+			items = append(items, fmt.Sprintf("%d more in the task's status.restore.choices", len(rows)-i))
+			break
+		}
+		items = append(items, item)
+	}
+	return strings.Join(items, "; ")
+}

@@ -1,0 +1,109 @@
+package statement
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// The labels of a summary that a screen emphasizes.
+const (
+	LabelLoss    = "Data loss"
+	LabelWarning = "Warning"
+)
+
+// Summarize returns the confirmation in the form of a roll's plan. The task must be waiting for confirmation.
+func Summarize(v *restore.View) (lines []v1alpha1.RestoreLine) {
+	add := func(label string, texts ...string) {
+		for _, text := range texts {
+			if text != "" {
+				lines = append(lines, v1alpha1.RestoreLine{Label: label, Text: text})
+			}
+		}
+	}
+	s := Build(v)
+	if restart.IsSufficient(v) {
+		add("Source", "the members' own data. Nothing is restored, because "+restart.DescribeQuorum(v))
+		add(LabelLoss, summarizeLoss(v, s))
+		add("Downtime", "until "+plural.Of(int(s.Voters), "member")+" have started")
+	} else {
+		add("Source", summarizeSource(v))
+		add(LabelLoss, summarizeLoss(v, s))
+		add("Downtime", describeDowntime(v))
+		if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.HasVolume() }) {
+			add("Kept", "the old volumes, as archives")
+		}
+		add("Revision", fmt.Sprintf("jumps above %d, so programs that watch keys need a restart", max(datasource.HighestKnownRevision(v), s.Revision)+restore.Bump))
+		if identity, why := datasource.Identify(v); identity != v1alpha1.IdentitySame {
+			add(LabelWarning, why)
+		}
+		add(LabelWarning, strings.TrimPrefix(DescribeAlarms(v.ReportedData()), ". "))
+	}
+	if size := DescribeSize(v, s); size != describeVoters(s) {
+		add(LabelWarning, size)
+	}
+	add(LabelWarning, listWarnings(v)...)
+	return lines
+}
+
+// summarizeSource names the source, and gives the facts by which the user can recognize the data.
+func summarizeSource(v *restore.View) string {
+	rows := choice.Choose(v).List()
+	i := slices.IndexFunc(rows, func(row v1alpha1.RestoreChoice) bool { return restore.IsTrue(row.Requested) })
+	switch {
+	case datasource.IsBackup(v), i < 0:
+		return describeSource(v)
+	case datasource.IsExternal(v):
+		return rows[i].Source + ": " + choice.Facts(rows[i]) + describeSnapshotWAL(v) + describeSupersededBackup(v)
+	}
+	return rows[i].Source + ": " + choice.Facts(rows[i]) + MentionBackup(v)
+}
+
+// summarizeLoss states the loss, and its evidence.
+func summarizeLoss(v *restore.View, s *v1alpha1.RestoreStatement) string {
+	evidence := strings.Join(describeOmissions(choice.Choose(v)), ". ")
+	switch {
+	case s.Loss == v1alpha1.LossNone:
+		return "none"
+	case s.Loss == v1alpha1.LossAtLeast:
+		return "at least " + plural.Of(s.LostWrites, "write") + advice.Prefixed(": ", evidence)
+	case evidence != "":
+		return "unknown: " + evidence
+	}
+	var gone []string
+	for i := range v.Data {
+		if d := &v.Data[i]; !history.IsUsable(d) || history.HasNoWrites(d) {
+			gone = append(gone, d.Member)
+		}
+	}
+	if len(gone) == 0 {
+		return "unknown, because later writes may be lost"
+	}
+	return "unknown, because " + plural.Enumerate(gone) + " may have had later writes"
+}
+
+// describeDowntime says how long the cluster stays down after the confirmation.
+func describeDowntime(v *restore.View) string {
+	if v.Hibernated {
+		return "the cluster stays hibernated"
+	}
+	size := v.LargestDB
+	if d := datasource.AsCopy(v); d.DBSize != nil {
+		size = d.DBSize.Value()
+	}
+	duration := "about " + estimate.Format(estimate.Restore(size, v.Druid))
+	if size == 0 {
+		duration = "at least " + estimate.Format(estimate.Restore(0, v.Druid))
+	}
+	return fmt.Sprintf("%s; longer if volumes are slow to attach. All members stop, and %s", duration, describeVoters(Build(v)))
+}
