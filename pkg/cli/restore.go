@@ -17,7 +17,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
@@ -60,7 +59,6 @@ func newRestoreType(flags *restoreFlags) *taskType {
 		typ:   task.Restore,
 		short: "Restore a cluster that has permanently lost quorum",
 		long: `Restore a cluster that has permanently lost quorum, from the newest data that the members have.
-To see what a restore would do and lose, run 'plan restore' first.
 
 The command first reads the data of all members, without stopping or changing anything. If the members with intact data form a
 quorum, they only need to start. In that case, the command offers to scale up a StatefulSet that is scaled to zero, and otherwise
@@ -74,10 +72,11 @@ After you confirm, all members are stopped. Each member gets a new volume with t
 as a new cluster. The old volumes are kept.
 
 If etcd-druid's sidecar has reported a backup that is newer than the data of every member, that backup is restored. The backup is
-read before any member is stopped. Archives that may be newer are read and named, but are restored only if you select one.
+read before any member is stopped. Archives are read too, but are restored only if you select one.
 
---allow-data-loss is required if writes are known to be lost, if other data may be newer than the source, or if some data could
-not be read. If the cluster is split, choose the side to keep with --from member=NAME. Both sides are stopped.
+--allow-data-loss is required if writes are known to be lost, if a member or an archive is ahead of the source, or if some data
+could not be read. Run the command without that flag first. A refusal then lists each copy of the data with its command, and so
+does the refusal of a split cluster.
 
 --from selects the source of the data:
   auto              The newest data of any member, or a newer backup.
@@ -305,18 +304,13 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		o.abort(ctx, t)
 		return err
 	}
-	if o.restore.target.name == "" { // The new cluster of --into has no data to show.
-		if err := printer.WriteRestoreData(o.ErrOut, t); err != nil {
-			return err
-		}
-	}
-	if isRejectedRestore(t) {
-		o.reportUnchanged(t)
+	if err := o.printSurvey(t); err != nil {
+		return err
 	}
 	if t.Status.Phase.Finished() {
-		return o.printEnd(o.Factory, o.results, t)
+		return o.printUnconfirmedEnd(t)
 	}
-	_ = writeView(o.ErrOut, taskview.RestoreSummary(t, o.viewOptions(o.ErrOut)))
+	o.printConfirmation(t)
 	if o.planOnly {
 		if err := o.abortAndWait(ctx, t); err != nil {
 			return err

@@ -36,6 +36,7 @@ func (r *restoreFlags) configInto(flags v1alpha1.Restore) (v1alpha1.TaskConfig, 
 			return v1alpha1.TaskConfig{}, fmt.Errorf("--%s does not work with --into, which restores only clusters that have never had data", name)
 		}
 	}
+	flags.NewCluster = new(true)
 	switch flags.Source {
 	case v1alpha1.RestoreFromSurvivor:
 		r.target.snapshot, r.target.member = true, flags.Member

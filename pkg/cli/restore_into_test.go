@@ -59,7 +59,7 @@ func TestRestoreIntoFrom(t *testing.T) {
 			t.Errorf("%s: %v", from, err)
 			continue
 		}
-		want.config.Archive = v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}
+		want.config.Archive, want.config.NewCluster = v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}, new(true)
 		if !reflect.DeepEqual(*config.Restore, want.config) || r.target.snapshot != want.snapshot || r.target.member != want.member {
 			t.Errorf("%s: %+v, snapshot %t of %q", from, *config.Restore, r.target.snapshot, r.target.member)
 		}

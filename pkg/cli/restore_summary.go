@@ -4,9 +4,60 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
+
+// printSurvey prints the state of each volume. A terminal gets that table only with -o wide, or if an older controller stores no summary.
+func (o *restoreOptions) printSurvey(t *v1alpha1.EtcdMemberTask) error {
+	isSummarized := t.Status.Phase.Finished() || hasSummary(t)
+	isShort := screen.IsTerminal(o.ErrOut) && !o.wide && isSummarized
+	if isShort || o.restore.target.name != "" { // The new cluster of --into has no data to show.
+		return nil
+	}
+	return printer.WriteRestoreData(o.ErrOut, t)
+}
+
+// printConfirmation prints what the user confirms. A pipe keeps the labelled lines that scripts read.
+func (o *restoreOptions) printConfirmation(t *v1alpha1.EtcdMemberTask) {
+	view := taskview.RestoreSummary
+	if screen.IsTerminal(o.ErrOut) && hasSummary(t) {
+		view = taskview.RestoreConfirmation
+	}
+	_ = writeView(o.ErrOut, view(t, o.viewOptions(o.ErrOut)))
+}
+
+func hasSummary(t *v1alpha1.EtcdMemberTask) bool {
+	return t.Status.Restore != nil && t.Status.Restore.Statement != nil && len(t.Status.Restore.Summary) > 0
+}
+
+// printUnconfirmedEnd prints the result of a task that has ended before its confirmation, and returns the error for the exit code.
+func (o *restoreOptions) printUnconfirmedEnd(t *v1alpha1.EtcdMemberTask) error {
+	if !isRejectedRestore(t) {
+		return o.printEnd(o.Factory, o.results, t)
+	}
+	o.reportUnchanged(t)
+	if !screen.IsTerminal(o.ErrOut) || *o.results.flags.OutputFormat != "" {
+		return o.printEnd(o.Factory, o.results, t)
+	}
+	if t = t.DeepCopy(); t.Status.Restore != nil && o.restore.at.Kind == location.Bucket {
+		for i, row := range t.Status.Restore.Choices {
+			if restore.IsTrue(row.Requested) && restore.IsTrue(row.AllowDataLoss) { // The controller does not know the settings of the bucket.
+				t.Status.Restore.Choices[i].Command = o.restoreCommand(task.Key(t)).With("--allow-data-loss").String()
+			}
+		}
+	}
+	if t.Status.Reason == v1alpha1.TaskReasonNoAccess {
+		o.noteDenialIn(t.Status.Message)
+	}
+	return exitWith(ExitRefused, writeView(o.ErrOut, taskview.RestoreRefusal(t, o.viewOptions(o.ErrOut))))
+}
 
 // restoreCommand returns the command that carries out what 'plan restore' has shown. It has only the flags that the user has passed.
 func (o *restoreOptions) restoreCommand(cluster model.Key) advice.Command {
