@@ -351,7 +351,7 @@ func (r *run) restoreArchive() {
 	r.outage = true
 	r.hibernate()
 	later := r.writer.acknowledged()[r.archived[oldest]:]
-	if r.command("restore", setRef, "--from=archive="+oldest, "--allow-data-loss") {
+	if r.command("restore", setRef, "--from=archive="+oldest) {
 		r.leftOut = append(r.leftOut, later...)
 	}
 	r.wake()

@@ -140,10 +140,8 @@ func (r *run) follow(args []string, times int) output {
 	case says("etcd-flags='--data-dir=DIR'") && r.Has("config-file") && !r.fragile():
 		r.lab.Kubectl(r.t, "annotate", "-n", r.ns, setRef, "etcdmember.github.io/etcd-flags=--data-dir=/data/etcd")
 		out = again()
-	case says("--from member=e-0 --allow-data-loss") && says("(SplitCluster)"): // the emptied members have formed a new cluster
-		out = again("--from=member=e-0", "--allow-data-loss")
-	case out.code == refused && says("--allow-data-loss") && r.behind > 0:
-		out = again("--allow-data-loss")
+	case args[0] == "restore" && out.code == refused && r.chooseSource(args, out) != nil:
+		out = r.follow(slices.Concat(r.chooseSource(args, out), r.step.Args, []string{"--yes", patiently}), times-1)
 	case out.code == refused && says("read the data first, scale the StatefulSet to zero"):
 		r.plugin(r.ctx, "rollout", "abort", setRef, "--yes", "--timeout=3m")
 		r.outage = true

@@ -255,9 +255,10 @@ func (r *run) isMemberClaim(name string) bool {
 	return false
 }
 
-// hasWrites checks that every member has every acknowledged write. A write that a restore was allowed to omit may be in an archive instead.
+// hasWrites checks that every member has every acknowledged write. A write that the user has chosen to leave out must be on a retained volume
+// instead. A write whose PVCs the scenario has deleted may be missing only if no volume has the write, because the loss was otherwise avoidable.
 func (r *run) hasWrites(ctx context.Context) error {
-	keys, kept := slices.DeleteFunc(r.writer.acknowledged(), func(key string) bool { return slices.Contains(r.lost, key) }), ""
+	keys, kept := r.writer.acknowledged(), ""
 	var missing [][]string
 	for i, member := range r.members {
 		lacking, err := lacks(ctx, member, keys)
@@ -266,12 +267,17 @@ func (r *run) hasWrites(ctx context.Context) error {
 		}
 		missing = append(missing, lacking)
 	}
-	if len(r.leftOut) > 0 {
+	if len(r.leftOut)+len(r.lost) > 0 {
 		kept = r.keysInArchives()
 	}
+	isExcused := func(key string) bool {
+		if strings.Contains(kept, key) {
+			return slices.Contains(r.leftOut, key)
+		}
+		return slices.Contains(r.lost, key)
+	}
 	for i, lost := range missing {
-		lost = slices.DeleteFunc(lost, func(key string) bool { return slices.Contains(r.leftOut, key) && strings.Contains(kept, key) })
-		if len(lost) > 0 {
+		if lost = slices.DeleteFunc(lost, isExcused); len(lost) > 0 {
 			return fmt.Errorf("%d of %d acknowledged writes are lost for %s, from %s on", len(lost), len(keys), podName(i), lost[0])
 		}
 	}

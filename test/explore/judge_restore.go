@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -28,6 +29,26 @@ func (r *run) judgeRestoreResult(out output) {
 	if startsAsNew := r.Members > 1 && !r.Has("agents", "druid"); startsAsNew && !says("nothing was restored") && !says("initial-cluster-state=existing") {
 		r.fault(Untrue, "the template has the initial cluster state new, and the restore does not advise the state existing: %s", out.stdout)
 	}
+}
+
+var offeredRestore = regexp.MustCompile(`with 'kubectl etcdmember (restore [^']*)'`)
+
+// chooseSource returns the command that a tired user takes from a refusal, or nil. That is the first command, unless the user has named an archive
+// in order to return to earlier data. The user accepts a loss only if the scenario has caused one.
+func (r *run) chooseSource(refused []string, out output) []string {
+	named := slices.IndexFunc(refused, func(arg string) bool { return strings.HasPrefix(arg, "--from=archive=") })
+	for _, offer := range offeredRestore.FindAllStringSubmatch(out.stderr, -1) {
+		command := strings.Fields(offer[1])
+		hasLoss := named >= 0 || r.behind > 0 || strings.Contains(out.stderr, "(SplitCluster)")
+		switch {
+		case named >= 0 && !slices.Contains(command, strings.TrimPrefix(refused[named], "--from=")):
+		case slices.Contains(command, "--allow-data-loss") && !hasLoss:
+			return nil
+		default:
+			return command
+		}
+	}
+	return nil
 }
 
 // memberNodes returns the nodes that have a member, each node once.

@@ -94,3 +94,22 @@ func TestJourneyPastEmptyCluster(t *testing.T) {
 	j.Wake(t)
 	j.wantKey("kept")
 }
+
+// TestJourneyToReplacedArchive loses all PVCs after a replace. The archive of that replace has writes that the user's snapshot lacks.
+func TestJourneyToReplacedArchive(t *testing.T) {
+	t.Parallel()
+	j := beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain}))
+	file := filepath.Join(t.TempDir(), "nightly.db")
+	j.put("old")
+	j.run("snapshot "+j.Ref+" --to "+file+" "+e2e.Patiently, 0)
+	j.put("new")
+	j.run("replace "+j.Ref+" "+j.Pods()[1]+" --soak=1s"+taskFlags, 0)
+	j.Hibernate(t)
+	j.kubectl("delete", "pvc", "--all")
+
+	refusal := j.run("restore "+j.Ref+" --from "+file+" --yes --timeout=10m", 3, "a snapshot that is not listed may be newer")
+	_, choices, _ := strings.Cut(refusal, "Choose the data")
+	j.run(j.advised(choices, "restore")+" --yes --timeout=10m", 0, "the cluster is restored", "Put replicas: 3 into your manifest")
+	j.Wake(t)
+	j.wantKey("new")
+}

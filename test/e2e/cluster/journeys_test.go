@@ -176,7 +176,7 @@ func TestJourneyFromArchive(t *testing.T) {
 		cutOff.Heal(t)
 		held := writes.acknowledged()
 
-		j.awaitDoctor("The newest data may be in archive")
+		j.awaitDoctor("also reads the archives")
 		command := j.advised(j.run("plan restore "+j.Ref+" --timeout=10m", 3, "is newer than the data of "+pods[0]), "restore")
 		j.run(command+" --yes --timeout=10m", 0, "nothing is lost")
 		j.WaitRestored(t)

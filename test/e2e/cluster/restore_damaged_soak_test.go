@@ -53,7 +53,7 @@ func TestRestoreDamaged(t *testing.T) {
 	e2e.Step(t, "the logs are destroyed", func(t *testing.T) {
 		put(t, "in the database")
 		r.corrupt(t, lab.WALPath, r.etcd.Pods()...)
-		r.refused(t, "accept the loss with --allow-data-loss")
+		r.refused(t, "To accept the loss, restore this data")
 		restore(t, "only part of the data can be recovered from its database", "--allow-data-loss")
 	})
 }

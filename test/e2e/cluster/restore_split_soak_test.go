@@ -50,7 +50,7 @@ func TestRestoreSplit(t *testing.T) {
 	for _, pod := range pods {
 		volumes = append(volumes, c.Lab.Kubectl(t, "get", "pvc", "-n", c.Namespace, c.Claims(pod)[0], "-o", "jsonpath={.spec.volumeName}"))
 	}
-	c.Plugin(t, "doctor", c.Ref, "--live", e2e.Patiently).Contains(t, 1, "CRITICAL ClusterSplit", "plan restore "+c.Ref)
+	c.Plugin(t, "doctor", c.Ref, "--live", e2e.Patiently).Contains(t, 1, "CRITICAL ClusterSplit", "etcdmember restore "+c.Ref)
 	heal := []string{"restore", c.Name, "-n", c.Namespace, "--from", "member=" + pods[2], "--allow-data-loss"}
 	c.Plugin(t, "plan", "restore", c.Ref).Contains(t, 3, "SplitCluster", "history 2 of 2", "kubectl etcdmember "+strings.Join(heal, " "))
 	c.Plugin(t, "restore", c.Name, "--from", "member="+pods[2], "--yes").Contains(t, 3, "NewerData", "would be left out")
