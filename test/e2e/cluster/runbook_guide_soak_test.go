@@ -23,7 +23,7 @@ func TestRunbookGuide(t *testing.T) {
 	r.startController(t)
 	r.lab.LoadImages(t, "agent")
 	r.fill(t) // The pages show revisions with several digits.
-	followGuide(t, r, "etcdmember", "back-up", "change-volumes", "replace-member")
+	followGuide(t, r, "etcdmember", "back-up", "change-volumes", "replace-member", "archive-and-restore")
 }
 
 // TestRunbookGuideHealth shows doctor a lost quorum. Without --live, only agents can report that.
