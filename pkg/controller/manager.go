@@ -65,6 +65,7 @@ func NewManager(cfg *rest.Config, o ManagerOptions) (manager.Manager, error) {
 		Metrics:                       metricsserver.Options{BindAddress: o.MetricsAddress},
 		HealthProbeBindAddress:        o.ProbeAddress,
 		Cache:                         CacheOptions(o.Namespaces),
+		NewCache:                      newCache,
 		Client:                        ClientOptions(),
 		Controller:                    config.Controller{RecoverPanic: &yes, SkipNameValidation: &yes},
 	})
@@ -79,6 +80,15 @@ func NewManager(cfg *rest.Config, o ManagerOptions) (manager.Manager, error) {
 		return nil, err
 	}
 	return mgr, mgr.AddReadyzCheck("caches", func(r *http.Request) error { return checkCacheSynced(r.Context(), mgr.GetCache()) })
+}
+
+// newCache makes the manager's cache. With the informers of CacheOptions, Setup need not wait for a namespace that is forbidden.
+func newCache(cfg *rest.Config, o cache.Options) (cache.Cache, error) {
+	c, err := cache.New(cfg, o)
+	if err != nil || o.NewInformer == nil {
+		return c, err
+	}
+	return core.TolerantCache{Cache: c}, nil
 }
 
 // checkCacheSynced returns an error until the cache has synced. If a permission or a kind is missing, the cache never syncs, and no reconciler runs.

@@ -38,8 +38,8 @@ type Options struct {
 }
 
 // Setup registers the reconcilers with a manager, and records where they run so that the plugin can find them. Until the
-// CustomResourceDefinitions of EtcdMember and EtcdMemberTask are installed, the manager runs without the reconcilers. The
-// CustomResourceDefinitions of etcd-druid are not required.
+// CustomResourceDefinitions of EtcdMember and EtcdMemberTask are installed and the roles are bound, the manager runs without the
+// reconcilers, and logs the cause. The CustomResourceDefinitions of etcd-druid are not required.
 func Setup(mgr manager.Manager, o Options) error {
 	return core.Setup(mgr, o.core(), embedded.Record{AgentImage: o.AgentImage, AgentPullSecret: o.AgentPullSecret}, o.parts)
 }

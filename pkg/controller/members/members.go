@@ -27,7 +27,7 @@ type Options struct {
 }
 
 // Setup registers the reconcilers with a manager, adds their kinds to the manager's scheme, and records for the plugin where they run. While
-// the CustomResourceDefinition of EtcdMember is not installed, the manager runs without the reconcilers.
+// the CustomResourceDefinition of EtcdMember or the role is missing, the manager runs without the reconcilers, and logs the cause.
 //
 // Call either this function or controller.Setup for a manager, not both.
 func Setup(mgr manager.Manager, o Options) error {

@@ -8,7 +8,6 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/wait"
 	corev1apply "k8s.io/client-go/applyconfigurations/core/v1"
 	authenticationclient "k8s.io/client-go/kubernetes/typed/authentication/v1"
@@ -22,44 +21,43 @@ import (
 
 // The runnables in this file run in the manager of another operator. They never return an error, because an error would stop that operator.
 
-// crdPollInterval is the polling interval while waiting for the CustomResourceDefinitions to be installed.
-const crdPollInterval = 5 * time.Second
+// accessPollInterval is the polling interval while a CustomResourceDefinition or a permission is missing.
+const accessPollInterval = 5 * time.Second
 
-// lateSetup registers the reconcilers once their kinds can be listed. The existence of the kinds is not enough, because the roles are
-// installed later, and a forbidden watch would stop the manager.
+// lateSetup registers the reconcilers after the manager has started, once all kinds that they need are in the cache.
 type lateSetup struct {
-	mgr      manager.Manager
-	kinds    []schema.GroupVersionKind
+	mgr *guestManager
+	// cached has one object of each such kind.
+	cached   []client.Object
 	register func() error
 }
 
-// NeedLeaderElection returns false, because each replica must be ready to take over.
+// NeedLeaderElection returns false, because each replica must be ready to take over, even if a permission is withdrawn before that.
 func (*lateSetup) NeedLeaderElection() bool { return false }
 
 func (s *lateSetup) Start(ctx context.Context) error {
-	logger, told := s.mgr.GetLogger().WithName("etcdmember"), ""
-	err := wait.PollUntilContextCancel(ctx, crdPollInterval, true, func(ctx context.Context) (bool, error) {
-		err := s.list(ctx)
+	told := ""
+	err := wait.PollUntilContextCancel(ctx, accessPollInterval, true, func(ctx context.Context) (bool, error) {
+		err := s.fillCache(ctx)
 		if err == nil {
+			s.mgr.logger.Info("Starting the reconcilers")
 			return true, s.register()
 		}
-		if told != err.Error() {
+		if told != err.Error() && ctx.Err() == nil {
 			told = err.Error()
-			logger.Info("The reconcilers wait until their CustomResourceDefinitions are installed, and can be listed in all namespaces", "why", told)
+			s.mgr.logger.Info("The reconcilers wait until their CustomResourceDefinitions are installed, and their roles are bound", "why", told)
 		}
 		return false, nil
 	})
 	if err != nil && ctx.Err() == nil {
-		logger.Error(err, "The reconcilers could not be set up; restart the operator")
+		s.mgr.logger.Error(err, "The reconcilers could not be set up; restart the operator")
 	}
 	return nil
 }
 
-func (s *lateSetup) list(ctx context.Context) error {
-	for _, kind := range s.kinds {
-		list := &metav1.PartialObjectMetadataList{}
-		list.SetGroupVersionKind(kind)
-		if err := s.mgr.GetAPIReader().List(ctx, list, client.Limit(1)); err != nil {
+func (s *lateSetup) fillCache(ctx context.Context) error {
+	for _, o := range s.cached {
+		if err := s.mgr.cache.ensureSynced(ctx, o); err != nil {
 			return err
 		}
 	}

@@ -17,7 +17,7 @@ const indexCluster = "cluster"
 
 func indexValue(kind v1alpha1.ClusterKind, name string) string { return string(kind) + "/" + name }
 
-// indexed tracks the managers whose caches have the index.
+// indexed tracks the caches that have the index.
 var indexed sync.Map
 
 // AddIndexes adds the index to a manager's cache, once.
@@ -25,7 +25,7 @@ func AddIndexes(mgr manager.Manager) error { return indexOnce(mgr, true) }
 
 // indexOnce adds the index to a manager's cache. Only the first call for each manager has an effect.
 func indexOnce(mgr manager.Manager, withTasks bool) error {
-	add, _ := indexed.LoadOrStore(mgr, sync.OnceValue(func() error {
+	add, _ := indexed.LoadOrStore(mgr.GetFieldIndexer(), sync.OnceValue(func() error {
 		if err := addToScheme(mgr); err != nil {
 			return err
 		}

@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
+	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
@@ -42,8 +45,8 @@ type Shared struct {
 type MoreParts func(manager.Manager, Shared) []Part
 
 // Setup registers this package's reconcilers with a manager, and after them the parts that more returns. While a CustomResourceDefinition
-// is missing, the manager runs without any of them. Setup also keeps the record by which the plugin finds the controller. The caller sets
-// only the agent's image and pull Secret in record.
+// or the permission to watch a kind is missing, the manager runs without any of them. Setup also keeps the record by which the plugin finds
+// the controller. The caller sets only the agent's image and pull Secret in record.
 func Setup(mgr manager.Manager, o Options, record embedded.Record, more MoreParts) error {
 	if err := addToScheme(mgr); err != nil {
 		return err
@@ -52,19 +55,24 @@ func Setup(mgr manager.Manager, o Options, record embedded.Record, more MorePart
 	if err := mgr.Add(&hostRecorder{mgr: mgr, record: record}); err != nil {
 		return fmt.Errorf("setting up the record of where the controller runs: %w", err)
 	}
-	kinds := []schema.GroupVersionKind{v1alpha1.EtcdMemberKind}
-	if o.WithTasks {
-		kinds = append(kinds, v1alpha1.EtcdMemberTaskKind)
+	guest, err := newGuestManager(mgr)
+	if err != nil {
+		return err
 	}
-	for _, kind := range kinds {
-		if _, err := mgr.GetRESTMapper().RESTMapping(kind.GroupKind(), kind.Version); IsNoKind(err) {
-			return mgr.Add(&lateSetup{mgr: mgr, kinds: kinds, register: func() error { return Register(mgr, o, more) }})
-		}
-	}
-	return Register(mgr, o, more)
+	return mgr.Add(&lateSetup{mgr: guest, cached: o.cachedKinds(), register: func() error { return Register(guest, o, more) }})
 }
 
-// Register registers the same parts as Setup, but keeps no record, and fails if a CustomResourceDefinition is missing.
+// cachedKinds returns one object of each kind that the reconcilers cannot work without. Etcds are optional.
+func (o Options) cachedKinds() []client.Object {
+	kinds := []client.Object{&v1alpha1.EtcdMember{}, &appsv1.StatefulSet{}, &coordinationv1.Lease{}}
+	if o.WithTasks {
+		kinds = append(kinds, &v1alpha1.EtcdMemberTask{}, metadata(corev1.SchemeGroupVersion.WithKind("ConfigMap")))
+	}
+	return kinds
+}
+
+// Register registers the same parts as Setup, for a manager that runs nothing else. It keeps no record, and fails if a
+// CustomResourceDefinition is missing.
 func Register(mgr manager.Manager, o Options, more MoreParts) error {
 	if err := indexOnce(mgr, o.WithTasks); err != nil {
 		return err

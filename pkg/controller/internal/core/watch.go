@@ -10,11 +10,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -86,9 +86,9 @@ func WatchEtcds(mgr manager.Manager, c controller.TypedController[model.Key]) er
 
 func WatchEtcdsBy[R comparable](mgr manager.Manager, c controller.TypedController[R], to handler.TypedEventHandler[client.Object, R]) error {
 	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
-		logger := log.FromContext(ctx).WithName("etcds")
-		for told := false; ; {
-			_, err := mgr.GetRESTMapper().RESTMapping(EtcdKind.GroupKind(), EtcdKind.Version)
+		logger := mgr.GetLogger().WithName("etcds")
+		for told := ""; ; {
+			_, err := mgr.GetCache().GetInformer(ctx, NewEtcd(), cache.BlockUntilSynced(false))
 			if err == nil {
 				logger.V(1).Info("Watching etcd-druid's Etcds")
 				err := c.Watch(source.TypedKind[client.Object](mgr.GetCache(), NewEtcd(), to, SpecChanged))
@@ -98,14 +98,18 @@ func WatchEtcdsBy[R comparable](mgr manager.Manager, c controller.TypedControlle
 				<-ctx.Done()
 				return nil
 			}
-			if !told {
-				told = true
-				logger.V(1).Info("etcd-druid's Etcds are not installed yet", "why", err.Error())
+			level, interval := 0, accessPollInterval
+			if !apierrors.IsForbidden(err) {
+				level, interval = 1, etcdCRDPollInterval
+			}
+			if told != err.Error() {
+				told = err.Error()
+				logger.V(level).Info("Ignoring etcd-druid's Etcds until they are installed and can be watched", "why", told)
 			}
 			select {
 			case <-ctx.Done():
 				return nil
-			case <-time.After(etcdCRDPollInterval):
+			case <-time.After(interval):
 			}
 		}
 	}))
