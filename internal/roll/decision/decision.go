@@ -42,6 +42,9 @@ type Decision struct {
 	Repair safety.Repair
 	// HasNextStep is true for a wait whose message already says what to do, so that the usual advice for its reason is left out.
 	HasNextStep bool
+	// Refusal is set if the step or the wait is the cleanup of a task that fails. The caller must record the refusal together with the
+	// decision, because the cleanup can remove the cause, and the task would then begin again.
+	Refusal safety.Objection
 }
 
 // Act returns the decision to take a step. It adds the message and the declared effects to the step.

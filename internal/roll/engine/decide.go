@@ -5,6 +5,8 @@
 package engine
 
 import (
+	"cmp"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
@@ -44,7 +46,9 @@ func DecideForPlan(v view.View, isPlanned bool) decision.Decision {
 	}
 	if d.Kind == decision.KindRefuse && v.Task.Begun {
 		// A task cleans up before it fails.
+		v.Task.Refusal = cmp.Or(v.Task.Refusal, safety.Objection{Rule: d.Rule, Reason: d.Reason, Message: d.Message})
 		if c := cleanup.NextStep(s); c != nil {
+			c.Refusal = v.Task.Refusal
 			return *c
 		}
 		d.Message += cleanup.DescribeLeftovers(s)
@@ -78,6 +82,10 @@ func chooseStep(s *state.State) *decision.Decision {
 	}
 	if d := settleMember(s, m); d != nil {
 		return d
+	}
+	// The procedure must not run again, because it would redo what the cleanup has undone.
+	if o := s.Task.Refusal; o.Reason != "" {
+		return decision.Refuse(o.Rule, o.Reason, "%s", o.Message)
 	}
 	if o := s.Task.GaveUp; o.Reason != "" {
 		return decision.Refuse(safety.RuleTryFirst, o.Reason, "%s", o.Message)

@@ -3,6 +3,7 @@
 package plan
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -41,6 +42,7 @@ func Simulate(v view.View) (steps []step.Step, end decision.Decision) {
 	var settling time.Duration
 	for range maxDecisions {
 		d, now := engine.DecideForPlan(v, isNew), v.Now
+		v.Task.Refusal = cmp.Or(v.Task.Refusal, d.Refusal)
 		switch {
 		case d.Kind == decision.KindAct, d.Kind == decision.KindWait && d.Step.Name == step.AwaitFinish:
 			// An upgrade's wait for the user's confirmation is shown as a step, so that the plan also shows what follows.

@@ -89,8 +89,8 @@ func ensureDataIsComparedBeforeStop(s *state.State, m *view.Member) *decision.De
 
 func refuseStopWithDifferentData(s *state.State) *decision.Decision {
 	d := decision.Refuse(safety.RuleCompareData, v1alpha1.TaskReasonDataDiffers,
-		"%s. The task stops no member, because the leader's data may overwrite the data of a member that is stopped. See '%s'",
-		s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
+		"%s. The task stops no member, because the leader's data may overwrite the data of a member that is stopped. %s",
+		s.Task.Unequal, adviseOnDifference(s))
 	if !s.HasEffect(effect.UpgradesImage) {
 		return d
 	}
@@ -122,10 +122,18 @@ func checkDataMayBeDiscarded(s *state.State, m *view.Member) *decision.Decision 
 // checkDataIsEqual ends the task if a comparison has found different data. Such members are neither repaired automatically nor upgraded.
 func checkDataIsEqual(s *state.State, _ *view.Member) *decision.Decision {
 	if s.Task.Unequal != "" {
-		return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonDataDiffers, "%s. Do not replace any member until you know which data is correct. See '%s'",
-			s.Task.Unequal, advice.Plugin("explain HashesDiffer"))
+		return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonDataDiffers, "%s. %s", s.Task.Unequal, adviseOnDifference(s))
 	}
 	return nil
+}
+
+// adviseOnDifference names replace only for a member that a majority has outvoted. Otherwise any member may have the only correct data.
+func adviseOnDifference(s *state.State) string {
+	m := s.Find(func(m *view.Member) bool { return slices.Contains(s.Task.Outvoted, m.Name) && !m.Ahead })
+	if m == nil {
+		return "Do not replace any member until you know which data is correct. See " + advice.Plugin("explain HashesDiffer").Quoted()
+	}
+	return "To give " + m.Name + " the data of the majority, run " + repair.ReplaceCommand(s, m).Quoted()
 }
 
 // checkLossIsAccepted requires the user's consent before a member that belongs to another cluster gives up what clients have written to that cluster.

@@ -86,8 +86,8 @@ func FollowEtcdSize(s *state.State) *decision.Decision {
 	w, aborted := &s.Workload, s.Task.Desired == v1alpha1.DesiredAborted
 	switch {
 	case !w.SizeDiffers || w.Set != view.SetPresent:
-	case !w.YieldedAt.IsZero() && aborted: // Unless the task is aborted, the procedure prepares the StatefulSet.
-		// An aborted task must be able to end, so it waits only for a limited time and ignores a refusal.
+	case !w.YieldedAt.IsZero() && (aborted || s.Task.Refusal.Reason != ""): // Otherwise the procedure prepares the StatefulSet.
+		// The task must be able to end, so it waits only for a limited time and ignores a refusal.
 		if d := Prepare(s); d != nil && (d.Kind == decision.KindAct || (d.Kind == decision.KindWait && s.Now.Sub(w.YieldedAt) < state.ReturnTimeout)) {
 			return d
 		}

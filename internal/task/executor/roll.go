@@ -56,11 +56,17 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (de
 		t.Status.Baseline, d = baselineOf(&e.view), e.mentionRejoin(d)
 		e.recordAdvice(t, w)
 	}
+	if r := d.Refusal; r.Reason != "" { // The status is saved before the step is carried out.
+		t.Status.Refusal = &v1alpha1.TaskRefusal{Rule: int32(r.Rule), Reason: r.Reason, Message: truncate(r.Message, maxRefusal)}
+	}
 	if t != e.t { // A recorded step is being checked again.
 		return d, nil
 	}
 	return d, e.updateGuard(ctx, d.Step)
 }
+
+// maxRefusal is how many bytes of a refusal's message the schema allows.
+const maxRefusal = 4096
 
 // maxWarnings and maxAdvice are how many warnings and how many bytes of each text the schema allows.
 const maxWarnings, maxAdvice = 16, 1024
