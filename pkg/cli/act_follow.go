@@ -13,6 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/actionresult"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
@@ -125,8 +127,12 @@ func (w *actionFollower) read(ctx context.Context) error {
 			continue // A later action must not replace the result.
 		}
 		var current *v1alpha1.EtcdMember
-		if i := slices.Index(request.Names(all), a.member.Name); i >= 0 {
+		if i := slices.IndexFunc(all, func(m *v1alpha1.EtcdMember) bool { return m.UID == a.requested.UID }); i >= 0 {
 			current, a.member = all[i], all[i]
+		} else if hasTask, err := w.readFromTask(ctx, a); err != nil {
+			return err
+		} else if hasTask {
+			continue
 		}
 		a.status = request.StatusOf(a.requested, current)
 		if err := w.skipIfDown(ctx, a); err != nil {
@@ -134,6 +140,29 @@ func (w *actionFollower) read(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// readFromTask takes the status of an action from its task, because the EtcdMember was deleted, as when its cluster is hibernated. It reports
+// false if there is no such task, or if the user may not read tasks.
+func (w *actionFollower) readFromTask(ctx context.Context, a *followedAction) (bool, error) {
+	asked := a.requested.Spec.Action
+	if !action.NeedsTask(asked.Type) {
+		return false, nil
+	}
+	// The EtcdMember may have been deleted before the command has seen the task's name.
+	tasks, err := taskclient.Client{Dynamic: w.client.Dynamic}.List(ctx, w.client.Namespace, func(error) {})
+	if err != nil && !apierrors.IsForbidden(err) && !apierrors.IsNotFound(err) {
+		return false, err
+	}
+	for i := range tasks {
+		if t := &tasks[i]; actionresult.IsTaskOf(t, a.requested, asked.ID) {
+			a.status = actionresult.Of(t, a.requested.Name).Status(asked, a.status, w.Now())
+			a.member = a.member.DeepCopy()
+			a.member.Status.Action = a.status // -o prints the EtcdMember.
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // skipIfDown withdraws the StepDown of a follower that is down. That action would keep the leader from getting its own, and could move leadership

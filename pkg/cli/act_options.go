@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -109,7 +111,11 @@ func (o *actOptions) selectTargets(ctx context.Context) ([]request.Target, error
 	if slices.ContainsFunc(all, (*v1alpha1.EtcdMember).IsForeign) {
 		return nil, adopt.RefuseForeign("request an action")
 	}
-	return request.Select(o.client.Namespace, all, o.selection)
+	targets, err := request.Select(o.client.Namespace, all, o.selection)
+	if unknown, is := errors.AsType[*failure.NameError](err); is {
+		return nil, cmp.Or(o.explainHibernated(ctx, unknown.Name), err)
+	}
+	return targets, err
 }
 
 // tryAndConfirm tries the change on every member, so that a denial leaves no cluster half changed, and then asks for confirmation. With --dry-run,

@@ -268,7 +268,7 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestSavedBesideCampaign$'}
 - rule: 7
   description: an action runs although its author's permissions are unknown
-  file: internal/task/actiontask/result.go
+  file: internal/task/actiontask/refusal.go
   old: 'case m.Status.ActionPolicy.UncheckedAction == asked.ID:'
   new: 'case false:'
   tests:

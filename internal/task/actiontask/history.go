@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/actionresult"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -48,10 +49,10 @@ func listFinishedRolls(m *v1alpha1.EtcdMember, tasks []v1alpha1.EtcdMemberTask) 
 	for i := range tasks {
 		t := &tasks[i]
 		id, settings := t.Annotations[v1alpha1.AnnotationAction], t.Spec.Config.RollVolumes
-		isOwnRoll := id != "" && settings != nil && isTaskOf(t, m, id)
+		isOwnRoll := id != "" && settings != nil && actionresult.IsTaskOf(t, m, id)
 		isWithdrawn := t.DeletionTimestamp != nil && t.Status.StartedAt == nil
 		if isOwnRoll && t.Status.FinishedAt != nil && !isWithdrawn {
-			add(settings, resultOf(t, m.Name).Status(&v1alpha1.MemberAction{ID: id}, nil, t.Status.FinishedAt.Time))
+			add(settings, actionresult.Of(t, m.Name).Status(&v1alpha1.MemberAction{ID: id}, nil, t.Status.FinishedAt.Time))
 		}
 	}
 	// The task of a roll that an earlier release has run may have expired.

@@ -18,6 +18,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/answer"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/actionresult"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -152,7 +153,7 @@ func (p *pass) withdraw(ctx context.Context, m *v1alpha1.EtcdMember) error {
 	case m.Spec.Action != nil && m.Spec.Action.ID != asked.ID:
 		return nil // The status is needed for the answer to the new action.
 	}
-	return p.answers.WriteIfDifferent(ctx, m, asked, resultOf(t, m.Name))
+	return p.answers.WriteIfDifferent(ctx, m, asked, actionresult.Of(t, m.Name))
 }
 
 // advance follows the tasks of a group's members, and queues the members that have no task.
@@ -197,7 +198,7 @@ func (p *pass) follow(ctx context.Context, m *v1alpha1.EtcdMember) (needsTask bo
 	case isExpired && (t == nil || isWaitingToStart(t)):
 		return false, p.cancel(ctx, m, asked, t, late)
 	case t != nil:
-		result = resultOf(t, m.Name)
+		result = actionresult.Of(t, m.Name)
 	case !isRefused:
 		return true, nil
 	}
@@ -240,7 +241,7 @@ func (p *pass) enqueue(ctx context.Context, g group) error {
 	case err != nil:
 		return fmt.Errorf("creating task %s/%s for action %s of EtcdMember %s: %w", t.Namespace, t.Name, asked.ID, g[0].Name, err)
 	}
-	return p.publishAll(ctx, g, resultOf(t, ""))
+	return p.publishAll(ctx, g, actionresult.Of(t, ""))
 }
 
 // explainWait says why the task of a group cannot be created now. It returns an empty string if the task can be created.
@@ -298,7 +299,7 @@ func (p *pass) getTask(ctx context.Context, m *v1alpha1.EtcdMember, actionID, na
 	switch {
 	case client.IgnoreNotFound(err) != nil:
 		return nil, fmt.Errorf("reading EtcdMemberTask %s: %w", key, err)
-	case err != nil || !isTaskOf(t, m, actionID):
+	case err != nil || !actionresult.IsTaskOf(t, m, actionID):
 		return nil, nil
 	}
 	return t, nil

@@ -8,6 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/actionresult"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -65,7 +66,7 @@ func TestRollResults(t *testing.T) {
 		}
 		var states, locations []string
 		for _, m := range task.Spec.Members {
-			r := resultOf(task, m.Name)
+			r := actionresult.Of(task, m.Name)
 			states, locations = append(states, string(r.State)+"/"+r.Reason), append(locations, r.Location)
 		}
 		if strings.Join(states, " ") != c.states || strings.Join(locations, ",") != "old,," {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/actionresult"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -51,12 +52,6 @@ func configOf(asked *v1alpha1.MemberAction) v1alpha1.TaskConfig {
 
 func generationOf(m *v1alpha1.EtcdMember) string { return fmt.Sprintf("%s=%d", m.Name, m.Generation) }
 
-// isTaskOf reports whether a task was created for an action of the member with this ID.
-func isTaskOf(t *v1alpha1.EtcdMemberTask, m *v1alpha1.EtcdMember, actionID string) bool {
-	isMember := func(named v1alpha1.TaskMember) bool { return named.Name == m.Name && named.UID == v1alpha1.UID(m.UID) }
-	return t.Annotations[v1alpha1.AnnotationAction] == actionID && slices.ContainsFunc(t.Spec.Members, isMember)
-}
-
 // findCurrentTask returns the task that was created for the member's current action, or nil. It does not need the task's name from
 // status.action, which an agent can remove. Tasks of older controllers lack the generations, and are recognized by their names.
 func findCurrentTask(tasks []v1alpha1.EtcdMemberTask, m *v1alpha1.EtcdMember) *v1alpha1.EtcdMemberTask {
@@ -64,7 +59,7 @@ func findCurrentTask(tasks []v1alpha1.EtcdMemberTask, m *v1alpha1.EtcdMember) *v
 	for i := range tasks {
 		t := &tasks[i]
 		generations := strings.Split(t.Annotations[v1alpha1.AnnotationActionGenerations], ",")
-		if isTaskOf(t, m, m.Spec.Action.ID) && (t.Name == name || slices.Contains(generations, generationOf(m))) {
+		if actionresult.IsTaskOf(t, m, m.Spec.Action.ID) && (t.Name == name || slices.Contains(generations, generationOf(m))) {
 			return t
 		}
 	}

@@ -1,4 +1,4 @@
-package actiontask
+package actionresult
 
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
