@@ -234,7 +234,11 @@ func TestAnyText(t *testing.T) {
 				}
 				s.Log, s.LogErr, s.Stage = &log, "", stages[r.IntN(len(stages))]
 				s.Sidecar, _ = ParseSidecar(damaged(metrics))
-				s.Snapshots, _ = ParseSnapshots([]byte(damaged(latest)))
+				if list, err := ParseSnapshots([]byte(damaged(latest))); err == nil {
+					search := NewSizeSearch(list, m.status.Snapshots, false)
+					search.ReadLog(log)
+					s.Snapshots = search.Result()
+				}
 			})
 			if m.now.Answers() && (lifecycle.History(m.status.Transitions).Last() != m.now.Stage || strings.HasPrefix(m.data(), "True")) {
 				t.Fatalf("seed %d: it answers as %s, and has %s and DataCorrupt %s", seed, m.now.Stage, m.history(), m.data())

@@ -1,10 +1,12 @@
 package observe
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -79,8 +81,15 @@ func (s *Sidecar) failedAt(endpoint string, n int64) {
 	s.FailedDefragmentations[pod] += n
 }
 
+// SnapshotList is the sidecar's list of the latest snapshots.
+type SnapshotList struct {
+	v1alpha1.Snapshots
+	// deltas are all delta snapshots since the full snapshot, oldest first. The last one is LastDelta.
+	deltas []*v1alpha1.Snapshot
+}
+
 // ParseSnapshots parses the sidecar's list of the latest snapshots. The list has no sizes.
-func ParseSnapshots(text []byte) (*v1alpha1.Snapshots, error) {
+func ParseSnapshots(text []byte) (*SnapshotList, error) {
 	type listed struct {
 		Name    string    `json:"snapName"`
 		Start   int64     `json:"startRevision"`
@@ -100,11 +109,15 @@ func ParseSnapshots(text []byte) (*v1alpha1.Snapshots, error) {
 		}
 		return &v1alpha1.Snapshot{Name: lifecycle.Clip(l.Name), Timestamp: stamp(l.Created), StartRevision: &l.Start, EndRevision: l.End}
 	}
-	all := &v1alpha1.Snapshots{LastFull: convert(list.Full)}
+	all := &SnapshotList{Snapshots: v1alpha1.Snapshots{LastFull: convert(list.Full)}}
 	for _, l := range list.Deltas {
-		if delta := convert(l); delta != nil && (all.LastDelta == nil || delta.EndRevision >= all.LastDelta.EndRevision) {
-			all.LastDelta = delta
+		if delta := convert(l); delta != nil {
+			all.deltas = append(all.deltas, delta)
 		}
+	}
+	slices.SortStableFunc(all.deltas, func(a, b *v1alpha1.Snapshot) int { return cmp.Compare(a.EndRevision, b.EndRevision) })
+	if n := len(all.deltas); n > 0 {
+		all.LastDelta = all.deltas[n-1]
 	}
 	return all, nil
 }

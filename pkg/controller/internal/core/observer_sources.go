@@ -64,6 +64,8 @@ type sourcesRead struct {
 	sidecar                                   *observe.Sidecar
 	// snapshots is the sidecar's change marker from when the snapshots were last listed.
 	snapshots int64
+	// hasSearchedSizes is true if the log was searched for the sizes of all snapshots that were listed then.
+	hasSearchedSizes bool
 	// agentDropped is true once the status of a removed agent has been cleared.
 	agentDropped bool
 }
@@ -199,7 +201,7 @@ func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec,
 		read.snapshots, read.snapshotsErr = 0, ""
 	} else if s.Sidecar.Snapshots != read.snapshots && s.Sidecar.Snapshots != 0 && mayList {
 		if text, err = from.SidecarSnapshots(ctx, c, m.facts, sidecar); err == nil {
-			s.Snapshots, err = observe.ParseSnapshots(text)
+			s.Snapshots, err = r.describeSnapshots(ctx, m, text)
 		}
 		if read.snapshotsAt, read.snapshotsErr = s.At, unread("the list of snapshots", err); err == nil {
 			read.snapshots = s.Sidecar.Snapshots
@@ -230,26 +232,28 @@ func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	get := func(previous bool) (string, error) {
-		result := r.pods.Pods(m.object.Namespace).GetLogs(m.object.Spec.PodName, &corev1.PodLogOptions{
-			Container: sidecarContainer, Previous: previous, Timestamps: true, SinceTime: new(metav1.NewTime(since)), LimitBytes: new(int64(maxLog)),
-		}).Do(ctx)
-		text, _ := result.Raw()
-		return string(text), result.Error()
-	}
 	read.logAt = s.At
-	text, err := get(false)
+	text, err := r.getSidecarLog(ctx, m, since, false)
 	if err != nil {
 		s.LogErr = err.Error()
 		return
 	}
 	if state == v1alpha1.StateInitializing && !s.Answers() {
 		// The data may make the sidecar crash, which only the previous container's log shows. That log exists only after a restart.
-		if before, err := get(true); err == nil {
+		if before, err := r.getSidecarLog(ctx, m, since, true); err == nil {
 			text = before[:strings.LastIndex(before, "\n")+1] + text
 		}
 	}
 	s.Log = &text
+}
+
+// getSidecarLog returns at most maxLog bytes of the log of the sidecar's container, or of its previous container.
+func (r *ObserverReconciler) getSidecarLog(ctx context.Context, m *reading, since time.Time, previous bool) (string, error) {
+	result := r.pods.Pods(m.object.Namespace).GetLogs(m.object.Spec.PodName, &corev1.PodLogOptions{
+		Container: sidecarContainer, Previous: previous, Timestamps: true, SinceTime: new(metav1.NewTime(since)), LimitBytes: new(int64(maxLog)),
+	}).Do(ctx)
+	text, _ := result.Raw()
+	return string(text), result.Error()
 }
 
 // readVolume reads the member's data PVC whenever the PVC may have changed, such as after a restart of etcd or after a task.
