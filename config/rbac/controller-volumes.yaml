@@ -13,7 +13,7 @@ rules:
   # Policy etcdmember-volumes (config/admission) restricts clients with the verb retain to the reclaim policy.
   verbs: [get, list, patch, retain]
 - apiGroups: [storage.k8s.io]
-  resources: [storageclasses]
+  resources: [storageclasses, volumeattributesclasses]
   verbs: [get]
 - apiGroups: [""]
   resources: [nodes]

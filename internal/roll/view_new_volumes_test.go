@@ -7,6 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -65,5 +66,58 @@ func TestNewVolumesRefused(t *testing.T) {
 		if d := engine.Decide(builder.NewView(o.c, o.w, o.t, now)); d.Kind != decision.KindRefuse || d.Rule != 16 || d.Reason != reason {
 			t.Errorf("%s: %+v", reason, d)
 		}
+	}
+}
+
+// TestAttributesClassIsChecked compares the class with the driver of the volumes that members have after the task.
+func TestAttributesClassIsChecked(t *testing.T) {
+	gold := func(driver string) model.AttributesClass { return model.AttributesClass{Name: "gold", Driver: driver} }
+	for name, c := range map[string]struct {
+		found                           model.AttributesClass
+		newClass, volumeDriver, refusal string
+	}{
+		"missing":                            {model.AttributesClass{Name: "gold", Missing: true}, "", "", "gold does not exist"},
+		"of the class's driver":              {gold("disk"), "", "", ""},
+		"of another driver":                  {gold("file"), "", "", "is for driver file, but the volume of main-0 needs a class for driver disk"},
+		"of an older volume's driver":        {gold("old"), "", "old", ""},
+		"not of an older volume's driver":    {gold("disk"), "", "old", ""},
+		"of the new volume's driver":         {gold("file"), "fast", "disk", ""},
+		"only of the old volume's driver":    {gold("disk"), "fast", "disk", "needs a class for driver file"},
+		"a built-in provisioner is migrated": {gold("ebs.csi.aws.com"), "slow", "disk", ""},
+		"denied":                             {model.AttributesClass{Name: "gold", Denied: true}, "", "", ""},
+	} {
+		o := observe(attributes("gold"))
+		o.t.Spec.Config.RollVolumes.StorageClassName, o.w.AttributesClass, o.w.ClaimTemplates[0].StorageClass = c.newClass, c.found, "elastic"
+		o.w.Classes = told(map[string]model.StorageClass{
+			"elastic": {Name: "elastic", Provisioner: "disk", Expandable: true}, "fast": {Name: "fast", Provisioner: "file"},
+			"slow": {Name: "slow", Provisioner: "kubernetes.io/aws-ebs"},
+		})
+		for i := range o.c.Members {
+			claim := &o.c.Members[i].Claim.Value
+			claim.StorageClass, claim.Driver = "elastic", c.volumeDriver
+		}
+		v := builder.NewView(o.c, o.w, o.t, now)
+		d := engine.Decide(v)
+		isRefused := d.Kind == decision.KindRefuse && d.Reason == v1alpha1.TaskReasonWrongAttributesClass && strings.Contains(d.Message, c.refusal)
+		if isRefused != (c.refusal != "") || (!isRefused && d.Kind != decision.KindAct) {
+			t.Errorf("%s: got %+v, want the refusal %q", name, d, c.refusal)
+		}
+		// The class cannot be applied to a volume of another driver in place, but it can to a copy.
+		if needsNewVolumes := c.volumeDriver == "old" && c.found.Driver != "old"; c.newClass == "" && !isRefused && v.Storage.Expand == needsNewVolumes {
+			t.Errorf("%s: the method is %s", name, v.Storage.Method())
+		}
+		if warnings := strings.Join(plan.Warnings(v), "\n"); strings.Contains(warnings, "gold was not checked") != c.found.Denied {
+			t.Errorf("%s: the warnings are %q", name, warnings)
+		}
+	}
+}
+
+// TestWrongAttributesClassCanBeCorrected begins with PVCs on which an earlier task has left a class that does not exist.
+func TestWrongAttributesClassCanBeCorrected(t *testing.T) {
+	o := observe(attributes("gold"))
+	claim := &o.c.Members[1].Claim.Value
+	claim.AttributesClass, claim.ResizeFailed = "glod", "the change is Pending"
+	if got := builder.NewView(o.c, o.w, o.t, now).Members[1].Claims[0].Resize; got != view.ResizeNone {
+		t.Errorf("the change of the PVC is %q, want it to be requested again", got)
 	}
 }

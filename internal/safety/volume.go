@@ -191,6 +191,9 @@ type Volume struct {
 	// Class is the new volume's StorageClass, unless ClassMissing is true.
 	Class                             model.StorageClass
 	ClassMissing, NoAttributesClasses bool
+	// AttributesClass is the VolumeAttributesClass that the user has named. Driver is the driver that must apply that class.
+	AttributesClass model.AttributesClass
+	Driver          string
 	// Used is the space that the data occupies. Needed is the space that a new file system must offer. Quota is the database's quota, and
 	// is set only if the cluster has backups.
 	Used, Needed, Quota int64
@@ -218,6 +221,13 @@ func (v Volume) Check() *Objection {
 		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonNotSupported,
 			"this Kubernetes cluster has no VolumeAttributesClasses, which need version 1.34 or their "+
 				"feature gate. Use a StorageClass with the same parameters instead")
+	case v.AttributesClass.Missing:
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonWrongAttributesClass,
+			"VolumeAttributesClass %s does not exist. Create the class, or correct the name", v.AttributesClass.Name)
+	case v.hasOtherDriverThanAttributes():
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonWrongAttributesClass,
+			"VolumeAttributesClass %s is for driver %s, but the volume of %s needs a class for driver %s. Choose such a class",
+			v.AttributesClass.Name, v.AttributesClass.Driver, v.Member, v.Driver)
 	case v.Class.FixedPath != "" && class == v.OldClass:
 		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonSharedStorage,
 			"parameter %s of StorageClass %s would give the new volume of %s the directory of the old "+
@@ -234,6 +244,12 @@ func (v Volume) Check() *Objection {
 			cmp.Or(v.adviseOtherVolumes(model.ClaimIntent{Size: enough}), ". Request a larger size"))
 	}
 	return v.checkStaticVolumeAvailable()
+}
+
+// hasOtherDriverThanAttributes is false if a driver is unknown. The name of a built-in provisioner does not say which CSI driver does its work.
+func (v Volume) hasOtherDriverThanAttributes() bool {
+	isKnown := v.Driver != "" && v.AttributesClass.Driver != "" && !strings.HasPrefix(v.Driver, "kubernetes.io/")
+	return isKnown && v.Driver != v.AttributesClass.Driver
 }
 
 func (v Volume) explainTooSmall() string {

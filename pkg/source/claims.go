@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -137,6 +138,9 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 	if v := b.volumesByName[claim.Volume]; v != nil {
 		claim.ReclaimPolicy, claim.Handle = v.Spec.Value.ReclaimPolicy.Value, v.Spec.Value.CSI.Value.VolumeHandle.Value
 		claim.Provisioner = v.Metadata.Annotations.Value[annotationProvisioner]
+		// A PVC that a copy or a restore has bound to its volume does not name the driver.
+		claim.Driver = cmp.Or(v.driver(), claim.Driver)
+		claim.SingleMount = claim.SingleMount || safety.MountsOnce(claim.Driver)
 		// A volume that an administrator has created, or that is a clone, may have data.
 		claim.ProvisionedEmpty = strings.HasPrefix(claim.Volume, "pvc-") && !time.Time(v.Metadata.CreationTimestamp.Value).Before(claim.Created) && !claim.Prefilled
 		claim.ProvisionedEarly = claim.ProvisionedEmpty && o.Metadata.Annotations.Value[annotationSelectedNode] == ""

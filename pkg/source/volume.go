@@ -31,6 +31,7 @@ type claimObject struct {
 		CurrentAttributes lax[string]           `json:"currentVolumeAttributesClassName"`
 		Modify            lax[struct {
 			Status lax[string] `json:"status"`
+			Target lax[string] `json:"targetVolumeAttributesClassName"`
 		}] `json:"modifyVolumeStatus"`
 		Allocated lax[struct {
 			Storage lax[string] `json:"storage"`
@@ -55,7 +56,8 @@ func (o *claimObject) claim() model.Claim {
 	}
 	c.Prefilled = spec.DataSource.OK || o.Metadata.Labels.Value["velero.io/restore-name"] != ""
 	c.ProvisionedEmpty = c.Volume == "pvc-"+c.UID && !c.Prefilled // Provisioners name a volume after the PVC that requests it.
-	c.SingleMount = slices.Contains(spec.AccessModes.Value, "ReadWriteOncePod") || safety.MountsOnce(o.Metadata.Annotations.Value[safety.AnnotationProvisioner])
+	c.Driver = o.Metadata.Annotations.Value[safety.AnnotationProvisioner]
+	c.SingleMount = slices.Contains(spec.AccessModes.Value, "ReadWriteOncePod") || safety.MountsOnce(c.Driver)
 	if filled, ok := safety.FilledOf(o.Metadata.Annotations.Value, c.Volume); ok {
 		c.FilledBy, c.DataSince = filled.Task, filled.Since
 	}
@@ -77,8 +79,12 @@ func (o *claimObject) claim() model.Claim {
 			c.Finalizer = f
 		}
 	}
-	if st.Modify.Value.Status.Value == "Infeasible" {
+	switch modify := st.Modify.Value; {
+	case cmp.Or(modify.Target.Value, c.AttributesClass) != c.AttributesClass: // The status is about an earlier request.
+	case modify.Status.Value == "Infeasible":
 		c.ResizeFailed = cmp.Or(c.ResizeFailed, "the storage driver can't give the volume the attributes of class "+c.AttributesClass)
+	case modify.Status.Value == "Pending":
+		c.ResizeFailed = cmp.Or(c.ResizeFailed, "the change is Pending, which usually means that VolumeAttributesClass "+c.AttributesClass+" does not exist")
 	}
 	if a := st.Allocated.Value.Storage.Value; strings.HasSuffix(a, "Infeasible") {
 		c.ResizeFailed = cmp.Or(c.ResizeFailed, a)
@@ -95,6 +101,7 @@ type volumeObject struct {
 			Storage lax[size] `json:"storage"`
 		}] `json:"capacity"`
 		CSI lax[struct {
+			Driver       lax[string] `json:"driver"`
 			VolumeHandle lax[string] `json:"volumeHandle"`
 		}] `json:"csi"`
 		ClaimRef lax[struct {
@@ -108,6 +115,12 @@ type volumeObject struct {
 		Message lax[string]  `json:"message"`
 		Since   lax[instant] `json:"lastPhaseTransitionTime"`
 	}] `json:"status"`
+}
+
+// driver returns the volume's CSI driver, which may have taken over from a driver that was built into Kubernetes. It returns an empty string if
+// there is none.
+func (o *volumeObject) driver() string {
+	return cmp.Or(o.Spec.Value.CSI.Value.Driver.Value, o.Metadata.Annotations.Value["pv.kubernetes.io/migrated-to"])
 }
 
 // nodeAffinity says on which nodes a volume can be used.

@@ -16,7 +16,7 @@ func claimOfMember(t *testing.T, claim object) model.Claim {
 func TestClaimAttributes(t *testing.T) {
 	for name, c := range map[string]struct{ current, modify, failed string }{
 		"only requested": {"", "", ""},
-		"pending":        {"silver", "Pending", ""},
+		"pending":        {"silver", "Pending", "the change is Pending, which usually means that VolumeAttributesClass gold does not exist"},
 		"in progress":    {"silver", "InProgress", ""},
 		"infeasible":     {"silver", "Infeasible", "the storage driver can't give the volume the attributes of class gold"},
 		"applied":        {"gold", "", ""},
@@ -57,6 +57,19 @@ func TestClaimFinalizer(t *testing.T) {
 		claim["metadata"].(object)["finalizers"] = c.finalizers
 		if got := claimOfMember(t, claim).Finalizer; got != c.want {
 			t.Errorf("%v: got %q, want %q", c.finalizers, got, c.want)
+		}
+	}
+}
+
+// TestClaimDriver uses a PVC without annotations, as a copy or a restore leaves it.
+func TestClaimDriver(t *testing.T) {
+	for driver, isSingleMount := range map[string]bool{"topolvm.io": true, "ebs.csi.aws.com": false} {
+		claim := aClaim("data-etcd-0", false)
+		claim["spec"], claim["status"] = object{"volumeName": "pvc-1"}, object{"phase": "Bound"}
+		volume := object{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": object{"name": "pvc-1"}, "spec": object{"csi": object{"driver": driver}}}
+		s := setOf(t, aSet("etcd", 1, "data"), aPod("etcd", 0, object{"name": "etcd", "image": "etcd:v3.6.4"}, "data"), claim, volume)
+		if got := only(t, s, "etcd").Members[0].Claim.Value; got.SingleMount != isSingleMount || got.Driver != driver {
+			t.Errorf("got driver %q and SingleMount %t, want %q and %t", got.Driver, got.SingleMount, driver, isSingleMount)
 		}
 	}
 }

@@ -1091,6 +1091,34 @@ mutants:
   new: 'o := view.Obstacle{}'
   tests:
   - {package: ./internal/task/executor, run: '^TestRejectedWithinAMinute$'}
+- rule: 14
+  description: a refusal is forgotten during the cleanup
+  file: internal/roll/engine/decide.go
+  old: 'if o := s.Task.Refusal; o.Reason != "" {'
+  new: 'if o := s.Task.Refusal; false {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRefusalEndsTheTask$'}
+- rule: 22
+  description: replace is advised for a member that no majority has outvoted
+  file: internal/roll/builder/task.go
+  old: 'if m.Result == v1alpha1.ComparisonDiffers {'
+  new: 'if m.Result != v1alpha1.ComparisonEqual {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestDifferenceEndsRollOfDruid$'}
+- rule: 13
+  description: an expansion is not tried
+  file: internal/task/executor/roll_feasible.go
+  old: 'if !e.view.Storage.Expand || '
+  new: 'if true || '
+  tests:
+  - {package: ./test/e2e/server, run: '^TestStorageChangesAreTried$'}
+- rule: 16
+  description: a VolumeAttributesClass of another driver is requested
+  file: internal/safety/volume.go
+  old: 'case v.hasOtherDriverThanAttributes():'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/roll, run: '^TestAttributesClassIsChecked$'}
 - rule: 13
   description: an obstacle that was recorded is forgotten
   file: internal/roll/engine/decide.go

@@ -51,7 +51,8 @@ func permissions(t *testing.T, o Options, namespace string) sets.Set[string] {
 func TestLimitedPermissions(t *testing.T) {
 	before, after := permissions(t, clusterWide, ""), permissions(t, limited, "")
 	want := []string{
-		"get nodes", "get persistentvolumes", "get storageclasses.storage.k8s.io", "list nodes", "list persistentvolumes",
+		"get nodes", "get persistentvolumes", "get storageclasses.storage.k8s.io", "get volumeattributesclasses.storage.k8s.io",
+		"list nodes", "list persistentvolumes",
 		"patch persistentvolumes", "rebind persistentvolumes", "retain persistentvolumes",
 	}
 	if d := cmp.Diff(want, sets.List(after)); d != "" {

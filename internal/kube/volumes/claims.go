@@ -106,6 +106,17 @@ func (c *Client) checkRetained(ctx context.Context, claim *corev1.PersistentVolu
 // GrowClaim requests a larger size, another VolumeAttributesClass, or both. A nil size or an empty class leaves that setting unchanged.
 // GrowClaim fails if the PVC has another UID, is terminating, or would have to shrink.
 func (c *Client) GrowClaim(ctx context.Context, namespace, name, uid string, size *resource.Quantity, attributesClass string) error {
+	return c.growClaim(ctx, namespace, name, uid, size, attributesClass, kubeclient.PatchOptions())
+}
+
+// TryGrowClaim is GrowClaim as a dry run. The admission webhooks of some storage drivers deny an expansion that the StorageClass allows.
+func (c *Client) TryGrowClaim(ctx context.Context, namespace, name, uid string, size *resource.Quantity, attributesClass string) error {
+	dry := kubeclient.PatchOptions()
+	dry.DryRun = []string{metav1.DryRunAll}
+	return c.growClaim(ctx, namespace, name, uid, size, attributesClass, dry)
+}
+
+func (c *Client) growClaim(ctx context.Context, namespace, name, uid string, size *resource.Quantity, attributesClass string, o metav1.PatchOptions) error {
 	claim, err := c.ClaimWithUID(ctx, namespace, name, uid)
 	switch {
 	case err != nil:
@@ -130,7 +141,7 @@ func (c *Client) GrowClaim(ctx context.Context, namespace, name, uid string, siz
 	if len(operations) == 1 {
 		return nil
 	}
-	if _, err := c.api.Core.PersistentVolumeClaims(namespace).Patch(ctx, name, types.JSONPatchType, kubeclient.JSONPatch(operations...), kubeclient.PatchOptions()); err != nil {
+	if _, err := c.api.Core.PersistentVolumeClaims(namespace).Patch(ctx, name, types.JSONPatchType, kubeclient.JSONPatch(operations...), o); err != nil {
 		return fmt.Errorf("expanding PVC %s/%s: %w", namespace, name, err)
 	}
 	return nil

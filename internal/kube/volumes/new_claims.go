@@ -9,7 +9,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -106,6 +105,10 @@ func (c *Client) ReadNewVolumes(ctx context.Context, w *model.Workload, cluster 
 	}
 	request := ptr.Deref(t.Spec.Config.RollVolumes, v1alpha1.RollVolumes{})
 	if name := request.VolumeAttributesClassName; name != "" {
+		var err error
+		if w.AttributesClass, err = c.readAttributesClass(ctx, name); err != nil {
+			return err
+		}
 		w.NoAttributesClasses = c.isAttributesClassDropped(ctx, set, name)
 	}
 	claims, err := c.ClaimsIn(ctx, set.Namespace)
@@ -163,27 +166,6 @@ func (c *Client) readSharedStorage(ctx context.Context, w *model.Workload, clust
 		}
 	}
 	return nil
-}
-
-// isAttributesClassDropped reports whether the API server is known to drop volumeAttributesClassName from PVCs. If the dry run fails, for
-// example for lack of permission, API discovery is used instead.
-func (c *Client) isAttributesClassDropped(ctx context.Context, set *appsv1.StatefulSet, name string) bool {
-	if templates := statefulset.ClaimTemplates(set); len(templates) > 0 {
-		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: kubeclient.Shorten(set.Name, "-dry-run")}, Spec: templates[0].Spec}
-		claim.Spec.VolumeAttributesClassName = &name
-		if made, err := c.api.Core.PersistentVolumeClaims(set.Namespace).Create(ctx, claim, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}); err == nil {
-			return made.Spec.VolumeAttributesClassName == nil
-		}
-	}
-	for _, version := range []string{"v1", "v1beta1", "v1alpha1"} {
-		var served metav1.APIResourceList
-		err := c.api.Storage.RESTClient().Get().AbsPath("/apis", storagev1.GroupName, version).Do(ctx).Into(&served)
-		has := slices.ContainsFunc(served.APIResources, func(r metav1.APIResource) bool { return r.Name == "volumeattributesclasses" })
-		if has || (err != nil && !apierrors.IsNotFound(err)) {
-			return false
-		}
-	}
-	return true
 }
 
 // hasRequiredSpread reports whether a pod has a required anti-affinity or topology spread constraint.

@@ -118,7 +118,7 @@ func (b *viewBuilder) classifyResize(c model.Claim, data bool, pod time.Time, ri
 	switch {
 	case right:
 		return view.ResizeDone
-	case c.ResizeFailed != "":
+	case c.ResizeFailed != "" && attributes: // A request for another attributes class can be the fix.
 		return view.ResizeFailed
 	case c.NeedsPod && b.Now.Sub(c.NeedsPodSince) >= onlineResizeTimeout && (c.NeedsPodSince.IsZero() || pod.Before(c.NeedsPodSince)):
 		// Only a pod that is older than the request needs a restart. A newer pod has mounted the expanded volume already.

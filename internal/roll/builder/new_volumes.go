@@ -21,6 +21,8 @@ type newClaim struct {
 	safety.Origin
 	name   string
 	member *model.Member
+	// driver is the storage driver of the old volume, or empty if unknown.
+	driver string
 	// data is true if the PVC has the database.
 	data bool
 }
@@ -77,7 +79,10 @@ func (b *viewBuilder) listNewClaims() (all []newClaim) {
 			continue
 		}
 		for i, t := range b.objects.ClaimTemplates {
-			all = append(all, newClaim{Origin: b.collectOrigin(findClaimOfTemplate(m, t.Name), t, i == 0), name: model.ClaimName(t.Name, m.Pod), member: m, data: i == 0})
+			old := findClaimOfTemplate(m, t.Name)
+			all = append(all, newClaim{
+				Origin: b.collectOrigin(old, t, i == 0), name: model.ClaimName(t.Name, m.Pod), member: m, driver: old.Driver, data: i == 0,
+			})
 		}
 	}
 	return all
@@ -123,7 +128,7 @@ func (b *viewBuilder) checkNewVolumes() {
 	if !b.objects.Classes.Known() {
 		b.Unread = cmp.Or(b.Unread, "the StorageClasses could not be read")
 	}
-	s.Shared = b.objects.SharedStorage
+	s.Shared, s.AttributesClassUnread = b.objects.SharedStorage, b.objects.AttributesClass.Denied
 	for _, c := range b.listNewClaims() {
 		v := b.collectVolumeFacts(c)
 		s.Static = s.Static || v.Class.Static
@@ -149,6 +154,10 @@ func (b *viewBuilder) collectVolumeFacts(c newClaim) safety.Volume {
 	v := safety.Volume{Member: m.Name, Kind: c.Derive(), NoAttributesClasses: b.objects.NoAttributesClasses, Intent: b.cluster.ClaimIntent}
 	class, exists := b.objects.Classes.Value[v.Kind.StorageClass]
 	v.Class, v.ClassMissing = class, b.objects.Classes.Known() && !exists && v.Kind.StorageClass != ""
+	v.AttributesClass, v.Driver = b.objects.AttributesClass, class.Provisioner
+	if b.Storage.Expand {
+		v.Driver = cmp.Or(c.driver, v.Driver) // The volume may be older than its StorageClass.
+	}
 	if !b.Storage.Expand && !b.Task.Begun { // Later, the PVC may already be the new one.
 		v.OldClass = c.Old.StorageClass
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -18,13 +19,14 @@ import (
 // addTiming adds the facts about a member that decide how long a copy or a defragmentation takes.
 func (b *viewBuilder) addTiming(m *view.Member, from *model.Member) {
 	m.SingleMount = from.Claim.Value.SingleMount
-	provisioner := from.Claim.Value.Provisioner
+	provisioner := cmp.Or(from.Claim.Value.Provisioner, from.Claim.Value.Driver)
 	if b.objects != nil {
 		old := cmp.Or(provisioner, b.objects.Classes.Value[from.Claim.Value.StorageClass].Provisioner) // The user may lack permission to read the volume.
 		// The estimate concerns the new volume, whose class may have another provisioner than the old volume.
 		class := cmp.Or(b.deriveTarget().class, from.Claim.Value.StorageClass)
 		provisioner = cmp.Or(b.objects.Classes.Value[class].Provisioner, old)
 		m.OtherDriver = provisioner != old
+		m.SingleMount = m.SingleMount || safety.MountsOnce(cmp.Or(from.Claim.Value.Driver, old))
 	}
 	m.Attachable = estimate.IsAttachable(provisioner)
 	m.Record.Down, m.Record.LastPass = measureCopy(b.task.Status.Steps, m)

@@ -60,9 +60,21 @@ func noteShrinking(s *state.State) string {
 	return note
 }
 
+// noteUnreadAttributesClass reports that the check of the requested VolumeAttributesClass was skipped.
+func noteUnreadAttributesClass(s *state.State) string {
+	unchecked := "VolumeAttributesClass " + s.Storage.Requested.AttributesClass + " was not checked, because "
+	switch {
+	case !s.Storage.AttributesClassUnread:
+		return ""
+	case isPlan(s):
+		return unchecked + "you lack the permission to get volumeattributesclasses. The controller checks the class"
+	}
+	return unchecked + "the controller lacks the permission to get volumeattributesclasses. If the class is wrong, the volumes will not change"
+}
+
 // noteVolumes says what the steps do not show about a change of volumes.
 func noteVolumes(s *state.State) (notes []string) {
-	notes = append(notes, noteShrinking(s), procedure.DescribeMethod(s))
+	notes = append(notes, noteShrinking(s), procedure.DescribeMethod(s), noteUnreadAttributesClass(s))
 	if m := s.Find(func(m *view.Member) bool { return m.Task && len(m.Claims) > 1 }); m != nil {
 		notes = append(notes, fmt.Sprintf("PVC %s is assumed to contain the database, so a new size applies to that PVC and not to %s", m.Claims[0].Name, m.Claims[1].Name))
 	}

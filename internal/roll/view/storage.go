@@ -10,6 +10,8 @@ import (
 type Storage struct {
 	// ClassMissing is the requested StorageClass, if it does not exist.
 	ClassMissing string
+	// AttributesClassUnread is true if the permission to read the requested VolumeAttributesClass is missing.
+	AttributesClassUnread bool
 	// Immutable says why the claim templates cannot change, although PVCs from these templates would differ from the request.
 	Immutable string
 	// Size is the size that the task or the workload requests for the PVCs with the database, or 0 if unknown.

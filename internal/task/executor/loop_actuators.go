@@ -58,6 +58,7 @@ type claimChanger interface {
 	// SnapshotClaim creates a VolumeSnapshot of a PVC, and returns the snapshot's name.
 	SnapshotClaim(ctx context.Context, t *v1alpha1.EtcdMemberTask, claim, uid string, r v1alpha1.ArchiveRecord) (string, error)
 	GrowClaim(ctx context.Context, namespace, name, uid string, size *resource.Quantity, attributesClass string) error
+	TryGrowClaim(ctx context.Context, namespace, name, uid string, size *resource.Quantity, attributesClass string) error
 	RestoreReclaimPolicy(ctx context.Context, namespace, claim, volume, policy string) error
 }
 

@@ -38,9 +38,30 @@ func (e *rollEngine) decideAfterTrying(ctx context.Context, w *model.Workload) d
 	if why := e.explainLimits(ctx, w); why != "" {
 		e.view.Tried = view.Obstacle{Reason: v1alpha1.TaskReasonDenied, Message: why}
 	} else {
-		e.view.Tried = obstacleOf(e.reader.try(ctx, e.c, e.t, steps, e.view.Membership.Leader))
+		e.view.Tried = cmp.Or(obstacleOf(e.reader.try(ctx, e.c, e.t, steps, e.view.Membership.Leader)), e.tryExpansions(ctx))
 	}
 	return engine.Decide(e.view)
+}
+
+// tryExpansions tries the change of each PVC that is expanded in place. A storage driver can deny one PVC and admit the others, for example
+// if one disk is full. It returns the zero value if no change is denied.
+func (e *rollEngine) tryExpansions(ctx context.Context) view.Obstacle {
+	for _, m := range e.view.Members {
+		for _, c := range m.Claims {
+			if !e.view.Storage.Expand || !m.Task || c.Resize != view.ResizeNone {
+				continue
+			}
+			size, attributes := e.sizeOf(step.Step{Member: m.Name, Claim: c.Name}), e.t.Spec.Config.RollVolumes.VolumeAttributesClassName
+			err := e.claims.TryGrowClaim(ctx, e.t.Namespace, c.Name, c.UID, size, attributes)
+			if kubeclient.IsDenied(err) {
+				err = fmt.Errorf("%w. With --method copy, the task creates new volumes instead", err)
+			}
+			if o := obstacleOf(err); o.Reason != "" {
+				return o
+			}
+		}
+	}
+	return view.Obstacle{}
 }
 
 // explainLimits says which limits of the namespace deny the task's PVCs, or returns an empty string. A dry run cannot show that a quota suffices

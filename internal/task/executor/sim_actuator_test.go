@@ -192,6 +192,10 @@ func (s *sim) GrowClaim(_ context.Context, _, name, uid string, size *resource.Q
 	})
 }
 
+func (s *sim) TryGrowClaim(context.Context, string, string, string, *resource.Quantity, string) error {
+	return nil
+}
+
 func (s *sim) ProveStorage(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
 	s.has(safety.MakesVolume)
 	return s.call(func() error { s.proof = max(s.proof, 1); return nil })
