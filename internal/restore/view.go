@@ -175,6 +175,9 @@ func (v *View) HasStoppedMembers() bool { return v.StoppedReplicas > 0 }
 // nothing, so that task is confirmed only when the members stop.
 func (v *View) HasUserConfirmed() bool { return (v.Asked && v.Confirmed) || v.HasStoppedMembers() }
 
+// IsBeforeFirstRead reports whether the task has recorded neither a member's data nor an archive, and may read archives.
+func (v *View) IsBeforeFirstRead() bool { return len(v.Data) == 0 && len(v.Archives) == 0 && v.Archive == "" }
+
 // IsSurveyed reports whether the task has tried to read the data of every member and of every archive.
 func (v *View) IsSurveyed() bool {
 	return len(v.Data) > 0 && !slices.ContainsFunc(v.All(), func(m Member) bool { return DataOf(v.Data, m.Name) == nil }) &&

@@ -122,7 +122,13 @@ func (c candidate) contains(o candidate) bool {
 	return c.data.State != v1alpha1.RestoreDataUnknown && history.Contains(history.Of(c.data), history.Of(o.data))
 }
 
-// selectNewest returns the copies that no other copy contains. Each takes the place of the first copy that it contains. Among equal copies, the
+// mayContinue reports whether a copy contains another copy, or is ahead of that copy without a sign of another history.
+func (c candidate) mayContinue(o candidate) bool {
+	a, b := history.Of(c.data), history.Of(o.data)
+	return c.contains(o) || (history.Compare(a, b) == history.Unknown && history.IsAhead(a, b))
+}
+
+// selectNewest returns the copies that no other copy contains. Each comes before the first copy that it may continue. Among equal copies, the
 // requested source is preferred, and then the first.
 func selectNewest(all []candidate) (newest []candidate) {
 	isPreferred := func(i, j int) bool { return all[i].isRequested || (!all[j].isRequested && i < j) }
@@ -139,10 +145,10 @@ func selectNewest(all []candidate) (newest []candidate) {
 		}
 	}
 	place := func(i int) int {
-		if first := slices.IndexFunc(all[:i], all[i].contains); first >= 0 {
-			return first
+		if first := slices.IndexFunc(all[:i], all[i].mayContinue); first >= 0 {
+			return 2 * first
 		}
-		return i
+		return 2*i + 1
 	}
 	slices.SortStableFunc(kept, func(a, b int) int { return place(a) - place(b) })
 	for _, i := range kept {

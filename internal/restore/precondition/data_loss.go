@@ -1,9 +1,7 @@
 package precondition
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -21,7 +19,8 @@ import (
 // The user must accept a known or suspected loss explicitly. The data is read again after the members have stopped, and a volume may have
 // failed by then. These checks also keep the task from restoring less than the user has confirmed.
 
-// checkLossAccepted requires --allow-data-loss if the source lacks, or may lack, known data. The refusal names the largest omission.
+// checkLossAccepted requires --allow-data-loss if the source lacks, or may lack, known data. The refusal names one omission, and prefers
+// data that still exists.
 func checkLossAccepted(v *restore.View) *decision.Decision {
 	if restore.IsTrue(v.Request.AllowDataLoss) {
 		return nil
@@ -30,9 +29,9 @@ func checkLossAccepted(v *restore.View) *decision.Decision {
 	if len(c.Unaccepted) == 0 {
 		return nil
 	}
-	o := slices.MaxFunc(c.Unaccepted, func(a, b loss.Omission) int { return cmp.Compare(a.Writes, b.Writes) })
-	if o.Writes > 0 {
-		o.What = fmt.Sprintf("restoring %s loses at least %s; %s", c.Source, plural.Of(o.Writes, "write"), o.What)
+	o := c.Unaccepted[0]
+	if writes := loss.CountLostWrites(c.Unaccepted); writes > 0 {
+		o.What = fmt.Sprintf("restoring %s loses at least %s; %s", c.Source, plural.Of(writes, "write"), o.What)
 	}
 	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData, "%s%s%s",
 		o.What, advice.Prefixed(". To keep that data, ", o.Remedy), statement.WarnOfOtherData(v))

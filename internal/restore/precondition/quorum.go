@@ -35,7 +35,7 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. To replace the cluster's data with %s, follow these steps. (1) Check the source: %s. "+
-				"(2) Only if the source is intact, %s. (3) Restore again, which shows any loss, and starts the members afterwards: %s",
+				"(2) Only if the source is intact, %s. (3) Restore again: %s. That command shows any loss, and starts the members afterwards",
 			v.All()[i].Name, datasource.Name(v), sourceCheckCommand(v).Quoted(), statement.AdviseManualStop(v), choice.Command(v).Quoted())
 	case statement.AdviseRetainingVolumes(v) != "":
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,

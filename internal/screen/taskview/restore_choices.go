@@ -32,7 +32,7 @@ func RestoreConfirmation(t *v1alpha1.EtcdMemberTask, o Options) string {
 func RestoreRefusal(t *v1alpha1.EtcdMemberTask, o Options) string {
 	p, r := &page{Options: o}, ptr.Deref(t.Status.Restore, v1alpha1.TaskRestore{})
 	if r.Refusal == nil || len(r.Choices) == 0 {
-		p.paragraph(p.verdict(t)+" ", "  ", t.Status.Message)
+		p.paragraph(p.verdict(t)+" ", "  ", advice.OutlineOf(&t.Status).Summary)
 		return p.String()
 	}
 	p.paragraph(p.verdict(t)+" ", "  ", r.Refusal.Message)

@@ -64,6 +64,9 @@ func (p *page) paragraph(first, rest, text string) {
 		}
 	}
 	for _, sentence := range sentences(text) {
+		if strings.HasPrefix(sentence, "(") { // A numbered step begins a line.
+			flush()
+		}
 		lead, command := cutCommand(sentence)
 		if command == "" {
 			pending = append(pending, endSentence(sentence))

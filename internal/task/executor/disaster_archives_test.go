@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"iter"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -75,14 +74,6 @@ func archiveDisasters() iter.Seq[disaster] {
 	}
 }
 
-// firstArchive returns the first printed command if that command restores an archive, and otherwise the zero value.
-func firstArchive(message string) restoreCommand {
-	if offers := listOffers(restoreCommand{}, message); len(offers) > 0 && strings.HasPrefix(offers[0].from, "archive=") {
-		return offers[0]
-	}
-	return restoreCommand{}
-}
-
 func TestRestoreModelWithArchives(t *testing.T) {
 	t.Parallel()
 	api, faults := newDisasterAPI(t), map[string]int{}
@@ -113,10 +104,11 @@ func TestRestoreModelWithArchives(t *testing.T) {
 			fault(out.end() == "loss None" && out.revision < acknowledged, "it says that nothing is lost")
 			continue
 		}
-		advised := firstArchive(out.message)
-		if fault(out.refused == "" || advised.from == "", "it does not name a newer archive"); advised.from == "" {
+		offers := listOffers(restoreCommand{}, out.message)
+		if fault(out.refused == "" || len(offers) == 0, "it does not name a newer archive"); len(offers) == 0 {
 			continue
 		}
+		advised := offers[0]
 		fault(advised.allowLoss != (best < e.published), "the command does not have --allow-data-loss exactly for a known loss")
 		out = api.restore(&d, c, advised.from, advised.allowLoss)
 		fault(out.refused != "" || out.revision != best, "the advised command does not restore the newest data")

@@ -114,13 +114,12 @@ func TestRestoreModelAfterReinstallation(t *testing.T) {
 				continue
 			}
 			if out.refused != "" {
-				advised := firstArchive(out.message)
-				if best == 0 && from != fromAuto && from != memberNamed(1) { // Only consent is left if no archive can be read.
-					advised = restoreCommand{from, true}
-				}
-				if fault(advised.from == "", "the first command restores no archive"); advised.from == "" {
+				offers := listOffers(restoreCommand{from: from}, out.message)
+				if fault(len(offers) == 0, "it refuses without a command"); len(offers) == 0 {
 					continue
 				}
+				advised := offers[0]
+				fault(best > 0 && strings.HasPrefix(advised.from, "main-"), "it advises a member that has no write")
 				out = api.restore(&d, c, advised.from, advised.allowLoss)
 				if fault(out.refused != "", "the advised command is refused"); out.refused != "" {
 					continue

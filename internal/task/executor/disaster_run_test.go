@@ -109,6 +109,11 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 			o.ArchiveReaders[archive.Name] = finishedReader(d.reportArchive(archive.Name))
 		}
 	}
+	findsArchives := func() bool {
+		e.selectArchives(d.findArchives(a))
+		readArchives()
+		return len(status.Archives) > 0
+	}
 	out.engine = e
 	for range 30 {
 		o.Store, o.Archive = from == fromBackup, ""
@@ -129,10 +134,10 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 			t.Spec.Finish, out.statements = new(true), append(out.statements, *statement.Build(&e.view))
 		case step.Name == restore.SurveyData:
 			each(step.Argument, func(m *restore.Member) { m.Reader = finishedReader(d.report(ordinalOf(m.Name))) })
-			if len(status.Data)+len(status.Archives) == 0 {
-				e.selectArchives(d.findArchives(a))
-				readArchives()
+			if e.view.IsBeforeFirstRead() {
+				findsArchives()
 			}
+		case step.Name == restore.RecordSurvey && e.view.IsBeforeFirstRead() && findsArchives():
 		case step.Name == restore.RecordSurvey:
 			e.recordSurvey(step.Argument == restore.WhileStopped)
 			each("", func(m *restore.Member) { m.Reader = restore.Worker{} })

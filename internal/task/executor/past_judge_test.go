@@ -220,8 +220,16 @@ var countsWrites = regexp.MustCompile(`loses at least (\d+) write`)
 
 // judgeMessage checks what a refusal or a confirmation advises and counts.
 func (t *teller) judgeMessage(out outcome, acknowledged stored, command restoreCommand) {
+	// The first writes of two WALs prove one history, so the list needs only the newer copy. The user's own source is always listed.
+	newest := map[string]int{}
 	for _, offer := range listOffers(command, out.message+out.asked) {
-		t.fault(t.dataOf(offer.from).isWork, "it advises a work volume")
+		data := t.dataOf(offer.from)
+		t.fault(data.isWork, "it advises a work volume")
+		if origin := t.describe(data).Origin; origin != "" && offer.from != command.from {
+			writes, isListed := newest[origin]
+			t.fault(isListed && len(data.writes) > writes, "it lists an older copy of a history before the newest copy")
+			newest[origin] = len(data.writes)
+		}
 	}
 	source := t.dataOf(command.from)
 	if count := countsWrites.FindStringSubmatch(out.message); count != nil && source.lineage == acknowledged.lineage {

@@ -26,13 +26,22 @@ func (e *restoreEngine) surveyData(ctx context.Context, step step.Step) error {
 	if err := e.recordIdleChecksum(ctx, step); err != nil {
 		return err
 	}
-	err := e.restorer.SurveyData(ctx, e.c, e.t, strings.Split(step.Argument, ","))
-	if err != nil || len(e.view.Data) > 0 || e.view.Archive != "" || len(e.view.Archives) > 0 {
+	if err := e.restorer.SurveyData(ctx, e.c, e.t, strings.Split(step.Argument, ",")); err != nil || !e.findFirstArchives(ctx) {
 		return err
 	}
-	if e.findArchives(ctx); len(e.restoreStatus().Archives) == 0 {
-		return nil
+	return e.beginReadingArchives(ctx, step)
+}
+
+// findFirstArchives reports whether the task has just found its first archives, before any member's data was recorded.
+func (e *restoreEngine) findFirstArchives(ctx context.Context) bool {
+	if !e.view.IsBeforeFirstRead() {
+		return false
 	}
+	e.findArchives(ctx)
+	return len(e.restoreStatus().Archives) > 0
+}
+
+func (e *restoreEngine) beginReadingArchives(ctx context.Context, step step.Step) error {
 	if err := e.saveStep(ctx, step); err != nil {
 		return err
 	}
@@ -51,6 +60,11 @@ func (e *restoreEngine) recordIdleChecksum(ctx context.Context, step step.Step) 
 
 // finishSurvey records the members' data. After the first survey, that data decides which archives matter.
 func (e *restoreEngine) finishSurvey(ctx context.Context, step step.Step) error {
+	// If no volume had to be read so far, an archive is a reason to read the WALs of the running members first.
+	hasReader := slices.ContainsFunc(e.view.All(), func(m restore.Member) bool { return m.Reader.Exists })
+	if !hasReader && e.findFirstArchives(ctx) {
+		return e.beginReadingArchives(ctx, step)
+	}
 	stopped, early := step.Argument == restore.WhileStopped, e.view.Archives
 	e.recordSurvey(stopped)
 	if stopped || (len(e.view.Data) > 0 && len(early) > 0) {

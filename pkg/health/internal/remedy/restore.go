@@ -144,7 +144,7 @@ func (rs *Restoration) Restore(flags string) advice.Steps {
 	if flags == "--from "+rs.SomeSnapshot() {
 		flags = ""
 	}
-	return advice.Lead(". The command also reads the archives, which may have the newest data", rs.restoreFrom("restore", flags, needsStop))
+	return advice.Lead(" (the command also reads the archives)", rs.restoreFrom("restore", flags, needsStop))
 }
 
 func (rs *Restoration) restoreFrom(verb, flags string, needsStop bool) advice.Steps {
