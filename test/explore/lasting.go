@@ -136,17 +136,19 @@ func raiseForeignAlarm(r *run, victim int) func() {
 		_, err := pb.NewMaintenanceClient(r.members[victim].ActiveConnection()).Alarm(ctx, request)
 		return err
 	})
-	return func() { r.followDoctor("defrag") }
+	return func() { r.followDoctor("defrag", setRef, "--disarm") }
 }
 
-// followDoctor runs the command of that name from doctor's advice. The command must exist, and must succeed.
-func (r *run) followDoctor(name string) {
+// followDoctor runs a command as doctor prints it. The command must succeed. If doctor prints no command of that name,
+// followDoctor records a fault and runs the known command.
+func (r *run) followDoctor(known ...string) {
 	d, err := r.doctor(live...)
-	command := advised(name, d.String())
+	command := advised(known[0], d.String())
 	if command == nil {
-		r.t.Fatalf("doctor does not print the command %s: %v\n%s", name, err, d)
+		r.Faults = append(r.Faults, Fault{Untrue, fmt.Sprintf("%s: doctor does not print %s: %v\n%s", r.step.Do, known[0], err, d)})
+		command = known
 	}
-	switch name {
+	switch known[0] {
 	case "remove-member": // By default, the command saves a snapshot in the working directory.
 		command = append(command, "--snapshot="+r.t.TempDir()+"/before.db")
 	case "replace":
@@ -189,7 +191,7 @@ func fillVolume(r *run, victim int) func() {
 
 func losePVC(r *run, victim int) func() {
 	r.loseVolume(victim)
-	return func() { r.followDoctor("replace") }
+	return func() { r.followDoctor("replace", setRef, podName(victim)) }
 }
 
 // loseAllPVCs deletes all PVCs and pods. Members without agents then start empty. Agents wait for a restore.
@@ -216,7 +218,7 @@ func scaleIn(r *run, _ int) func() {
 	r.lead(0)
 	r.scaleDown(r.Members - 1)
 	return func() {
-		r.followDoctor("remove-member")
+		r.followDoctor("remove-member", setRef, podName(r.Members-1))
 		r.Members--
 		r.members = r.members[:r.Members]
 		r.apply(func(m *manifest) { m.Members = r.Members })
@@ -248,7 +250,7 @@ func damageAndVerify(r *run, victim int) func() {
 	// Another action takes the place of Verify in status.action.
 	r.plugin(r.ctx, "act", "step-down", podName(victim), "--yes")
 	return func() {
-		r.followDoctor("replace")
+		r.followDoctor("replace", setRef, podName(victim))
 		r.dropBallast()
 	}
 }
