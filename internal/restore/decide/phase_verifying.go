@@ -51,7 +51,7 @@ func decideVerifying(v *restore.View) *decision.Decision {
 	// An alarm from the source survives the restore and blocks writes. Report the alarm before the test write fails.
 	case alarms != "":
 		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonAlarm,
-			"the data is restored%s", statement.DescribeAlarms(&v1alpha1.RestoreMade{Alarms: []string{alarms}}))
+			"the data is restored%s", statement.DescribeAlarms(v.Cluster, &v1alpha1.RestoreMade{Alarms: []string{alarms}}))
 	case !v.Written:
 		return restore.Act(step.ProbeWrites, "", "", "write and delete a test key through each member")
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Before confirming a restore, the user must be able to judge whether the source is the right one. These texts give the source's age and
@@ -48,7 +49,7 @@ func describeSnapshot(v *restore.View) (text string) {
 	} else if a := datasource.RequestedArchive(v); a != nil && a.Data.Revision > 0 {
 		text = fmt.Sprintf(", which has at least revision %d", a.Data.Revision)
 	}
-	return text + describeSnapshotWAL(v) + DescribeAlarms(v.ReportedData()) + describeSupersededBackup(v)
+	return text + describeSnapshotWAL(v) + DescribeAlarms(v.Cluster, v.ReportedData()) + describeSupersededBackup(v)
 }
 
 func describeSupersededBackup(v *restore.View) string {
@@ -123,13 +124,14 @@ func ListUnusableData(v *restore.View) string {
 }
 
 // DescribeAlarms explains the consequences of the alarms that the new data has kept.
-func DescribeAlarms(made *v1alpha1.RestoreMade) string {
+func DescribeAlarms(cluster model.Key, made *v1alpha1.RestoreMade) string {
 	if made == nil || len(made.Alarms) == 0 {
 		return ""
 	}
-	text := fmt.Sprintf(". The data has alarm %s, so the cluster refuses writes until you run 'etcdctl alarm disarm'", strings.Join(made.Alarms, ", "))
-	if slices.ContainsFunc(made.Alarms, func(a string) bool { return strings.HasPrefix(a, "CORRUPT") }) {
-		text += ". Keys may be wrong if the data came from the corrupt member"
+	text := ". The data has alarm " + strings.Join(made.Alarms, ", ") + ", so the cluster refuses writes until you run "
+	if slices.ContainsFunc(made.Alarms, func(a string) bool { return strings.Contains(a, "CORRUPT") }) {
+		return text + "'etcdctl alarm disarm'. Keys may be wrong if the data came from the corrupt member"
 	}
-	return text
+	// The restored database may still exceed the quota, and the alarm would then be raised again.
+	return text + advice.Plugin("defrag").For(cluster).With("--compact --disarm").Quoted()
 }

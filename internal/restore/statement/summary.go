@@ -47,7 +47,7 @@ func Summarize(v *restore.View) (lines []v1alpha1.RestoreLine) {
 		if identity, why := datasource.Identify(v); identity != v1alpha1.IdentitySame {
 			add(LabelWarning, why)
 		}
-		add(LabelWarning, strings.TrimPrefix(DescribeAlarms(v.ReportedData()), ". "))
+		add(LabelWarning, strings.TrimPrefix(DescribeAlarms(v.Cluster, v.ReportedData()), ". "))
 	}
 	if size := DescribeSize(v, s); size != describeVoters(s) {
 		add(LabelWarning, size)
