@@ -35,6 +35,10 @@ var blindSpots = []blindSpot{
 		"a voter that has neither a pod nor an EtcdMember", "EtcdMembers, alerts", "EtcdMembers do not record etcd's member list.",
 	},
 	{
+		[]string{"scale-in-pruned"}, []Setup{Agents}, []string{"status"},
+		"the same, with agents", "`status` without `--live`", "If all members have an agent, `status` reads no logs.",
+	},
+	{
 		[]string{"backups-stopped"}, nil, []string{"EtcdMembers", "alerts"},
 		"scheduled snapshots have stopped", "EtcdMembers; alerts without kube-state-metrics", "The controller does not watch CronJobs.",
 	},

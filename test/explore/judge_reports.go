@@ -115,6 +115,7 @@ var reporters = map[string]func(*reportJudge, question) error{
 	"doctor":        func(j *reportJudge, q question) error { return j.askVerdict(q, "doctor") },
 	"doctor --live": func(j *reportJudge, q question) error { return j.askVerdict(q, append([]string{"doctor"}, live...)...) },
 	"doctor -f":     (*reportJudge).askReport,
+	"backup verify": (*reportJudge).askSnapshot,
 	"drain":         (*reportJudge).askDrain,
 	"EtcdMembers":   (*reportJudge).askMembers,
 	"alerts":        (*reportJudge).askAlerts,
@@ -227,6 +228,19 @@ func (j *reportJudge) askReport(q question) error {
 		return fmt.Errorf("report ends with exit code %d: %s", out.code, out.lastLine())
 	}
 	return j.askVerdict(q, "doctor", "-f", file)
+}
+
+// askSnapshot requires that the check of a new snapshot names the alarm that refuses writes.
+func (j *reportJudge) askSnapshot(q question) error {
+	if !q.is.refusesWrites() {
+		return nil
+	}
+	file := filepath.Join(j.t.TempDir(), "snapshot.db")
+	j.plugin(j.ctx, "snapshot", setName, "--to", file, patiently)
+	if out := j.plugin(j.ctx, "backup", "verify", "--from", file); !strings.Contains(out.stdout, "alarm NOSPACE") {
+		return fmt.Errorf("the result does not name the alarm: %s%s", out.stdout, out.stderr)
+	}
+	return nil
 }
 
 // askDrain forbids the answer Yes for a node that the quorum needs. A healthy cluster must get Yes for any other node.

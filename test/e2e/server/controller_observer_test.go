@@ -141,6 +141,10 @@ func TestControllerObservesDruid(t *testing.T) {
 		if got := act(t, "main-0", "verify", `"type":"Verify"`); got.State != v1alpha1.OutcomeSucceeded || got.Hash != fmt.Sprintf("%x", hash.Hash) {
 			t.Errorf("Verify: %+v, and the hash is %x", got, hash.Hash)
 		}
+		s.wantEvent(t, ns, "ActionSucceeded", "Action verify (Verify) has succeeded")
+		published(t, "main-0", func(st v1alpha1.EtcdMemberStatus) bool {
+			return st.LastVerification != nil && st.LastVerification.Result == v1alpha1.VerificationIntact
+		})
 		var leader, next *bareEtcd
 		e2e.Eventually(t, e2e.Settled, func() error {
 			for i, m := range three {

@@ -65,15 +65,15 @@ func testKubectl(t *testing.T, s *apiServer) {
 	}
 	want := func(t *testing.T, got []string, header, row string) {
 		t.Helper()
-		// The last column is an age.
+		// The row continues with an age.
 		if got[0] != header || !slices.ContainsFunc(got, func(r string) bool { return strings.HasPrefix(r, row+" ") }) {
 			t.Errorf("got\n%s\nwant the header and the beginning of a row\n%s\n%s", strings.Join(got, "\n"), header, row)
 		}
 	}
 	for _, name := range []string{e2e.MembersCRD, "edm"} {
-		want(t, get(t, name), "NAME CLUSTER STATE ROLE READY ID DB REVISION PEER-TLS AGE", "main-0 main Started Leader True 8211f1d0f64f3269 25Mi 4711 true")
+		want(t, get(t, name), "NAME CLUSTER STATE ROLE READY ID DB REVISION PEER-TLS AGE ACTION ACTION-STATE", "main-0 main Started Leader True 8211f1d0f64f3269 25Mi 4711 true")
 	}
-	want(t, get(t, "edm", "-o", "wide"), "NAME CLUSTER STATE ROLE READY ID DB REVISION PEER-TLS VERSION CLUSTER-ID VOLUME PUBLISHED AGE",
+	want(t, get(t, "edm", "-o", "wide"), "NAME CLUSTER STATE ROLE READY ID DB REVISION PEER-TLS VERSION CLUSTER-ID VOLUME PUBLISHED AGE ACTION ACTION-STATE",
 		"main-0 main Started Leader True 8211f1d0f64f3269 25Mi 4711 true 3.7.3 ef37ad9dc622a7c4 pvc-2ad1c2f6")
 	want(t, get(t, "edmt"), "NAME CLUSTER DESIRED PHASE STEP REASON AGE", "main-roll-volumes main Run Running WaitForVoter CatchingUp")
 	want(t, get(t, "edmt", "-o", "wide"), "NAME CLUSTER DESIRED PHASE STEP REASON MESSAGE STARTED AGE", "main-roll-volumes main Run Running WaitForVoter CatchingUp main-0 is a learner")
