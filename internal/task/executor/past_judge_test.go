@@ -195,11 +195,22 @@ func (t *teller) hasOwnSnapshot() bool {
 // judgeStatements compares the stated loss with the writes that the result lacks, on either side of a split.
 func (t *teller) judgeStatements(out outcome, acknowledged, result stored, best int) {
 	kept := countKept(acknowledged, result)
-	lost := max(len(acknowledged.writes)-kept, len(t.stray.writes)-countKept(t.stray, result))
+	lost := max(len(acknowledged.writes)-kept, len(t.stray.writes)-countKept(t.stray, result), t.countContinuing(result))
 	for _, s := range out.statements {
 		t.fault(s.Loss == v1alpha1.LossNone && kept < best, "it says that nothing is lost")
 		t.fault(s.LostWrites > int64(lost) && best > 0, "it states more than is lost")
 	}
+}
+
+// countContinuing returns the most writes that a volume has in addition to all writes of some data. A snapshot from which the user has rolled
+// back really lacks the writes of the abandoned volumes.
+func (t *teller) countContinuing(data stored) (most int) {
+	for _, s := range t.volumes {
+		if len(data.writes) > 0 && countKept(s, data) == len(data.writes) {
+			most = max(most, len(s.writes)-len(data.writes))
+		}
+	}
+	return most
 }
 
 // dataOf returns the data that a value of --from names. For the automatic choice, that is the data of the survivor.
@@ -234,7 +245,7 @@ func (t *teller) judgeMessage(out outcome, acknowledged stored, command restoreC
 	source := t.dataOf(command.from)
 	if count := countsWrites.FindStringSubmatch(out.message); count != nil && source.lineage == acknowledged.lineage {
 		writes, _ := strconv.Atoi(count[1])
-		t.fault(writes > max(len(acknowledged.writes)-len(source.writes), len(t.stray.writes)), "it counts the writes of another history as lost")
+		t.fault(writes > max(len(acknowledged.writes)-len(source.writes), len(t.stray.writes), t.countContinuing(source)), "it counts the writes of another history as lost")
 	}
 }
 
