@@ -176,7 +176,9 @@ func (v *View) HasStoppedMembers() bool { return v.StoppedReplicas > 0 }
 func (v *View) HasUserConfirmed() bool { return (v.Asked && v.Confirmed) || v.HasStoppedMembers() }
 
 // IsBeforeFirstRead reports whether the task has recorded neither a member's data nor an archive, and may read archives.
-func (v *View) IsBeforeFirstRead() bool { return len(v.Data) == 0 && len(v.Archives) == 0 && v.Archive == "" }
+func (v *View) IsBeforeFirstRead() bool {
+	return len(v.Data) == 0 && len(v.Archives) == 0 && v.Archive == ""
+}
 
 // IsSurveyed reports whether the task has tried to read the data of every member and of every archive.
 func (v *View) IsSurveyed() bool {

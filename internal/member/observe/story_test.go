@@ -61,7 +61,9 @@ func TestStateOutlastsTheValidation(t *testing.T) {
 	if s := m.status; s.SubState != v1alpha1.SubStateDBValidationFull || s.Observation.StateUnconfirmed == nil {
 		t.Errorf("got %s/%s and %+v, want the validation as an unconfirmed state", s.State, s.SubState, s.Observation)
 	}
-	m.sample(func(s *Sample) { s.Stage, s.ID, s.ClusterID, s.Revision = was.Stage, was.ID, was.ClusterID, was.Revision })
+	m.sample(func(s *Sample) {
+		s.Stage, s.ID, s.ClusterID, s.Revision = was.Stage, was.ID, was.ClusterID, was.Revision
+	})
 	if m.status.Observation.StateUnconfirmed != nil {
 		t.Error("the state is still unconfirmed after the member has responded")
 	}

@@ -122,10 +122,14 @@ func (c candidate) contains(o candidate) bool {
 	return c.data.State != v1alpha1.RestoreDataUnknown && history.Contains(history.Of(c.data), history.Of(o.data))
 }
 
-// mayContinue reports whether a copy contains another copy, or is ahead of that copy without a sign of another history.
+// mayContinue reports whether a copy contains another copy, or is ahead of that copy without a sign of another installation. The result only
+// orders the rows.
 func (c candidate) mayContinue(o candidate) bool {
 	a, b := history.Of(c.data), history.Of(o.data)
-	return c.contains(o) || (history.Compare(a, b) == history.Unknown && history.IsAhead(a, b))
+	// Members that have started empty can elect a lagging member, whose log then contradicts the archives of its own cluster.
+	hasCoexisted := a.WrittenAt != nil && !o.created.IsZero() && a.WrittenAt.After(o.created)
+	wasPeer := c.archive != nil && a.ClusterID == b.ClusterID && hasCoexisted
+	return c.contains(o) || (history.IsAhead(a, b) && (wasPeer || history.Compare(a, b) == history.Unknown))
 }
 
 // selectNewest returns the copies that no other copy contains. Each comes before the first copy that it may continue. Among equal copies, the

@@ -25,7 +25,8 @@ func Introduce(rows []v1alpha1.RestoreChoice) string {
 	case restore.IsTrue(rows[0].Recommended):
 		return "Restore the first of these copies, which contains all others"
 	}
-	return "Choose the data that you need by the times. A higher revision may belong to an earlier installation, or to a history that was abandoned"
+	return "Choose the data that you need. A higher revision is newer, unless an old volume is from an earlier installation or a rollback, " +
+		"or a new volume has started empty"
 }
 
 // Facts returns what lets a user recognize a copy.

@@ -3,6 +3,7 @@ package decide
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
@@ -115,6 +116,26 @@ func TestWhenAnArchiveNeedsConsent(t *testing.T) {
 		if got := choice.Choose(&w.View).Unaccepted; (len(got) > 0) != c.want {
 			t.Errorf("%s: got the omissions %+v", name, got)
 		}
+	}
+}
+
+// Two members have lost their PVCs, started empty, and elected the lagging member. Their retained volume has every write.
+func TestEmptyMembersFollowLaggingMember(t *testing.T) {
+	follower := func(member, origin string) v1alpha1.RestoreData {
+		d := ofOrigin(at(member, 4, 60, 41), origin)
+		d.Hashes, d.Terms = []v1alpha1.RestoreHash{{Revision: 41, Hash: "a"}}, []v1alpha1.RestoreTerm{{Term: 4, First: 50, Last: 60}}
+		return d
+	}
+	w := withArchive(ofOrigin(at("main-0", 2, 70, 61), "first"))
+	w.Data = []v1alpha1.RestoreData{follower("main-0", "again"), follower("main-1", "again"), follower("main-2", "first")}
+	w.Archives[0].Data.Terms = []v1alpha1.RestoreTerm{{Term: 2, First: 4, Last: 70}}
+	for i, age := range []time.Duration{-time.Minute, -time.Minute, time.Hour} {
+		w.Members[i].Claims[0].Created = w.Archives[0].Data.WrittenAt.Add(-age)
+	}
+	rows := choice.Choose(&w.View).List()
+	const want = "main --from archive=pv --allow-data-loss; main --from member=main-2 --allow-data-loss"
+	if got := describeRows(rows); got != want || strings.Contains(rows[0].LeavesOut, "at least") {
+		t.Errorf("got the rows %q, of which the first leaves out %s. Want %q, and no count", got, rows[0].LeavesOut, want)
 	}
 }
 

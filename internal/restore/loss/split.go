@@ -17,7 +17,7 @@ func countSeparateWrites(v *restore.View, side ...*v1alpha1.RestoreData) (writes
 	for _, d := range side {
 		// A higher revision proves a loss, although the difference is no number of writes.
 		writes = max(writes, min(countMissingWrites(v, d.Revision), 1), countWritesAfterRestore(v, d))
-		if !datasource.IsExternal(v) && sharesNoWrite(d, datasource.MemberData(v)) {
+		if !datasource.IsExternal(v) && sharesNoWrite(d, datasource.MemberData(v)) && !hasReceivedData(v, d) {
 			writes = max(writes, d.Revision-1) // Every cluster starts at revision 1.
 		}
 	}
@@ -31,6 +31,15 @@ func countWritesAfterRestore(v *restore.View, d *v1alpha1.RestoreData) int64 {
 	}
 	// The restore has written and deleted a test key through each member.
 	return max(0, history.CountWritesSinceCompaction(d)-2*int64(len(d.Voters)))
+}
+
+// hasReceivedData reports whether a member has the keys of a member whose WAL begins differently. Members that start empty can elect a lagging
+// member, and then receive its database. Their revisions are then not their own writes.
+func hasReceivedData(v *restore.View, d *v1alpha1.RestoreData) bool {
+	return slices.ContainsFunc(v.Data, func(o v1alpha1.RestoreData) bool {
+		revision, isEqual := history.CompareHashes(d, &o)
+		return isEqual && revision > 1 && o.Origin != d.Origin
+	})
 }
 
 // sharesNoWrite reports whether d has started empty, and the source was not made from d.

@@ -106,8 +106,10 @@ func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
 // HasDataOf reports whether the source has everything that can be restored from a member's data. The source is a member's data or the backup.
 func HasDataOf(v *restore.View, d *v1alpha1.RestoreData) bool {
 	if !datasource.IsExternal(v) {
-		revision, isEqual := history.CompareHashes(datasource.MemberData(v), d)
-		if (revision > 0 && !isEqual) || isSplitFromSource(v, d) {
+		switch revision, isEqual := history.CompareHashes(datasource.MemberData(v), d); {
+		case isEqual && revision == history.MaxRevision(d) && !restore.IsTrue(d.V2Keys):
+			return true
+		case revision > 0 && !isEqual, isSplitFromSource(v, d):
 			return false
 		}
 	}

@@ -71,7 +71,7 @@ func summarizeSource(v *restore.View) string {
 
 // summarizeLoss states the loss, and its evidence.
 func summarizeLoss(v *restore.View, s *v1alpha1.RestoreStatement) string {
-	evidence := strings.Join(describeOmissions(choice.Choose(v)), ". ")
+	evidence := strings.Join(describeOmissions(choice.Choose(v)), "; ")
 	switch {
 	case s.Loss == v1alpha1.LossNone:
 		return "none"
