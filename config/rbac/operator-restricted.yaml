@@ -40,5 +40,5 @@ rules:
   resources: [poddisruptionbudgets]
   verbs: [list]
 - apiGroups: [storage.k8s.io]
-  resources: [storageclasses, volumeattributesclasses]
+  resources: [storageclasses]
   verbs: [get, list]

@@ -624,7 +624,6 @@ rules:
   - storage.k8s.io
   resources:
   - storageclasses
-  - volumeattributesclasses
   verbs:
   - get
   - list
@@ -717,7 +716,6 @@ rules:
   - storage.k8s.io
   resources:
   - storageclasses
-  - volumeattributesclasses
   verbs:
   - get
   - list
