@@ -1,6 +1,8 @@
 package core
 
 import (
+	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -11,16 +13,22 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/observe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // snapshotter is a sidecar with its store, and the API server that serves the sidecar's log.
 type snapshotter struct {
 	*testing.T
+	// counting provides the metrics, which always suggest a new snapshot.
+	*counting
 	observer *ObserverReconciler
 	leader   *reading
 	now      time.Time
@@ -37,7 +45,8 @@ func newSnapshotter(t *testing.T) *snapshotter {
 	s := &snapshotter{T: t, now: time.Date(2026, 12, 29, 6, 0, 0, 0, time.UTC), suffix: ".gz"}
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
-	s.observer = &ObserverReconciler{pods: corev1client.NewForConfigOrDie(&rest.Config{Host: server.URL, QPS: -1})}
+	s.counting = &counting{started: s.now, requests: map[string]int{}}
+	s.observer = &ObserverReconciler{Asker: s, pods: corev1client.NewForConfigOrDie(&rest.Config{Host: server.URL, QPS: -1})}
 	s.elect()
 	return s
 }
@@ -45,8 +54,8 @@ func newSnapshotter(t *testing.T) *snapshotter {
 // elect makes a member with an empty log the leader.
 func (s *snapshotter) elect() {
 	former := s.leader
-	s.leader, s.log = &reading{object: &v1alpha1.EtcdMember{Spec: v1alpha1.EtcdMemberSpec{PodName: "main-0"}}}, nil
-	s.leader.object.Namespace = "ns"
+	s.leader, s.log = &reading{object: &v1alpha1.EtcdMember{}, facts: &model.Member{}}, nil
+	s.leader.object.Namespace, s.leader.object.Spec.PodName = "ns", "main-0"
 	if former != nil {
 		s.leader.sample.Others = []observe.Other{{Status: &former.object.Status}}
 	}
@@ -65,6 +74,10 @@ func (s *snapshotter) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	limit, _ := strconv.Atoi(r.FormValue("limitBytes"))
 	fmt.Fprint(w, text.String()[:min(limit, text.Len())])
+}
+
+func (s *snapshotter) SidecarSnapshots(context.Context, *model.Cluster, *model.Member, live.Sidecar) ([]byte, error) {
+	return json.Marshal(map[string]any{"fullSnapshot": s.full, "deltaSnapshots": s.deltas})
 }
 
 // say logs a line in the format of etcd-backup-restore.
@@ -91,13 +104,13 @@ func (s *snapshotter) take(kind string, size int) {
 // want lists the snapshots, and checks the sizes of the full snapshot, the last delta and all deltas, and the number of requests for the log.
 func (s *snapshotter) want(sizes string, reads int) {
 	s.Helper()
-	listed, _ := json.Marshal(map[string]any{"fullSnapshot": s.full, "deltaSnapshots": s.deltas})
-	s.reads = 0
-	got, err := s.observer.describeSnapshots(s.Context(), s.leader, listed)
-	if err != nil {
-		s.Fatal(err)
-	}
-	s.leader.object.Status.Snapshots = got
+	m := s.leader
+	s.reads, s.now = 0, s.now.Add(snapshotsEvery)
+	m.sample = observe.Sample{Answer: observe.Answer{At: s.now, Stage: lifecycle.Leader}, HasSidecar: true, Others: m.sample.Others}
+	s.observer.readMetrics(s.Context(), &ClusterSpec{Object: &unstructured.Unstructured{}}, nil, m)
+	m.finish()
+	got := cmp.Or(m.sample.Snapshots, m.object.Status.Snapshots)
+	m.object.Status.Snapshots = got
 	all := []*resource.Quantity{got.LastFull.Size, nil, got.AccumulatedDeltaSize}
 	if got.LastDelta != nil {
 		all[1] = got.LastDelta.Size
