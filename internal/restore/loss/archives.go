@@ -4,6 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
@@ -14,13 +18,17 @@ import (
 // A retained volume outlives its PVC, and can then have writes that no member has. Such a volume can also belong to an earlier installation, or to
 // a history that the user has abandoned. Data cannot always tell these cases apart, so every archive that is ahead of the source is an omission.
 
-// findInArchives returns an omission for each archive that is ahead of the source, the highest revision first.
+// findInArchives returns an omission for each archive that is ahead of the source, the last written first. The highest revision may
+// belong to an earlier installation.
 func findInArchives(v *restore.View) (all []Omission) {
 	archives := datasource.OtherArchives(v)
 	if len(archives) == 0 || datasource.AsCopy(v).Revision == 0 {
 		return nil // A later decision compares again, when a worker has read the source.
 	}
-	slices.SortStableFunc(archives, func(a, b *v1alpha1.RestoreArchive) int { return cmp.Compare(b.Data.Revision, a.Data.Revision) })
+	writtenAt := func(a *v1alpha1.RestoreArchive) time.Time { return ptr.Deref(a.Data.WrittenAt, metav1.Time{}).Time }
+	slices.SortStableFunc(archives, func(a, b *v1alpha1.RestoreArchive) int {
+		return cmp.Or(writtenAt(b).Compare(writtenAt(a)), cmp.Compare(b.Data.Revision, a.Data.Revision))
+	})
 	for _, a := range archives {
 		if o := findInArchive(v, a); o.What != "" {
 			all = append(all, o)

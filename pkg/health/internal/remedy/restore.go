@@ -141,10 +141,13 @@ func (rs *Restoration) Restore(flags string) advice.Steps {
 	if !rs.hasArchives() {
 		return rs.restoreFrom("restore", flags, needsStop)
 	}
+	remark := " (the command also reads the archives)"
 	if flags == "--from "+rs.SomeSnapshot() {
-		flags = ""
+		if flags = ""; needsStop { // The members' data is intact, so the command itself would only start the members again.
+			remark = " (the command lists the archives. Do not confirm, but run the command of the archive that you need)"
+		}
 	}
-	return advice.Lead(" (the command also reads the archives)", rs.restoreFrom("restore", flags, needsStop))
+	return advice.Lead(remark, rs.restoreFrom("restore", flags, needsStop))
 }
 
 func (rs *Restoration) restoreFrom(verb, flags string, needsStop bool) advice.Steps {
