@@ -127,7 +127,11 @@ func (l Line) explain(m meaning) (hints []Hint) {
 		if flag, value, _ := strings.Cut(c.flag, " "); flag != "" && !to.has(flag) {
 			to = to.WithFlag(flag, value)
 		}
-		hints = append(hints, to.Hint(c.text))
+		if to.hasUnknownName() {
+			hints = append(hints, to.example(c.text))
+		} else {
+			hints = append(hints, to.Hint(c.text))
+		}
 	}
 	return hints
 }

@@ -41,12 +41,17 @@ var requiredArgument = regexp.MustCompile(`^\S+ (?:\[\S+\] )?\(?([A-Z]+)`)
 // Hint returns a hint that ends with the line as a whole command. If the line has a flag that cannot be corrected, the
 // hint leads to the help instead, because the command might do more without that flag than the user wanted.
 func (l Line) Hint(text string) Hint {
-	l, isValid := l.without(consentFlags...).correctFlags()
+	typed := l.without(consentFlags...)
+	l, isValid := typed.correctFlags()
 	isGroup := l.Command.HasSubCommands() && l.Command.Use == l.Command.Name()
 	if !isValid || isGroup {
 		return Hint{text, l.help()}
 	}
-	l = l.without(consentFlags...).withFileFlag().completed()
+	l = l.without(consentFlags...).withFileFlag()
+	if slices.ContainsFunc(l.Args, l.isNoName) || l.completed().hasWrongArgs() || l.hasWrongValue(typed) {
+		return l.example(text)
+	}
+	l = l.completed()
 	return Hint{text, withFlags(advice.Plugin(pathOf(l.Command), l.Args...), l.flags)}
 }
 

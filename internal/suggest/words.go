@@ -76,6 +76,8 @@ var meanings = []meaning{
 	means("restart|reboot, rollout restart, roll|restart pods", to("To replace the outdated pods, one at a time:", "roll-pods")),
 	means("update", to("To upgrade etcd:", "upgrade")),
 	means("defragment|defragmentation|shrink", to("To defragment the databases:", "defrag")),
+	means("alarm disarm, disarm", toFlag("To free space and disarm the alarm NOSPACE:", "defrag", "disarm")),
+	means("compact", toFlag("To compact and defragment the databases:", "defrag", "compact")),
 	means("failover|switchover|promote|elect|transfer-leader|step-down|stepdown, move leader",
 		to("To move leadership to another member:", "move-leader")),
 	means("dry-run|preview", to("To see what a task would do:", "plan")),

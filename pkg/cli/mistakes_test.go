@@ -115,7 +115,8 @@ func checkSuggestions(t *testing.T, typed, answer string) {
 			t.Errorf("%s: %q gives consent, or shows a secret", typed, command)
 		}
 		for _, flag := range []string{" -n ", " --context "} {
-			needsNoFlag := strings.HasSuffix(command, " --help") || flag == " -n " && strings.Contains(command, " -A")
+			isExample := strings.Contains(answer, "or example:\n  "+command+"\n") && !strings.Contains(command, "plain")
+			needsNoFlag := isExample || strings.HasSuffix(command, " --help") || flag == " -n " && strings.Contains(command, " -A")
 			if strings.Contains(typed, flag) && !strings.Contains(command, flag) && !needsNoFlag {
 				t.Errorf("%s: %q lacks%s", typed, command, flag)
 			}
