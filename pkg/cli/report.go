@@ -92,7 +92,11 @@ func (o *reportOptions) complete(cmd *cobra.Command, args []string) error {
 	if o.to == "" {
 		o.to = "etcdmember-report-" + o.Now().UTC().Format(reportTimeFormat) + ".tar.gz"
 	}
-	if _, err := os.Lstat(o.to); o.to != "-" && !errors.Is(err, fs.ErrNotExist) {
+	switch _, err := os.Lstat(o.to); {
+	case o.to == "-", errors.Is(err, fs.ErrNotExist):
+	case err != nil:
+		return fmt.Errorf("the report cannot be written: %w", err)
+	default:
 		return fmt.Errorf("%s exists: name another file", o.to)
 	}
 	o.command = commandLine(cmd, args)

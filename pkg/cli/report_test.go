@@ -24,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
@@ -267,6 +268,7 @@ func TestReportFlags(t *testing.T) {
 	for args, want := range map[string]string{
 		"--to= -f " + from:                               "--to is empty: name a file",
 		"-f " + from + " -o " + existing:                 "exists: name another file",
+		"-f " + from + " -o " + existing + "/x":          "the report cannot be written",
 		"-f " + from + " -o yaml":                        "yaml is an output format, but --to expects a file name such as report.tar.gz",
 		"-f " + from + " --now= -o x":                    "--now is empty",
 		"-f " + from + " --log-lines=-1 -o x":            "--log-lines must not be negative: -1",
@@ -288,5 +290,20 @@ func TestReportFlags(t *testing.T) {
 	got := here(t, "report", "-f", from, "-o", "-")
 	if files := unpack(t, []byte(got.stdout)); got.code != 0 || !json.Valid([]byte(files[report.FactsFile])) {
 		t.Errorf("standard output is not a report: %d, %q", got.code, got.stderr)
+	}
+}
+
+func TestReportWithControllerLogHasNoWarning(t *testing.T) {
+	if got := here(t, "doctor", "-f", "../../test/screens/testdata/healthy.tar.gz"); got.code != 0 || strings.Contains(got.stderr, "skipped") {
+		t.Errorf("doctor ends with exit code %d and %q, want 0 and no warning", got.code, got.stderr)
+	}
+}
+
+func TestReportNamesThePluginsCommit(t *testing.T) {
+	defer func(v, commit string) { version.Version, version.Commit = v, commit }(version.Version, version.Commit)
+	version.Version, version.Commit = "v0.0.0-20270104100000-c44d5a54e1f2", "c44d5a54e1f2"
+	files := unpack(t, []byte(here(t, "report", "-f", objectsOf("01-healthy-3"), "-o", "-").stdout))
+	if !strings.Contains(files["README.txt"], version.String()) {
+		t.Errorf("the README lacks %q:\n%s", version.String(), files["README.txt"])
 	}
 }

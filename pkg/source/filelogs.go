@@ -341,14 +341,14 @@ func (f *fileSink) reportSkipped(skipped []*savedLog, why string) {
 	f.set.problem(plural.FirstOf(len(files), files[0], "log"), errors.New("skipped, because "+why+logs.WorstLine(entries)))
 }
 
-// isMeant reports whether the user expects a log to be evaluated. Dumps and bundles have the logs of all pods, most of which are unrelated.
+// isMeant reports whether the user expects a log to be evaluated. Dumps, bundles and reports have the logs of other pods too.
 func (f *fileSink) isMeant(l *savedLog) bool {
 	switch {
 	case l.Pod != "":
 		return l.Named && f.isNamed(l.Pod)
 	case l.Named:
 		return true
-	case f.set.bundle, dump.IsReadme(l.File):
+	case f.set.bundle, len(f.set.reports) > 0, dump.IsReadme(l.File):
 		return false
 	}
 	return l.Near || (l.Certain && f.isNamed(filepath.Base(filepath.Dir(l.File))))

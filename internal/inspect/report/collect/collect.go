@@ -52,11 +52,12 @@ func Files(ctx context.Context, in Input) (files []report.File, gaps []string, e
 	facts, err := o.redact.Redact(report.Facts{
 		ControllerDown: judgement.ControllerDown, ControllerCure: judgement.ControllerCure,
 		At: judgement.Now, FreshnessUnknown: judgement.FreshnessUnknown, Offline: judgement.Offline,
-		Version: version.String(), Problems: in.Problems, Clusters: in.Clusters,
+		Problems: in.Problems, Clusters: in.Clusters,
 	})
 	if err != nil {
 		return nil, nil, err
 	}
+	facts.Version = version.String() // The commit identifies a build, and would be taken for a secret.
 	raw, err := facts.Encode()
 	if err != nil {
 		return nil, nil, err
