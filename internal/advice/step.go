@@ -29,6 +29,18 @@ const (
 	RemovesMember
 	// IsAlternative means that the user chooses between this step and the previous one, so neither may be shown alone.
 	IsAlternative
+	// Prohibits means that the step says what not to do. Such a step is never left out to shorten the advice.
+	Prohibits
+	// ProtectsData means that data can be lost unless the step is taken before any repair.
+	ProtectsData
+	// Waits means that another finding must be resolved first. Step.Pods names the members of those findings, if they are known.
+	Waits
+	// AwaitsTask is like Waits, for a step that can be taken only when a task has ended.
+	AwaitsTask
+	// OnMachine means that the step assumes that etcd is a service or a static pod of a machine.
+	OnMachine
+	// isLater is set by Steps.Later.
+	isLater
 )
 
 // Step is one action that the user is advised to take.
@@ -40,6 +52,8 @@ type Step struct {
 	Pods     []string
 	// Numbered is true if the step is part of a procedure. Such steps are printed on separate lines.
 	Numbered bool
+	// later is the end of Text that Steps.Later has postponed.
+	later string
 }
 
 // Steps is an ordered list of steps. The methods return modified copies.
@@ -97,6 +111,39 @@ func (s Steps) That(e Effect, pods ...string) Steps {
 		last := &s[len(s)-1]
 		last.Effect, last.Pods = last.Effect|e, slices.Concat(last.Pods, pods)
 	}
+	return s
+}
+
+// Later marks steps that must wait until the user has done what the advice says before them, including any text that Lead prepends.
+func (s Steps) Later() Steps {
+	if s = slices.Clone(s); len(s) > 0 {
+		s[0].Effect, s[0].later = s[0].Effect|isLater, s[0].Text
+	}
+	return s
+}
+
+// Beginning returns the first thing to do, with its conditions. isWhole is true if no command is left out, and the result is then s.
+// The beginning of a numbered procedure is its first step, after any step that protects data.
+func (s Steps) Beginning() (_ Steps, isWhole bool) {
+	hasCommands := func(step Step) bool { return len(step.Commands) > 0 || step.Numbered }
+	for i, step := range s {
+		rest := s[i+1:]
+		switch {
+		case step.Effect&isLater != 0 && slices.ContainsFunc(s[i:], hasCommands):
+			return s[:i].Do(strings.TrimRight(strings.TrimSuffix(step.Text, step.later), " ,.;:")), false
+		case step.Numbered:
+			return slices.DeleteFunc(slices.Clone(s[:i+1]), func(s Step) bool { return !s.Numbered && s.Effect&ProtectsData == 0 }), false
+		case len(step.Commands) == 0, len(rest) > 0 && rest[0].Effect&IsAlternative != 0:
+		case slices.ContainsFunc(rest, hasCommands):
+			return s[:i+1], false
+		}
+	}
+	return s, true
+}
+
+// Reword changes the text of a step.
+func (s Step) Reword(change func(string) string) Step {
+	s.Text, s.later = change(s.Text), change(s.later)
 	return s
 }
 

@@ -25,6 +25,9 @@ type situation struct {
 	Not   []string `json:"not"`
 	Once  []string `json:"once"`
 	First []string `json:"first"`
+	// Screen are parts of what a terminal shows, and Last are parts of its last step.
+	Screen []string `json:"screen"`
+	Last   []string `json:"last"`
 
 	name string
 }

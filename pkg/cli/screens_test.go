@@ -36,6 +36,7 @@ func TestCasesFitTheTerminal(t *testing.T) {
 			width, doctor := 80+20*(i%3), slices.Concat([]string{"doctor", "-f", s.path()}, s.Args)
 			short := onScreen(t, width, doctor...)
 			t.Log("\n" + short)
+			s.checkScreen(t, short)
 			other := [][]string{{"status"}, {"status", "-o", "wide"}, {"doctor", "-o", "wide"}, {"clusters"}}[i%4]
 			for line := range strings.Lines(short + onScreen(t, width, append(other, "-f", s.path())...)) {
 				if line = strings.TrimSuffix(line, "\n"); screen.Columns(line) > width && len(screen.Words(strings.TrimSpace(line))) > 1 {
@@ -49,6 +50,34 @@ func TestCasesFitTheTerminal(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+var (
+	lastStep = regexp.MustCompile(`(?ms)^Next(?:, for \S+)?: (.*)`)
+	// postpones matches the words with which advice puts a change before its command.
+	postpones = regexp.MustCompile(`(?i)but first (?:wait|set|create|bring|remove|add|turn)|afterwards, |after the repair|from its beginning`)
+)
+
+// checkScreen judges the terminal's form of a situation by its words alone.
+func (s situation) checkScreen(t *testing.T, page string) {
+	t.Helper()
+	last, whole := "", strings.Join(strings.Fields(page), " ")
+	if found := lastStep.FindStringSubmatch(page); found != nil {
+		last = strings.Join(strings.Fields(found[1]), " ")
+	}
+	if before, _, hasCommand := strings.Cut(last, ": kubectl "); hasCommand && postpones.MatchString(before) {
+		t.Errorf("the screen ends with a command that must wait: %s", last)
+	}
+	for _, part := range s.Last {
+		if !strings.Contains(last, part) {
+			t.Errorf("the last step lacks %q: %s", part, last)
+		}
+	}
+	for _, part := range s.Screen {
+		if !strings.Contains(whole, part) {
+			t.Errorf("the terminal lacks %q", part)
+		}
 	}
 }
 

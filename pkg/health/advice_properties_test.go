@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -70,6 +72,8 @@ func TestAdviceProperties(t *testing.T) {
 		"a task in progress needs no repair":           repairDuringTask,
 		"a task that cannot continue hides no repair":  repairHiddenByTask,
 		"advice names only what the input gives":       inventedName,
+		"a late prohibition is marked":                 unmarkedProhibition,
+		"one finding is next":                          wrongNumberOfNext,
 		"rescue comes before a discard":                discardBeforeRescue,
 		"a common prefix changes nothing":              func(in input) (bool, string) { return changedByPrefix(t, in) },
 		"a removal on etcd 3.5.0 has a warning":        unwarnedRemoval,
@@ -345,6 +349,37 @@ func unwarnedRemoval(in input) (applies bool, how string) {
 				return true, fmt.Sprintf("%s does not warn: %s", f.Code, f.Advice)
 			}
 		}
+	}
+	return applies, ""
+}
+
+// unmarkedProhibition finds a prohibition that a short form of the advice would cut off.
+func unmarkedProhibition(in input) (applies bool, how string) {
+	for _, f := range in.report.Findings {
+		isAfterCommand := false
+		for _, s := range ptr.Deref(f.Steps, nil) {
+			isLate := isAfterCommand && !s.Numbered
+			applies = applies || isLate
+			if isLate && strings.Contains(strings.ToLower(s.Text), "do not ") && s.Effect&advice.Prohibits == 0 {
+				return true, fmt.Sprintf("%s: %s", f.Code, s.Text)
+			}
+			isAfterCommand = isAfterCommand || len(s.Commands) > 0
+		}
+	}
+	return applies, ""
+}
+
+// wrongNumberOfNext requires exactly one next step if any warning has advice.
+func wrongNumberOfNext(in input) (applies bool, how string) {
+	n := 0
+	for _, f := range in.report.Findings {
+		applies = applies || (f.Severity != health.Notice && f.Advice != "")
+		if f.IsNext() {
+			n++
+		}
+	}
+	if (n == 1) != applies || n > 1 {
+		return true, fmt.Sprintf("%d findings are next", n)
 	}
 	return applies, ""
 }

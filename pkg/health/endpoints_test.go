@@ -11,7 +11,7 @@ import (
 // TestByEndpoints: of members at client URLs nothing is known but their answers, and no advice needs an API server.
 func TestByEndpoints(t *testing.T) {
 	direct := func(spoil ...func(*model.Cluster)) model.Cluster {
-		from := asked(3)
+		from := asked(3, onMachines)
 		c := model.Cluster{Key: model.Key{Name: "etcd"}, Unmanaged: model.ByEndpoints, Members: from.Members}
 		for i := range c.Members {
 			m := &c.Members[i]

@@ -84,7 +84,7 @@ func TestAdviceAtEndpoints(t *testing.T) {
 	endpoints := "https://cp-0"
 	judge := func(n int, spoil ...func(*model.Cluster)) Report {
 		c := model.Cluster{Key: model.Key{Name: "etcd"}, Unmanaged: model.ByEndpoints}
-		for i, m := range asked(n, spoil...).Members {
+		for i, m := range asked(n, append(spoil, onMachines)...).Members {
 			m.Live.Value.Endpoint = fmt.Sprint("https://cp-", i)
 			c.Members = append(c.Members, model.Member{Name: m.Name, ID: m.ID, ClusterID: m.ClusterID, Live: m.Live, Alarms: m.Alarms, DBSize: known(int64(80 << 20))})
 			if n > 1 {

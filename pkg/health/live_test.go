@@ -10,6 +10,16 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
+// onMachines gives the members the peer URLs of machines, instead of those of a Service.
+func onMachines(c *model.Cluster) {
+	lists(func(l []model.Listed) []model.Listed {
+		for i := range l {
+			l[i].PeerURLs = []string{fmt.Sprintf("https://10.0.0.%d:2380", i+1)}
+		}
+		return l
+	})(c)
+}
+
 // asked makes a healthy cluster of n members that have all been asked, etcd-main-0 leading, and lets a test spoil it.
 func asked(n int, spoil ...func(*model.Cluster)) model.Cluster {
 	c := druid(n)

@@ -98,8 +98,10 @@ func withoutRoute(in input) (applies bool, how string) {
 
 var effects = map[advice.Effect]*regexp.Regexp{
 	advice.ChangesPods:   regexp.MustCompile(`kubectl (delete|patch) pod `),
-	advice.DiscardsData:  regexp.MustCompile(`etcdmember (replace|remove-member) |delete pvc `),
+	advice.DiscardsData:  regexp.MustCompile(`etcdmember replace |delete pvc `),
 	advice.StartsCluster: regexp.MustCompile(`etcdmember restore |--force-new-cluster,|--cluster-reset|snapshot restore SNAPSHOT`),
+
+	advice.RemovesMember | advice.DiscardsData: regexp.MustCompile(`etcdmember remove-member `),
 }
 
 func withoutEffect(in input) (applies bool, how string) {

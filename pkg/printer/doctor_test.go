@@ -38,7 +38,7 @@ func TestClosingProhibitionIsPrinted(t *testing.T) {
 	long := strings.Repeat("Wait for the member. ", 30)
 	for name, steps := range map[string]advice.Steps{
 		"without commands": advice.Do(long + prohibition),
-		"after a command":  advice.Do("read the log", advice.Kubectl("logs a")).Do(long + prohibition),
+		"after a command":  advice.Do("read the log", advice.Kubectl("logs a")).Do(long + prohibition).That(advice.Prohibits),
 	} {
 		report := health.Report{Findings: []health.Finding{{Code: health.PodNotRunning, Message: "etcd is not running", Advice: steps.String(), Steps: &steps}}}
 		var out strings.Builder

@@ -72,7 +72,7 @@ func (b *builder) pod(c *cluster, m *model.Member, o *podObject) {
 	p := o.pod()
 	p.Trouble = b.lastWarning("Pod", c.Key.Namespace, m.Pod, p.UID, "")
 	if c.set != nil && c.set.hasHarmlessHook() {
-		p.Etcd.LeavesOnStop = false
+		p.Etcd.LeavesOnStop, p.Etcd.HasUnknownStopHook = false, false
 	}
 	m.PodState = model.Known(p, model.SourcePod, b.readAt)
 	m.Events, m.NodeEvents = b.warningsAbout("Pod", c.Key.Namespace, m.Pod, p.UID), b.warningsAbout("Node", "", p.Node, "")

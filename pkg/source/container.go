@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -42,11 +43,12 @@ type container struct {
 
 // model returns the container as specified in the pod or template.
 func (c container) model() model.Container {
+	hook := c.Lifecycle.Value.PreStop.Value.text(nil)
 	return model.Container{
 		Name: c.Name.Value, Image: c.Image.Value, MemoryLimit: int64(c.Resources.Value.Limits.Value.Memory.Value),
 		Probed: c.Readiness.OK, Liveness: c.Liveness.Value.onAlarm(), Startup: c.Startup.Value.onAlarm(),
 		StartLimit: c.startLimit(), StartupProbe: c.startupProbe(), User: int64(c.Security.Value.User.Value), Bitnami: c.isBitnami(),
-		LeavesOnStop: etcd.RemovesMember(c.Lifecycle.Value.PreStop.Value.text(nil)),
+		LeavesOnStop: etcd.RemovesMember(hook), HasUnknownStopHook: hook != "" && !etcd.RemovesMember(hook) && !podspec.OnlyWaits(hook),
 	}
 }
 

@@ -4,6 +4,7 @@ package verify
 import (
 	"encoding/json"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -40,7 +41,7 @@ var mayImport = map[string][]string{
 	"internal/kube/facts":                    {"pkg/etcd", "internal/kube/budgets", "internal/kube/canary", "internal/kube/druid", "internal/kube/kubeclient", "internal/kube/measure", "internal/kube/memberpods", "internal/kube/nextpod", "internal/kube/placement", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/safety", "pkg/apis", "pkg/model", "pkg/task"},
 	"internal/kube/kubeclient":               {"pkg/apis"},
 	"internal/kube/measure":                  {"internal/data/volumereport", "internal/kube/kubeclient", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/podspec", "pkg/apis", "pkg/model"},
-	"internal/kube/memberpods":               {"internal/kube/kubeclient", "internal/kube/statefulset", "pkg/apis", "pkg/etcd", "pkg/model"},
+	"internal/kube/memberpods":               {"internal/podspec", "internal/kube/kubeclient", "internal/kube/statefulset", "pkg/apis", "pkg/etcd", "pkg/model"},
 	"internal/kube/mover":                    {"internal/roll/step", "pkg/etcd", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/kube/nextpod":                  {"internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/statefulset", "internal/kube/worker", "internal/podspec", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/kube/preflight":                {"internal/kube/budgets", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/volumes", "internal/kube/worker", "pkg/apis", "pkg/model"},
@@ -52,7 +53,7 @@ var mayImport = map[string][]string{
 	"internal/restore/restorepods":           {"internal/roll/step", "pkg/etcd", "internal/data/transfer", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/nextpod", "internal/kube/placement", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/restore", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/advice":                        {"pkg/apis", "pkg/model"}, // every package may import it
 	"internal/screen":                        {},
-	"internal/screen/healthview":             {"internal/screen", "internal/util/plural", "pkg/apis", "pkg/health", "pkg/model"},
+	"internal/screen/healthview":             {"internal/screen", "internal/inspect/logs", "internal/util/plural", "pkg/apis", "pkg/health", "pkg/model"},
 	"internal/screen/taskview":               {"internal/screen", "internal/estimate", "internal/member/action", "internal/restore", "internal/roll", "internal/safety", "internal/task/document", "internal/util/plural", "pkg/apis", "pkg/printer", "pkg/task"},
 	"internal/suggest":                       {"internal/util/failure", "internal/util/plural"},
 	"internal/estimate":                      {"pkg/apis", "pkg/model"},
@@ -173,6 +174,9 @@ var mayNotDepend = map[string][]string{
 	"internal/member/membership": {"net/http", "k8s.io/client-go", "go.etcd.io/etcd/client"},
 }
 
+// readsFields has the packages that must not import regexp. They decide by fields, and never by the text of our own messages.
+var readsFields = []string{"internal/screen/healthview", "internal/screen/taskview"}
+
 type listed struct {
 	ImportPath    string
 	Imports, Deps []string
@@ -192,6 +196,9 @@ func TestImports(t *testing.T) {
 			if rest, ours := strings.CutPrefix(imported, module); ours && rest != "internal/advice" && !rules.allows(rest) {
 				t.Errorf("%s must not import %s", name, rest)
 			}
+		}
+		if matches(name, readsFields) && slices.Contains(p.Imports, "regexp") {
+			t.Errorf("%s must not import regexp: add a field for what the screen needs to know", name)
 		}
 		for _, dep := range p.Deps {
 			if matches(dep, rules.forbidden) {

@@ -58,6 +58,7 @@ func assignLogs(c *model.Cluster, all []Log, choose func(writer) (member int, is
 		}
 		entries[i], last = append(entries[i], logs.WithCutCrash(l.Text, l.Entries)...), o
 		addLogFacts(&c.Members[i], o, entries[i], distribution.Of(c))
+		c.Members[i].Pod = cmp.Or(c.Members[i].Pod, w.pod())
 	}
 	return last
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -64,9 +65,20 @@ func (w writer) baseName() string {
 	return strings.TrimSuffix(filepath.Base(w.File), filepath.Ext(w.File))
 }
 
+// podFolder matches the path of a log in a report, if the pod has the name of a StatefulSet's pod. The groups are the namespace and the pod.
+var podFolder = regexp.MustCompile(`(?:^|/)logs/([^/]+)/([^/]+-\d+)/[^/]+\.log$`)
+
+// pod returns the pod that the file's path names, or an empty string. The pods in kube-system are named after their machines.
+func (w writer) pod() string {
+	if found := podFolder.FindStringSubmatch(filepath.ToSlash(w.File)); found != nil && found[1] != "kube-system" {
+		return found[2]
+	}
+	return ""
+}
+
 // name returns a name for a writer that is not a known member.
 func (w writer) name() string {
-	return cmp.Or(w.Name, w.ID, w.Machine, strings.ReplaceAll(w.baseName(), " ", "-"))
+	return cmp.Or(w.Name, w.pod(), w.ID, w.Machine, strings.ReplaceAll(w.baseName(), " ", "-"))
 }
 
 // findProven returns the index of the member that the evidence shows to be the writer, or -1. isComplete is true if there are no other members.

@@ -1,8 +1,10 @@
 package logs
 
 import (
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 	"unicode"
 
@@ -107,3 +109,12 @@ func Quote(text string) string {
 	}
 	return text
 }
+
+// varyingDetails matches durations, restart counts, times, addresses, IDs, and the two states between which a failing image pull alternates.
+var varyingDetails = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`\b(\d+(\.\d+)?(d|h|ms|m|s))+\b|\d+ times?\b|\d[\dT:.-]*:\d\d[\d.]*Z?|\d+(\.\d+){3}(:\d+)?|` +
+		`\b[0-9a-f-]{12,}\b|\((ErrImagePull|ImagePullBackOff).*`)
+})
+
+// WithoutVaryingDetails returns a text that is equal for members that fail for the same cause.
+func WithoutVaryingDetails(text string) string { return varyingDetails().ReplaceAllString(text, "N") }

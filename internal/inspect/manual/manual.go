@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
-	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -83,8 +82,6 @@ type Cluster struct {
 	Flags, EtcdctlFlags string
 	// Endpoints are the comma-separated URLs at which the members were queried. The advertised URLs may be unreachable.
 	Endpoints string
-	// IsFromLogs is true if only logs describe the members.
-	IsFromLogs bool
 	// Chosen is true if earlier steps have already saved SNAPSHOT.
 	Chosen bool
 }
@@ -129,9 +126,6 @@ func (c Cluster) repairs() repairs {
 		return talos{c}
 	case distribution.OpenShift:
 		return openShift{c}
-	}
-	if i := slices.IndexFunc(c.Members, func(m Member) bool { return m.podNamespace() != "" }); i >= 0 && c.Distribution == nil && c.IsFromLogs {
-		return inPods{c.Members[i].podNamespace()}
 	}
 	return plain{c, c.Distribution == distribution.Kubeadm}
 }

@@ -12,17 +12,13 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/podspec"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-var (
-	deletesFiles = regexp.MustCompile(`\brm\b`)
-	// onlyWaits matches commands that do nothing but wait or print, on their own or as the script of a shell.
-	onlyWaits = regexp.MustCompile(`^((/usr)?(/bin/)?(ba|da|a)?sh( -[a-z]+)+ )?` +
-		`(\s*((/usr)?(/bin/)?sleep +([\d.]+[smh]?|"?\$\{?\w+\}?"?)|true|sync|exit 0|echo [\w .,:'"-]*) *(;|&&|\n|$))+\s*$`)
-)
+var deletesFiles = regexp.MustCompile(`\brm\b`)
 
 // ReadHooks returns the preStop hooks that prevent a task from stopping a member, keyed by member name.
 func ReadHooks(cluster *model.Cluster, set *appsv1.StatefulSet, pods []corev1.Pod) map[string]model.StopHooks {
@@ -67,7 +63,7 @@ func StopHooks(pod *corev1.Pod, set *appsv1.StatefulSet) (hooks model.StopHooks)
 		certain := etcd.RemovesMember(strings.ReplaceAll(action, "prestop.sh", ""))
 		removes := certain || (!declared && etcd.RemovesMember(action))
 		ofEtcd := runs == nil || c.Name == runs.Name || strings.Contains(strings.ToLower(c.Name+" "+c.Image+" "+action), "etcd")
-		unknown := ofEtcd && !onlyWaits.MatchString(action)
+		unknown := ofEtcd && !podspec.OnlyWaits(action)
 		if removes {
 			unknown = deletesFiles.MatchString(action)
 		}

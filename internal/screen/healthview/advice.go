@@ -119,12 +119,8 @@ func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 	l := PipeLayout(usualWidth, false)
 	fits := strings.Count(screen.Wrap(l.First, l.Rest, steps.String(), l.Width), "\n") <= uncutLines
 	isNumbered := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
-	if fits || isNumbered || steps.Has(advice.IsAlternative) || slices.ContainsFunc(steps[first+1:], hasProhibition) {
+	if fits || isNumbered || steps.Has(advice.IsAlternative) || steps[first+1:].Has(advice.Prohibits) {
 		return steps
 	}
 	return steps[:first+1].Do("more steps follow", advice.Plugin("explain", string(code)))
-}
-
-func hasProhibition(s advice.Step) bool {
-	return strings.Contains(strings.ToLower(s.Text), "do not ")
 }

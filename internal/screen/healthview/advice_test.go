@@ -50,26 +50,26 @@ func TestAdviceToKeepDataIsNotFolded(t *testing.T) {
 
 // TestEnding checks that a screen ends with a command only if that command is the first thing to do.
 func TestEnding(t *testing.T) {
-	warning := func(code health.Code, steps advice.Steps) health.Finding {
-		return health.Finding{Code: code, Severity: health.Warning, Message: "fails", Advice: steps.String(), Steps: &steps}
-	}
-	roll := advice.Do("roll the volumes", advice.Plugin("roll-volumes a"))
-	notice := health.Finding{Code: health.VolumeNotAsWanted, Severity: health.Notice, Message: "differs", Advice: roll.String(), Steps: &roll}
-	const pointer = "Next: follow the advice of PodNotRunning from its beginning.\n"
 	replace := advice.Plugin("replace a-0")
-	for _, c := range []struct {
-		steps advice.Steps
-		want  string
-	}{
-		{advice.Do("replace the member", replace), "Next: replace the member:\n  kubectl etcdmember replace a-0\n"},
-		{advice.Do("wait a minute"), "Next: wait a minute\n"},
-		{advice.Do("replace the member, but first end the task", replace), pointer},
-		{advice.Do("keep the volume").Do("replace the member", replace), pointer},
-		{advice.Do("replace the member", replace).Numbered(), pointer},
+	for want, steps := range map[string]advice.Steps{
+		"replace the member:\n  kubectl etcdmember replace a-0\n": advice.Do("replace the member", replace),
+		"wait a minute\n": advice.Do("wait a minute"),
+		"keep the volume; replace it:\n  kubectl etcdmember replace a-0\n":              advice.Do("keep the volume").Do("replace it", replace),
+		"save:\n  kubectl etcdmember snapshot\n":                                        advice.Do("save", advice.Plugin("snapshot")).Do("replace", replace),
+		"replace it, but first end the task. The later steps are under PodNotRunning\n": advice.Lead("replace it, but first end the task", advice.Do("", replace).Later()),
+		"take the steps of PodNotRunning in order, beginning with:\n  1. Save:\n       kubectl etcdmember snapshot\n": advice.Do("Save:", advice.Plugin("snapshot")).
+			Do("Replace:", replace).Numbered(),
 	} {
-		got := Findings(health.Report{Findings: []health.Finding{warning(health.PodNotRunning, c.steps), notice}}, 80, false)
-		if !strings.HasSuffix(got, c.want) || strings.Count(got, "roll-volumes a") != 1 {
-			t.Errorf("got\n%swant the notice's command, and the ending\n%s", got, c.want)
+		f := health.Finding{Code: health.PodNotRunning, Advice: steps.String(), Steps: &steps}
+		if got := nextStep(f, AdviceLayout{Rest: "  "}); got != want {
+			t.Errorf("got\n%swant\n%s", got, want)
 		}
+	}
+}
+
+func TestShortenedEvidenceKeepsItsEnd(t *testing.T) {
+	got := quote(health.Summary{Label: "log", Evidence: strings.Repeat("failed to start: ", 9) + "message larger than max"}, 60)
+	if !strings.HasSuffix(got, ": message larger than max\n") || !strings.HasPrefix(got, "  log: ... ") || len(got) > 61 {
+		t.Errorf("got %q, want one row with the end of the error", got)
 	}
 }

@@ -1,7 +1,6 @@
 package healthview
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,88 +14,87 @@ import (
 // follow from a cause are counted instead of shown.
 func Findings(r health.Report, width int, color bool) string {
 	shown := slices.DeleteFunc(slices.Clone(r.Findings), func(f health.Finding) bool { return mayFold(f, r.Findings) })
-	folded := len(r.Findings) - len(shown)
-	groups := groupBy(r, shown, func(f health.Finding) string {
-		s := summarize(f)
-		return s.statement + s.unexplained
-	})
-	lead := slices.IndexFunc(groups, func(g Group) bool { return g.Advice != "" })
-	// Notices have no order, so each notice keeps its advice.
-	endsWithLead := lead >= 0 && groups[lead].Severity != health.Notice && isImmediate(groups[lead].Finding)
+	groups := groupBy(r, shown, func(f health.Finding) string { return f.Summary().Statement + f.Summary().Unexplained })
+	var next, lastAdvised health.Finding
+	if at := slices.IndexFunc(shown, health.Finding.IsNext); at >= 0 {
+		next = shown[at]
+	}
+	// Advice that is printed whole at the end is not repeated beside its finding.
+	_, isWhole := stepsOf(next).Beginning()
+	said, isShortened := map[string]bool{"": true}, false
+	said[next.Advice] = isWhole
 
 	var b strings.Builder
-	said, isShortened := map[string]bool{"": true}, false
-	var lastAdvised health.Finding
-	for i, g := range groups {
-		s := summarize(g.Finding)
-		isShortened = isShortened || s.isShortened
-		b.WriteString(screen.Wrap("", "  ", g.Title(color)+screen.Sanitize(s.statement), width))
-		b.WriteString(s.quotation(width))
-		if !said[g.Advice] && (i != lead || !endsWithLead) {
+	for _, g := range groups {
+		s := g.Summary()
+		isShortened = isShortened || s.IsShortened
+		b.WriteString(screen.Wrap("", "  ", g.Title(color)+screen.Sanitize(s.Statement), width) + quote(s, width))
+		if !said[g.Advice] {
 			b.WriteString(Advice(g.Finding, AdviceLayout{First: "  next: ", Rest: "    ", Width: width, Short: true}))
-			lastAdvised = g.Finding
+			said[g.Advice], lastAdvised = true, g.Finding
 		}
-		said[g.Advice] = true
 	}
-	switch {
+	switch folded := len(r.Findings) - len(shown); {
 	case folded > 0:
 		b.WriteString("Details and " + plural.Of(folded, "related finding") + ": -o wide\n")
 	case isShortened:
 		b.WriteString("Details: -o wide\n")
 	}
-	switch next := screen.Bold.If(color).Paint(nextLabel(groups, lead)) + " "; {
-	case endsWithLead:
-		b.WriteString(Advice(groups[lead].Finding, AdviceLayout{First: next, Rest: "  ", Width: width, Short: true}))
-	case lead >= 0 && (groups[lead].Severity != health.Notice || (endsWithCommand(b.String()) && !isImmediate(lastAdvised))):
-		b.WriteString(screen.Wrap(next, "  ", "follow the advice of "+string(groups[lead].Code)+" from its beginning.", width))
+	// Notices have no order. However, even their advice must not end the screen with a command that has to wait.
+	if _, isWhole := stepsOf(lastAdvised).Beginning(); next.Advice == "" && !isWhole {
+		next = lastAdvised
 	}
-	return b.String()
+	return b.String() + nextStep(next, AdviceLayout{First: screen.Bold.If(color).Paint(nextLabel(groups, next)) + " ", Rest: "  ", Width: width})
+}
+
+// nextStep returns the first step of a finding's advice, with its condition.
+func nextStep(f health.Finding, l AdviceLayout) string {
+	steps, isWhole := stepsOf(f).Beginning()
+	switch last := len(steps) - 1; {
+	case isWhole || last < 0:
+	case steps[last].Numbered:
+		steps = steps[:last].Do("take the steps of " + string(f.Code) + " in order, beginning with:").Then(steps[last:])
+	case len(steps[last].Commands) == 0:
+		steps = steps.Do("The later steps are under " + string(f.Code))
+	}
+	return l.Lines(steps.String(), steps)
 }
 
 // nextLabel begins the last step. The label names the member if the step could be taken for another member's.
-func nextLabel(groups []Group, lead int) string {
-	isAboutOther := func(g Group) bool { return g.Subject != "" && g.Subject != groups[lead].Subject }
-	if lead >= 0 && groups[lead].Subject != "" && len(groups[lead].others) == 0 && slices.ContainsFunc(groups, isAboutOther) {
-		return "Next, for " + screen.Sanitize(groups[lead].Subject) + ":"
+func nextLabel(groups []Group, next health.Finding) string {
+	isOwn := func(g Group) bool { return g.Code == next.Code && g.Subject == next.Subject && len(g.others) == 0 }
+	isAboutOther := func(g Group) bool { return g.Subject != "" && g.Subject != next.Subject }
+	if next.Subject != "" && slices.ContainsFunc(groups, isOwn) && slices.ContainsFunc(groups, isAboutOther) {
+		return "Next, for " + screen.Sanitize(next.Subject) + ":"
 	}
 	return "Next:"
 }
 
-// keepsData matches advice that protects data.
-var keepsData = regexp.MustCompile(`(?i)\bkeep\b|\bdo not\b`)
-
-// mayFold reports whether a finding adds nothing to its cause. Advice to keep a member's data stays, unless another finding gives
-// such advice for that member.
+// mayFold reports whether a finding adds nothing to its cause. A finding stays if other advice refers to its member. Its own advice also
+// keeps it, unless that advice is only to wait, and another finding already protects the member.
 func mayFold(f health.Finding, all []health.Finding) bool {
-	if !f.IsConsequence() || summarize(f).unexplained != "" {
-		return false
+	isNamedBy := func(e advice.Effect) bool {
+		names := func(s advice.Step) bool { return s.Effect&e != 0 && slices.Contains(s.Pods, f.Subject) }
+		return slices.ContainsFunc(all, func(o health.Finding) bool { return o != f && slices.ContainsFunc(stepsOf(o), names) })
 	}
-	if !keepsData.MatchString(f.Advice) {
-		return true
-	}
-	keepsMember := regexp.MustCompile(`^keep [^.]* ` + regexp.QuoteMeta(f.Subject) + `[ ,.]`)
-	return slices.ContainsFunc(all, func(o health.Finding) bool { return !o.IsConsequence() && keepsMember.MatchString(o.Advice) })
+	isExplained := slices.ContainsFunc(all, func(o health.Finding) bool { return o.Subject == f.Subject && !o.IsConsequence() })
+	isAdvised := f.IsNext() || (f.Advice != "" && !(stepsOf(f).Has(advice.Waits) && isNamedBy(advice.Prohibits)))
+	addsNothing := f.IsConsequence() && !isAdvised && f.Summary().Unexplained == ""
+	return addsNothing && (!isNamedBy(advice.Waits) || isExplained)
 }
 
-// precondition matches the words with which advice postpones its command. A false match only leaves the advice beside its finding.
-var precondition = regexp.MustCompile(`(?i)\b(first|after|when|until|while|once|then)\b`)
-
-// isImmediate reports whether a screen may end with a finding's advice. The advice has no command, or its command is the first thing to do.
-func isImmediate(f health.Finding) bool {
-	steps := stepsOf(f)
-	if steps == nil {
-		return len(advice.Find(f.Advice)) == 0
+// quote returns the quoted line. An unexplained error is shown whole. Evidence gets one row, and keeps its end, where Go puts the cause.
+func quote(s health.Summary, width int) string {
+	switch {
+	case s.Unexplained != "":
+		return screen.Wrap("  ", "    ", screen.Sanitize(s.Unexplained), width)
+	case s.Evidence == "":
+		return ""
 	}
-	at := slices.IndexFunc(steps, func(s advice.Step) bool { return len(s.Commands) > 0 })
-	if at < 0 {
-		return true
+	label, words := "  "+s.Label+": ", strings.Fields(screen.Sanitize(s.Evidence))
+	text := strings.Join(words, " ")
+	for ; width > 0 && len(words) > 1 && screen.Columns(label+text) > width; words = words[1:] {
+		text = "... " + strings.Join(words[1:], " ")
 	}
-	return len(steps) == 1 && !steps[0].Numbered && !precondition.MatchString(steps[0].Text)
-}
-
-// endsWithCommand reports whether the last line of a page is a command.
-func endsWithCommand(page string) bool {
-	lines := strings.Split(strings.TrimSpace(page), "\n")
-	last := strings.TrimSpace(lines[len(lines)-1])
-	return strings.Contains(last, " ") && len(screen.Words(last)) == 1
+	return screen.Wrap(label, "    ", text, width)
 }

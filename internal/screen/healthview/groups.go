@@ -2,11 +2,11 @@ package healthview
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
@@ -32,10 +32,6 @@ func (g Group) Title(color bool) string {
 		return title + screen.Sanitize(strings.Join(append([]string{g.Subject}, g.others...), ", ")+": ")
 	}
 }
-
-// varyingDetails matches the text that varies between members that fail for the same cause. This covers durations, restart counts, times,
-// addresses, IDs, and the two states between which a failing image pull alternates.
-var varyingDetails = regexp.MustCompile(`\b(\d+(\.\d+)?(d|h|ms|m|s))+\b|\d+ times?\b|\d[\dT:.-]*:\d\d[\d.]*Z?|\d+(\.\d+){3}(:\d+)?|\b[0-9a-f-]{12,}\b|\((ErrImagePull|ImagePullBackOff).*`)
 
 // Groups combines equivalent findings about different members. If apart is true, each finding is a separate group.
 func Groups(r health.Report, apart bool) (groups []Group) {
@@ -63,7 +59,7 @@ func groupBy(r health.Report, findings []health.Finding, text func(health.Findin
 	for _, f := range findings {
 		// A group shows only its first advice. Advice to discard data must not appear to cover a member whose data must be kept.
 		discards := f.Steps != nil && f.Steps.Has(advice.DiscardsData)
-		key := fmt.Sprint(f.Severity, f.Code, discards, varyingDetails.ReplaceAllString(anyMember.Replace(text(f)), "N"))
+		key := fmt.Sprint(f.Severity, f.Code, discards, logs.WithoutVaryingDetails(anyMember.Replace(text(f))))
 		i, again := at[key]
 		ofAnotherSubject := again && f.Subject != "" && groups[i].Subject != "" && groups[i].Subject != f.Subject
 		if !ofAnotherSubject {

@@ -132,6 +132,9 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 		}
 	}
 	planned.Summary = summarize(&described, &describedView, c, w, whyCopy, covered...)
+	if end.Kind == decision.KindWait {
+		markAsAfterWait(planned.Summary)
+	}
 	return planned, &v, nil
 }
 

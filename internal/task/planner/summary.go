@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -43,12 +45,23 @@ func summarize(p *document.TaskPlan, v *view.View, c *model.Cluster, w *model.Wo
 		{Label: "Change", Text: s.change()}, {Label: "Method", Text: s.method()}, {Label: "Workload", Text: s.workload()},
 		{Label: "Order", Text: s.order()},
 		{Label: "Skipped", Text: strings.Join(s.members(step.SkipMember), ", ")},
-		{Label: "Downtime", Text: s.downtime()}, {Label: "Duration", Text: s.duration()}, {Label: "Compared", Text: s.compared()},
+		{Label: downtimeLabel, Text: s.downtime()}, {Label: "Duration", Text: s.duration()}, {Label: "Compared", Text: s.compared()},
 		{Label: "Kept", Text: s.kept()},
 	}
 	lines = slices.DeleteFunc(lines, func(l document.SummaryLine) bool { return l.Text == "" })
 	afterwards, _ := plan.Afterwards(*v, p.Task.Spec.Config, w)
 	return &document.Summary{Lines: lines, Covered: s.covered, Downtime: s.outage(), Afterwards: afterwards}
+}
+
+const downtimeLabel = "Downtime"
+
+// markAsAfterWait says that the count of voters in a summary is not the present one. s may be nil.
+func markAsAfterWait(s *document.Summary) {
+	for i, l := range ptr.Deref(s, document.Summary{}).Lines {
+		if l.Label == downtimeLabel {
+			s.Lines[i].Text += ". That assumes that the wait below has ended"
+		}
+	}
 }
 
 // coverMethodNote marks the note on how volumes are changed as covered.

@@ -120,9 +120,10 @@ func (ck *Checker) reportSpaceAlarmOf(name string) {
 			continue
 		}
 		message, next := ck.advisor.Quota.DescribeSpaceAlarm(*m.Member)
-		if m.Vote != state.VoteUp {
-			// Defragmenting another member now could cost the quorum.
-			next = advice.Do("first bring " + name + " back (see the other findings). Then run doctor again for the steps that free space and disarm the alarm")
+		if m.Vote != state.VoteUp && ck.IsOnHosts() {
+			// Defragmenting another member now could cost the quorum. For pods, package revise orders the repairs.
+			next = advice.Do("first bring "+name+" back (see the other findings). Then run doctor again for the steps that free space and disarm the alarm").
+				That(advice.Waits, name)
 		}
 		ck.found.Add(finding.AlarmRaised, finding.Critical, name, message, next)
 	}

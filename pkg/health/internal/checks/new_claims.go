@@ -71,14 +71,14 @@ func (ck *Checker) checkNewClaims() {
 	case !copied && len(old) > 0 && !oldServes && len(young) >= model.Quorum(wanted):
 		// Members that start together without data can form a new cluster.
 		kept := strings.Join(old, ", ")
-		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". The new volumes started without data, and "+kept+", which has older data, does not serve", advice.Do("keep the PVC and the volume of "+kept+", which may hold the only copy"))
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". The new volumes started without data, and "+kept+", which has older data, does not serve", keepOnlyCopy(old))
 		ck.found.SetBrief("only " + kept + " has data that is older than " + phrase.Age(ck.Now, last))
 		ck.found.Last().Rank = finding.RankUnexplained
 	case oldServes && ck.wereAddedByDruid(young, old[0]):
 		ck.reportCopiedData(young, message)
 	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted) && !youngServes:
 		kept := strings.Join(old, ", ")
-		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". Only "+kept+" can have kept the data", advice.Do("keep the PVC and the volume of "+kept+", which may hold the only copy"))
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". Only "+kept+" can have kept the data", keepOnlyCopy(old))
 		ck.found.SetBrief("only " + kept + " has data that is older than " + phrase.Age(ck.Now, last))
 	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted):
 		// An older member serves. However, a write needs only a quorum, so the latest writes may have been only on the lost volumes.
@@ -88,6 +88,11 @@ func (ck *Checker) checkNewClaims() {
 	case copied || len(old) > 0 || len(young) < wanted:
 		// A member with data, or with a PVC of unknown age, was there to copy from.
 		ck.reportCopiedData(young, message)
+	case last.Sub(slices.MinFunc(created, time.Time.Compare)) > facts.CreatedTogether && youngServes && ck.Cluster.Set.Value.PodManagement == "Parallel":
+		// The pods are created at once, so the PVCs were lost in several rounds.
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". The PVCs were replaced at different times, so a member may have kept a copy of the data",
+			advice.Do("compare the data with what clients expect. If data is missing, stop the clients, and follow 'explain ClaimYoung'"))
+		ck.found.SetBrief("all PVCs were replaced, the last " + phrase.Age(ck.Now, last) + " ago")
 	case backups && !b.Full.Time.IsZero():
 		// etcd-druid's sidecar can restore its backup automatically, so the loss may be small.
 		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". etcd started without data. If the last backup was restored, later writes are lost", advice.Do("compare the data with what clients expect, and "+
@@ -204,4 +209,9 @@ func (ck *Checker) reportCopiedData(young []string, message string) {
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message+", and has caught up with the others",
 			advice.Do("no action is needed"))
 	}
+}
+
+// keepOnlyCopy returns the advice for the members that alone have old data.
+func keepOnlyCopy(members []string) advice.Steps {
+	return advice.Do("keep the PVC and the volume of "+strings.Join(members, ", ")+", which may hold the only copy").That(advice.Prohibits, members...)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
@@ -42,8 +43,9 @@ func (ck *Checker) checkPodReadiness() {
 	for _, name := range phrase.SortedKeys(names) {
 		m := example[name]
 		works, state, option := "is ready", "the container "+ck.DescribeContainer(m.PodState.Value.Other), "-p"
+		var evidence diagnosis.Description
 		if name != m.PodState.Value.Etcd.Name {
-			state += ck.diagnoser.DiagnoseContainer(*m.Member, m.PodState.Value.Other).DescribeEvidence(name + state)
+			evidence = ck.diagnoser.DiagnoseContainer(*m.Member, m.PodState.Value.Other).DescribeEvidence(name + state)
 		} else {
 			// etcd still runs, so the advice reads the current log, and not the log of the previous run (-p).
 			works, state, option = "serves", "the readiness probe fails", ""
@@ -58,6 +60,7 @@ func (ck *Checker) checkPodReadiness() {
 		} else {
 			ck.found.Add(finding.ContainerNotReady, finding.Warning, "", "clients are cut off from some members although etcd "+works+unless+": "+message, next)
 		}
+		ck.found.Last().Append(evidence)
 		ck.found.SetBrief("container " + name + " keeps pods unready: " + strings.Join(names[name], ", "))
 	}
 }

@@ -37,7 +37,7 @@ func (ck *Checker) checkRestarts() {
 			then := *ck.Facts
 			then.Now = cmp.Or(c.Last.Time, ck.Now)
 			d := diagnosis.New(&then).DiagnoseContainer(dropLogsSinceRestart(*m.Member, c), c)
-			message += d.DescribeEvidence(message)
+			evidence := d.DescribeEvidence(message)
 			if d.Quote.From == diagnosis.FromLog {
 				next = advice.Do(searchIssues)
 			}
@@ -62,6 +62,7 @@ func (ck *Checker) checkRestarts() {
 			} else {
 				ck.found.Add(finding.ContainerRestarts, finding.Notice, m.Name, message, next)
 			}
+			ck.found.Last().Append(evidence)
 			ck.found.SetBrief(brief)
 		}
 	}
@@ -77,11 +78,12 @@ func (ck *Checker) reportLoggedCrash(m model.Member) {
 	}
 	m.Logs = []model.Log{{Container: m.Logs[i].Container, Entries: m.Logs[i].Entries}}
 	d := ck.diagnoser.DiagnoseContainer(m, model.Container{Name: m.Logs[0].Container, State: "Terminated"})
-	message, next := "etcd has crashed, and has run again since"+d.DescribeEvidence(""), advice.Do(searchIssues)
+	message, next := "etcd has crashed, and has run again since", advice.Do(searchIssues)
 	if d.Name != "" {
 		message, next = d.DescribeCause()+": "+message, ck.advisor.Fixes.PreventRecurrence(d)
 	}
 	ck.found.Add(finding.ContainerRestarts, finding.Notice, m.Name, message, next)
+	ck.found.Last().Append(d.DescribeEvidence(""))
 }
 
 // dropLogsSinceRestart returns the member without the log entries since a container's restart. These entries cannot say why the container

@@ -200,7 +200,7 @@ func (ck *Checker) stopRollout(s model.StatefulSet, next string, bad model.Membe
 	undo, failing := ck.undoRollout(s, bad), bad.Pod
 	// The operator would revert a partition that the user sets.
 	if ck.Cluster.Key.Kind == model.KindEtcd || s.Owner != "" {
-		return undo.Do("Do not restart any other member")
+		return undo.Do("Do not restart any other member").That(advice.Prohibits)
 	}
 	ordinal, _ := model.Ordinal(ck.Cluster.Key.Name, next)
 	if ck.HasOldTemplateSameImage(bad) || ck.HasEphemeralData() {

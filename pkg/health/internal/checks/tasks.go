@@ -70,6 +70,7 @@ func (ck *Checker) checkTasks() {
 			}
 			ck.found.Add(finding.TaskInProgress, finding.Notice, "", name+" is "+cmp.Or(t.Phase, "new")+describeTaskProgress(t), next)
 		}
+		ck.found.Last().Task = t.Name
 	}
 }
 

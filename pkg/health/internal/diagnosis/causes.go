@@ -276,6 +276,10 @@ func KnownCauses() []Cause {
 		},
 		{DeltaMismatch, `mismatched event revision`, "a delta snapshot does not apply", 0},
 		{
+			RestoreTooLarge, `(?i:restor.*(?:message larger than max|request is too large|too many operations in txn request))`,
+			"a delta snapshot exceeds a limit of the sidecar", 0,
+		},
+		{
 			RestoreFails, `(?i:failed to restore (?:snapshot|from the base snapshot|corrupt data)|error while restoring)`,
 			"the backup cannot be restored", 0,
 		},
@@ -297,6 +301,10 @@ func KnownCauses() []Cause {
 		{
 			NothingToJoin, `cannot fetch cluster info from peer urls|could not retrieve cluster information|Cluster not healthy, not adding self`,
 			"member data is missing, and no cluster was found to join", Unusable,
+		},
+		{
+			RemovedMembersReturn, `only in v3store but missing in v2store`,
+			"etcd 3.6 finds members that were removed under 3.5", Symptom | LoggedAsInfo,
 		},
 		{
 			PeersUnreachable, `(?:prober detected unhealthy status|health check for peer|failed to reach the peer|failed to dial|failed to get cluster response).*` +

@@ -1,10 +1,10 @@
 package diagnosis
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -13,31 +13,72 @@ import (
 // A finding quotes the clue behind its diagnosis, so that the user can check the diagnosis. The words before the quote show how much the clue
 // proves. For example, "the log says" introduces a known cause or an error, but "the last warning in the log is" introduces a mere hint.
 
-// DescribeEvidence returns the text to append to a finding's message, which quotes the clue. It does not repeat a clue that the message has
-// already.
-func (d Diagnosis) DescribeEvidence(message string) string {
-	text := ""
+// Quotation is a part of a finding's message that quotes another program.
+type Quotation struct {
+	// Lead is the words before the quoted text, such as "the log says".
+	Lead, Text string
+	Kind       QuotationKind
+	// IsFromLog is true if the text is from a container's log.
+	IsFromLog bool
+}
+
+// QuotationKind says how much a quotation proves.
+type QuotationKind int
+
+const (
+	// Evidence shows a known cause, or is an error.
+	Evidence QuotationKind = iota
+	// Hint may be unrelated to the failure.
+	Hint
+	// OtherError is an error that the diagnosed cause does not explain.
+	OtherError
+)
+
+// String returns the quotation as it appears in a message, after a semicolon.
+func (q Quotation) String() string { return q.Lead + advice.Prefixed(": ", q.Text) }
+
+// QuoteLog returns the quotation of a line that supports a finding.
+func QuoteLog(line string) Quotation {
+	return Quotation{Lead: FromLog + " says", Text: line, IsFromLog: true}
+}
+
+// Description is text to append to a finding's message, and the quotations in that text.
+type Description struct {
+	Text       string
+	Quotations []Quotation
+}
+
+// Quote appends a quotation.
+func (d Description) Quote(q Quotation) Description {
+	return Description{d.Text + "; " + q.String(), append(slices.Clone(d.Quotations), q)}
+}
+
+// DescribeEvidence quotes the clue. It does not repeat a clue that the message has already.
+func (d Diagnosis) DescribeEvidence(message string) (more Description) {
 	if d.KilledBy != "" && d.Name != ProbeKills {
-		text = "; the kubelet kills the container because the " + d.KilledBy + " probe fails"
+		more.Text = "; the kubelet kills the container because the " + d.KilledBy + " probe fails"
+	}
+	quote := func(lead string, kind QuotationKind) {
+		more = more.Quote(Quotation{Lead: lead, Text: d.Quote.Text, Kind: kind, IsFromLog: d.Quote.From == FromLog})
 	}
 	switch from := d.nameSource(d.Quote, message); {
 	case d.Quote.From == fromState || strings.Contains(message, d.Quote.Text):
 		// The finding's message already has the container's state or the quote.
 	case d.Name == "" && d.Quote.isFinal && d.hasExitedWithError() && d.Quote.Level < model.LogError:
 		// An empty Name means that no known cause matches. The quote may then be unrelated, so it is not presented as the reason.
-		text += fmt.Sprintf("; %s ends with: %s", from, d.Quote.Text)
+		quote(from+" ends with", Hint)
 	case d.Name == "" && d.Quote.Level == model.LogInfo:
-		text += fmt.Sprintf("; %s has no error, and ends with: %s", from, d.Quote.Text)
+		quote(from+" has no error, and ends with", Hint)
 	case d.Name == "" && d.Quote.Level == model.LogWarning:
-		text += fmt.Sprintf("; the last warning in %s is: %s", from, d.Quote.Text)
+		quote("the last warning in "+from+" is", Hint)
 	default:
-		text += fmt.Sprintf("; %s says: %s", from, d.Quote.Text)
+		quote(from+" says", Evidence)
 	}
 	// The unread log may contain a better explanation, unless a fatal error or a root cause is known already.
 	if d.unread != "" && d.Weight() < WeightFatal {
-		text += "; the log could not be read: " + d.unread
+		more.Text += "; the log could not be read: " + d.unread
 	}
-	return text
+	return more
 }
 
 func (d Diagnosis) nameSource(c Clue, message string) string {
@@ -52,7 +93,7 @@ const maxOtherErrors = 3
 
 // DescribeOtherErrors continues a message with the errors that the message neither quotes nor explains. The diagnosis may have chosen the
 // wrong error, and a member can have two faults.
-func (d Diagnosis) DescribeOtherErrors(message string) (text string) {
+func (d Diagnosis) DescribeOtherErrors(message string) (more Description) {
 	shown, omitted := []string{withoutNumbers(d.Quote.Text)}, 0
 	for _, c := range d.errors {
 		// A crash is often logged twice, with and without details.
@@ -66,14 +107,14 @@ func (d Diagnosis) DescribeOtherErrors(message string) (text string) {
 		case len(shown) > maxOtherErrors:
 			omitted++
 		default:
-			text += fmt.Sprintf("; %s also says: %s", d.nameSource(c, message), c.Text)
+			more = more.Quote(Quotation{Lead: d.nameSource(c, message) + " also says", Text: c.Text, Kind: OtherError})
 		}
 		shown = append(shown, own)
 	}
 	if omitted > 0 {
-		text += "; the log has " + plural.Of(omitted, "more error")
+		more = more.Quote(Quotation{Lead: "the log has " + plural.Of(omitted, "more error"), Kind: OtherError})
 	}
-	return text
+	return more
 }
 
 func withoutNumbers(text string) string {

@@ -96,6 +96,8 @@ func (dg *Diagnoser) Diagnose(m model.Member) Diagnosis {
 		d.Name, d.Meaning = DataLost, hasOldID
 	case d.Name == MemberRemoved && strings.Contains(d.Quote.Text, "ID mismatch"):
 		d.Meaning = hasOldID // Unless a quorum serves, the files must still be kept.
+	case d.Name == PeersUnreachable && dg.missesOnlyUnlistedPeers(m):
+		d.Cause = Cause{Name: UnlistedPeers, Meaning: "etcd dials peers that are not in the member list", Traits: Symptom}
 	}
 	d = dg.correctByObjects(d)
 	if dg.diagnoses == nil {
@@ -180,8 +182,8 @@ func (dg *Diagnoser) canExplain(d Diagnosis, c Cause) bool {
 	case ClientWithoutCertificate:
 		// A rejected client does not keep the member from serving.
 		return false
-	case NoQuorum:
-		// A ready member has found a leader since it logged the election.
+	case NoQuorum, RemovedMembersReturn:
+		// A ready member has found a leader since it logged the message.
 		return !d.Container.Ready
 	case PeersUnreachable, NamesUnresolved: // Every member logs these about a peer that is down.
 		// If a probe kills this member while a quorum serves and another peer is down, the messages may be about that peer only.

@@ -34,6 +34,8 @@ func (dg *Diagnoser) correctByObjects(d Diagnosis) Diagnosis {
 	case (d.Name == DataLost || d.Name == MemberRemoved) && dg.HasEmptyClaim(d.Member) && !dg.MayTaskHaveEmptied(d.Member):
 		// An empty member derives the ID that its name had at the cluster's creation. An earlier replacement may have removed that ID.
 		d.Name, d.Meaning = DataLost, "member data is lost (the PVC is new)"
+	case d.Name == IDFileMissing && dg.hasLostAnyClaim(d.Member):
+		d.Cause = Cause{Name: VolumeLost, Meaning: "the volume with the member's ID file was lost (the PVC is new)", Traits: Unusable | InObjects}
 	case dg.hasLostVolume(d):
 		// A refused join shows that the member has started without data. Other messages, such as a missing leader, are only consequences, and
 		// are not quoted as evidence.
@@ -124,6 +126,16 @@ func (dg *Diagnoser) hasLostVolume(d Diagnosis) bool {
 	left := len(dg.SelectOthers(m, func(o model.Member) bool { return !dg.HasEmptyClaim(o) }))
 	// A single member has no other source of data than its backup, which its sidecar restores.
 	return dg.Size() > 1 && left < model.Quorum(dg.Size())
+}
+
+// hasLostAnyClaim reports whether a member has lost its data PVC, or another PVC such as the one for the WAL. The StatefulSet creates all
+// PVCs of a pod together.
+func (dg *Diagnoser) hasLostAnyClaim(m model.Member) bool {
+	isNew := func(c model.Claim) bool {
+		return c.FilledBy+c.RestoredBy == "" && c.Created.Sub(m.Claim.Value.Created) > facts.CreatedTogether
+	}
+	hasLostOther := m.Claim.Known() && slices.ContainsFunc(m.OtherClaims, isNew)
+	return !dg.MayTaskHaveEmptied(m) && (hasLostOther || (dg.HasEmptyClaim(m) && dg.WasMember(m)))
 }
 
 // WasMember reports whether the member belonged to the cluster before its PVC was created.

@@ -18,7 +18,8 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 	some := func(is func(model.Member) bool) bool { return len(dg.SelectOthers(m, is)) > 0 }
 	switch alarm, _ := logs.Alarm(c.Text); {
 	case alarm != "":
-		return dg.isDisarmedSince(alarm, c)
+		// A member responds despite an alarm, so the alarm does not explain its silence. The members that respond report the alarm.
+		return dg.isDisarmedSince(alarm, c) || dg.MayHang(m)
 	case dg.hasFallenSilentSince(m, c) && matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum):
 		// A member that was still cut off would have repeated the message.
 		return true
@@ -51,13 +52,14 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 // peerErrorsRepeatWithin is how soon a member that is still cut off logs that again. etcd reports an unreachable peer every five seconds.
 const peerErrorsRepeatWithin = 20 * time.Second
 
-// hasFallenSilentSince reports whether a running member does not respond while others serve, and has stopped repeating a message of its
+// hasFallenSilentSince reports whether a running member does not respond while others do, and has stopped repeating a message of its
 // current run. Such a member may hang, and its log then ends with whatever happened earlier.
 func (dg *Diagnoser) hasFallenSilentSince(m model.Member, c Clue) bool {
 	l, etcd := m.Live.Value, m.PodState.Value.Etcd
 	isSilent := l.Reached && l.Err != "" && !l.Serves
 	hasCeased := etcd.State == "Running" && c.Time.After(etcd.Since) && dg.Now.Sub(c.Time) > peerErrorsRepeatWithin
-	return isSilent && hasCeased && dg.IsAnyServing && !dg.Offline
+	othersRespond := dg.IsAnyServing || dg.MayHang(m)
+	return isSilent && hasCeased && othersRespond && !dg.Offline
 }
 
 // isDisarmedSince reports whether an alarm has ended since a message. Alarms apply to the whole cluster, so any member can tell.

@@ -47,6 +47,28 @@ func (dg *Diagnoser) IsStopped(m model.Member) bool {
 	return stopped || failsFatally || dg.DescribeLostNode(m) != ""
 }
 
+// MayHang reports whether a member that has served since its start runs without responding. Another member must respond over the same route.
+func (dg *Diagnoser) MayHang(m model.Member) bool {
+	l, p := m.Live.Value, m.PodState.Value
+	hasRejected := l.Refused || l.Denied
+	isSilent := l.Reached && l.Err != "" && !l.Serves && !hasRejected
+	// For an unready pod, ReadySince is when the pod became unready.
+	hasServed := p.Etcd.Ready || p.ReadySince.After(p.Etcd.Since.Add(facts.SkewTolerated))
+	return isSilent && p.Etcd.State == "Running" && hasServed && len(dg.SelectOthers(m, facts.HasResponded)) > 0
+}
+
+// SelectCutOffQuorum returns the members that run with their data and only fail to reach their peers, if these members are enough for a
+// quorum. The network is then the cause of the outage, whatever the other members lack. Otherwise it returns nil.
+func (dg *Diagnoser) SelectCutOffQuorum() []model.Member {
+	cutOff := dg.SelectMembers(func(m model.Member) bool {
+		return !dg.HasProvenQuorum(m) && dg.Diagnose(m).IsAboutPeers() && !dg.IsStopped(m) && !dg.HasNoData(m)
+	})
+	if dg.Size() < 2 || len(cutOff) < model.Quorum(max(dg.Size(), dg.CountVoters())) {
+		return nil
+	}
+	return cutOff
+}
+
 // IsAnyOtherDown reports whether another member has no pod, or has an etcd container that is not ready.
 func (dg *Diagnoser) IsAnyOtherDown(m model.Member) bool {
 	return len(dg.SelectOthers(m, func(o model.Member) bool {
@@ -137,6 +159,16 @@ func ListMissedPeers(m model.Member) (missed []model.LogEntry) {
 	}
 	// A few failed attempts are normal while a peer restarts.
 	return slices.DeleteFunc(missed, func(e model.LogEntry) bool { return e.Repeats+1 < OftenLogged })
+}
+
+// missesOnlyUnlistedPeers reports whether no peer that a member fails to reach is in the member list. The network is then not at fault.
+func (dg *Diagnoser) missesOnlyUnlistedPeers(m model.Member) bool {
+	missed, list := ListMissedPeers(m), dg.MemberList()
+	isListed := func(e model.LogEntry) bool {
+		return e.Peer.ID == "" || slices.ContainsFunc(list, func(l model.Listed) bool { return l.ID == e.Peer.ID })
+	}
+	isListCurrent := list != nil && (dg.IsAnyServing || dg.IsFromEtcdFiles())
+	return isListCurrent && len(missed) > 0 && !slices.ContainsFunc(missed, isListed)
 }
 
 // IsRestarting reports whether a member's pod is being replaced on the same PVC, and nothing shows that the replacement fails.

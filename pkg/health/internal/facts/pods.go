@@ -78,10 +78,16 @@ func (fs *Facts) HasNewPod(m model.Member) bool {
 
 // HasRemovalHook reports whether stopping a member's pod runs a hook that removes the member.
 func HasRemovalHook(m model.Member) bool {
-	p := m.PodState.Value
-	// The kubelet runs no preStop hook for a pod that is unscheduled or has ended. For a terminating pod, the hook has been started already.
-	return p.Etcd.LeavesOnStop && p.Node != "" && !HasPodEnded(p) && p.Deleting.IsZero()
+	return m.PodState.Value.Etcd.LeavesOnStop && runsStopHook(m.PodState.Value)
 }
+
+// HasUnknownHook reports whether stopping a member's pod runs a hook that tasks refuse, because its effect is unknown.
+func HasUnknownHook(m model.Member) bool {
+	return m.PodState.Value.Etcd.HasUnknownStopHook && runsStopHook(m.PodState.Value)
+}
+
+// runsStopHook is false for a pod that is unscheduled or has ended. For a terminating pod, the hook has been started already.
+func runsStopHook(p model.Pod) bool { return p.Node != "" && !HasPodEnded(p) && p.Deleting.IsZero() }
 
 // CanRejoinAutomatically reports whether the pod has etcd-druid's sidecar or the agent. Both add a member again that has no data.
 func (fs *Facts) CanRejoinAutomatically(m model.Member) bool {

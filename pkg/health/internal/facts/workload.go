@@ -149,6 +149,20 @@ func (fs *Facts) CountRunning() (n int) {
 	return n
 }
 
+// IsDruidRestartingMembers reports whether etcd-druid is applying a change, and has just replaced a pod. A change that fails replaces no
+// further pod, so the result becomes false after a few minutes.
+func (fs *Facts) IsDruidRestartingMembers() bool {
+	state, set := fs.Cluster.Etcd.Value.LastOperation.State, fs.Cluster.Set.Value
+	isUnfinished := state == "Processing" || state == "Requeue" || fs.HasMember(func(m model.Member) bool {
+		hasOtherTLS := m.PeerTLS.Known() && fs.Cluster.PeerTLSWanted.Known() && m.PeerTLS.Value != fs.Cluster.PeerTLSWanted.Value
+		revision := m.PodState.Value.RevisionHash
+		return hasOtherTLS || (revision != "" && revision != set.UpdateRevision)
+	})
+	isReplaced := func(m model.Member) bool { return fs.HasNewPod(m) || !m.PodState.Value.Deleting.IsZero() }
+	isOlder := fs.Now.Sub(fs.Cluster.Etcd.Value.Created) > FormingTime || set.CurrentRevision != set.UpdateRevision
+	return fs.Cluster.Key.Kind == model.KindEtcd && isOlder && isUnfinished && fs.HasMember(isReplaced)
+}
+
 // IsAwaitingDruid reports whether etcd-druid has failed to apply a change before the change reached the StatefulSet.
 func (fs *Facts) IsAwaitingDruid() bool {
 	e := fs.Cluster.Etcd.Value

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 )
 
 // Finding is a finding on its way through the pipeline. health.Finding is the published form.
@@ -22,10 +23,16 @@ type Finding struct {
 	Brief string
 	// Cause is the diagnosed cause with which Message begins, if there is one.
 	Cause string
+	// Quotations are the parts of Message that quote other programs, in order.
+	Quotations []diagnosis.Quotation
+	// Task is the name of the task that the finding is about, if there is one.
+	Task string
 	// Rank orders findings of equal severity. If Rank is zero, package revise derives it from the code and the member.
 	Rank Rank
 	// IsConsequence is true if the finding only follows from another finding. Package revise sets the field.
 	IsConsequence bool
+	// IsNext is true for the one finding whose advice the user should follow first. Package revise sets the field.
+	IsNext bool
 	// Latency orders findings about slow members, so that the slowest member comes first.
 	Latency time.Duration
 	// IsAboutClock is true if the finding says that the clock of the member's node is wrong.
@@ -33,6 +40,14 @@ type Finding struct {
 	// Supersedes has the codes of earlier findings that this finding makes redundant. Package revise removes those findings.
 	Supersedes []Code
 }
+
+// Append continues the message.
+func (f *Finding) Append(more diagnosis.Description) {
+	f.Message, f.Quotations = f.Message+more.Text, append(f.Quotations, more.Quotations...)
+}
+
+// Quote continues the message with a quotation.
+func (f *Finding) Quote(q diagnosis.Quotation) { f.Append(diagnosis.Description{}.Quote(q)) }
 
 // IsMemberFailure reports whether this is the finding which says that a member is down. The cause is added to such a finding when it becomes known.
 func (f Finding) IsMemberFailure() bool {

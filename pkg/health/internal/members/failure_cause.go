@@ -67,8 +67,9 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 	if d.Weight() == diagnosis.WeightNone && c.LeavesOnStop && keepsExitingCleanly && ev.CanServeWithout(*m.Member) {
 		d.Cause = diagnosis.Cause{Name: diagnosis.ProbablyRemoved, Meaning: "the preStop hook has probably removed the member from the cluster"}
 	}
-	f.Message += d.DescribeEvidence(f.Message)
-	f.Message += d.DescribeOtherErrors(f.Message) + ev.describeNodeEvent(d)
+	f.Append(d.DescribeEvidence(f.Message))
+	f.Append(d.DescribeOtherErrors(f.Message))
+	f.Message += ev.describeNodeEvent(d)
 	switch {
 	case d.Name != "":
 		f.Message, f.Brief, f.Steps = d.DescribeCause()+"; "+f.Message, d.DescribeCause(), ev.advisor.Filter.KeepPossible(ev.advisor.InitialCluster.PreventSecondCluster(d, ev.advisor.Fixes.Fix(d)))
@@ -87,7 +88,9 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 	if d.Name == "" && d.Quote.From == diagnosis.FromLog && (f.Steps.Has(advice.ReadsLog) || m.PodState.Source == model.SourceLog) {
 		f.Steps = ev.advisor.Filter.KeepPossible(ev.advisor.Fixes.Unrecognized(d).Then(remedy.AskLive("Add --live to query the members")))
 	}
-	if d.Name == "" && m.IsSilent() && d.Quote.From == diagnosis.FromLog {
+	isCurrentLog := func(l model.Log) bool { return l.Container == c.Name && !l.Previous && l.Unread == "" }
+	isLogRead := d.Quote.From == diagnosis.FromLog || (d.Quote.Text == "" && slices.ContainsFunc(m.Logs, isCurrentLog))
+	if d.Name == "" && m.IsSilent() && isLogRead {
 		f.Steps = ev.advisor.Filter.KeepPossible(ev.advisor.Fixes.Hung(d)).Or(f.Steps)
 	}
 	if m.Health != state.Healthy {
@@ -164,6 +167,8 @@ func (ev *Evaluator) concludeFromCause(m *state.Member, f *finding.Finding, d di
 func (ev *Evaluator) explainByRestoration(m *state.Member) {
 	i := slices.IndexFunc(ev.found.Findings, func(f finding.Finding) bool { return f.Subject == m.Name && f.Severity != finding.Notice })
 	if i >= 0 && !m.IsReady() && facts.HasRestorationFailed(*m.Member) {
-		ev.found.Findings[i].Message += "; the last restoration failed" + ev.DescribeAgo(m.Restoration.End) + advice.Prefixed(": ", logs.Quote(m.Restoration.Message))
+		ev.found.Findings[i].Quote(diagnosis.Quotation{
+			Lead: "the last restoration failed" + ev.DescribeAgo(m.Restoration.End), Text: logs.Quote(m.Restoration.Message),
+		})
 	}
 }

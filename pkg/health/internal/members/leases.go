@@ -103,7 +103,8 @@ func (ev *Evaluator) readLeaseRole(m model.Member) string {
 // StatefulSet with too few replicas.
 func (ev *Evaluator) adviseOnMissingLease() advice.Steps {
 	if ev.Cluster.NoSet {
-		return remedy.AskLive("query etcd with --live").Do("do not reconcile while the StatefulSet is missing, because druid counts members by their Leases")
+		return remedy.AskLive("query etcd with --live").Do("do not reconcile while the StatefulSet is missing, because druid counts members by their Leases").
+			That(advice.Prohibits)
 	}
 	return remedy.AskLive("query etcd with --live").Then(advice.Lead("druid recreates the Lease at the next reconciliation", ev.advisor.Druid.Reconcile()))
 }

@@ -44,7 +44,8 @@ func (ev *Evaluator) evaluateLog(m *state.Member) state.Vote {
 		if missesOne {
 			next = next.Do("Only if the peer's machine is permanently lost, remove member " + missed[0].Peer.ID + " before you add another member").That(advice.RemovesMember)
 		}
-		ev.found.Add(finding.EtcdComplains, finding.Warning, m.Name, brief+"; the log says: "+quote, next)
+		ev.found.Add(finding.EtcdComplains, finding.Warning, m.Name, brief, next)
+		ev.found.Last().Quote(diagnosis.QuoteLog(quote))
 		ev.found.SetBrief(brief)
 	}
 	m.SetHealth(state.Unknown, state.ReasonNotProven, "the log does not end with a failure")

@@ -29,7 +29,7 @@ func (ev *Evaluator) reportLoggedWarning(m *state.Member) {
 		return
 	}
 	rejects := strings.Contains(d.Quote.Text, "rejected connection")
-	message := d.DescribeCause() + d.DescribeEvidence("")
+	message := d.DescribeCause()
 	switch {
 	case (d.Name == diagnosis.DatabaseFull || d.Name == diagnosis.DataDiffers) && m.Alarms.Known() && m.Basis != model.SourcePod:
 		return // The member has reported which alarms are currently raised.
@@ -54,6 +54,7 @@ func (ev *Evaluator) reportLoggedWarning(m *state.Member) {
 	default:
 		ev.found.Add(finding.EtcdComplains, severity, m.Name, message, ev.advisor.Fixes.Fix(d))
 	}
+	ev.found.Last().Append(d.DescribeEvidence(""))
 	ev.found.SetBrief(d.DescribeCause())
 	ev.found.Last().Latency = d.Quote.Took
 }
@@ -139,7 +140,8 @@ func (ev *Evaluator) reportWorstLine(m *state.Member, d diagnosis.Diagnosis) {
 		return
 	}
 	if quote := quoteMissedPeer(*m.Member); quote != "" {
-		ev.found.Add(finding.EtcdComplains, finding.Notice, m.Name, "cannot reach a peer; the log says: "+quote, nil)
+		ev.found.Add(finding.EtcdComplains, finding.Notice, m.Name, "cannot reach a peer", nil)
+		ev.found.Last().Quote(diagnosis.QuoteLog(quote))
 		return
 	}
 	worst := model.LogEntry{Level: model.LogWarning}

@@ -41,7 +41,7 @@ func OneLine(text string) string {
 	const most = 240
 	text = strings.Join(strings.Fields(text), " ")
 	if runes := []rune(text); len(runes) > most {
-		text = string(runes[:most]) + "…"
+		text = string(runes[:most/2]) + " … " + string(runes[len(runes)-most/2:]) // Go puts the cause at the end.
 	}
 	return text
 }

@@ -45,8 +45,8 @@ func (qc *Count) reportQuorum() {
 		if since := qc.LostSince(); !since.IsZero() {
 			lost = "quorum has been lost" + qc.DescribeDuration(since)
 		}
-		first := "first bring the members back with their own data (see the other findings). Restore only if the members that still have data are too few for a quorum"
-		next := advice.Lead(first, qc.advisor.Restoration.PlanRestore())
+		restore := advice.Lead(". Restore only if the members that still have data are too few for a quorum", qc.advisor.Restoration.PlanRestore())
+		next := advice.Lead("first bring the members back with their own data (see the other findings)", restore.Later()).That(advice.Waits)
 		if qc.diagnoser.IsQuorumDataLost() {
 			next = advice.Lead("too few members have usable data. Do not delete anything. Restore the cluster", qc.advisor.Restoration.RestoreSurvivors())
 		}
@@ -60,6 +60,7 @@ func (qc *Count) reportQuorum() {
 			next = next.That(advice.Refers) // The fix for the only member is also the fix for the cluster.
 		}
 		qc.found.Add(finding.QuorumLost, finding.Critical, "", fmt.Sprintf("%s: %d of %d voters healthy, %d needed", lost, qc.state.Quorum.Healthy, qc.state.Quorum.Voters, qc.state.Quorum.Needed), qc.advisor.Restoration.PreferRebuild(next))
+		qc.found.SetBrief(lost)
 	case qc.Electing > 0 && !qc.state.IsSplit:
 		qc.found.Add(finding.NoLeaderKnown, finding.Critical, "", fmt.Sprintf("there is no leader now: %d of %d voters respond, and none of them reaches a leader", qc.Electing, qc.state.Quorum.Voters), advice.Do("check again in a few seconds, because the members "+
 			"may be electing a leader. If there is still no leader, the members cannot reach each other at their peer URLs. In that case, check the network and the peer certificates"))
@@ -112,10 +113,11 @@ func (qc *Count) CanComeBack() bool {
 		d := qc.diagnoser.Diagnose(*m.Member)
 		// A symptom does not show the real cause, which may still be the data. After a failed restoration, the member has no data to return
 		// with.
-		notRestored := d.Name == diagnosis.RestoreFails || d.Name == diagnosis.DeltaMismatch
+		notRestored := d.Name == diagnosis.RestoreFails || d.Name == diagnosis.DeltaMismatch || d.Name == diagnosis.RestoreTooLarge
 		sparesData := d.Name != "" && !d.Has(diagnosis.Unusable|diagnosis.Symptom) && !strings.HasPrefix(d.Name, "Volume") && !notRestored
-		// If all members run and cannot reach each other, only the network is broken.
-		cutOff := d.IsAboutPeers() && qc.HasWorkload() && qc.Size() > 1 && !qc.HasMember(qc.diagnoser.IsStopped)
+		// If enough members run and cannot reach each other, only the network is broken.
+		hasRunningQuorum := !qc.HasMember(qc.diagnoser.IsStopped) || qc.diagnoser.SelectCutOffQuorum() != nil
+		cutOff := d.IsAboutPeers() && qc.HasWorkload() && qc.Size() > 1 && hasRunningQuorum
 		// Other volume errors may have damaged the data, but a full volume only needs more space.
 		known := m.IsExplained || sparesData || cutOff || d.Name == diagnosis.VolumeFull
 		switch {

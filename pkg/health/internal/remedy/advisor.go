@@ -79,7 +79,7 @@ func New(dg *diagnosis.Diagnoser) *Advisor {
 	}
 	a.InitialCluster = &InitialCluster{Facts: fs, diagnoser: dg, commands: a.Commands, failingPods: a.FailingPods, dataFixes: data}
 	a.Fixes = &Fixes{
-		Facts: fs, connection: a.Connection, pods: a.Pods, failingPods: a.FailingPods, certificates: a.Certificates, networkFixes: network,
+		Facts: fs, diagnoser: dg, connection: a.Connection, pods: a.Pods, failingPods: a.FailingPods, certificates: a.Certificates, networkFixes: network,
 		containerFixes: container, storageFixes: storage, dataFixes: data, initialCluster: a.InitialCluster,
 	}
 	return a

@@ -59,16 +59,12 @@ func (df *Defragmentation) Defragment(flags string, after advice.Steps) advice.S
 	case refused == "" && df.HasMember(isUnmeasurable):
 		room := df.estimateDefragSpace()
 		first := append(df.tasks.listTaskPrerequisites(), "check that each volume has "+room+" free (a second pod cannot mount the volume to measure the free space)")
-		return advice.Lead(describePrerequisites(first), df.connection.RunOnMembers("defrag", flags+" --local --free-space "+room)).Then(after)
+		return df.tasks.after(first, df.connection.RunOnMembers("defrag", flags+" --local --free-space "+room)).Then(after)
 	case refused == "":
-		return advice.Lead(describePrerequisites(df.tasks.listTaskPrerequisites()), df.connection.RunOnMembers("defrag", flags)).Then(after)
+		return df.tasks.after(df.tasks.listTaskPrerequisites(), df.connection.RunOnMembers("defrag", flags)).Then(after)
 	// The remaining cases are pods for which the command would be refused, so the user runs etcdctl.
 	case compacts:
-		steps = advice.Steps{
-			manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, advice.Etcdctl("compact REVISION")),
-			manual.Do("On one member at a time, if the disk has enough free space for a copy of the database:", advice.Etcdctl("defrag --command-timeout 10m")),
-			manual.Do("Then:", advice.Etcdctl("alarm disarm")),
-		}
+		steps = listEtcdctlSteps()
 	default:
 		return advice.Do("", advice.Etcdctl("alarm disarm")).Then(after)
 	}
@@ -76,6 +72,19 @@ func (df *Defragmentation) Defragment(flags string, after advice.Steps) advice.S
 		steps = append(steps, numberSteps(after)...)
 	}
 	return advice.Lead(advice.Prefixed(" by hand, since ", refused), steps)
+}
+
+// WithEtcdctl continues a sentence with the manual steps that free space in pods. why says why the command defrag cannot be used.
+func (df *Defragmentation) WithEtcdctl(why string) advice.Steps {
+	return advice.Lead(" by hand, since "+why, listEtcdctlSteps())
+}
+
+func listEtcdctlSteps() advice.Steps {
+	return advice.Steps{
+		manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, advice.Etcdctl("compact REVISION")),
+		manual.Do("On one member at a time, if the disk has enough free space for a copy of the database:", advice.Etcdctl("defrag --command-timeout 10m")),
+		manual.Do("Then:", advice.Etcdctl("alarm disarm")),
+	}
 }
 
 // explainDefragRefusal says why the command defrag would refuse this cluster. It returns an empty string if no reason is known.

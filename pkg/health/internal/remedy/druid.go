@@ -37,9 +37,9 @@ func (dr *Druid) AlignSizes(e model.Etcd) advice.Steps {
 	}
 	key, value, _ := strings.Cut(ReconcileAnnotation, "=")
 	patch := fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}},"spec":{"storageCapacity":%q}}`, key, value, phrase.Quantity(has))
-	return advice.Do("if you want the smaller size, run roll-volumes with that size. Otherwise set "+phrase.Quantity(has)+" in the tool that manages the Etcd resource (in "+
-		"Gardener, the provider's settings), so that the tool does not revert the size. Then run",
-		dr.commands.Kubectl("patch etcd", dr.Cluster.Key.Name).With("--type=merge -p", patch))
+	return advice.Do("if you want the smaller size, run roll-volumes with that size. Otherwise set " + phrase.Quantity(has) + " in the tool that manages the Etcd resource (in " +
+		"Gardener, the provider's settings), so that the tool does not revert the size").
+		Then(advice.Do("Then run", dr.commands.Kubectl("patch etcd", dr.Cluster.Key.Name).With("--type=merge -p", patch)).Later())
 }
 
 // Reconcile continues a sentence with the command that makes etcd-druid reconcile, if that is safe. A reconciliation also applies pending
@@ -50,6 +50,11 @@ func (dr *Druid) Reconcile() advice.Steps {
 		return advice.Do(". Do not reconcile until all members are healthy and no change to the Etcd resource is pending")
 	}
 	return advice.Do("", dr.AnnotateEtcd(ReconcileAnnotation))
+}
+
+// changeEtcd returns the advice to make a change in the Etcd resource, and to have that change applied.
+func (dr *Druid) changeEtcd(change string) advice.Steps {
+	return advice.Lead(change, advice.Do(", and have etcd-druid apply the change", dr.AnnotateEtcd(ReconcileAnnotation)).Later())
 }
 
 // AnnotateEtcd returns the command that sets annotations of the Etcd resource.

@@ -34,14 +34,14 @@ func (fp *FailingPods) deleteAlike(d diagnosis.Diagnosis) advice.Command {
 func (fp *FailingPods) changeOutsideSet(d diagnosis.Diagnosis, change string) advice.Steps {
 	switch owner, p := fp.Cluster.Set.Value.Owner, d.Member.PodState.Value; {
 	case fp.IsOnHosts():
-		return advice.Do(change + ". Make the change on " + phrase.NameNode(d.Member) + ", in " + fp.hosts.locateHostSettings())
+		return advice.Do(change + ". Make the change on " + phrase.NameNode(d.Member) + ", in " + fp.hosts.locateHostSettings()).That(advice.OnMachine)
 	case p.EmptyDir && facts.MayHaveBeenReady(p) && !fp.isAnyOtherReady(d) && !fp.diagnoser.IsDataGone(d.Member):
 		// This pod may have served and no other member is ready, so the emptyDir may hold the last copy of the data.
 		return advice.Do(change + ". Before you make the change, copy the pod's emptyDir on node " + p.Node + ", because replacing the pod deletes the data")
 	case fp.Cluster.Unmanaged != "" || fp.Cluster.NoSet:
 		return advice.Do(change + ". Make the change where pod " + d.Member.Pod + " is defined. Do not restart any other pod")
 	case fp.Cluster.Key.Kind == model.KindEtcd:
-		return advice.Do(change+". Make the change in the Etcd resource, and have etcd-druid apply the change", fp.druid.AnnotateEtcd(ReconcileAnnotation))
+		return fp.druid.changeEtcd(change + ". Make the change in the Etcd resource")
 	case owner != "":
 		return advice.Do(change + ". Make the change in " + owner + ", which manages the StatefulSet. Do not restart any other pod")
 	case fp.HasEphemeralData() && fp.isAnyOtherReady(d):
@@ -69,8 +69,8 @@ func (fp *FailingPods) editPods(d diagnosis.Diagnosis, change string) advice.Ste
 		// A rollout has reached this pod while another member is still ready, so the new template is the likely cause.
 		return advice.Do(change+". Do not delete any other pod").Do("To roll back", fp.commands.UndoSet(), fp.deleteAlike(d))
 	case fp.isAnyOtherReady(d) && !fp.commands.setOnDelete().IsZero():
-		return advice.Do(change+". Before you make the change, set updateStrategy to OnDelete, so that healthy members do not restart. "+
-			"Afterwards, delete only the failing pods", fp.deleteAlike(d))
+		return advice.Do(change + ". Before you make the change, set updateStrategy to OnDelete, so that healthy members do not restart").
+			Then(advice.Do("Afterwards, delete only the failing pods", fp.deleteAlike(d)).Later())
 	default:
 		// No healthy member can be restarted: either none is ready, or the strategy is OnDelete.
 		return advice.Do(change, fp.commands.Kubectl("edit statefulset", name), fp.deleteAlike(d))

@@ -53,7 +53,7 @@ func (cf *containerFixes) raiseMemory(d diagnosis.Diagnosis) advice.Steps {
 	// The real need is unknown, so the advice doubles the limit. Without a limit, 2Gi is only a starting point.
 	c, more := d.Container, "2Gi"
 	if c.MemoryLimit > 0 {
-		more = phrase.Quantity(2 * c.MemoryLimit)
+		more = raiseMemoryLimit(c)
 	}
 	switch isEtcd := c.Name == d.Member.PodState.Value.Etcd.Name; {
 	case isEtcd && c.MemoryLimit > 0: // Adding a limit to an etcd that has none could only get etcd killed sooner.
@@ -74,8 +74,8 @@ const brokenProbePattern = `(?i)not found|no such file|permission denied|statusc
 // relaxProbe is the fix for a container that is killed by a probe, and whose log shows no reason for the failure.
 func (cf *containerFixes) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
 	// A probe that needs a quorum fails while the other members are down. The probe is then not at fault.
-	if next := cf.networkFixes.describeWaitForOthers(d); next != "" {
-		return advice.Do(next)
+	if next := cf.networkFixes.waitForOthers(d); next != nil {
+		return next
 	}
 	for _, e := range d.Member.Events {
 		if strings.HasPrefix(strings.ToLower(e.Message), d.Detail+" probe") && phrase.Regexp(brokenProbePattern).MatchString(e.Message) {

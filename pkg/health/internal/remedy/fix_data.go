@@ -1,7 +1,6 @@
 package remedy
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -66,10 +65,10 @@ func (dt *dataFixes) provideNewData(d diagnosis.Diagnosis) advice.Steps {
 		return dt.failingPods.editPods(d, "keep the volume. For a single member, name only that member in --initial-cluster, and set --initial-cluster-state to new")
 	case len(left) > 0 && len(left) >= model.Quorum(voters):
 		// Enough members still have data. Bringing them back loses nothing, while a restore can lose writes.
-		return advice.Do("keep all volumes, and first bring back " + phrase.JoinNames(left) + ". Do not replace this member until the other members serve requests")
+		return waitFor("keep all volumes, and first bring back "+phrase.JoinNames(left)+". Do not replace this member until the other members serve requests", left)
 	case d.Name == diagnosis.NothingToJoin && len(rejecting) > 0:
 		// A member that has never started can still join, and that restores the quorum without any loss.
-		return advice.Do("keep all data, and first solve the certificate problem of " + phrase.JoinNames(rejecting) + ", which can keep this member from joining")
+		return waitFor("keep all data, and first solve the certificate problem of "+phrase.JoinNames(rejecting)+", which can keep this member from joining", rejecting)
 	case d.Name == diagnosis.NothingToJoin && len(left) > 0 && !dt.HasWorkload():
 		return advice.Do("keep all data, and first check that this member can reach the peer URLs of " + phrase.JoinNames(left) +
 			". Only if the member still cannot join, see 'explain QuorumLost'")
@@ -104,8 +103,10 @@ func (dt *dataFixes) rejoinMember(d diagnosis.Diagnosis) advice.Steps {
 	broken := slices.DeleteFunc(dt.diagnoser.SelectAlike(d), func(o model.Member) bool {
 		return dt.originalData.KeepOnlyCopy(o) != nil || dt.replacement.explainReplaceRefusal(o) != ""
 	})
+	// If the member was removed, a hook of unknown effect has probably done that.
+	hasRemovalHook := facts.HasRemovalHook(m) || (facts.HasUnknownHook(m) && d.Name == diagnosis.MemberRemoved)
 	switch refused := dt.replacement.explainReplaceRefusal(m) != ""; {
-	case facts.HasRemovalHook(m) && !refused && dt.failingPods.changeOutsideSet(d, "") == nil:
+	case hasRemovalHook && !refused && dt.failingPods.changeOutsideSet(d, "") == nil:
 		// The replace task refuses a pod whose hook changes the member list. The StatefulSet can be patched here, so the hook is removed first.
 		hook := "turn off the preStop hook that removes members"
 		if p.Etcd.Bitnami {
@@ -139,7 +140,7 @@ func (dt *dataFixes) fixSplit(d diagnosis.Diagnosis) advice.Steps {
 // peer URL or is still a learner. Changing the member list needs a quorum.
 func (dt *dataFixes) clearMemberList(d diagnosis.Diagnosis) advice.Steps {
 	if !dt.CanServeWithout(d.Member) {
-		return advice.Do(cmp.Or(dt.networkFixes.describeWaitForOthers(d), "first bring the other members back; keep all volumes"))
+		return dt.networkFixes.waitForOthers(d).Or(waitFor("first bring the other members back; keep all volumes", nil))
 	}
 	return advice.Lead("bring back the members that are down, and remove stale entries from the member list ('etcdctl member remove'). To list both", dt.connection.RunOnMembers("doctor", "--live")).
 		That(advice.RemovesMember)
@@ -171,7 +172,17 @@ func (dt *dataFixes) fixFailedRestore(d diagnosis.Diagnosis) advice.Steps {
 	if dt.CanServeWithout(d.Member) {
 		return dt.rejoinMember(d)
 	}
-	return advice.Do("keep the volume and the bucket, and find the snapshot that is damaged or missing", dt.commands.Plugin("backup verify", dt.Cluster.Key.Argument()))
+	return advice.Do("keep the volume and the bucket. doctor does not recognize why the restoration fails. To check whether a snapshot is damaged or missing",
+		dt.commands.Plugin("backup verify", dt.Cluster.Key.Argument()))
+}
+
+// raiseRestoreLimits is the fix for a transaction in a delta snapshot that the sidecar's temporary etcd refuses.
+func (dt *dataFixes) raiseRestoreLimits(d diagnosis.Diagnosis) advice.Steps {
+	if dt.CanServeWithout(d.Member) {
+		return dt.rejoinMember(d)
+	}
+	return advice.Do("keep the volume and the bucket. A restart only repeats the restoration. Raise the sidecar's limit that the error names " +
+		"(--max-call-send-message-size, --max-request-bytes or --max-txn-ops), or set a sidecar with higher limits in spec.backup.image")
 }
 
 // skipDeltas is the fix for a delta snapshot whose changes end at an unexpected revision. No snapshot has to be damaged for that. For example,

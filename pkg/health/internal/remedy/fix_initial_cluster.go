@@ -55,6 +55,9 @@ func (ic *InitialCluster) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 		// Adding members needs a new template, and replacing the pods would lose their data.
 		return advice.Do(warning+". Scale back", ic.commands.Scale(keep))
 	}
+	if add := ic.addMembers(d, keep); add != nil {
+		return advice.Do(warning).Then(add)
+	}
 	next := model.PodName(ic.Cluster.Key.Name, ic.Cluster.FirstOrdinal+keep)
 	// A new voter would count for the quorum before its pod runs. A learner does not count, so a join that fails cannot stop the cluster.
 	return advice.Lead(warning, advice.Steps{
@@ -65,6 +68,19 @@ func (ic *InitialCluster) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 			ic.commands.setOnDelete(), ic.commands.Kubectl("edit statefulset", ic.Cluster.Key.Name), ic.commands.Scale(keep+1)),
 		manual.Do("Promote the learner, and repeat from step 2 for each further member:", advice.Etcdctl("member promote ID")),
 	})
+}
+
+// addMembers returns the choice between scaling back and adding the new pods as members. It returns nil if no task can add them.
+func (ic *InitialCluster) addMembers(d diagnosis.Diagnosis, keep int) advice.Steps {
+	replacement, added := ic.dataFixes.replacement, ic.diagnoser.SelectAlike(d)
+	isRefused := func(m model.Member) bool {
+		return replacement.explainReplaceRefusal(m) != "" || facts.HasRemovalHook(m)
+	}
+	if !ic.CanServe() || slices.ContainsFunc(added, isRefused) {
+		return nil
+	}
+	add := advice.Lead("otherwise, add each new pod as a member", replacement.Replace(added...)).That(advice.IsAlternative)
+	return advice.Do("If you do not want more members, scale back, also in your chart or manifests", ic.commands.Scale(keep)).Then(add)
 }
 
 // mayHaveData reports whether a pod has served, or has a PVC from before the StatefulSet was scaled up.
@@ -102,7 +118,7 @@ func (ic *InitialCluster) PreventSecondCluster(d diagnosis.Diagnosis, cure advic
 	if !ic.commands.setOnDelete().IsZero() {
 		first += "updateStrategy to OnDelete, so that no member with data restarts. Then set "
 	}
-	return advice.Do(first + "--initial-cluster-state=existing, so that the new pods do not form a second cluster").Then(cure)
+	return advice.Do(first + "--initial-cluster-state=existing, so that the new pods do not form a second cluster").Then(cure.Later())
 }
 
 // fixUnmatchedList is the fix for a member without data whose --initial-cluster differs from the member list. If the member has been added

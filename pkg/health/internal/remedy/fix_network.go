@@ -31,8 +31,8 @@ func (nf *networkFixes) fixConnectivity(otherwise string) fix {
 		if keep := nf.originalData.keepLaterWrites(d.Member); keep != nil {
 			return keep
 		}
-		if leave := nf.describeWaitForOthers(d); leave != "" {
-			return advice.Do(leave)
+		if leave := nf.waitForOthers(d); leave != nil {
+			return leave
 		}
 		return nf.originalData.saveNewest().Do(otherwise + ". Keep all volumes")
 	}
@@ -53,7 +53,7 @@ func (nf *networkFixes) publishNames(d diagnosis.Diagnosis) advice.Steps {
 	}
 	// The patch is offered only for a plain StatefulSet, because etcd-druid manages its own Service.
 	// If too many peers are down, their absence can explain the missing names, and fixConnectivity advises waiting for those peers instead.
-	if service := nf.Cluster.Access.Service; service != "" && nf.Cluster.Key.Kind == model.KindStatefulSet && nf.describeWaitForOthers(d) == "" {
+	if service := nf.Cluster.Access.Service; service != "" && nf.Cluster.Key.Kind == model.KindStatefulSet && nf.waitForOthers(d) == nil {
 		change, fields := dns+"let the headless Service publish pods that are not ready", ""
 		if d.Detail != "" { // Bitnami's script counts the addresses.
 			// A dual-stack Service has two addresses for each pod, so the count would not match the number of members.
@@ -73,26 +73,27 @@ func (nf *networkFixes) findOtherNamespace(d diagnosis.Diagnosis) string {
 	return name[2]
 }
 
-// describeWaitForOthers returns the advice to leave a member alone that only lacks a quorum. It returns an empty string if stopped or empty peers
+// waitForOthers returns the advice to leave a member alone that only lacks a quorum. It returns nil if stopped, hung or empty peers
 // do not explain the failure. The caller then advises its own fix.
-func (nf *networkFixes) describeWaitForOthers(d diagnosis.Diagnosis) string {
+func (nf *networkFixes) waitForOthers(d diagnosis.Diagnosis) advice.Steps {
 	down := nf.SelectOthers(d.Member, func(o model.Member) bool {
 		// Members that fail for the same cause do not count as down. Otherwise each would be told to wait for the others, and none would be
 		// fixed.
-		return nf.HasEmptyClaim(o) || nf.diagnoser.HasNoData(o) || (nf.diagnoser.IsStopped(o) && nf.diagnoser.Diagnose(o).Name != d.Name)
+		isDown := nf.diagnoser.IsStopped(o) || (nf.diagnoser.MayHang(o) && !nf.diagnoser.Diagnose(o).IsAboutPeers())
+		return nf.HasEmptyClaim(o) || nf.diagnoser.HasNoData(o) || (isDown && nf.diagnoser.Diagnose(o).Name != d.Name)
 	})
 	// The count includes this member, because the question is whether fixing this member and those with the same fault would give a quorum. A
 	// serving peer proves a quorum, whatever the count says.
 	if len(down) == 0 || nf.Size()-len(down) >= model.Quorum(nf.Size()) || nf.IsQuorumProvenWithout(d.Member) {
-		return ""
+		return nil
 	}
 	const leave = "do not change this member or its data. The member is only waiting for a quorum"
 	// A member without data cannot simply be brought back. Its own finding has the advice.
 	down = slices.DeleteFunc(down, func(o model.Member) bool { return nf.HasEmptyClaim(o) || nf.diagnoser.HasNoData(o) })
 	if len(down) == 0 || nf.diagnoser.IsQuorumDataLost() {
-		return leave
+		return advice.Do(leave).That(advice.Waits)
 	}
-	return leave + ", so bring back " + phrase.JoinNames(down)
+	return waitFor(leave+", so bring back "+phrase.JoinNames(down), down)
 }
 
 // freePort is the fix for a port that is in use. It does not offer another port, because peers and clients know the current port.
@@ -123,7 +124,8 @@ func (nf *networkFixes) fixListedAddress(d diagnosis.Diagnosis) advice.Steps {
 	}
 	back := advice.Do("the server's address has changed from " + strings.TrimPrefix(list[i], name+"=") + " to " + url + ". Keep the data, and change the address back")
 	if len(list) > 1 {
-		return back.Do("Alternatively, while the other servers have quorum, remove this server's node and join the server again. Do not reset the cluster")
+		return back.Do("Alternatively, while the other servers have quorum, remove this server's node and join the server again. Do not reset the cluster").
+			That(advice.Prohibits)
 	}
 	program := "k3s"
 	if nf.Distribution() == distribution.RKE2 {

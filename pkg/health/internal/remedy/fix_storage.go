@@ -38,7 +38,7 @@ func (sf *storageFixes) fixFullVolume(d diagnosis.Diagnosis) advice.Steps {
 		if d.Container.NeverCompacts && sf.Cluster.Key.Kind == model.KindStatefulSet {
 			then += ", and set --auto-compaction-retention"
 		}
-		next = next.Do(then)
+		next = next.Do(then).That(advice.Prohibits)
 	}
 	return next
 }
@@ -58,13 +58,14 @@ func (sf *storageFixes) remountVolume(d diagnosis.Diagnosis) advice.Steps {
 	// Offer a replacement only if the other members keep a quorum and have the original data, and no preStop hook removes the member.
 	if sf.CanServeWithout(d.Member) && sf.Size() > 2 && !d.Container.LeavesOnStop && sf.originalData.KeepOnlyCopy(d.Member) == nil {
 		return advice.Lead(check, numberSteps(advice.Do("delete the pod to mount the volume again. A restart of the container is not enough", sf.commands.deletePods(d.Member)).
-			Then(advice.Lead("only if that does not help, give the member a new volume", sf.replacement.Replace(d.Member)))))
+			Then(advice.Lead("only if that does not help, give the member a new volume", sf.replacement.Replace(d.Member)))).Later())
 	}
 	if facts.HasRemovalHook(d.Member) {
 		return advice.Do(check+". Do not delete the PVC. Only a new pod remounts the volume, but the preStop hook can remove the member. "+
 			"Delete only this pod, then run doctor again", sf.commands.deletePods(d.Member))
 	}
-	return advice.Do(check+". Do not delete the PVC. After the repair, delete the failing pods to mount their volumes again", sf.failingPods.deleteAlike(d))
+	return advice.Do(check + ". Do not delete the PVC").
+		Then(advice.Do("After the repair, delete the failing pods to mount their volumes again", sf.failingPods.deleteAlike(d)).Later())
 }
 
 // fixVolumeOwner is the fix for a volume to which the container's user may not write.

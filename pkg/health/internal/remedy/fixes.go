@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
@@ -14,6 +16,7 @@ import (
 // Fixes selects the fix for a diagnosed cause.
 type Fixes struct {
 	*facts.Facts
+	diagnoser      *diagnosis.Diagnoser
 	connection     *Connection
 	failingPods    *FailingPods
 	pods           *Pods
@@ -28,8 +31,15 @@ type Fixes struct {
 // fix returns the advice for a diagnosed cause.
 type fix func(diagnosis.Diagnosis) advice.Steps
 
+// ofTLSChange are the causes that members log while some of them have new TLS settings.
+var ofTLSChange = []string{diagnosis.TLSOnOneSide, diagnosis.CertificateRefused, diagnosis.CertificateAuthority, diagnosis.ClientWithoutCertificate}
+
 // Fix returns the advice for a diagnosis. It returns nil if the cause is unknown.
 func (fx *Fixes) Fix(d diagnosis.Diagnosis) advice.Steps {
+	if slices.Contains(ofTLSChange, d.Name) && fx.IsDruidRestartingMembers() {
+		return advice.Do("wait, and do not change any certificate. Members refuse each other while etcd-druid restarts them with other TLS settings. " +
+			"Check again in a few minutes")
+	}
 	if fix, ok := fx.table()[d.Name]; ok {
 		return fix(d)
 	}
@@ -106,9 +116,10 @@ func (fx *Fixes) table() map[string]fix {
 		diagnosis.WrongVolume:             fixByText("attach the member's own volume. Do not delete either volume, because the mounted volume has another cluster's data"),
 		diagnosis.BehindBackup: fixByText("check that the volume and spec.backup.store.prefix belong to the same cluster. " +
 			"Do not delete the volume or the backups until you know which is newer"),
-		diagnosis.DeltaMismatch: fx.dataFixes.skipDeltas,
-		diagnosis.RestoreFails:  fx.dataFixes.fixFailedRestore,
-		diagnosis.DatabaseFull:  fx.storageFixes.fixFullDatabase,
+		diagnosis.DeltaMismatch:   fx.dataFixes.skipDeltas,
+		diagnosis.RestoreTooLarge: fx.dataFixes.raiseRestoreLimits,
+		diagnosis.RestoreFails:    fx.dataFixes.fixFailedRestore,
+		diagnosis.DatabaseFull:    fx.storageFixes.fixFullDatabase,
 		diagnosis.TLSOnOneSide: fixByText("use the same scheme (http or https) on both sides, including probes. " +
 			"Peer URLs are stored in the data, and only 'etcdctl member update' changes them"),
 		diagnosis.CertificateRefused:       fx.certificates.fixCertificates("check the certificate's dates, names and CA (the other side logs which is wrong), and replace the certificate"),
@@ -123,6 +134,10 @@ func (fx *Fixes) table() map[string]fix {
 		diagnosis.StoppedFromOutside:       fx.containerFixes.investigateStops,
 		diagnosis.NoQuorum: fx.networkFixes.fixConnectivity("check that the members reach each other at their peer URLs, and that every member in the member " +
 			"list still exists"),
+		diagnosis.RemovedMembersReturn: fixByText("keep all data, and do not upgrade any other member. Take this member back to etcd 3.5. " +
+			"Update all members to 3.5.26 or newer, which drops the removed members, before you upgrade again"),
+		diagnosis.UnlistedPeers: fixByText("doctor does not recognize why this member has another member list. A change of the network does not help. " +
+			"Keep all data, and do not restart any other member. Check what has changed recently, such as etcd's version"),
 		diagnosis.WaitsToJoin:     fixByText("do not change anything. The member retries automatically. Check again in a few minutes"),
 		diagnosis.ScaledOut:       fx.initialCluster.scaleBack,
 		diagnosis.VolumeLost:      fx.dataFixes.provideNewData,
@@ -177,10 +192,16 @@ func (fx *Fixes) Hung(d diagnosis.Diagnosis) advice.Steps {
 		return nil
 	}
 	const hangs = "etcd probably hangs, because its log has no error. Do not restart any other member. "
-	losesMember := facts.HasRemovalHook(m) || !m.Claim.Value.Deleting.IsZero() || fx.Cluster.Set.Value.Template.ErasesData
-	disturbsWork := len(fx.Cluster.MemberTasks) > 0 || slices.ContainsFunc(fx.MemberList(), func(l model.Listed) bool { return l.Learner })
+	losesMember := facts.HasRemovalHook(m) || facts.HasUnknownHook(m) || !m.Claim.Value.Deleting.IsZero() || fx.Cluster.Set.Value.Template.ErasesData
+	// A task that only waits for the members needs the restart too.
+	isAtWork := func(t model.MemberTask) bool {
+		return !safety.MayGiveWay(t) || t.Reason == v1alpha1.TaskReasonDefragmenting
+	}
+	disturbsWork := slices.ContainsFunc(fx.Cluster.MemberTasks, isAtWork) || slices.ContainsFunc(fx.MemberList(), func(l model.Listed) bool { return l.Learner })
+	// Without a quorum, the restart takes no vote away. However, OrderedReady creates no pod while an earlier pod is unready.
+	isSafe := (fx.IsQuorumProvenWithout(m) || fx.diagnoser.MayHang(m)) && fx.FindAwaitedPredecessor(m) == ""
 	restart := fx.pods.DeletePod(m)
-	if losesMember || disturbsWork || !fx.IsQuorumProvenWithout(m) || !restart.ChangePod(m.Pod) {
+	if losesMember || disturbsWork || !isSafe || !restart.ChangePod(m.Pod) {
 		return advice.Do(hangs+"Read what to check", advice.Plugin("explain", "MemberNotServing"))
 	}
 	return advice.Do(hangs+"Unless you are defragmenting this member, restart the member on its own volume", restart[0].Commands...)

@@ -32,7 +32,8 @@ func (hr *HostRecovery) restoreHost(m model.Member) advice.Steps {
 		// The input may show only one machine of a larger cluster. Peers in the flags suggest that. So does any cause other than damaged
 		// files, such as a removed member or a cluster ID mismatch, because those errors involve other members. If the other members still
 		// serve, a restore would create a second cluster, while a rejoin loses nothing.
-		return advice.Lead("keep the member's data, and "+others+". If no other member serves, see 'explain QuorumLost'. Only if the other members serve, ", hr.membership.rejoinHost(m))
+		return advice.Lead("keep the member's data, and "+others+". If no other member serves, see 'explain QuorumLost'. ",
+			advice.Lead("Only if the other members serve, ", hr.membership.rejoinHost(m)).Later())
 	case (hr.Offline || m.PodState.Source == model.SourceLog) && !m.PodState.Value.Alone:
 		first = "do not delete anything. The first member's flags never name members that joined later, so restore a snapshot only if you know that there " +
 			"are no other members. "
@@ -65,10 +66,10 @@ func (hr *HostRecovery) RegainQuorum() advice.Steps {
 		// A single member with intact data waits for no other member, so forcing a new cluster would not help.
 		return advice.Do("keep the member's data, and follow the findings below to make the member serve again")
 	}
-	next := "bring the other members back with their own data, which loses nothing. Only if too many members are permanently lost, force a new cluster from "
+	first, next := "bring the other members back with their own data, which loses nothing. ", "Only if too many members are permanently lost, force a new cluster from "
 	if len(sound) < model.Quorum(len(members)) {
-		next = "too few members have readable data for a quorum. A failed disk or mount can come back, so first check the failed members' machines. " +
-			"Only if their data is permanently lost, force a new cluster from "
+		first = "too few members have readable data for a quorum. A failed disk or mount can come back, so first check the failed members' machines. "
+		next = "Only if their data is permanently lost, force a new cluster from "
 	}
 	// A new cluster is forced only after the user has failed to bring the stopped members back, so the candidates are the members that still
 	// run. A stopped member can have newer data, but its machine may be lost, and its index cannot be queried. Such a member is named only
@@ -87,7 +88,7 @@ func (hr *HostRecovery) RegainQuorum() advice.Steps {
 	if hr.Distribution() == nil {
 		next += ". With k3s or RKE2, use 'server --cluster-reset' in place of etcd's flag"
 	}
-	return advice.Lead(next, repairs.Force(from))
+	return advice.Lead(first, advice.Lead(next, repairs.Force(from)).Later())
 }
 
 // mayLackPeers reports whether the only member that is known may wait for others.

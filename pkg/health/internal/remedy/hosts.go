@@ -56,7 +56,6 @@ func (hs *Hosts) DescribeHost(m model.Member) manual.Member {
 // DescribeHosts converts the cluster to the input of package manual, including members that only the member list shows.
 func (hs *Hosts) DescribeHosts() manual.Cluster {
 	c := manual.Cluster{Distribution: hs.Distribution(), Namespace: hs.Cluster.Key.Namespace, Endpoints: hs.joinEndpoints(), Route: hs.Route}
-	c.IsFromLogs = hs.HasOnlyLogs()
 	if via := hs.Connection; via.Endpoints != "" {
 		c.Flags, c.EtcdctlFlags = via.Flags, manual.TLSFlags(via.CA, via.Cert, via.Key)
 		if via.User != "" {

@@ -48,9 +48,9 @@ func (lm *LostMembers) FreeFromNode(m model.Member) advice.Steps {
 	case lm.Cluster.Unmanaged == model.StaticPods:
 		return advice.Lead(restart+repair+", because a static pod is started by that node's kubelet", lm.membership.RemoveHost(m))
 	case facts.IsEphemeral(m.PodState.Value):
-		return advice.Lead(restart+repair+", because the member's data is on an emptyDir there. "+lost, lm.ReplaceLostMember(m))
+		return advice.Lead(restart+repair+", because the member's data is on an emptyDir there. ", advice.Lead(lost, lm.ReplaceLostMember(m)).Later())
 	case c.Node != "":
-		return advice.Lead(restart+repair+", because the member's volume can only be used there. "+lost, lm.ReplaceLostMember(m))
+		return advice.Lead(restart+repair+", because the member's volume can only be used there. ", advice.Lead(lost, lm.ReplaceLostMember(m)).Later())
 	case m.NoNode:
 		return advice.Do(restart+"Kubernetes deletes the pod within minutes. If the pod remains, and you are certain that the machine is off, force the deletion", lm.commands.ChangePod("delete pod", m.Pod, "--force"))
 	case m.Node.Value.OutOfService:

@@ -50,7 +50,7 @@ func (ms *Membership) RemoveHost(m model.Member) advice.Steps {
 	if len(serving) < model.Quorum(ms.CountVoters()) {
 		return nil
 	}
-	return advice.Lead(". Only if the machine is permanently lost, remove its member before you add another member", ms.hosts.DescribeHosts().Remove(ms.hosts.DescribeHost(m)))
+	return advice.Lead(". Only if the machine is permanently lost, remove its member before you add another member", ms.hosts.DescribeHosts().Remove(ms.hosts.DescribeHost(m))).Later()
 }
 
 // GuardRemoval surrounds advice that removes a member with a warning and a way out, if a member's version has a defect with removals. The
@@ -80,8 +80,8 @@ func (ms *Membership) PromoteLearner(m model.Member) advice.Steps {
 			return advice.Do("wait until the learner has caught up and is promoted. Do not restart any other member until then")
 		}
 		return advice.Lead("no other member can join until the learner is promoted. Do not restart any other member. Wait a few minutes, and read the learner's log. "+
-			"If the learner has caught up, you can promote it with 'etcdctl member promote "+m.ID.Or("ID")+"' through a voter. "+
-			"Only if the learner is still not promoted, let it join again. "+inOrder, ms.hosts.DescribeHosts().Rejoin(ms.hosts.DescribeHost(m)))
+			"If the learner has caught up, you can promote it with 'etcdctl member promote "+m.ID.Or("ID")+"' through a voter. ",
+			advice.Lead("Only if the learner is still not promoted, let it join again. "+inOrder, ms.hosts.DescribeHosts().Rejoin(ms.hosts.DescribeHost(m))).Later())
 	}
 	const text = "do not restart any other member. Unless a join is still running, the learner will not be promoted automatically"
 	if ms.IsOnHosts() {

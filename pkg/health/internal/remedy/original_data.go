@@ -54,7 +54,8 @@ func (od *OriginalData) KeepDataOf(m model.Member, younger []string) advice.Step
 	if !facts.MayHaveWrites(m) {
 		return advice.Do("do not restore the data of " + m.Name + ", which has never accepted a write. Compare the data that is served with what clients expect")
 	}
-	keep := advice.Do("do not delete anything. Stop the clients, because " + plural.Enumerate(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data")
+	keep := advice.Do("do not delete anything. Stop the clients, because " + plural.Enumerate(younger) + " may serve a new, empty cluster while " + m.Name + " has the real data").
+		That(advice.ProtectsData)
 	var save advice.Steps
 	if m.PodState.Value.Etcd.Ready || facts.HasResponded(m) {
 		save = advice.Do("save the data of "+m.Name+" now, before the other members overwrite it", od.connection.SaveSnapshot(m))
@@ -82,7 +83,7 @@ func (od *OriginalData) keepLaterWrites(m model.Member) advice.Steps {
 		return nil
 	}
 	return advice.Do("do not reconnect or replace this member, which has a later revision than the serving members. "+
-		"Stop the clients, save this member's data, and then restore the side whose data you need. To save the data", od.connection.SaveSnapshot(m))
+		"Stop the clients, save this member's data, and then restore the side whose data you need. To save the data", od.connection.SaveSnapshot(m)).That(advice.ProtectsData)
 }
 
 // saveNewest returns the step to take before members are reconnected, if a member has lost its data but still votes. That member could
@@ -99,7 +100,7 @@ func (od *OriginalData) saveNewest() advice.Steps {
 		return advice.Do(risk + "connect the members with data to each other first")
 	}
 	newest := slices.MaxFunc(kept, func(a, b model.Member) int { return cmp.Compare(a.Revision.Value, b.Revision.Value) })
-	return advice.Do(risk+"save the newest data, and connect "+newest.Name+" before the others", od.connection.SaveSnapshot(newest))
+	return advice.Do(risk+"save the newest data, and connect "+newest.Name+" before the others", od.connection.SaveSnapshot(newest)).That(advice.ProtectsData)
 }
 
 // IsNewerThanServingQuorum reports whether a quorum of other members serves one cluster, and has older data than the member.

@@ -39,7 +39,8 @@ func (pl *Placement) MoveToOtherNodes(m model.Member) advice.Steps {
 	}
 	outdated, _ := pl.ListOutdatedPods()
 	command := advice.Plugin("roll-volumes", pl.Cluster.Key.Argument(), m.Name).With("", outdated...).With("--method rejoin --renew").In(pl.Cluster.Key.Namespace)
-	return advice.Do(introduction+"move the members to new volumes instead"+describePrerequisites(listEvictionPrerequisites(failed)), command.That(advice.DiscardsData))
+	return advice.Lead(introduction+"move the members to new volumes instead",
+		pl.replacement.tasks.after(listEvictionPrerequisites(failed), advice.Do("", command.That(advice.DiscardsData))))
 }
 
 // GuardTemplateChange adapts advice that may change the pod template while the pod of m is Pending. A rolling update begins with the highest ordinal,
@@ -58,7 +59,7 @@ func (pl *Placement) GuardTemplateChange(m model.Member, next advice.Steps) advi
 	if pl.Cluster.Key.Kind == model.KindEtcd {
 		return advice.Do("add or free a node that fits the pod and can use the volume. Keep the PVC. Do not change the Etcd's spec now, because " + danger)
 	}
-	return next.Do("before you change the pod template, set updateStrategy to OnDelete. Otherwise, " + danger)
+	return next.Do("before you change the pod template, set updateStrategy to OnDelete. Otherwise, " + danger).That(advice.Prohibits)
 }
 
 func isPodReady(m model.Member) bool { return m.PodState.Value.Etcd.Ready }

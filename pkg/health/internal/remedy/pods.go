@@ -3,7 +3,6 @@ package remedy
 import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -28,13 +27,13 @@ func (pd *Pods) GuardRestart(next advice.Steps) advice.Steps {
 func (pd *Pods) ChangeTemplate(change string, commands ...advice.Command) advice.Steps {
 	switch {
 	case pd.HasEphemeralData():
-		return advice.Do("do not change any pod while the data is on an emptyDir. After you have moved the data to a PVC, "+change, commands...)
+		return advice.Do("do not change any pod while the data is on an emptyDir").Then(advice.Do("After you have moved the data to a PVC, "+change, commands...).Later())
 	case pd.IsQuorumOnTerminatingClaims():
 		return advice.Do("do not change any pod while PVCs are being deleted. After that repair, " + change)
 	case pd.IsAnyMemberDown():
 		change = "when every member is known to be healthy, " + change
 	}
-	if pd.IsOnHosts() {
+	if _, isInPods := pd.FindUnseenPods(); pd.IsOnHosts() && !isInPods {
 		change += ", on one machine after the other, in " + pd.hosts.locateHostSettings()
 	}
 	return advice.Do(change, commands...)
@@ -81,7 +80,7 @@ func (pd *Pods) RaiseMemoryOfAll(m model.Member, c model.Container) advice.Steps
 		kind = "deployment"
 	}
 	return pd.ChangeTemplate("raise the memory limit, and make the same change in your chart or manifests",
-		pd.commands.Kubectl("set resources "+kind, pd.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+phrase.Quantity(2*c.MemoryLimit)))
+		pd.commands.Kubectl("set resources "+kind, pd.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+raiseMemoryLimit(c)))
 }
 
 // UseRecreateStrategy returns the advice for a Deployment whose new pod waits for the volume of the old pod.

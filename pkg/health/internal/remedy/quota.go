@@ -79,15 +79,15 @@ func (qt *Quota) endAlarm(d diagnosis.Diagnosis) advice.Steps {
 		if qt.Cluster.Set.Value.Quota > quota {
 			raise = "the template already has a higher quota. First apply that template"
 		}
-		return advice.Lead(raise+", on one member at a time. Then disarm the alarm", qt.defragmentation.Defragment("--compact --disarm", nil))
+		return advice.Do(raise + ", on one member at a time").Then(advice.Lead("Then disarm the alarm", qt.defragmentation.Defragment("--compact --disarm", nil)).Later())
 	}
 	if facts.HasLogged(d.Member, func(e model.LogEntry) bool { return e.FreedNothing }) && !qt.HasEphemeralData() {
 		raise := qt.RaiseQuota()
 		if qt.IsOnHosts() {
 			raise += " in " + qt.hosts.locateHostSettings()
 		}
-		return advice.Lead("do not just repeat the defragmentation, which has freed no space. If a compaction frees no space either, delete keys or "+raise+
-			". Then compact, defragment and disarm the alarm", qt.defragmentation.Defragment("--compact --disarm", nil))
+		return advice.Do("do not just repeat the defragmentation, which has freed no space. If a compaction frees no space either, delete keys or " + raise).
+			Then(advice.Lead("Then compact, defragment and disarm the alarm", qt.defragmentation.Defragment("--compact --disarm", nil)).Later())
 	}
 	text := "compact, defragment and disarm the alarm"
 	if d.Container.NeverCompacts && qt.Cluster.Key.Kind == model.KindStatefulSet {

@@ -21,14 +21,21 @@ type singlePod struct {
 	quota           *Quota
 }
 
+// raiseMemoryLimit returns the limit to advise. The real need is unknown, so the limit is doubled. Doubling a tiny limit would not help.
+func raiseMemoryLimit(c model.Container) string {
+	const leastUseful = 128 << 20
+	return phrase.Quantity(max(2*c.MemoryLimit, leastUseful))
+}
+
 // raiseMemoryOfOne returns the advice for a member that is down because etcd has reached its memory limit.
 func (sp *singlePod) raiseMemoryOfOne(m model.Member) advice.Steps {
 	c := m.PodState.Value.Etcd
-	more := phrase.Quantity(2 * c.MemoryLimit) // The real need is unknown, so the advice doubles the limit.
+	more := raiseMemoryLimit(c)
 	change := sp.commands.Kubectl("set resources statefulset", sp.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+more)
 	switch {
 	case sp.IsOnHosts():
-		return advice.Do("raise the memory limit on " + phrase.NameNode(m) + ", in " + sp.hosts.locateHostSettings() + ". Do not restart any other member")
+		return advice.Do("raise the memory limit on " + phrase.NameNode(m) + ", in " + sp.hosts.locateHostSettings() + ". Do not restart any other member").
+			That(advice.OnMachine)
 	case sp.HasEphemeralData():
 		// A resize keeps the pod, and therefore the pod's emptyDir.
 		return advice.Do("do not change the template. A new template replaces the pods, and their data is on an emptyDir. Raise the memory limit of container "+c.Name+" in the running pod (Kubernetes 1.33 or later)", sp.commands.ChangePod("edit pod", m.Pod, "--subresource", "resize"))
@@ -36,7 +43,7 @@ func (sp *singlePod) raiseMemoryOfOne(m model.Member) advice.Steps {
 		return advice.Do("raise the memory limit of container " + c.Name + " where pod " + m.Pod + " is defined. Do not restart any other pod")
 	case sp.isSingleDruidMember():
 		// There is no healthy member to protect from a restart, so etcd-druid does not have to be suspended.
-		return advice.Do("raise the memory limit in spec.etcd.resources of the Etcd resource, and have etcd-druid apply the change", sp.druid.AnnotateEtcd(ReconcileAnnotation))
+		return sp.druid.changeEtcd("raise the memory limit in spec.etcd.resources of the Etcd resource")
 	case sp.Cluster.Set.Value.Owner != "" && sp.Cluster.Key.Kind != model.KindEtcd:
 		// An operator would revert a direct change of the StatefulSet. etcd-druid is the exception, because the steps below can suspend it.
 		return sp.changeThroughOwner(m, "raise the memory limit of container "+c.Name)
@@ -62,20 +69,20 @@ func (sp *singlePod) raiseQuotaOfOne(m model.Member) advice.Steps {
 		return advice.Do("do not restart the pod with a higher quota. The data is on an emptyDir, and would be lost with the pod. "+
 			"Start a new cluster with volumes and a higher quota from a snapshot (etcdutl snapshot restore)", sp.connection.SaveAnySnapshot())
 	case sp.isSingleDruidMember():
-		return advice.Do("first raise spec.etcd.quota in the Etcd resource, so that etcd can start, and have etcd-druid apply the change", sp.druid.AnnotateEtcd(ReconcileAnnotation)).Then(free)
+		return sp.druid.changeEtcd("first raise spec.etcd.quota in the Etcd resource, so that etcd can start").Then(free)
 	case sp.Cluster.Key.Kind == model.KindEtcd:
 		// A change of the Etcd resource would restart all members. A change of the ConfigMap affects only the pod that is restarted.
 		// etcd-druid restarts each member when it is resumed, so that step comes after the alarm is disarmed.
 		return advice.Do("first raise quota-backend-bytes for this member alone, so that etcd can start", sp.druid.suspendDruid(), sp.commands.Kubectl("edit configmap", sp.Cluster.Key.Name+"-config"), sp.commands.deletePods(m)).
 			Then(advice.Lead(then, sp.defragmentation.Defragment("--compact --disarm", sp.druid.resumeDruid("spec.etcd.quota to the same quota"))))
 	case several && sp.Cluster.Set.Value.Owner != "":
-		return sp.changeThroughOwner(m, "raise the quota of the database").Then(free)
+		return sp.changeThroughOwner(m, "raise the quota of the database").Then(free.Later())
 	case several && sp.Cluster.Key.Kind == model.KindStatefulSet && !sp.Cluster.NoSet:
 		return advice.Do("first raise --quota-backend-bytes, so that etcd can start, and restart only this pod",
 			sp.commands.setOnDelete(), sp.commands.Kubectl("edit statefulset", sp.Cluster.Key.Name), sp.commands.deletePods(m)).Then(free)
 	}
 	// OnDelete is not advised here. Either no second member is known that a rollout could restart, or there is no StatefulSet to patch.
-	return advice.Do("first " + sp.quota.RaiseQuota() + ", so that etcd can start").Then(free)
+	return advice.Do("first " + sp.quota.RaiseQuota() + ", so that etcd can start").Then(free.Later())
 }
 
 // isSingleDruidMember reports whether etcd-druid manages a cluster of one member, so that a change restarts no other member.
@@ -94,7 +101,7 @@ func (sp *singlePod) changeThroughOwner(m model.Member, change string) advice.St
 		return advice.Do(change)
 	case first.IsZero():
 		// The strategy is OnDelete already, so the operator's new template does not start a rollout.
-		return advice.Do("first "+change+". Then delete only this pod", sp.commands.deletePods(m))
+		return advice.Do("first " + change).Then(advice.Do("Then delete only this pod", sp.commands.deletePods(m)).Later())
 	}
 	return advice.Do("first keep healthy members from being restarted", first).Do("then "+change+". Make sure that the operator does not revert the "+
 		"update strategy. Then delete only this pod", sp.commands.deletePods(m))

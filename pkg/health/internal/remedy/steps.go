@@ -25,7 +25,7 @@ func (fl *Filter) KeepPossible(steps advice.Steps) (left advice.Steps) {
 	byEndpoints := fl.Cluster.Unmanaged == model.ByEndpoints
 	asked := fl.HasMember(func(m model.Member) bool { return m.Live.Known() })
 	for _, s := range steps {
-		s.Text = fl.AdaptText(s.Text)
+		s = s.Reword(fl.AdaptText)
 		// A step that queries members without a command is the hint to add --live, which is useless if the members were just queried.
 		justDone := asked && len(s.Commands) == 0
 		switch {
@@ -36,7 +36,7 @@ func (fl *Filter) KeepPossible(steps advice.Steps) (left advice.Steps) {
 			left = append(left, s)
 		case s.Effect&advice.ReadsLog != 0 && !fl.Offline:
 			// The remaining steps need the API server, and are dropped. Only 'kubectl logs' has a substitute on the node.
-			left = left.Do("read etcd's log on the member's node with 'crictl logs' or 'journalctl -u etcd'")
+			left = left.Do("read etcd's log on the member's node with 'crictl logs' or 'journalctl -u etcd'").That(advice.OnMachine)
 		}
 	}
 	return left
@@ -56,6 +56,15 @@ func (fl *Filter) AdaptText(text string) string {
 }
 
 var withoutClaims = strings.NewReplacer("keep the PVC", "keep the data", "Keep the PVC", "Keep the data", "delete any PVC", "delete any data")
+
+// waitFor returns advice that depends on the findings about other members.
+func waitFor(text string, members []model.Member) advice.Steps {
+	var names []string
+	for _, m := range members {
+		names = append(names, m.Name)
+	}
+	return advice.Do(text).That(advice.Waits, names...)
+}
 
 // numberSteps turns steps that were worded as parts of a sentence into a numbered procedure. KeepPossible never shortens such a procedure.
 func numberSteps(steps advice.Steps) advice.Steps {

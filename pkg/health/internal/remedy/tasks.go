@@ -2,6 +2,7 @@ package remedy
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -21,13 +22,23 @@ type Tasks struct {
 	taskChecker *taskChecker
 }
 
-func describePrerequisites(first []string) string {
-	return advice.Prefixed(", but first ", strings.Join(first, ", and "))
+// after continues a sentence with the prerequisites, and with the steps that must wait for them.
+func (ts *Tasks) after(first []string, next advice.Steps) advice.Steps {
+	if len(first) == 0 {
+		return next
+	}
+	if slices.ContainsFunc(ts.Cluster.MemberTasks, func(t model.MemberTask) bool { return slices.Contains(first, letTaskEnd(t)) }) {
+		next = next.That(advice.AwaitsTask)
+	}
+	return advice.Lead(", but first "+strings.Join(first, ", and "), next.Later())
 }
 
 // startTask continues a sentence with the prerequisites, and with the command that starts a task.
 func (ts *Tasks) startTask(first []string, verb, flags string) advice.Steps {
-	return advice.Do(describePrerequisites(first), ts.commands.PluginOnCluster(verb, flags))
+	if verb == safety.RepairByReplace || verb == safety.RepairByRestore {
+		first = slices.Concat(first, ts.listHookPrerequisites())
+	}
+	return ts.after(first, advice.Do("", ts.commands.PluginOnCluster(verb, flags)))
 }
 
 // listTaskPrerequisites returns what every task needs. Other tasks must end first, because only one task runs at a time.
@@ -46,6 +57,15 @@ func (ts *Tasks) listRepairPrerequisites() (first []string) {
 		}
 	}
 	return first
+}
+
+// listHookPrerequisites returns what must be done before a task stops a pod whose preStop hook has an unknown effect.
+func (ts *Tasks) listHookPrerequisites() []string {
+	if !ts.HasMember(facts.HasUnknownHook) {
+		return nil
+	}
+	return []string{"remove the preStop hook, or annotate the StatefulSet with " + v1alpha1.AnnotationHarmlessPreStop +
+		"=true if the hook neither removes the member nor deletes data"}
 }
 
 // describeScaleToZero says how to stop all members. Stopping a member deletes its volume if the PVC is terminating, or if the
@@ -97,6 +117,8 @@ func (ts *Tasks) Roll(verb, flags string) advice.Steps {
 	}
 	if failed.has(v1alpha1.TaskReasonPreStopHook) {
 		first = append(first, "remove the preStop hook that removes members, as 'plan "+verb+"' describes")
+	} else if ts.HasMember(facts.HasUnknownHook) {
+		first = append(first, "remove the preStop hook or declare it harmless, as 'plan "+verb+"' describes")
 	}
 	return ts.startTask(first, verb, flags)
 }

@@ -47,7 +47,7 @@ func (rv *reviser) protectTerminatingClaims() {
 	for i, f := range rv.findings {
 		canWait := f.Severity == finding.Notice && f.Steps.Has(advice.UsesAPIServer)
 		if canWait || f.Steps.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster) {
-			rv.findings[i].Steps = advice.Do("do not delete or restart any pod. First follow finding ClaimTerminating")
+			rv.findings[i].Steps = advice.Do("do not delete or restart any pod. First follow finding ClaimTerminating").That(advice.Waits)
 		}
 	}
 }
@@ -60,7 +60,7 @@ func (rv *reviser) warnOfErasingStart() {
 	for i, f := range rv.findings {
 		mayStartMember := len(f.Steps) > 0 && (f.Severity != finding.Notice || f.Steps.Has(advice.UsesAPIServer))
 		if mayStartMember && f.Code != finding.StartErasesData {
-			rv.findings[i].Steps = advice.Do("before any member starts or restarts, follow finding StartErasesData").Then(f.Steps)
+			rv.findings[i].Steps = advice.Do("before any member starts or restarts, follow finding StartErasesData").That(advice.Waits).Then(f.Steps.Later())
 		}
 	}
 }
@@ -76,13 +76,10 @@ func (rv *reviser) warnOfBadRemoval() {
 
 // keepFirstUndo keeps the command that undoes a rollout only in the first finding. A second undo would bring the broken template back.
 func (rv *reviser) keepFirstUndo() {
-	undoes := func(s advice.Step) bool {
-		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return c.String() == rv.advisor.Commands.UndoSet().String() })
-	}
 	var first *finding.Finding
 	for i := range rv.findings {
 		f := &rv.findings[i]
-		switch at := slices.IndexFunc(f.Steps, undoes); {
+		switch at := slices.IndexFunc(f.Steps, rv.undoesRollout); {
 		case at < 0:
 		case first == nil:
 			first = f
@@ -90,4 +87,8 @@ func (rv *reviser) keepFirstUndo() {
 			f.Steps = f.Steps[:at].Do("To roll back instead, run the commands of finding " + string(first.Code) + " above. Run them only once, because a second undo brings the broken template back")
 		}
 	}
+}
+
+func (rv *reviser) undoesRollout(s advice.Step) bool {
+	return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return c.String() == rv.advisor.Commands.UndoSet().String() })
 }

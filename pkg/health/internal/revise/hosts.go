@@ -50,7 +50,8 @@ func (rv *reviser) adviseOnHosts() {
 			// Forcing is not offered for a cluster that has never formed, or whose members can come back with their data.
 			next = rv.advisor.HostRecovery.RegainQuorum()
 		case f.Code == finding.QuorumUnknown && f.Severity == finding.Critical && rv.isNothingServing():
-			next = advice.Lead("check on each machine whether the member serves requests. Continue only if no member does. In that case, ", rv.advisor.HostRecovery.RegainQuorum())
+			next = advice.Lead("check on each machine whether the member serves requests. ",
+				advice.Lead("Continue only if no member does. In that case, ", rv.advisor.HostRecovery.RegainQuorum()).Later())
 		case noAPIServer && f.Code == finding.QuorumUnknown && rv.count.IsUnexplained:
 			next = rv.askOnHosts()
 		case noAPIServer && f.Steps.Has(advice.ReadsLog):
@@ -61,13 +62,31 @@ func (rv *reviser) adviseOnHosts() {
 			next = advice.Lead("the member's peers do not respond, so check their machines and the network; ", rv.advisor.HostRecovery.RegainQuorum())
 		case silent:
 			// The member does not respond, and has no pod that could show why.
-			next = advice.Lead(rv.advisor.Hosts.ReadHostLog(m), rv.advisor.Membership.RemoveHost(m))
+			next = advice.Lead(rv.advisor.Hosts.ReadHostLog(m), rv.advisor.Membership.RemoveHost(m)).That(advice.OnMachine)
 		case f.Code == finding.NodeLost && rv.Cluster.Unmanaged == model.NotInPods:
 			next = next.Then(rv.advisor.Membership.RemoveHost(m))
 		case f.Code == finding.MemberWithoutPod, f.Code == finding.MemberUnstarted:
 			next = advice.Lead("start the member. Do not restart any other member until this member runs", rv.advisor.Membership.RemoveHost(m))
 		}
 		f.Steps = next
+	}
+}
+
+// adviseOnUnseenPods overrides the steps for machines if the members run in pods. The paths in their logs do not exist on a node, and the
+// repair depends on the workload.
+func (rv *reviser) adviseOnUnseenPods() {
+	namespace, found := rv.FindUnseenPods()
+	if !found {
+		return
+	}
+	doctor := advice.Plugin("doctor").In(namespace)
+	if namespace == "" {
+		doctor = doctor.With("-A")
+	}
+	for i, f := range rv.findings {
+		if f.Steps.Has(advice.DiscardsData | advice.StartsCluster | advice.OnMachine) {
+			rv.findings[i].Steps = advice.Do("the members run in pods. Do not delete anything. Get the commands for the repair from their Kubernetes cluster", doctor)
+		}
 	}
 }
 

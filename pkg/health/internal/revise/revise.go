@@ -36,6 +36,7 @@ func Findings(found []finding.Finding, s *state.Cluster, count *quorum.Count, dg
 	rv.silenceConsequences()
 	rv.warnOfBadRemoval()
 	rv.warnOfErasingStart()
+	rv.chooseNext()
 	return rv.findings
 }
 
@@ -60,7 +61,11 @@ func (rv *reviser) overrideAdvice() {
 	rv.protectOriginalData()
 	rv.protectTerminatingClaims()
 	rv.adviseOnRoll()
+	rv.orderAlarmAndMembers()
+	rv.abortBlockingTask()
+	rv.adviseOnUpgrade()
 	rv.adviseOnRestore()
 	rv.adviseOnHolds()
 	rv.adviseOnHosts()
+	rv.adviseOnUnseenPods()
 }

@@ -157,6 +157,35 @@ func (rv *reviser) adviseOnRoll() {
 	}
 }
 
+// adviseOnUpgrade overrides the advice about a member that fails with the new image. The task owns the template, and would bring the new
+// image back after an undo.
+func (rv *reviser) adviseOnUpgrade() {
+	t, _ := rv.FindActiveTask()
+	if t.Type != "upgrade" {
+		return
+	}
+	next := advice.Do("abort the upgrade, which returns the members to the old image. Do not change the template or delete any pod", rv.rollout("abort", t))
+	if t.Desired == string(v1alpha1.DesiredAborted) {
+		next = advice.Do("do not change anything. The task returns the members to the old image. To follow the task", rv.rollout("status", t))
+	}
+	for i, f := range rv.findings {
+		m := rv.Cluster.Member(f.Subject)
+		if isOfMember := m != nil && f.IsMemberFailure() && rv.failsWithNewImage(*m); isOfMember || slices.ContainsFunc(f.Steps, rv.undoesRollout) {
+			rv.findings[i].Steps = next
+			rv.adviseOnTask(t, next)
+		}
+	}
+}
+
+// failsWithNewImage reports whether a member's upgraded container cannot run, and nothing shows a cause that the old image would share.
+func (rv *reviser) failsWithNewImage(m model.Member) bool {
+	p, d := m.PodState.Value, rv.diagnoser.Diagnose(m)
+	isUpgraded := p.RevisionHash != "" && p.RevisionHash == rv.Cluster.Set.Value.UpdateRevision
+	fails := !p.Etcd.Ready && (p.Stuck() != "" || (facts.HasExited(p.Etcd) && !rv.diagnoser.MayHang(m)))
+	isOfStorage := slices.Contains([]string{diagnosis.VolumeFull, diagnosis.VolumeReadOnly, diagnosis.VolumeFails}, d.Name)
+	return isUpgraded && fails && !isOfStorage && !d.Has(diagnosis.Unusable)
+}
+
 // isLeftToTask reports whether a finding is about a state that the task will end.
 func (rv *reviser) isLeftToTask(f finding.Finding, t model.MemberTask) bool {
 	switch {
@@ -184,7 +213,9 @@ func (rv *reviser) cannotReturn(m model.Member, t model.MemberTask) bool {
 	p, d := m.PodState.Value, rv.diagnoser.Diagnose(m)
 	isRefused := m.NoPod && rv.Cluster.Set.Value.Trouble.Reason != ""
 	isUnplaced := p.Phase == "Pending" && !rv.HasNewPod(m)
-	if isRefused || isUnplaced || rv.DescribeLostNode(m) != "" {
+	// A member does not respond while the task defragments it.
+	hangs := rv.diagnoser.MayHang(m) && t.Reason != v1alpha1.TaskReasonDefragmenting
+	if isRefused || isUnplaced || hangs || rv.DescribeLostNode(m) != "" {
 		return true
 	}
 	if facts.MayRejoinMembers(t) && slices.Contains(joinCauses, d.Name) {
