@@ -35,6 +35,12 @@ func TestReportsOfAnAlarm(t *testing.T) {
 	explore.RunReports(t, checkedOutProduct(t), explore.Adopted, []string{"alarm-of-removed-member"}, t.Output())
 }
 
+// TestOperatorFollowsDoctor is one pair of faults for the simulated operator. The soak has the other incidents.
+func TestOperatorFollowsDoctor(t *testing.T) {
+	t.Parallel()
+	explore.RunOperator(t, checkedOutProduct(t), "quota-and-hang", t.Output())
+}
+
 // checkedOutProduct returns this checkout's product, with a controller for each cluster.
 func checkedOutProduct(t *testing.T) explore.Product {
 	l := lab.Get(t)

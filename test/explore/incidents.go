@@ -1,0 +1,256 @@
+package explore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
+)
+
+// incident is what the operator has to repair. The first member always keeps its data, unless losesData is set.
+type incident struct {
+	// faults are caused in order. Each has the form NAME:ORDINAL.
+	faults    string
+	with      []string
+	losesData bool
+}
+
+// incidents has each lasting fault alone, eight pairs, and faults that involve a task.
+var incidents = map[string]incident{
+	"member-crashed":          {faults: "member-crashed:1"},
+	"member-hung":             {faults: "member-hung:1"},
+	"member-disconnected":     {faults: "member-disconnected:1"},
+	"quorum-lost":             {faults: "quorum-lost:1"},
+	"quota-full":              {faults: "quota-full:1"},
+	"alarm-of-removed-member": {faults: "alarm-of-removed-member:1"},
+	"volume-full":             {faults: "volume-full:1", with: []string{"expandable"}},
+	"pvc-lost":                {faults: "pvc-lost:1"},
+	"all-pvcs-lost":           {faults: "all-pvcs-lost:0", losesData: true},
+	"scale-in":                {faults: "scale-in:3"},
+	"scale-in-pruned":         {faults: "scale-in-pruned:3"},
+	"damage-found":            {faults: "damage-found:1"},
+	"backups-stopped":         {faults: "backups-stopped:0"},
+	"scale-out":               {faults: "scale-out:3"},
+
+	"quota-and-hang":           {faults: "quota-full:0 member-hung:2"},
+	"memory-and-dns":           {faults: "out-of-memory:2 names-unresolved:0", with: []string{"on-delete"}},
+	"damage-and-blocked-peers": {faults: "database-damaged:2 peers-blocked:0"},
+	"quota-and-lost-pvc":       {faults: "quota-full:0 pvc-lost:2"},
+	"lost-pvc-and-hang":        {faults: "pvc-lost:2 member-hung:1"},
+	"crash-and-hang":           {faults: "member-crashed:2 member-hung:1"},
+	"found-damage-and-hang":    {faults: "damage-found:1 member-hung:2"},
+	"damage-and-lost-pvc":      {faults: "pvc-lost:1 database-damaged:2"},
+
+	"waiting-defrag":   {faults: "quota-full:0 member-hung:2 defrag-started:0"},
+	"crashing-upgrade": {faults: "upgrade-crashes:0"},
+}
+
+// Incidents returns the names of all incidents.
+func Incidents() []string { return names(incidents) }
+
+// otherFaults are the faults that the judge for reports does not have.
+var otherFaults = map[string]func(r *run, victim int) (heal func()){
+	"scale-out": scaleOut, "out-of-memory": limitMemory, "names-unresolved": hideNames, "database-damaged": damageDatabase,
+	"peers-blocked": blockPeers, "defrag-started": startDefrag, "upgrade-crashes": upgradeToCrashingImage,
+}
+
+var (
+	investigation = regexp.MustCompile(`read (the|etcd's) log|does not recognize the cause`)
+	network       = regexp.MustCompile(`network policies, firewalls`)
+)
+
+// personalSteps matches the step after which a person can remove a fault. All other faults need a command that doctor prints.
+var personalSteps = map[string]*regexp.Regexp{
+	"member-crashed": investigation, "quorum-lost": investigation, "member-disconnected": network, "peers-blocked": network,
+	"names-unresolved": regexp.MustCompile(`Service's selector`), "backups-stopped": regexp.MustCompile(`CronJob|PVC`),
+	"quota-full": regexp.MustCompile(`etcdctl compact`),
+}
+
+func (in incident) cluster() Cluster {
+	c := Cluster{Members: 3, With: in.with}
+	if strings.HasPrefix(in.faults, "scale-in") {
+		c.Members++
+	}
+	return c
+}
+
+// begin causes the faults of the incident.
+func (o *operator) begin() {
+	o.lead(0)
+	// A member that fails in its first seconds looks like one that is still starting.
+	members, _ := o.pods()
+	time.Sleep(time.Until(members[0].CreationTimestamp.Add(25 * time.Second)))
+	for i, fault := range strings.Fields(o.incident.faults) {
+		name, ordinal, _ := strings.Cut(fault, ":")
+		victim, lasting := int(ordinal[0]-'0'), lastingFaults[name]
+		if lasting.needsEtcdMembers || o.incident.losesData {
+			o.adopt()
+		}
+		c := cause{name: name, named: personalSteps[name]}
+		switch other := otherFaults[name]; {
+		case other != nil:
+			c.heal = other(o.run, victim)
+		case i == 0:
+			c.heal, _ = o.beginFault(name, victim)
+		default:
+			c.heal = lasting.cause(o.run, victim)
+		}
+		if c.named == investigation {
+			c.victim = podName(victim)
+		}
+		if name == "quota-full" {
+			c.heal = o.freeSpaceByHand
+		}
+		if c.named != nil {
+			o.causes = append(o.causes, c)
+		}
+	}
+}
+
+// adopt creates the EtcdMembers, and waits until the controller has published the members.
+func (o *operator) adopt() {
+	if out := o.plugin(o.ctx, "adopt", setName); out.code != succeeded {
+		o.t.Fatalf("adopt ends with exit code %d, want 0: %s", out.code, out.lastLine())
+	}
+	o.lab.Kubectl(o.t, "wait", "etcdmembers", "--all", "-n", o.ns, "--for=condition=Ready", "--timeout=3m")
+}
+
+// freeSpaceByHand takes the steps for etcdctl on the members that serve.
+func (r *run) freeSpaceByHand() {
+	r.await("the database has free space again", func(ctx context.Context) error {
+		now, err := r.members[0].Get(ctx, "none")
+		if err != nil {
+			return err
+		}
+		if _, err := r.members[0].Compact(ctx, now.Header.Revision, clientv3.WithCompactPhysical()); err != nil && !errors.Is(err, rpctypes.ErrCompacted) {
+			return err
+		}
+		return nil
+	})
+	for _, i := range r.learnTruth().serving {
+		r.await("the member is defragmented", func(ctx context.Context) error {
+			_, err := pb.NewMaintenanceClient(r.members[i].ActiveConnection()).Defragment(ctx, &pb.DefragmentRequest{})
+			return err
+		})
+	}
+	r.await("the alarm is disarmed", r.disarm)
+}
+
+// scaleOut adds a pod that is no member.
+func scaleOut(r *run, added int) func() {
+	r.apply(func(m *manifest) { m.Replicas = added + 1 })
+	r.awaitCrash(added)
+	r.members = append(r.members, r.connect(strings.Replace(r.members[0].Endpoints()[0], podName(0), podName(added), 1)))
+	r.Members++
+	return nil
+}
+
+// awaitCrash waits until a member's container has ended twice.
+func (r *run) awaitCrash(ordinal int) {
+	r.await(podName(ordinal)+" crashes", func(context.Context) error {
+		pod, err := r.podCache.Get(podName(ordinal))
+		if err == nil && (len(pod.Status.ContainerStatuses) == 0 || pod.Status.ContainerStatuses[0].RestartCount < 2) {
+			err = errors.New("the container has not restarted twice")
+		}
+		return err
+	})
+}
+
+// limitMemory gives one member too little memory to start.
+func limitMemory(r *run, victim int) func() {
+	r.lab.Kubectl(r.t, "set", "resources", setRef, "-n", r.ns, "--limits=memory=12Mi")
+	members, _ := r.pods()
+	r.deletePods(members[victim])
+	r.awaitCrash(victim)
+	return nil
+}
+
+// hideNames breaks the Service's selector. Established connections need no name, so a member restarts too.
+func hideNames(r *run, victim int) func() {
+	selectPods := func(app string) {
+		r.lab.Kubectl(r.t, "patch", "service", setName, "-n", r.ns, "-p", `{"spec":{"selector":{"app":"`+app+`"}}}`)
+	}
+	selectPods("other")
+	r.await("the names do not resolve", func(ctx context.Context) error {
+		if log, _ := r.lab.TryKubectl(ctx, "logs", podName(victim+1), "-n", r.ns, "--tail=50"); !strings.Contains(log, "dial tcp: lookup ") {
+			return errors.New("no lookup has failed")
+		}
+		return nil
+	})
+	r.lab.Kill(r.t, r.ns, podName(victim), lab.EtcdContainer, syscall.SIGTERM)
+	r.awaitUnready(victim + 1)
+	return func() { selectPods(setName) }
+}
+
+func (r *run) awaitUnready(ordinal int) {
+	r.await(podName(ordinal)+" is unready", func(context.Context) error {
+		pod, err := r.podCache.Get(podName(ordinal))
+		if err == nil && lab.Ready(pod) {
+			err = errors.New("the pod is ready")
+		}
+		return err
+	})
+}
+
+func damageDatabase(r *run, victim int) func() {
+	r.distrustVolume(victim)
+	r.lab.CorruptAndKill(r.t, r.ns, podName(victim), lab.Corruption{Kind: lab.CorruptMeta, Path: databasePath})
+	r.awaitCrash(victim)
+	return nil
+}
+
+// blockPeers drops the traffic between a member and the next one.
+func blockPeers(r *run, victim int) func() {
+	blocked := r.lab.Partition(r.t, r.ns, podName(victim), podName(victim+1))
+	r.awaitUnready(victim)
+	return r.healer(blocked)
+}
+
+// startDefrag starts the command that an operator would try first, and leaves its task waiting.
+func startDefrag(r *run, _ int) func() {
+	r.plugin(r.ctx, "defrag", setName, "--compact", "--disarm", "--yes", "--wait=false")
+	r.await("the task waits", func(ctx context.Context) error {
+		tasks, err := r.tasks(ctx)
+		if err == nil && !slices.ContainsFunc(tasks, func(t task) bool { return t.Status.Reason == "MemberUnhealthy" || t.Status.Phase == "Waiting" }) {
+			err = fmt.Errorf("the tasks are %v", tasks)
+		}
+		return err
+	})
+	return nil
+}
+
+// upgradeToCrashingImage starts an upgrade to the next patch release, whose program only panics.
+func upgradeToCrashingImage(r *run, _ int) func() {
+	dir := r.t.TempDir()
+	r.must(nil, os.WriteFile(filepath.Join(dir, "main.go"), []byte("package main\n\nfunc main() { panic(\"broken build\") }\n"), 0o600))
+	build := exec.CommandContext(r.ctx, "go", "build", "-o", "etcd", "main.go")
+	build.Dir, build.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
+	r.must(build.CombinedOutput())
+	image := r.lab.ProgramImage(r.t, filepath.Join(dir, "etcd"), lab.Etcd37+"9")
+	if out := r.plugin(r.ctx, "upgrade", setName, "--image="+image, "--soak=1s", "--yes", "--wait=false"); out.code != succeeded {
+		r.t.Fatalf("upgrade ends with exit code %d, want 0: %s", out.code, out.lastLine())
+	}
+	r.await("an upgraded member crashes", func(context.Context) error {
+		members, _ := r.pods()
+		for _, pod := range members {
+			if all := pod.Status.ContainerStatuses; pod.Spec.Containers[0].Image == image && len(all) > 0 && all[0].RestartCount > 1 {
+				return nil
+			}
+		}
+		return errors.New("no pod with the new image has restarted")
+	})
+	return nil
+}
