@@ -125,6 +125,7 @@ status:
     startedAt: "2026-12-01T00:00:00Z"
     finishedAt: "2026-12-01T00:01:00Z"
     task: main-archive-x7k2p
+    progress: {phase: Running, reason: Copying, message: copying the data, turn: InProgress}
     location: main/main-0/2026-12-01
     hash: 5f3a
     revision: 4711

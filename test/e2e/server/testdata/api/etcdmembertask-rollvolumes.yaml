@@ -33,6 +33,8 @@ spec:
 status:
   warnings: ["the new volumes are smaller"]
   afterwards: leave the manifest as it is
+  afterwardsValues: "persistence.size: 25Gi"
+  outline: {summary: main-0 is a learner, notes: the copy is verified, instructions: [leave the manifest as it is]}
   observedGeneration: 1
   phase: Running
   step: WaitForVoter
@@ -66,6 +68,7 @@ status:
     copy:
       copied: 1Gi
       total: 2Gi
+      secondsLeft: 10
       progressAt: "2026-12-01T00:00:10Z"
       revision: 4700
       releasedAt: "2026-12-01T00:00:20.000000Z"
@@ -102,6 +105,7 @@ status:
     recordedAt: "2026-12-01T00:00:00.000000Z"
     doneAt: "2026-12-01T00:00:01.000000Z"
     message: pvc-1 is retained
+    remark: the reclaim policy was Delete
   archives:
   - name: main-0-pvc-1
     member: main-0
