@@ -79,7 +79,7 @@ func TestAdvisedStopKeepsVolumes(t *testing.T) {
 	})
 	wantAdvice(t, Judge(c, Options{Now: now}), "ClaimTerminating", "whenScaled policy is not Delete, and set replicas to 0")
 	c.Members[0].Claim.Value.Deleting, c.Members[0].Claim.Value.Volume = now, "pv-0"
-	wantAdvice(t, Judge(c, Options{Now: now}), "first set replicas", "keep the volumes as finding ClaimTerminating says, and only then")
+	wantAdvice(t, Judge(c, Options{Now: now}), "set replicas", "Keep the volumes", "First follow finding ClaimTerminating")
 }
 
 func TestClaimTemplateAddedToRunningPods(t *testing.T) {

@@ -239,5 +239,5 @@ func TestEmptyStartLeadsToRestore(t *testing.T) {
 	empty := at(0, func(m *model.Member) {
 		m.Restoration = &model.Restoration{Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Hour)}, WritesMayBeLost: true}
 	})
-	wantAdvice(t, Judge(byPods(1, empty), Options{Now: now}), "backup-restore", "kubectl etcdmember plan restore sts/main", "--from file=")
+	wantAdvice(t, Judge(byPods(1, empty), Options{Now: now}), "backup-restore", "kubectl etcdmember restore sts/main", "--from file=")
 }

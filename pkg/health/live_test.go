@@ -448,7 +448,7 @@ func TestHeldMemberThatWasAsked(t *testing.T) {
 func TestCorruptMajorityIsRestored(t *testing.T) {
 	corrupt := func(m *model.Member) { m.DataCorrupt = known(model.Condition{Status: "True"}) }
 	r := Judge(cluster(3, at(1, corrupt), at(2, corrupt)), Options{Now: now})
-	if i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Code == DataCorrupt }); i < 0 || !strings.Contains(r.Findings[i].Advice, "plan restore") {
+	if i := slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Code == DataCorrupt }); i < 0 || !strings.Contains(r.Findings[i].Advice, "etcdmember restore ") {
 		t.Errorf("want the advice to restore: %+v", r.Findings)
 	}
 }
