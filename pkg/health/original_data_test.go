@@ -342,3 +342,20 @@ func TestArchivesOfTwoInstallations(t *testing.T) {
 	}
 	wantAdvice(t, Judge(c, Options{Now: now}), "--from", "etcdmember restore sts/main")
 }
+
+// An empty member has followed a lagging member, and the third member cannot join. The old volumes may have later writes.
+func TestEmptyMemberFollowsSurvivor(t *testing.T) {
+	for _, age := range []time.Duration{2 * time.Minute, 48 * time.Hour} {
+		c := foundedAgo(age, respondingAsFounders, hangs(1, ""), recreated(30*time.Second, 0, 1), all(func(m *model.Member) {
+			m.Transitions = []model.Transition{{State: "Started", Time: now.Add(-time.Minute)}}
+		}))
+		c.Members[1].Live, c.Members[1].ID = by(model.SourceLive, model.Live{Reached: true, Err: "no answer in time"}), model.Fact[string]{}
+		if got := findingsOf(c, ClaimYoung); strings.Contains(got, "no action") || !strings.HasPrefix(got, "Warning") {
+			t.Errorf("the cluster is %s old, and the finding is %q. Want a warning", age, got)
+		}
+		c.Archives = []model.Archive{{Name: "old", State: model.ArchiveKept, Cluster: c.Key, Member: "main-0"}}
+		if got := findingsOf(c, ClaimYoung); !strings.Contains(got, "only on the old volumes") || !strings.Contains(got, "etcdmember restore sts/main") {
+			t.Errorf("the cluster is %s old, and the finding is %q. Want a restore from the old volumes", age, got)
+		}
+	}
+}

@@ -81,10 +81,7 @@ func (ck *Checker) checkNewClaims() {
 		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". Only "+kept+" can have kept the data", keepOnlyCopy(old))
 		ck.found.SetBrief("only " + kept + " has data that is older than " + phrase.Age(ck.Now, last))
 	case !copied && len(old) > 0 && len(young) >= model.Quorum(wanted):
-		// An older member serves. However, a write needs only a quorum, so the latest writes may have been only on the lost volumes.
-		kept := strings.Join(old, ", ")
-		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". A quorum started without data at the same time, and only "+kept+" can have kept the data", advice.Do("compare the data with what clients expect. Unless you have added these members, writes that "+kept+" had not received are lost"))
-		ck.found.SetBrief("a quorum started without data " + phrase.Age(ck.Now, last) + " ago")
+		ck.reportLostMajority(message, young, old, last)
 	case copied || len(old) > 0 || len(young) < wanted:
 		// A member with data, or with a PVC of unknown age, was there to copy from.
 		ck.reportCopiedData(young, message)
@@ -163,20 +160,38 @@ func (ck *Checker) reportEmptyMajority() bool {
 
 // reportLostVolumes reports members that served before their PVCs existed. This also finds a replaced PVC in a young cluster.
 func (ck *Checker) reportLostVolumes() {
-	var lost []string
+	var lost, ready, kept []string
+	var created []time.Time
 	for _, m := range ck.State.Members() {
 		c := m.Claim.Value
 		if r := m.Restoration; r != nil && r.WritesMayBeLost {
 			continue // The data did not come from other members, as DataRestored says.
 		}
-		if m.HasServedBeforeClaim() && m.IsReady() && c.FilledBy+c.RestoredBy == "" && ck.Now.Sub(c.Created) < facts.NewClaimReportedFor {
-			lost = append(lost, m.Name)
+		if !m.HasServedBeforeClaim() || c.FilledBy+c.RestoredBy != "" || ck.Now.Sub(c.Created) >= facts.NewClaimReportedFor {
+			kept = append(kept, m.Name)
+			continue
+		}
+		if lost, created = append(lost, m.Name), append(created, c.Created); m.IsReady() {
+			ready = append(ready, m.Name)
 		}
 	}
+	const one, several = "has replaced an earlier PVC", "have replaced earlier PVCs"
+	switch {
 	// The message says that the data comes from other members, so one member must be left. A running task replaces PVCs on purpose.
-	if len(lost) > 0 && len(lost) < ck.Size() && len(ck.Cluster.MemberTasks) == 0 {
-		ck.reportCopiedData(lost, describeClaims(lost, "has replaced an earlier PVC", "have replaced earlier PVCs"))
+	case len(ready) == 0, len(ready) >= ck.Size(), len(ck.Cluster.MemberTasks) > 0:
+	case len(lost) >= model.Quorum(ck.Size()) && len(kept) > 0 && !ck.WereReplacedOneByOne(created):
+		ck.reportLostMajority(describeClaims(lost, one, several), lost, kept, slices.MaxFunc(created, time.Time.Compare))
+	default:
+		ck.reportCopiedData(ready, describeClaims(ready, one, several))
 	}
+}
+
+// reportLostMajority reports a cluster that serves although a quorum has lost its volumes. A write needs only a quorum, so the latest writes may
+// have been only on those volumes.
+func (ck *Checker) reportLostMajority(message string, lost, kept []string, last time.Time) {
+	message += ". A quorum started without data at the same time, and only " + strings.Join(kept, ", ") + " can have kept the data"
+	ck.found.Add(finding.ClaimYoung, finding.Warning, "", message, ck.advisor.Restoration.RecoverLaterWrites(lost, kept))
+	ck.found.SetBrief("a quorum started without data " + phrase.Age(ck.Now, last) + " ago")
 }
 
 // describeClaims names the members' PVCs, followed by the predicate for one PVC or for several PVCs.

@@ -2,6 +2,8 @@ package remedy
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -121,12 +123,28 @@ func (rs *Restoration) canRestore() bool {
 }
 
 // hasArchives reports whether a restore would find archives. Only a restore reads archives, so doctor never chooses one.
-func (rs *Restoration) hasArchives() bool {
+func (rs *Restoration) hasArchives() bool { return len(rs.listArchives()) > 0 }
+
+func (rs *Restoration) listArchives() []model.Archive {
+	if !rs.canRestore() {
+		return nil
+	}
 	var inUse safety.Heir
 	for i := range rs.Cluster.Members {
 		inUse.Add(&rs.Cluster.Members[i])
 	}
-	return rs.canRestore() && len(safety.OwnArchives(rs.Cluster.Key, rs.Cluster.Archives, inUse.Volumes)) > 0
+	return safety.OwnArchives(rs.Cluster.Key, rs.Cluster.Archives, inUse.Volumes)
+}
+
+// RecoverLaterWrites returns the advice for a serving cluster in which a quorum has lost its volumes. The members in kept have their data.
+func (rs *Restoration) RecoverLaterWrites(lost, kept []string) advice.Steps {
+	writes := "writes that " + strings.Join(kept, ", ") + " had not received"
+	isOldVolume := func(a model.Archive) bool { return a.Task == "" && !a.Snapshot && slices.Contains(lost, a.Member) }
+	if !slices.ContainsFunc(rs.listArchives(), isOldVolume) {
+		return advice.Do("compare the data with what clients expect. Unless you have added these members, " + writes + " are lost")
+	}
+	return advice.Do("do not delete anything, because " + writes + " exist only on the old volumes").
+		Then(advice.Lead("compare the data with what clients expect. If writes are missing, restore them", rs.Restore("--from "+rs.SomeSnapshot())))
 }
 
 // SomeSnapshot is the source to advise if the location of the snapshots is unknown.
@@ -144,7 +162,7 @@ func (rs *Restoration) Restore(flags string) advice.Steps {
 	remark := " (the command also reads the archives)"
 	if flags == "--from "+rs.SomeSnapshot() {
 		if flags = ""; needsStop { // The members' data is intact, so the command itself would only start the members again.
-			remark = " (the command lists the archives. Do not confirm, but run the command of the archive that you need)"
+			remark = " (if the command lists an archive, do not confirm, but run the command of that archive)"
 		}
 	}
 	return advice.Lead(remark, rs.restoreFrom("restore", flags, needsStop))
