@@ -11,7 +11,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -80,8 +82,12 @@ func (o *restoreOptions) complete(ctx context.Context, args []string) error {
 func (o *restoreOptions) prepareInto(ctx context.Context) (err error) {
 	into := &o.restore.target
 	a := &adopt.Adopter{Client: o.client, Namespace: o.namespace, FieldManager: o.fieldManager, Report: newResults(o.ErrOut, o.ErrOut)}
-	if err := clone.Prepare(ctx, a, into.name, into.sourceName); err != nil || !into.snapshot {
+	if err := clone.Prepare(ctx, a, into.name, into.sourceName); err != nil {
 		return o.withUnfinishedTask(ctx, err)
+	}
+	if !into.snapshot {
+		o.warnOfOldArchives(ctx)
+		return nil
 	}
 	if into.tempDir, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
 		return fmt.Errorf("making a directory for the snapshot: %w", err)
@@ -97,6 +103,16 @@ func (o *restoreOptions) prepareInto(ctx context.Context) (err error) {
 		return err
 	}
 	return old.saveSnapshot(ctx, c, into.member, o.restore.file, o.ErrOut)
+}
+
+// warnOfOldArchives names the old cluster's archives. The task works on the new cluster, and does not compare those archives with the source.
+func (o *restoreOptions) warnOfOldArchives(ctx context.Context) {
+	old := model.Key{Namespace: o.namespace, Name: o.restore.target.sourceName}
+	all, _, _ := o.server.Archives(ctx, o.namespace, nil) // A restore into a new cluster replaces nothing, so a denied list is no obstacle.
+	if n := len(safety.OwnArchives(old, all, []string{o.config.Restore.ArchiveName})); n > 0 {
+		o.warn("%s has %s with data that may be newer than this source. To see their revisions, run %s",
+			old.Name, plural.Of(n, "archive"), advice.Plugin("archive list", old.Name).In(o.namespace).Quoted())
+	}
 }
 
 // withUnfinishedTask replaces the refusal of a target that has data, if a task is still working on the target. The data then comes from an

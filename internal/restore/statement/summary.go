@@ -86,7 +86,7 @@ func summarizeLoss(v *restore.View, s *v1alpha1.RestoreStatement) string {
 			gone = append(gone, d.Member)
 		}
 	}
-	if len(gone) == 0 {
+	if len(gone) == 0 || restore.IsTrue(v.Request.NewCluster) {
 		return "unknown, because later writes may be lost"
 	}
 	return "unknown, because " + plural.Enumerate(gone) + " may have had later writes"

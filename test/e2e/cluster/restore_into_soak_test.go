@@ -5,6 +5,7 @@ package cluster
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -105,6 +106,8 @@ func TestRestoreInto(t *testing.T) {
 	r.plugin(t, "restore", "main", "--into", "drill", "--yes").Contains(t, 3, "drill-0") // it serves, or was seen to
 	r.finish(t, w)
 
+	snapshot := filepath.Join(t.TempDir(), "drill.db")
+	r.plugin(t, "snapshot", "drill", "--to", snapshot).Contains(t, 0, "saved")
 	volume := r.deleteKept(t, drill)
 	// The agent has a member without data wait.
 	again := r.lab.StartEtcd(t, r.namespace(), lab.EtcdOptions{Name: "again", Replicas: 1, Version: lab.Etcd36, Supervisor: true, NoWait: true})
@@ -114,6 +117,7 @@ func TestRestoreInto(t *testing.T) {
 	}
 
 	saved := r.newSet(t, "saved", 1)
+	r.plugin(t, "plan", "restore", "drill", "--into", "saved", "--from", "file="+snapshot).Contains(t, 0, "drill has 1 archive with data that may be newer")
 	r.restoreInto(t, "main", saved, "--from", "pvc/"+snapshotClaim)
 	if value, now := valueOf(t, saved.Client(t), "before"); value != "1" || now == id {
 		t.Errorf("the cluster %x, from a snapshot on a claim, has %q", now, value)
