@@ -143,7 +143,7 @@ func (rs *Restoration) RecoverLaterWrites(lost, kept []string) advice.Steps {
 	if !slices.ContainsFunc(rs.listArchives(), isOldVolume) {
 		return advice.Do("compare the data with what clients expect. Unless you have added these members, " + writes + " are lost")
 	}
-	return advice.Do("do not delete anything, because " + writes + " exist only on the old volumes").
+	return advice.Do("do not delete anything, because " + writes + " exist only on the old volumes").That(advice.ProtectsData).
 		Then(advice.Lead("compare the data with what clients expect. If writes are missing, restore them", rs.Restore("--from "+rs.SomeSnapshot())))
 }
 
