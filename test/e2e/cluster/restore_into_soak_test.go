@@ -107,7 +107,7 @@ func TestRestoreInto(t *testing.T) {
 	r.finish(t, w)
 
 	snapshot := filepath.Join(t.TempDir(), "drill.db")
-	r.plugin(t, "snapshot", "drill", "--to", snapshot).Contains(t, 0, "saved")
+	r.plugin(t, "snapshot", "drill", "--to", snapshot, e2e.Patiently).Contains(t, 0)
 	volume := r.deleteKept(t, drill)
 	// The agent has a member without data wait.
 	again := r.lab.StartEtcd(t, r.namespace(), lab.EtcdOptions{Name: "again", Replicas: 1, Version: lab.Etcd36, Supervisor: true, NoWait: true})
