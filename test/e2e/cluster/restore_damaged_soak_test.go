@@ -53,7 +53,7 @@ func TestRestoreDamaged(t *testing.T) {
 	e2e.Step(t, "the logs are destroyed", func(t *testing.T) {
 		put(t, "in the database")
 		r.corrupt(t, lab.WALPath, r.etcd.Pods()...)
-		r.refused(t, "To accept the loss, restore this data")
+		r.refused(t, "(1) the data of main-0 (damaged") // Damaged data does not prove that it contains the earlier archives, so those follow.
 		restore(t, "only part of the data can be recovered from its database", "--allow-data-loss")
 	})
 }
