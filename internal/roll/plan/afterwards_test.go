@@ -35,7 +35,7 @@ func TestAfterwards(t *testing.T) {
 		"replace under druid":   {replace, view.View{Workload: view.Workload{Druid: true}}, step.CreateSet, ""},
 	} {
 		w := &model.Workload{ClaimTemplates: []model.ClaimTemplate{{StorageClass: "fast", Size: 2 << 30}}}
-		if got := describeManifestChanges(&c.view, c.config, w, c.step == step.CreateSet); got != c.want {
+		if got, _ := describeManifestChanges(&c.view, c.config, w, c.step == step.CreateSet); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
