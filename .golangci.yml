@@ -98,7 +98,7 @@ linters:
         text: 'nobools: .*(Volume\.ReadOnly|EtcdMemberTaskSpec\.(AllowDowntime|CompareFirst|Finish|Force)|RollVolumes\.(Renew|KeepTemplate)|TaskWorkload\.(KeepTemplate|Partial)|Defragment\.Disarm|Upgrade\.SameRepository|Replace\.(Fenced|AllowDataLoss)|RestoreChoice\.(Requested|Recommended|AllowDataLoss)|RestoreArchive\.(VolumeSnapshot|Final|Pending)|RestoreData\.(Empty|Stopped|Removed|Learner|Alarmed|Served|V2Keys|Superseded|Inconsistent)|Restore\.(CompareBackup|NewCluster|VerifyOnly|AllowDataLoss|FromBackup|ScaledToZero))'
       # What the observer has concluded is marked, or it is not.
       - linters: [kubeapilinter]
-        text: 'nobools: .*(\.Reconstructed|Restoration\.Writes(MayBe)?Lost)'
+        text: 'nobools: .*(\.Reconstructed|Observation\.StateUnconfirmed|Restoration\.Writes(MayBe)?Lost)'
       # People write and read durations, in kubectl's own notation. CEL bounds those that are written.
       - linters: [kubeapilinter]
         text: 'nodurations: .*(Soak|MaxDowntime|ProgressDeadline|TTLAfterFinished|CompactAfter|SamplingInterval|LongestGap|LongestUnobserved)'
@@ -119,7 +119,7 @@ linters:
         text: 'optionalfields: .*(EtcdMember|EtcdMemberTask)\.Status (has a valid zero value|should have the omitempty tag)'
       # A time is a string in JSON, and omitzero leaves its zero out. The analyzer takes it for an object.
       - linters: [kubeapilinter]
-        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt|TaskComparison\.ComparedAt|MemberActionPolicy\.ConfirmedAt|FinishedRoll\.FinishedAt)'
+        text: '(requiredfields|nonpointerstructs): .*(Transition\.TransitionTime|TaskStep\.RecordedAt|TaskComparison\.ComparedAt|Verification\.VerifiedAt|MemberActionPolicy\.ConfirmedAt|FinishedRoll\.FinishedAt)'
       # It is stored in an annotation, which has no schema.
       - linters: [kubeapilinter]
         text: '(maxlength|requiredfields|optionalfields): .*ArchiveRecord\.'
