@@ -42,6 +42,10 @@ type Snapshots struct {
 	// Claim and Dir are the PVC and the directory for the files. Keep is the number of snapshots to keep, and 0 keeps all.
 	Claim, Dir string
 	Keep       int
+	// ClaimUID has no effect.
+	//
+	// Deprecated: The PVC does not own the CronJob.
+	ClaimUID string
 	// Bucket is an alternative to the PVC, and S3 says how to reach the bucket. Origin marks which snapshots in the bucket belong to this
 	// cluster.
 	Bucket location.Location

@@ -34,7 +34,7 @@ func readTask(t *v1alpha1.EtcdMemberTask) view.Task {
 	}
 	if e := t.Status.Evidence; e != nil {
 		to.Compared, to.Unequal = e.Hash != "" || e.Difference != "" || e.ComparedAtEnd != nil, e.Difference
-		to.Outvoted = listOutvoted(cmp.Or(e.ComparedAtEnd, e.ComparedBefore))
+		to.Outvoted = findOutvoted(cmp.Or(e.ComparedAtEnd, e.ComparedBefore))
 	}
 	if r := t.Status.Refusal; r != nil {
 		to.Refusal = safety.Objection{Rule: int(r.Rule), Reason: r.Reason, Message: r.Message}
@@ -42,14 +42,14 @@ func readTask(t *v1alpha1.EtcdMemberTask) view.Task {
 	return to
 }
 
-// listOutvoted returns the members whose data a majority has proven wrong. check may be nil.
-func listOutvoted(check *v1alpha1.TaskDataCheck) (names []string) {
+// findOutvoted returns the first member whose data a majority has proven wrong, or an empty string. check may be nil.
+func findOutvoted(check *v1alpha1.TaskDataCheck) string {
 	for _, m := range ptr.Deref(check, v1alpha1.TaskDataCheck{}).Results {
 		if m.Result == v1alpha1.ComparisonDiffers {
-			names = append(names, m.Name)
+			return m.Name
 		}
 	}
-	return names
+	return ""
 }
 
 // stepReaders has a function for each step whose result is read from the task's status. The results of other steps are observed in the cluster.

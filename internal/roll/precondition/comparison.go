@@ -129,7 +129,7 @@ func checkDataIsEqual(s *state.State, _ *view.Member) *decision.Decision {
 
 // adviseOnDifference names replace only for a member that a majority has outvoted. Otherwise any member may have the only correct data.
 func adviseOnDifference(s *state.State) string {
-	m := s.Find(func(m *view.Member) bool { return slices.Contains(s.Task.Outvoted, m.Name) && !m.Ahead })
+	m := s.Find(func(m *view.Member) bool { return m.Name == s.Task.Outvoted && !m.Ahead })
 	if m == nil {
 		return "Do not replace any member until you know which data is correct. See " + advice.Plugin("explain HashesDiffer").Quoted()
 	}

@@ -34,8 +34,8 @@ type Task struct {
 	GaveUp  Obstacle
 	// Refusal is the recorded reason why the task fails. It is the zero value until the task has begun to clean up after a refusal.
 	Refusal safety.Objection
-	// Outvoted lists the members that the task's last comparison has found damaged or different, while an undisputed majority agrees.
-	Outvoted []string
+	// Outvoted is a member that the task's last comparison has found damaged or different, while an undisputed majority agrees.
+	Outvoted string
 	// AllowDowntime permits stopping a single member.
 	AllowDowntime bool
 	// CompareFirst is true if the user requests every comparison before a change, whatever the size of the database.
