@@ -69,7 +69,7 @@ var otherFaults = map[string]func(r *run, victim int) (heal func()){
 
 var (
 	investigation = regexp.MustCompile(`read (the|etcd's) log|does not recognize the cause`)
-	network       = regexp.MustCompile(`network policies, firewalls`)
+	network       = regexp.MustCompile(`network policies, firewalls|reach each other at their peer URLs`)
 )
 
 // personalSteps matches the step after which a person can remove a fault. All other faults need a command that doctor prints.

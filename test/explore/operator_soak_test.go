@@ -13,6 +13,9 @@ func TestOperator(t *testing.T) {
 	tier.In(t, tier.SoakScenarios)
 	product := install(t, programs())
 	for _, name := range Incidents() {
-		t.Run(name, func(t *testing.T) { t.Logf("%s needed %d rounds", name, RunOperator(t, product, name, t.Output())) })
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			t.Logf("%s needed %d rounds", name, RunOperator(t, product, name, t.Output()))
+		})
 	}
 }
