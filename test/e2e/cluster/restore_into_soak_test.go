@@ -117,6 +117,8 @@ func TestRestoreInto(t *testing.T) {
 	}
 
 	saved := r.newSet(t, "saved", 1)
+	// Only a task's record links a volume to a deleted cluster.
+	r.lab.Kubectl(t, "annotate", "pv", volume, "--overwrite", v1alpha1.AnnotationArchive+`={"cluster":{"kind":"StatefulSet","name":"drill"},"member":"drill-0"}`)
 	r.plugin(t, "plan", "restore", "drill", "--into", "saved", "--from", "file="+snapshot).Contains(t, 0, "drill has 1 archive with data that may be newer")
 	r.restoreInto(t, "main", saved, "--from", "pvc/"+snapshotClaim)
 	if value, now := valueOf(t, saved.Client(t), "before"); value != "1" || now == id {

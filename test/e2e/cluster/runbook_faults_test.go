@@ -69,7 +69,9 @@ func (b *runbook) changeValue(_ *testscript.TestScript, pods []string) {
 
 // loseVolumes takes members their volumes, all at once, or the cluster would replace one of them.
 func (b *runbook) loseVolumes(_ *testscript.TestScript, pods []string) {
-	b.life.expectRestored()
+	if b.life != nil {
+		b.life.expectRestored()
+	}
 	var down []*lab.Fault
 	for _, pod := range pods {
 		down = append(down, b.crash(b.t, pod))
