@@ -74,7 +74,10 @@ func (b *runbook) loseVolumes(_ *testscript.TestScript, pods []string) {
 	}
 	var down []*lab.Fault
 	for _, pod := range pods {
-		down = append(down, b.crash(b.t, pod))
+		if b.life != nil { // Only an agent reports that its etcd is running.
+			b.running(b.t, pod)
+		}
+		down = append(down, b.lab.Crash(b.t, b.namespace(), pod, lab.EtcdContainer))
 	}
 	for _, pod := range pods {
 		b.etcd.LoseClaim(b.t, b.ordinal(pod))
