@@ -1,9 +1,18 @@
 package explore
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // anyFault stands for all lasting faults.
 const anyFault = "any"
+
+// repairOf returns the name under which a blind spot lists the repair of a fault.
+func repairOf(fault string) string { return "repair of " + fault }
+
+// logsCountFor is how long a reporter that is blind to a repair may still report the fault from a log.
+const logsCountFor = 10 * time.Minute
 
 // blindSpot names reporters that cannot report faults, because their input lacks the fact. docs/reference/status.md shows
 // the table. The judge requires a right report everywhere else.
@@ -25,6 +34,10 @@ var blindSpots = []blindSpot{
 		[]string{"quota-full", "alarm-of-removed-member"}, []Setup{Bare}, []string{"status", "doctor", "doctor -f"},
 		"an alarm, without EtcdMembers", "all but `--live`",
 		"Pods stay ready. Only the [end of a log](log-causes.md#what-is-read) may show the alarm.",
+	},
+	{
+		[]string{repairOf("quota-full"), repairOf("alarm-of-removed-member")}, []Setup{Bare}, []string{"status", "doctor", "doctor -f"},
+		"the end of that alarm, for 10 minutes", "all but `--live`", "etcd 3.6 and later log refused writes, but not that an alarm was disarmed.",
 	},
 	{
 		[]string{"all-pvcs-lost"}, []Setup{Bare}, []string{"status", "status --live", "doctor", "doctor --live", "doctor -f"},

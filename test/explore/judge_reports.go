@@ -65,10 +65,12 @@ func RunReports(t *testing.T, p Product, s Setup, faults []string, log io.Writer
 			t.Error(f)
 		}
 	})
+	previous := ""
 	for _, name := range faults {
 		j.step.Do = name
 		j.restoreSetup()
-		if j.judgeHealth(); name == Roll {
+		j.judgeHealth(previous)
+		if previous = name; name == Roll {
 			j.judgeRoll()
 			continue
 		}
@@ -82,7 +84,7 @@ func RunReports(t *testing.T, p Product, s Setup, faults []string, log io.Writer
 		heal()
 	}
 	j.restoreSetup()
-	j.judgeHealth()
+	j.judgeHealth(previous)
 }
 
 // reportJudge checks the reports about one cluster.
@@ -121,8 +123,8 @@ var reporters = map[string]func(*reportJudge, question) error{
 	"alerts":        (*reportJudge).askAlerts,
 }
 
-// judgeHealth requires that no reporter raises anything for the healthy cluster.
-func (j *reportJudge) judgeHealth() {
+// judgeHealth requires that no reporter raises anything for the healthy cluster, after the repair of a fault.
+func (j *reportJudge) judgeHealth(repaired string) {
 	q := question{}
 	j.await("the cluster is healthy", func(context.Context) error {
 		if q.is = j.learnTruth(); !q.is.isServing() || q.is.lostWrites > 0 {
@@ -131,7 +133,12 @@ func (j *reportJudge) judgeHealth() {
 		return nil
 	})
 	asked := slices.DeleteFunc(names(reporters), func(name string) bool { return isBlind(j.setup, anyFault, name) })
-	j.judgeEach("the healthy cluster", asked, func(string) time.Duration { return j.product.Patience }, q)
+	j.judgeEach("the healthy cluster", asked, func(reporter string) time.Duration {
+		if isBlind(j.setup, repairOf(repaired), reporter) {
+			return logsCountFor + j.product.Patience
+		}
+		return j.product.Patience
+	}, q)
 }
 
 // judgeFault requires that each reporter reports the fault, and still does so when the slowest reporter has noticed it.
