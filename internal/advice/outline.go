@@ -29,7 +29,7 @@ func (m *Marks) Repeat(part string) string {
 const maxInstructions = 16
 
 // Outline divides the message of a task. Unless the task has succeeded, the message stays in one piece, because the
-// order of its instructions matters. It returns nil for an empty message.
+// order of the instructions matters. Outline returns nil for an empty message.
 func (m Marks) Outline(message string, phase v1alpha1.TaskPhase) *v1alpha1.TaskOutline {
 	for part := range strings.SplitSeq(m.repeats, "\n") {
 		message = strings.Replace(message, part, "", 1)

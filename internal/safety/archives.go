@@ -36,7 +36,7 @@ type Survey struct {
 	AwaitsSource bool
 }
 
-// ArchivesToRead returns those of a cluster's own archives whose data is not proven to exist in other data of the survey.
+// ArchivesToRead returns the cluster's own archives whose data is not proven to exist in other data of the survey.
 func ArchivesToRead(own []model.Archive, s Survey) (unproven []model.Archive) {
 	byName := map[string]model.Archive{}
 	for _, a := range own {

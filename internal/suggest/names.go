@@ -2,12 +2,12 @@ package suggest
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
 )
 
 // maxNames limits the names in one sentence.
@@ -19,9 +19,6 @@ func shorten(names []string) []string {
 	}
 	return append(slices.Clone(names[:maxNames-1]), fmt.Sprintf("%d others", len(names)-maxNames+1))
 }
-
-// ordinal matches the end of a pod's name. The rest is the name of the StatefulSet.
-var ordinal = regexp.MustCompile(`-\d+$`)
 
 // usesCurrentContext reports whether the command has read the Kubernetes cluster that a lookup would read.
 func (l Line) usesCurrentContext() bool { return !l.has("filename", "endpoints", "contexts") }
@@ -65,9 +62,9 @@ func (g Guide) forUnknownName(e *failure.NameError) []Hint {
 
 // nearMembers corrects the cluster's name within the name of a member.
 func (g Guide) nearMembers(name string) (names []string) {
-	if suffix := ordinal.FindString(name); suffix != "" {
-		for _, cluster := range mistyped(strings.TrimSuffix(name, suffix), g.Lookup.Clusters()) {
-			names = append(names, cluster+suffix)
+	if typed := podname.TrimOrdinal(name); typed != name {
+		for _, cluster := range mistyped(typed, g.Lookup.Clusters()) {
+			names = append(names, cluster+name[len(typed):])
 		}
 	}
 	return slices.DeleteFunc(names, func(n string) bool { return n == name })
@@ -79,8 +76,8 @@ func (g Guide) forOtherNamespace(e *failure.NameError, namespaceExists bool) []H
 	isFirst := len(g.Args) > 0 && (g.Args[0] == e.Name || strings.HasSuffix(g.Args[0], "/"+e.Name))
 	var homes []string
 	if isFirst && (e.Noun == failure.Cluster || e.Noun == failure.Member) {
-		if homes = g.Lookup.NamespacesOf(cluster); len(homes) == 0 && ordinal.MatchString(cluster) {
-			cluster = ordinal.ReplaceAllString(cluster, "")
+		if homes = g.Lookup.NamespacesOf(cluster); len(homes) == 0 && podname.TrimOrdinal(cluster) != cluster {
+			cluster = podname.TrimOrdinal(cluster)
 			homes = g.Lookup.NamespacesOf(cluster)
 		}
 	}

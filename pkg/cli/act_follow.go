@@ -142,8 +142,8 @@ func (w *actionFollower) read(ctx context.Context) error {
 	return nil
 }
 
-// readFromTask takes the status of an action from its task, because the EtcdMember was deleted, as when its cluster is hibernated. It reports
-// false if there is no such task, or if the user may not read tasks.
+// readFromTask takes the status of an action from the action's task. Hibernation deletes the EtcdMember, but not the task.
+// readFromTask reports false if there is no such task, or if the user may not read tasks.
 func (w *actionFollower) readFromTask(ctx context.Context, a *followedAction) (bool, error) {
 	asked := a.requested.Spec.Action
 	if !action.NeedsTask(asked.Type) {

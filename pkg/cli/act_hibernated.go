@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,15 +12,14 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-var ordinalSuffix = regexp.MustCompile(`-\d+$`)
-
-// explainHibernated returns the error for a name without EtcdMembers, if the name refers to a hibernated Etcd or to one of its members. It returns
-// nil otherwise, and if the Etcd cannot be read.
+// explainHibernated returns the error for a name without EtcdMembers, if the name refers to a hibernated Etcd or to a
+// member of that Etcd. The result is nil for any other name, and if the Etcd cannot be read.
 func (o *actOptions) explainHibernated(ctx context.Context, name string) error {
 	key, ok := o.findHibernated(ctx, name)
 	if !ok {
@@ -34,7 +32,7 @@ func (o *actOptions) explainHibernated(ctx context.Context, name string) error {
 	command := advice.Plugin(o.kind.task.Command(), key.Argument())
 	for _, n := range o.selection.Names {
 		// The task must not get more members than the user has named.
-		if n.Name != key.Name && ordinalSuffix.ReplaceAllString(n.Name, "") == key.Name {
+		if n.Name != key.Name && podname.TrimOrdinal(n.Name) == key.Name {
 			command = command.With("", n.Name)
 		}
 	}
@@ -47,7 +45,7 @@ func (o *actOptions) explainHibernated(ctx context.Context, name string) error {
 
 // findHibernated looks for an Etcd without replicas that has the name, or whose member would have it.
 func (o *actOptions) findHibernated(ctx context.Context, name string) (model.Key, bool) {
-	for _, candidate := range []string{name, ordinalSuffix.ReplaceAllString(name, "")} {
+	for _, candidate := range []string{name, podname.TrimOrdinal(name)} {
 		etcd, err := o.client.Dynamic.Resource(adopt.EtcdResource).Namespace(o.client.Namespace).Get(ctx, candidate, metav1.GetOptions{})
 		if err == nil {
 			replicas, _, _ := unstructured.NestedInt64(etcd.Object, "spec", "replicas")

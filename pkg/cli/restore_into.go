@@ -108,7 +108,8 @@ func (o *restoreOptions) prepareInto(ctx context.Context) (err error) {
 // warnOfOldArchives names the old cluster's archives. The task works on the new cluster, and does not compare those archives with the source.
 func (o *restoreOptions) warnOfOldArchives(ctx context.Context) {
 	old := model.Key{Namespace: o.namespace, Name: o.restore.target.sourceName}
-	all, _, _ := o.server.Archives(ctx, o.namespace, nil) // A restore into a new cluster replaces nothing, so a denied list is no obstacle.
+	// A restore into a new cluster replaces nothing, so the restore continues if the archives cannot be listed.
+	all, _, _ := o.server.Archives(ctx, o.namespace, nil)
 	if n := len(safety.OwnArchives(old, all, []string{o.config.Restore.ArchiveName})); n > 0 {
 		o.warn("%s has %s with data that may be newer than this source. To see their revisions, run %s",
 			old.Name, plural.Of(n, "archive"), advice.Plugin("archive list", old.Name).In(o.namespace).Quoted())

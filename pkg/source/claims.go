@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -20,7 +21,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 	pods := map[string]*podObject{}
 	for _, p := range b.podsOf[key] {
 		name := p.Metadata.Name.Value
-		if ordinal.ReplaceAllString(name, "") == c.Key.Name {
+		if podname.TrimOrdinal(name) == c.Key.Name {
 			pods[name] = p
 			c.member(name)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -97,7 +98,7 @@ func podSet(p *podObject) (string, bool) {
 		return "", false
 	}
 	name := p.Metadata.Name.Value
-	if base := ordinal.ReplaceAllString(name, ""); base != name {
+	if base := podname.TrimOrdinal(name); base != name {
 		return base, true
 	}
 	return "", false

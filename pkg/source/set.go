@@ -2,11 +2,11 @@ package source
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/podname"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -182,8 +182,6 @@ func (s *Set) heartbeats() map[string]model.Fact[time.Time] {
 	return hs
 }
 
-var ordinal = regexp.MustCompile(`-\d+$`)
-
 // clusterKey finds the cluster of an EtcdMember. The sources, in order of precedence, are the spec, the owner, the labels (DEP-04) and the
 // name.
 func clusterKey(o *memberObject) model.Key {
@@ -204,6 +202,6 @@ func clusterKey(o *memberObject) model.Key {
 		}
 	}
 	labels := o.Metadata.Labels.Value
-	key.Name = cmp.Or(labels[v1alpha1.LabelPartOf], labels[v1alpha1.LabelOwnedBy], ordinal.ReplaceAllString(o.Metadata.Name.Value, ""))
+	key.Name = cmp.Or(labels[v1alpha1.LabelPartOf], labels[v1alpha1.LabelOwnedBy], podname.TrimOrdinal(o.Metadata.Name.Value))
 	return key
 }

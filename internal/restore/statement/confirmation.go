@@ -63,9 +63,11 @@ func describeOmissions(c choice.Choice) (facts []string) {
 	return facts
 }
 
+const overlookedArchive = "archive with newer data may have been overlooked: "
+
 // listWarnings returns the side effects and the limits of the task. Some items are empty.
 func listWarnings(v *restore.View) []string {
-	unlisted := advice.Prefixed("an archive with newer data may have been overlooked: ", v.ArchivesUnlisted)
+	unlisted := advice.Prefixed("an "+overlookedArchive, v.ArchivesUnlisted)
 	if restart.IsSufficient(v) {
 		return []string{warnOfScript(v), unlisted}
 	}
@@ -78,7 +80,7 @@ func listWarnings(v *restore.View) []string {
 
 // WarnOfUnlistedArchives returns a sentence for a refusal, if the list of choices may be incomplete.
 func WarnOfUnlistedArchives(v *restore.View) string {
-	return advice.Prefixed(". An archive with newer data may have been overlooked: ", v.ArchivesUnlisted)
+	return advice.Prefixed(". An "+overlookedArchive, v.ArchivesUnlisted)
 }
 
 // WarnOfOtherData returns the sentences for a refusal that say which data the list of choices cannot show.

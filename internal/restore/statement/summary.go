@@ -31,15 +31,15 @@ func Summarize(v *restore.View) (lines []v1alpha1.RestoreLine) {
 			}
 		}
 	}
-	s := Build(v)
+	s, c := Build(v), choice.Choose(v)
 	if restart.IsSufficient(v) {
 		add("Source", "the members' own data. Nothing is restored, because "+restart.DescribeQuorum(v))
-		add(LabelLoss, summarizeLoss(v, s))
+		add(LabelLoss, summarizeLoss(v, s, c))
 		add("Downtime", "until "+plural.Of(int(s.Voters), "member")+" have started")
 	} else {
-		add("Source", summarizeSource(v))
-		add(LabelLoss, summarizeLoss(v, s))
-		add("Downtime", describeDowntime(v))
+		add("Source", summarizeSource(v, c.List()))
+		add(LabelLoss, summarizeLoss(v, s, c))
+		add("Downtime", describeDowntime(v, s))
 		if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.HasVolume() }) {
 			add("Kept", "the old volumes, as archives")
 		}
@@ -57,8 +57,7 @@ func Summarize(v *restore.View) (lines []v1alpha1.RestoreLine) {
 }
 
 // summarizeSource names the source, and gives the facts by which the user can recognize the data.
-func summarizeSource(v *restore.View) string {
-	rows := choice.Choose(v).List()
+func summarizeSource(v *restore.View, rows []v1alpha1.RestoreChoice) string {
 	i := slices.IndexFunc(rows, func(row v1alpha1.RestoreChoice) bool { return restore.IsTrue(row.Requested) })
 	switch {
 	case datasource.IsBackup(v), i < 0:
@@ -70,8 +69,8 @@ func summarizeSource(v *restore.View) string {
 }
 
 // summarizeLoss states the loss, and its evidence.
-func summarizeLoss(v *restore.View, s *v1alpha1.RestoreStatement) string {
-	evidence := strings.Join(describeOmissions(choice.Choose(v)), "; ")
+func summarizeLoss(v *restore.View, s *v1alpha1.RestoreStatement, c choice.Choice) string {
+	evidence := strings.Join(describeOmissions(c), "; ")
 	switch {
 	case s.Loss == v1alpha1.LossNone:
 		return "none"
@@ -93,7 +92,7 @@ func summarizeLoss(v *restore.View, s *v1alpha1.RestoreStatement) string {
 }
 
 // describeDowntime says how long the cluster stays down after the confirmation.
-func describeDowntime(v *restore.View) string {
+func describeDowntime(v *restore.View, s *v1alpha1.RestoreStatement) string {
 	if v.Hibernated {
 		return "the cluster stays hibernated"
 	}
@@ -105,5 +104,5 @@ func describeDowntime(v *restore.View) string {
 	if size == 0 {
 		duration = "at least " + estimate.Format(estimate.Restore(0, v.Druid))
 	}
-	return fmt.Sprintf("%s; longer if volumes are slow to attach. All members stop, and %s", duration, describeVoters(Build(v)))
+	return fmt.Sprintf("%s; longer if volumes are slow to attach. All members stop, and %s", duration, describeVoters(s))
 }

@@ -70,8 +70,8 @@ func nextLabel(groups []Group, next health.Finding) string {
 	return "Next:"
 }
 
-// mayFold reports whether a finding adds nothing to its cause. A finding stays if other advice refers to its member. Its own advice also
-// keeps it, unless that advice is only to wait, and another finding already protects the member.
+// mayFold reports whether a finding adds nothing to its cause. A finding stays if other advice refers to the member.
+// A finding with advice also stays, unless the advice is only to wait, and another finding already protects the member.
 func mayFold(f health.Finding, all []health.Finding) bool {
 	isNamedBy := func(e advice.Effect) bool {
 		names := func(s advice.Step) bool { return s.Effect&e != 0 && slices.Contains(s.Pods, f.Subject) }

@@ -71,8 +71,8 @@ func (e *restoreEngine) forgetPendingArchives() {
 	})
 }
 
-// selectArchives records the requested archive, and the archives that no proof lets the task skip. It returns the archives for which the status has
-// no room.
+// selectArchives records the requested archive, and the archives that no proof lets the task skip. It returns the archives that do not fit into
+// the status.
 func (e *restoreEngine) selectArchives(all []model.Archive) (skipped []string) {
 	status, name := e.restoreStatus(), e.view.Request.ArchiveName
 	survey, inUse := e.summarizeSurvey()

@@ -44,9 +44,7 @@ func (r *rollingCluster) identity(t *testing.T) identity {
 // restore runs the command, and wants a new cluster with the data of that member, on new volumes. The old ones are kept.
 func (r *rollingCluster) restore(t *testing.T, source string, id identity, args ...string) {
 	t.Helper()
-	if r.life != nil {
-		r.life.expectRestored()
-	}
+	r.life.expectRestored()
 	before := r.claims(t)
 	r.lab.LoadImages(t, "agent")
 	run := r.plugin(t, append([]string{"restore", "main", "--yes"}, args...)...)

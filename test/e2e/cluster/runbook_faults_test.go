@@ -67,11 +67,9 @@ func (b *runbook) changeValue(_ *testscript.TestScript, pods []string) {
 	}
 }
 
-// loseVolumes takes members their volumes, all at once, or the cluster would replace one of them.
+// loseVolumes deletes the volumes of members at the same time. Otherwise the cluster would replace one of the members.
 func (b *runbook) loseVolumes(_ *testscript.TestScript, pods []string) {
-	if b.life != nil {
-		b.life.expectRestored()
-	}
+	b.life.expectRestored()
 	var down []*lab.Fault
 	for _, pod := range pods {
 		if b.life != nil { // Only an agent reports that its etcd is running.

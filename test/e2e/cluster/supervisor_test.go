@@ -399,6 +399,9 @@ func (l *life) sawCluster(id, who string) {
 
 // expectRestored permits one more cluster ID.
 func (l *life) expectRestored() {
+	if l == nil { // The cluster has no agents.
+		return
+	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.restorations++

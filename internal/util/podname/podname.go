@@ -1,0 +1,14 @@
+// Package podname reads the names that a StatefulSet gives to its pods.
+package podname
+
+import "strings"
+
+// TrimOrdinal returns the name of the StatefulSet that would create a pod of this name. A name that does not end with
+// a hyphen and a number is returned unchanged.
+func TrimOrdinal(name string) string {
+	rest := strings.TrimRight(name, "0123456789")
+	if set, ok := strings.CutSuffix(rest, "-"); ok && rest != name {
+		return set
+	}
+	return name
+}
