@@ -194,7 +194,7 @@ func losePVC(r *run, victim int) func() {
 	return func() { r.followDoctor("replace", setRef, podName(victim)) }
 }
 
-// loseAllPVCs deletes all PVCs and pods. Members without agents then start empty. Agents wait for a restore.
+// loseAllPVCs deletes all PVCs and pods. Plain members then start empty. Agents and the fake sidecar wait for a restore.
 func loseAllPVCs(r *run, _ int) func() {
 	members, _ := r.pods()
 	r.writer.pause(func() {
@@ -203,7 +203,7 @@ func loseAllPVCs(r *run, _ int) func() {
 			r.lab.Freeze(r.t, r.ns, pod.Name, lab.EtcdContainer, "etcd")
 		}
 		r.deletePods(members...)
-		if !r.Has("agents") {
+		if !r.Has("agents") && !r.Has("druid") {
 			r.await("the members serve without their data", r.serves)
 		}
 	})
