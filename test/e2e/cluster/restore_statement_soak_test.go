@@ -79,11 +79,13 @@ func TestRestoreSize(t *testing.T) {
 	for _, from := range []string{"auto", "file=" + s.file} {
 		s.Hibernate(t)
 		s.kubectl(t, "delete", "pvc", s.Claims(s.Pods()[1])[0], s.Claims(s.Pods()[2])[0])
+		flags := []string{"--from", from}
 		if from != "auto" {
 			s.Erase(t, s.Pods()[0])
+			flags = append(flags, "--allow-data-loss") // The archive of the first restore is ahead of the file.
 		}
 		before := len(s.writes.acknowledged())
-		if got := s.stated(t, "--from", from); got.Voters != 3 || got.FormerVoters != 3 || got.Loss != v1alpha1.LossUnknown {
+		if got := s.stated(t, flags...); got.Voters != 3 || got.FormerVoters != 3 || got.Loss != v1alpha1.LossUnknown {
 			t.Errorf("from %s: got %+v, want 3 voters and an unknown loss", from, got)
 		}
 		s.Wake(t)
