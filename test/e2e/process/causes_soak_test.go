@@ -90,6 +90,11 @@ var failures = map[string]func(*stage) *loggedEtcd{
 		return s.start(s.members[1], "--initial-cluster-state=existing").until("")
 	},
 	"NothingToJoin/existing": func(s *stage) *loggedEtcd { s.size = 3; return s.fails("--initial-cluster-state=existing") },
+	"NothingToJoin/undecided": func(s *stage) *loggedEtcd {
+		s.size = 3
+		s.start(s.members[1]).until("starting a new election")
+		return s.fails("--initial-cluster-state=existing")
+	},
 	"OtherCluster/running": func(s *stage) *loggedEtcd {
 		s.serving(3).erase()
 		s.members[1].stop()

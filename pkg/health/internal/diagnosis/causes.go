@@ -136,7 +136,7 @@ func KnownCauses() []Cause {
 			"the data is from a newer version of etcd", 0,
 		},
 		{
-			VersionSkipped, `incompatible with current running cluster|cluster version.* is not compatible|version is not compatible|incompatible version`,
+			VersionSkipped, `running cluster version.* is (?:lower|higher) than|cluster version.* is not compatible|version is not compatible|incompatible version`,
 			"the etcd version is incompatible with the cluster", 0,
 		},
 		{
@@ -299,7 +299,8 @@ func KnownCauses() []Cause {
 			"names of members do not resolve", Symptom,
 		},
 		{
-			NothingToJoin, `cannot fetch cluster info from peer urls|could not retrieve cluster information|Cluster not healthy, not adding self`,
+			NothingToJoin, `cannot fetch cluster info from peer urls|could not retrieve cluster information|Cluster not healthy, not adding self|` +
+				`incompatible with current running cluster`, // etcd also logs this if no peer has reported a version.
 			"member data is missing, and no cluster was found to join", Unusable,
 		},
 		{
