@@ -64,6 +64,9 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 		surveyDamaged(ctx, paths, d, &found)
 		return found
 	}
+	if found.Empty = errors.Is(err, datadir.ErrNoData); found.Empty {
+		return found // etcd locks a new database while etcd looks for a cluster to join.
+	}
 	if found.InUse = locked; locked && err != nil {
 		return found
 	}

@@ -105,6 +105,9 @@ func TestWhenAnArchiveNeedsConsent(t *testing.T) {
 		"a new cluster":               {func(w *world) { lose(w); w.Request.NewCluster = new(true) }, false},
 		"a new cluster that had data": {func(w *world) { lose(w); w.Request.NewCluster, w.Identified = new(true), true }, true},
 		"a snapshot that is not read": {func(w *world) { w.Request.Source = v1alpha1.RestoreFromFile }, false},
+		"a running member of unknown revision": {func(w *world) {
+			w.Data[2] = v1alpha1.RestoreData{Member: "main-2", State: v1alpha1.RestoreDataInUse}
+		}, true},
 		"unread, beside complete data": {func(w *world) {
 			w.Archives[0].Data = bad("main-1", v1alpha1.RestoreDataUnknown)
 			w.Data[2].Voters, w.Data[2].WrittenAt = w.Data[2].Voters[2:], restore.OptionalTime(w.Now)

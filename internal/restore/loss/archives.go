@@ -22,7 +22,7 @@ import (
 // belong to an earlier installation.
 func findInArchives(v *restore.View) (all []Omission) {
 	archives := datasource.OtherArchives(v)
-	if len(archives) == 0 || datasource.AsCopy(v).Revision == 0 {
+	if len(archives) == 0 || (datasource.IsExternal(v) && datasource.AsCopy(v).Revision == 0) {
 		return nil // A later decision compares again, when a worker has read the source.
 	}
 	writtenAt := func(a *v1alpha1.RestoreArchive) time.Time { return ptr.Deref(a.Data.WrittenAt, metav1.Time{}).Time }
@@ -41,6 +41,8 @@ func findInArchives(v *restore.View) (all []Omission) {
 func findInArchive(v *restore.View, a *v1alpha1.RestoreArchive) Omission {
 	source, archive, name := datasource.AsCopy(v), history.Of(&a.Data), datasource.DescribeArchive(a)
 	isUnread, relation := a.Data.State == v1alpha1.RestoreDataUnknown, history.Compare(archive, source)
+	// The revision of a running member is unknown if the member does not respond, and its files could not be read.
+	isAhead := history.IsAhead(archive, source) || source.Revision == 0
 	o := Omission{Archive: UnrankedArchive, Short: "the data of archive " + a.Name}
 	switch {
 	case relation == history.Newer:
@@ -49,10 +51,10 @@ func findInArchive(v *restore.View, a *v1alpha1.RestoreArchive) Omission {
 		if hasOneHistory(v, a) {
 			o.Writes = countMissingWrites(v, a.Data.Revision)
 		}
-	case isUnread && (history.IsAhead(archive, source) || (a.Data.Revision == 0 && !hasEveryWrite(v))):
+	case isUnread && (isAhead || (a.Data.Revision == 0 && !hasEveryWrite(v))):
 		o.Archive = UnreadArchive
 		o.What = fmt.Sprintf("%s was not read (%s), and may have later writes than %s", name, a.Data.Message, datasource.Name(v))
-	case !isUnread && (history.IsAhead(archive, source) || isWorkVolume(v, source)):
+	case !isUnread && (isAhead || isWorkVolume(v, source)):
 		// A published revision beyond the source suggests that the other history is the cluster's own.
 		if relation == history.Other && !isPublishedRevisionOf(v, a) {
 			o.Archive = ForeignArchive

@@ -247,3 +247,16 @@ func TestSurveyBeforeFirstEntry(t *testing.T) {
 		t.Errorf("%+v", found)
 	}
 }
+
+// An etcd that looks for a cluster to join has locked a new database, and has no WAL.
+func TestSurveyOfJoiningMember(t *testing.T) {
+	tier.In(t, tier.Etcd)
+	t.Parallel()
+	root := t.TempDir()
+	must(t, os.MkdirAll(filepath.Join(root, "member/snap"), 0o700))
+	db := e2e.MustGet[*bbolt.DB](t)(bbolt.Open(filepath.Join(root, "member/snap/db"), 0o600, nil))
+	defer db.Close()
+	if found := rebuild.Survey(t.Context(), root); !found.Empty || found.InUse {
+		t.Errorf("got %+v, want an empty volume", found)
+	}
+}
