@@ -26,6 +26,24 @@ func OwnArchives(cluster model.Key, all []model.Archive, inUse []string) []model
 	return own
 }
 
+// NewClaimReportedFor is how long a new PVC is reported. After that time, clients rely on the new data.
+const NewClaimReportedFor = 7 * 24 * time.Hour
+
+// StartedOnNewClaims returns when a cluster's first PVC was created. isNew is true if that was recently, and no task has
+// filled a PVC. Archives of such a cluster can have data that the cluster has never had.
+func StartedOnNewClaims(c *model.Cluster, now time.Time) (since time.Time, isNew bool) {
+	for i := range c.Members {
+		claim := c.Members[i].Claim.Value
+		if claim.Created.IsZero() || claim.FilledBy+claim.RestoredBy != "" {
+			return time.Time{}, false
+		}
+		if i == 0 || claim.Created.Before(since) {
+			since = claim.Created
+		}
+	}
+	return since, now.Sub(since) < NewClaimReportedFor
+}
+
 // Survey is what a restore has read so far. Data that has yet to be read is expected to be intact, so call ArchivesToRead again after each read.
 type Survey struct {
 	// Volumes has the data of the members' volumes and of the selected archives. The value is nil until the volume was read.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -145,7 +146,9 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 	for i := range clusters {
 		addRoute(&clusters[i], route)
 		r := health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
-		if o.withArchives && o.server != nil && r.Verdict != health.Healthy && r.Verdict != health.Hibernated {
+		_, isNew := safety.StartedOnNewClaims(&clusters[i], judgement.Now)
+		mayLackData := r.Verdict != health.Hibernated && (r.Verdict != health.Healthy || isNew)
+		if o.withArchives && o.server != nil && mayLackData {
 			var isComplete bool
 			if clusters[i].Archives, isComplete = listArchives(); !isComplete && r.Verdict == health.Unhealthy {
 				o.warn("PersistentVolumes cannot be listed, so the advice may overlook an archive. 'plan restore' also looks for archives")

@@ -359,3 +359,46 @@ func TestEmptyMemberFollowsSurvivor(t *testing.T) {
 		}
 	}
 }
+
+// A release was deleted with its PVCs, and installed again. The members serve an empty database.
+func TestReinstalledBesideRetainedVolumes(t *testing.T) {
+	const week = 7 * 24 * time.Hour
+	for name, tc := range map[string]struct {
+		age, released time.Duration
+		task, filled  string
+		isReported    bool
+	}{
+		"just reinstalled":               {age: time.Minute, released: 2 * time.Minute, isReported: true},
+		"released with the new PVCs":     {age: time.Minute, released: 58 * time.Second, isReported: true},
+		"reinstalled over a week ago":    {age: week + time.Hour, released: 2 * week},
+		"released by this cluster":       {age: time.Hour, released: time.Minute},
+		"only the archive of a task":     {age: time.Minute, released: time.Hour, task: "main-replace-x"},
+		"a task has filled the new PVCs": {age: time.Minute, released: 2 * time.Minute, filled: "main-roll-x"},
+	} {
+		c := foundedAgo(tc.age, respondingAsFounders, all(func(m *model.Member) { m.Claim.Value.FilledBy = tc.filled }))
+		c.Archives = []model.Archive{{
+			Name: "old", State: model.ArchiveKept, Cluster: c.Key, Member: "main-0", Time: now.Add(-tc.released), Task: tc.task,
+		}}
+		got := findingsOf(c, ClaimYoung)
+		isAdvised := strings.HasPrefix(got, "Notice") && strings.Contains(got, "etcdmember restore sts/main")
+		if isAdvised != tc.isReported || (!tc.isReported && got != "") {
+			t.Errorf("%s: the finding is %q. Want a notice with a restore: %t", name, got, tc.isReported)
+		}
+	}
+}
+
+// A reinstalled release has the initial cluster state existing, so its empty members never form a cluster.
+func TestNeverFormedBesideArchives(t *testing.T) {
+	c := foundedAgo(10*time.Minute, all(func(m *model.Member) {
+		p := &m.PodState.Value
+		p.Ready, p.Etcd.Ready, p.Etcd.Probed, p.ReadySince = "False", false, true, p.Created
+		m.Claim.Value.ProvisionedEmpty = true
+	}))
+	if got := findingsOf(c, QuorumLost); !strings.Contains(got, "nothing is lost") || strings.Contains(got, "restore") {
+		t.Errorf("without archives, the finding is %q. Want a first installation", got)
+	}
+	c.Archives = []model.Archive{{Name: "old", State: model.ArchiveKept, Cluster: c.Key, Member: "main-0"}}
+	if got := findingsOf(c, QuorumLost); strings.Contains(got, "nothing is lost") || !strings.Contains(got, "etcdmember restore sts/main") {
+		t.Errorf("with an archive, the finding is %q. Want a restore", got)
+	}
+}

@@ -21,6 +21,8 @@ import (
 // A restore stops all members and gives the cluster a new identity, so a restore is the last resort. These checks refuse a cluster that has a
 // quorum or can regain one, and tell the user the less disruptive repair.
 
+const toEarlierData = "To return to earlier data, name a snapshot or an archive with --from"
+
 // checkQuorumLost refuses to restore a cluster that serves, unless the cluster is split.
 func checkQuorumLost(v *restore.View) *decision.Decision {
 	i := slices.IndexFunc(v.All(), func(m restore.Member) bool { return v.HasServed(m.Name) })
@@ -43,11 +45,10 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 			v.All()[i].Name, statement.AdviseRetainingVolumes(v), advice.Plugin("explain ClaimTerminating").Quoted())
 	case len(v.All()) == 1:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
-			"the cluster has a quorum: %s serves, and is the only member. To return to earlier data, name a snapshot or an archive with --from%s",
-			v.All()[i].Name, adviseComparingData(v))
+			"the cluster has a quorum: %s serves, and is the only member. %s%s", v.All()[i].Name, toEarlierData, adviseComparingData(v))
 	}
-	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with '%s'%s",
-		v.All()[i].Name, advice.Plugin("replace MEMBER").In(v.Cluster.Namespace), adviseComparingData(v))
+	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with '%s'. %s%s",
+		v.All()[i].Name, advice.Plugin("replace MEMBER").In(v.Cluster.Namespace), toEarlierData, adviseComparingData(v))
 }
 
 // sourceCheckCommand returns a command that checks the requested source while the cluster keeps serving.

@@ -52,6 +52,9 @@ func TestJourneyFromRetainedVolumes(t *testing.T) {
 		j.put("kept")
 		volumes := j.loseClaims()
 		j.Wake(j.t)
+		if doctor := j.Plugin(j.t, "doctor", j.Ref); !strings.Contains(doctor.Stdout, "etcdmember restore "+j.Ref) {
+			j.t.Errorf("doctor does not lead from the empty cluster to its retained volumes:\n%s", doctor.Stdout)
+		}
 		j.Hibernate(j.t)
 		j.run("archive list "+j.Ref, 0, slices.Clone(volumes)...)
 

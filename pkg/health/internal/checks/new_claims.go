@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
@@ -60,6 +61,7 @@ func (ck *Checker) checkNewClaims() {
 	}
 	if len(young) == 0 {
 		ck.reportLostVolumes()
+		ck.reportEarlierInstallation()
 		return
 	}
 	last := slices.MaxFunc(created, time.Time.Compare)
@@ -184,6 +186,31 @@ func (ck *Checker) reportLostVolumes() {
 	default:
 		ck.reportCopiedData(ready, describeClaims(ready, one, several))
 	}
+}
+
+// reportEarlierInstallation reports a cluster that has started empty beside the retained volumes of an earlier cluster of the same name.
+// Only the user knows whether that was intended, so the finding is a notice.
+func (ck *Checker) reportEarlierInstallation() {
+	since, isNew := safety.StartedOnNewClaims(&ck.Cluster, ck.Now)
+	if !isNew {
+		return
+	}
+	var retained []string
+	for _, a := range ck.advisor.Restoration.ListArchives() {
+		if a.Time.Sub(since) > facts.CreatedTogether {
+			return // The archive comes from this cluster, so a member was there to copy from.
+		}
+		if a.Task == "" && !a.Snapshot {
+			retained = append(retained, a.Name)
+		}
+	}
+	if len(retained) == 0 {
+		return
+	}
+	message := fmt.Sprintf("the cluster started on new PVCs %s ago, without the data of %s", phrase.Age(ck.Now, since),
+		plural.Of(len(retained), "retained volume"))
+	ck.found.Add(finding.ClaimYoung, finding.Notice, "", message, advice.Lead("if you need that data, stop the clients, and restore the data",
+		ck.advisor.Restoration.Restore("--from "+ck.advisor.Restoration.SomeSnapshot())))
 }
 
 // reportLostMajority reports a cluster that serves although a quorum has lost its volumes. A write needs only a quorum, so the latest writes may

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -18,7 +19,7 @@ const (
 	// CreatedTogether is the longest time between the PVCs of pods that were deleted together.
 	CreatedTogether = 10 * time.Second
 	// NewClaimReportedFor is how long a replaced PVC is reported.
-	NewClaimReportedFor = 7 * 24 * time.Hour
+	NewClaimReportedFor = safety.NewClaimReportedFor
 )
 
 // CreationTime returns when the cluster was created, which is the oldest time of the workload and the evaluated members' PVCs. It returns

@@ -34,12 +34,12 @@ func (qc *Count) reportQuorum() {
 	case qc.UnknownReason.Code != "":
 		qc.found.Add(qc.UnknownReason.Code, qc.UnknownReason.Severity, "", qc.UnknownReason.Message, qc.UnknownReason.Steps)
 	case qc.IsNew && qc.state.Quorum.State == state.QuorumIsLost:
-		qc.found.Add(finding.QuorumLost, finding.Critical, "", qc.describeNeverFormed()+qc.describeLoss(), advice.Do("fix what keeps the members from starting (see the "+
-			"findings below). The members then form the cluster automatically").That(advice.Refers))
+		qc.found.Add(finding.QuorumLost, finding.Critical, "", qc.describeNeverFormed()+qc.describeLoss(), qc.adviseNeverFormed("fix what keeps the members from starting (see the "+
+			"findings below). The members then form the cluster automatically"))
 	case qc.ScaledDown != nil && qc.state.Quorum.State == state.QuorumIsLost:
 		qc.found.Add(finding.QuorumLost, finding.Critical, "", "quorum is lost: no member has been ready"+qc.DescribeDuration(qc.state.Members[0].PodState.Value.ReadySince), qc.ScaledDown.Steps)
 	case qc.IsNew:
-		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", "the cluster may not have formed yet: no member has been ready since the cluster was created"+qc.DescribeAgo(qc.CreationTime()), advice.Do("fix what keeps the members unready (see the findings below)").That(advice.Refers))
+		qc.found.Add(finding.QuorumUnknown, finding.Critical, "", "the cluster may not have formed yet: no member has been ready since the cluster was created"+qc.DescribeAgo(qc.CreationTime()), qc.adviseNeverFormed("fix what keeps the members unready (see the findings below)"))
 	case qc.state.Quorum.State == state.QuorumIsLost:
 		lost := "quorum is lost"
 		if since := qc.LostSince(); !since.IsZero() {

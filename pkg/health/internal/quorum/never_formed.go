@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
@@ -82,6 +84,9 @@ func (qc *Count) detectNeverFormed() {
 
 // describeLoss continues the message for a cluster that has never formed. A new PVC alone does not prove that its volume was empty.
 func (qc *Count) describeLoss() string {
+	if n := len(qc.advisor.Restoration.ListArchives()); n > 0 {
+		return ". Earlier data may be in " + plural.Of(n, "archive")
+	}
 	if qc.HasMember(func(m model.Member) bool {
 		mayHaveData := (m.Claim.Value.Phase == "Bound" && !m.Claim.Value.ProvisionedEmpty) || (m.Unclaimed && !facts.IsEphemeral(m.PodState.Value))
 		return mayHaveData && !facts.HasLogged(m, func(e model.LogEntry) bool { return e.NoData })
@@ -89,6 +94,15 @@ func (qc *Count) describeLoss() string {
 		return ". Whether the volumes have earlier data is unknown"
 	}
 	return ", so nothing is lost"
+}
+
+// adviseNeverFormed returns the fix for a cluster that has never formed. Archives come first, because the fix starts the cluster empty.
+func (qc *Count) adviseNeverFormed(fix string) advice.Steps {
+	if len(qc.advisor.Restoration.ListArchives()) == 0 {
+		return advice.Do(fix).That(advice.Refers)
+	}
+	return advice.Lead("to start an empty cluster, fix the members. If you need the earlier data, restore the cluster instead",
+		qc.advisor.Restoration.Restore(""))
 }
 
 // describeNeverFormed returns the message for a cluster that has never formed.

@@ -123,9 +123,10 @@ func (rs *Restoration) canRestore() bool {
 }
 
 // hasArchives reports whether a restore would find archives. Only a restore reads archives, so doctor never chooses one.
-func (rs *Restoration) hasArchives() bool { return len(rs.listArchives()) > 0 }
+func (rs *Restoration) hasArchives() bool { return len(rs.ListArchives()) > 0 }
 
-func (rs *Restoration) listArchives() []model.Archive {
+// ListArchives returns the archives that a restore would find.
+func (rs *Restoration) ListArchives() []model.Archive {
 	if !rs.canRestore() {
 		return nil
 	}
@@ -140,7 +141,7 @@ func (rs *Restoration) listArchives() []model.Archive {
 func (rs *Restoration) RecoverLaterWrites(lost, kept []string) advice.Steps {
 	writes := "writes that " + strings.Join(kept, ", ") + " had not received"
 	isOldVolume := func(a model.Archive) bool { return a.Task == "" && !a.Snapshot && slices.Contains(lost, a.Member) }
-	if !slices.ContainsFunc(rs.listArchives(), isOldVolume) {
+	if !slices.ContainsFunc(rs.ListArchives(), isOldVolume) {
 		return advice.Do("compare the data with what clients expect. Unless you have added these members, " + writes + " are lost")
 	}
 	return advice.Do("do not delete anything, because " + writes + " exist only on the old volumes").That(advice.ProtectsData).
