@@ -759,10 +759,17 @@ mutants:
 - rule: 21
   description: an archive that is ahead of the source needs no consent
   file: internal/restore/loss/archives.go
-  old: '(history.IsAhead(archive, source) || isWorkVolume(v, source))'
+  old: '(isAhead || isWorkVolume(v, source))'
   new: 'isWorkVolume(v, source)'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: no archive is ahead of a member whose revision is unknown
+  file: internal/restore/loss/archives.go
+  old: ' || source.Revision == 0'
+  new: ''
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21
   description: naming a member waives the consent for an archive
   file: internal/restore/choice/choose.go
@@ -773,7 +780,7 @@ mutants:
 - rule: 21
   description: an unread archive does not count with its recorded revision
   file: internal/restore/loss/archives.go
-  old: 'case isUnread && (history.IsAhead(archive, source) || '
+  old: 'case isUnread && (isAhead || '
   new: 'case isUnread && ('
   tests:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}

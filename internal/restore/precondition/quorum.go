@@ -2,7 +2,6 @@ package precondition
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"slices"
 
@@ -74,9 +73,9 @@ func adviseComparingData(v *restore.View) string {
 		switch d := restore.DataOf(v.Data, m.Name); {
 		case v.HasServed(m.Name), d != nil && history.HasNoWrites(d):
 		case d == nil:
-			return unless + fmt.Sprintf("compare the data: %s", advice.Plugin("plan restore").For(v.Cluster).With("--from", "member="+m.Name))
+			return unless + "compare the data: " + advice.Plugin("plan restore").For(v.Cluster).With("--from", "member="+m.Name).Quoted()
 		case history.IsReadable(d) || d.State == v1alpha1.RestoreDataUnknown:
-			return unless + statement.AdviseManualStop(v) + ", so that their WALs can be compared too: " + advice.Plugin("plan restore").For(v.Cluster).String()
+			return unless + statement.AdviseManualStop(v) + ", so that their WALs can be compared too: " + advice.Plugin("plan restore").For(v.Cluster).Quoted()
 		}
 	}
 	if named := restore.DataOf(v.Data, v.Request.Member); v.Request.Member != "" && (named == nil || !history.IsEmpty(named)) {
