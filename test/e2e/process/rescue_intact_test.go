@@ -64,13 +64,16 @@ func TestRescueNoFalseAlarm(t *testing.T) {
 	}
 	for _, set := range sets {
 		k, ctx := startRecording(t, set), t.Context()
-		leases := pb.NewLeaseClient(k.client.ActiveConnection())
+		leases, compactAt := pb.NewLeaseClient(k.client.ActiveConnection()), int64(0)
 		for i := range requests {
 			switch n := r.IntN(100); {
 			case i == 50:
 				k.fillSegment()
+			case i%200 == 170:
+				// A nested transaction can delete a key and put the key again. If etcd compacts at that revision, etcd loses the put.
+				compactAt = e2e.MustGet[*clientv3.PutResponse](t)(k.client.Put(ctx, "compact", "here")).Header.Revision
 			case i%200 == 199:
-				k.compact(r)
+				e2e.MustGet[*clientv3.CompactResponse](t)(k.client.Compact(ctx, compactAt, clientv3.WithCompactPhysical()))
 			case n < 5:
 				_, _ = leases.LeaseGrant(ctx, &pb.LeaseGrantRequest{ID: 1 + r.Int64N(2), TTL: 3600})
 			case n < 8:
