@@ -104,59 +104,43 @@ func TestCuresScaledOut(t *testing.T) {
 		}
 	}
 	c.kubectl(t, "scale", c.Ref, "--replicas=3")
-	steps := c.printedSteps(t, "never added")
-	c.enter(t, steps[0])
+	c.enter(t, c.printedChoices(t, "never added")[0])
 	c.kubectl(t, "wait", "--for=delete", "--timeout=2m", "pod/"+c.Name+"-1", "pod/"+c.Name+"-2")
 	oneCluster()
 
-	for c.Members < 3 {
-		c.Members++
-		pod, id, list := c.Pods()[c.Members-1], "", ""
-		for _, step := range steps[1:] {
-			step = strings.NewReplacer(c.Name+"-1 ", pod+" ", "PEER_URL", "http://"+pod+"."+c.Name+":2380", "--replicas=2", fmt.Sprint("--replicas=", c.Members), " ID", " "+id).Replace(step)
-			if strings.HasPrefix(step, "etcdctl ") {
-				step = "kubectl exec -n " + c.Namespace + " " + first + " -- " + step
-			}
-			editor := `KUBE_EDITOR="sed -i -e s/state=new/state=existing/ -e '/^ *- --initial-cluster=/s|=.*|=` + list + `|'" `
-			if added := regexp.MustCompile(`(?s)Member +(\w+) added.*ETCD_INITIAL_CLUSTER="([^"]+)"`).FindStringSubmatch(c.enter(t, editor+step)); added != nil {
-				id, list = added[1], added[2]
-			}
-		}
-		oneCluster()
+	c.StartController(t)
+	e2e.BuildCommand(t, c.dir, "kubectl-etcdmember")
+	c.kubectl(t, "scale", c.Ref, "--replicas=3")
+	for command := range strings.SplitSeq(c.printedChoices(t, "never added")[1], " && ") {
+		c.enter(t, command+" --soak=1s --yes")
 	}
+	c.Members = 3
+	oneCluster()
 }
 
-// printedSteps waits until the first finding says something, and returns the commands of its numbered steps.
-func (c *cureRun) printedSteps(t *testing.T, says string) (commands []string) {
+// printedChoices waits until the findings about both new pods name a cause, and returns the two commands of the advice.
+func (c *cureRun) printedChoices(t *testing.T, says string) (commands []string) {
 	t.Helper()
 	e2e.WaitFor(t, e2e.Settled, "doctor names the cause", func(ctx context.Context) error {
 		cluster, err := c.doctor(ctx)
-		if len(cluster.Findings) == 0 || !strings.Contains(cluster.Findings[0].Message, says) {
+		if len(cluster.Findings) < 2 || !strings.Contains(cluster.Findings[0].Message, says) || !strings.Contains(cluster.Findings[1].Message, says) {
 			return errors.Join(fmt.Errorf("got %+v, want %q first", cluster, says), err)
 		}
-		t.Logf("%+v", cluster)
-		for line := range strings.Lines(cluster.Findings[0].Advice) {
-			if strings.HasPrefix(line, " ") {
-				commands = append(commands, strings.TrimSpace(line))
-			}
-		}
+		commands = regexp.MustCompile(`kubectl [^;]*`).FindAllString(cluster.Findings[0].Advice, -1)
 		return nil
 	})
+	if len(commands) != 2 {
+		t.Fatalf("got the commands %q, want one that scales back, and one that adds the members", commands)
+	}
 	return commands
 }
 
-// enter repeats a command until it succeeds: etcd refuses changes of its members for some seconds after the last one.
-func (c *cureRun) enter(t *testing.T, command string) (printed string) {
+// enter runs a command, which must succeed.
+func (c *cureRun) enter(t *testing.T, command string) {
 	t.Helper()
-	e2e.WaitFor(t, e2e.Settled, command, func(context.Context) error {
-		out, err := c.shell(t, command).CombinedOutput()
-		if printed = string(out); err != nil {
-			return fmt.Errorf("%w: %s", err, out)
-		}
-		return nil
-	})
-	t.Logf("$ %s\n%s", command, printed)
-	return printed
+	out, err := c.shell(t, command).CombinedOutput()
+	t.Logf("$ %s\n%s", command, out)
+	e2e.NoError(t, err)
 }
 
 // before makes a chart's container run a command before etcd.
