@@ -44,6 +44,11 @@ func (r *restorer) trialCommand() *cobra.Command {
 
 // tryAndListen connects to the peer, if there is one, and then accepts connections until a request arrives or ctx ends.
 func (r *restorer) tryAndListen(ctx context.Context, peer string, within time.Duration) error {
+	if r.job != "" { // An older controller sends no job.
+		if err := cmp.Or(r.read(), r.pod.CheckNewVolumes()); err != nil {
+			return r.fail(err)
+		}
+	}
 	config, err := transfer.Config(r.pod.Certificate)
 	if err != nil {
 		return r.fail(err)

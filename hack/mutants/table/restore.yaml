@@ -770,6 +770,13 @@ mutants:
   new: ''
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 4
+  description: a restore overwrites a volume that existed before the task
+  file: internal/data/rebuild/check.go
+  old: 'isOwn || checkUnused(p.New, paths) == nil'
+  new: 'isOwn || true'
+  tests:
+  - {package: ./internal/data/rebuild, run: '^TestUsedVolumeIsNotOverwritten$'}
 - rule: 21
   description: naming a member waives the consent for an archive
   file: internal/restore/choice/choose.go

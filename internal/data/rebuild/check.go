@@ -8,11 +8,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 
 	"golang.org/x/mod/semver"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 )
 
 // ErrNoRoom means that the new volume is too small. A retry would not help.
@@ -26,7 +28,27 @@ func (p *Pod) Check(ctx context.Context) error {
 	if err := p.Programs.check(ctx, p.Job.Version); err != nil {
 		return err
 	}
-	return p.checkFreeSpace(restore.Room(p.Job.Size))
+	return cmp.Or(p.CheckNewVolumes(), p.checkFreeSpace(restore.Room(p.Job.Size)))
+}
+
+// CheckNewVolumes fails if the new volumes have a member's data that this task has not written.
+func (p *Pod) CheckNewVolumes() error {
+	if found, err := Find(p.New); err == nil {
+		return p.checkUnused(found)
+	}
+	return nil
+}
+
+// checkUnused protects the data on a volume that existed before the task. Kubernetes binds a new PVC to any available volume.
+func (p *Pod) checkUnused(paths datadir.Paths) error {
+	const uidLength = 36 // A token begins with the task's UID.
+	marked, _ := os.ReadFile(filepath.Join(paths.Data, tokenFile))
+	isOwn := len(marked) > 0 && strings.HasPrefix(string(marked), p.Job.Token[:min(len(p.Job.Token), uidLength)])
+	if isOwn || checkUnused(p.New, paths) == nil {
+		return nil
+	}
+	return fmt.Errorf("%w: a new PVC was bound to an existing volume that has etcd's data. That volume is kept unchanged. "+
+		"Run the command again, which uses other volumes", ErrFinal)
 }
 
 // check fails unless both programs run and have the given minor version. An empty version accepts any. Members cannot start with data that

@@ -1,6 +1,7 @@
 package rebuild
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"os"
@@ -24,6 +25,29 @@ func TestRoom(t *testing.T) {
 	p.Job.Token = "new"
 	if _, _, err := p.buildOnce(t.Context(), func(string, *restore.Made) error { return syscall.ENOSPC }); !errors.Is(err, ErrFinal) || !errors.Is(err, ErrNoRoom) {
 		t.Errorf("the volume fills up: %v", err)
+	}
+}
+
+// Kubernetes can bind a new PVC to a volume that was used before.
+func TestUsedVolumeIsNotOverwritten(t *testing.T) {
+	const task = "11111111-2222-3333-4444-555555555555"
+	p := &Pod{New: t.TempDir(), Job: restore.Job{Token: task, Layout: restore.Layout{Data: "data/etcd"}}}
+	errKilled := errors.New("the worker is killed")
+	write := func(string, *restore.Made) error {
+		database := databaseIn(filepath.Join(p.New, p.Job.Layout.Data))
+		return cmp.Or(os.MkdirAll(filepath.Dir(database), 0o700), os.WriteFile(database, []byte("keys"), 0o600), errKilled)
+	}
+	for _, c := range []struct {
+		token string
+		want  error
+	}{{task, errKilled}, {task, errKilled}, {task + "-2", errKilled}, {"another task", ErrFinal}} {
+		p.Job.Token = c.token
+		if _, _, err := p.buildOnce(t.Context(), write); !errors.Is(err, c.want) {
+			t.Errorf("building with the token %q: got %v, want %v", c.token, err, c.want)
+		}
+		if err := p.CheckNewVolumes(); errors.Is(err, ErrFinal) != errors.Is(c.want, ErrFinal) {
+			t.Errorf("checking with the token %q: got %v", c.token, err)
+		}
 	}
 }
 

@@ -27,8 +27,8 @@ var ErrFinal = errors.New("the data cannot be restored")
 // workDir is the subdirectory of the new data directory that contains a copy or a snapshot. etcd ignores names that begin with a dot.
 const workDir = ".restore"
 
-// tokenFile is next to workDir. The file names the restore that completed the data, and contains its report. A manually provisioned volume
-// can contain the file of another restore.
+// tokenFile is next to workDir. The file names the restore that has begun to write the data. When the data is complete, the file has
+// the exact token and the report.
 const tokenFile = ".restored"
 
 // ReportedFile is next to tokenFile. The file names the pod that has exited once to report the data.
@@ -133,14 +133,19 @@ func (p *Pod) RunTarget(ctx context.Context, address string) (made restore.Made,
 // has completed is kept, because other members may already have a copy.
 func (p *Pod) buildOnce(ctx context.Context, build func(work string, report *restore.Made) error) (made restore.Made, dir string, err error) {
 	to := pathsOf(p.New, p.Job.Layout)
+	if err := p.checkUnused(to); err != nil {
+		return made, "", err
+	}
 	work := filepath.Join(to.Data, workDir)
 	defer os.RemoveAll(work)
 	if err := errors.Join(os.RemoveAll(work), os.RemoveAll(filepath.Join(to.Data, stagingDir)), os.MkdirAll(work, 0o700)); err != nil {
 		return made, "", fmt.Errorf("making a work directory on the new volume: %w", err)
 	}
-	mark, _ := os.ReadFile(filepath.Join(to.Data, tokenFile))
-	if token, report, _ := strings.Cut(string(mark), "\n"); token == p.Job.Token {
+	marked, _ := os.ReadFile(filepath.Join(to.Data, tokenFile))
+	if token, report, _ := strings.Cut(string(marked), "\n"); token == p.Job.Token {
 		_ = json.Unmarshal([]byte(report), &made) // earlier releases wrote only the token
+	} else if err := mark(to.Data, p.Job.Token+" is incomplete", made); err != nil {
+		return made, "", fmt.Errorf("marking the new volume: %w", err)
 	} else if err := build(work, &made); errors.Is(err, syscall.ENOSPC) {
 		return made, "", fmt.Errorf("%w: %w: %w. %s", ErrFinal, ErrNoRoom, err, requestMore)
 	} else if err != nil {
@@ -157,14 +162,14 @@ func (p *Pod) buildOnce(ctx context.Context, build func(work string, report *res
 	if err := writeIDFile(p.New, model.DataLayout{IDFile: p.Job.Layout.IDFile}, made.MemberID); err != nil {
 		return made, "", err
 	}
-	if err := markComplete(to.Data, p.Job.Token, made); err != nil {
+	if err := mark(to.Data, p.Job.Token, made); err != nil {
 		return made, "", fmt.Errorf("marking the restored data as complete: %w", err)
 	}
 	return made, to.Data, nil
 }
 
-// markComplete writes the token and the report so that they survive a power failure.
-func markComplete(dir, token string, made restore.Made) error {
+// mark writes the token and the report so that they survive a power failure.
+func mark(dir, token string, made restore.Made) error {
 	report, err := json.Marshal(made)
 	if err != nil {
 		return err

@@ -63,6 +63,13 @@ func (c *Client) settleVolume(ctx context.Context, t *v1alpha1.EtcdMemberTask, n
 	case stays && ref.UID == "" && claim.Spec.VolumeName == name:
 		return nil, nil // Kubernetes is about to bind the PVC to the volume.
 	}
+	// An older volume was provisioned for another PVC, and may have that PVC's data. The name of a temporary PVC would mark the
+	// volume as a work volume. Under the name of the member's PVC, the next restore reads the volume.
+	isReused := pv.Annotations[annotationProvisioned] != "" && !ProvisionedSince(pv, t.CreationTimestamp)
+	if isReused && memberOfTemporaryClaim(t, ref.Name) != "" {
+		words := strings.Split(ref.Name, "-")
+		return nil, c.setClaimRef(ctx, pv, strings.Join(words[:len(words)-2], "-"), t.UID)
+	}
 	_, err = c.Unreserve(ctx, t, ref.Name, name)
 	return pv, err
 }

@@ -66,6 +66,19 @@ func TestSettleVolumes(t *testing.T) {
 	}
 }
 
+// Somebody has removed the claimRef of a retained volume, and a temporary PVC was bound to that volume.
+func TestSettleReusedVolume(t *testing.T) {
+	task := kubetest.InterruptedCopy()
+	task.CreationTimestamp, task.Status.Members = metav1.Now(), nil
+	pv := kubetest.RetainedVolume("reused", RestoreStandIn(task, "data-main-0"), "c")
+	c := New(&kubeclient.Clients{Core: fake.NewClientset(pv).CoreV1()})
+	unused, err := c.SettleVolumes(t.Context(), task, false, false)
+	all, _ := c.listVolumes(t.Context())
+	if ref := all[0].Spec.ClaimRef; err != nil || len(unused) > 0 || ref.Name != "data-main-0" || ref.UID == "" {
+		t.Errorf("got the claimRef %+v, the archives %v and the error %v, want a released volume of data-main-0", ref, unused, err)
+	}
+}
+
 // A canary claim may bind to a volume that an earlier roll has retained and somebody has made available again.
 // Its data must not be deleted.
 func TestCanaryOnOldVolume(t *testing.T) {

@@ -40,7 +40,7 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 		if notSource := source != "" && m.Name != source; m.Trial.Exists || notSource {
 			continue
 		}
-		pod, err := r.newPod(m.Name, roleTrial, nil)
+		pod, err := r.newPod(m.Name, roleTrial, &restore.Job{Token: string(t.UID)})
 		if err != nil {
 			return err
 		}
