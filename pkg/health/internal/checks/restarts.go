@@ -45,7 +45,7 @@ func (ck *Checker) checkRestarts() {
 			usual := c.Last.Time.Sub(pod.Created) / time.Duration(max(c.Restarts, 1))
 			// A few restarts that are days apart are not a pattern. Neither are the restarts of a new pod that waits for its peers.
 			frequent := c.Restarts >= facts.ManyRestarts && (usual < 2*facts.RestartReportedFor || c.Restarts > 3*facts.ManyRestarts)
-			goesOn := frequent && c.Last.Time.Sub(pod.Created) > facts.SettlingTime && since < min(max(time.Hour, 2*usual), facts.RestartReportedFor)
+			goesOn := frequent && !ck.hasLeftCrashLoop(c) && c.Last.Time.Sub(pod.Created) > facts.SettlingTime && since < min(max(time.Hour, 2*usual), facts.RestartReportedFor)
 			switch {
 			case memory:
 				brief, next = "container "+c.Name+" ran out of memory (OOMKilled)", ck.advisor.Pods.RaiseMemoryOfAll(*m.Member, c)
@@ -96,4 +96,11 @@ func dropLogsSinceRestart(m model.Member, c model.Container) model.Member {
 		}
 	}
 	return m
+}
+
+// hasLeftCrashLoop reports whether a container's last run has failed soon after its start, and the current run has lasted much longer.
+func (ck *Checker) hasLeftCrashLoop(c model.Container) bool {
+	const shortRun, provenAfter = 2 * time.Minute, 30 * time.Second
+	lastRun := c.Last.Time.Sub(c.Last.Started)
+	return !c.Last.Started.IsZero() && !c.Since.IsZero() && lastRun < shortRun && ck.Now.Sub(c.Since) > 2*lastRun+provenAfter
 }
