@@ -1,6 +1,7 @@
 package health
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -400,5 +401,38 @@ func TestNeverFormedBesideArchives(t *testing.T) {
 	c.Archives = []model.Archive{{Name: "old", State: model.ArchiveKept, Cluster: c.Key, Member: "main-0"}}
 	if got := findingsOf(c, QuorumLost); strings.Contains(got, "nothing is lost") || !strings.Contains(got, "etcdmember restore sts/main") {
 		t.Errorf("with an archive, the finding is %q. Want a restore", got)
+	}
+}
+
+// main-0 has lost its PVC, and serves together with main-2. main-1 is down.
+func TestEmptyMemberBypassesMemberThatIsDown(t *testing.T) {
+	for downFor, isBypassed := range map[time.Duration]bool{time.Hour: true, 5 * time.Minute: true, time.Minute: false} {
+		c := foundedAgo(48*time.Hour, hangs(1, ""), recreated(5*time.Minute, 0), all(func(m *model.Member) { m.PodState.Value.NoAgent = true }))
+		c.Members[1].PodState.Value.ReadySince, c.Members[1].Claim.Value.Phase = now.Add(-downFor), "Bound"
+		isCompared := slices.ContainsFunc(Judge(c, Options{Now: now}).Findings, func(f Finding) bool {
+			return f.IsNext() && strings.Contains(f.Advice, "plan restore sts/main --from member=main-1")
+		})
+		if isCompared != isBypassed {
+			t.Errorf("main-1 is down for %s, and the finding is %q. Want a comparison first: %t", downFor, findingsOf(c, ClaimYoung), isBypassed)
+		}
+	}
+}
+
+func TestCrashLoopHasEnded(t *testing.T) {
+	for _, tc := range []struct {
+		lastRun, uptime time.Duration
+		want            string
+	}{
+		{time.Second, 10 * time.Second, "Warning"}, {time.Second, time.Minute, "Notice"},
+		{time.Minute, time.Minute, "Warning"}, {20 * time.Minute, 50 * time.Minute, "Warning"},
+	} {
+		c := foundedAgo(48 * time.Hour)
+		p, ended := &c.Members[1].PodState.Value, now.Add(-tc.uptime)
+		p.Etcd.Restarts, p.Etcd.Since = 6, ended
+		p.Etcd.Last = model.Termination{Reason: "Error", ExitCode: 1, Time: ended, Started: ended.Add(-tc.lastRun)}
+		c.Members[1].Restarted = []model.Container{p.Etcd}
+		if got := findingsOf(c, ContainerRestarts); !strings.HasPrefix(got, tc.want) {
+			t.Errorf("after a run of %s and an uptime of %s, got %q, want a %s", tc.lastRun, tc.uptime, got, tc.want)
+		}
 	}
 }

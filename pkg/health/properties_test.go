@@ -214,7 +214,8 @@ func restoreWithQuorum(in input) (bool, string) {
 	r := in.report
 	// A cluster that has started without its data serves, and is empty.
 	r.Findings = slices.DeleteFunc(slices.Clone(r.Findings), func(f health.Finding) bool {
-		return keeps.MatchString(f.Advice) || f.Severity == health.Critical && (f.Code == health.ClaimYoung || strings.Contains(f.Message, "was lost when"))
+		onlyCompares := strings.Contains(f.Advice, "may have later writes") && !strings.Contains(f.Advice, "etcdmember restore")
+		return onlyCompares || keeps.MatchString(f.Advice) || f.Severity == health.Critical && (f.Code == health.ClaimYoung || strings.Contains(f.Message, "was lost when"))
 	})
 	return r.Quorum.State == health.QuorumHeld, advises(r, restores, health.DataRestored)
 }

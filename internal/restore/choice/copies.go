@@ -116,7 +116,7 @@ func (c candidate) contains(o candidate) bool {
 		return loss.HasDataOf(c.task, o.data)
 	case c.isMember && o.isBackup():
 		return !history.IsSplit(c.task.Data) && o.data.Revision <= history.MaxRevision(c.data)
-	case o.archive != nil && history.Descends(c.data, o.archive.NewMemberID, o.archive.RestoredClusterID):
+	case o.archive != nil && history.Supersedes(c.data, o.archive):
 		return true
 	}
 	return c.data.State != v1alpha1.RestoreDataUnknown && history.Contains(history.Of(c.data), history.Of(o.data))

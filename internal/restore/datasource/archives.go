@@ -54,7 +54,7 @@ func OtherArchives(v *restore.View) (all []*v1alpha1.RestoreArchive) {
 	source := AsCopy(v)
 	for i := range v.Archives {
 		a := &v.Archives[i]
-		if a != RequestedArchive(v) && MayHaveRestorableWrites(a) && !history.Descends(source.RestoreData, a.NewMemberID, a.RestoredClusterID) {
+		if a != RequestedArchive(v) && MayHaveRestorableWrites(a) && !history.Supersedes(source.RestoreData, a) {
 			all = append(all, a)
 		}
 	}

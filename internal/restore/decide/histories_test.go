@@ -50,6 +50,7 @@ func TestChoices(t *testing.T) {
 	}
 	laterUsers := ofOrigin(sound("main-1", 7, 100), "first")
 	laterUsers.Index += 4
+	rejoin := func(w *world) { w.Archives[0].NewMemberID, w.Data[2].KnownIDs = "f1", []v1alpha1.EtcdID{"f1"} }
 	for name, c := range map[string]struct {
 		archived  v1alpha1.RestoreData
 		change    func(*world)
@@ -57,18 +58,19 @@ func TestChoices(t *testing.T) {
 		writes    int64
 		rows      string
 	}{
-		"newer":                     {archived: ofOrigin(ahead, "first"), isRefused: true, writes: 1800, rows: "*" + archive + "; " + survivor + flag},
-		"older":                     {archived: ofOrigin(behind, "first")},
-		"equal, with a longer log":  {archived: laterUsers, rows: "*" + archive + "; " + survivor},
-		"ahead, of unknown history": {archived: ahead, isRefused: true, rows: archive + "; " + survivor + flag},
-		"ahead, of another history": {archived: ofOrigin(ahead, "other"), isRefused: true, rows: survivor + flag + "; " + archive + flag},
-		"behind, unranked":          {archived: behind, rows: survivor + "; " + archive + flag},
-		"unread, recorded ahead":    {archived: unread(300), isRefused: true, rows: survivor + flag + "; " + archive},
-		"unread, recorded behind":   {archived: unread(100), rows: survivor + "; " + archive},
-		"unread, without a record":  {archived: unread(0), isRefused: true, rows: survivor + flag + "; " + archive},
-		"the source descends from the archive": {archived: ofOrigin(ahead, "other"), change: func(w *world) {
-			w.Archives[0].NewMemberID, w.Data[2].KnownIDs = "f1", []v1alpha1.EtcdID{"f1"}
-		}},
+		"newer":                                {archived: ofOrigin(ahead, "first"), isRefused: true, writes: 1800, rows: "*" + archive + "; " + survivor + flag},
+		"older":                                {archived: ofOrigin(behind, "first")},
+		"equal, with a longer log":             {archived: laterUsers, rows: "*" + archive + "; " + survivor},
+		"ahead, of unknown history":            {archived: ahead, isRefused: true, rows: archive + "; " + survivor + flag},
+		"ahead, of another history":            {archived: ofOrigin(ahead, "other"), isRefused: true, rows: survivor + flag + "; " + archive + flag},
+		"behind, unranked":                     {archived: behind, rows: survivor + "; " + archive + flag},
+		"unread, recorded ahead":               {archived: unread(300), isRefused: true, rows: survivor + flag + "; " + archive},
+		"unread, recorded behind":              {archived: unread(100), rows: survivor + "; " + archive},
+		"unread, without a record":             {archived: unread(0), isRefused: true, rows: survivor + flag + "; " + archive},
+		"the source descends from the archive": {archived: ofOrigin(behind, "other"), change: rejoin},
+		"the replaced member was ahead": {
+			archived: ofOrigin(ahead, "first"), change: rejoin, isRefused: true, writes: 1800, rows: "*" + archive + "; " + survivor + flag,
+		},
 		"naming a member is no consent": {archived: ahead, isRefused: true, change: func(w *world) {
 			w.Request.Member, w.Request.Image, w.Request.Fenced = "main-2", "mirror/etcd", []string{"main-0"}
 		}, rows: archive + " --image mirror/etcd --fenced main-0; main --from member=main-2 --image mirror/etcd --fenced main-0" + flag},

@@ -45,7 +45,9 @@ func hasReceivedData(v *restore.View, d *v1alpha1.RestoreData) bool {
 // sharesNoWrite reports whether d has started empty, and the source was not made from d.
 func sharesNoWrite(d, source *v1alpha1.RestoreData) bool {
 	// Members that start again with the same flags get the same IDs. Their WAL then has another beginning, or the source's WAL has lost its beginning.
-	hasOwnWAL := d.Origin != "" && d.Origin != source.Origin && (source.Origin != "" || !history.IsFromLiveStatus(source))
+	// The beginning of the WAL is not read for damaged data.
+	isOriginRead := !history.IsFromLiveStatus(source) && source.State != v1alpha1.RestoreDataCorrupt
+	hasOwnWAL := d.Origin != "" && d.Origin != source.Origin && (source.Origin != "" || isOriginRead)
 	if !history.AreDifferent(d.ClusterID, source.ClusterID) && !hasOwnWAL {
 		return false
 	}

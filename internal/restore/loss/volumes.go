@@ -93,8 +93,11 @@ func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
 		has += " with alarm CORRUPT"
 	}
 	than := datasource.Name(v)
-	if revision, _ := datasource.Revisions(v); revision > 0 {
+	if revision, highest := datasource.Revisions(v); revision > 0 {
 		than += fmt.Sprintf(", which has revision %d", revision)
+		if highest > revision && datasource.AsCopy(v).State == v1alpha1.RestoreDataCorrupt {
+			than += fmt.Sprintf(" to %d", highest)
+		}
 	}
 	writes := max(countMissingWrites(v, d.Revision), countWritesAfterRestore(v, d))
 	if history.Compare(history.Of(d), datasource.AsCopy(v)) == history.Other {

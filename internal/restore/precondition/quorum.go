@@ -42,12 +42,25 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. Do not delete any pod. First %s. Then follow %s",
 			v.All()[i].Name, statement.AdviseRetainingVolumes(v), advice.Plugin("explain ClaimTerminating").Quoted())
+	case isNamedMemberAhead(v):
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
+			"the cluster has a quorum: %s serves. The damaged data of %s may have later writes, so do not replace that member. "+
+				"To restore that data, follow these steps. (1) Stop the clients, and %s. (2) Run %s",
+			v.All()[i].Name, v.Request.Member, statement.AdviseManualStop(v), choice.Command(v).Quoted())
 	case len(v.All()) == 1:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves, and is the only member. %s%s", v.All()[i].Name, toEarlierData, adviseComparingData(v))
 	}
 	return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds, "the cluster has a quorum: %s serves. Replace single members with '%s'. %s%s",
 		v.All()[i].Name, advice.Plugin("replace MEMBER").In(v.Cluster.Namespace), toEarlierData, adviseComparingData(v))
+}
+
+// isNamedMemberAhead reports whether the user has named a member whose damaged data may have a higher revision than every serving member.
+func isNamedMemberAhead(v *restore.View) bool {
+	named := restore.DataOf(v.Data, v.Request.Member)
+	return history.IsRecoverable(named) && !slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool {
+		return v.HasServed(d.Member) && (d.Revision >= history.MaxRevision(named) || d.Index >= named.Index)
+	})
 }
 
 // sourceCheckCommand returns a command that checks the requested source while the cluster keeps serving.

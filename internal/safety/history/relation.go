@@ -74,6 +74,13 @@ func Descends(d *v1alpha1.RestoreData, newMemberID, restoredClusterID v1alpha1.E
 	return hasRejoined || (restoredClusterID != "" && d.ClusterID == restoredClusterID)
 }
 
+// Supersedes reports whether data descends from an archive, and the archive's data does not contradict that. The replaced member of a cluster that
+// had lost writes can have had more writes than its successor.
+func Supersedes(d *v1alpha1.RestoreData, a *v1alpha1.RestoreArchive) bool {
+	isAhead := d.Index > 0 && a.Data.Index > d.Index && MaxRevision(&a.Data) > MaxRevision(d)
+	return Descends(d, a.NewMemberID, a.RestoredClusterID) && !isAhead
+}
+
 func isBlank(c Copy) bool { return MaxRevision(c.RestoreData) == 1 && !isUnread(c) }
 
 func isUnread(c Copy) bool { return c.State == v1alpha1.RestoreDataUnknown }

@@ -60,9 +60,7 @@ func (od *OriginalData) KeepDataOf(m model.Member, younger []string) advice.Step
 	if m.PodState.Value.Etcd.Ready || facts.HasResponded(m) {
 		save = advice.Do("save the data of "+m.Name+" now, before the other members overwrite it", od.connection.SaveSnapshot(m))
 	}
-	restorable := od.HasWorkload() && !od.Cluster.NoSet && !od.HasMember(facts.HasDataOffClaim)
-	// A restore task needs a StatefulSet with all data on PVCs, and an intact source.
-	if !restorable || od.diagnoser.Diagnose(m).Name == diagnosis.DataDamaged {
+	if !od.canRestore() || od.diagnoser.Diagnose(m).Name == diagnosis.DataDamaged {
 		return keep.Then(save).Then(od.connection.CompareMembers())
 	}
 	// Beside a quorum, a restore reads a member that is down only if the user names that member.
@@ -72,6 +70,21 @@ func (od *OriginalData) KeepDataOf(m model.Member, younger []string) advice.Step
 	}
 	return keep.Then(numberSteps(save.Then(advice.Lead("compare their data, and run the command that is listed for the real data. "+
 		"What the other members have written stays only on their retained volumes", od.tasks.startTask(od.tasks.listRepairPrerequisites(), verb, flags)))))
+}
+
+// canRestore reports whether the cluster has a StatefulSet with all data on PVCs, as a restore task needs.
+func (od *OriginalData) canRestore() bool {
+	return od.HasWorkload() && !od.Cluster.NoSet && !od.HasMember(facts.HasDataOffClaim)
+}
+
+// CompareBeforeRepair returns the advice for a member that is down, and may have later writes than the serving members.
+func (od *OriginalData) CompareBeforeRepair(member string) advice.Steps {
+	keep := advice.Do("do not delete anything, because " + member + " may have later writes").That(advice.ProtectsData)
+	if !od.canRestore() {
+		return keep.Do("compare the data with what clients expect before you repair that member")
+	}
+	return keep.Then(advice.Lead("compare the data while the cluster keeps serving. Repair that member only if the command finds no later writes",
+		od.tasks.startTask(od.tasks.listRepairPrerequisites(), "plan restore", "--from "+advice.Quote("member="+member))))
 }
 
 // keepLaterWrites returns the advice for a leaderless member that has writes which all serving members have lost. It returns nil for other
