@@ -78,6 +78,11 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 		return
 	}
 	found.Term, found.Index, found.Revision, found.Unapplied = p.Term, p.Last, p.Base.Revision, int64(p.Writes)
+	// The last committed entry shows whether a later leader has replaced committed entries.
+	commit := min(d.Log.Commit, d.Log.Last())
+	if term := d.Log.Term(commit); term > 0 {
+		found.Terms = []v1alpha1.RestoreTerm{{Term: int64(term), First: int64(commit), Last: int64(commit)}}
+	}
 	found.Size, found.Version = p.Base.DBSize, p.Version
 	addMembers(found, members, etcd.ID(d.Log.MemberID))
 	found.IDs = knownIDs(members, p.Base.Removed)

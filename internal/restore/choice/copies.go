@@ -129,7 +129,8 @@ func (c candidate) mayContinue(o candidate) bool {
 	// Members that have started empty can elect a lagging member, whose log then contradicts the archives of its own cluster.
 	hasCoexisted := a.WrittenAt != nil && !o.created.IsZero() && a.WrittenAt.After(o.created)
 	wasPeer := c.archive != nil && a.ClusterID == b.ClusterID && hasCoexisted
-	return c.contains(o) || (history.IsAhead(a, b) && (wasPeer || history.Compare(a, b) == history.Unknown))
+	wasBypassed := c.isMember && o.isMember && history.WasBypassed(c.data, o.data)
+	return c.contains(o) || wasBypassed || (history.IsAhead(a, b) && (wasPeer || history.Compare(a, b) == history.Unknown))
 }
 
 // selectNewest returns the copies that no other copy contains. Each comes before the first copy that it may continue. Among equal copies, the

@@ -166,3 +166,22 @@ func TestReturnBeforeRestoreLosesWrites(t *testing.T) {
 		t.Errorf("got the statement %+v, want at least 40 lost writes", s)
 	}
 }
+
+// An empty member has elected a lagging member, while the member with the latest writes had a damaged database.
+func TestDamagedMemberWasBypassed(t *testing.T) {
+	w := oneSurvivor()
+	w.Confirmed, w.Set.Replicas, w.Data = false, 0, nil
+	for _, name := range []string{"main-0", "main-1"} {
+		d := at(name, 4, 35, 21)
+		d.Terms = []v1alpha1.RestoreTerm{{Term: 2, First: 4, Last: 30}, {Term: 4, First: 31, Last: 35}}
+		w.Data = append(w.Data, d)
+	}
+	damaged := at("main-2", 2, 50, 1)
+	damaged.State, damaged.Recovery, damaged.Unapplied = v1alpha1.RestoreDataCorrupt, v1alpha1.RecoveryWhole, 40
+	damaged.WrittenAt, damaged.Terms = restore.OptionalTime(w.Now), []v1alpha1.RestoreTerm{{Term: 2, First: 50, Last: 50}}
+	w.Data = append(w.Data, damaged)
+	chosen := choice.Choose(&w.View)
+	if rows := describeRows(chosen.List()); len(chosen.Unaccepted) == 0 || !strings.HasPrefix(rows, "main --from member=main-2") {
+		t.Errorf("got the omissions %+v and the rows %q, want a refusal that lists main-2 first", chosen.Unaccepted, rows)
+	}
+}

@@ -31,6 +31,8 @@ func tryTransfer(v *restore.View) *decision.Decision {
 	var missing, waiting []string
 	for _, m := range v.Members {
 		switch w := m.Trial; {
+		case w.Failures > 1 && w.Made.Final: // The worker's message has the advice.
+			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoTransfer, "the new data could not be sent to %s: %s", m.Name, w.Message)
 		// A worker retries the connection before it fails, so a second failure is enough evidence.
 		case w.Failures > 1:
 			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoTransfer,

@@ -85,6 +85,7 @@ func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
 		has = d.Member + " has damaged data in which any key may be missing or old"
 	case history.IsRecoverable(d):
 		has = d.Member + " has damaged data that can be recovered"
+		short += fmt.Sprintf(" up to revision %d", history.MaxRevision(d))
 	case history.MaxRevision(d) == 1:
 		has = d.Member + " has no keys, but its WAL could not be read while etcd is running"
 	case d.Revision == 0:
@@ -146,6 +147,8 @@ func mayBeNewer(v *restore.View, d *v1alpha1.RestoreData) bool {
 		return history.CompareLogs(d, source) > 0
 	case history.IsRecoverable(d) && history.MaxRevision(d) <= source.Revision:
 		return false // The later entries do not write any key.
+	case history.WasBypassed(d, source):
+		return true
 	default:
 		// A running source reports its commit index, and its WAL may have more entries. The logs are compared after the members have stopped.
 		return source.State != v1alpha1.RestoreDataInUse && history.CompareLogs(d, source) > 0

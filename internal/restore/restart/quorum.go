@@ -43,6 +43,12 @@ func FindQuorum(v *restore.View) (names []string, replicas int) {
 	if datasource.MemberData(v) == nil || history.IsSplit(v.Data) { // Members of different histories crash, or diverge unnoticed.
 		return nil, 0
 	}
+	// Starting the members would give up writes that damaged data still has.
+	if source := datasource.MemberData(v); slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool {
+		return history.IsRecoverable(&d) && history.WasBypassed(&d, source)
+	}) {
+		return nil, 0
+	}
 	// Without any member list, the task's members are taken to be the voters.
 	membership, voters, replicas := datasource.MemberData(v), len(v.Members), len(v.Members)
 	if newest := datasource.NewestMemberList(v); newest != nil {

@@ -82,6 +82,12 @@ func hasOverwritten(a, b *v1alpha1.RestoreData) bool {
 	})
 }
 
+// WasBypassed reports whether a may have more writes than b, because a later leader of the same cluster lacked entries that a has committed.
+func WasBypassed(a, b *v1alpha1.RestoreData) bool {
+	isOneCluster := !AreDifferent(a.ClusterID, b.ClusterID) && !AreDifferent(a.Origin, b.Origin)
+	return isOneCluster && hasOverwritten(b, a) && MaxRevision(a) > b.Revision
+}
+
 // lacksAppliedEntry reports whether the log of a ends before an entry that b has applied.
 func lacksAppliedEntry(a, b *v1alpha1.RestoreData) bool {
 	// A running member reports only its commit index. Without a quorum, the member's log may extend beyond that index.
