@@ -130,7 +130,8 @@ func (c candidate) mayContinue(o candidate) bool {
 	hasCoexisted := a.WrittenAt != nil && !o.created.IsZero() && a.WrittenAt.After(o.created)
 	wasPeer := c.archive != nil && a.ClusterID == b.ClusterID && hasCoexisted
 	wasBypassed := c.isMember && o.isMember && history.WasBypassed(c.data, o.data)
-	return c.contains(o) || wasBypassed || (history.IsAhead(a, b) && (wasPeer || history.Compare(a, b) == history.Unknown))
+	isAhead := history.IsAhead(a, b) && (wasPeer || history.Compare(a, b) == history.Unknown)
+	return c.contains(o) || wasBypassed || isAhead
 }
 
 // selectNewest returns the copies that no other copy contains. Each comes before the first copy that it may continue. Among equal copies, the

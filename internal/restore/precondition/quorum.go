@@ -45,7 +45,7 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 	case isNamedMemberAhead(v):
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. The damaged data of %s may have later writes, so do not replace that member. "+
-				"To restore that data, follow these steps. (1) Stop the clients, and %s. (2) Restore the data: %s",
+				"To restore that data, follow these steps. (1) Stop the clients, and %s. (2) Restore the data: %s. That command shows any loss",
 			v.All()[i].Name, v.Request.Member, statement.AdviseManualStop(v), choice.Command(v).Quoted())
 	case len(v.All()) == 1:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
