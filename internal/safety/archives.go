@@ -29,19 +29,9 @@ func OwnArchives(cluster model.Key, all []model.Archive, inUse []string) []model
 // NewClaimReportedFor is how long a new PVC is reported. After that time, clients rely on the new data.
 const NewClaimReportedFor = 7 * 24 * time.Hour
 
-// StartedOnNewClaims returns when a cluster's first PVC was created. isNew is true if that was recently, and no task has
-// filled a PVC. Archives of such a cluster can have data that the cluster has never had.
-func StartedOnNewClaims(c *model.Cluster, now time.Time) (since time.Time, isNew bool) {
-	for i := range c.Members {
-		claim := c.Members[i].Claim.Value
-		if claim.Created.IsZero() || claim.FilledBy+claim.RestoredBy != "" {
-			return time.Time{}, false
-		}
-		if i == 0 || claim.Created.Before(since) {
-			since = claim.Created
-		}
-	}
-	return since, now.Sub(since) < NewClaimReportedFor
+// HasNewClaim reports whether a member has got its PVC recently. The cluster's archives may then have data that the cluster lacks.
+func HasNewClaim(c *model.Cluster, now time.Time) bool {
+	return slices.ContainsFunc(c.Members, func(m model.Member) bool { return now.Sub(m.Claim.Value.Created) < NewClaimReportedFor })
 }
 
 // Survey is what a restore has read so far. Data that has yet to be read is expected to be intact, so call ArchivesToRead again after each read.
@@ -105,9 +95,9 @@ func hasLaterSnapshot(a model.Archive, own []model.Archive) bool {
 	})
 }
 
-// predatesRestore reports whether the user has restored the cluster since the archive was made. PVCs, EtcdMembers and other archives can each
+// PredatesRestore reports whether the user has restored the cluster since the archive was made. PVCs, EtcdMembers and other archives can each
 // show a restore, and any of them may be lost. After an unfinished restore, the archives may have the only data.
-func predatesRestore(c *model.Cluster, all []model.Archive, a model.Archive) bool {
+func PredatesRestore(c *model.Cluster, all []model.Archive, a model.Archive) bool {
 	if c.Set.Value.UnfinishedRestore != "" {
 		return false
 	}
@@ -131,7 +121,7 @@ func predatesRestore(c *model.Cluster, all []model.Archive, a model.Archive) boo
 // task that moves the member records the member's ID or a successor. A final archive has every log entry that the member has ever acknowledged.
 func IsFinalArchive(c *model.Cluster, all []model.Archive, a model.Archive) bool {
 	isUntouched := a.ClusterID != "" && a.MemberID == "" && a.NoSuccessor == v1alpha1.ArchiveNotVerified
-	return !a.Snapshot && isUntouched && a.Cluster.Name == c.Key.Name && !predatesRestore(c, all, a)
+	return !a.Snapshot && isUntouched && a.Cluster.Name == c.Key.Name && !PredatesRestore(c, all, a)
 }
 
 // ArchiveCompanions returns the other archives that complete a member's data, such as the volume of the WAL. claims is the number of PVCs that

@@ -146,8 +146,7 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 	for i := range clusters {
 		addRoute(&clusters[i], route)
 		r := health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
-		_, isNew := safety.StartedOnNewClaims(&clusters[i], judgement.Now)
-		mayLackData := r.Verdict != health.Hibernated && (r.Verdict != health.Healthy || isNew)
+		mayLackData := r.Verdict != health.Hibernated && (r.Verdict != health.Healthy || safety.HasNewClaim(&clusters[i], judgement.Now))
 		if o.withArchives && o.server != nil && mayLackData {
 			var isComplete bool
 			if clusters[i].Archives, isComplete = listArchives(); !isComplete && r.Verdict == health.Unhealthy {

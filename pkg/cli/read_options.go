@@ -53,7 +53,7 @@ type readNeeds struct {
 	hibernated bool
 	// withLogs requests the logs of members, for commands that show findings. failingOnly skips the logs of ready pods.
 	withLogs, failingOnly bool
-	// withArchives requests the archives of clusters that are new or not healthy.
+	// withArchives requests the archives of clusters that have a new PVC or are not healthy.
 	withArchives bool
 	// check returns an error if the command cannot work on a cluster. The members are then not queried. If check is nil, all clusters are
 	// accepted.

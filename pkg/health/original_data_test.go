@@ -361,29 +361,49 @@ func TestEmptyMemberFollowsSurvivor(t *testing.T) {
 	}
 }
 
-// A release was deleted with its PVCs, and installed again. The members serve an empty database.
-func TestReinstalledBesideRetainedVolumes(t *testing.T) {
-	const week = 7 * 24 * time.Hour
+// retain adds a retained volume for each of the first members.
+func retain(ages ...time.Duration) func(*model.Cluster) {
+	return func(c *model.Cluster) {
+		for i, age := range ages {
+			name := c.Members[i].Name
+			c.Archives = append(c.Archives, model.Archive{Name: "old-" + name, State: model.ArchiveKept, Cluster: c.Key, Member: name, Time: now.Add(-age)})
+		}
+	}
+}
+
+func TestRetainedVolumesShowALoss(t *testing.T) {
+	const hour, week = time.Hour, 7 * 24 * time.Hour
+	filled := all(func(m *model.Member) {
+		c := &m.Claim.Value
+		c.FilledBy, c.DataSince, c.Created = "main-replace-x", c.Created, now.Add(-time.Minute)
+	})
+	restored := all(func(m *model.Member) {
+		m.Claim.Value.RestoredBy, m.Claim.Value.Created = "main-restore-x", now.Add(-time.Minute)
+	})
+	byTask := func(c *model.Cluster) { c.Archives[0].Task = "main-roll-x" }
 	for name, tc := range map[string]struct {
-		age, released time.Duration
-		task, filled  string
-		isReported    bool
+		cluster model.Cluster
+		want    Severity
 	}{
-		"just reinstalled":               {age: time.Minute, released: 2 * time.Minute, isReported: true},
-		"released with the new PVCs":     {age: time.Minute, released: 58 * time.Second, isReported: true},
-		"reinstalled over a week ago":    {age: week + time.Hour, released: 2 * week},
-		"released by this cluster":       {age: time.Hour, released: time.Minute},
-		"only the archive of a task":     {age: time.Minute, released: time.Hour, task: "main-replace-x"},
-		"a task has filled the new PVCs": {age: time.Minute, released: 2 * time.Minute, filled: "main-roll-x"},
+		"reinstalled":                 {foundedAgo(hour, retain(2*hour, 2*hour, 2*hour)), Notice},
+		"reinstalled, and rolled":     {foundedAgo(hour, retain(2*hour, 2*hour, 2*hour), filled), Notice},
+		"reinstalled, and restored":   {foundedAgo(hour, retain(2*hour, 2*hour, 2*hour), restored), ""},
+		"reinstalled over a week ago": {foundedAgo(week+hour, retain(2*week, 2*week, 2*week)), ""},
+		"replaced one by one":         {foundedAgo(hour, retain(hour, hour-time.Minute, hour-2*time.Minute)), ""},
+		"a quorum was lost, replaced": {foundedAgo(week, retain(hour, hour), filled), Warning},
+		"a quorum was lost, restored": {foundedAgo(week, retain(hour, hour), restored), ""},
+		"a task has kept one volume":  {foundedAgo(week, retain(hour, hour), filled, byTask), ""},
+		"lost at different times":     {foundedAgo(week, retain(hour, 2*hour), filled), ""},
 	} {
-		c := foundedAgo(tc.age, respondingAsFounders, all(func(m *model.Member) { m.Claim.Value.FilledBy = tc.filled }))
-		c.Archives = []model.Archive{{
-			Name: "old", State: model.ArchiveKept, Cluster: c.Key, Member: "main-0", Time: now.Add(-tc.released), Task: tc.task,
-		}}
-		got := findingsOf(c, ClaimYoung)
-		isAdvised := strings.HasPrefix(got, "Notice") && strings.Contains(got, "etcdmember restore sts/main")
-		if isAdvised != tc.isReported || (!tc.isReported && got != "") {
-			t.Errorf("%s: the finding is %q. Want a notice with a restore: %t", name, got, tc.isReported)
+		respondingAsFounders(&tc.cluster)
+		var got Severity
+		for _, f := range Judge(tc.cluster, Options{Now: now}).Findings {
+			if f.Code == ClaimYoung && strings.Contains(f.Advice, "etcdmember restore sts/main") {
+				got = f.Severity
+			}
+		}
+		if got != tc.want {
+			t.Errorf("%s: a restore is advised with the severity %q, want %q", name, got, tc.want)
 		}
 	}
 }

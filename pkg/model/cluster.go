@@ -119,7 +119,7 @@ type Cluster struct {
 	Tasks []Task
 	// MemberTasks are the unfinished EtcdMemberTasks on the cluster, oldest first.
 	MemberTasks []MemberTask
-	// Archives lists the archives in the cluster's namespace. Only doctor reads them, and only for a cluster that is new or not healthy.
+	// Archives lists the archives in the cluster's namespace. Only doctor reads them, and only for a cluster that has a new PVC or is not healthy.
 	Archives []Archive
 	// LastReplace is the newest finished replace task, or nil if none is known.
 	LastReplace *MemberTask

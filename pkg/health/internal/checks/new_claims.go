@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
@@ -56,7 +55,7 @@ func (ck *Checker) checkNewClaims() {
 	if ck.Size() > 1 && ck.diagnoser.AreAllVolumesNew() && ck.diagnoser.IsQuorumDataLost() {
 		return // No member has started, and QuorumLost reports the lost volumes.
 	}
-	if ck.reportEmptyMajority() || ck.reportBypassedMembers() {
+	if ck.reportEmptyMajority() || ck.reportBypassedMembers() || ck.reportRetainedMajority() {
 		return
 	}
 	if len(young) == 0 {
@@ -218,31 +217,6 @@ func (ck *Checker) reportLostVolumes() {
 	default:
 		ck.reportCopiedData(ready, describeClaims(ready, one, several))
 	}
-}
-
-// reportEarlierInstallation reports a cluster that has started empty beside the retained volumes of an earlier cluster of the same name.
-// Only the user knows whether that was intended, so the finding is a notice.
-func (ck *Checker) reportEarlierInstallation() {
-	since, isNew := safety.StartedOnNewClaims(&ck.Cluster, ck.Now)
-	if !isNew {
-		return
-	}
-	var retained []string
-	for _, a := range ck.advisor.Restoration.ListArchives() {
-		if a.Time.Sub(since) > facts.CreatedTogether {
-			return // The archive comes from this cluster, so a member was there to copy from.
-		}
-		if a.Task == "" && !a.Snapshot {
-			retained = append(retained, a.Name)
-		}
-	}
-	if len(retained) == 0 {
-		return
-	}
-	message := fmt.Sprintf("the cluster started on new PVCs %s ago, without the data of %s", phrase.Age(ck.Now, since),
-		plural.Of(len(retained), "retained volume"))
-	ck.found.Add(finding.ClaimYoung, finding.Notice, "", message, advice.Lead("if you need that data, stop the clients, and restore the data",
-		ck.advisor.Restoration.Restore("--from "+ck.advisor.Restoration.SomeSnapshot())))
 }
 
 // reportLostMajority reports a cluster that serves although a quorum has lost its volumes. A write needs only a quorum, so the latest writes may
