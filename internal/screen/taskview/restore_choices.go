@@ -2,6 +2,7 @@ package taskview
 
 import (
 	"fmt"
+	"strings"
 
 	"k8s.io/utils/ptr"
 
@@ -30,15 +31,22 @@ func RestoreConfirmation(t *v1alpha1.EtcdMemberTask, o Options) string {
 
 // RestoreRefusal says why a restore was rejected, and ends with the choices if there are any.
 func RestoreRefusal(t *v1alpha1.EtcdMemberTask, o Options) string {
-	p, r := &page{Options: o}, ptr.Deref(t.Status.Restore, v1alpha1.TaskRestore{})
-	if r.Refusal == nil || len(r.Choices) == 0 {
-		p.paragraph(p.verdict(t)+" ", "  ", advice.OutlineOf(&t.Status).Summary)
-		return p.String()
+	p, text := &page{Options: o}, advice.OutlineOf(&t.Status).Summary
+	if r := t.Status.Restore; r != nil && r.Refusal != nil && len(r.Choices) > 0 {
+		text = r.Refusal.Message + choice.Offer(r.Choices)
 	}
-	p.paragraph(p.verdict(t)+" ", "  ", r.Refusal.Message)
-	p.line("", "", choice.Introduce(r.Choices)+":")
-	p.choices(r.Choices)
+	p.summary(t, text)
 	return p.String()
+}
+
+// summary adds the verdict and the text. If the text offers the choices of a restore, the choices follow as a list.
+func (p *page) summary(t *v1alpha1.EtcdMemberTask, text string) {
+	rows := ptr.Deref(t.Status.Restore, v1alpha1.TaskRestore{}).Choices
+	rest := strings.Replace(text, choice.Offer(rows), "", 1)
+	if p.paragraph(p.verdict(t)+" ", "  ", rest); rest != text {
+		p.line("", "", choice.Introduce(rows)+":")
+		p.choices(rows)
+	}
 }
 
 // choices adds a numbered item for each choice. Each item ends with its command.

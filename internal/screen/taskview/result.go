@@ -25,7 +25,7 @@ func Result(t *v1alpha1.EtcdMemberTask, details advice.Command, o Options) strin
 	if t.Status.Phase == v1alpha1.TaskSucceeded {
 		outline.Summary = shortenResult(t, outline.Summary)
 	}
-	p.paragraph(p.verdict(t)+" ", "  ", cmp.Or(outline.Summary, "the task has ended"))
+	p.summary(t, cmp.Or(outline.Summary, "the task has ended"))
 	if t.Status.StartedAt != nil {
 		if loss != nil {
 			p.line(p.paint(styleOfLoss(loss), "Data loss:")+" ", "  ", describeLoss(loss)+". Source: "+loss.Source+".")

@@ -8,6 +8,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
@@ -23,6 +25,17 @@ func TestGoodRollEndsInTenRows(t *testing.T) {
 	}
 	if rows > 10 || !strings.HasSuffix(ending, " --older-than 0\n") {
 		t.Errorf("the ending has %d rows, want at most 10 and the command that frees the old volumes:\n%s", rows, ending)
+	}
+}
+
+func TestFailedRestoreListsItsChoices(t *testing.T) {
+	const command = "kubectl etcdmember restore main --from member=main-0"
+	task, rows := &v1alpha1.EtcdMemberTask{}, []v1alpha1.RestoreChoice{{Source: "the data of main-0", Revision: 7, Command: command}}
+	task.Status.Phase, task.Status.Restore = v1alpha1.TaskFailed, &v1alpha1.TaskRestore{Choices: rows}
+	task.Status.Message = "main-0 has later writes" + choice.Offer(rows) + "; do not scale the StatefulSet up"
+	got := taskview.Result(task, advice.Command{}, taskview.Options{Width: 80})
+	if !strings.HasSuffix(got, "  "+command+"\n") || strings.Count(got, command) != 1 || !strings.Contains(got, "do not scale") {
+		t.Errorf("got this result, want the whole message, and the command once on the last line:\n%s", got)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -36,6 +37,14 @@ func (s *sim) wantResultShown() {
 	st := s.task.Status
 	page := taskview.Result(reworded(s.task), advice.Command{}, taskview.Options{Width: 80, Now: s.clock})
 	_, left, _ := strings.Cut(page, "Left for you:")
+	if r := st.Restore; r != nil && r.Refusal != nil { // The choices are shown as a list.
+		st.Message = strings.Replace(st.Message, choice.Offer(r.Choices), "", 1)
+		for _, row := range r.Choices {
+			if st.Phase == v1alpha1.TaskFailed && !strings.Contains(page, " "+row.Command+"\n") {
+				s.t.Errorf("%q does not end a line:\n%s", row.Command, page)
+			}
+		}
+	}
 	// The first sentence is shortened, and the list of archives replaces the sentence about the old volumes.
 	for _, sentence := range strings.Split(st.Message, ". ")[1:] {
 		isAboutArchives := len(st.Archives) > 0 && strings.Contains(sentence, "old volumes") && strings.Contains(left, "old volume")

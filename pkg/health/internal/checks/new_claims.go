@@ -186,8 +186,8 @@ func (ck *Checker) reportBypassedMembers() bool {
 	if !isEmptyNeeded || len(bypassed) == 0 {
 		return false
 	}
-	ck.found.Add(finding.ClaimYoung, finding.Warning, "", fmt.Sprintf("%s started without data%s, while %s could not vote. The cluster has only the writes of %s",
-		plural.Enumerate(empty), ck.DescribeAgo(since), plural.Enumerate(bypassed), plural.Enumerate(kept)), ck.advisor.OriginalData.CompareBeforeRepair(bypassed[0]))
+	ck.found.Add(finding.ClaimYoung, finding.Warning, "", fmt.Sprintf("%s started without data%s, while %s could not vote",
+		plural.Enumerate(empty), ck.DescribeAgo(since), plural.Enumerate(bypassed)), ck.advisor.OriginalData.CompareBeforeRepair(bypassed[0]))
 	return true
 }
 
