@@ -62,7 +62,9 @@ var lastingFaults = map[string]lastingFault{
 	"pvc-lost":    {cause: losePVC, hasBegun: truth.lacksOneMember, needs: staysEmpty, named: memberDown, alert: degraded},
 	"all-pvcs-lost": {
 		cause: loseAllPVCs, hasBegun: func(t truth) bool { return t.lostWrites > 0 || !t.hasQuorum() }, isLiveAtOnce: true,
-		named: regexp.MustCompile(`^(DataRestored|ClaimYoung|QuorumLost) `), alert: regexp.MustCompile(`^Etcd(DataRestored|QuorumLost)$`),
+		named: regexp.MustCompile(`^(DataRestored|ClaimYoung|QuorumLost) `),
+		// If no member and no agent responds, the controller cannot tell a lost quorum from a fault of its own network.
+		alert: regexp.MustCompile(`^Etcd(DataRestored|QuorumLost|QuorumUnknown)$`),
 	},
 	"scale-in": {cause: scaleIn, hasBegun: truth.lacksOneMember, needs: canScaleIn, named: voterWithoutPod, alert: degraded},
 	"scale-in-pruned": {
