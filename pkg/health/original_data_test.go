@@ -456,3 +456,15 @@ func TestCrashLoopHasEnded(t *testing.T) {
 		}
 	}
 }
+
+func TestUnusedPVCsAreKeptDuringAnOutage(t *testing.T) {
+	unused := func(c *model.Cluster) { c.LooseClaims = []model.Claim{{Name: "data-main-3"}} }
+	for want, c := range map[string]model.Cluster{
+		"Delete such a PVC": foundedAgo(time.Hour, unused),
+		"keep these PVCs":   foundedAgo(time.Hour, unused, hangs(0, ""), hangs(1, ""), hangs(2, "")),
+	} {
+		if got := findingsOf(c, ClaimWithoutMember); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -140,8 +140,11 @@ func (ck *Checker) checkUnusedClaims() {
 		}
 	}
 	if len(scaledAway) > 0 && !ck.IsScaling(model.ScalingIn) { // etcd-druid deletes these PVCs at the end.
-		ck.found.Add(finding.ClaimWithoutMember, finding.Notice, "", "PVCs that no member uses: "+strings.Join(scaledAway, ", "),
-			advice.Do("a new member with the same ordinal would start on old data. Delete such a PVC once the data is no longer needed"))
+		next := "a new member with the same ordinal would start on old data. Delete such a PVC once the data is no longer needed"
+		if !ck.CanServe() {
+			next = "keep these PVCs until the cluster serves, because they may have the latest writes. A restore also reads these PVCs"
+		}
+		ck.found.Add(finding.ClaimWithoutMember, finding.Notice, "", "PVCs that no member uses: "+strings.Join(scaledAway, ", "), advice.Do(next))
 	}
 	if len(earlier) > 0 && !ck.HasTaskBegun() { // A task has temporary PVCs.
 		ck.found.Add(finding.ClaimWithoutMember, finding.Notice, "", "the members use other PVCs than an earlier StatefulSet did, so the earlier data may be only on "+plural.Enumerate(earlier),
