@@ -238,7 +238,7 @@ func scaleInAndPrune(r *run, victim int) func() {
 // damageAndVerify damages pages that the running member does not read, and lets the action Verify find the damage.
 func damageAndVerify(r *run, victim int) func() {
 	r.lead((victim + 1) % r.Members)
-	r.addBallast()
+	r.writer.pause(r.addBallast) // A key between the large keys would be damaged too, and reading that key would crash the member.
 	r.await("the large keys are in the middle of the file", r.cureByHand)
 	path := databasePath
 	if r.Has("druid") {

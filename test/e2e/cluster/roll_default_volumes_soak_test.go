@@ -40,11 +40,11 @@ func TestDefaultMethodOnOtherVolumes(t *testing.T) {
 			class.Provisioner, class.Parameters = "kubernetes.io/no-provisioner", nil
 		})
 		r.createStaticVolume(t, static, r.etcd.GetPod(t, member).Spec.NodeName)
-		r.says(t, roll+" --storage-class="+static, 0, otherNode)
+		r.says(t, roll+" --keep-template=false --storage-class="+static, 0, otherNode)
 	})
 	e2e.Step(t, "the new class has another driver", func(t *testing.T) {
 		cloud := l.CloudClass(t, lab.CloudDelays{Provision: time.Second, Attach: time.Second, Detach: time.Second})
-		r.says(t, roll+" --storage-class="+cloud, 0, otherNode)
+		r.says(t, roll+" --keep-template=false --storage-class="+cloud, 0, otherNode)
 	})
 	r.wantEqual(t)
 }

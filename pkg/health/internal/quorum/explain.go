@@ -93,8 +93,11 @@ func (qc *Count) askUnknown() advice.Steps {
 		return advice.Do("do not restart any server until you know whether the unknown members serve")
 	}
 	// If every unknown member is unready for a known cause, fixing that cause helps more than another query.
-	if unknown := qc.SelectMembers(func(m model.Member) bool { return slices.Contains(qc.unknownMembers, m.Name) }); len(unknown) > 0 &&
-		!slices.ContainsFunc(unknown, func(m model.Member) bool { return m.PodState.Value.Etcd.Ready || qc.diagnoser.Diagnose(m).Name == "" }) {
+	lacksCause := func(m model.Member) bool {
+		return !qc.diagnoser.MayHang(m) && (m.PodState.Value.Etcd.Ready || qc.diagnoser.Diagnose(m).Name == "")
+	}
+	unknown := qc.SelectMembers(func(m model.Member) bool { return slices.Contains(qc.unknownMembers, m.Name) })
+	if len(unknown) > 0 && !slices.ContainsFunc(unknown, lacksCause) {
 		return advice.Do("keep all volumes, and fix what keeps the members unready (see the findings below)").That(advice.Refers).Then(remedy.AskLive("Add --live to query the members"))
 	}
 	qc.IsUnexplained = true
