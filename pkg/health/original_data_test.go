@@ -438,6 +438,26 @@ func TestEmptyMemberBypassesMemberThatIsDown(t *testing.T) {
 	}
 }
 
+func TestBypassedMemberIsNotReplaced(t *testing.T) {
+	damaged := endsWith(1, 2, `{"level":"panic","msg":"failed to open database","path":"/data/member/snap/db","error":"invalid database"}`)
+	c := foundedAgo(48*time.Hour, damaged, recreated(5*time.Minute, 0), all(func(m *model.Member) { m.PodState.Value.NoAgent = true }))
+	c.Members[1].PodState.Value.ReadySince, c.Members[1].Claim.Value.Phase = now.Add(-time.Hour), "Bound"
+	wantAdvice(t, Judge(c, Options{Now: now}), "etcdmember replace", "plan restore sts/main --from member=main-1")
+}
+
+// The template has got another data directory, and all pods were replaced.
+func TestEmptyStartOnOldClaims(t *testing.T) {
+	for podAge, isReported := range map[time.Duration]bool{time.Minute: true, time.Hour: false} {
+		c := foundedAgo(time.Hour, respondingAsFounders, all(func(m *model.Member) {
+			m.PodState.Value.Created = now.Add(-podAge)
+			m.Logs = []model.Log{{Container: "etcd", Entries: []model.LogEntry{{Text: "starting an etcd server", NoData: true}}}}
+		}))
+		if got := findingsOf(c, ClaimYoung); strings.Contains(got, "--data-dir") != isReported {
+			t.Errorf("the pods are %s old, and the finding is %q. Want a hint at --data-dir: %t", podAge, got, isReported)
+		}
+	}
+}
+
 func TestCrashLoopHasEnded(t *testing.T) {
 	for _, tc := range []struct {
 		lastRun, uptime time.Duration

@@ -54,7 +54,7 @@ func ParseAfter(earlier []string, log string) []model.LogEntry {
 			if e.Time.IsZero() || kept[i].Time.Sub(e.Time) <= repeatsWithin {
 				addRepeat(&kept[i], e)
 			}
-		} else if count[e.Level]++; count[e.Level] <= perLevel || decides || max(e.InUse, e.Quota, e.CommitIndex) > 0 {
+		} else if count[e.Level]++; count[e.Level] <= perLevel || decides || e.NoData || max(e.InUse, e.Quota, e.CommitIndex) > 0 {
 			at[kind] = len(kept)
 			e.Text = Quote(e.Text)
 			kept = append(kept, e)

@@ -23,6 +23,10 @@ func (rv *reviser) suspendProbesFirst() {
 // see only one member, and assume that the other members have the same history.
 func (rv *reviser) protectOriginalData() {
 	for i, f := range rv.findings {
+		if f.Steps.Has(advice.DiscardsData) && rv.isProtected(f.Subject) {
+			rv.findings[i].Steps = advice.Do("do not replace this member before you have compared its data").That(advice.Waits)
+			continue
+		}
 		m := rv.Cluster.Member(f.Subject)
 		if m == nil || !f.Steps.Has(advice.DiscardsData) || rv.diagnoser.IsDataGone(*m) {
 			continue
@@ -36,6 +40,14 @@ func (rv *reviser) protectOriginalData() {
 			rv.findings[i].Steps = rv.advisor.Filter.KeepPossible(keep)
 		}
 	}
+}
+
+// isProtected reports whether the finding ClaimYoung says that a member may have the latest writes.
+func (rv *reviser) isProtected(member string) bool {
+	protects := func(s advice.Step) bool { return s.Effect&advice.ProtectsData != 0 && slices.Contains(s.Pods, member) }
+	return slices.ContainsFunc(rv.findings, func(f finding.Finding) bool {
+		return f.Code == finding.ClaimYoung && slices.ContainsFunc(f.Steps, protects)
+	})
 }
 
 // protectTerminatingClaims postpones other repairs while the end of a pod would delete data that the quorum needs. The commands of notices
