@@ -79,7 +79,7 @@ func (od *OriginalData) canRestore() bool {
 
 // CompareBeforeRepair returns the advice for a member that is down, and may have later writes than the serving members.
 func (od *OriginalData) CompareBeforeRepair(member string) advice.Steps {
-	keep := advice.Do("do not delete anything, because " + member + " may have later writes").That(advice.ProtectsData, member)
+	keep := advice.Do("do not delete anything, because "+member+" may have later writes").That(advice.ProtectsData, member)
 	if !od.canRestore() {
 		return keep.Do("compare the data with what clients expect before you repair that member")
 	}
