@@ -102,6 +102,8 @@ type View struct {
 
 	// The following fields come from the members and their EtcdMembers.
 
+	// EarlierClaims names the PVCs of a volume claim template that the StatefulSet no longer has. The task does not read these PVCs.
+	EarlierClaims []string
 	// Live has the members' responses, by member name.
 	Live map[string]Live
 	// Access has the Secrets with which the controller queries the members.

@@ -115,6 +115,8 @@ type Cluster struct {
 	MemberPrefix   string   `json:",omitempty"`
 	// LooseClaims are the cluster's PVCs that no member uses.
 	LooseClaims []Claim
+	// EarlierClaims names the unused PVCs from a volume claim template that the StatefulSet no longer has.
+	EarlierClaims []string `json:",omitempty"`
 	// Tasks are etcd-druid's unfinished EtcdOpsTasks on the cluster.
 	Tasks []Task
 	// MemberTasks are the unfinished EtcdMemberTasks on the cluster, oldest first.

@@ -2,7 +2,6 @@ package source
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
@@ -158,9 +157,6 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 
 // looseClaims adds the cluster's PVCs that no member uses.
 func (b *builder) looseClaims(c *cluster, templates []string) {
-	if c.Wanted.Or(0) == 0 {
-		return // No PVC counts as unused if the replicas are zero or unknown.
-	}
 	used := map[string]bool{}
 	for _, m := range c.members {
 		used[m.Claim.Value.Name] = true
@@ -175,14 +171,19 @@ func (b *builder) looseClaims(c *cluster, templates []string) {
 		if used[o.Metadata.Name.Value] || b.mounted[o.Metadata.key()] {
 			continue
 		}
-		// The PVC of a desired member is not unused, even while the member has no pod.
-		if pod := podOfClaim(c.Key.Name, o.Metadata.Name.Value, templates); (pod != "" && !c.IsDesired(pod)) || (pod == "" && c.isOfEarlierTemplate(o)) {
+		pod := podOfClaim(c.Key.Name, o.Metadata.Name.Value, templates)
+		isEarlier := pod == "" && c.isOfEarlierTemplate(o)
+		if isEarlier {
+			c.EarlierClaims = append(c.EarlierClaims, o.Metadata.Name.Value)
+		}
+		// The PVC of a desired member is not unused, even while the member has no pod. At zero replicas, any member may be desired again.
+		if isEarlier || (pod != "" && c.Wanted.Or(0) > 0 && !c.IsDesired(pod)) {
 			c.LooseClaims = append(c.LooseClaims, b.readClaim(o))
 		}
 	}
 }
 
-// isOfEarlierTemplate reports whether an earlier StatefulSet of the same name has created the PVC for one of the members. Such a PVC has the labels
+// isOfEarlierTemplate reports whether an earlier StatefulSet of the same name has created the PVC for one of its pods. Such a PVC has the labels
 // of the selector, which tells it from the PVC of another StatefulSet whose name has the same ending.
 func (c *cluster) isOfEarlierTemplate(o *claimObject) bool {
 	if c.set == nil || !time.Time(o.Metadata.CreationTimestamp.Value).Before(c.Set.Value.Created) {
@@ -194,7 +195,9 @@ func (c *cluster) isOfEarlierTemplate(o *claimObject) bool {
 			return false
 		}
 	}
-	return len(selector) > 0 && slices.ContainsFunc(c.members, func(m *model.Member) bool { return strings.HasSuffix(o.Metadata.Name.Value, "-"+m.Pod) })
+	name := o.Metadata.Name.Value
+	end := strings.LastIndex(name, "-"+c.Key.Name+"-")
+	return len(selector) > 0 && end > 0 && podOfClaim(c.Key.Name, name, []string{name[:end]}) != ""
 }
 
 // podOfClaim returns the name of the pod that a PVC was created for, or an empty string if the PVC does not belong to the cluster.

@@ -154,6 +154,24 @@ func TestLooseClaims(t *testing.T) {
 	}
 }
 
+func TestClaimsOfEarlierTemplate(t *testing.T) {
+	const before, after = "2026-12-01T10:00:00Z", "2026-12-01T12:00:00Z"
+	claim := func(name, app, created string) object {
+		c := aClaim(name, false)
+		c["metadata"].(object)["labels"], c["metadata"].(object)["creationTimestamp"] = object{"app": app}, created
+		return c
+	}
+	for _, replicas := range []int{0, 1} {
+		set := aSet("main", replicas, "data")
+		set["metadata"].(object)["creationTimestamp"], set["spec"].(object)["selector"] = "2026-12-01T11:00:00Z", object{"matchLabels": object{"app": "main"}}
+		s := setOf(t, set, claim("old-main-0", "main", before), claim("old-main-1", "main", before), claim("data-main-0", "main", before),
+			claim("data-other-main-0", "other", before), claim("later-main-0", "main", after), claim("old-main-backups", "main", before))
+		if got := fmt.Sprint(only(t, s, "main").EarlierClaims); got != "[old-main-0 old-main-1]" {
+			t.Errorf("with %d replicas, got %s", replicas, got)
+		}
+	}
+}
+
 // TestEtcdContainer: a container runs etcd by its program, and not by a path that is called so.
 func TestEtcdContainer(t *testing.T) {
 	list := func(v ...string) []string { return v }

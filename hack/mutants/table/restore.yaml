@@ -792,6 +792,13 @@ mutants:
   tests:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}
 - rule: 21
+  description: the PVCs of a renamed template do not count
+  file: internal/restore/loss/archives.go
+  old: 'if len(v.EarlierClaims) == 0 || '
+  new: 'if true || '
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+- rule: 21
   description: an unread archive without a record does not count
   file: internal/restore/loss/archives.go
   old: '(a.Data.Revision == 0 && !hasEveryWrite(v))'

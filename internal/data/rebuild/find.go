@@ -64,7 +64,8 @@ func Find(roots ...string) (datadir.Paths, error) {
 	case len(data) == 0:
 		return datadir.Paths{}, fmt.Errorf("%s: %w", strings.Join(roots, ", "), errNoData)
 	case len(data) > 1:
-		return datadir.Paths{}, fmt.Errorf("there is data of several members: %s. Rename the directories that etcd does not use, so that their names begin with a dot", strings.Join(data, ", "))
+		return datadir.Paths{}, fmt.Errorf("there is data of several members: %s. Choose the directory that has your data, which may not be the one in use. "+
+			"Rename the others, so that their names begin with a dot", strings.Join(data, ", "))
 	}
 	p := datadir.Paths{Data: data[0]}
 	if own := filepath.Join(p.Data, "member", "wal"); len(logs) == 1 && logs[0] != own {

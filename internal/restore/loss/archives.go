@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -62,6 +63,19 @@ func findInArchive(v *restore.View, a *v1alpha1.RestoreArchive) Omission {
 		o.What = fmt.Sprintf("%s has revision %d, and may have writes that %s lacks", name, a.Data.Revision, datasource.Name(v))
 	}
 	return o
+}
+
+// FindInEarlierClaims returns an omission for the PVCs of a renamed volume claim template. They count like an unread archive without a record.
+func FindInEarlierClaims(v *restore.View) []Omission {
+	if len(v.EarlierClaims) == 0 || (datasource.Exists(v) && hasEveryWrite(v)) {
+		return nil
+	}
+	claims := plural.Enumerate(v.EarlierClaims)
+	return []Omission{{
+		Archive: UnreadArchive, Short: "the unread data on " + claims,
+		What:   "the PVCs of an earlier volumeClaimTemplate were not read, and may have later writes: " + claims,
+		Remedy: "recreate the StatefulSet with the template's earlier name",
+	}}
 }
 
 // hasOneHistory reports whether the source fits no other history than that of an archive. Two installations can begin with the same writes, and a

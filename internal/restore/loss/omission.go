@@ -50,7 +50,7 @@ func FindInStoredData(v *restore.View) []Omission {
 	if len(v.Archives) > 0 && len(findOnVolumes(v)) > 0 {
 		compared = datasource.WithArchiveAsMember(v)
 	}
-	return slices.Concat(findOnVolumes(compared), findInHashes(compared), findInArchives(v), findInBackup(v))
+	return slices.Concat(findOnVolumes(compared), findInHashes(compared), findInArchives(v), FindInEarlierClaims(v), findInBackup(v))
 }
 
 // CountLostWrites returns a lower bound for the number of lost writes. Omissions overlap, so their numbers are not added up.

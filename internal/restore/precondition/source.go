@@ -6,6 +6,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -30,6 +31,9 @@ func checkSourceExists(v *restore.View) *decision.Decision {
 		next = "A snapshot may be newer than the archives. To compare them, " + next
 	} else {
 		next = "To continue, " + next
+	}
+	for _, o := range loss.FindInEarlierClaims(v) {
+		next = "However, " + o.What + ". To keep that data, " + o.Remedy + ". " + next
 	}
 	who := "no member has data"
 	if named := v.Request.Member; named != "" {

@@ -238,7 +238,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Druid: c.Key.Kind == model.KindEtcd, Suspended: st.Workload != nil && len(st.Workload.Suspended) > 0,
 		Live: map[string]restore.Live{}, LastProgress: lastProgressAt(t),
 		LargestDB: estimate.LargestDatabase(c, t), SnapshotLocation: t.Annotations[v1alpha1.AnnotationSnapshotLocation],
-		Access: c.Access, Script: safety.FindErasingScript(c),
+		Access: c.Access, Script: safety.FindErasingScript(c), EarlierClaims: c.EarlierClaims,
 	}
 	for _, a := range st.Archives {
 		v.OldVolumes = append(v.OldVolumes, a.Name)

@@ -129,13 +129,10 @@ func (ck *Checker) checkQuotaFits() {
 
 // checkUnusedClaims reports the cluster's PVCs that no member uses.
 func (ck *Checker) checkUnusedClaims() {
-	var scaledAway, earlier []string
+	var scaledAway []string
+	earlier := ck.Cluster.EarlierClaims
 	for _, c := range ck.Cluster.LooseClaims {
-		// A PVC is named TEMPLATE-POD. If that pod is still a member, the volumeClaimTemplate was renamed. Otherwise the pod was scaled
-		// away.
-		if ck.HasMember(func(m model.Member) bool { return strings.HasSuffix(c.Name, "-"+m.Pod) }) {
-			earlier = append(earlier, c.Name)
-		} else {
+		if !slices.Contains(earlier, c.Name) {
 			scaledAway = append(scaledAway, c.Name)
 		}
 	}
