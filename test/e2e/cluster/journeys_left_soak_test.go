@@ -62,15 +62,15 @@ func TestJourneyTwoOfFiveLost(t *testing.T) {
 	j.kubectl("delete", "pvc", j.Claims(lost[0])[0], j.Claims(lost[1])[0], "--wait=false")
 	j.kubectl("delete", "pod", lost[0], lost[1])
 	j.awaitDoctor("member data is lost")
-	// The plan cannot show its steps until it is certain that the other member does not come back.
-	e2e.WaitFor(t, 6*time.Minute, "the plan announces the downtime", func(context.Context) error {
+	// The task would wait until it is certain that the other member does not come back. Such a plan exits with 1.
+	e2e.WaitFor(t, 6*time.Minute, "the plan has no wait", func(context.Context) error {
 		r := j.Plugin(t, "plan", "replace", j.Ref, lost[0], e2e.Patiently)
-		if r.Code != 0 {
-			t.Fatal("the replacement is refused")
-		}
-		if !strings.Contains(r.Stdout+r.Stderr, "keep the quorum") {
+		if strings.Contains(r.Stdout+r.Stderr, "The task would wait here") {
 			time.Sleep(10 * time.Second)
 			return e2e.ErrNotYet
+		}
+		if r.Code != 0 {
+			t.Fatal("the replacement is refused")
 		}
 		return nil
 	})
