@@ -47,6 +47,9 @@ func (lm *LostMembers) FreeFromNode(m model.Member) advice.Steps {
 	switch c := m.Claim.Value; {
 	case lm.Cluster.Unmanaged == model.StaticPods:
 		return advice.Lead(restart+repair+", because a static pod is started by that node's kubelet", lm.membership.RemoveHost(m))
+	case facts.IsEphemeral(m.PodState.Value) && lm.originalData.KeepOnlyCopy(m) != nil:
+		return advice.Do(restart + repair + ", because an emptyDir there may have the only copy of the real data. Stop the clients, because the other members " +
+			"may serve a new, empty cluster").That(advice.ProtectsData)
 	case facts.IsEphemeral(m.PodState.Value):
 		return advice.Lead(restart+repair+", because the member's data is on an emptyDir there. ", advice.Lead(lost, lm.ReplaceLostMember(m)).Later())
 	case c.Node != "":
