@@ -51,7 +51,7 @@ func (qc *Count) detectScaleDown() {
 
 // isScaledAway reports whether a member is no longer desired, and its pod is gone or terminating. The member's EtcdMember outlives the pod.
 func isScaledAway(m state.Member) bool {
-	return m.IsSurplus && (m.NoPod || !m.PodState.Value.Deleting.IsZero())
+	return m.IsSurplus && (m.NoPod || m.Reason == string(finding.MemberWithoutPod) || !m.PodState.Value.Deleting.IsZero())
 }
 
 // countEarlierReplicas returns the size before a scale-down to n replicas, as far as the PVCs still exist. An unused PVC can be left from an
@@ -59,7 +59,7 @@ func isScaledAway(m state.Member) bool {
 func (qc *Count) countEarlierReplicas(n int) int {
 	var claims []model.Claim
 	for _, m := range qc.state.Members {
-		if isScaledAway(m) {
+		if isScaledAway(m) && m.Claim.Known() {
 			claims = append(claims, m.Claim.Value)
 		}
 	}

@@ -63,7 +63,7 @@ func (rv *reviser) attributeToScaleDown() {
 	if rv.count.ScaledDown == nil {
 		return
 	}
-	rv.dropCodes(finding.ClaimWithoutMember, finding.MembersSurplus, finding.PodMissing)
+	rv.dropCodes(finding.ClaimWithoutMember, finding.MembersSurplus, finding.PodMissing, finding.MemberWithoutPod)
 	for i, f := range rv.findings {
 		if f.IsMemberFailure() {
 			// The usual advice would repair a member that only lacks its peers. ScaledDown has the advice that helps, which is to scale up again.
