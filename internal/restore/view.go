@@ -160,8 +160,8 @@ type Live struct {
 	Revision          int64
 	// AppliedIndex is the last raft entry that the member has applied.
 	AppliedIndex int64
-	// Listed is the length of the member list that the member reports.
-	Listed int
+	// Listed has the sorted IDs of the member list that the member reports.
+	Listed []string
 	// Ready is true if the member's pod is ready.
 	Ready bool
 	// Stuck explains why etcd does not start in the pod. It is empty if no cause is known.

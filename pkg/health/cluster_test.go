@@ -56,6 +56,12 @@ func notServing(reason string) func(*model.Member) {
 	}
 }
 
+func leadsFor(d time.Duration) func(*model.Member) {
+	return func(m *model.Member) {
+		m.SubState, m.Transitions = known("Leader"), []model.Transition{{State: "Started", SubState: "Leader", Time: now.Add(-d)}}
+	}
+}
+
 func publisherGone(m *model.Member) {
 	t := now.Add(-61 * time.Second)
 	m.Heartbeat = model.Known(t, model.SourceHeartbeat, t)

@@ -187,6 +187,18 @@ func TestVerdict(t *testing.T) {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.SubState, m.RaftTerm = known("Leader"), known(int64(3)) })),
 			verdict: Healthy, quorum: QuorumHeld, health: "HHH", leader: "main-1", codes: "SeveralLeaders",
 		},
+		"a new leader beside an outdated one": {
+			cluster: cluster(3, at(0, leadsFor(time.Hour)), at(1, leadsFor(time.Minute)), at(1, func(m *model.Member) { m.RaftTerm = known(int64(3)) })),
+			verdict: Healthy, quorum: QuorumHeld, health: "HHH", leader: "main-1", codes: "SeveralLeaders",
+		},
+		"two lasting leaders": {
+			cluster: cluster(3, at(0, leadsFor(time.Hour)), at(1, leadsFor(10*time.Minute)), at(1, func(m *model.Member) { m.RaftTerm = known(int64(3)) })),
+			verdict: Unhealthy, reason: ClusterSplit, quorum: QuorumIsUnknown, health: "HHH", codes: "ClusterSplit",
+		},
+		"two leaders in one term": {
+			cluster: cluster(3, at(0, leadsFor(time.Minute)), at(1, leadsFor(time.Minute))),
+			verdict: Unhealthy, reason: ClusterSplit, quorum: QuorumIsUnknown, health: "HHH", codes: "ClusterSplit",
+		},
 		"alarm NOSPACE": {
 			cluster: cluster(3, at(1, func(m *model.Member) { m.Alarms = known([]string{"NOSPACE"}) })),
 			verdict: Degraded, reason: AlarmRaised, quorum: QuorumHeld, health: "HHH", leader: "main-0", codes: "AlarmRaised",

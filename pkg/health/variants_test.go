@@ -120,6 +120,16 @@ func TestVariants(t *testing.T) {
 			p := &c.Members[0].PodState.Value
 			p.Ready, p.ContainersReady, p.Etcd.Ready, p.ReadySince = "False", "False", false, present.Add(-time.Hour)
 		}, "kubectl scale statefulset vault-etcd --replicas=3", "restore"},
+		"scaled down to one, which lists the others": {"two-budgets", func(c *model.Cluster) {
+			live := model.Live{Reached: true, ServeErr: "no leader"}
+			for _, m := range c.Members {
+				live.List = append(live.List, model.Listed{ID: m.Name[len(m.Name)-1:], Name: m.Name})
+			}
+			c.LooseClaims, c.Members, c.Wanted.Value = []model.Claim{c.Members[1].Claim.Value, c.Members[2].Claim.Value}, c.Members[:1], 1
+			c.Members[0].ID, c.Members[0].Live = model.Known("0", model.SourceLive, present), model.Known(live, model.SourceLive, present)
+		}, "kubectl scale statefulset vault-etcd --replicas=3", "remove-member"},
+		"the template forces a new cluster": {"two-budgets", func(c *model.Cluster) { c.Set.Value.ForcesNewCluster = true },
+			"WARNING BootstrapsAgain: etcd starts with --force-new-cluster", ": Healthy"},
 		"a claim waits to grow": {"two-budgets", func(c *model.Cluster) {
 			c.Members[0].Claim.Value.NeedsPod, c.Members[0].Claim.Value.NeedsPodSince = true, present.Add(-time.Hour)
 		}, "FileSystemResizePending", "restore"},

@@ -30,6 +30,8 @@ type StatefulSet struct {
 	Template Container
 	// Bootstraps is true if etcd creates a new cluster on every start without data.
 	Bootstraps bool
+	// ForcesNewCluster is true if etcd drops all other members on every start with data.
+	ForcesNewCluster bool `json:",omitempty"`
 	// InitialStateUnknown is true if the template does not show etcd's initial cluster state, because a ConfigMap or a script may set the
 	// value.
 	InitialStateUnknown bool `json:",omitempty"`

@@ -94,6 +94,7 @@ type templateSettings struct {
 	quota                     int64
 	bootstraps, neverCompacts bool
 	isStateExisting, erases   bool
+	forcesNewCluster          bool
 	// claims lists the volume claim templates that etcd uses, starting with the template for the data. Templates for other containers are
 	// omitted.
 	claims []string
@@ -108,6 +109,7 @@ func (o *statefulSetObject) settings() *templateSettings {
 	s := runs.settings(o.Metadata.Annotations.Value)
 	o.read = &templateSettings{bootstraps: runs.isInitialStateNew(s.Flags), neverCompacts: runs.isCompactionDisabled(s), claims: s.UsedVolumes(o.claimTemplates())}
 	o.read.isStateExisting, o.read.erases = s.InitialClusterState() == "existing", s.ErasesData
+	o.read.forcesNewCluster, _ = s.Flags.ForcesNewCluster()
 	o.read.access = access.OfContainer(o.typed(), runs.typed(), s.Flags)
 	o.read.peerScheme, _ = access.FirstURL(s.Flags.Get("initial-advertise-peer-urls"))
 	if quota, err := strconv.ParseInt(s.Flags.Get("quota-backend-bytes"), 0, 64); err == nil {

@@ -271,6 +271,7 @@ func (o *statefulSetObject) set() model.StatefulSet {
 	}
 	set.Template.NeverCompacts, set.Template.ErasesData = o.settings().neverCompacts, o.settings().erases
 	set.UnfinishedRestore = o.Metadata.Annotations.Value[v1alpha1.AnnotationUnfinishedRestore]
+	set.ForcesNewCluster = o.settings().forcesNewCluster
 	set.InitialStateUnknown = !set.Bootstraps && !o.settings().isStateExisting
 	if templates := spec.VolumeClaimTemplates.Value; len(templates) == 1 {
 		set.ClaimSize = int64(templates[0].Value.Spec.Value.Resources.Value.Requests.Value.Storage.Value)

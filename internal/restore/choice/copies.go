@@ -1,6 +1,7 @@
 package choice
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -51,7 +52,22 @@ func listCandidates(v *restore.View, hasSource bool) []candidate {
 			others = append(others, describeArchive(v, a))
 		}
 	}
+	if history.IsSplit(v.Data) {
+		sortTwins(stopped)
+		sortTwins(serving)
+	}
 	return slices.Concat(stopped, others, listExternal(v, hasSource), serving)
+}
+
+// sortTwins puts the highest revision first if all sides of a split have begun together, as after --force-new-cluster. No such side has started empty.
+func sortTwins(sides []candidate) {
+	hasOtherPast := func(c candidate) bool {
+		first := sides[0]
+		return c.data.ClusterID != first.data.ClusterID || c.data.Origin != first.data.Origin || c.created.IsZero() || c.created.Sub(first.created).Abs() > time.Minute
+	}
+	if !slices.ContainsFunc(sides, hasOtherPast) {
+		slices.SortStableFunc(sides, func(a, b candidate) int { return cmp.Compare(b.data.Revision, a.data.Revision) })
+	}
 }
 
 func isRestorable(d *v1alpha1.RestoreData) bool {

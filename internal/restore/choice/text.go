@@ -40,7 +40,7 @@ func Facts(row v1alpha1.RestoreChoice) string {
 	add(row.State == v1alpha1.RestoreDataUnknown, "not read")
 	add(row.State == v1alpha1.RestoreDataCorrupt, "damaged")
 	isLowerBound := row.State == v1alpha1.RestoreDataUnknown || row.State == v1alpha1.RestoreDataCorrupt
-	add(row.Revision > 0 && isLowerBound, fmt.Sprint("at least revision ", row.Revision))
+	add(row.Revision > 1 && isLowerBound, fmt.Sprint("at least revision ", row.Revision))
 	add(row.Revision > 0 && !isLowerBound, fmt.Sprint("revision ", row.Revision))
 	if row.CreatedAt != nil {
 		add(true, "volume since "+restore.FormatTime(row.CreatedAt.Time))

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -36,6 +37,13 @@ func TestSplitRefused(t *testing.T) {
 			w.Request.Source, w.Request.AllowDataLoss = v1alpha1.RestoreFromFile, new(true)
 		}, command},
 		"it is scaled to zero": {sameIDs(), func(w *world) { w.Set.Replicas = 0 }, command},
+		"each member lists only itself": {sameIDs(), func(w *world) {
+			for i, name := range []string{"main-0", "main-1", "main-2"} {
+				d := at(name, 3, 50+int64(i), 40+int64(i), serving)
+				d.Voters = d.Voters[i : i+1]
+				w.on[name], w.Live[name] = d, restore.Live{Answers: true, Serves: true, Revision: d.Revision, Listed: []string{string(d.Voters[0].ID)}}
+			}
+		}, command},
 		"only a published revision shows it": {sameIDs(), func(w *world) {
 			w.on["main-0"], w.on["main-1"] = at("main-0", 3, 9, 1, serving), at("main-1", 3, 9, 1, serving)
 			serves := restore.Live{Answers: true, Serves: true, Revision: 1}
@@ -62,6 +70,20 @@ func TestSplitListsBothSides(t *testing.T) {
 	const want = "main --from member=main-2 --image mirror/etcd --allow-data-loss; main --from member=main-1 --image mirror/etcd --allow-data-loss"
 	if got := describeRows(ChoicesToRecord(&w.View)); d.Reason != v1alpha1.TaskReasonSplitCluster || got != want {
 		t.Errorf("got %s with the rows %q, want %q", d.Reason, got, want)
+	}
+}
+
+// Each member has started with --force-new-cluster, and has kept the earlier writes.
+func TestSplitListsHighestTwinFirst(t *testing.T) {
+	w := newWorld(at("main-0", 3, 20, 11, serving), at("main-1", 3, 35, 24, serving), at("main-2", 3, 40, 26, serving))
+	for i, m := range w.Members {
+		d := w.on[m.Name]
+		d.Voters, m.Claims[0].Created = d.Voters[i:i+1], w.Now
+		w.Data = append(w.Data, d)
+	}
+	const want = "main --from member=main-2 --allow-data-loss; main --from member=main-1 --allow-data-loss; main --from member=main-0 --allow-data-loss"
+	if got := describeRows(choice.Choose(&w.View).List()); got != want {
+		t.Errorf("got the rows %q, want %q", got, want)
 	}
 }
 

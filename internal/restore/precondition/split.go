@@ -43,8 +43,8 @@ func mayBeSplit(v *restore.View) bool {
 	return slices.ContainsFunc(v.All(), func(m restore.Member) bool {
 		l := v.Live[m.Name]
 		if l.Serves {
-			// A member that was started with --force-new-cluster keeps the cluster ID, but has a shorter member list.
-			return history.AreDifferent(l.ClusterID, serving.ClusterID) || l.Listed != serving.Listed
+			// A member that was started with --force-new-cluster keeps the cluster ID, but has another member list.
+			return history.AreDifferent(l.ClusterID, serving.ClusterID) || !slices.Equal(l.Listed, serving.Listed)
 		}
 		// A member that is down should not be ahead of the serving members. If the user names such a member or an archive, the data is surveyed
 		// too, because members that started empty may have overtaken its revision.

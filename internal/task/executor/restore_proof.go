@@ -29,9 +29,13 @@ func liveStateOf(m *model.Member, objects *restore.Objects) restore.Live {
 	l := restore.Live{
 		Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked, Why: cmp.Or(live.Err, live.ServeErr),
 		Denied: live.Refused, LoginNeedsQuorum: live.LoginUnanswered, Ready: pod.Ready == "True", Stuck: pod.Stuck(),
-		ClusterID: m.ClusterID.Value, Revision: m.Revision.Value, AppliedIndex: m.RaftAppliedIndex.Value, Listed: len(live.List), NeedsPassword: live.NeedsLogin,
+		ClusterID: m.ClusterID.Value, Revision: m.Revision.Value, AppliedIndex: m.RaftAppliedIndex.Value, NeedsPassword: live.NeedsLogin,
 	}
 	l.Held = m.Held
+	for _, entry := range live.List {
+		l.Listed = append(l.Listed, entry.ID)
+	}
+	slices.Sort(l.Listed)
 	if pod.Phase == "Pending" {
 		l.Stuck = cmp.Or(l.Stuck, pod.Message, pod.Trouble.Message)
 	}

@@ -79,6 +79,9 @@ func (ck *Checker) checkInitialClusterState(s model.StatefulSet) {
 	risk := fmt.Sprintf("if %d members lose their volumes, they can form an empty cluster that accepts writes", model.Quorum(s.Replicas))
 	const fix = "set --initial-cluster-state=existing in the template (members with data ignore this flag)"
 	switch {
+	case s.ForcesNewCluster:
+		ck.found.Add(finding.BootstrapsAgain, finding.Warning, "", "etcd starts with --force-new-cluster: each member that restarts becomes a separate cluster",
+			ck.advisor.Pods.ChangeTemplate("remove that flag from the template").Then(remedy.AskLive("check with --live whether the cluster is split already")))
 	case s.Bootstraps && (isServing || isRestored):
 		ck.found.Add(finding.BootstrapsAgain, finding.Notice, "", "etcd starts with initial cluster state new: "+risk, ck.advisor.Pods.ChangeTemplate(fix))
 	// The agent adds an empty member to the existing cluster again, so pods with the agent do not get the following notice.

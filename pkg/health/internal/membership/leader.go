@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
@@ -15,6 +16,22 @@ import (
 
 // Roles are observed at different times, so after an election no member or several members may appear to lead. This file chooses the leader
 // that the report shows, without mistaking outdated roles for an outage.
+
+// leadSeparately reports whether two published leaders are too many for one cluster: they have one term, or both have led for longer than an
+// outdated role can last.
+func (cp *Comparer) leadSeparately(a, b *state.Member) bool {
+	isLasting := true
+	for _, m := range []*state.Member{a, b} {
+		isPublished := m.Basis == model.SourceObserver || m.Basis == model.SourceAgent
+		n := len(m.Transitions)
+		wasElected := n > 0 && m.Transitions[n-1].SubState == string(state.RoleLeader)
+		if !isPublished || cp.FreshnessUnknown || m.Ready.Value.Status != "True" || !wasElected {
+			return false
+		}
+		isLasting = isLasting && cp.Now.Sub(m.Transitions[n-1].Time) > 2*facts.StaleAfter+facts.ObserverRefresh+m.SamplingInterval
+	}
+	return isLasting || (a.RaftTerm.Known() && a.RaftTerm.Value == b.RaftTerm.Value && a.ClusterID.Value == b.ClusterID.Value)
+}
 
 // findLeader records the leader, and reports if there is none or more than one. A former leader that is cut off still claims the role, so
 // the higher term wins, and then the newer Lease.
@@ -75,6 +92,11 @@ func (cp *Comparer) findLeader() {
 			cp.state.IsSplit = true // Only etcdctl's JSON output has cluster IDs.
 			cp.found.Add(finding.ClusterSplit, finding.Critical, "", leaders[0].Name+" and "+leaders[1].Name+" are both leaders: they are separate clusters, "+
 				"unless the files are from different times", cp.adviseOnSplit())
+		} else if !cp.state.IsSplit && cp.leadSeparately(leaders[0], leaders[1]) {
+			cp.state.IsSplit = true
+			cp.found.Add(finding.ClusterSplit, finding.Critical, "", leaders[0].Name+" and "+leaders[1].Name+" both serve as leaders: they are separate clusters",
+				cp.adviseOnSplit())
+			return
 		} else if terms := leaders[0].RaftTerm.Known() && leaders[1].RaftTerm.Known(); terms {
 			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", fmt.Sprintf("%s and %s both report themselves as leader, in terms %d and %d", leaders[0].Name, leaders[1].Name, leaders[0].RaftTerm.Value, leaders[1].RaftTerm.Value),
 				advice.Do("check again in a minute, because this is normal just after an election. If this notice stays, follow the other findings"))
