@@ -50,6 +50,7 @@ func TestCures(t *testing.T) {
 		"damaged": {plain, func(t *testing.T, c *cureRun) { c.Corrupt(t, c.Pods()[1]) }, []string{"member data is damaged", "replace"}},
 		"only-one-damaged": {shapes.Options{Kind: shapes.Plain, Members: 1}, func(t *testing.T, c *cureRun) {
 			c.Plugin(t, "snapshot", c.Ref, "--to", filepath.Join(c.dir, c.Name+".db"), e2e.Patiently).Contains(t, 0)
+			time.Sleep(6 * time.Second) // A pod that turns unready within 5 s of its creation looks like a pod that was never ready.
 			c.Corrupt(t, c.Pods()[0])
 		}, []string{"member data is damaged", "restore"}},
 		"two-damaged": {plain, func(t *testing.T, c *cureRun) {
