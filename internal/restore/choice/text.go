@@ -1,6 +1,7 @@
 package choice
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -70,16 +71,22 @@ func Others(rows []v1alpha1.RestoreChoice) []v1alpha1.RestoreChoice {
 	return slices.DeleteFunc(slices.Clone(rows), func(row v1alpha1.RestoreChoice) bool { return restore.IsTrue(row.Requested) })
 }
 
+// enumerate returns the rows for a message. If the rows do not fit, the last rows lose their details before any row loses its command.
 func enumerate(rows []v1alpha1.RestoreChoice) string {
 	var items []string
-	room := messageRoom
 	for i, row := range rows {
-		item := fmt.Sprintf("(%d) %s (%s)%s, with '%s'", i+1, row.Source, Facts(row), advice.Prefixed(", which leaves out ", row.LeavesOut), row.Command)
-		if room -= len(item); room < 0 && i > 0 {
-			items = append(items, fmt.Sprintf("%d more in the task's status.restore.choices", len(rows)-i))
-			break
-		}
-		items = append(items, item)
+		items = append(items, fmt.Sprintf("(%d) %s (%s)%s, with '%s'", i+1, row.Source, Facts(row), advice.Prefixed(", which leaves out ", row.LeavesOut), row.Command))
 	}
-	return strings.Join(items, "; ")
+	fits := func() bool { return len(items) < 2 || len(strings.Join(items, "; ")) <= messageRoom }
+	if fits() {
+		return strings.Join(items, "; ")
+	}
+	for i := len(rows) - 1; i > 0 && !fits(); i-- {
+		brief := v1alpha1.RestoreChoice{State: rows[i].State, Revision: rows[i].Revision}
+		items[i] = fmt.Sprintf("(%d) %s (%s), with '%s'", i+1, rows[i].Source, cmp.Or(Facts(brief), "unknown revision"), rows[i].Command)
+	}
+	for !fits() {
+		items = items[:len(items)-1]
+	}
+	return fmt.Sprintf("%s; the task's status.restore.choices has all %d copies, and what each leaves out", strings.Join(items, "; "), len(rows))
 }

@@ -158,6 +158,7 @@ func (t *teller) repair(outage, way string) {
 	}
 	// shown is the most that a copy has whose command the user has seen. isOffered is true if the command comes from a list.
 	shown, isOffered := 0, false
+	var snapshots []restoreCommand
 	for refusals[command] == "" {
 		if command.allowLoss {
 			without, _ := t.restore(restoreCommand{from: command.from}, false)
@@ -177,9 +178,11 @@ func (t *teller) repair(outage, way string) {
 		}
 		t.fault(isOffered, "a printed command is refused")
 		for _, offer := range listOffers(command, out.message) {
-			shown = max(shown, countKept(acknowledged, t.dataOf(offer.from)))
+			if shown = max(shown, countKept(acknowledged, t.dataOf(offer.from))); offer.from == fromFile {
+				snapshots = append(snapshots, offer)
+			}
 		}
-		if command, isOffered = t.choose(command, out.message); way == wayYoungest && t.findYoungestArchive() != "" {
+		if command, isOffered = t.choose(command, out.message, snapshots); way == wayYoungest && t.findYoungestArchive() != "" {
 			command, isOffered, way = restoreCommand{from: "archive=" + t.findYoungestArchive()}, false, wayGuide
 		}
 	}
@@ -250,14 +253,18 @@ func (t *teller) judgeMessage(out outcome, acknowledged stored, command restoreC
 }
 
 // choose returns the next command of a tired user, who runs the first printed command. Only if the message leaves the choice to the user does
-// the user recognize the right data. The second result is false if the message prints no command.
-func (t *teller) choose(refused restoreCommand, message string) (_ restoreCommand, isOffered bool) {
+// the user recognize the right data. A task cannot list the user's file, so the user recalls its command if the message asks for that.
+// The second result is false if the message prints no command.
+func (t *teller) choose(refused restoreCommand, message string, snapshots []restoreCommand) (_ restoreCommand, isOffered bool) {
 	offers := listOffers(refused, message)
 	if len(offers) == 0 {
 		return refused, false
 	}
 	if !strings.Contains(message, "Choose") {
 		return offers[0], true
+	}
+	if strings.Contains(message, "a snapshot that is not listed may be newer") {
+		offers = append(offers, snapshots...)
 	}
 	rate := func(c restoreCommand) []int {
 		data := t.dataOf(c.from)
@@ -308,6 +315,12 @@ func knownStories() []story {
 		{events: []string{"few writes"}, outage: "a stopped split", way: wayGuide, policy: discard},
 		{events: rolledBack, outage: "all PVCs lost", way: waySnapshot, policy: discard},
 		{events: rolledBack, outage: "a stopped survivor", way: wayGuide, policy: discard, isAged: true},
+		{events: []string{"rollback", "snapshot", "rollback", "rollback"}, outage: "a stopped split", way: waySnapshot, policy: discard, isAged: true},
+		{
+			events: []string{"replace", "reinstall", "reinstall", "short WALs", "rollback", "rollback", "rollback"},
+			outage: "a stopped split", way: waySnapshot, policy: retain, isAged: true,
+		},
+		{events: []string{"few writes", "rollback", "replace", "compaction", "snapshot", "compaction"}, outage: "an empty restart", way: wayYoungest, policy: discard},
 	}
 }
 
