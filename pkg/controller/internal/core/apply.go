@@ -3,6 +3,7 @@ package core
 import (
 	"context"
 	"fmt"
+	"maps"
 	"time"
 	"unicode/utf8"
 
@@ -41,13 +42,28 @@ func ApplyStatus(ctx context.Context, c client.Client, m *v1alpha1.EtcdMember, m
 		u.SetResourceVersion(m.ResourceVersion)
 	}
 	if status != nil {
-		u.Object["status"] = status
+		u.Object["status"] = withoutEmptiedObjects(status, &m.Status)
 	}
 	err := c.Status().Apply(ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(manager), client.ForceOwnership)
 	if err != nil {
 		return fmt.Errorf("applying the status of EtcdMember %s/%s as %s: %w", m.Namespace, m.Name, manager, err)
 	}
 	return nil
+}
+
+// withoutEmptiedObjects omits each object that has lost its last field. Server-side apply would turn such an object into null, which the API
+// server rejects.
+func withoutEmptiedObjects(status map[string]any, before *v1alpha1.EtcdMemberStatus) map[string]any {
+	kept := maps.Clone(status)
+	maps.DeleteFunc(kept, func(name string, value any) bool {
+		if fields, isObject := value.(map[string]any); !isObject || len(fields) > 0 {
+			return false
+		}
+		stored, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(before) // An API type always converts.
+		fields, _ := stored[name].(map[string]any)
+		return len(fields) > 0
+	})
+	return kept
 }
 
 // ApplyConditions applies conditions to an EtcdMember if any condition differs, and reports whether a request was sent. The transition time

@@ -1,6 +1,7 @@
 package core
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -275,7 +276,7 @@ func TestObserverRaftIndex(t *testing.T) {
 		if err := r.publish(t.Context(), r.startReading(m, f)); err != nil {
 			t.Fatal(err)
 		}
-		if got := m.Status.Raft; got == nil || *got != c.want {
+		if got := *cmp.Or(m.Status.Raft, &v1alpha1.RaftStatus{}); got != c.want {
 			t.Errorf("%s: raft is %+v, want %+v", c.name, got, c.want)
 		}
 	}
