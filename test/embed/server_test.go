@@ -45,8 +45,8 @@ spec:
     schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
 `
 
-// TestOperator runs the operator on a real API server that has an Etcd, and no pods.
-func TestOperator(t *testing.T) {
+// TestOperatorWithoutPods runs the operator on a real API server that has an Etcd, and no pods.
+func TestOperatorWithoutPods(t *testing.T) {
 	log.SetLogger(klog.Background())
 	s := apiserver.Start(t)
 	if err := druid.Install(t.Context(), s.Config); err != nil {
