@@ -27,3 +27,31 @@ func TestSpaceAlarmListedByAnotherMember(t *testing.T) {
 		check(t, f.Advice, strings.Contains(f.Advice, want), true)
 	}
 }
+
+// A member that is down keeps the alarm that it has last published. The user may have disarmed the alarm since then.
+func TestPublishedAlarmOfSilentMember(t *testing.T) {
+	down := at(2, func(m *model.Member) {
+		silent(true)(m)
+		m.Alarms = by(model.SourceObserver, []string{"NOSPACE"})
+	})
+	listed := live(1, func(l *model.Live) { l.Alarms = []model.Alarm{{MemberID: "a2", Type: "NOSPACE"}} })
+	for name, tc := range map[string]struct {
+		cluster model.Cluster
+		want    Severity
+	}{
+		"disarmed":                   {asked(3, down), ""},
+		"disarmed, without a quorum": {asked(3, down, at(1, silent(true)), at(0, cutOff)), ""},
+		"listed by one member":       {asked(3, down, listed), Critical},
+		"no member responds":         {asked(3, down, at(1, silent(true)), at(0, silent(true))), Critical},
+	} {
+		check(t, name, findingOf(tc.cluster, AlarmRaised).Severity, tc.want)
+	}
+}
+
+// A member knows its own alarms without a quorum, so its response outdates the refused writes in its log.
+func TestRefusedWritesInLogOfMemberWithoutQuorum(t *testing.T) {
+	c := asked(3, at(1, silent(true)), at(2, silent(true)), at(0, cutOff), logging(0, false, `{"level":"warn","msg":"failed to apply request","error":"etcdserver: no space"}`))
+	for _, f := range Judge(c, Options{Now: now}).Findings {
+		check(t, f.Message, strings.Contains(f.Message, "NOSPACE"), false)
+	}
+}

@@ -19,7 +19,7 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 	switch alarm, _ := logs.Alarm(c.Text); {
 	case alarm != "":
 		// A member responds despite an alarm, so the alarm does not explain its silence. The members that respond report the alarm.
-		return dg.isDisarmedSince(alarm, c) || dg.MayHang(m)
+		return dg.isDisarmedSince(m, alarm, c) || dg.MayHang(m)
 	case dg.hasFallenSilentSince(m, c) && matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum):
 		// A member that was still cut off would have repeated the message.
 		return true
@@ -62,17 +62,17 @@ func (dg *Diagnoser) hasFallenSilentSince(m model.Member, c Clue) bool {
 	return isSilent && hasCeased && othersRespond && !dg.Offline
 }
 
-// isDisarmedSince reports whether an alarm has ended since a message. Alarms apply to the whole cluster, so any member can tell.
-func (dg *Diagnoser) isDisarmedSince(alarm string, c Clue) bool {
+// isDisarmedSince reports whether an alarm has ended since a message of m. Alarms apply to the whole cluster, so any member can tell.
+func (dg *Diagnoser) isDisarmedSince(m model.Member, alarm string, c Clue) bool {
 	// Since 3.6, etcd logs only the refused writes. A node's Lease can prove that a later write was accepted.
 	refusal := alarm == "NOSPACE" && !logs.Raises(c.Text) && !c.Time.IsZero()
 	if refusal && dg.Cluster.NodeRenewed.After(c.Time.Add(facts.SkewTolerated)) {
 		return true
 	}
 	return slices.ContainsFunc(dg.Cluster.Members, func(o model.Member) bool {
-		// A serving member's current list of alarms decides. Otherwise a later log message must say that the alarm was disarmed.
-		if o.Alarms.Source == model.SourceLive && o.Live.Value.Serves {
-			return !slices.ContainsFunc(o.Live.Value.Alarms, func(a model.Alarm) bool { return a.Type == alarm })
+		// The current alarms of m or of a serving member decide. Otherwise a later log message must say that the alarm was disarmed.
+		if o.Alarms.Source == model.SourceLive && (o.Live.Value.Serves || o.Name == m.Name) {
+			return !facts.RespondsWithAlarm(o, alarm)
 		}
 		return !c.Time.IsZero() && facts.HasLogged(o, func(e model.LogEntry) bool {
 			name, ends := logs.Alarm(e.Text)

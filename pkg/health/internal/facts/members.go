@@ -126,6 +126,12 @@ func (fs *Facts) HasAlarm(alarm string) bool {
 	})
 }
 
+// RespondsWithAlarm reports whether a member's response has an alarm for any member ID. A member that denies access only names the alarm.
+func RespondsWithAlarm(m model.Member, alarm string) bool {
+	isNamed := m.Alarms.Source == model.SourceLive && slices.Contains(m.Alarms.Value, alarm)
+	return isNamed || slices.ContainsFunc(m.Live.Value.Alarms, func(a model.Alarm) bool { return a.Type == alarm })
+}
+
 // ListAlarms returns the alarms that a member currently reports for any member ID. The member's own alarms may be
 // missing. The published list of a member that is down may be outdated, and is not used.
 func ListAlarms(m state.Member) []model.Alarm {

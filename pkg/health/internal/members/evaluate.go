@@ -1,6 +1,8 @@
 package members
 
 import (
+	"slices"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
@@ -66,6 +68,9 @@ func (ev *Evaluator) evaluateBestSource(m *state.Member) {
 			m.CorrectFacts().ClusterID = model.Fact[string]{}
 		}
 	}
+	if ev.isSpaceAlarmOutdated(*m.Member) {
+		m.CorrectFacts().Alarms.Value = slices.DeleteFunc(slices.Clone(m.Alarms.Value), func(a string) bool { return a == "NOSPACE" })
+	}
 	if ev.IsFromEtcdFiles() && !m.Live.Known() {
 		m.Vote = ev.evaluateLog(m)
 		return
@@ -80,6 +85,13 @@ func (ev *Evaluator) evaluateBestSource(m *state.Member) {
 	} else {
 		m.Vote = ev.evaluatePublished(m)
 	}
+}
+
+// isSpaceAlarmOutdated reports whether a silent member has published the alarm NOSPACE, and the members that respond no longer list that alarm.
+func (ev *Evaluator) isSpaceAlarmOutdated(m model.Member) bool {
+	responds := func(o model.Member) bool { return o.Alarms.Source == model.SourceLive }
+	listsAlarm := func(o model.Member) bool { return facts.RespondsWithAlarm(o, "NOSPACE") }
+	return m.Live.Value.Err != "" && slices.Contains(m.Alarms.Value, "NOSPACE") && ev.HasMember(responds) && !ev.HasMember(listsAlarm)
 }
 
 // reportDown marks a member as unhealthy, adds a warning, and returns VoteDown.
