@@ -42,6 +42,8 @@ type Survey struct {
 	Source *v1alpha1.RestoreData
 	// AwaitsSource is true if a member's data is to be restored, and has not been read yet.
 	AwaitsSource bool
+	// IsSourceAtRisk is true if a start script may change the source. The user then needs to know whether a copy of the source exists.
+	IsSourceAtRisk bool
 }
 
 // ArchivesToRead returns the cluster's own archives whose data is not proven to exist in other data of the survey.
@@ -58,7 +60,8 @@ func ArchivesToRead(own []model.Archive, s Survey) (unproven []model.Archive) {
 	}
 	// The latest archive comes first, so each successor is settled before the archives that lead to it.
 	for _, a := range own {
-		if _, isSelected := s.Volumes[a.Name]; isSelected || s.isInSuccessor(a, byName, holders) || hasLaterSnapshot(a, own) {
+		isSkipped := s.isInSuccessor(a, byName, holders) && !s.mayBeSpareCopy(a)
+		if _, isSelected := s.Volumes[a.Name]; isSelected || isSkipped || hasLaterSnapshot(a, own) {
 			continue
 		}
 		if holders = append(holders, a.Name); !s.isInSource(a) {
@@ -76,6 +79,12 @@ func (s Survey) isInSuccessor(a model.Archive, archives map[string]model.Archive
 	}
 	d := s.Volumes[a.Successor]
 	return found && (d == nil || (!history.AreDifferent(want.clusterID, string(d.ClusterID)) && history.MaxRevision(d) >= want.revision))
+}
+
+// mayBeSpareCopy reports whether the source is at risk, was copied from an archive, and has not been written since.
+func (s Survey) mayBeSpareCopy(a model.Archive) bool {
+	isCopiedToSource := s.Source != nil && s.Volumes[a.Successor] == s.Source
+	return s.IsSourceAtRisk && isCopiedToSource && s.Source.WrittenAt != nil && !s.Source.WrittenAt.After(a.Time)
 }
 
 // isInSource reports whether the source descends from an archive.

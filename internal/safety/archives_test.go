@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -31,6 +33,31 @@ func TestOwnArchives(t *testing.T) {
 		test.change(&a)
 		if got := safety.OwnArchives(key, []model.Archive{a}, []string{"current"}); len(got) != test.want {
 			t.Errorf("%s: got %d archives, want %d", name, len(got), test.want)
+		}
+	}
+}
+
+// A confirmation can say that a copy of the source exists only if the task has read that copy.
+func TestSpareCopyIsRead(t *testing.T) {
+	copied := time.Date(2027, 1, 5, 6, 0, 0, 0, time.UTC)
+	own := []model.Archive{
+		{Name: "of-source", Successor: "source", Time: copied},
+		{Name: "of-other", Successor: "other", Time: copied},
+	}
+	for name, test := range map[string]struct {
+		isAtRisk bool
+		written  time.Duration
+		want     int
+	}{
+		"stopped before the copy": {true, -time.Minute, 1},
+		"written after the copy":  {true, time.Minute, 0},
+		"without a start script":  {false, -time.Minute, 0},
+	} {
+		source := &v1alpha1.RestoreData{State: v1alpha1.RestoreDataSound, Revision: 19, WrittenAt: &metav1.Time{Time: copied.Add(test.written)}}
+		volumes := map[string]*v1alpha1.RestoreData{"source": source, "other": new(*source)}
+		got := safety.ArchivesToRead(own, safety.Survey{Volumes: volumes, Source: source, IsSourceAtRisk: test.isAtRisk})
+		if len(got) != test.want || (len(got) == 1 && got[0].Name != "of-source") {
+			t.Errorf("%s: got %v, want %d archives of the source", name, got, test.want)
 		}
 	}
 }

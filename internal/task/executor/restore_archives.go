@@ -121,6 +121,7 @@ func (e *restoreEngine) summarizeSurvey() (s safety.Survey, inUse []string) {
 	}
 	if !datasource.IsExternal(&v) && !datasource.NeedsSide(&v) {
 		s.Source, s.AwaitsSource = datasource.MemberData(&v), len(v.Data) == 0 && len(inUse) > 0
+		s.IsSourceAtRisk = v.Set.Scripted && v.Set.Replicas == 0
 	}
 	return s, inUse
 }
