@@ -531,7 +531,7 @@ mutants:
   old: '(!isReserved && s.attributeByTemplate(&a))'
   new: '(!isReserved && false)'
   tests:
-  - {package: ./internal/task/executor, run: '^TestRestoreModelAfterReinstallation$'}
+  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreListed$'}
 - rule: 4
   description: a volume that is reserved for a future PVC counts as retained
   file: pkg/source/archives.go
