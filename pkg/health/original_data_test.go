@@ -98,6 +98,16 @@ func TestEmptyMajorityIsNoEvidence(t *testing.T) {
 			if got := findingsOf(c, ClaimYoung); strings.Contains(got, "caught up") || r.Verdict == Healthy {
 				t.Errorf("the verdict is %s, with %s", r.Verdict, got)
 			}
+			if name == "a month later" {
+				return // Clients rely on the new data by now, so a new loss is a loss of that data.
+			}
+			// The controller has noticed the lower revision. A snapshot is older than the data of main-0.
+			c.Members[1].Restoration = &model.Restoration{
+				Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Minute)}, WritesMayBeLost: true,
+			}
+			if got := findingsOf(c, DataRestored); !strings.Contains(got, "main-0 has the real data") || strings.Contains(got, "--from file=") {
+				t.Errorf("got %q, want DataRestored to keep the data of main-0", got)
+			}
 		})
 	}
 	for name, c := range map[string]model.Cluster{

@@ -145,9 +145,11 @@ func (ck *Checker) reportLostWrites(m model.Member, recent bool, message, when s
 		ck.found.Add(finding.DataRestored, finding.Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless you have already done so"))
 		return
 	}
-	// A member that is down may have the only copy of the earlier data. Protecting that copy comes before all other advice.
+	// An older member may have the only copy of the earlier data, even while that member follows the others. Protecting that copy
+	// comes before all other advice.
+	hasEqualData := ck.State.HashesCompared() && !ck.State.IsCorrupt()
 	for _, other := range ck.State.Members() {
-		if keep := ck.advisor.OriginalData.KeepOnlyCopy(*other.Member); keep != nil && !other.IsReady() {
+		if keep := ck.advisor.OriginalData.KeepOnlyCopy(*other.Member); keep != nil && (!other.IsReady() || !hasEqualData) {
 			next = keep
 		}
 	}
