@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -81,7 +82,14 @@ func (r *run) restoreOutvoted() {
 	if strings.Contains(said, "set replicas to 0") {
 		r.hibernate()
 	}
-	r.command(printed...)
+	// The printed command lists both histories. A tired user takes the first row.
+	list := r.attempt(slices.Concat(printed, []string{"--yes", patiently}))
+	first := r.chooseSource(printed, list)
+	if list.code != refused || !slices.Contains(first, "member="+podName(0)) {
+		r.fault(WrongResult, "want a refusal that lists %s first, and got exit code %d: %s", podName(0), list.code, list.lastLine())
+		return
+	}
+	r.command(first...)
 	r.leftOut = append(r.leftOut, r.writer.acknowledged()[original:]...)
 	r.wake()
 }
