@@ -238,7 +238,8 @@ func testSeedRestore(t *testing.T) {
 		}
 	}}.Run(t, "restore", s.Ref, "-n", s.Namespace, "--yes", "--timeout=10m", e2e.Patiently)
 	t.Log(restore.Stderr)
-	restore.Contains(t, 0, "will not protect the cluster's objects", "suspend etcd-druid again")
+	restore.Contains(t, 0, "will not protect the cluster's objects")
+	e2e.NoError(t, s.hasText(e2e.TasksCRD, "{.items[*].status.steps[*].message}", "suspend etcd-druid again")(t.Context()))
 	s.WaitReady(t)
 	e2e.NoError(t, s.Reconcile(t, s.Storage))
 	wantKeys(t, s.Cluster, keys)
