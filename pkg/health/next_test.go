@@ -23,6 +23,8 @@ func TestNextStep(t *testing.T) {
 	const (
 		full         = `{"level":"warn","msg":"alarm raised","alarm":"NOSPACE","from":"a0"}`
 		bootstrapped = `{"level":"fatal","msg":"discovery failed","error":"member 1 has already been bootstrapped"}`
+		election     = `{"level":"error","msg":"Health check error","path":"/readyz",` +
+			`"reason":"[+]serializable_read ok\n[-]linearizable_read failed: etcdserver: leader changed\n[+]non_learner ok\n"}`
 	)
 	serving := all(func(m *model.Member) {
 		m.Live, m.Alarms = by(model.SourceLive, model.Live{Reached: true, Serves: true}), by(model.SourceLive, []string(nil))
@@ -36,6 +38,16 @@ func TestNextStep(t *testing.T) {
 		}
 	}
 	down := at(2, func(m *model.Member) { m.Live.Value = model.Live{Err: "connection refused"} })
+	// main-1 is between two crashes. Both main-1 and main-2 have started so recently that the quorum is unknown.
+	restarted := func(c *model.Cluster) {
+		hangs(0, "")(c)
+		hangs(1, "")(c)
+		c.Members[0].Live.Value = model.Live{Reached: true, ServeErr: "etcdserver: no leader"}
+		c.Members[1].Live.Value = model.Live{Reached: true, Err: "connection refused"}
+		etcd := &c.Members[1].PodState.Value.Etcd
+		etcd.Since, etcd.Restarts, etcd.Last = now.Add(-4*time.Second), 11, model.Termination{Reason: "Error", ExitCode: 137, Time: now.Add(-time.Minute)}
+		c.Members[2].PodState.Value.Etcd.Since, c.Members[2].PodState.Value.ReadySince = now.Add(-50*time.Second), now.Add(-5*time.Second)
+	}
 	task := func(kind, phase, reason string) func(*model.Cluster) {
 		return func(c *model.Cluster) {
 			c.MemberTasks = []model.MemberTask{{
@@ -55,6 +67,12 @@ func TestNextStep(t *testing.T) {
 		"an alarm, a hung member": {byPods(3, serving, noSpace, hung("")), "kubectl delete pod main-2"},
 		"a hung member that has logged the alarm": {
 			byPods(3, serving, noSpace, hung(full)), "kubectl delete pod main-2",
+		},
+		"a hung member that has failed a probe during an election": {
+			byPods(3, serving, hung(election)), "kubectl delete pod main-2",
+		},
+		"a hung member, a member that has just restarted": {
+			byPods(3, serving, hung(""), restarted), "kubectl logs main-1",
 		},
 		"a task that waits for the hung member": {
 			byPods(3, serving, noSpace, hung(""), task("defragment", "Waiting", "MemberUnhealthy")), "kubectl delete pod main-2",

@@ -72,6 +72,11 @@ const harmlessPattern = `(?i)recognized (?:and used )?environment variable|depre
 	`failed to lock file|timeout waiting for ReadyNotify signal|error in checking if exitCodeFile exists|error while fetching initialization status|` +
 	`Validation on configuration change failed`
 
+// aftermathPattern matches the error that etcd logs for a probe during an election or without a quorum, whatever the cause is. The error
+// counts as a warning, because the error says nothing about the member itself.
+const aftermathPattern = `^Health check error: (?:\[\+]\w+ ok )*\[-]linearizable_read failed: ` +
+	`(?:context (?:canceled|deadline exceeded)|etcdserver: (?:leader changed|no leader|request timed out))(?: \[\+]\w+ ok)*(?: \(path=\S+\))?$`
+
 // CollectClues returns what the container's state, the logs and the events say about the current incident. It also records in d which probe
 // kills the container, and why a log could not be read.
 func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
@@ -145,6 +150,9 @@ func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
 	}
 	for i := range all {
 		all[i].isAboutDNS = dg.isPeerRecordMissing(d.Member, all[i].Text)
+		if all[i].Level == model.LogError && phrase.Regexp(aftermathPattern).MatchString(all[i].Text) {
+			all[i].Level = model.LogWarning
+		}
 	}
 	return slices.DeleteFunc(all, func(c Clue) bool {
 		return c.Level < model.LogFatal && (phrase.Regexp(harmlessPattern).MatchString(c.Text) || dg.isRefuted(d.Member, c))

@@ -121,17 +121,10 @@ func withoutNumbers(text string) string {
 	return phrase.Regexp(`^panic: |\d+`).ReplaceAllString(text, "")
 }
 
-// aftermath matches the errors that etcd logs while it stops or lacks a quorum, whatever the cause is.
-const aftermath = `server is stopping$|^Health check error: (?:\[\+]\w+ ok )*\[-]linearizable_read failed: ` +
-	`(?:context (?:canceled|deadline exceeded)|etcdserver: (?:leader changed|no leader|request timed out))(?: \[\+]\w+ ok)*(?: \(path=\S+\))?$`
-
 // explains reports whether an error shows the diagnosed cause again, or shows only a symptom of that cause.
 func (d Diagnosis) explains(c Clue) bool {
 	if c.Text == "Error: unhealthy cluster" {
 		return true // etcdctl ends with this line after it has printed the real error.
-	}
-	if d.Name != "" && phrase.Regexp(aftermath).MatchString(c.Text) {
-		return true
 	}
 	return d.Name != "" && slices.ContainsFunc(KnownCauses(), func(known Cause) bool {
 		isImplied := known.Name == d.Name || (known.Traits&Symptom != 0 && !d.Has(Symptom))

@@ -49,12 +49,10 @@ func (dg *Diagnoser) IsStopped(m model.Member) bool {
 
 // MayHang reports whether a member that has served since its start runs without responding. Another member must respond over the same route.
 func (dg *Diagnoser) MayHang(m model.Member) bool {
-	l, p := m.Live.Value, m.PodState.Value
-	hasRejected := l.Refused || l.Denied
-	isSilent := l.Reached && l.Err != "" && !l.Serves && !hasRejected
+	p := m.PodState.Value
 	// For an unready pod, ReadySince is when the pod became unready.
 	hasServed := p.Etcd.Ready || p.ReadySince.After(p.Etcd.Since.Add(facts.SkewTolerated))
-	return isSilent && p.Etcd.State == "Running" && hasServed && len(dg.SelectOthers(m, facts.HasResponded)) > 0
+	return facts.HasIgnoredQuery(m) && p.Etcd.State == "Running" && hasServed && len(dg.SelectOthers(m, facts.HasResponded)) > 0
 }
 
 // SelectCutOffQuorum returns the members that run with their data and only fail to reach their peers, if these members are enough for a

@@ -187,10 +187,8 @@ func HasResponded(m model.Member) bool { return m.Live.Known() && m.Live.Value.E
 // IsProbablyReady reports whether the member's etcd container is ready. Without a readiness probe, a container is also ready while a start script waits.
 // Readiness then does not count if the member was reached and did not respond.
 func IsProbablyReady(m model.Member) bool {
-	etcd, l := m.PodState.Value.Etcd, m.Live.Value
-	hasRejected := l.Refused || l.Denied
-	isSilent := l.Reached && l.Err != "" && !l.Serves && !hasRejected
-	return etcd.Ready && (etcd.Probed || !isSilent)
+	etcd := m.PodState.Value.Etcd
+	return etcd.Ready && (etcd.Probed || !HasIgnoredQuery(m))
 }
 
 // VersionOf returns a member's etcd version, as reported or else from the image. It returns an empty string if the version is unknown.
@@ -232,4 +230,11 @@ func (fs *Facts) HasStoredNodeLease() bool {
 		asked := m.Live.Known() && !m.Live.Value.NotAsked
 		return asked || (m.PodState.Value.Ready == "False" && m.PodState.Value.ReadySince.After(at))
 	})
+}
+
+// HasIgnoredQuery reports whether a query has reached the member's own network, and has got no response from etcd.
+func HasIgnoredQuery(m model.Member) bool {
+	l := m.Live.Value
+	hasRejected := l.Refused || l.Denied
+	return l.Reached && l.Err != "" && !l.Serves && !hasRejected
 }

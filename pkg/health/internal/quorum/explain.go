@@ -92,12 +92,13 @@ func (qc *Count) askUnknown() advice.Steps {
 	if qc.Cluster.Unmanaged == model.NotInPods {
 		return advice.Do("do not restart any server until you know whether the unknown members serve")
 	}
-	// If every unknown member is unready for a known cause, fixing that cause helps more than another query.
-	lacksCause := func(m model.Member) bool {
-		return !qc.diagnoser.MayHang(m) && (m.PodState.Value.Etcd.Ready || qc.diagnoser.Diagnose(m).Name == "")
+	// Another query says nothing new about a member that hangs, or that is unready and has a known cause or has ignored a query.
+	needsQuery := func(m model.Member) bool {
+		isDown := !m.PodState.Value.Etcd.Ready && (qc.diagnoser.Diagnose(m).Name != "" || facts.HasIgnoredQuery(m))
+		return !isDown && !qc.diagnoser.MayHang(m)
 	}
 	unknown := qc.SelectMembers(func(m model.Member) bool { return slices.Contains(qc.unknownMembers, m.Name) })
-	if len(unknown) > 0 && !slices.ContainsFunc(unknown, lacksCause) {
+	if len(unknown) > 0 && !slices.ContainsFunc(unknown, needsQuery) {
 		return advice.Do("keep all volumes, and fix what keeps the members unready (see the findings below)").That(advice.Refers).Then(remedy.AskLive("Add --live to query the members"))
 	}
 	qc.IsUnexplained = true
