@@ -59,6 +59,20 @@ func TestNextStep(t *testing.T) {
 		all(func(m *model.Member) { m.PodState.Value.RevisionHash = "old" })(c)
 		c.Members[2].PodState.Value.RevisionHash, c.Set.Value.CurrentRevision, c.Set.Value.UpdateRevision = "new", "old", "new"
 	}
+	// main-2 has run out of memory at 256Mi, and runs again.
+	limited := func(inTemplate int64) func(*model.Cluster) {
+		return func(c *model.Cluster) {
+			all(func(m *model.Member) { m.PodState.Value.RevisionHash = "old" })(c)
+			c.Members[0].SubState = by(model.SourceLive, "Leader")
+			set, etcd := &c.Set.Value, &c.Members[2].PodState.Value.Etcd
+			set.UpdateStrategy, set.CurrentRevision, set.UpdateRevision = "OnDelete", "old", "new"
+			set.Template = model.Container{Name: "etcd", MemoryLimit: inTemplate}
+			etcd.MemoryLimit, etcd.Restarts, etcd.Since = 256<<20, 9, now.Add(-5*time.Minute)
+			etcd.Last = model.Termination{Reason: "OOMKilled", ExitCode: 137, Time: etcd.Since}
+			c.Members[2].Restarted = []model.Container{*etcd}
+		}
+	}
+	killed := pod(2, func(p *model.Pod) { p.Etcd.State, p.Etcd.Reason, p.Etcd.Ready = "Waiting", "CrashLoopBackOff", false })
 	for name, tc := range map[string]struct {
 		cluster model.Cluster
 		want    string
@@ -82,6 +96,9 @@ func TestNextStep(t *testing.T) {
 			byPods(5, serving, hung(""), endsWith(1, 1, bootstrapped), live(1, func(l *model.Live) { *l = model.Live{Err: "refused"} })),
 			"kubectl delete pod main-2",
 		},
+		"too little memory":                   {byPods(3, serving, limited(256<<20)), "--limits=memory=512Mi"},
+		"more memory in the template":         {byPods(3, serving, limited(1<<30)), "kubectl etcdmember roll-pods sts/main main-2 -n ns"},
+		"more memory, and the member is down": {byPods(3, serving, down, hangs(2, ""), limited(1<<30), killed), "--limits=memory=1Gi"},
 		"an image that crashes": {
 			byPods(3, serving, down, upgraded, endsWith(2, 2, "panic: broken build"), task("upgrade", "Running", "")),
 			"kubectl etcdmember rollout abort task/t",

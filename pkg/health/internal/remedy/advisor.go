@@ -42,9 +42,9 @@ func New(dg *diagnosis.Diagnoser) *Advisor {
 	a.Connection = &Connection{Facts: fs, commands: a.Commands, hosts: a.Hosts}
 	a.Membership = &Membership{Facts: fs, diagnoser: dg, hosts: a.Hosts}
 	a.HostRecovery = &HostRecovery{Facts: fs, diagnoser: dg, hosts: a.Hosts, membership: a.Membership}
-	a.Pods = &Pods{Facts: fs, commands: a.Commands, hosts: a.Hosts}
 	checker := &taskChecker{Facts: fs}
 	a.Tasks = &Tasks{Facts: fs, commands: a.Commands, taskChecker: checker}
+	a.Pods = &Pods{Facts: fs, commands: a.Commands, hosts: a.Hosts, tasks: a.Tasks}
 	a.Druid = &Druid{Facts: fs, commands: a.Commands, tasks: a.Tasks}
 	a.Volumes = &Volumes{Facts: fs, commands: a.Commands, tasks: a.Tasks}
 	a.Replacement = &Replacement{Facts: fs, commands: a.Commands, hosts: a.Hosts, connection: a.Connection, taskChecker: checker, tasks: a.Tasks}

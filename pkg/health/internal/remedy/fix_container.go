@@ -53,7 +53,7 @@ func (cf *containerFixes) raiseMemory(d diagnosis.Diagnosis) advice.Steps {
 	// The real need is unknown, so the advice doubles the limit. Without a limit, 2Gi is only a starting point.
 	c, more := d.Container, "2Gi"
 	if c.MemoryLimit > 0 {
-		more = raiseMemoryLimit(c)
+		more = raiseMemoryLimit(cf.Facts, c)
 	}
 	switch isEtcd := c.Name == d.Member.PodState.Value.Etcd.Name; {
 	case isEtcd && c.MemoryLimit > 0: // Adding a limit to an etcd that has none could only get etcd killed sooner.

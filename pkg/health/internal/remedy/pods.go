@@ -1,6 +1,8 @@
 package remedy
 
 import (
+	"slices"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -13,6 +15,7 @@ type Pods struct {
 	*facts.Facts
 	commands *Commands
 	hosts    *Hosts
+	tasks    *Tasks
 }
 
 // GuardRestart returns the given advice to restart pods, or a prohibition if a restart would lose data.
@@ -61,10 +64,14 @@ func (pd *Pods) DeletePod(m model.Member) advice.Steps {
 // after the other.
 func (pd *Pods) RaiseMemoryOfAll(m model.Member, c model.Container) advice.Steps {
 	change := "raise the memory limit of container " + c.Name
+	outdated, _ := pd.ListOutdatedPods()
+	awaitsDeletion := slices.Contains(outdated, m.Name) && pd.Cluster.Set.Value.UpdateStrategy == "OnDelete" && pd.Cluster.Key.Kind == model.KindStatefulSet
 	switch {
 	case c.MemoryLimit == 0:
 		return advice.Do("the container has no memory limit, so node " + m.PodState.Value.Node + " has run out of memory. Give the container a memory " +
 			"request, or use a larger node")
+	case awaitsDeletion && memoryInTemplate(pd.Facts, c) > c.MemoryLimit:
+		return pd.GuardRestart(advice.Lead("the template has a higher limit already. Replace this pod", pd.tasks.Roll("roll-pods", m.Name)))
 	case pd.Cluster.Key.Kind == model.KindEtcd && c.Name != m.PodState.Value.Etcd.Name:
 		return pd.ChangeTemplate(change + " in spec.backup.resources of the Etcd resource")
 	case pd.Cluster.Key.Kind == model.KindEtcd:
@@ -80,7 +87,7 @@ func (pd *Pods) RaiseMemoryOfAll(m model.Member, c model.Container) advice.Steps
 		kind = "deployment"
 	}
 	return pd.ChangeTemplate("raise the memory limit, and make the same change in your chart or manifests",
-		pd.commands.Kubectl("set resources "+kind, pd.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+raiseMemoryLimit(c)))
+		pd.commands.Kubectl("set resources "+kind, pd.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+raiseMemoryLimit(pd.Facts, c)))
 }
 
 // UseRecreateStrategy returns the advice for a Deployment whose new pod waits for the volume of the old pod.

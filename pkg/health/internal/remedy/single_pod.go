@@ -22,15 +22,24 @@ type singlePod struct {
 }
 
 // raiseMemoryLimit returns the limit to advise. The real need is unknown, so the limit is doubled. Doubling a tiny limit would not help.
-func raiseMemoryLimit(c model.Container) string {
+// The limit in the template is never lowered.
+func raiseMemoryLimit(fs *facts.Facts, c model.Container) string {
 	const leastUseful = 128 << 20
-	return phrase.Quantity(max(2*c.MemoryLimit, leastUseful))
+	return phrase.Quantity(max(2*c.MemoryLimit, leastUseful, memoryInTemplate(fs, c)))
+}
+
+// memoryInTemplate returns the container's memory limit in the pod template, or 0 if no limit is known.
+func memoryInTemplate(fs *facts.Facts, c model.Container) int64 {
+	if template := fs.Cluster.Set.Value.Template; template.Name == c.Name {
+		return template.MemoryLimit
+	}
+	return 0
 }
 
 // raiseMemoryOfOne returns the advice for a member that is down because etcd has reached its memory limit.
 func (sp *singlePod) raiseMemoryOfOne(m model.Member) advice.Steps {
 	c := m.PodState.Value.Etcd
-	more := raiseMemoryLimit(c)
+	more := raiseMemoryLimit(sp.Facts, c)
 	change := sp.commands.Kubectl("set resources statefulset", sp.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+more)
 	switch {
 	case sp.IsOnHosts():
