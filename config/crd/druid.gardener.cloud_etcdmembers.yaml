@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "9"
+    etcdmember.github.io/schema-version: "10"
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
   name: etcdmembers.druid.gardener.cloud
@@ -1306,6 +1306,31 @@ spec:
                 x-kubernetes-list-map-keys:
                 - volumeID
                 x-kubernetes-list-type: map
+              voters:
+                description: |-
+                  voters lists the voting members in etcd's member list, as this member last reported the list. A voter counts for the
+                  quorum even if the voter has neither a pod nor an EtcdMember.
+                items:
+                  description: Voter is a voting member in etcd's member list.
+                  properties:
+                    id:
+                      description: id is the member's ID.
+                      maxLength: 16
+                      minLength: 1
+                      pattern: ^[0-9a-f]{1,16}$
+                      type: string
+                    name:
+                      description: name is the member's name in etcd. It is absent
+                        if the member has never started, or if the name is too long.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                  required:
+                  - id
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec

@@ -73,7 +73,7 @@ func (c *core) forgetMember(now time.Time) {
 	defer c.mu.Unlock()
 	k := &c.known
 	k.ID, k.Raft, k.DBSize, k.DBSizeInUse, k.DBSizeQuota, k.PeerTLSEnabled, k.Alarms, k.Version = "", nil, nil, nil, nil, nil, nil, ""
-	k.OtherAlarms = nil
+	k.OtherAlarms, k.Voters = nil, nil
 	c.noteStale(now)
 }
 

@@ -58,6 +58,9 @@ func (c *core) observe(o *observation) {
 	if o.peerTLS != nil {
 		c.known.PeerTLSEnabled = o.peerTLS
 	}
+	if o.voters != nil {
+		c.known.Voters = o.voters
+	}
 }
 
 // learn records the status that etcd has returned.
@@ -65,7 +68,7 @@ func (c *core) learn(o *observation) {
 	s, k := o.status, &c.known
 	if id := idOf(s.MemberID); k.ID != id {
 		// The member ID has changed. Clear the fields that only some observations set.
-		k.PeerTLSEnabled, k.DBSizeQuota, k.Raft = nil, nil, nil
+		k.PeerTLSEnabled, k.DBSizeQuota, k.Raft, k.Voters = nil, nil, nil, nil
 		k.ID = id
 	}
 	k.ClusterID = idOf(s.ClusterID)

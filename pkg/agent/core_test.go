@@ -124,7 +124,9 @@ func TestWhatIsWorthAWrite(t *testing.T) {
 		"nothing":          {func(*observation) {}, ""},
 		"revision":         {func(o *observation) { o.status.Revision = 99 }, ""},
 		"raft":             {func(o *observation) { o.status.RaftTerm, o.status.RaftIndex = 9, 99 }, ""},
-		"sizes":            {func(o *observation) { o.status.DBSize, o.status.DBSizeInUse = 1<<30, 1<<29 }, ""},
+		"sizes":            {func(o *observation) { o.status.DBSize, o.status.DBSizeInUse = 1<<24, 1<<23 }, ""},
+		"a large size":     {func(o *observation) { o.status.DBSize = 300 << 20 }, "dbSize"},
+		"voters":           {func(o *observation) { o.voters = []v1alpha1.Voter{{ID: "b2"}} }, "voters"},
 		"free space":       {func(o *observation) { o.volume = &fileSystem{capacity: 100, available: 1} }, "condition DataVolumeReadOnly"}, // First known.
 		"another's alarm":  {func(o *observation) { o.status.Alarms = []etcd.Alarm{{Member: 0xb2, Type: "NOSPACE"}} }, "otherAlarms"},
 		"own alarm":        {func(o *observation) { o.status.Alarms = []etcd.Alarm{{Member: ownID, Type: "NOSPACE"}} }, "alarms"},

@@ -3,6 +3,7 @@ package agent
 import (
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
@@ -19,6 +20,8 @@ type observation struct {
 	readErr error
 	// peerTLS is nil if the member list was not requested or not returned. A learner returns no member list.
 	peerTLS *bool
+	// voters is nil if the member list was not requested or not returned.
+	voters []v1alpha1.Voter
 	// quota is the quota in bytes, for members whose status does not include one. Zero means unknown.
 	quota int64
 	// volume is nil if the file system was not read.

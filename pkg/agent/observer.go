@@ -6,12 +6,14 @@ import (
 
 	"github.com/go-logr/logr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 const (
-	// membersEvery is how often the member list is read for the member's peer URLs. It is also read when ID, role or version change.
+	// membersEvery is how often the member list of an idle member is read. It is also read when ID, role or version change.
 	membersEvery = 30 * time.Second
 	// quotaEvery is how often the metrics of a member before 3.6 are read for the quota.
 	quotaEvery = 5 * time.Minute
@@ -49,6 +51,7 @@ type observer struct {
 	was                              stage
 	version                          string
 	quota                            int64
+	applied                          uint64
 	fsError                          string
 	reported                         verdict
 }
@@ -111,9 +114,12 @@ func (o *observer) poll(ctx context.Context) *observation {
 	if changed {
 		o.membersAt, o.quotaAt, o.quota = time.Time{}, time.Time{}, 0
 	}
+	if s.RaftAppliedIndex != o.applied { // Any new entry may have changed the member list.
+		o.applied, o.membersAt = s.RaftAppliedIndex, time.Time{}
+	}
 	// A learner returns no list.
 	if !s.Learner && due(&o.membersAt, membersEvery) {
-		seen.peerTLS = o.peerTLS(ctx, s.MemberID)
+		o.readMemberList(ctx, seen)
 	}
 	if s.DBSizeQuota == 0 && due(&o.quotaAt, quotaEvery) {
 		quota, err := o.etcd.MetricsQuota(ctx)
@@ -126,19 +132,21 @@ func (o *observer) poll(ctx context.Context) *observation {
 	return seen
 }
 
-// peerTLS reports whether all peer URLs in the member's own entry use TLS. It returns nil if that is unknown.
-func (o *observer) peerTLS(ctx context.Context, id etcd.ID) *bool {
+// readMemberList adds the voters to an observation, and whether all peer URLs in the member's own entry use TLS.
+func (o *observer) readMemberList(ctx context.Context, seen *observation) {
 	_, members, err := o.etcd.MemberList(ctx, etcd.Serializable)
 	if err != nil {
-		o.log.V(1).Info("The peer URLs are not known", "why", err.Error())
-		return nil
+		o.log.V(1).Info("The member list is not known", "why", err.Error())
+		return
 	}
+	var list []model.Listed
 	for _, m := range members {
-		if enabled, known := m.PeerTLS(); m.ID == id && known {
-			return &enabled
+		list = append(list, model.Listed{ID: m.ID.String(), Name: m.Name, Learner: m.Learner})
+		if enabled, known := m.PeerTLS(); m.ID == seen.status.MemberID && known {
+			seen.peerTLS = &enabled
 		}
 	}
-	return nil
+	seen.voters = lifecycle.Voters(list)
 }
 
 // due reports whether the interval has passed since last, and if so, sets last to the current time.

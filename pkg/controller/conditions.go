@@ -71,6 +71,7 @@ func needsConditionsUpdate(e event.UpdateEvent) bool {
 	same := equality.Semantic.DeepEqual
 	otherData := !same(a.Status.LastRestoration, b.Status.LastRestoration) ||
 		!same(a.Status.LastVerification, b.Status.LastVerification) || !slices.Equal(a.Status.OtherAlarms, b.Status.OtherAlarms)
+	otherState = otherState || !slices.Equal(a.Status.Voters, b.Status.Voters)
 	return otherIdentity || otherPublisher || otherState || otherData
 }
 

@@ -28,6 +28,15 @@ func TestRecordedFacts(t *testing.T) {
 		c.Wanted.Value = 3
 		c.Members[3].Stalled = known(model.Condition{Status: "True", Message: "scaled in, but the Secret cannot be read"})
 	}
+	lists := func(ids ...string) func(*model.Member) {
+		return func(m *model.Member) {
+			m.Voters = known([]model.Listed{})
+			for _, id := range ids {
+				m.Voters.Value = append(m.Voters.Value, model.Listed{ID: id})
+			}
+		}
+	}
+	three, four := lists("a0", "a1", "a2"), lists("a0", "a1", "a2", "dead")
 	for name, tc := range map[string]struct {
 		cluster model.Cluster
 		code    Code
@@ -42,6 +51,16 @@ func TestRecordedFacts(t *testing.T) {
 			cluster(3, at(1, foreignAlarm), at(1, notServing("NotAnswering"))), AlarmOfRemovedMember, nil,
 		},
 		"an alarm that was disarmed since its publication": {asked(3, at(1, foreignAlarm)), AlarmOfRemovedMember, nil},
+
+		"a published voter without a pod": {
+			cluster(3, at(0, four), at(1, four), at(2, four)), MemberWithoutPod, []string{"Warning dead", "remove-member sts/main dead"},
+		},
+		"a voter that one member has seen removed": {cluster(3, at(0, four), at(1, three), at(2, four)), MemberWithoutPod, nil},
+		"a voter that only a member which is down lists": {
+			cluster(3, at(1, four), at(1, notServing("NotAnswering"))), MemberWithoutPod, nil,
+		},
+		"a voter that may be a member with a new ID":     {cluster(3, at(0, lists("a0", "a1", "b2"))), MemberWithoutPod, nil},
+		"a voter that was removed since its publication": {asked(3, at(0, four), at(1, four), at(2, four)), MemberWithoutPod, nil},
 
 		"damage": {
 			cluster(3, damaged), DataCorrupt,

@@ -249,6 +249,9 @@ type Member struct {
 	Alarms Fact[[]string]
 	// OtherAlarms are the alarms of other member IDs in the published status. Only reports read them, and tasks do not.
 	OtherAlarms []Alarm `json:",omitempty"`
+	// Voters are the voters that the member has published, or that its metrics name. The entries have no URLs, and may have no
+	// name. Only reports read them, and tasks do not.
+	Voters Fact[[]Listed] `json:",omitzero"`
 	// Volume is the member's data volume.
 	Volume Fact[Volume]
 	// VolumeReadOnly and DataCorrupt are the conditions DataVolumeReadOnly and DataCorrupt.

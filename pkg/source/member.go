@@ -62,6 +62,7 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 	for _, a := range st.OtherAlarms.Value {
 		m.OtherAlarms = append(m.OtherAlarms, model.Alarm{MemberID: string(a.MemberID), Type: a.Type})
 	}
+	m.Voters = fact(&r, "status.voters", st.Voters, listVoters)
 	noData := !st.ID.OK && !st.Raft.OK && !st.DBSize.OK
 	if r.source == model.SourceAgent && m.Revision.Known() && noData {
 		m.LostRevision, m.Revision, m.Alarms = m.Revision.Value, model.Fact[int64]{}, model.Fact[[]string]{}
@@ -91,6 +92,14 @@ func member(o *memberObject) (model.Member, []model.Problem) {
 		}
 	}
 	return m, r.problems
+}
+
+func listVoters(voters []v1alpha1.Voter) []model.Listed {
+	list := make([]model.Listed, len(voters))
+	for i, v := range voters {
+		list[i] = model.Listed{ID: string(v.ID), Name: v.Name}
+	}
+	return list
 }
 
 // isHeld reports whether the action in a member's spec keeps the member stopped. asked is nil if there is no action.

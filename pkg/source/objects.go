@@ -113,6 +113,7 @@ type memberStatus struct {
 	Alarms  lax[[]string] `json:"alarms"`
 
 	OtherAlarms      lax[[]v1alpha1.MemberAlarm] `json:"otherAlarms"`
+	Voters           lax[[]v1alpha1.Voter]       `json:"voters"`
 	LastVerification lax[*v1alpha1.Verification] `json:"lastVerification"`
 
 	Volume lax[struct {

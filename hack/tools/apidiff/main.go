@@ -33,6 +33,7 @@ var releases = []string{
 	"e880fbf26a25382b1b27fb7391a3ce2ed74c4dc0",
 	"719ede0703c2686ffb91085c089193320c08bed8",
 	"c44d5a54c6bd6179b833668ee2e2995fa6f18b34",
+	"fed6032437119b800d6cf61f41ed9f7592aadb9c",
 }
 
 // allowedFile has the accepted changes, one a line: what is printed here, "  # " and the reason.

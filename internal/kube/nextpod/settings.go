@@ -109,12 +109,11 @@ func compareResources(kind string, running, template corev1.ResourceList) (chang
 
 // quotaOf returns etcd's quota in bytes. It returns 0 if the quota is unknown or disabled.
 func quotaOf(f podspec.Flags) int64 {
-	const etcdDefault = 2 << 30
 	quota, err := strconv.ParseInt(cmp.Or(f.Get("quota-backend-bytes"), "0"), 0, 64)
 	if err != nil || quota < 0 {
 		return 0
 	}
-	return cmp.Or(quota, etcdDefault)
+	return cmp.Or(quota, model.DefaultQuota)
 }
 
 // comparePorts finds port changes after which the peers cannot connect to the member. For a while, the member would still work over its

@@ -8,14 +8,13 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 const (
 	watchInterval = 250 * time.Millisecond
 	// silenceTimeout is how long a member may fail to report its status while its snapshot is open.
 	silenceTimeout = 5 * time.Second
-	// defaultQuota is etcd's default for --quota-backend-bytes.
-	defaultQuota = 2 << 30
 )
 
 // watch returns an error as soon as an open snapshot may harm the member, or when the context ends. A snapshot can do harm in two ways:
@@ -36,7 +35,7 @@ func watch(ctx context.Context, client *etcd.Client, before *etcd.Status, space 
 		}
 		if quota == 0 && now.DBSize > before.DBSize {
 			quota, _ = client.MetricsQuota(ctx) // Before etcd 3.6, only the metrics have the quota.
-			quota = cmp.Or(quota, defaultQuota)
+			quota = cmp.Or(quota, model.DefaultQuota)
 		}
 		responded = time.Now()
 		pace.observe(now, responded)

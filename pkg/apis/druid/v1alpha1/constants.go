@@ -30,7 +30,7 @@ const (
 // SchemaVersion is the schema version of both CustomResourceDefinitions. The version increases with each release that changes the schema.
 // The CustomResourceDefinitions and the controller's Deployment record the version in AnnotationSchemaVersion.
 const (
-	SchemaVersion           = 9
+	SchemaVersion           = 10
 	AnnotationSchemaVersion = "etcdmember.github.io/schema-version"
 )
 

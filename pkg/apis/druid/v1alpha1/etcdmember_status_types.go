@@ -70,6 +70,12 @@ type EtcdMemberStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	OtherAlarms []MemberAlarm `json:"otherAlarms,omitempty"`
+	// voters lists the voting members in etcd's member list, as this member last reported the list. A voter counts for the
+	// quorum even if the voter has neither a pod nor an EtcdMember.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Voters []Voter `json:"voters,omitempty"`
 	// snapshots describes the backups that this member has taken.
 	// +optional
 	Snapshots *Snapshots `json:"snapshots,omitempty"`
@@ -155,6 +161,21 @@ type MemberAlarm struct {
 	// memberID is the ID that the alarm names.
 	// +required
 	MemberID EtcdID `json:"memberID,omitempty"`
+}
+
+// MaxVoters is the number of entries that status.voters can have.
+const MaxVoters = 32
+
+// Voter is a voting member in etcd's member list.
+type Voter struct {
+	// id is the member's ID.
+	// +required
+	ID EtcdID `json:"id,omitempty"`
+	// name is the member's name in etcd. It is absent if the member has never started, or if the name is too long.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name,omitempty"`
 }
 
 // RaftStatus is a member's view of the raft log. None of the fields changes while the member is disconnected from the other members.

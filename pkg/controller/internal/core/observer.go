@@ -440,6 +440,10 @@ func observedStatus(m *v1alpha1.EtcdMember, f *model.Member, ready metav1.Condit
 		s.DBSize, s.DBSizeInUse, s.DBSizeQuota, s.Revision, s.Raft = before.DBSize, before.DBSizeInUse, before.DBSizeQuota, before.Revision, before.Raft
 		s.Version, s.Alarms, s.OtherAlarms = before.Version, before.Alarms, before.OtherAlarms
 	}
+	s.Voters = before.Voters
+	if list := f.Live.Value.List; list != nil {
+		s.Voters = lifecycle.Voters(list)
+	}
 	// etcd-druid's Lease provides the ID of an unresponsive member. The role in the Lease is not used, because the role lags and does not
 	// distinguish learners from voters.
 	if id, ok := f.ID.Get(); ok && (f.ID.Source == model.SourceLive || f.ID.Source == model.SourceMemberLease) {

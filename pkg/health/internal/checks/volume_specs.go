@@ -8,7 +8,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -110,7 +109,7 @@ func (ck *Checker) checkQuotaFits() {
 	for _, m := range ck.State.Members() {
 		size, quota := max(m.Claim.Value.Capacity, m.Claim.Value.Requested), cmp.Or(ck.Cluster.Etcd.Value.Quota, ck.Cluster.Set.Value.Quota)
 		if quota == 0 && m.DBSize.Value > size/4 {
-			quota = m.DBSizeQuota.Or(facts.DefaultQuota)
+			quota = m.DBSizeQuota.Or(model.DefaultQuota)
 		}
 		// If the specified size is enough, checkClaimSpecs already advises that size.
 		if size > 0 && quota > 0 && max(size, specified) < model.CopyRoom(quota) {

@@ -15,7 +15,7 @@ const (
 	// SkewTolerated is how far in the future a heartbeat may be without a finding.
 	SkewTolerated = 10 * time.Second
 	// QuotaWarning is the fraction of the quota that a database may fill. At 100%, etcd raises NOSPACE and refuses writes.
-	QuotaWarning = 0.8
+	QuotaWarning = model.QuotaWarning
 	// VolumeWarning is the fraction of a volume that must be free.
 	VolumeWarning = 0.1
 )
@@ -43,6 +43,3 @@ const (
 	// SettlingTime is how long a new pod may keep restarting while the peers and their DNS names appear.
 	SettlingTime = 10 * time.Minute
 )
-
-// DefaultQuota is etcd's default for --quota-backend-bytes.
-const DefaultQuota = 2 << 30

@@ -36,6 +36,7 @@ func NewComparer(s *state.Cluster, dg *diagnosis.Diagnoser, adv *remedy.Advisor)
 func (cp *Comparer) CompleteMembers() []finding.Finding {
 	cp.compareReplicas()
 	cp.compareMemberList()
+	cp.compareVoters()
 	return cp.found.Take()
 }
 

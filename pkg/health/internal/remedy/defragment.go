@@ -137,7 +137,7 @@ func (df *Defragmentation) estimateDefragSpace() string {
 	const mebi = 1 << 20
 	var most int64
 	for _, m := range df.Cluster.Members {
-		most = max(most, cmp.Or(m.DBSize.Value, m.DBSizeQuota.Value, facts.DefaultQuota))
+		most = max(most, cmp.Or(m.DBSize.Value, m.DBSizeQuota.Value, model.DefaultQuota))
 	}
 	// Add a quarter as a safety margin, and round up generously to whole MiB.
 	return phrase.Quantity((most*5/4/mebi + 2) * mebi)

@@ -38,6 +38,10 @@ status:
   otherAlarms:
   - type: NOSPACE
     memberID: b7
+  voters:
+  - id: a1
+    name: main-0
+  - id: b8
   snapshots:
     lastFull:
       timestamp: "2026-12-01T00:00:00Z"
