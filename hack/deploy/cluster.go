@@ -8,19 +8,12 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	rbacv1client "k8s.io/client-go/kubernetes/typed/rbac/v1"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/install"
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 )
-
-// pullSecret is the Secret with the password of the registry.
-const pullSecret = "etcdmember-registry"
 
 // cluster is where the deployment goes.
 type cluster struct {
@@ -76,27 +69,4 @@ func architectures(nodes []corev1.Node) []string {
 	}
 	slices.Sort(all)
 	return slices.Compact(all)
-}
-
-// storeLogin writes the pull secret as soon as 'install' has created a binding that every controller has. Nothing is written if 'install'
-// ends earlier. The binding owns the Secret and all copies, so that 'uninstall' leaves no password behind.
-func (c *cluster) storeLogin(ctx context.Context, ended <-chan struct{}, namespace string, login []byte) error {
-	for last := false; ; {
-		binding, err := c.rbac.ClusterRoleBindings().Get(ctx, manifests.VolumesRole, metav1.GetOptions{})
-		if err != nil && !apierrors.IsNotFound(err) {
-			return kubeapi.Explain(err, "read ClusterRoleBinding %s", manifests.VolumesRole)
-		}
-		if err == nil && len(binding.Subjects) > 0 && binding.Subjects[0].Namespace == namespace {
-			owner := metav1.OwnerReference{APIVersion: "rbac.authorization.k8s.io/v1", Kind: "ClusterRoleBinding", Name: binding.Name, UID: binding.UID}
-			return install.StorePullSecret(ctx, c.api.Dynamic, namespace, pullSecret, login, owner)
-		}
-		if last {
-			return nil // 'install' says why it has failed
-		}
-		select {
-		case <-ended:
-			last = true
-		case <-time.After(200 * time.Millisecond):
-		}
-	}
 }

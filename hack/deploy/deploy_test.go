@@ -19,8 +19,12 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/kubernetes/fake"
 
 	"github.com/etcdmember/kubectl-etcdmember/hack/image/images"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 )
 
 func must(t *testing.T, err error) {
@@ -54,13 +58,36 @@ func TestPush(t *testing.T) {
 	}
 	r, err := logIn("AWS:right")
 	must(t, err)
-	if login, err := r.lastingLogin(); login != nil || err != nil {
-		t.Errorf("a cloud's token would be stored: %s, %v", login, err)
+	api := fake.NewClientset()
+	c := &cluster{context: "prod", api: &kubeclient.Clients{Core: api.CoreV1()}, rbac: api.RbacV1()}
+	if uses, err := c.findPullSecret(t.Context(), "system", r); uses || err != nil {
+		t.Errorf("a cloud's nodes are said to need a Secret: %t, %v", uses, err)
 	}
-	r, err = logIn("me:right")
+	for _, user := range []string{"_json_key:right", "me:right"} {
+		r, err = logIn(user)
+		must(t, err)
+		_, err = c.findPullSecret(t.Context(), "system", r)
+		for _, want := range []string{"kubectl create namespace system", "kubectl create secret docker-registry etcdmember-registry", "--docker-server=" + host} {
+			if said := fmt.Sprint(err); !strings.Contains(said, want) || strings.Contains(said, "right") {
+				t.Errorf("got %s, want %q and no password", said, want)
+			}
+		}
+	}
+	for _, a := range api.Actions() {
+		if a.GetVerb() != "get" {
+			t.Errorf("the cluster was changed: %v", a)
+		}
+	}
+	must(t, api.Tracker().Add(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "etcdmember-registry"}}))
+	if uses, err := c.findPullSecret(t.Context(), "system", r); !uses || err != nil {
+		t.Errorf("the user's Secret is not used: %v", err)
+	}
+	must(t, api.Tracker().Add(&rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: "etcdmember-controller-volumes", UID: "binding"}}))
+	must(t, c.adoptPullSecret(t.Context(), "system"))
+	secret, err := api.CoreV1().Secrets("system").Get(t.Context(), "etcdmember-registry", metav1.GetOptions{})
 	must(t, err)
-	if login, err := r.lastingLogin(); err != nil || string(login) != fmt.Sprintf(`{"auths":{%q:{"auth":"bWU6cmlnaHQ="}}}`, host) {
-		t.Errorf("this would be stored: %s, %v", login, err)
+	if owners := secret.OwnerReferences; len(owners) != 1 || owners[0].UID != "binding" || len(secret.Data) > 0 {
+		t.Errorf("got %+v, want the user's Secret with the binding as its owner", secret)
 	}
 
 	var specs []images.Spec

@@ -3,7 +3,6 @@ package main
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -44,7 +43,7 @@ func main() {
 	flag.StringVar(&d.context, "context", "", "context of the kubeconfig; default: the current one")
 	flag.StringVar(&d.registry, "registry", "", "repository below which the images are pushed")
 	flag.StringVar(&d.load, "load", "", "command that gives an image archive, its last argument, to all nodes")
-	flag.StringVar(&d.pullSecret, "pull-secret", "", "no: do not store the registry's password in the cluster")
+	flag.StringVar(&d.pullSecret, "pull-secret", "", "no: the nodes pull private images without a Secret")
 	flag.StringVar(&d.yes, "yes", "", "1: do not ask for confirmation")
 	flag.StringVar(&d.ldflags, "ldflags", "", "flags of the linker")
 	flag.StringVar(&d.version, "version", "dev", "version of the binaries")
@@ -70,15 +69,12 @@ func (d *deployment) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	way, login, err := d.delivery(c)
+	way, err := d.delivery(c)
 	if err != nil {
 		return err
 	}
 	fmt.Printf("Cluster:  %s\nImages:   agent and controller for %s, %s\nInstall:  CRDs, roles, admission policies, and the controller in namespace %s\n",
 		c, strings.Join(c.architectures, " and "), way, namespace)
-	if login != nil {
-		fmt.Printf("Password: if the images are private, yours for the registry is stored in Secret %s there; PULL_SECRET=no leaves that out\n", pullSecret)
-	}
 	if err := d.confirm(); err != nil {
 		return err
 	}
@@ -93,11 +89,19 @@ func (d *deployment) run(ctx context.Context) error {
 		}
 		fmt.Println("delivered", refs[program])
 	}
-	if login != nil && public(ctx, refs["agent"]) && public(ctx, refs["controller"]) {
-		login = nil
+	usesSecret := false
+	if r, isPushed := way.(*registry); isPushed && d.pullSecret == "" && !(public(ctx, refs["agent"]) && public(ctx, refs["controller"])) {
+		if usesSecret, err = c.findPullSecret(ctx, namespace, r); err != nil {
+			return err
+		}
 	}
-	if err := d.install(ctx, c, namespace, refs, login); err != nil {
+	if err := d.install(ctx, c, refs, usesSecret); err != nil {
 		return err
+	}
+	if usesSecret {
+		if err := c.adoptPullSecret(ctx, namespace); err != nil {
+			return err
+		}
 	}
 	fmt.Printf("Next: %s status -A --context %s\n", d.command(), c.context)
 	return nil
@@ -137,18 +141,12 @@ func (d *deployment) namespace(ctx context.Context) (string, error) {
 	return string(out), nil
 }
 
-// delivery chooses how the images reach the nodes. login is the Docker configuration for pulling the images, or nil if there is none to
-// store.
-func (d *deployment) delivery(c *cluster) (way delivery, login []byte, err error) {
+// delivery chooses how the images reach the nodes.
+func (d *deployment) delivery(c *cluster) (delivery, error) {
 	if d.registry == "" {
-		way, err = newLoader(d.load, c)
-		return way, nil, err
+		return newLoader(d.load, c)
 	}
-	r, err := newRegistry(d.registry, d.version)
-	if err == nil && d.pullSecret == "" {
-		login, err = r.lastingLogin()
-	}
-	return r, login, err
+	return newRegistry(d.registry, d.version)
 }
 
 func (d *deployment) confirm() error {
@@ -188,26 +186,18 @@ func (d *deployment) build(ctx context.Context, program string, architectures []
 	return specs, nil
 }
 
-// install runs the plugin and stores the pull secret concurrently. The plugin may first have to create the namespace, and then waits for a
-// pod that needs the Secret.
-func (d *deployment) install(ctx context.Context, c *cluster, namespace string, refs map[string]string, login []byte) error {
+// install runs the plugin. If usesSecret is true, the images are pulled with the pull Secret.
+func (d *deployment) install(ctx context.Context, c *cluster, refs map[string]string, usesSecret bool) error {
 	args := []string{"install", "--context=" + c.context, "--image=" + refs["controller"], "--agent-image=" + refs["agent"]}
-	running, ended := context.WithCancel(ctx)
-	stored := make(chan error, 1)
-	if login == nil {
-		stored <- nil
-	} else {
+	if usesSecret {
 		args = append(args, "--image-pull-secrets="+pullSecret, "--controller-args="+manifests.AgentPullSecretFlag+pullSecret)
-		go func() { stored <- c.storeLogin(ctx, running.Done(), namespace, login) }()
 	}
 	cmd := exec.CommandContext(ctx, d.plugin, append(args, d.installFlags...)...)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
-	err := cmd.Run()
-	ended()
-	if err != nil {
-		err = fmt.Errorf("%s install: %w", d.plugin, err)
+	if err := cmd.Run(); err != nil {
+		return fmt.Errorf("%s install: %w", d.plugin, err)
 	}
-	return cmp.Or(<-stored, err)
+	return nil
 }
 
 // command is how the user runs the plugin.

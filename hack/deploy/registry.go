@@ -2,8 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -61,27 +59,24 @@ func (r *registry) deliver(ctx context.Context, program string, specs []images.S
 	return tag.Context().Digest(digest.String()).Name(), nil
 }
 
-// tokenUsers are the user names that come with the short-lived tokens of AWS, Google and Azure. The nodes of those clouds pull with their own identity,
-// and such a token may open much more than a registry.
+// tokenUsers are the user names that come with the short-lived tokens of AWS, Google and Azure.
 var tokenUsers = []string{"AWS", "oauth2accesstoken", "_dcgcloud_token", "_token", "<token>", "00000000-0000-0000-0000-000000000000"}
 
-// lastingLogin returns a Docker configuration with only the password of this registry. It returns nil if the user has no long-lived
-// password.
-func (r *registry) lastingLogin() ([]byte, error) {
-	repository := r.tags["agent"].Context()
-	user, err := authn.DefaultKeychain.Resolve(repository)
+// host returns the registry's address.
+func (r *registry) host() string { return r.tags["agent"].RegistryStr() }
+
+// isOfCloud reports whether the user pushes with a cloud's token instead of a password. The nodes of a cloud pull with their own
+// identity, and need no Secret.
+func (r *registry) isOfCloud() (bool, error) {
+	user, err := authn.DefaultKeychain.Resolve(r.tags["agent"].Context())
 	var auth *authn.AuthConfig
 	if err == nil {
 		auth, err = user.Authorization()
 	}
 	if err != nil {
-		return nil, fmt.Errorf("can't read your credentials for %s: %w", repository.RegistryStr(), err)
+		return false, fmt.Errorf("can't read your credentials for %s: %w", r.host(), err)
 	}
-	if auth.Password == "" || slices.Contains(tokenUsers, auth.Username) || strings.HasPrefix(auth.Username, "_dcgcr_") {
-		return nil, nil
-	}
-	entry := map[string]string{"auth": base64.StdEncoding.EncodeToString([]byte(auth.Username + ":" + auth.Password))}
-	return json.Marshal(map[string]any{"auths": map[string]any{repository.RegistryStr(): entry}})
+	return auth.Password == "" || slices.Contains(tokenUsers, auth.Username) || strings.HasPrefix(auth.Username, "_dcgcr_"), nil
 }
 
 // public reports whether an image can be pulled without credentials.

@@ -2,10 +2,10 @@ package install
 
 import (
 	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 
@@ -113,10 +113,12 @@ func (c *Controller) PullSecretGrant(ctx context.Context, client dynamic.Interfa
 	if !missing && loginOf(there) == login {
 		return nil, nil
 	}
+	// An owner in another namespace counts as missing, so the garbage collector would delete the copy.
+	owners := slices.DeleteFunc(original.GetOwnerReferences(), func(o metav1.OwnerReference) bool { return o.Kind != "ClusterRoleBinding" })
 	return &Grant{
 		Lack:    fmt.Sprintf("namespace %s has no current copy of Secret %s/%s, which is needed to pull the agent's image", namespace, c.Namespace, name),
 		Offer:   fmt.Sprintf("copy the registry's password in Secret %s/%s to namespace %s", c.Namespace, name, namespace),
-		objects: []*unstructured.Unstructured{pullSecret(namespace, name, login, original.GetOwnerReferences())},
+		objects: []*unstructured.Unstructured{pullSecret(namespace, name, login, owners)},
 	}, nil
 }
 
@@ -132,12 +134,6 @@ func pullSecret(namespace, name, login string, owners []metav1.OwnerReference) *
 	secret.SetOwnerReferences(owners)
 	secret.Object["type"], secret.Object["data"] = string(corev1.SecretTypeDockerConfigJson), map[string]any{corev1.DockerConfigJsonKey: login}
 	return secret
-}
-
-// StorePullSecret creates or updates the Secret with a Docker configuration.
-func StorePullSecret(ctx context.Context, client dynamic.Interface, namespace, name string, login []byte, owner metav1.OwnerReference) error {
-	secret := pullSecret(namespace, name, base64.StdEncoding.EncodeToString(login), []metav1.OwnerReference{owner})
-	return (&Grant{objects: []*unstructured.Unstructured{secret}}).Give(ctx, client, kubeapi.DryRunNone)
 }
 
 // Give applies the grant's objects, and waits until they take effect. A dry run only checks whether the user has permission to apply them.

@@ -26,7 +26,7 @@ import (
 )
 
 const grantUsage = "Grant the controller any missing access to this cluster: permission to read the cluster's Secrets, " +
-	"and a copy of the pull secret that 'make deploy' created."
+	"and a copy of the pull secret for the agent's image."
 
 // missingGrant is a permission or a pull secret that the controller needs for a cluster, but does not have.
 type missingGrant struct {

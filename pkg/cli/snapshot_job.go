@@ -51,7 +51,7 @@ func (t *jobFlags) addFlags(cmd *cobra.Command, f *Factory) {
 		"Requires a PVC or a bucket.")
 	fs.IntVar(&t.keep, "keep", 0, "Number of the cluster's snapshots to keep on the PVC or in the bucket. Zero keeps all snapshots.")
 	fs.StringVar(&t.image, "agent-image", "", "Image of etcdmember-agent for the Job or CronJob. "+agentImageDefault)
-	fs.BoolVar(&t.grant, "grant", false, "For a Job or CronJob, copy the pull secret that 'make deploy' created to the cluster's namespace, "+
+	fs.BoolVar(&t.grant, "grant", false, "For a Job or CronJob, copy the pull secret for the agent's image to the cluster's namespace, "+
 		"if the secret is missing there.")
 	addDryRunFlag(cmd, &t.dryRun)
 	t.results = f.newResults()

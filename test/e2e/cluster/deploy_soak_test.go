@@ -48,7 +48,16 @@ func TestDeploy(t *testing.T) {
 		}
 		e2e.DiscardVolumes(context.Background(), t, l, c.Namespace)
 	})
-	_, err := deploy("secret")
+	out, err := deploy("secret")
+	if stored := l.Kubectl(t, "get", "secrets", "-A", "--field-selector=metadata.name=etcdmember-registry", "-o", "name"); err == nil || stored != "" {
+		t.Fatalf("got the error %v and the Secrets %q, want a request for a Secret", err, stored)
+	}
+	for line := range strings.Lines(strings.NewReplacer("=USER", "=user", "=TOKEN", "=secret").Replace(out)) {
+		if command, is := strings.CutPrefix(line, "  kubectl "); is {
+			l.Kubectl(t, strings.Fields(command)...)
+		}
+	}
+	_, err = deploy("secret")
 	e2e.NoError(t, err)
 
 	writes := c.Record(t)

@@ -13,11 +13,9 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/limit"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
@@ -59,10 +57,11 @@ func TestLimitedInstallation(t *testing.T) {
 	})
 	e2e.Step(t, "an upgrade keeps the limit", func(t *testing.T) {
 		uid := s.run(t, "get clusterrolebinding etcdmember-controller -o jsonpath={.metadata.uid}").Stdout
-		owner := metav1.OwnerReference{APIVersion: "rbac.authorization.k8s.io/v1", Kind: "ClusterRoleBinding", Name: "etcdmember-controller", UID: types.UID(uid)}
-		e2e.NoError(t, install.StorePullSecret(t.Context(), s.Dynamic, "a", "pull", []byte("{}"), owner))
-		e2e.NoError(t, install.StorePullSecret(t.Context(), s.Dynamic, "other", "pull", []byte("{}"), owner))
+		metadata := `{"metadata":{"labels":{"app.kubernetes.io/part-of":"kubectl-etcdmember"},"ownerReferences":[` +
+			`{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRoleBinding","name":"etcdmember-controller","uid":"` + uid + `"}]}}`
 		for _, namespace := range []string{"a", "other"} {
+			s.run(t, "create secret generic pull -n", namespace).Contains(t, 0)
+			s.run(t, "patch secret pull --type=merge -n", namespace, "-p", metadata).Contains(t, 0)
 			s.run(t, "create role etcdmember-controller-tls --verb=get --resource=secrets --resource-name=tls -n", namespace).Contains(t, 0)
 			s.run(t, "create rolebinding etcdmember-controller-tls --role=etcdmember-controller-tls --serviceaccount="+controllerSystem+":etcdmember-controller -n", namespace).Contains(t, 0)
 			s.merge(t, namespace, v1alpha1.EtcdMemberResource, "main-0", `{"status":{"conditions":[
