@@ -112,6 +112,15 @@ func (b *inBucket) foreign(ctx context.Context, name string) (bool, error) {
 	return origin != "" && origin != b.origin, err
 }
 
+func (b *inBucket) checkOrigin(ctx context.Context, name string) error {
+	origin, err := b.note(ctx, name, noteOrigin)
+	if err == nil && origin != b.origin {
+		return errors.New("the server does not return the snapshot's origin, so the snapshots of other clusters cannot be recognized. " +
+			"Nothing was deleted. Let the server return the objects' metadata, or use a lifecycle rule instead of --keep")
+	}
+	return err
+}
+
 func (b *inBucket) addOrigins(ctx context.Context, all []Snapshot) error {
 	requests, ctx := errgroup.WithContext(ctx)
 	requests.SetLimit(parallelRequests)

@@ -52,6 +52,15 @@ func flipByte(w http.ResponseWriter, r *http.Request, next http.Handler) {
 	_, _ = answer.Body.WriteTo(w)
 }
 
+// dropMetadata imitates a server or a proxy that does not return the metadata of objects.
+func dropMetadata(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	answer := httptest.NewRecorder()
+	next.ServeHTTP(answer, r)
+	maps.Copy(w.Header(), answer.Header())
+	maps.DeleteFunc(w.Header(), func(name string, _ []string) bool { return strings.HasPrefix(strings.ToLower(name), "x-amz-meta-") })
+	w.WriteHeader(answer.Code)
+}
+
 // TestSaveInBucket: with --keep 1, a snapshot of 199 keys at revision 200 gives way only to one of the same cluster that is as good, and was read back.
 func TestSaveInBucket(t *testing.T) {
 	server, first, good, emptied := s3server.Start(t), database(t, 200, 199), database(t, 300, 150), database(t, 300, 3)
@@ -73,6 +82,7 @@ func TestSaveInBucket(t *testing.T) {
 		"other data is read back":           {database: good, fault: failing(http.MethodGet, flipByte), stays: true, files: 1, words: "other data than was sent"},
 		"it may not be read back":           {database: good, fault: failing(http.MethodGet, deny), stays: true, files: 1, words: "The uploaded snapshot was deleted again"},
 		"the old one can't be judged":       {database: emptied, fault: failing(http.MethodHead, deny), stays: true, files: 2, words: "is saved, but"},
+		"no origin is returned":             {database: good, fault: failing(http.MethodHead, dropMetadata), stays: true, files: 2, words: "Nothing was deleted"},
 		"the old one may not be deleted":    {database: good, fault: failing(http.MethodDelete, deny), stays: true, files: 2, words: "is saved, but"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -277,7 +287,9 @@ func TestEncryptionDemanded(t *testing.T) {
 				next.ServeHTTP(w, r)
 			}
 		})
-		if _, err := jobFor(t, server, "prod", database(t, 20, 10)).Save(t.Context()); err != nil {
+		j := jobFor(t, server, "prod", database(t, 20, 10))
+		j.Keep = 0 // The imitation of KMS drops the metadata, which retention needs.
+		if _, err := j.Save(t.Context()); err != nil {
 			t.Errorf("%+v: got %v, want a saved snapshot", c, err)
 		}
 	}

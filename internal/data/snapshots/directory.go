@@ -71,6 +71,8 @@ func (d directory) keys(ctx context.Context, name string) (int64, error) {
 // foreign always returns false, because a PVC belongs to one namespace.
 func (directory) foreign(context.Context, string) (bool, error) { return false, nil }
 
+func (directory) checkOrigin(context.Context, string) error { return nil }
+
 func (directory) addOrigins(context.Context, []Snapshot) error { return nil }
 
 func (d directory) write(_ context.Context, name, text string) error {

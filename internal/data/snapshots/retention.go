@@ -31,6 +31,8 @@ type store interface {
 	keys(ctx context.Context, name string) (int64, error)
 	// foreign reports whether a snapshot belongs to another cluster with the same name.
 	foreign(ctx context.Context, name string) (bool, error)
+	// checkOrigin returns an error if foreign cannot be trusted, because the origin of a snapshot that was just published is not returned.
+	checkOrigin(ctx context.Context, name string) error
 	// addOrigins sets the origins that were recorded with the snapshots.
 	addOrigins(ctx context.Context, all []Snapshot) error
 	// write makes a small file.
@@ -144,6 +146,9 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 	// Later snapshots belong to another run, which may not have read its snapshot back yet.
 	all = all[:slices.IndexFunc(all, func(s Snapshot) bool { return s.Name == name })+1]
 	if keep > 0 {
+		err = in.checkOrigin(ctx, name)
+	}
+	if keep > 0 && err == nil {
 		var others int
 		if all, others, err = withoutForeign(ctx, in, all); others > 0 {
 			warnings = append(warnings, fmt.Sprintf("kept %s of another cluster named %s, or of this cluster before it was created again. "+
