@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/campaign"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -106,6 +107,9 @@ const campaignExitCodes = `
 // campaignError returns the error that sets the exit code for a result. The caller has already printed the result.
 func campaignError(r document.CampaignResult) error {
 	switch {
+	case r.State == document.StateRefused && r.Counts[document.StateRefused] < len(r.Clusters):
+		return exitWith(ExitRefused, fmt.Errorf("the plan refuses %s. Fix the causes that the plan lists and create a new plan, "+
+			"or delete the refused clusters from the file", plural.Of(r.Counts[document.StateRefused], "cluster")))
 	case r.State == document.StateRefused:
 		return exitWith(ExitRefused, errors.New("the plan refuses all clusters. Fix the causes that the plan lists, and create a new plan"))
 	case r.State == document.StateDone:
@@ -141,7 +145,7 @@ Exit codes:
 
 Exit codes with --exit-code:` + campaignExitCodes + `
   2    You or the controller lack access to a cluster.
-  3    The plan refuses all clusters.
+  3    Only clusters that the plan refuses are left.
   124  The campaign is unfinished.`,
 		Example: "  kubectl etcdmember campaign status campaign.yaml -o wide",
 	}

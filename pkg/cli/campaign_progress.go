@@ -79,7 +79,8 @@ func (p *campaignProgress) update(r document.CampaignResult) {
 		p.last[i] = state
 	}
 	news := first || ended || r.Message != p.message
-	if news && !canRedraw(p.out) && r.State != document.StateDone { // The final result reports that the campaign is done.
+	isOver := r.State == document.StateDone || r.State == document.StateRefused // The final result reports these states.
+	if news && !canRedraw(p.out) && !isOver {
 		p.println(printer.CampaignLine(r))
 	}
 	p.message = r.Message

@@ -43,7 +43,7 @@ The command asks you to type the name of the campaign. Without a terminal, --yes
 
 Exit codes:` + campaignExitCodes + `
   2    An error occurred, or you or the controller lack access to a cluster.
-  3    Another command is running the campaign, the plan refuses all clusters, or you did not confirm.
+  3    Another command is running the campaign, only clusters that the plan refuses are left, or you did not confirm.
   124  The campaign is unfinished, because clusters were postponed, the window closed, the campaign is paused, or --timeout expired.
   130  The command was interrupted. The tasks continue.`,
 		Example: `  kubectl etcdmember campaign run campaign.yaml

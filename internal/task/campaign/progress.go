@@ -241,6 +241,8 @@ func (p *progress) result(runner string, now time.Time) document.CampaignResult 
 		r.State, r.Message = document.StateRefused, ""
 	case p.checkAnyFound(rows) != nil:
 		r.State, r.Message = document.StateUnfinished, "the campaign's clusters were not found"
+	case left == 0 && r.Counts[document.StateFailed] == 0 && r.Counts[document.StateRefused] > 0:
+		r.State, r.Message = document.StateRefused, ""
 	case left == 0 && r.Counts[document.StateFailed] == 0:
 		r.State, r.Message = document.StateDone, ""
 	case desired == v1alpha1.DesiredAborted:

@@ -117,6 +117,14 @@ func TestConcurrencyIsUsed(t *testing.T) {
 	}
 }
 
+func TestRefusedClusterIsNotDone(t *testing.T) {
+	w := newWorld(2, 0, twoAtOnce)
+	w.plan.Clusters[3].Action = document.ActionRefuse
+	w.want(t, RunOptions{}, document.StateRefused, 3)
+	w.plan.Clusters = w.plan.Clusters[:3]
+	w.want(t, RunOptions{}, document.StateDone, 3)
+}
+
 func TestGoesOnAfterTasksHaveExpired(t *testing.T) {
 	w := newWorld(2, 1, twoAtOnce)
 	w.cluster(3).unhealthy = true

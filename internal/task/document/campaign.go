@@ -156,7 +156,7 @@ const (
 	// StatePostponed means that the cluster was unhealthy or busy at its turn, or that the task was refused or rejected. The next run tries
 	// the cluster again.
 	StatePostponed CampaignState = "Postponed"
-	// StateRefused means that the plan excludes the cluster. A campaign has this state if the plan excludes all clusters.
+	// StateRefused means that the plan excludes the cluster. A campaign has this state if only such clusters are left.
 	StateRefused CampaignState = "Refused"
 	// StateFailed means that the cluster's task has failed, was aborted, or is stalled. A campaign has this state if any cluster has
 	// failed.
