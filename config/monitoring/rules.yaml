@@ -237,6 +237,7 @@ spec:
         description: "Read the log of the leader's backup sidecar. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/BackupStale.md
     # This alert needs kube-state-metrics. The patterns derive the CronJob's name, which has at most 52 characters.
+    # If no Job is created, the last schedule time does not change, and the next schedule time stays in the past.
     # A run cannot succeed during a hibernation, so the alert waits a day for the next run.
     - alert: EtcdScheduledSnapshotsFail
       expr: |
@@ -246,6 +247,7 @@ spec:
         )
         and on (namespace, cronjob) (
           kube_cronjob_spec_suspend == 1
+          or time() - kube_cronjob_next_schedule_time > 600
           or (kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time >= kube_cronjob_status_last_schedule_time)
         )
         unless on (namespace, cronjob) time() - kube_cronjob_status_last_successful_time < 1800
@@ -255,5 +257,5 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: "CronJob {{ $labels.cronjob }} saves no snapshots of etcd cluster {{ $labels.namespace }}/{{ $labels.cluster }}"
-        description: "The last run has not succeeded, or the CronJob is suspended. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
+        description: "The last run has not started or not succeeded, or the CronJob is suspended. Details: kubectl etcdmember doctor {{ $labels.cluster }} -n {{ $labels.namespace }}"
         runbook_url: https://github.com/etcdmember/kubectl-etcdmember/blob/main/docs/findings/BackupStale.md

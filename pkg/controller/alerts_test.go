@@ -140,6 +140,7 @@ func alertStories() map[string]alertStory {
 	const (
 		cronJob   = `{namespace="n",cronjob="main-snapshots"}`
 		scheduled = "kube_cronjob_status_last_schedule_time" + cronJob
+		next      = "kube_cronjob_next_schedule_time" + cronJob
 		succeeded = "kube_cronjob_status_last_successful_time" + cronJob
 	)
 	well := period{minutes: 20}
@@ -202,15 +203,17 @@ func alertStories() map[string]alertStory {
 		"a full volume with an agent": lasting(12, "DataVolumeFull", func(_ int, s *memberStatus) {
 			s.Volume.Capacity, s.Volume.Available = new(resource.MustParse("20Gi")), new(resource.MustParse("1Gi"))
 		}),
-		"a full volume":             beside("DataVolumeFull", volume("data-main-1", 5)),
-		"a volume with space":       beside("", volume("data-main-1", 20)),
-		"another program's volume":  beside("", volume("data-web-1", 5)),
-		"a CronJob that succeeds":   beside("", map[string]int{scheduled: 60, succeeded: 70}),
-		"a CronJob that fails":      beside("ScheduledSnapshotsFail", map[string]int{scheduled: 60, succeeded: 1}),
-		"a CronJob without success": beside("ScheduledSnapshotsFail", map[string]int{scheduled: 60}),
-		"a suspended CronJob":       beside("ScheduledSnapshotsFail", map[string]int{"kube_cronjob_spec_suspend" + cronJob: 1}),
-		"an old backup":             backups("BackupStale", 0),
-		"a backup by a new leader":  backups("", 24*3600),
+		"a full volume":              beside("DataVolumeFull", volume("data-main-1", 5)),
+		"a volume with space":        beside("", volume("data-main-1", 20)),
+		"another program's volume":   beside("", volume("data-web-1", 5)),
+		"a CronJob that succeeds":    beside("", map[string]int{scheduled: 60, succeeded: 70, next: 86460}),
+		"no Job is created any more": beside("ScheduledSnapshotsFail", map[string]int{scheduled: 60, succeeded: 70, next: 660}),
+		"no Job was ever created":    beside("ScheduledSnapshotsFail", map[string]int{next: 60}),
+		"a CronJob that fails":       beside("ScheduledSnapshotsFail", map[string]int{scheduled: 60, succeeded: 1}),
+		"a CronJob without success":  beside("ScheduledSnapshotsFail", map[string]int{scheduled: 60}),
+		"a suspended CronJob":        beside("ScheduledSnapshotsFail", map[string]int{"kube_cronjob_spec_suspend" + cronJob: 1}),
+		"an old backup":              backups("BackupStale", 0),
+		"a backup by a new leader":   backups("", 24*3600),
 	}
 }
 
