@@ -44,9 +44,9 @@ type cronJobObject struct {
 	}] `json:"status"`
 }
 
-// listCronJobs starts listing the CronJobs that save snapshots.
+// listCronJobs starts listing CronJobs. There is no selector, because Bitnami's chart labels only the pods of its snapshot CronJob.
 func (c *Server) listCronJobs(ctx context.Context, namespace string) *listing {
-	return c.list(ctx, apiBatch, namespace, "cronjobs", v1alpha1.LabelComponent+" in ("+v1alpha1.ComponentSnapshot+",snapshotter)") // Bitnami's chart uses "snapshotter".
+	return c.list(ctx, apiBatch, namespace, "cronjobs", "")
 }
 
 // bucketArg matches only URLs that need no shell quoting, because the URL appears in suggested commands.

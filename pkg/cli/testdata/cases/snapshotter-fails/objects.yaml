@@ -530,7 +530,7 @@ items:
     annotations: {pv.kubernetes.io/bind-completed: 'yes'}
     creationTimestamp: '2026-12-25T04:21:03Z'
     finalizers: [kubernetes.io/pvc-protection]
-    labels: {app.kubernetes.io/component: snapshotter, app.kubernetes.io/instance: etcd, app.kubernetes.io/name: etcd}
+    labels: {app.kubernetes.io/instance: etcd, app.kubernetes.io/name: etcd}
     name: etcd-snapshotter
     namespace: default
     uid: e6e48b2c-ddea-4a0a-969d-5b99e30e74ac
@@ -549,7 +549,7 @@ items:
   kind: CronJob
   metadata:
     creationTimestamp: '2026-12-25T04:21:03Z'
-    labels: {app.kubernetes.io/component: snapshotter, app.kubernetes.io/instance: etcd, app.kubernetes.io/name: etcd}
+    labels: {app.kubernetes.io/instance: etcd, app.kubernetes.io/name: etcd}
     name: etcd-snapshotter
     namespace: default
     uid: bfd96445-2afd-464e-8cda-9f9ec4384c24
