@@ -54,8 +54,8 @@ changed.
 
 For snapshots, the command checks the checksum and every page of the newest snapshot, or of the file that --from names. A snapshot
 in a bucket is downloaded to the temporary directory of this machine, which works without Kubernetes. A snapshot on a PVC is read
-by a Job, so you need permission to create Jobs and to read logs. If the cluster's CronJob is suspended or its newest snapshot is
-late, the command prints a warning, which does not change the exit code.
+by a Job, so you need permission to create Jobs and to read logs. Unless you name a file, the command also fails if the cluster's
+CronJob is suspended, or if the newest snapshot is late. The snapshots of a cluster with zero replicas are never late.
 
 A backup of etcd-druid is restored to a temporary volume. The check covers the full snapshot, all later delta snapshots, any gaps
 between them, and every page of the database. A pod reads the backup store with the cluster's own backup sidecar and the sidecar's
@@ -64,7 +64,7 @@ and the volume for an EtcdMemberTask of type restore, so you need the role etcdm
 
 Exit codes:
   0    The backup can be restored.
-  1    The backup cannot be restored, or only in part, or an earlier snapshot may be better.
+  1    The backup cannot be restored completely, an earlier snapshot may be better, or the schedule is suspended or late.
   2    An error occurred.
   3    There is no backup store, or another task is running.
   124  --timeout expired. The task is aborted.

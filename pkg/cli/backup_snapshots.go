@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
@@ -23,6 +24,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/druid"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -84,28 +86,46 @@ func (o *snapshotReadOptions) unknownLocationError() error {
 	return errors.New("the location of the snapshots is unknown. Set --from, or name a cluster that has a snapshot CronJob")
 }
 
-// checkSchedule warns if the newest snapshot in the CronJob's destination shows that the CronJob does not save snapshots.
-func (o *snapshotReadOptions) checkSchedule(newest snapshots.Snapshot) {
+// checkSchedule returns an error if the CronJob that saves to the verified location is suspended, or if the newest snapshot is late. The
+// schedule does not matter for a file that the user has named.
+func (o *snapshotReadOptions) checkSchedule(ctx context.Context, newest snapshots.Snapshot) error {
 	s, now := o.schedule, o.serverNow()
 	if _, file := o.from.Split(); file != "" || newest.Time.IsZero() {
-		return
+		return nil
 	}
 	if o.scheduleDenied != nil {
 		o.warn("the check for a late snapshot is skipped: %v", o.scheduleDenied)
 	}
 	if o.from != s.To {
-		return
-	}
-	if s.Suspended {
-		o.warn("CronJob %s is suspended, and saves no snapshots", s.CronJob)
-	}
-	if s.IsLate(newest.Time, now) {
-		o.warn("the newest snapshot is %s old, but CronJob %s has the schedule %q. To find the cause, run %s",
-			duration.HumanDuration(now.Sub(newest.Time)), s.CronJob, s.Cron, advice.Plugin("doctor", o.cluster.name).In(*o.Config.Namespace).Quoted())
+		return nil
 	}
 	if newest.Origin != "" && s.Origin != "" && snapshotjob.OriginsDiffer(newest.Origin, s.Origin) {
 		o.warn("CronJob %s has not saved a snapshot there yet. This snapshot has the origin %s, but the CronJob has %s", s.CronJob, newest.Origin, s.Origin)
 	}
+	switch age := duration.HumanDuration(now.Sub(newest.Time)); {
+	case s.Suspended:
+		return fmt.Errorf("CronJob %s is suspended, and the newest snapshot is %s old. To resume the CronJob, run: %s", s.CronJob, age,
+			advice.Kubectl("patch cronjob", s.CronJob).In(s.Cluster.Namespace).With("-p", `{"spec":{"suspend":false}}`))
+	case s.IsLate(newest.Time, now) && !o.isStopped(ctx, s.Cluster):
+		return fmt.Errorf("the newest snapshot is %s old, but CronJob %s has the schedule %q. To find the cause, run %s",
+			age, s.CronJob, s.Cron, advice.Plugin("doctor").For(s.Cluster).Quoted())
+	}
+	return nil
+}
+
+// isStopped reports whether a cluster is known to have zero replicas. No snapshot can be taken of such a cluster.
+func (o *snapshotReadOptions) isStopped(ctx context.Context, key model.Key) bool {
+	api, _, err := o.clients()
+	if err != nil {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, optionalRequestTimeout)
+	defer cancel()
+	c, _, err := adopt.Resolve(ctx, api.Dynamic, key)
+	if apierrors.IsForbidden(err) {
+		o.warn("the check for a stopped cluster is skipped: %v", err)
+	}
+	return err == nil && c.Replicas == 0
 }
 
 // explainMissingLocation returns the error for a cluster without a known location of snapshots.
@@ -257,9 +277,12 @@ func (o *snapshotReadOptions) verify(ctx context.Context, out *results) (err err
 	} else {
 		err = printSnapshots(o.Out, p, found)
 	}
-	o.checkSchedule(s)
+	fault := o.checkSchedule(ctx, s)
 	if s.Message != "" {
-		return errors.Join(err, exitWith(ExitFindings, fmt.Errorf("%s: %s", cmp.Or(s.Location, o.from.String()), s.Message)))
+		fault = errors.Join(fault, fmt.Errorf("%s: %s", cmp.Or(s.Location, o.from.String()), s.Message))
+	}
+	if fault != nil {
+		return errors.Join(err, exitWith(ExitFindings, fault))
 	}
 	return err
 }

@@ -43,6 +43,7 @@ func (s *Snapshots) bucketEnv() []corev1.EnvVar {
 
 // Schedule is where and when a CronJob saves snapshots.
 type Schedule struct {
+	Cluster model.Key
 	CronJob string
 	To      location.Location
 	S3      location.S3
@@ -61,7 +62,7 @@ func (s Schedule) IsLate(taken, now time.Time) bool {
 
 // ScheduleOf reads the CronJob of a cluster. To is zero if the CronJob does not save that cluster's snapshots.
 func (c *Client) ScheduleOf(ctx context.Context, cluster model.Key) (Schedule, error) {
-	s, job := Schedule{CronJob: CronJobName(cluster)}, &batchv1.CronJob{}
+	s, job := Schedule{Cluster: cluster, CronJob: CronJobName(cluster)}, &batchv1.CronJob{}
 	object, err := c.api.Dynamic.Resource(batchv1.SchemeGroupVersion.WithResource("cronjobs")).Namespace(cluster.Namespace).Get(ctx, s.CronJob, metav1.GetOptions{})
 	if err == nil {
 		err = runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, job)

@@ -125,14 +125,15 @@ func (c *ciCluster) testBackups(t *testing.T) {
 		return name
 	}
 	save(time.Now().AddDate(-3, 0, 0), "lost/uid")
-	job.run("backup verify main").Contains(t, 0, "Sound", "warning: the newest snapshot is 3y", "has not saved a snapshot there yet")
+	job.run("backup verify main").Contains(t, 1, "Sound", "the newest snapshot is 3y", "has not saved a snapshot there yet")
 	fresh := save(time.Now(), origin)
 	if r := job.run("backup verify main"); r.Code != 0 || !strings.Contains(r.Stdout, fresh) || strings.Contains(r.Stderr, "warning") {
 		t.Error("the new schedule's snapshot was not verified without a warning")
 	}
 
 	kubectl("patch", "cronjob", "main-snapshots", "-p", `{"spec":{"suspend":true}}`)
-	job.run("backup verify main").Contains(t, 0, "warning: CronJob main-snapshots is suspended")
+	job.run("backup verify main").Contains(t, 1, "CronJob main-snapshots is suspended")
+	job.run("backup verify main --from s3://backups/"+fresh).Contains(t, 0, "Sound")
 	onlyLive := newAccount(t, c.lab, c.namespace, "only-live")
 	onlyLive.bind("etcdmember-live")
 	onlyLive.run("doctor main").Contains(t, 1, "BackupStale")
