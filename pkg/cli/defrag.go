@@ -28,25 +28,25 @@ func newDefragType() *taskType {
 		long: `Defragment the members' databases, one at a time. The leader goes last, after leadership has moved to another voter.
 
 A member does not serve requests during defragmentation, which takes a few seconds per gigabyte in use. A member is skipped if the
-free space in the database is below --minimum-free or below 4 MiB, unless --disarm needs that space. If a database does not
+free space in the database is below --minimum-free or below 4 MiB, unless a full cluster needs that space. If a database does not
 shrink, the task does not try again.
 
-A full cluster raises the NOSPACE alarm and rejects writes. To recover, add --compact and --disarm. The task then compacts to the
-current revision immediately, and defragments the members. Once every database is below the quota, the task disarms the alarm and
-verifies that the cluster accepts writes. If the current keys alone fill the database, the task fails. In that case, you must
-delete objects or raise the quota.
+A full cluster raises the NOSPACE alarm and rejects writes. If every database is well below the quota after the defragmentation,
+the task disarms the alarm and verifies that the cluster accepts writes. Otherwise, the task fails. Old versions of keys usually
+fill the database, so add --compact to discard them immediately. If the current keys alone fill the database, you must delete
+objects or raise the quota.
 
 With --schedule, the command annotates the Etcd or StatefulSet instead of creating a task. At each scheduled time, the controller
-creates a task if a member exceeds both --minimum-free and --minimum-size. With --schedule and --endpoints, the command prints a
-CronJob for control-plane nodes.`,
+creates a task if a member exceeds both --minimum-free and --minimum-size, or if NOSPACE is raised. With --schedule and --endpoints,
+the command prints a CronJob for control-plane nodes.`,
 		example: `  # Defragment all members whose databases have at least 10% free space
   kubectl etcdmember defrag main
 
   # Recover a full cluster and disarm the NOSPACE alarm
-  kubectl etcdmember defrag main --compact --disarm
+  kubectl etcdmember defrag main --compact
 
   # Recover the full etcd of Kubernetes itself, as root on a control-plane node
-  kubectl etcdmember defrag --endpoints https://127.0.0.1:2379 --compact --disarm --free-space 8Gi
+  kubectl etcdmember defrag --endpoints https://127.0.0.1:2379 --compact --free-space 8Gi
 
   # Defragment all members whose databases have at least 4 MiB of free space
   kubectl etcdmember defrag sts/main --minimum-free 0
@@ -70,7 +70,8 @@ CronJob for control-plane nodes.`,
 			cmd.Flags().BoolVar(&compact, "compact", false, "Compact the cluster first.")
 			cmd.Flags().DurationVar(&after, "compact-after", after, "With --compact, how long clients may still read older revisions. "+
 				"Defaults to 0s while the NOSPACE alarm is active.")
-			cmd.Flags().BoolVar(&disarm, "disarm", false, "Disarm the NOSPACE alarm at the end, and verify that the cluster accepts writes.")
+			cmd.Flags().BoolVar(&disarm, "disarm", false, "Verify that the cluster accepts writes even without an alarm, and wait instead of failing "+
+				"if the NOSPACE alarm cannot be disarmed yet.")
 		},
 		filter: func(time.Time) (f document.MemberFilter, err error) {
 			if size == "" {

@@ -58,7 +58,7 @@ var commonFlags = map[string][]string{
 	"roll-volumes":  {"storage-class", "size", "yes", "timeout"},
 	"roll-pods":     {"soak", "yes", "timeout"},
 	"upgrade":       {"image", "finish", "yes", "timeout"},
-	"defrag":        {"compact", "disarm", "endpoints", "yes"},
+	"defrag":        {"compact", "endpoints", "yes"},
 	"move-leader":   {"to", "endpoints", "yes"},
 	"remove-member": {"endpoints", "snapshot", "yes"},
 	"replace":       {"fenced", "yes", "timeout"},

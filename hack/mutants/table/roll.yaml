@@ -1455,3 +1455,17 @@ mutants:
   new: 'add(BeforeEviction, false &&'
   tests:
   - {package: ./internal/roll/precondition, run: '^TestEveryStopChecksTheQuorum$'}
+- rule: 12
+  description: a defragmentation succeeds while NOSPACE is raised
+  file: internal/roll/state/defragmentation.go
+  old: '(isRaised && !s.Task.ForAction)'
+  new: '(isRaised && false)'
+  tests:
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
+- rule: 26
+  description: a defragmentation waits to disarm NOSPACE without a request
+  file: internal/roll/procedure/defragmentation/procedure.go
+  old: 'd.Kind != decision.KindWait || s.Task.Disarm'
+  new: 'true || s.Task.Disarm'
+  tests:
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}

@@ -75,7 +75,7 @@ var stepReaders = map[step.Name]func(*view.Task, v1alpha1.TaskStep){
 		t.RevisionAt = s.RecordedAt.Time
 	},
 	step.CompactRevision: func(t *view.Task, s v1alpha1.TaskStep) { t.Compacted = s.DoneAt != nil },
-	step.DisarmAlarms:    func(t *view.Task, s v1alpha1.TaskStep) { t.Disarmed = s.DoneAt != nil },
+	step.DisarmAlarms:    func(t *view.Task, s v1alpha1.TaskStep) { t.DisarmBegun, t.Disarmed = true, s.DoneAt != nil },
 	step.ProbeWrites:     func(t *view.Task, s v1alpha1.TaskStep) { t.Probed = s.DoneAt != nil },
 	step.GrowLog:         func(t *view.Task, s v1alpha1.TaskStep) { t.Image.Logged = s.DoneAt != nil },
 	step.ProveVersion:    func(t *view.Task, s v1alpha1.TaskStep) { t.Image.Proven = s.DoneAt != nil },

@@ -74,10 +74,13 @@ func finishTask(s *state.State) *decision.Decision {
 		done.Message += done.Marks.Instruction(". Set updateStrategy to OnDelete before you change the template again. " +
 			"Otherwise, the StatefulSet's controller replaces pods without checking etcd")
 	}
+	if s.Task.Probed {
+		done.Message += ". The cluster accepts writes"
+	}
 	// NOSPACE stays raised until someone disarms the alarm, even if the task has given the members more space or a higher quota.
-	if s.IsFull() && s.Task.Type != view.Defragment {
+	if s.IsFull() && !s.Task.Disarmed {
 		done.Message += done.Marks.Instruction(". The cluster still refuses writes because of the alarm NOSPACE. Run " +
-			advice.Plugin("defrag").For(s.Key).With("--disarm").Quoted())
+			advice.Plugin("defrag").For(s.Key).Quoted())
 	}
 	done.Message += done.Marks.Instruction(advice.Prefixed(". ", DescribeVersionDefect(s))) + describeOutvoted(s) + describeUnconfirmedFinish(s)
 	return cleanup.WithLeftovers(s, done)

@@ -164,7 +164,7 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 		}
 	},
 	step.DisarmAlarms: func(s *state.State, _ *view.Member, _ step.Step) {
-		s.Task.Disarmed = true
+		s.Task.DisarmBegun, s.Task.Disarmed = true, true
 		for i := range s.Members {
 			s.Members[i].Alarms = slices.DeleteFunc(slices.Clone(s.Members[i].Alarms), func(a string) bool { return a == "NOSPACE" })
 		}

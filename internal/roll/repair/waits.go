@@ -68,7 +68,7 @@ func adviseOnAlarm(s *state.State) (safety.Repair, string) {
 		// defrag would wait for the unhealthy member, and replace for the alarm. doctor prints the steps for etcdctl.
 		return safety.Repair{}, "For the repair, run " + doctorCommand(s)
 	}
-	defrag := advice.Plugin("defrag").For(s.Key).With("--compact --disarm").Quoted()
+	defrag := advice.Plugin("defrag").For(s.Key).With("--compact").Quoted()
 	// A running task has the cluster's lock, which defrag needs. Steps that a plan has only simulated need no abort.
 	if s.HasReallyBegun() {
 		return safety.Repair{}, "The cluster refuses writes. Abort the task, run " + defrag + ", and repeat the command"

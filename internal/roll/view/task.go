@@ -47,13 +47,15 @@ type Task struct {
 	// MoveTo is the new leader for MoveLeader. It is empty if any other member will do.
 	MoveTo string
 	// Compact is how old a revision must be before Defragment compacts to that revision, or nil for no compaction. Disarm is true if the task disarms
-	// NOSPACE.
+	// NOSPACE even if no member reports the alarm. See State.MustDisarm.
 	Compact *time.Duration
 	Disarm  bool
 	// Revision is the target of the compaction, which was noted at RevisionAt. Compacted, Disarmed and Probed are true once those steps are done.
 	Revision                    int64
 	RevisionAt                  time.Time
 	Compacted, Disarmed, Probed bool
+	// DisarmBegun is true once disarming is recorded. The alarm may be gone from then on, but writes have yet to be verified.
+	DisarmBegun bool
 	// MinimumFree is the fraction of a database, 0 to 1, that must be free before Defragment stops its member.
 	MinimumFree float64
 	// Image has the target and the progress of an upgrade. Finish is true if the user allows upgrading the last member.

@@ -181,6 +181,9 @@ var simCases = map[string]struct {
 	"roll pods while a budget appears": {replicas: 3, config: rollsPods, arrange: budgetAppears, end: podsRolled},
 	"roll a pod that is never evicted": {replicas: 1, config: rollsPods, arrange: withTightBudget, end: podsRolled},
 	"roll pods in order, and lose one": {replicas: 5, config: rollsPods, arrange: losesHigherPod, end: podsRolled},
+	"disarm without a request": {replicas: 3, arrange: fullWithoutAgents, end: freed, config: func() v1alpha1.TaskConfig {
+		return v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{CompactAfter: soak(5)}}
+	}},
 	"free a cluster without agents":    {replicas: 3, config: compactsAndDisarms, arrange: fullWithoutAgents, end: freed},
 	"take snapshots of volumes":        {replicas: 3, config: archives, end: archived},
 	"replace a corrupt member":         {replicas: 3, config: replaces, arrange: breaks(corrupt), end: replaced},

@@ -76,7 +76,8 @@ func (r *Runner) observe(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*mode
 // notes about what is unavailable to the task.
 func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.TaskPlan) {
 	p.FreeSpace, p.Quota = r.FreeSpace, r.Quota
-	if p.End.Kind == string(decision.KindRefuse) || p.Nothing() {
+	// The flag --quota settles an unknown quota, so that refusal gets other advice.
+	if isRefused := p.End.Kind == string(decision.KindRefuse); (isRefused || p.Nothing()) && p.End.Reason != v1alpha1.TaskReasonQuotaNotKnown {
 		return
 	}
 	if o := r.failedPrecondition(ctx, c, p.End); o.Reason != "" {
@@ -107,7 +108,8 @@ func (r *Runner) Complete(ctx context.Context, c *model.Cluster, p *document.Tas
 // failedPrecondition returns a failed precondition that waiting would not fix. It returns the zero value if there is none.
 func (r *Runner) failedPrecondition(ctx context.Context, c *model.Cluster, end document.PlanEnd) view.Obstacle {
 	if end.Reason == v1alpha1.TaskReasonQuotaNotKnown {
-		return view.Obstacle{Reason: end.Reason, Message: end.Message + ". Use --quota to specify the value of etcd's --quota-backend-bytes, which is 2Gi by default"}
+		return view.Obstacle{Reason: end.Reason, Message: "the database size or quota of a member is unknown, so the alarm NOSPACE cannot be disarmed. " +
+			"Use --quota to specify the value of etcd's --quota-backend-bytes, which is 2Gi by default"}
 	}
 	var serving *model.Member
 	for i := range c.Members {

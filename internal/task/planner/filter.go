@@ -34,7 +34,8 @@ func (p Planner) filter(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdM
 	var selected []v1alpha1.TaskMember
 	for _, named := range t.Spec.Members {
 		m := c.Member(named.Name)
-		due := f.MinimumSize == nil || !m.DBSize.Known() || m.DBSize.Value >= f.MinimumSize.Value()
+		// A task must not succeed without members while the cluster refuses writes.
+		due := f.MinimumSize == nil || Full(c) || !m.DBSize.Known() || m.DBSize.Value >= f.MinimumSize.Value()
 		if f.CreatedBefore != nil || f.OtherProvisioner {
 			var err error
 			if due, err = hasOutdatedVolume(m, f, classes); err != nil {
@@ -74,10 +75,13 @@ func hasOutdatedVolume(m *model.Member, f document.MemberFilter, classes model.F
 	return false, nil
 }
 
+const noSpace = "NOSPACE"
+
+func isNoSpace(a model.Alarm) bool { return a.Type == noSpace }
+
 // Full reports whether a cluster refuses writes because of a NOSPACE alarm. The alarm may have been raised by a former member.
 func Full(c *model.Cluster) bool {
-	const noSpace = "NOSPACE"
 	return slices.ContainsFunc(c.Members, func(m model.Member) bool {
-		return slices.Contains(m.Alarms.Or(nil), noSpace) || slices.ContainsFunc(m.Live.Value.Alarms, func(a model.Alarm) bool { return a.Type == noSpace })
+		return slices.Contains(m.Alarms.Or(nil), noSpace) || slices.ContainsFunc(m.Live.Value.Alarms, isNoSpace)
 	})
 }

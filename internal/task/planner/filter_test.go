@@ -65,6 +65,17 @@ func TestDefragPolicy(t *testing.T) {
 	if task, err := p.Task(c); task != nil || err != nil {
 		t.Errorf("all are below the thresholds: %+v, %v", task, err)
 	}
+	for _, raise := range []func(*model.Member){
+		func(m *model.Member) { m.Alarms = model.Known([]string{"NOSPACE"}, model.SourceObserver, now) },
+		func(m *model.Member) { m.OtherAlarms = []model.Alarm{{Type: "NOSPACE", MemberID: "dead"}} },
+	} {
+		before := c.Members[1]
+		raise(&c.Members[1])
+		if task, err := p.Task(c); task == nil || len(task.Spec.Members) != 3 {
+			t.Errorf("a full cluster below the thresholds gets %+v, %v, want a task for all members", task, err)
+		}
+		c.Members[1] = before
+	}
 	for _, text := range []string{"0 3 * * *", `{}`, `{"schedule":"TZ=UTC"}`, `{"schedule":"@every 1s"}`, `{"schedule":"0 0 30 2 *"}`, `{"schedule":"@daily","size":1}`} {
 		if _, err := ParseDefragPolicy(text); err == nil {
 			t.Errorf("%s is accepted", text)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -64,14 +65,17 @@ func (p DefragPolicy) Check(c *model.Cluster) error {
 	return nil
 }
 
-// Task returns the task for the members whose published sizes are above the thresholds, or nil if there are none.
+// Task returns the task for the members whose published sizes are above the thresholds, or nil if there are none. While NOSPACE is
+// raised, the task has all members, so that the task disarms the alarm or fails.
 func (p DefragPolicy) Task(c *model.Cluster) (*v1alpha1.EtcdMemberTask, error) {
 	r := Request{Config: v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{MinimumFreePercent: p.MinimumFreePercent}}, AllowDowntime: p.AllowDowntime}
 	share := float64(ptr.Deref(p.MinimumFreePercent, v1alpha1.DefaultMinimumFreePercent)) / 100
+	isFull := Full(c) || slices.ContainsFunc(c.Members, func(m model.Member) bool { return slices.ContainsFunc(m.OtherAlarms, isNoSpace) })
 	for i := range c.Members {
 		m := &c.Members[i]
 		large := p.MinimumSize == nil || m.DBSize.Value >= p.MinimumSize.Value()
-		if c.IsDesired(m.Pod) && m.DBSizeInUse.Known() && large && member.IsWorthDefragmenting(m.DBSize.Value, m.DBSizeInUse.Value, share) {
+		isDue := m.DBSizeInUse.Known() && large && member.IsWorthDefragmenting(m.DBSize.Value, m.DBSizeInUse.Value, share)
+		if c.IsDesired(m.Pod) && (isDue || isFull) {
 			r.Members = append(r.Members, m.Name)
 		}
 	}

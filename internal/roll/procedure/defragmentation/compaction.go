@@ -55,8 +55,8 @@ func noteRevision(s *state.State, age time.Duration) *decision.Decision {
 // refuseIfStillFull ends the task if current keys fill a database, because no compaction can free that space.
 func refuseIfStillFull(s *state.State) *decision.Decision {
 	for i := range s.Members {
-		// Without Disarm, the task does not promise that the cluster accepts writes again, so defragmenting is still useful.
-		if m := &s.Members[i]; s.Task.Disarm && member.IsNearQuota(m, m.DBInUse) {
+		// Without an alarm, the task does not promise that the cluster accepts writes again, so defragmenting is still useful.
+		if m := &s.Members[i]; s.MustDisarm() && member.IsNearQuota(m, m.DBInUse) {
 			return decision.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonLiveKeys,
 				"the database of %s still has %s in use after compaction, with a quota of %s. Raise the quota, or find out what to delete: %s",
 				m.Name, safety.Bytes(m.DBInUse), safety.Bytes(m.Quota), advice.Plugin("status").For(s.Key).With("--usage"))

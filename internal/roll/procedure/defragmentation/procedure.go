@@ -3,12 +3,13 @@
 //
 //  1. On request, NoteRevision and CompactRevision turn deleted keys and old versions into free pages.
 //  2. DefragmentMember removes the free pages from the file of one member at a time. The member does not respond meanwhile.
-//  3. On request, DisarmAlarms makes the cluster accept writes again, and ProbeWrites verifies that.
+//  3. If NOSPACE is raised, or on request, DisarmAlarms makes the cluster accept writes again, and ProbeWrites verifies that.
 package defragmentation
 
 import (
 	"fmt"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
@@ -43,6 +44,11 @@ func (Procedure) ExplainSkip(m *view.Member) string {
 
 // Prepare compacts the cluster. The free space is measured first, because a compaction cannot be undone (rule 13).
 func (Procedure) Prepare(s *state.State) *decision.Decision {
+	if s.MustDisarm() && !s.Task.Disarm && !s.Task.Begun {
+		if d := precondition.BeforeCallingAllMembers.Check(s, nil); d != nil {
+			return failUnlessRequested(s, d)
+		}
+	}
 	if s.WillCompact() {
 		if d := precondition.BeforeCompaction.Check(s, nil); d != nil {
 			return d
@@ -93,11 +99,26 @@ func (Procedure) IsPastPointOfNoReturn(_ *state.State, m *view.Member) bool {
 func (Procedure) Conclude(s *state.State) *decision.Decision {
 	t := &s.Task
 	switch {
-	case !t.Disarm, t.Probed:
+	case !s.MustDisarm(), t.Probed:
 		return nil
 	case t.Disarmed:
 		return precondition.AllowHarmless(s, step.Step{Name: step.ProbeWrites}, "write and delete a test key through every voter")
 	}
+	return failUnlessRequested(s, disarm(s))
+}
+
+// failUnlessRequested turns a wait for the conditions of disarming into a refusal, unless the user has requested the disarming. A
+// scheduled task would otherwise keep the cluster's lock while nobody watches. d may be nil.
+func failUnlessRequested(s *state.State, d *decision.Decision) *decision.Decision {
+	if d == nil || d.Kind != decision.KindWait || s.Task.Disarm || s.Task.DisarmBegun {
+		return d
+	}
+	return decision.Refuse(d.Rule, d.Reason, "the cluster refuses writes, and the alarm NOSPACE cannot be disarmed: %s. To find the cause, run %s",
+		d.Message, advice.Plugin("doctor").For(s.Key).Quoted())
+}
+
+// disarm returns the step that disarms NOSPACE, or the reason why the alarm must stay.
+func disarm(s *state.State) *decision.Decision {
 	if d := precondition.BeforeCallingAllMembers.Check(s, nil); d != nil {
 		return d
 	}
@@ -109,11 +130,23 @@ func (Procedure) Conclude(s *state.State) *decision.Decision {
 			return decision.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonQuotaNotKnown, "the database size or quota of %s is unknown, so the alarm stays", m.Name)
 		case member.IsNearQuota(m, m.DB):
 			return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonLiveKeys,
-				"the database of %s has %s with a quota of %s, so the alarm would be raised again. Raise the quota "+
-					"(etcd's --quota-backend-bytes), and run the command again", m.Name, safety.Bytes(m.DB), safety.Bytes(m.Quota))
+				"the database of %s has %s with a quota of %s, so the alarm would be raised again. %s",
+				m.Name, safety.Bytes(m.DB), safety.Bytes(m.Quota), adviseOnFullDatabase(s, m))
 		}
 	}
 	return decision.Act(step.Step{Name: step.DisarmAlarms}, "disarm the alarm NOSPACE")
+}
+
+// adviseOnFullDatabase says how to get a database well below its quota.
+func adviseOnFullDatabase(s *state.State, m *view.Member) string {
+	defrag := advice.Plugin("defrag").For(s.Key)
+	switch {
+	case !m.Task && !member.IsNearQuota(m, m.DBInUse):
+		return "Defragment all members: " + defrag.String()
+	case s.Task.Compact == nil:
+		return "Raise the quota (etcd's --quota-backend-bytes), or discard the old versions of keys: " + defrag.With("--compact").String()
+	}
+	return "Raise the quota (etcd's --quota-backend-bytes), and run the command again"
 }
 
 // describeDatabase says how full the database is. DBInUse is 0 only in a plan, which cannot know what a compaction leaves.
