@@ -107,7 +107,7 @@ func (o *readOptions) completeLive() error {
 	o.memberRoute = o.routeToMembers()
 	o.live.querier, err = live.New(cfg, live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", Suggest: true,
-		TLS: given, User: user, Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
+		TLS: given, User: user, IsUserFor: o.isNamedByUser, Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
 		Details: o.live.details, InCluster: o.live.InCluster, NodeTLS: o.PKI.read,
 	})
 	return err

@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -22,7 +24,8 @@ func (o *userOptions) addFlags(fs *pflag.FlagSet, requires string) {
 	fs.StringVar(&o.name, "etcd-user", "", "Name of the etcd user to log in as. If no password is given, the command prompts for one. "+
 		"Defaults to $"+etcd.EnvUser+", and otherwise to root."+requires)
 	fs.StringVar(&o.passwordFile, "etcd-password-file", "", "Path to a file with the etcd user's password. "+
-		"By default, the password is taken from $"+etcd.EnvPassword+" or from the members' workload."+requires)
+		"By default, the password is taken from $"+etcd.EnvPassword+" or from the members' workload. "+
+		"Your password is sent only to a cluster that you name, or to --endpoints."+requires)
 }
 
 // read returns the etcd user. If neither flags nor the environment specify a user, the result has no password, so that each cluster's own
@@ -43,6 +46,14 @@ func (o *userOptions) read(f *Factory) (etcd.User, error) {
 	user.From = "the prompt"
 	user.Password, err = promptPassword(in, f.ErrOut, fmt.Sprintf("Password of etcd's user %s: ", printer.Sanitize(user.Name)))
 	return user, err
+}
+
+// isNamedByUser reports whether the arguments name a cluster or one of its members. With -A, a name also matches the clusters of other
+// tenants, and so does not count. Neither does an entry in a campaign's file, which a selector has chosen.
+func (o *readOptions) isNamedByUser(c *model.Cluster) bool {
+	isNamed := slices.ContainsFunc(o.clusters, func(a clusterArg) bool { return a.matches(newFound(c)) })
+	hasNamedMember := slices.ContainsFunc(o.live.members, func(name string) bool { return c.Member(name) != nil })
+	return c.Key.Namespace == o.namespace && (isNamed || hasNamedMember)
 }
 
 // promptPassword reads a line without echo. In raw mode, Ctrl-C ends the read instead of the process, so the terminal is always restored.

@@ -28,7 +28,7 @@ type Endpoints struct {
 func NewEndpoints(o Options) *Endpoints {
 	o.Timeout = cmp.Or(max(o.Timeout, 0), etcd.DefaultTimeout)
 	l := &Querier{o: o, slots: semaphore.NewWeighted(maxConcurrentQueries)}
-	return &Endpoints{live: l, session: etcd.NewSession(l.user("", model.Access{}))}
+	return &Endpoints{live: l, session: etcd.NewSession(l.user(&model.Cluster{}))}
 }
 
 // Cluster queries the members at the given URLs, and then the remaining members of the member list at their advertised URLs. Only the

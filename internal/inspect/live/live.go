@@ -33,6 +33,8 @@ type Options struct {
 	NodeTLS func() (etcd.TLSPEM, error)
 	// User overrides the user from a cluster's Secret, if User has a password.
 	User etcd.User
+	// IsUserFor reports whether the password of User may be sent to a cluster. If IsUserFor is nil, every cluster may get the password.
+	IsUserFor func(*model.Cluster) bool
 	// Hash also hashes the members' keys, for which each member sends its whole database. Timeout does not limit that transfer.
 	Hash bool
 	// Hasher computes those hashes. The option keeps the database reader out of programs that never hash.

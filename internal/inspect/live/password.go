@@ -59,19 +59,28 @@ func (l *Querier) session(c *model.Cluster, m *model.Member) *etcd.Session {
 	switch {
 	case m.Address != "" && len(c.External) == 0:
 		return nil // another pod may have taken over this address
-	case l.o.User.Password == "" && c.Access.LoginSecret == "":
+	case !l.usesGivenUser(c) && c.Access.LoginSecret == "":
 		// Without a password there is no token to keep.
-		return etcd.NewSession(l.user(c.Key.Namespace, c.Access))
+		return etcd.NewSession(l.user(c))
 	}
-	return l.sessions.get(c, l.user(c.Key.Namespace, c.Access))
+	return l.sessions.get(c, l.user(c))
+}
+
+// usesGivenUser reports whether the options have a password for a cluster. The owner of any other cluster must not learn that password.
+func (l *Querier) usesGivenUser(c *model.Cluster) bool {
+	return l.o.User.Password != "" && (l.o.IsUserFor == nil || l.o.IsUserFor(c))
 }
 
 // user returns a source for the user from the options, or else from the Secret that the workload names.
-func (l *Querier) user(namespace string, access model.Access) etcd.UserSource {
+func (l *Querier) user(c *model.Cluster) etcd.UserSource {
+	namespace, access, isGiven := c.Key.Namespace, c.Access, l.usesGivenUser(c)
 	return func(ctx context.Context) (etcd.User, error) {
 		switch {
-		case l.o.User.Password != "":
+		case isGiven:
 			return l.o.User, nil
+		case l.o.User.Password != "" && access.LoginSecret == "":
+			return etcd.User{}, fmt.Errorf("%w: your password is sent only to a cluster that you name. Name this cluster without -A, "+
+				"or name the password's Secret in annotation %s of the StatefulSet or Etcd", etcd.ErrNoPassword, v1alpha1.AnnotationPasswordSecret)
 		case namespace == "":
 			return etcd.User{}, fmt.Errorf("%w: give --etcd-user or --etcd-password-file", etcd.ErrNoPassword)
 		case access.LoginSecret == "":

@@ -93,6 +93,22 @@ func lockedBy(secret string, pods ...string) *model.Cluster {
 	return c
 }
 
+func TestGivenPasswordIsOnlyForNamedClusters(t *testing.T) {
+	for secret, want := range map[string]struct {
+		err    string
+		logins int32
+	}{"root": {"", 1}, "": {"your password is sent only to a cluster that you name", 0}} {
+		g := &guard{}
+		o := Options{User: etcd.User{Password: "of another cluster"}, IsUserFor: func(*model.Cluster) bool { return false }}
+		l, _ := withSecrets(t, o, map[string]string{"main-0": g.serve(t, false)})
+		c := lockedBy(secret, "main-0")
+		ask(t, l, c)
+		if got := c.Members[0].Live.Value.Err; !strings.Contains(got, want.err) || (got == "") != (want.err == "") || g.logins.Load() != want.logins {
+			t.Errorf("with the Secret %q: %d logins and the error %q, want %+v", secret, g.logins.Load(), got, want)
+		}
+	}
+}
+
 // TestPassword: three queries in a row log in once at most, whether that works or not.
 func TestPassword(t *testing.T) {
 	for name, test := range map[string]struct {
