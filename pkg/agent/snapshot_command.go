@@ -39,6 +39,9 @@ func newSnapshotCommand() *cobra.Command {
 			}
 			job.TLS, job.Session = files, etcd.NewSession(userSource("", "", os.Getenv))
 			saved, err := job.Save(c.Context())
+			if report := job.Report(); err != nil && len(report.Damaged) > 0 {
+				err = errors.Join(err, os.WriteFile(result, report.WithFailure(err), 0o600))
+			}
 			if saved == nil {
 				return err
 			}

@@ -20,6 +20,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install"
@@ -147,6 +148,13 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 	}
 	if err != nil {
 		return err
+	}
+	if report, _ := snapshotreport.Parse(outcome.Message); len(report.Damaged) > 0 {
+		if err := jobs.Keep(ctx, job.GetNamespace(), job.GetName()); err != nil {
+			o.warn("doctor reports the damaged member only until Job %s expires: %v", job.GetName(), err)
+		} else {
+			o.warn("Job %s is kept, so that doctor reports the damaged member. Delete the Job after the repair", job.GetName())
+		}
 	}
 	return o.report(outcome, job)
 }

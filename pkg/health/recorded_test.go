@@ -16,6 +16,15 @@ func TestRecordedFacts(t *testing.T) {
 		m.Verification = &model.Verification{IsDamaged: true, Message: "page 16 is malformed", At: earlier, MemberID: "a1"}
 		m.DataCorrupt = known(model.Condition{Status: "True", Reason: "VerifyFoundDamage"})
 	})
+	inSnapshot := func(c *model.Cluster) {
+		c.SnapshotDamage = []model.Verification{
+			{IsDamaged: true, Message: "page 16 is malformed", At: earlier, MemberID: "a1", SnapshotPod: "job", Host: c.Members[1].Pod + ".peers"},
+		}
+	}
+	newClaim := func(filledBy string) func(*model.Cluster) {
+		return at(1, func(m *model.Member) { m.Claim = known(model.Claim{Created: later, FilledBy: filledBy}) })
+	}
+	withoutID := at(1, func(m *model.Member) { m.ID = model.Fact[string]{} })
 	had := func(revision int64) func(*model.Cluster) {
 		return at(2, func(m *model.Member) { m.HighestRevision = model.Known(revision, model.SourceObserver, earlier) })
 	}
@@ -71,6 +80,15 @@ func TestRecordedFacts(t *testing.T) {
 		"damage before an equal comparison": {cluster(3, damaged, at(1, func(m *model.Member) {
 			m.PublishedComparison = &model.Comparison{Result: model.ComparisonEqual, At: later, MemberID: "a1"}
 		})), DataCorrupt, nil},
+
+		"damage in a snapshot": {
+			cluster(3, inSnapshot), DataCorrupt, []string{"Critical main-1", "a snapshot Job found damage", "kubectl etcdmember replace sts/main main-1"},
+		},
+		"the same without an ID":       {cluster(3, inSnapshot, withoutID), DataCorrupt, []string{"Critical main-1"}},
+		"the same after a copy":        {cluster(3, inSnapshot, newClaim("main-roll-x")), DataCorrupt, []string{"Critical main-1"}},
+		"the same on a new PVC":        {cluster(3, inSnapshot, newClaim("")), DataCorrupt, nil},
+		"the same on a new PVC, no ID": {cluster(3, inSnapshot, newClaim("main-replace-x"), withoutID), DataCorrupt, nil},
+		"the same after a replacement": {cluster(3, inSnapshot, at(1, func(m *model.Member) { m.ID = known("b1") })), DataCorrupt, nil},
 
 		"a leader below a published revision": {
 			asked(3, had(159)), DataRestored, []string{"Critical", "at revision 100, but etcd-main-2 had revision 159"},

@@ -107,6 +107,8 @@ type Cluster struct {
 	Backups Fact[Backups]
 	// Schedule is the CronJob that saves snapshots. The fact is unknown if there is no such CronJob.
 	Schedule Fact[SnapshotSchedule]
+	// SnapshotDamage lists the damage that the last snapshot Jobs have reported. An entry can be out of date, so use Damage.
+	SnapshotDamage []Verification `json:",omitempty"`
 	// ClaimIntent holds the PVC settings that intentionally differ from the templates. The value is zero if no task has recorded any.
 	ClaimIntent ClaimIntent
 	// ClaimTemplates names the volume claim templates that etcd uses. MemberPrefix is the Etcd's spec.memberNamePrefix. Together they give the

@@ -42,6 +42,7 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 	b.filledClaims()
 	b.taskComparisons()
 	b.schedules()
+	b.snapshotDamage()
 	keys := slices.SortedFunc(maps.Keys(b.clusters), model.Key.Compare)
 	clusters := make([]model.Cluster, 0, len(keys))
 	for _, k := range keys {

@@ -89,7 +89,7 @@ type ReadOptions struct {
 	Causes bool
 	// Logs requests the last log lines of failing or restarted containers, and the warnings about their nodes. This option requires Causes.
 	Logs bool
-	// Snapshots requests the CronJobs that save snapshots.
+	// Snapshots requests the CronJobs that save snapshots, and the results of their Jobs.
 	Snapshots bool
 	// Now returns the current time, which determines whether members are still publishing. Now is called after the API server has
 	// responded, because the time can come from that response.
@@ -203,6 +203,9 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 			return nil, fmt.Errorf("can't list CronJobs%s: %w", where, err)
 		}
 		c.skipIfDenied(err, "CronJobs", o.Namespace, "late snapshots")
+		if err := c.readSnapshotPods(ctx, s, o); err != nil {
+			return nil, err
+		}
 	}
 	pods.addProblems(s, where)
 	return s, nil

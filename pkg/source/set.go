@@ -26,6 +26,7 @@ type Set struct {
 	events       []eventObject
 	budgets      []budgetObject
 	cronJobs     []cronJobObject
+	snapshotPods []snapshotPodObject
 	// publishing are the Services with publishNotReadyAddresses, as NAMESPACE/NAME.
 	publishing []string
 	// logs is keyed by NAMESPACE/POD.

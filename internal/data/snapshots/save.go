@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -37,6 +38,9 @@ type Job struct {
 	Name string
 	// Origin tells this cluster from others of the same name, whose snapshots in the Bucket are never deleted.
 	Origin string
+
+	// damaged has the members whose last snapshots were damaged, by ID.
+	damaged map[string]snapshotreport.Damage
 }
 
 // Saved is a snapshot that was read back.
@@ -51,6 +55,7 @@ type Saved struct {
 	MoreDeleted int `json:"moreDeleted,omitempty"`
 	// Warnings name members whose snapshots were damaged, and older snapshots that are kept beyond Keep.
 	Warnings []string `json:"warnings,omitempty"`
+	snapshotreport.Report
 }
 
 func (j *Job) store() store {
@@ -63,12 +68,25 @@ func (j *Job) store() store {
 // Save saves a snapshot of an up-to-date member, reads the snapshot back, and then deletes old snapshots. If saving fails, the old
 // snapshots are kept.
 func (j *Job) Save(ctx context.Context) (*Saved, error) {
+	if err := j.makeDir(); err != nil {
+		return nil, err
+	}
+	if err := j.readDamage(ctx); err != nil {
+		return nil, err
+	}
 	for began := time.Now(); ; time.Sleep(time.Second) {
 		saved, err := j.saveFromAny(ctx)
 		if !errors.Is(err, errNoMember) || time.Since(began) >= j.RetryFor || ctx.Err() != nil {
 			return saved, err
 		}
 	}
+}
+
+func (j *Job) makeDir() error {
+	if err := os.MkdirAll(j.Dir, 0o700); err != nil {
+		return fmt.Errorf("making a directory for the snapshot: %w", err)
+	}
+	return nil
 }
 
 var errNoMember = errors.New("no member serves a snapshot")
@@ -89,17 +107,25 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 			return nil, fmt.Errorf("%s and %s serve different data, so neither is saved: see finding RevisionsDiffer", m.Endpoint(), members[i].Endpoint())
 		}
 	}
-	for _, m := range members {
-		client := m.Client
-		done, err := j.SaveFrom(ctx, client)
-		if Damaged(err) {
-			warnings = append(warnings, fmt.Sprintf("the snapshot of %s is damaged, so that member's database is probably damaged too: %v", client.Endpoint(), err))
-			continue
+	if len(failures) == 0 { // All members have responded, so any other ID belongs to a member that was replaced.
+		warnings = j.forgetDamage(ctx, func(id string) bool {
+			return !slices.ContainsFunc(members, func(m member) bool { return m.id() == id })
+		})
+	}
+	suspects := slices.DeleteFunc(slices.Clone(members), func(m member) bool { return !j.wasDamaged(m) })
+	for _, m := range append(suspects, slices.DeleteFunc(slices.Clone(members), j.wasDamaged)...) {
+		switch done, err := j.SaveFrom(ctx, m.Client); {
+		case done != nil:
+			done.Warnings = slices.Concat(warnings, j.forgetDamage(ctx, func(id string) bool { return id == m.id() }), done.Warnings)
+			done.Report = j.Report()
+			return done, err
+		case Damaged(err):
+			warnings = append(warnings, j.recordDamage(ctx, m, err)...)
+		case j.wasDamaged(m): // This member is always tried first, and must not prevent every snapshot.
+			failures = append(failures, err.Error())
+		default:
+			return nil, err
 		}
-		if done != nil {
-			done.Warnings = append(warnings, done.Warnings...)
-		}
-		return done, err
 	}
 	return nil, fmt.Errorf("%w: %s", errNoMember, strings.Join(append(warnings, failures...), "; "))
 }
@@ -108,8 +134,8 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 // snapshot was saved but old snapshots could not be deleted, both results are set.
 func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error) {
 	to := j.store()
-	if err := os.MkdirAll(j.Dir, 0o700); err != nil {
-		return nil, fmt.Errorf("making a directory for the snapshot: %w", err)
+	if err := j.makeDir(); err != nil {
+		return nil, err
 	}
 	if err := deletePartial(j.Dir, j.Cluster); err != nil {
 		return nil, err
@@ -155,6 +181,8 @@ type member struct {
 	side   side
 	status *etcd.Status
 }
+
+func (m member) id() string { return m.status.MemberID.String() }
 
 func (m member) hasDivergedFrom(o member) bool {
 	return model.Outruns(m.status.Revision-o.status.Revision, int64(m.status.RaftAppliedIndex)-int64(o.status.RaftAppliedIndex))

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"encoding/json"
 	"fmt"
 	"net"
 	"os"
@@ -19,6 +20,8 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
 )
 
 func must(t *testing.T, err error) {
@@ -115,7 +118,7 @@ func TestSave(t *testing.T) {
 			if err == nil {
 				said = strings.Join(saved.Warnings, "; ")
 			}
-			files := slices.DeleteFunc(left(t, j.Dir), func(name string) bool { return name == old+keepSuffix })
+			files := slices.DeleteFunc(left(t, j.Dir), func(name string) bool { return name == old+keepSuffix || name == "main-1.damaged" })
 			if slices.Contains(files, old) != c.stays || len(files) != c.files || !strings.Contains(said, c.words) || c.words == "" && said != "" {
 				t.Errorf("%v are left: %s", files, said)
 			}
@@ -123,6 +126,44 @@ func TestSave(t *testing.T) {
 				t.Errorf("a restore takes %q: %v", found, err)
 			}
 		})
+	}
+}
+
+// TestDamageIsReportedAgain runs Jobs one after the other. Member 2 leads, and would not be tried while a follower is intact.
+func TestDamageIsReportedAgain(t *testing.T) {
+	good, broken := database(t, 300, 150), database(t, 300, 150)
+	page := bytes.Index(broken, []byte("key77")) / 4096 * 4096
+	clear(broken[page : page+4096])
+	follower, damaged, dir := serve(t, 1, good), serve(t, 2, broken), t.TempDir()
+	tooLarge := (&server{database: broken, id: 2, size: 1 << 61}).start(t)
+	for _, run := range []struct {
+		name      string
+		endpoints []string
+		want      string
+		fails     bool
+	}{
+		{"the only member is damaged", []string{damaged}, "2", true},
+		{"another member is intact", []string{follower, damaged}, "2", false},
+		{"the damaged member cannot be queried", []string{follower, "no://url"}, "2", false},
+		{"the damaged member sends no snapshot", []string{follower, tooLarge}, "2", false},
+		{"the member has got intact data", []string{follower, serve(t, 2, good)}, "", false},
+		{"the member is damaged again", []string{damaged}, "2", true},
+		{"the member was replaced", []string{follower, serve(t, 3, good)}, "", false},
+	} {
+		j := &Job{Cluster: "main", Dir: dir, Endpoints: run.endpoints}
+		saved, err := j.Save(t.Context())
+		message, _ := json.Marshal(saved)
+		if err != nil {
+			message = j.Report().WithFailure(err)
+		}
+		report, _ := snapshotreport.Parse(string(message))
+		got := ""
+		for _, d := range report.Damaged {
+			got += d.MemberID
+		}
+		if got != run.want || (err != nil) != run.fails || slices.Contains(left(t, dir), "main-2.damaged") != (run.want != "") {
+			t.Fatalf("%s: the Job reports %s and leaves %v, want damage of %q", run.name, message, left(t, dir), run.want)
+		}
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 )
@@ -42,6 +43,13 @@ func (c *Client) LastLine(ctx context.Context, namespace, job string) (string, e
 	log, err := c.api.Core.Pods(namespace).GetLogs(pods.Items[0].Name, &corev1.PodLogOptions{Container: container}).DoRaw(ctx)
 	text := strings.TrimSpace(string(log))
 	return text[strings.LastIndexByte(text, '\n')+1:], err
+}
+
+// Keep prevents Kubernetes from deleting a finished Job and its pod.
+func (c *Client) Keep(ctx context.Context, namespace, job string) error {
+	patch := []byte(`{"spec":{"ttlSecondsAfterFinished":null}}`)
+	_, err := c.api.Dynamic.Resource(jobResource).Namespace(namespace).Patch(ctx, job, types.MergePatchType, patch, metav1.PatchOptions{})
+	return err
 }
 
 // Delete deletes a Job and its pod. The pod would otherwise block the deletion of the PVC.

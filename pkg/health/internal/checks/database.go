@@ -79,7 +79,11 @@ func (ck *Checker) describeCorruption(m model.Member) (details string, isCorrupt
 	// With --hash, the database has just been read, and checkHashes has the newer result.
 	isReadNow := m.Live.Value.Hash != nil || m.Live.Value.Damaged
 	if v := ck.Cluster.Damage(&m); v != nil && !isReadNow {
-		return "action Verify found damage" + ck.DescribeAgo(v.At) + advice.Prefixed(": ", v.Message), true
+		finder := "action Verify"
+		if v.SnapshotPod != "" {
+			finder = "a snapshot Job"
+		}
+		return finder + " found damage" + ck.DescribeAgo(v.At) + advice.Prefixed(": ", v.Message), true
 	}
 	c := m.DataCorrupt.Value
 	switch c.Reason {
