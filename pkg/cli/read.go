@@ -100,6 +100,9 @@ func (o *readOptions) observeOnce(ctx context.Context) ([]model.Cluster, health.
 	default:
 		o.withoutLogs = o.server.ReadReadyOn(ctx, clusters, o.drain)
 	}
+	if o.withLogs && o.server != nil && o.drain == "" {
+		o.server.ReadStarts(ctx, clusters, judgement.Now)
+	}
 	if err := o.queryMembers(ctx, clusters, &judgement); err != nil {
 		return nil, judgement, err
 	}
@@ -147,7 +150,10 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 		addRoute(&clusters[i], route)
 		r := health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
 		mayLackData := r.Verdict != health.Hibernated && (r.Verdict != health.Healthy || safety.HasNewClaim(&clusters[i], judgement.Now))
-		if o.withArchives && o.server != nil && mayLackData {
+		// Archives explain any problem to doctor. For the other commands, archives matter only if they can change the verdict.
+		showsNoFault := r.Verdict == health.Healthy || r.Verdict == health.Unknown
+		isNeeded := o.withArchives || (showsNoFault && clusters[i].HasOnlyNewData(judgement.Now))
+		if isNeeded && o.server != nil && mayLackData {
 			var isComplete bool
 			if clusters[i].Archives, isComplete = listArchives(); !isComplete && r.Verdict == health.Unhealthy {
 				o.warn("PersistentVolumes cannot be listed, so the advice may overlook an archive. 'plan restore' also looks for archives")

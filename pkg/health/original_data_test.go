@@ -395,15 +395,21 @@ func TestRetainedVolumesShowALoss(t *testing.T) {
 		cluster model.Cluster
 		want    Severity
 	}{
-		"reinstalled":                 {foundedAgo(hour, retain(2*hour, 2*hour, 2*hour)), Notice},
-		"reinstalled, and rolled":     {foundedAgo(hour, retain(2*hour, 2*hour, 2*hour), filled), Notice},
-		"reinstalled, and restored":   {foundedAgo(hour, retain(2*hour, 2*hour, 2*hour), restored), ""},
-		"reinstalled over a week ago": {foundedAgo(week+hour, retain(2*week, 2*week, 2*week)), ""},
-		"replaced one by one":         {foundedAgo(hour, retain(hour, hour-time.Minute, hour-2*time.Minute)), ""},
-		"a quorum was lost, replaced": {foundedAgo(week, retain(hour, hour), filled), Warning},
-		"a quorum was lost, restored": {foundedAgo(week, retain(hour, hour), restored), ""},
-		"a task has kept one volume":  {foundedAgo(week, retain(hour, hour), filled, byTask), ""},
-		"lost at different times":     {foundedAgo(week, retain(hour, 2*hour), filled), ""},
+		"reinstalled":                  {foundedAgo(hour, retain(2*hour, 2*hour, 2*hour)), Warning},
+		"reinstalled, and rolled":      {foundedAgo(hour, retain(2*hour, 2*hour, 2*hour), filled), Warning},
+		"reinstalled over a day ago":   {foundedAgo(25*hour, retain(week, week, week)), Notice},
+		"one volume is left":           {foundedAgo(hour, retain(2*hour)), Warning},
+		"beside a task's archive":      {foundedAgo(hour, retain(2*hour), byTask), Warning},
+		"restored beside an archive":   {foundedAgo(hour, retain(2*hour), byTask, restored), ""},
+		"rolled right after a start":   {foundedAgo(hour, retain(hour-time.Second), byTask, filled), ""},
+		"an old volume is bound again": {foundedAgo(hour, retain(2*hour, 2*hour), at(2, func(m *model.Member) { m.Claim.Value.Volume = "pvc-old" })), Notice},
+		"reinstalled, and restored":    {foundedAgo(hour, retain(2*hour, 2*hour, 2*hour), restored), ""},
+		"reinstalled over a week ago":  {foundedAgo(week+hour, retain(2*week, 2*week, 2*week)), ""},
+		"replaced one by one":          {foundedAgo(hour, retain(hour, hour-time.Minute, hour-2*time.Minute)), ""},
+		"a quorum was lost, replaced":  {foundedAgo(week, retain(hour, hour), filled), Warning},
+		"a quorum was lost, restored":  {foundedAgo(week, retain(hour, hour), restored), ""},
+		"a task has kept one volume":   {foundedAgo(week, retain(hour, hour), filled, byTask), ""},
+		"lost at different times":      {foundedAgo(week, retain(hour, 2*hour), filled), ""},
 	} {
 		respondingAsFounders(&tc.cluster)
 		var got Severity
@@ -462,8 +468,8 @@ func TestEmptyStartOnOldClaims(t *testing.T) {
 			m.PodState.Value.Created = now.Add(-podAge)
 			m.Logs = []model.Log{{Container: "etcd", Entries: []model.LogEntry{{Text: "starting an etcd server", NoData: true}}}}
 		}))
-		if got := findingsOf(c, ClaimYoung); strings.Contains(got, "--data-dir") != isReported {
-			t.Errorf("the pods are %s old, and the finding is %q. Want a hint at --data-dir: %t", podAge, got, isReported)
+		if got := findingsOf(c, ClaimYoung); (strings.Contains(got, "--data-dir") && strings.HasPrefix(got, "Warning")) != isReported {
+			t.Errorf("the pods are %s old, and the finding is %q. Want a warning about --data-dir: %t", podAge, got, isReported)
 		}
 	}
 }

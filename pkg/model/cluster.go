@@ -123,7 +123,7 @@ type Cluster struct {
 	Tasks []Task
 	// MemberTasks are the unfinished EtcdMemberTasks on the cluster, oldest first.
 	MemberTasks []MemberTask
-	// Archives lists the archives in the cluster's namespace. Only doctor reads them, and only for a cluster that has a new PVC or is not healthy.
+	// Archives lists the archives in the cluster's namespace. They are read only for a cluster that has a new PVC or is not healthy.
 	Archives []Archive
 	// LastReplace is the newest finished replace task, or nil if none is known.
 	LastReplace *MemberTask
@@ -264,6 +264,8 @@ type Member struct {
 	VolumeMismatch Fact[string]
 	// Transitions are the last changes of state, oldest first.
 	Transitions []Transition
+	// StartedEmpty is true if the beginning of etcd's current log was read, and says that etcd has found no data.
+	StartedEmpty bool `json:",omitempty"`
 	// Held is true if spec.action keeps the member stopped, or is about to, until the action is removed.
 	Held bool
 	// Restoration and Defragmentation are the most recent operations of their kind. Action is the status of the last requested action. Each

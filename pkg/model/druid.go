@@ -167,6 +167,8 @@ type Claim struct {
 	NoNode     bool
 	// Prefilled is true if the PVC has a data source, or if a backup tool has restored the PVC.
 	Prefilled bool `json:",omitempty"`
+	// Recreated is true if an Event shows that the StatefulSet has created an earlier PVC of the same name.
+	Recreated bool `json:",omitempty"`
 	// ProvisionedEmpty is true if an empty volume is known to have been created for this PVC.
 	ProvisionedEmpty bool `json:",omitempty"`
 	// ProvisionedEarly says that an empty volume was created for this PVC before a pod had a node, as a StorageClass with volumeBindingMode Immediate does.

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -14,6 +15,26 @@ const (
 	// maxOrderedCreationGap is the longest time between the PVCs of a new StatefulSet that waits for each pod.
 	maxOrderedCreationGap = time.Hour
 )
+
+// EmptyStartWarnedFor is how long a cluster is Degraded after all members have started empty beside older data.
+const EmptyStartWarnedFor = 24 * time.Hour
+
+// HasOnlyNewData reports whether the data of every member began less than EmptyStartWarnedFor ago. The cluster's archives can then change
+// the verdict.
+func (c *Cluster) HasOnlyNewData(now time.Time) bool {
+	return len(c.Members) > 0 && !slices.ContainsFunc(c.Members, func(m Member) bool {
+		claim := m.Claim.Value
+		isOld := !claim.DataSince.IsZero() && now.Sub(claim.DataSince) >= EmptyStartWarnedFor
+		return isOld || now.Sub(claim.Created) >= EmptyStartWarnedFor
+	})
+}
+
+// MayHaveBroughtData reports whether someone has given the PVC a data source, or the volume of an earlier PVC. A provisioner names a
+// volume after the UID of the PVC that it was created for.
+func (c Claim) MayHaveBroughtData() bool {
+	uid, isProvisioned := strings.CutPrefix(c.Volume, "pvc-")
+	return c.Prefilled || (isProvisioned && uid != c.UID && c.FilledBy == "")
+}
 
 // EmptyMajority describes a quorum of members that started without data, and that may never have received the data of the other members.
 // The agreement of such a majority is no evidence against the other members (safety rule 22). The zero value means that none is known.

@@ -30,6 +30,7 @@ func (c *Server) readCauses(ctx context.Context, s *Set, clusters map[model.Key]
 			r.warnings(ctx, "StatefulSet", o.Metadata.objectMeta)
 		}
 	}
+	r.readClaimCreations(ctx, clusters)
 	claims := map[string]string{}
 	for i := range s.claims {
 		claims[s.claims[i].Metadata.key()] = s.claims[i].Spec.Value.VolumeName.Value

@@ -120,6 +120,7 @@ func (b *builder) claim(c *cluster, m *model.Member, p *podObject, templates []s
 		case o == nil:
 		case i == 0:
 			m.Claim = model.Known(b.readClaim(o), model.SourceClaim, b.readAt)
+			m.Claim.Value.Recreated = b.isRecreated(c, m.Claim.Value)
 			if v, c := &m.Volume.Value, m.Claim.Value; m.Volume.Source == model.SourceObserver && (v.ClaimUID != c.UID || v.Capacity != c.Capacity) {
 				m.Volume = model.Fact[model.Volume]{} // The observer published an outdated state of the PVC.
 			}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,7 +56,12 @@ func (tc cureCase) run(t *testing.T) {
 	c.WaitReady(t)
 	e2e.WaitFor(t, e2e.Settled, "all members are healthy", func(ctx context.Context) error {
 		cluster, err := c.doctor(ctx, "--live", e2e.Patiently)
-		if err == nil && cluster.Verdict != "Healthy" {
+		// Some cases delete all PVCs. The warning about that loss outlasts the cure.
+		isOtherFault := func(f diagnosis) bool {
+			return f.Severity != "Notice" && !strings.HasPrefix(f.Message, "all members started without data")
+		}
+		isCured := cluster.Verdict == "Healthy" || (cluster.Verdict == "Degraded" && !slices.ContainsFunc(cluster.Findings, isOtherFault))
+		if err == nil && !isCured {
 			err = fmt.Errorf("%+v", cluster)
 		}
 		return err
@@ -97,8 +103,10 @@ func (c *cureRun) printedCommand(t *testing.T, says []string) (command string) {
 
 type diagnosed struct {
 	Verdict  string
-	Findings []struct{ Message, Advice string }
+	Findings []diagnosis
 }
+
+type diagnosis struct{ Severity, Message, Advice string }
 
 func (c *cureRun) doctor(ctx context.Context, flags ...string) (diagnosed, error) {
 	var stdout, stderr strings.Builder

@@ -60,7 +60,9 @@ func (ck *Checker) checkNewClaims() {
 	}
 	if len(young) == 0 {
 		ck.reportLostVolumes()
-		ck.reportEarlierInstallation()
+		if !ck.reportOlderData() {
+			ck.reportRecreatedClaims()
+		}
 		ck.reportEmptyStart()
 		return
 	}
@@ -217,27 +219,6 @@ func (ck *Checker) reportLostVolumes() {
 		ck.reportLostMajority(describeClaims(lost, one, several), lost, kept, slices.MaxFunc(created, time.Time.Compare))
 	default:
 		ck.reportCopiedData(ready, describeClaims(ready, one, several))
-	}
-}
-
-// reportEmptyStart reports a serving cluster whose members have all found no data on PVCs that earlier pods have used. A changed data
-// directory or mount has that effect. So has a first installation that was corrected, so the finding is a notice.
-func (ck *Checker) reportEmptyStart() {
-	var started []time.Time
-	for _, m := range ck.State.Members() {
-		p, c := m.PodState.Value, m.Claim.Value
-		isReused := !c.Created.IsZero() && p.Created.Sub(c.Created) > facts.CreatedTogether
-		if !isReused || !facts.HasLogged(*m.Member, func(e model.LogEntry) bool { return e.NoData }) {
-			return
-		}
-		started = append(started, p.Created)
-	}
-	if len(started) == 0 || !ck.CanServe() || ck.WereReplacedOneByOne(started) {
-		return
-	}
-	if last := slices.MaxFunc(started, time.Time.Compare); ck.Now.Sub(last) < facts.RestartReportedFor {
-		ck.found.Add(finding.ClaimYoung, finding.Notice, "", "all members started without data"+ck.DescribeAgo(last)+", although their PVCs are older than their pods",
-			advice.Do("if the cluster had data, stop the clients, and do not delete anything. Check whether the template has changed --data-dir or a volume mount"))
 	}
 }
 

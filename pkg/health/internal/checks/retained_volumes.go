@@ -1,16 +1,10 @@
 package checks
 
 import (
-	"fmt"
 	"slices"
-	"time"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -46,27 +40,4 @@ func (ck *Checker) reportRetainedMajority() bool {
 		}
 	}
 	return false
-}
-
-// reportEarlierInstallation reports a cluster that has started empty beside the retained volumes of an earlier cluster of the same name.
-// Only the user knows whether that was intended, so the finding is a notice.
-func (ck *Checker) reportEarlierInstallation() {
-	var since time.Time
-	for _, m := range ck.State.Members() {
-		if m.Claim.Value.Created.IsZero() {
-			return
-		}
-		if t := ck.DataSince(m.Claim.Value); since.IsZero() || t.Before(since) {
-			since = t
-		}
-	}
-	// If the PVCs were replaced one after the other, only the first volume is earlier.
-	earlier := slices.DeleteFunc(ck.listRetained(), func(a model.Archive) bool { return a.Time.Sub(since) > facts.CreatedTogether })
-	if len(earlier) < model.Quorum(ck.Size()) || ck.Now.Sub(since) >= facts.NewClaimReportedFor {
-		return
-	}
-	message := fmt.Sprintf("the cluster started on new PVCs %s ago, without the data of %s", phrase.Age(ck.Now, since),
-		plural.Of(len(earlier), "retained volume"))
-	ck.found.Add(finding.ClaimYoung, finding.Notice, "", message, advice.Lead("if you need that data, stop the clients, and restore the data",
-		ck.advisor.Restoration.Restore("--from "+ck.advisor.Restoration.SomeSnapshot())))
 }

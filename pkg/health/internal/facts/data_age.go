@@ -20,6 +20,8 @@ const (
 	CreatedTogether = 10 * time.Second
 	// NewClaimReportedFor is how long a replaced PVC is reported.
 	NewClaimReportedFor = safety.NewClaimReportedFor
+	// EmptyStartWarnedFor is how long an empty start beside older data makes a cluster Degraded.
+	EmptyStartWarnedFor = model.EmptyStartWarnedFor
 )
 
 // CreationTime returns when the cluster was created, which is the oldest time of the workload and the evaluated members' PVCs. It returns

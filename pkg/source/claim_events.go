@@ -1,0 +1,77 @@
+package source
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A StatefulSet records an Event for each PVC that it creates. In a new cluster without EtcdMembers, these Events can be the only sign that
+// the PVCs are not the first ones.
+
+const (
+	successfulCreate = "SuccessfulCreate"
+	// creationDelay is how long after a StatefulSet its first PVC is created, and how much the times of a PVC and its Event may differ.
+	creationDelay = 10 * time.Second
+)
+
+// claimCreations reads these Events if a StatefulSet has no EtcdMembers, and if all of its PVCs are new and later than the StatefulSet.
+func (r *causeReading) claimCreations(ctx context.Context, o *statefulSetObject, claims []claimObject) {
+	namespace, name := o.Metadata.Namespace.Value, o.Metadata.Name.Value
+	var first time.Time
+	templates := o.claimTemplates()
+	for i := range claims {
+		meta := &claims[i].Metadata
+		created := time.Time(meta.CreationTimestamp.Value)
+		if podOfClaim(name, meta.Name.Value, templates) != "" && (first.IsZero() || created.Before(first)) {
+			first = created
+		}
+	}
+	if first.Sub(time.Time(o.Metadata.CreationTimestamp.Value)) <= creationDelay || r.set.at.Sub(first) >= model.EmptyStartWarnedFor {
+		return
+	}
+	r.once("creations/"+o.Metadata.key(), func() {
+		selector := "involvedObject.kind=StatefulSet,involvedObject.name=" + name + ",reason=" + successfulCreate
+		raw, err := r.get(ctx, namespace, "events", "", map[string]string{"fieldSelector": selector, "limit": "100"})
+		if err == nil {
+			r.addItems(raw, func(item json.RawMessage) { add(&Set{}, &r.set.events, item, "an Event") })
+		}
+		r.skipIfDenied(err, "Events", namespace, "replaced PVCs")
+	})
+}
+
+// readClaimCreations calls claimCreations for the StatefulSets among the clusters.
+func (r *causeReading) readClaimCreations(ctx context.Context, clusters map[model.Key]string) {
+	claimsOf, adopted := map[string][]claimObject{}, map[string]bool{}
+	for i := range r.set.members {
+		key := clusterKey(&r.set.members[i])
+		adopted[key.Namespace+"/"+key.Name] = true
+	}
+	for i := range r.set.claims {
+		namespace := r.set.claims[i].Metadata.Namespace.Value
+		claimsOf[namespace] = append(claimsOf[namespace], r.set.claims[i])
+	}
+	for i := range r.set.statefulSets {
+		o := &r.set.statefulSets[i]
+		key := model.Key{Namespace: o.Metadata.Namespace.Value, Kind: model.KindStatefulSet, Name: o.Metadata.Name.Value}
+		if _, isCluster := clusters[key]; isCluster && !adopted[o.Metadata.key()] {
+			r.claimCreations(ctx, o, claimsOf[key.Namespace])
+		}
+	}
+}
+
+// isRecreated reports whether the cluster's current StatefulSet has created an earlier PVC with the name of this one.
+func (b *builder) isRecreated(c *cluster, claim model.Claim) bool {
+	if c.set == nil || c.etcd != nil {
+		return false
+	}
+	return slices.ContainsFunc(b.eventsOf["StatefulSet/"+c.set.Metadata.key()], func(o *eventObject) bool {
+		e := o.event()
+		isCreation := e.Reason == successfulCreate && strings.Contains(e.Message, " Claim "+claim.Name+" ")
+		return isCreation && o.about().UID == c.set.Metadata.UID.Value && !e.First.IsZero() && claim.Created.Sub(e.First) > creationDelay
+	})
+}
