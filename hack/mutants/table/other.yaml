@@ -322,6 +322,13 @@ mutants:
   new: 'if spare >= -1 {'
   tests:
   - {package: ./internal/member/action/request, run: '^TestCheckHold$'}
+- rule: 4
+  description: retention trusts a store that omits the origin
+  file: internal/data/snapshots/bucket.go
+  old: 'err == nil && origin != b.origin {'
+  new: 'err == nil && origin != origin+"" {'
+  tests:
+  - {package: ./internal/data/snapshots, run: '^TestSaveInBucket$'}
 - rule: 7
   description: a member is removed although a desired one does not serve
   file: pkg/controller/internal/core/scalein_rules.go
@@ -756,3 +763,66 @@ mutants:
   new: 'if len(removals) >= 0 {'
   tests:
   - {package: ./test/e2e/server, run: '^TestLimitedInstallation$'}
+- rule: 12
+  description: a campaign with a refused cluster is done
+  file: internal/task/campaign/progress.go
+  old: '&& r.Counts[document.StateRefused] > 0:'
+  new: '&& false:'
+  tests:
+  - {package: ./internal/task/campaign, run: '^TestRefusedClusterIsNotDone$'}
+- rule: 12
+  description: a suspended schedule passes the verification
+  file: pkg/cli/backup_snapshots.go
+  old: 'case s.Suspended:'
+  new: 'case false:'
+  tests:
+  - {package: ./pkg/cli, run: '^TestVerifyChecksTheSchedule$'}
+- rule: 21
+  description: an empty start beside older data is only a notice
+  file: pkg/health/internal/checks/empty_start.go
+  old: 'if mayHaveData || ck'
+  new: 'if true || mayHaveData || ck'
+  tests:
+  - {package: ./pkg/health, run: '^TestRetainedVolumesShowALoss$'}
+- rule: 21
+  description: an empty start beside the archive of a task is not reported
+  file: pkg/health/internal/checks/empty_start.go
+  old: 'isOfTask && a.Time.Before(since)'
+  new: 'isOfTask && false'
+  tests:
+  - {package: ./pkg/health, run: '^TestRetainedVolumesShowALoss$'}
+- rule: 22
+  description: a snapshot Job forgets the damage that an earlier Job has found
+  file: internal/data/snapshots/damage.go
+  old: 'j.damaged[record.MemberID] = record.Damage'
+  new: '_ = record'
+  tests:
+  - {package: ./internal/data/snapshots, run: '^TestDamageIsReportedAgain$'}
+- rule: 22
+  description: a snapshot Job forgets the damage of a member that is down
+  file: internal/data/snapshots/save.go
+  old: 'if len(failures) == 0 {'
+  new: 'if true {'
+  tests:
+  - {package: ./internal/data/snapshots, run: '^TestDamageIsReportedAgain$'}
+- rule: 22
+  description: a copy ends the damage that a snapshot Job has found
+  file: pkg/model/verification.go
+  old: 'since = claim.DataSince'
+  new: '_ = claim'
+  tests:
+  - {package: ./pkg/health, run: '^TestRecordedFacts$'}
+- rule: 24
+  description: a given password goes to every cluster
+  file: internal/inspect/live/password.go
+  old: 'l.o.IsUserFor == nil ||'
+  new: 'true ||'
+  tests:
+  - {package: ./internal/inspect/live, run: '^TestGivenPasswordIsOnlyForNamedClusters$'}
+- rule: 24
+  description: a given password goes to a name in any namespace
+  file: pkg/cli/liveuser.go
+  old: 'c.Key.Namespace == o.namespace && '
+  new: ''
+  tests:
+  - {package: ./pkg/cli, run: '^TestWhichClusterGetsThePassword$'}
