@@ -5,8 +5,8 @@
 # finalizer, or one of this project's annotations or labels. Such a removal ends the task's holds without any cleanup.
 #
 # An image has access to the members' data and keys, and a PVC can belong to anyone. Therefore, choosing an image requires the verb
-# anyImage, and choosing a PVC requires anyClaim. An etcd flag can do as much harm as an image, so an upgrade without anyImage can change
-# only flags that are known to preserve data, identity and membership.
+# anyImage, and choosing a PVC requires anyClaim. So does reading an archive that is older than its namespace. An etcd flag can do as much
+# harm as an image, so an upgrade without anyImage can change only flags that are known to preserve data, identity and membership.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -77,6 +77,9 @@ spec:
   - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?claimName.hasValue() || variables.rights.check('anyClaim').allowed()
     reason: Forbidden
     message: restoring from a PVC requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
+  - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?readOlderArchives.orValue(false) || variables.rights.check('anyClaim').allowed()
+    reason: Forbidden
+    message: reading archives that are older than the namespace requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -224,7 +224,7 @@ spec:
                     properties:
                       allowDataLoss:
                         description: allowDataLoss permits a restore although a member
-                          or an archive has data that may be newer than the source.
+                          or an archive has data that the source may lack.
                         type: boolean
                       archive:
                         description: archive configures how the data of every old
@@ -320,6 +320,13 @@ spec:
                           newCluster declares that the task fills a new cluster with another cluster's data, as 'restore --into' does. If the members have never
                           had data, archives of an earlier cluster with the same name then need no allowDataLoss.
                         type: boolean
+                      oldCluster:
+                        description: |-
+                          oldCluster names the cluster in the task's namespace that the new cluster's data comes from. Unless the old cluster serves, and has
+                          not started empty beside older data, the source is compared with the old cluster's PVCs and archives. The old cluster need not exist.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
                       path:
                         description: |-
                           path is the path of the snapshot file on the PVC. The path can also be a directory with snapshots from 'kubectl etcdmember snapshot
@@ -328,6 +335,11 @@ spec:
                         maxLength: 1024
                         minLength: 1
                         type: string
+                      readOlderArchives:
+                        description: |-
+                          readOlderArchives lets the task read archives that are older than the task's namespace, and may belong to an earlier tenant. Setting
+                          the field requires the verb anyClaim on etcdmembertasks. Without the field, such archives count as unread.
+                        type: boolean
                       source:
                         description: |-
                           source is Survivor (the most advanced remaining member), Archive (an archive of an earlier task), Backup (the latest backup in
@@ -367,6 +379,8 @@ spec:
                       rule: '!has(self.path) || self.source == ''Claim'''
                     - message: backupOf may be set only if source is Backup
                       rule: '!has(self.backupOf) || self.source == ''Backup'''
+                    - message: oldCluster may be set only if newCluster is true
+                      rule: '!has(self.oldCluster) || (has(self.newCluster) && self.newCluster)'
                   rollPods:
                     description: |-
                       rollPods replaces the pods that do not have the StatefulSet's newest revision. Pods are replaced one at a time, and the leader is
@@ -1609,6 +1623,55 @@ spec:
                           maxItems: 15
                           type: array
                           x-kubernetes-list-type: atomic
+                        continuedBy:
+                          description: continuedBy says which data descends from the
+                            archive, according to the records of earlier tasks.
+                          properties:
+                            archivedAt:
+                              description: archivedAt is when the archive was made.
+                                Data whose cluster has started empty since then does
+                                not descend from the archive.
+                              format: date-time
+                              pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                              type: string
+                            clusterIDs:
+                              description: clusterIDs lists the IDs that restores
+                                have given to that cluster.
+                              items:
+                                description: |-
+                                  EtcdID is an ID of etcd in lower-case hexadecimal without padding. It is a string because many JSON readers round 64-bit
+                                  numbers.
+                                maxLength: 16
+                                minLength: 1
+                                pattern: ^[0-9a-f]{1,16}$
+                                type: string
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            memberIDs:
+                              description: memberIDs lists the IDs with which members
+                                have rejoined that cluster.
+                              items:
+                                description: |-
+                                  EtcdID is an ID of etcd in lower-case hexadecimal without padding. It is a string because many JSON readers round 64-bit
+                                  numbers.
+                                maxLength: 16
+                                minLength: 1
+                                pattern: ^[0-9a-f]{1,16}$
+                                type: string
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            volumes:
+                              description: volumes lists the PersistentVolumes on
+                                which the cluster has continued.
+                              items:
+                                maxLength: 253
+                                type: string
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          type: object
                         createdAt:
                           description: createdAt is since when the volume exists.
                           format: date-time
@@ -1624,6 +1687,13 @@ spec:
                                 alarmed is true if the state is Corrupt only because the CORRUPT alarm is raised for the member. Such data is restored if you name
                                 the member as the source.
                               type: boolean
+                            beganAt:
+                              description: beganAt is when the cluster of this data
+                                was first started. The field is absent if the log
+                                has lost its beginning.
+                              format: date-time
+                              pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                              type: string
                             checkpoints:
                               description: |-
                                 checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
@@ -1655,6 +1725,12 @@ spec:
                                 no data when they were read after all members had
                                 stopped. Such volumes can be pruned.
                               type: boolean
+                            entries:
+                              description: |-
+                                entries lists checksums of some entries of the log, as INDEX:TERM:CHECKSUM with spaces between them. Logs with different entries at
+                                the same index and term belong to different histories.
+                              maxLength: 1024
+                              type: string
                             fencedAddress:
                               description: |-
                                 fencedAddress is the IP address of the member's pod, if the pod's node was unreachable. The restore stops if the member responds at
@@ -1860,6 +1936,11 @@ spec:
                               description: v2Keys is true if keys were written with
                                 etcd's v2 API. These keys are not restored.
                               type: boolean
+                            volume:
+                              description: volume is the PersistentVolume with the
+                                data.
+                              maxLength: 253
+                              type: string
                             voters:
                               description: voters lists the voters that are recorded
                                 in the data.
@@ -2091,6 +2172,16 @@ spec:
                     format: int64
                     minimum: 0
                     type: integer
+                  continued:
+                    description: |-
+                      continued lists the archives that the restored cluster continues, as pv/NAME or volumesnapshot/NAME. The list is recorded together with
+                      the new volumes. A later restore of that cluster needs no consent for these archives.
+                    items:
+                      maxLength: 280
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
                   data:
                     description: data describes the data that was found on each member's
                       volumes.
@@ -2102,6 +2193,13 @@ spec:
                             alarmed is true if the state is Corrupt only because the CORRUPT alarm is raised for the member. Such data is restored if you name
                             the member as the source.
                           type: boolean
+                        beganAt:
+                          description: beganAt is when the cluster of this data was
+                            first started. The field is absent if the log has lost
+                            its beginning.
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                          type: string
                         checkpoints:
                           description: |-
                             checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
@@ -2133,6 +2231,12 @@ spec:
                             data when they were read after all members had stopped.
                             Such volumes can be pruned.
                           type: boolean
+                        entries:
+                          description: |-
+                            entries lists checksums of some entries of the log, as INDEX:TERM:CHECKSUM with spaces between them. Logs with different entries at
+                            the same index and term belong to different histories.
+                          maxLength: 1024
+                          type: string
                         fencedAddress:
                           description: |-
                             fencedAddress is the IP address of the member's pod, if the pod's node was unreachable. The restore stops if the member responds at
@@ -2338,6 +2442,10 @@ spec:
                           description: v2Keys is true if keys were written with etcd's
                             v2 API. These keys are not restored.
                           type: boolean
+                        volume:
+                          description: volume is the PersistentVolume with the data.
+                          maxLength: 253
+                          type: string
                         voters:
                           description: voters lists the voters that are recorded in
                             the data.
@@ -2392,6 +2500,16 @@ spec:
                     x-kubernetes-list-map-keys:
                     - member
                     x-kubernetes-list-type: map
+                  emptyArchives:
+                    description: emptyArchives lists the archives in which the task
+                      has found nothing to restore, and whose places in archives were
+                      needed for others.
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
                   fromBackup:
                     description: fromBackup is true if the task restores the backup
                       instead of a member's data.
@@ -2451,6 +2569,28 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  oldCluster:
+                    description: |-
+                      oldCluster is set if the source is compared with the data of the cluster that spec.config.restore.oldCluster names. The field is
+                      absent if the task only makes a copy.
+                    properties:
+                      claims:
+                        description: claims lists the PVCs of the old cluster. The
+                          task does not read these PVCs.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      reason:
+                        description: reason says why the restore is not only a copy.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                    required:
+                    - reason
+                    type: object
                   publishedRevision:
                     description: |-
                       publishedRevision is the highest revision that any member, snapshot or backup was known to have. The restored cluster starts at a

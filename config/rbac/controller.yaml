@@ -70,10 +70,14 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get, list, create, patch, delete]
-# Tasks of type archive take snapshots of volumes, where Kubernetes has them.
+# Tasks of type archive take snapshots of volumes, where Kubernetes has them. Tasks record on a snapshot which cluster has continued its data.
 - apiGroups: [snapshot.storage.k8s.io]
   resources: [volumesnapshots]
-  verbs: [list, create]
+  verbs: [get, list, create, patch]
+# A restore checks whether an archive is older than its namespace, and may belong to an earlier tenant.
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [get]
 # A task supplies a missing PodDisruptionBudget (PDB). Policy etcdmember-budgets restricts clients with the verb supply to the PDBs of
 # tasks.
 - apiGroups: [policy]

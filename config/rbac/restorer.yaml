@@ -1,7 +1,8 @@
 # For the few users who restore and bootstrap clusters. This role permits EtcdMemberTasks of type restore, "kubectl etcdmember adopt
 # --bootstrap", and actions on single members (spec.action). Each of these operations is destructive if used on the wrong cluster. The role
 # is not aggregated to a built-in role. Bind the role in the clusters' namespace, together with etcdmember-admin. A restore can run any
-# image, and read any PVC in the namespace. Actions that run a task also require etcdmember-operator-restricted.
+# image, and read any PVC in the namespace, and the archives of an earlier namespace of that name. Actions that run a task also require
+# etcdmember-operator-restricted.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -119,6 +119,10 @@ type Found struct {
 	// Hashes and Checkpoints are set only for intact data.
 	Hashes      []v1alpha1.RestoreHash `json:"hashes,omitempty"`
 	Checkpoints string                 `json:"checkpoints,omitempty"`
+	// Entries has checksums of some requests in the log.
+	Entries string `json:"entries,omitempty"`
+	// Began is when the cluster was first started. It is zero if the log has lost its beginning.
+	Began time.Time `json:"began,omitzero"`
 	// Terms lists the last MaxTerms terms that have committed entries.
 	Terms []v1alpha1.RestoreTerm `json:"terms,omitempty"`
 	// Alarms lists the alarms of all members that the database has applied.
@@ -174,6 +178,8 @@ type Job struct {
 	AddLog    bool `json:"addLog,omitempty"`
 	// Checkpoints is true if the worker hashes the source, so that the source can be compared with archives. That reads every value.
 	Checkpoints bool `json:"checkpoints,omitempty"`
+	// Ends lists the last revisions of those archives, at which the source is hashed too.
+	Ends []int64 `json:"ends,omitempty"`
 	// Token distinguishes the new cluster from all others.
 	Token string `json:"token"`
 	// Former is the ID of the cluster that the data is from.

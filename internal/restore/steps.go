@@ -57,6 +57,8 @@ const (
 	StartMembers step.Name = "StartMembers"
 	// CompareWithSurvey compares the keys of a member that has started with its old data with the hash from the survey.
 	CompareWithSurvey step.Name = "CompareWithSurvey"
+	// CompareMembers compares the members that have started with their old data with each other.
+	CompareMembers step.Name = "CompareMembers"
 	// CleanUp deletes the task's workers, NetworkPolicy and temporary PVCs.
 	CleanUp step.Name = "CleanUp"
 )
@@ -102,6 +104,7 @@ var Steps = map[step.Name]safety.Effect{
 	step.DeletePod:     safety.StopsMember,
 	step.CreatePod:     noEffect,
 	CompareWithSurvey:  noEffect,
+	CompareMembers:     noEffect,
 	step.CompareHashes: noEffect,
 	step.ProbeWrites:   noEffect,
 	CleanUp:            noEffect,

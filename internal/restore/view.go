@@ -61,6 +61,8 @@ type View struct {
 	Archives []v1alpha1.RestoreArchive
 	// ArchivesUnlisted says why that list may be incomplete. It is empty if all archives could be listed.
 	ArchivesUnlisted string
+	// OldCluster is set if the task fills a new cluster, and the data that the old cluster has left behind counts.
+	OldCluster *v1alpha1.RestoreOldCluster
 	// Backup is the result of reading the latest backup. It is nil if the backup was not read.
 	Backup *v1alpha1.RestoreBackup
 	// FromBackup is true if the backup is recorded as the source.
@@ -95,6 +97,8 @@ type View struct {
 	Unequal  string
 	// NotCompared says why the task has given up that comparison. It is otherwise empty.
 	NotCompared string
+	// MutualCheck is the comparison of the started members with each other, or nil.
+	MutualCheck *v1alpha1.TaskDataCheck
 	// Copies lists the cluster's archives. It is set only if the started members lack data.
 	Copies []model.Archive
 	// Written is true if each restored member has accepted a write.
@@ -210,6 +214,18 @@ func (v *View) WantsNoMembers() bool { return v.Hibernated || (v.Set.Replicas ==
 func (v *View) IsFresh() bool {
 	return !v.Identified && !v.Druid && len(v.Data) > 0 &&
 		!slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State != v1alpha1.RestoreDataLost })
+}
+
+// IsNewCluster reports whether the task fills a new cluster. Archives of the cluster's name then belong to an earlier cluster.
+func (v *View) IsNewCluster() bool { return IsTrue(v.Request.NewCluster) && v.IsFresh() }
+
+// IsArchiveRefused reports whether the requested archive cannot be used. Another cluster's volume is accepted if this cluster has never had
+// data, as with restore --into.
+func (v *View) IsArchiveRefused() bool { return v.Archive != "" && !(v.OtherCluster && v.IsFresh()) }
+
+// Counts reports whether an archive needs consent if the source leaves the archive out. The earlier archives of a new cluster do not.
+func (v *View) Counts(a *v1alpha1.RestoreArchive) bool {
+	return !v.IsNewCluster() || (v.OldCluster != nil && a.Cluster == v.Request.OldCluster)
 }
 
 // CanMembersRejoin reports whether a member without data joins the other members automatically, and never bootstraps a cluster.

@@ -1,6 +1,8 @@
 package safety
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -60,12 +62,12 @@ func ArchivesToRead(own []model.Archive, s Survey) (unproven []model.Archive) {
 	}
 	// The latest archive comes first, so each successor is settled before the archives that lead to it.
 	for _, a := range own {
-		isSkipped := s.isInSuccessor(a, byName, holders) && !s.mayBeSpareCopy(a)
-		if _, isSelected := s.Volumes[a.Name]; isSelected || isSkipped || hasLaterSnapshot(a, own) {
+		if _, isSelected := s.Volumes[a.Name]; isSelected {
 			continue
 		}
-		if holders = append(holders, a.Name); !s.isInSource(a) {
-			unproven = append(unproven, a)
+		isProven := s.isInSuccessor(a, byName, holders) || s.hasDescendant(a, own) || s.hasLaterSnapshot(a, own, unproven)
+		if !isProven || s.mayBeSpareCopy(a) {
+			holders, unproven = append(holders, a.Name), append(unproven, a)
 		}
 	}
 	return unproven
@@ -74,11 +76,17 @@ func ArchivesToRead(own []model.Archive, s Survey) (unproven []model.Archive) {
 // isInSuccessor reports whether the successors of an archive lead to intact data that has the recorded cluster ID and revision.
 func (s Survey) isInSuccessor(a model.Archive, archives map[string]model.Archive, holders []string) bool {
 	want, links, found := followSuccessors(a, archives, holders)
-	if len(links) > 0 {
-		a = archives[links[len(links)-1]]
+	last, isRestored := a, a.RestoredClusterID != ""
+	for _, link := range links {
+		last = archives[link]
+		isRestored = isRestored || last.RestoredClusterID != ""
 	}
-	d := s.Volumes[a.Successor]
-	return found && (d == nil || (!history.AreDifferent(want.clusterID, string(d.ClusterID)) && history.MaxRevision(d) >= want.revision))
+	d := s.Volumes[last.Successor]
+	if !found || d == nil {
+		return found
+	}
+	wasErased := !isRestored && history.HasBegunAfter(d, a.Time)
+	return !wasErased && !history.AreDifferent(want.clusterID, string(d.ClusterID)) && history.MaxRevision(d) >= want.revision
 }
 
 // mayBeSpareCopy reports whether the source is at risk, was copied from an archive, and has not been written since.
@@ -87,21 +95,40 @@ func (s Survey) mayBeSpareCopy(a model.Archive) bool {
 	return s.IsSourceAtRisk && isCopiedToSource && s.Source.WrittenAt != nil && !s.Source.WrittenAt.After(a.Time)
 }
 
-// isInSource reports whether the source descends from an archive.
-func (s Survey) isInSource(a model.Archive) bool {
-	if s.AwaitsSource {
-		return a.NewMemberID != "" || a.RestoredClusterID != ""
+// hasDescendant reports whether intact data descends from an archive. That data is the source, or is compared with the source. Without a
+// member's data as the source, the user may be looking for earlier data, so every such archive is read.
+func (s Survey) hasDescendant(a model.Archive, own []model.Archive) bool {
+	if s.Source == nil && !s.AwaitsSource {
+		return false
 	}
-	return s.Source != nil && history.Descends(s.Source, v1alpha1.EtcdID(a.NewMemberID), v1alpha1.EtcdID(a.RestoredClusterID))
+	record := DescribeArchive(a, own)
+	if by := record.ContinuedBy; s.AwaitsSource {
+		isExpected := func(volume string) bool {
+			_, isIntact := s.Volumes[volume]
+			return isIntact
+		}
+		return by != nil && (len(by.MemberIDs)+len(by.ClusterIDs) > 0 || slices.ContainsFunc(by.Volumes, isExpected))
+	}
+	return slices.ContainsFunc(append(slices.Collect(maps.Values(s.Volumes)), s.Source), func(d *v1alpha1.RestoreData) bool {
+		return d != nil && history.IsUsable(d) && history.Descends(d, &record)
+	})
 }
 
-// hasLaterSnapshot reports whether a later VolumeSnapshot of the same member has recorded at least the same revision. A restore does not read
-// VolumeSnapshots, so the earlier one would add no fact.
-func hasLaterSnapshot(a model.Archive, own []model.Archive) bool {
-	return a.Snapshot && slices.ContainsFunc(own, func(o model.Archive) bool {
-		isSameMember := o.Member == a.Member && o.ClusterID == a.ClusterID
-		return o.Snapshot && isSameMember && o.Time.After(a.Time) && o.Revision >= a.Revision
+// hasLaterSnapshot reports whether the task lists a later VolumeSnapshot of the same volume. A restore does not read VolumeSnapshots, so the
+// earlier one would add no fact. unproven lists the archives that the task is about to select.
+func (s Survey) hasLaterSnapshot(a model.Archive, own, unproven []model.Archive) bool {
+	return a.Snapshot && a.Successor != "" && slices.ContainsFunc(own, func(o model.Archive) bool {
+		_, isListed := s.Volumes[o.Name]
+		isListed = isListed || slices.Contains(unproven, o)
+		isSameVolume := o.Snapshot && o.Successor == a.Successor && o.ClusterID == a.ClusterID
+		return isListed && isSameVolume && o.Time.After(a.Time) && o.Revision >= a.Revision
 	})
+}
+
+// PredatesNamespace reports whether a volume was archived before its namespace was created. Volumes outlive their namespace, so such an archive
+// may have the data of an earlier tenant. A VolumeSnapshot belongs to its namespace.
+func PredatesNamespace(a model.Archive, namespaceCreated time.Time) bool {
+	return !a.Snapshot && namespaceCreated.After(cmp.Or(a.Time, a.Created))
 }
 
 // PredatesRestore reports whether the user has restored the cluster since the archive was made. PVCs, EtcdMembers and other archives can each

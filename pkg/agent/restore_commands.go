@@ -69,6 +69,9 @@ func (r *restorer) survey(c *cobra.Command, _ []string) error {
 			return err
 		}
 	}
+	if text, _ := json.Marshal(found); len(text) > maxResult {
+		found.Entries = "" // Data that is not compared is better than data that is not read.
+	}
 	return r.write(found)
 }
 

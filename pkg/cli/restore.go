@@ -74,9 +74,9 @@ as a new cluster. The old volumes are kept.
 If etcd-druid's sidecar has reported a backup that is newer than the data of every member, that backup is restored. The backup is
 read before any member is stopped. Archives are read too, but are restored only if you select one.
 
---allow-data-loss is required if writes are known to be lost, if a member or an archive is ahead of the source, or if some data
-could not be read. Run the command without that flag first. A refusal then lists each copy of the data with its command, and so
-does the refusal of a split cluster.
+--allow-data-loss is required if writes are known to be lost, if a member or an archive may have writes that the source lacks, or
+if some data could not be read. Run the command without that flag first. A refusal then lists each copy of the data with its
+command, and so does the refusal of a split cluster.
 
 --from selects the source of the data:
   auto              The newest data of any member, or a newer backup.
@@ -88,7 +88,8 @@ does the refusal of a split cluster.
   pvc/NAME[/PATH]   A snapshot on a PVC. For a directory, the cluster's newest snapshot is used.
 
 With --into, the data is restored to a different, new StatefulSet. CLUSTER is only read, and can keep serving. CLUSTER does not
-have to exist if --from names an archive, a bucket, a PVC or a file.`,
+have to exist if --from names an archive, a bucket, a PVC or a file. If CLUSTER does not serve, or has started empty beside older
+data, the source is compared with the PVCs and the archives of CLUSTER.`,
 		example: `  # Read the members' data, ask for confirmation, and restore the newest data
   kubectl etcdmember restore main
 
@@ -120,8 +121,8 @@ func (r *restoreFlags) add(fs *pflag.FlagSet) {
 	fs.StringVar(&r.from, "from", "auto", "`SOURCE` of the data: auto, backup, member=NAME, archive=NAME, a file, s3://BUCKET[/PATH] or pvc/NAME[/PATH].")
 	r.s3.add(fs)
 	fs.StringSliceVar(&r.fenced, "fenced", nil, fencedUsage+" Can be repeated.")
-	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "Restore even if writes are known to be lost, or if other data may be newer, could not be read, "+
-		"or belongs to the other side of a split.")
+	fs.BoolVar(&r.allowLoss, "allow-data-loss", false, "Restore even if writes are known to be lost, or if other data may have writes that the "+
+		"source lacks, or could not be read.")
 	fs.StringVar(&r.target.name, "into", "",
 		"Restore to this StatefulSet, which must never have had data. CLUSTER is only read. Without --from, a new snapshot of CLUSTER is restored.")
 	fs.StringVar(&r.image, "image", "", "Image that contains etcd and etcdutl of the cluster's minor version. "+
@@ -229,8 +230,11 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 			return nil, err
 		}
 	}
+	if !ptr.Deref(o.config.Restore.VerifyOnly, false) && o.mayReadAnyClaim(ctx) {
+		o.config.Restore.ReadOlderArchives = new(true)
+	}
 	t := task.New(c.Key, members, o.config, task.Options{ProgressDeadline: o.progressDeadline})
-	if o.restore.file != "" && o.restore.target.name == "" {
+	if o.restore.file != "" {
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationSnapshotLocation, o.restore.from)
 	}
 	if o.afterwards != "" {

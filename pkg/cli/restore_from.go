@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
@@ -16,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorepods"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -99,13 +101,20 @@ func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
 	if r.target.tempDir, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
 		return fmt.Errorf("making a directory for the snapshot: %w", err)
 	}
-	r.file, err = snapshots.InBucket(b, of.name, file, r.target.tempDir).Fetch(ctx, func(s snapshots.Snapshot) {
+	fetch, refuse := context.WithCancelCause(ctx)
+	defer refuse(nil)
+	r.file, err = snapshots.InBucket(b, of.name, file, r.target.tempDir).Fetch(fetch, func(s snapshots.Snapshot) {
 		r.at = b.Dir.Join(s.Name)
+		if from := namespaceOfOrigin(s.Origin); file == "" && from != "" && from != c.Key.Namespace {
+			refuse(failure.Refusef("the newest snapshot was saved in namespace %s, and may belong to ANOTHER cluster. "+
+				"To restore that snapshot in namespace %s, name the file with --from %s", from, c.Key.Namespace, r.at))
+			return
+		}
 		fmt.Fprintln(o.ErrOut, printer.Sanitize("downloading "+r.at.String()))
 		o.compareOrigin(ctx, s.Origin, c.Key.Namespace)
 	})
-	if err != nil {
-		return fmt.Errorf("can't restore from %s: %w", dir, cmp.Or(ctx.Err(), err))
+	if err = cmp.Or(context.Cause(fetch), err); err != nil {
+		return fmt.Errorf("can't restore from %s: %w", dir, err)
 	}
 	if schedule.CronJob == "" && r.target.name == "" {
 		again := advice.Plugin("snapshot").For(c.Key).With("--to", b.Dir.String()).With("--s3-secret", cmp.Or(r.s3.Secret, "SECRET")).Flag("--s3-endpoint", r.s3.Endpoint)
@@ -114,9 +123,18 @@ func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
 	return nil
 }
 
+// namespaceOfOrigin returns the name of the namespace in which a snapshot was saved. It returns an empty string if the snapshot has no origin, or
+// was saved with --endpoints. Such an origin has a cluster ID, which lacks the dashes of a namespace's UID.
+func namespaceOfOrigin(origin string) string {
+	if id, hasPrefix := strings.CutPrefix(origin, "cluster/"); hasPrefix && !strings.Contains(id, "-") {
+		return ""
+	}
+	return origin[:strings.IndexAny(origin+"/", "/@")]
+}
+
 // compareOrigin warns if a snapshot was saved from a different origin. Identical manifests produce identical member IDs, so the origin may
-// be the only difference between staging and production. The restore is not refused, because the origin also changes when etcd is restored
-// in a new Kubernetes cluster.
+// be the only difference between staging and production. A namespace of the same name is not refused, because the origin also changes
+// when etcd is restored in a new Kubernetes cluster.
 func (o *restoreOptions) compareOrigin(ctx context.Context, saved, namespace string) {
 	api, _, err := o.clients()
 	if err != nil || saved == "" {
@@ -125,6 +143,16 @@ func (o *restoreOptions) compareOrigin(ctx context.Context, saved, namespace str
 	if here := snapshotjob.New(api).Origin(ctx, namespace); snapshotjob.OriginsDiffer(saved, here) {
 		o.warn("the snapshot may belong to ANOTHER cluster. The snapshot's origin is %s, but this cluster's origin is %s", saved, here)
 	}
+}
+
+// mayReadAnyClaim reports whether the user is known to have the verb with which a task reads archives that are older than their namespace.
+func (o *restoreOptions) mayReadAnyClaim(ctx context.Context) bool {
+	access, err := newAccessReviewer(o.Factory)
+	if err != nil {
+		return false
+	}
+	isAllowed, err := access.review(ctx, o.namespace, "anyClaim", v1alpha1.EtcdMemberTaskResource.Resource)
+	return err == nil && isAllowed
 }
 
 // requestedVolumeSnapshots returns the VolumeSnapshots that an unfinished task has found for --from archive=NAME.

@@ -11,9 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
@@ -33,12 +31,10 @@ type intoOptions struct {
 
 // configInto adapts the configuration of a restore for restoring into a new cluster.
 func (r *restoreFlags) configInto(flags v1alpha1.Restore) (v1alpha1.TaskConfig, error) {
-	for name, given := range map[string]bool{"fenced": len(r.fenced) > 0, "allow-data-loss": r.allowLoss} {
-		if given {
-			return v1alpha1.TaskConfig{}, fmt.Errorf("--%s does not work with --into, which restores only clusters that have never had data", name)
-		}
+	if len(r.fenced) > 0 {
+		return v1alpha1.TaskConfig{}, errors.New("--fenced does not work with --into, which restores only clusters that have never had data")
 	}
-	flags.NewCluster = new(true)
+	flags.NewCluster, flags.OldCluster = new(true), r.target.sourceName
 	switch flags.Source {
 	case v1alpha1.RestoreFromSurvivor:
 		r.target.snapshot, r.target.member = true, flags.Member
@@ -86,7 +82,6 @@ func (o *restoreOptions) prepareInto(ctx context.Context) (err error) {
 		return o.withUnfinishedTask(ctx, err)
 	}
 	if !into.snapshot {
-		o.warnOfOldArchives(ctx)
 		return nil
 	}
 	if into.tempDir, err = os.MkdirTemp("", "etcdmember-restore-"); err != nil {
@@ -103,17 +98,6 @@ func (o *restoreOptions) prepareInto(ctx context.Context) (err error) {
 		return err
 	}
 	return old.saveSnapshot(ctx, c, into.member, o.restore.file, o.ErrOut)
-}
-
-// warnOfOldArchives names the old cluster's archives. The task works on the new cluster, and does not compare those archives with the source.
-func (o *restoreOptions) warnOfOldArchives(ctx context.Context) {
-	old := model.Key{Namespace: o.namespace, Name: o.restore.target.sourceName}
-	// A restore into a new cluster replaces nothing, so the restore continues if the archives cannot be listed.
-	all, _, _ := o.server.Archives(ctx, o.namespace, nil)
-	if n := len(safety.OwnArchives(old, all, []string{o.config.Restore.ArchiveName})); n > 0 {
-		o.warn("%s has %s with data that may be newer than this source. To see their revisions, run %s",
-			old.Name, plural.Of(n, "archive"), advice.Plugin("archive list", old.Name).In(o.namespace).Quoted())
-	}
 }
 
 // withUnfinishedTask replaces the refusal of a target that has data, if a task is still working on the target. The data then comes from an

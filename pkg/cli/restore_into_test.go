@@ -23,7 +23,6 @@ func TestRestoreIntoFlags(t *testing.T) {
 		{"--into main", "names the cluster itself", ExitRefused},
 		{"--into sts/main", "names the cluster itself", ExitRefused},
 		{"--into drill --fenced main-1", "--fenced does not work with --into", ExitError},
-		{"--into drill --allow-data-loss", "--allow-data-loss does not work with --into", ExitError},
 		{"--into drill other", "takes one cluster", ExitError},
 	} {
 		var stdout, stderr buffer
@@ -60,8 +59,20 @@ func TestRestoreIntoFrom(t *testing.T) {
 			continue
 		}
 		want.config.Archive, want.config.NewCluster = v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}, new(true)
+		want.config.OldCluster = "main"
 		if !reflect.DeepEqual(*config.Restore, want.config) || r.target.snapshot != want.snapshot || r.target.member != want.member {
 			t.Errorf("%s: %+v, snapshot %t of %q", from, *config.Restore, r.target.snapshot, r.target.member)
+		}
+	}
+}
+
+func TestNamespaceOfOrigin(t *testing.T) {
+	for origin, want := range map[string]string{
+		"prod/0a1b2c3d-0000-4000-8000-123456789012": "prod", "prod@0a1b2c": "prod", "prod": "prod", "": "",
+		"cluster/cdf818194e3a8c32": "", "cluster/0a1b2c3d-0000-4000-8000-123456789012": "cluster",
+	} {
+		if got := namespaceOfOrigin(origin); got != want {
+			t.Errorf("origin %q: got namespace %q, want %q", origin, got, want)
 		}
 	}
 }

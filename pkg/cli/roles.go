@@ -98,10 +98,16 @@ func newAccessReviewer(f *Factory) (accessReviewer, error) {
 
 // isDenied reports whether the user is known to lack a verb on one of our resources. An empty namespace means all namespaces.
 func (a accessReviewer) isDenied(ctx context.Context, namespace, verb, resource string) bool {
+	isAllowed, err := a.review(ctx, namespace, verb, resource)
+	return err == nil && !isAllowed
+}
+
+// review asks the API server whether the user has a verb on one of our resources.
+func (a accessReviewer) review(ctx context.Context, namespace, verb, resource string) (isAllowed bool, err error) {
 	review := &authorizationv1.SelfSubjectAccessReview{}
 	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{Namespace: namespace, Group: v1alpha1.GroupName, Resource: resource, Verb: verb}
-	review, err := a.api.Authorization.SelfSubjectAccessReviews().Create(ctx, review, metav1.CreateOptions{})
-	return err == nil && !review.Status.Allowed
+	review, err = a.api.Authorization.SelfSubjectAccessReviews().Create(ctx, review, metav1.CreateOptions{})
+	return err == nil && review.Status.Allowed, err
 }
 
 // userName returns the name by which RBAC knows the user. It returns the placeholder USER if the API server does not tell.

@@ -97,7 +97,7 @@ func TestRecordedFacts(t *testing.T) {
 			asked(3, had(159), func(c *model.Cluster) {
 				c.Key.Kind = model.KindStatefulSet
 				c.Archives = []model.Archive{{Name: "old", State: model.ArchiveKept, Cluster: c.Key, Member: c.Members[1].Name}}
-			}), DataRestored, []string{"do not confirm, but run the command of that archive", "kubectl etcdmember restore sts/"},
+			}), DataRestored, []string{"the command also reads the archives", "kubectl etcdmember restore sts/"},
 		},
 		"the same after a rejoin":              {asked(3, had(159), at(1, restored("FromLeader"))), DataRestored, []string{"159"}},
 		"a leader at the published revision":   {asked(3, had(100)), DataRestored, nil},

@@ -63,6 +63,8 @@ type Archive struct {
 	// RestoredClusterID and RestoredRevision are the successor's cluster ID and first revision, if a restore created the successor.
 	RestoredClusterID string
 	RestoredRevision  int64
+	// Continued identifies the cluster that has continued the data. It is nil if no task has recorded that.
+	Continued *Continuation `json:",omitempty"`
 	// SharedWith is another volume that uses the same storage, or empty if there is none.
 	SharedWith string
 	// Awaited is true if the volume's directory is named after the PVC, and a PVC with that name is about to get a volume.
@@ -72,6 +74,14 @@ type Archive struct {
 	// NFS is true if the volume is a directory on an NFS server. When such a volume is deleted, the provisioner might only rename the
 	// directory.
 	NFS bool
+}
+
+// Continuation identifies the cluster that has continued an archive's data.
+type Continuation struct {
+	// Volumes lists the existing volumes that had the data when the task ended.
+	Volumes []string
+	// ClusterIDs lists the IDs that restores have given to the cluster.
+	ClusterIDs []string
 }
 
 // IsUnread reports whether only a task's status names the archive, because the caller could not read the archive's own object.

@@ -220,8 +220,9 @@ func (s *archiveSet) volume(v *volumeObject) (model.Archive, bool) {
 	return a, is
 }
 
-// addRecord adds the information from AnnotationArchive, and reports whether the object has a valid record.
+// addRecord adds what tasks have recorded on an archive, and reports whether the object has a valid AnnotationArchive.
 func (s *archiveSet) addRecord(a *model.Archive, meta *objectMeta) bool {
+	a.Continued = safety.ContinuedOf(meta.Annotations.Value).Resolve(s.uids)
 	var r v1alpha1.ArchiveRecord
 	if json.Unmarshal([]byte(meta.Annotations.Value[v1alpha1.AnnotationArchive]), &r) != nil || r.Member == "" {
 		return false

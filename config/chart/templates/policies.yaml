@@ -925,6 +925,11 @@ spec:
       || variables.rights.check('anyClaim').allowed()
     message: restoring from a PVC requires the verb anyClaim on etcdmembertasks.druid.gardener.cloud
     reason: Forbidden
+  - expression: request.operation != 'CREATE' || !object.spec.config.?restore.?readOlderArchives.orValue(false)
+      || variables.rights.check('anyClaim').allowed()
+    message: reading archives that are older than the namespace requires the verb
+      anyClaim on etcdmembertasks.druid.gardener.cloud
+    reason: Forbidden
   variables:
   - expression: request.userInfo.?extra[?'authentication.kubernetes.io/pod-name'][?0].orValue('')
     name: pod

@@ -207,8 +207,16 @@ rules:
   resources:
   - volumesnapshots
   verbs:
+  - get
   - list
   - create
+  - patch
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - get
 - apiGroups:
   - policy
   resources:
@@ -962,8 +970,16 @@ rules:
   resources:
   - volumesnapshots
   verbs:
+  - get
   - list
   - create
+  - patch
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - get
 - apiGroups:
   - policy
   resources:

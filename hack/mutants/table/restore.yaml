@@ -378,6 +378,20 @@ mutants:
   new: 'l := v.Live[m.Name]; false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreIsProven$'}
+- rule: 12
+  description: a start succeeds without comparing the members
+  file: internal/restore/decide/phase_restarting.go
+  old: ', compareMembers(v))'
+  new: ')'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestStartIsChecked$'}
+- rule: 12
+  description: a start succeeds although nothing has compared the members
+  file: internal/restore/decide/step_check_old_data.go
+  old: 'v.MutualCheck.Skipped != "" &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestStartedMembersAreCompared$'}
 - rule: 13
   description: a member that denies the controller is stopped
   file: internal/restore/precondition/access.go
@@ -500,14 +514,14 @@ mutants:
 - rule: 21
   description: a log that has overwritten committed entries counts as their continuation
   file: internal/safety/history/group.go
-  old: ', hasOverwritten(a, b):'
-  new: ':'
+  old: ' hasOverwritten(a, b),'
+  new: ''
   tests:
   - {package: ./internal/restore/decide, run: '^TestHistories$'}
 - rule: 22
   description: a restore spreads values that another survivor contradicts
   file: internal/restore/loss/omission.go
-  old: 'findInHashes(compared), '
+  old: ' findInHashes(compared),'
   new: ''
   tests:
   - {package: ./internal/restore/decide, run: '^TestPassedOver$'}
@@ -569,11 +583,11 @@ mutants:
   - {package: ./internal/restore/restorepods, run: '^TestRetainedVolumeOfOtherCluster$'}
 - rule: 21
   description: nothing is said to be lost although a retained volume is unread
-  file: internal/restore/loss/archives.go
-  old: ' || a.Data.Revision == 0 })'
-  new: ' })'
+  file: internal/restore/statement/statement.go
+  old: ' && !loss.IncludesArchive(all)'
+  new: ''
   tests:
-  - {package: ./internal/task/executor, run: '^TestRestoreModelAfterReinstallation$'}
+  - {package: ./internal/task/executor, run: '^TestUnseenArchivesNeedConsent$'}
 - rule: 21
   description: an unwritten member is a reason to accept a loss
   file: internal/restore/loss/volumes.go
@@ -724,15 +738,15 @@ mutants:
 - rule: 21
   description: an archive is skipped because its member was replaced
   file: internal/safety/archives.go
-  old: "\tif s.AwaitsSource {"
-  new: "\tif s.AwaitsSource || a.NewMemberID != \"\" {"
+  old: "if s.Source == nil && !s.AwaitsSource {\n\t\treturn false"
+  new: "if s.Source == nil && !s.AwaitsSource {\n\t\treturn a.NewMemberID != \"\""
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
   description: an archive is skipped because its cluster was restored
   file: internal/safety/archives.go
-  old: "\tif s.AwaitsSource {"
-  new: "\tif s.AwaitsSource || a.RestoredClusterID != \"\" {"
+  old: "if s.Source == nil && !s.AwaitsSource {\n\t\treturn false"
+  new: "if s.Source == nil && !s.AwaitsSource {\n\t\treturn a.RestoredClusterID != \"\""
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
@@ -759,15 +773,15 @@ mutants:
 - rule: 21
   description: an archive that is ahead of the source needs no consent
   file: internal/restore/loss/archives.go
-  old: '(isAhead || isWorkVolume(v, source))'
-  new: 'isWorkVolume(v, source)'
+  old: 'case !relation.IsRanked():'
+  new: 'case !relation.IsRanked() && a.Data.Revision <= datasource.AsCopy(v).Revision:'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
   description: no archive is ahead of a member whose revision is unknown
   file: internal/restore/loss/archives.go
-  old: ' || source.Revision == 0'
-  new: ''
+  old: 'case !relation.IsRanked():'
+  new: 'case !relation.IsRanked() && datasource.AsCopy(v).Revision > 0:'
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 4
@@ -780,38 +794,17 @@ mutants:
 - rule: 21
   description: naming a member waives the consent for an archive
   file: internal/restore/choice/choose.go
-  old: "\tcase isNewCluster(v):"
-  new: "\tcase isNewCluster(v), v.Request.Member != \"\":"
-  tests:
-  - {package: ./internal/restore/decide, run: '^TestChoices$'}
-- rule: 21
-  description: an unread archive does not count with its recorded revision
-  file: internal/restore/loss/archives.go
-  old: 'case isUnread && (isAhead || '
-  new: 'case isUnread && ('
+  old: 'case o.IsNote:'
+  new: 'case o.IsNote, v.Request.Member != "":'
   tests:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}
 - rule: 21
   description: the PVCs of a renamed template do not count
   file: internal/restore/loss/archives.go
-  old: 'if len(v.EarlierClaims) == 0 || '
-  new: 'if true || '
+  old: 'if !v.IsNewCluster() {'
+  new: 'if false {'
   tests:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}
-- rule: 21
-  description: an unread archive without a record does not count
-  file: internal/restore/loss/archives.go
-  old: '(a.Data.Revision == 0 && !hasEveryWrite(v))'
-  new: '(false && !hasEveryWrite(v))'
-  tests:
-  - {package: ./internal/restore/decide, run: '^TestChoices$'}
-- rule: 21
-  description: an unread archive counts against a source that is proven complete
-  file: internal/restore/loss/archives.go
-  old: '(a.Data.Revision == 0 && !hasEveryWrite(v))'
-  new: 'a.Data.Revision == 0'
-  tests:
-  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21
   description: a doubt about an archive fails a confirmed restore
   file: internal/restore/choice/choose.go
@@ -827,24 +820,17 @@ mutants:
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21
-  description: an archive of another history blocks a start with the own data
-  file: internal/restore/choice/choose.go
-  old: "\tcase onlyStarts:"
-  new: "\tcase false:"
-  tests:
-  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
-- rule: 21
   description: any empty cluster counts as the target of --into
-  file: internal/restore/choice/choose.go
-  old: 'restore.IsTrue(v.Request.NewCluster) && v.IsFresh()'
+  file: internal/restore/view.go
+  old: 'IsTrue(v.Request.NewCluster) && v.IsFresh()'
   new: 'v.IsFresh()'
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21
   description: a cluster that had data counts as the target of --into
-  file: internal/restore/choice/choose.go
-  old: 'restore.IsTrue(v.Request.NewCluster) && v.IsFresh()'
-  new: 'restore.IsTrue(v.Request.NewCluster)'
+  file: internal/restore/view.go
+  old: 'IsTrue(v.Request.NewCluster) && v.IsFresh()'
+  new: 'IsTrue(v.Request.NewCluster)'
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21
@@ -857,8 +843,8 @@ mutants:
 - rule: 21
   description: a loss is offered before the archives were read
   file: internal/restore/choice/list.go
-  old: '!v.IsSurveyed() || isNewCluster(v)'
-  new: 'len(v.Data) == 0 || isNewCluster(v)'
+  old: '!v.IsSurveyed() ||'
+  new: 'len(v.Data) == 0 ||'
   tests:
   - {package: ./internal/restore/decide, run: '^TestNoChoicesBeforeArchivesAreRead$'}
 - rule: 21
@@ -892,8 +878,8 @@ mutants:
 - rule: 21
   description: a row that accepts a loss comes first
   file: internal/restore/choice/list.go
-  old: 'needsFlag(a) - needsFlag(b)'
-  new: 'needsFlag(b) - needsFlag(a)'
+  old: 'Concat(free, costly, unread)'
+  new: 'Concat(costly, free, unread)'
   tests:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}
 - rule: 21
@@ -917,3 +903,199 @@ mutants:
   new: ')'
   tests:
   - {package: ./internal/restore/decide, run: '^TestReturnBeforeRestoreLosesWrites$'}
+- rule: 21
+  description: an unread archive needs no consent
+  file: internal/restore/loss/archives.go
+  old: "case a.Data.State == v1alpha1.RestoreDataUnknown:\n"
+  new: "case a.Data.State == v1alpha1.RestoreDataUnknown:\n\t\treturn Omission{}\n\tcase false:\n"
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+- rule: 21
+  description: an archive of a lower revision needs no consent
+  file: internal/restore/loss/archives.go
+  old: 'case !relation.IsRanked():'
+  new: 'case !relation.IsRanked() && a.Data.Revision > datasource.AsCopy(v).Revision:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: an archive needs no consent for a start with the own data
+  file: internal/restore/choice/choose.go
+  old: 'case o.IsNote:'
+  new: 'case o.IsNote, onlyStarts && o.Archive != loss.NewerArchive:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: equal terms prove one history
+  file: internal/safety/history/entries.go
+  old: 'case theirs[i] != e:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: a request of an earlier term proves one history
+  file: internal/safety/history/entries.go
+  old: 'case e.Term == min(ours[len(ours)-1].Term, theirs[len(theirs)-1].Term):'
+  new: 'default:'
+  tests:
+  - {package: ./internal/safety/history, run: '^TestCompareLogsAndKeys$'}
+- rule: 21
+  description: different keys are no split although the logs cannot be compared
+  file: internal/safety/history/entries.go
+  old: 'return haveLogs && !isCorrupt'
+  new: 'return false && haveLogs && !isCorrupt'
+  tests:
+  - {package: ./internal/safety/history, run: '^TestCompareLogsAndKeys$'}
+- rule: 21
+  description: members start although a damaged member has forked
+  file: internal/restore/restart/quorum.go
+  old: ' || history.HaveForked(&d, source)'
+  new: ''
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestDamagedMemberHasForked$'}
+- rule: 21
+  description: nothing is said to be lost beside a voter that was not compared
+  file: internal/restore/loss/proof.go
+  old: 'hasData && !history.AgreeAtEnd(d, source)'
+  new: 'hasData && false'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestStartComparesLogs$'}
+- rule: 21
+  description: a roll records no descent
+  file: internal/task/executor/loop_continuation.go
+  old: '(serves || isOriginal)'
+  new: '(serves && isOriginal)'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: a restore records no descent
+  file: internal/task/executor/loop_continuation.go
+  old: 'phase == v1alpha1.TaskSucceeded &&'
+  new: 'phase == "" &&'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: a member that does not serve continues an archive
+  file: internal/task/executor/loop_continuation.go
+  old: 'm.Live.Value.Serves && '
+  new: ''
+  tests:
+  - {package: ./internal/task/executor, run: '^TestContinuingVolumes$'}
+- rule: 21
+  description: a volume that stays in use is marked as continued
+  file: internal/task/executor/loop_continuation.go
+  old: '!(isReplaced && p.isVerified(record))'
+  new: '!(isReplaced || p.isVerified(record))'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestContinuingVolumes$'}
+- rule: 21
+  description: a restore marks the archive of a separate cluster as continued
+  file: internal/task/executor/loop_continuation.go
+  old: ' && isSeparate(&o.Data)'
+  new: ' && false'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestSeparateClusterIsNotContinued$'}
+- rule: 21
+  description: an erased volume descends from an archive
+  file: internal/safety/history/descent.go
+  old: 'return d.BeganAt != nil &&'
+  new: 'return false && d.BeganAt != nil &&'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: any volume of the same cluster ID descends from an archive
+  file: internal/safety/history/descent.go
+  old: 'slices.Contains(a.ContinuedBy.Volumes, d.Volume) && '
+  new: ''
+  tests:
+  - {package: ./internal/safety, run: '^TestDescent$'}
+- rule: 21
+  description: descent leads through an erased volume
+  file: internal/safety/descent.go
+  old: ' && !hasStartedAgain)'
+  new: ' && (true || !hasStartedAgain))'
+  tests:
+  - {package: ./internal/safety, run: '^TestDescent$'}
+- rule: 21
+  description: a recreated volume continues an archive
+  file: internal/safety/descent.go
+  old: 'uids[name] != c.Volumes[name]'
+  new: 'uids[name] == ""'
+  tests:
+  - {package: ./internal/safety, run: '^TestContinuedAnnotation$'}
+- rule: 21
+  description: a VolumeSnapshot hides the snapshot of another volume
+  file: internal/safety/archives.go
+  old: 'o.Successor == a.Successor && '
+  new: ''
+  tests:
+  - {package: ./internal/safety, run: '^TestEarlierSnapshotIsListed$'}
+- rule: 21
+  description: archives that were not listed need no consent
+  file: internal/restore/loss/archives.go
+  old: 'if v.ArchivesUnlisted == "" {'
+  new: 'if true {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestUnseenArchivesNeedConsent$'}
+- rule: 21
+  description: an empty archive keeps its place
+  file: internal/task/executor/restore_archives.go
+  old: ' && !e.dropEmptyArchive()'
+  new: ''
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithManyArchives$'}
+- rule: 21
+  description: the list drops a member whose WAL was not read
+  file: internal/restore/choice/copies.go
+  old: '&& isWALUnread(o.data):'
+  new: '&& false:'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+- rule: 21
+  description: an old archive is listed before a newer snapshot
+  file: internal/restore/choice/list.go
+  old: 'case needsFlag || isBehindRequest:'
+  new: 'case needsFlag || (false && isBehindRequest):'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+- rule: 21
+  description: restore --into ignores the archives of a cluster that does not serve
+  file: internal/safety/old_cluster.go
+  old: 'return "does not serve"'
+  new: 'return ""'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestOldClusterCounts$'}
+- rule: 21
+  description: restore --into ignores the archives of a cluster that has started empty
+  file: internal/safety/old_cluster.go
+  old: 'return "has started empty beside older data"'
+  new: 'return ""'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestOldClusterCounts$'}
+- rule: 21
+  description: restore --into needs no consent for the archives of the old cluster
+  file: internal/restore/view.go
+  old: 'v.OldCluster != nil && a.Cluster'
+  new: 'false && a.Cluster'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 21
+  description: restore --into needs no consent for the PVCs of the old cluster
+  file: internal/restore/loss/archives.go
+  old: 'add(v.OldCluster.Claims, old,'
+  new: 'add(nil, old,'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
+- rule: 21
+  description: an archive of an earlier namespace is read without anyClaim
+  file: internal/safety/archives.go
+  old: 'return !a.Snapshot && namespaceCreated'
+  new: 'return false && namespaceCreated'
+  tests:
+  - {package: ./internal/restore/restorepods, run: '^TestVolumeOfEarlierNamespace$'}
+- rule: 21
+  description: an archive of an earlier namespace is skipped
+  file: internal/task/executor/restore_archives.go
+  old: 'if forbidden[a.Name] == "" {'
+  new: 'if true {'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestUnseenArchivesNeedConsent$'}

@@ -90,6 +90,18 @@ func (l *Log) Term(index uint64) uint64 {
 	return l.snapshots[index]
 }
 
+// TermBegin returns the index of the first readable entry that has the same term as an entry.
+func (l *Log) TermBegin(index uint64) uint64 {
+	i, found := l.find(index)
+	if !found {
+		return index
+	}
+	for i > 0 && l.entries[i-1].term == l.entries[i].term {
+		i--
+	}
+	return l.entries[i].index
+}
+
 // Restored reports whether 'etcdutl snapshot restore' created the WAL, so that the first entry follows a database that already has keys. A
 // restore records a snapshot in term 1, in which no cluster has a leader.
 func (l *Log) Restored() bool {

@@ -41,6 +41,8 @@ type reader struct {
 	data  []byte
 	// checked is true if etcd's own reader has accepted the WAL.
 	checked bool
+	// ignoresLock is true if a running etcd may be appending to the WAL.
+	ignoresLock bool
 }
 
 // Read reads the WAL in a directory. Neither damage nor a missing directory causes an error.
@@ -49,6 +51,11 @@ func Read(ctx context.Context, dir string) (*Log, error) { return new(reader).re
 // ReadChecked reads a WAL that etcd can start with. Like etcd, ReadChecked stops after the last complete record.
 func ReadChecked(ctx context.Context, dir string) (*Log, error) {
 	return (&reader{checked: true}).read(ctx, dir)
+}
+
+// Peek is ReadChecked for the WAL of a running etcd.
+func Peek(ctx context.Context, dir string) (*Log, error) {
+	return (&reader{checked: true, ignoresLock: true}).read(ctx, dir)
 }
 
 func (r *reader) read(ctx context.Context, dir string) (*Log, error) {
@@ -85,7 +92,7 @@ func (r *reader) load(path string) error {
 		return err
 	}
 	defer f.Close()
-	if errors.Is(Locked(f.Fd()), syscall.EWOULDBLOCK) {
+	if !r.ignoresLock && errors.Is(Locked(f.Fd()), syscall.EWOULDBLOCK) {
 		return ErrLocked
 	}
 	info, err := f.Stat()

@@ -64,6 +64,7 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 	if d.Log.MemberID != 0 {
 		found.ClusterID, found.MemberID = etcd.ID(d.Log.ClusterID).String(), etcd.ID(d.Log.MemberID).String()
 	}
+	addEntries(ctx, d.Log, found)
 	p, err := d.Plan(0)
 	if err != nil {
 		if runs := d.Log.Runs(); len(runs) > 0 {

@@ -16,18 +16,18 @@ import (
 // hashes returns checksums of the keys that exist at the database's revision and at some earlier, rounded revisions, because members rarely
 // stop at the same revision. It also returns the checkpoints, which reach further back. Unlike etcd's own hash, the checksums do not depend
 // on the progress of a compaction.
-func hashes(c *backend.Contents) (recent []v1alpha1.RestoreHash, checkpoints string) {
+func hashes(c *backend.Contents, ends ...int64) (recent []v1alpha1.RestoreHash, checkpoints string) {
 	var revisions []int64
 	for _, bits := range []int{62, 14, 10, 7, 4, 2, 0} {
 		if revision := max(c.Revision>>bits<<bits, c.CompactRevision); revision >= 1 {
 			revisions = append(revisions, revision)
 		}
 	}
-	totals := sumKeys(c, slices.Concat(revisions, history.CheckpointRevisions(c.CompactRevision, c.Revision)))
+	totals := sumKeys(c, slices.Concat(revisions, ends, history.CheckpointRevisions(c.CompactRevision, c.Revision)))
 	for _, revision := range slices.Compact(revisions) {
 		recent = append(recent, v1alpha1.RestoreHash{Revision: revision, Hash: fmt.Sprintf("%x", totals[revision])})
 	}
-	return recent, history.FormatCheckpoints(c.CompactRevision, c.Revision, func(revision int64) uint32 { return uint32(totals[revision]) })
+	return recent, history.FormatCheckpoints(c.CompactRevision, c.Revision, func(revision int64) uint32 { return uint32(totals[revision]) }, ends...)
 }
 
 // sumKeys returns the checksum of the keys at each revision. It passes over the records once.
@@ -48,8 +48,8 @@ func sumKeys(c *backend.Contents, revisions []int64) map[int64]uint64 {
 	return totals
 }
 
-// checkpointsOf returns the checkpoints of a database whose pages were checked.
-func checkpointsOf(ctx context.Context, database string) (string, error) {
+// checkpointsOf returns the checkpoints of a database whose pages were checked. ends lists further revisions.
+func checkpointsOf(ctx context.Context, database string, ends []int64) (string, error) {
 	f, err := os.Open(database)
 	if err != nil {
 		return "", fmt.Errorf("hashing the keys: %w", err)
@@ -67,6 +67,6 @@ func checkpointsOf(ctx context.Context, database string) (string, error) {
 	if err := errors.Join(ctx.Err(), contents.Damage); err != nil {
 		return "", fmt.Errorf("hashing the keys: %w", err)
 	}
-	_, checkpoints := hashes(contents)
+	_, checkpoints := hashes(contents, ends...)
 	return checkpoints, nil
 }

@@ -84,7 +84,7 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 			return err
 		}
 		if p.Job.Checkpoints {
-			if report.From.Checkpoints, err = checkpointsOf(ctx, from.File); err != nil {
+			if report.From.Checkpoints, err = checkpointsOf(ctx, from.File, p.Job.Ends); err != nil {
 				return err
 			}
 		}

@@ -15,6 +15,7 @@ import (
 
 	"go.etcd.io/etcd/server/v3/storage/wal"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/rescue"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -93,7 +94,12 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 	if needed > capacity(paths.Data) {
 		found.Needed = needed
 	}
-	if !found.InUse { // bbolt would wait for the lock in vain
+	if found.InUse {
+		if log, err := raftlog.Peek(ctx, paths.WALDir()); err == nil {
+			addEntries(ctx, log, &found)
+		}
+	} else { // bbolt would wait in vain for the lock of a running etcd.
+		addEntries(ctx, d.Log, &found)
 		found.Hashes, found.Checkpoints = hashes(d.Bases[0].Contents)
 		if version, err := valueOf(databaseIn(paths.Data), "cluster", "clusterVersion"); err == nil {
 			found.Version = safety.ClusterMinor(string(version))

@@ -52,7 +52,8 @@ func (c *Client) LabelArchive(ctx context.Context, namespace, name string, r v1a
 		patch, err := json.Marshal(map[string]any{"metadata": map[string]any{
 			"resourceVersion": volume.ResourceVersion,
 			"labels":          map[string]string{v1alpha1.LabelArchiveOf: r.Cluster.Name, v1alpha1.LabelArchiveMember: r.Member},
-			"annotations":     map[string]string{v1alpha1.AnnotationArchive: string(record)},
+			// A volume that was an archive before has taken writes since, so its earlier continuation no longer applies.
+			"annotations": map[string]any{v1alpha1.AnnotationArchive: string(record), v1alpha1.AnnotationContinued: nil},
 		}})
 		if err != nil {
 			return fmt.Errorf("encoding the labels of volume %s: %w", name, err)

@@ -47,16 +47,11 @@ func needsConsent(v *restore.View, o loss.Omission, onlyStarts bool) bool {
 	// A start replaces no data, so a doubt about a member's volume needs no consent.
 	case o.Archive == 0:
 		return !onlyStarts || o.Writes > 0
-	case isNewCluster(v):
+	case o.IsNote:
 		return false
 	// After the confirmation, a doubt must not prolong the outage.
 	case v.HasUserConfirmed():
 		return o.Archive == loss.NewerArchive
-	case onlyStarts:
-		return o.Archive == loss.NewerArchive || o.Archive == loss.UnrankedArchive
 	}
 	return true
 }
-
-// isNewCluster reports whether the task fills a new cluster. The archives then belong to an earlier cluster of the same name.
-func isNewCluster(v *restore.View) bool { return restore.IsTrue(v.Request.NewCluster) && v.IsFresh() }

@@ -48,7 +48,9 @@ func listCandidates(v *restore.View, hasSource bool) []candidate {
 	}
 	slices.SortStableFunc(stopped, func(a, b candidate) int { return a.created.Compare(b.created) })
 	for i := range v.Archives {
-		if a := &v.Archives[i]; datasource.MayHaveRestorableWrites(a) || (a == datasource.RequestedArchive(v) && datasource.IsRead(v)) {
+		a := &v.Archives[i]
+		isSource := a == datasource.RequestedArchive(v) && datasource.IsRead(v)
+		if isSource || (datasource.MayHaveRestorableWrites(a) && v.Counts(a)) {
 			others = append(others, describeArchive(v, a))
 		}
 	}
@@ -75,6 +77,8 @@ func isRestorable(d *v1alpha1.RestoreData) bool {
 }
 
 func (c candidate) isBackup() bool { return c.task.Request.Source == v1alpha1.RestoreFromBackup }
+
+func (c candidate) isSnapshot() bool { return !c.isMember && c.archive == nil && !c.isBackup() }
 
 func describeArchive(v *restore.View, a *v1alpha1.RestoreArchive) candidate {
 	c := candidate{name: datasource.DescribeArchive(a), data: &a.Data, archive: a, isRequested: a == datasource.RequestedArchive(v)}
@@ -113,6 +117,7 @@ func listExternal(v *restore.View, hasSource bool) (all []candidate) {
 // withRequest returns the view that a new task with another source would have after its survey.
 func withRequest(v *restore.View, request v1alpha1.Restore) *restore.View {
 	request.Image, request.Fenced = v.Request.Image, v.Request.Fenced
+	request.NewCluster, request.OldCluster = v.Request.NewCluster, v.Request.OldCluster
 	with := *v
 	with.Request, with.Members = request, slices.Clone(v.Members)
 	with.Backup, with.FromBackup, with.Asked, with.StoppedReplicas, with.NewestAtRebuild = nil, false, false, 0, 0
@@ -127,6 +132,9 @@ func (c candidate) contains(o candidate) bool {
 	switch {
 	case restore.IsTrue(c.data.Inconsistent), restore.IsTrue(c.data.Alarmed) && !restore.IsTrue(o.data.Alarmed):
 		return false
+	// A member that runs without a quorum reports only its committed entries, and its WAL may have more.
+	case c.isMember && c.data.State != v1alpha1.RestoreDataInUse && isWALUnread(o.data):
+		return false
 	// The members' own data and their backup count as one history, unless the data contradicts that.
 	case o.isMember && (c.isMember || c.isBackup()):
 		return loss.HasDataOf(c.task, o.data)
@@ -136,6 +144,10 @@ func (c candidate) contains(o candidate) bool {
 		return true
 	}
 	return c.data.State != v1alpha1.RestoreDataUnknown && history.Contains(history.Of(c.data), history.Of(o.data))
+}
+
+func isWALUnread(d *v1alpha1.RestoreData) bool {
+	return d.State == v1alpha1.RestoreDataInUse && d.DataPath == "" && !restore.IsTrue(d.Served)
 }
 
 // mayContinue reports whether a copy contains another copy, or is ahead of that copy without a sign of another installation. The result only

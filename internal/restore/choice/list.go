@@ -19,7 +19,7 @@ const mostOmissions = 3
 // List returns the choices. It returns nil until all copies were read, so that nothing offers to accept a loss that nobody has seen.
 func (c Choice) List() []v1alpha1.RestoreChoice {
 	v := c.view
-	if !v.IsSurveyed() || isNewCluster(v) {
+	if !v.IsSurveyed() || (v.IsNewCluster() && v.OldCluster == nil) {
 		return nil
 	}
 	all := listCandidates(v, c.Source != "")
@@ -30,7 +30,7 @@ func (c Choice) List() []v1alpha1.RestoreChoice {
 	if i := slices.IndexFunc(all, isRequested); i >= 0 && !slices.ContainsFunc(listed, isRequested) {
 		listed = append(listed, all[i])
 	}
-	var rows, unread []v1alpha1.RestoreChoice
+	var free, costly, unread []v1alpha1.RestoreChoice
 	for i, o := range listed {
 		if o.isRequested {
 			if identity, _ := datasource.Identify(v); identity == v1alpha1.IdentityOther {
@@ -42,20 +42,18 @@ func (c Choice) List() []v1alpha1.RestoreChoice {
 		if i == 0 && mayRecommend && row.State != v1alpha1.RestoreDataUnknown && len(loss.FindInStoredData(o.task)) == 0 {
 			row.Recommended = new(true)
 		}
-		if c.isLastResort(o) {
+		// A task for an archive does not know the user's snapshot. Its command then needs no flag, although the snapshot may be much newer.
+		isBehindRequest := o.archive != nil && slices.ContainsFunc(listed[:i], func(r candidate) bool { return r.isSnapshot() && r.mayContinue(o) })
+		switch needsFlag := restore.IsTrue(row.AllowDataLoss) && !restore.IsTrue(row.Recommended); {
+		case c.isLastResort(o):
 			unread = append(unread, row)
-		} else {
-			rows = append(rows, row)
+		case needsFlag || isBehindRequest:
+			costly = append(costly, row)
+		default:
+			free = append(free, row)
 		}
 	}
-	needsFlag := func(row v1alpha1.RestoreChoice) int {
-		if restore.IsTrue(row.AllowDataLoss) && !restore.IsTrue(row.Recommended) {
-			return 1
-		}
-		return 0
-	}
-	slices.SortStableFunc(rows, func(a, b v1alpha1.RestoreChoice) int { return needsFlag(a) - needsFlag(b) })
-	return append(rows, unread...)
+	return slices.Concat(free, costly, unread)
 }
 
 // ListIfAnyIsLeftOut returns the choices for a confirmation. It returns nil if the source contains all other copies.
@@ -140,10 +138,17 @@ func Command(v *restore.View) advice.Command {
 		from = "backup"
 	case v1alpha1.RestoreFromClaim:
 		from = path.Join("pvc", r.ClaimName, r.Path)
+		if r.OldCluster != "" && path.Base(r.Path) == r.OldCluster { // The plugin has added the old cluster's name to a directory.
+			from = path.Dir(from)
+		}
 	case v1alpha1.RestoreFromFile:
 		from = cmp.Or(v.SnapshotLocation, "SNAPSHOT")
 	}
-	command := advice.Plugin("restore").For(v.Cluster).Flag("--from", from).Flag("--image", r.Image)
+	command := advice.Plugin("restore").For(v.Cluster)
+	if r.OldCluster != "" {
+		command = advice.Plugin("restore", r.OldCluster).In(v.Cluster.Namespace).With("--into", v.Cluster.Name)
+	}
+	command = command.Flag("--from", from).Flag("--image", r.Image)
 	for _, member := range r.Fenced {
 		command = command.With("--fenced", member)
 	}

@@ -41,6 +41,14 @@ func bad(member string, state v1alpha1.RestoreDataState) v1alpha1.RestoreData {
 	return v1alpha1.RestoreData{Member: member, State: state, Message: "it is " + strings.ToLower(string(state))}
 }
 
+// withLog lets complete data of one cluster begin with the same request, unless a test describes the log.
+func withLog(d v1alpha1.RestoreData) v1alpha1.RestoreData {
+	if d.Entries == "" && d.Origin == "" && (d.State == v1alpha1.RestoreDataSound || d.Recovery == v1alpha1.RecoveryWhole) {
+		d.Entries = "5:2:a"
+	}
+	return d
+}
+
 func newWorld(data ...v1alpha1.RestoreData) *world {
 	w := &world{on: map[string]v1alpha1.RestoreData{}}
 	w.View = restore.View{
@@ -49,7 +57,7 @@ func newWorld(data ...v1alpha1.RestoreData) *world {
 		Objects: restore.Objects{Set: restore.Set{Exists: true, UID: "set", Replicas: len(data)}},
 	}
 	for _, d := range data {
-		w.on[d.Member] = d
+		w.on[d.Member] = withLog(d)
 		w.Members = append(w.Members, restore.Member{
 			Name: d.Member, Pod: restore.Pod{Exists: true, UID: "pod-" + d.Member, Node: "node-" + d.Member},
 			Declared: model.DeclaredLayout{DataLayout: model.DataLayout{Data: "data/data"}, Certain: true},
@@ -132,6 +140,8 @@ func (w *world) take(s step.Step) {
 		})
 	case restore.CompareWithSurvey:
 		w.Compared = true
+	case restore.CompareMembers:
+		w.MutualCheck = &v1alpha1.TaskDataCheck{}
 	case restore.RebuildSource:
 		w.FromBackup, w.NewestAtRebuild = datasource.IsBackup(&w.View), cmp.Or(w.NewestAtRebuild, datasource.HighestKnownRevision(&w.View))
 		each(func(m *restore.Member) {
@@ -295,7 +305,7 @@ func TestRestoreStarted(t *testing.T) {
 	want(t, steps, d, decision.KindWait, v1alpha1.TaskReasonPaused, "paused")
 	w.Desired = v1alpha1.DesiredRun
 	steps, d = w.run(t)
-	want(t, steps, d, decision.KindDone, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers")
+	want(t, steps, d, decision.KindDone, v1alpha1.TaskReasonSucceeded, "nothing is lost", "StartMembers", "CompareMembers")
 }
 
 // TestSnapshotOverSoundData: the members have lost their volumes and bootstrapped an empty cluster, whose data is sound.

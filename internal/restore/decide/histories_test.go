@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -20,12 +21,12 @@ func withArchive(archived v1alpha1.RestoreData) *world {
 	for _, m := range w.Members {
 		w.Data = append(w.Data, w.on[m.Name])
 	}
-	w.Data[2].Origin = "first"
+	w.Data[2] = ofOrigin(w.Data[2], "first")
 	return w
 }
 
 func ofOrigin(d v1alpha1.RestoreData, origin string) v1alpha1.RestoreData {
-	d.Origin = origin
+	d.Origin, d.Entries = origin, fmt.Sprintf("5:2:%.4x", origin)
 	return d
 }
 
@@ -58,14 +59,18 @@ func TestChoices(t *testing.T) {
 		writes    int64
 		rows      string
 	}{
-		"newer":                                {archived: ofOrigin(ahead, "first"), isRefused: true, writes: 1800, rows: "*" + archive + "; " + survivor + flag},
-		"older":                                {archived: ofOrigin(behind, "first")},
-		"equal, with a longer log":             {archived: laterUsers, rows: "*" + archive + "; " + survivor},
-		"ahead, of unknown history":            {archived: ahead, isRefused: true, rows: archive + "; " + survivor + flag},
-		"ahead, of another history":            {archived: ofOrigin(ahead, "other"), isRefused: true, rows: survivor + flag + "; " + archive + flag},
-		"behind, unranked":                     {archived: behind, rows: survivor + "; " + archive + flag},
+		"newer":                      {archived: ofOrigin(ahead, "first"), isRefused: true, writes: 1800, rows: "*" + archive + "; " + survivor + flag},
+		"older":                      {archived: ofOrigin(behind, "first")},
+		"equal, with a longer log":   {archived: laterUsers, rows: "*" + archive + "; " + survivor},
+		"ahead, of unknown history":  {archived: ahead, isRefused: true, rows: archive + "; " + survivor + flag},
+		"ahead, of another history":  {archived: ofOrigin(ahead, "other"), isRefused: true, rows: survivor + flag + "; " + archive + flag},
+		"behind, unranked":           {archived: behind, isRefused: true, rows: survivor + flag + "; " + archive + flag},
+		"behind, of another history": {archived: ofOrigin(behind, "other"), isRefused: true, rows: survivor + flag + "; " + archive + flag},
+		"a list that has failed": {
+			archived: ofOrigin(behind, "first"), change: func(w *world) { w.ArchivesUnlisted = "timeout" }, isRefused: true,
+		},
 		"unread, recorded ahead":               {archived: unread(300), isRefused: true, rows: survivor + flag + "; " + archive},
-		"unread, recorded behind":              {archived: unread(100), rows: survivor + "; " + archive},
+		"unread, recorded behind":              {archived: unread(100), isRefused: true, rows: survivor + flag + "; " + archive},
 		"unread, without a record":             {archived: unread(0), isRefused: true, rows: survivor + flag + "; " + archive},
 		"the source descends from the archive": {archived: ofOrigin(behind, "other"), change: rejoin},
 		"the replaced member was ahead": {
@@ -98,6 +103,10 @@ func TestWhenAnArchiveNeedsConsent(t *testing.T) {
 	lose := func(w *world) {
 		w.Data[2], w.Request.Source, w.Members[0].Maker.Made.From.Revision = bad("main-2", v1alpha1.RestoreDataLost), v1alpha1.RestoreFromFile, 20
 	}
+	replaceOld := func(w *world) {
+		lose(w)
+		w.Request.NewCluster, w.Request.OldCluster, w.OldCluster = new(true), "old", &v1alpha1.RestoreOldCluster{Reason: "does not serve"}
+	}
 	for name, c := range map[string]struct {
 		change func(*world)
 		want   bool
@@ -105,7 +114,7 @@ func TestWhenAnArchiveNeedsConsent(t *testing.T) {
 		"before the confirmation":     {func(*world) {}, true},
 		"created with a confirmation": {func(w *world) { w.Confirmed = true }, true},
 		"after the confirmation":      {func(w *world) { w.Asked, w.Confirmed = true, true }, false},
-		"a start with the own data":   {func(w *world) { w.Data[1] = ofOrigin(sound("main-1", 7, 100), "first") }, false},
+		"a start with the own data":   {func(w *world) { w.Data[1] = ofOrigin(sound("main-1", 7, 100), "first") }, true},
 		"a snapshot over empty PVCs":  {lose, true},
 		"a new cluster":               {func(w *world) { lose(w); w.Request.NewCluster = new(true) }, false},
 		"a new cluster that had data": {func(w *world) { lose(w); w.Request.NewCluster, w.Identified = new(true), true }, true},
@@ -117,7 +126,12 @@ func TestWhenAnArchiveNeedsConsent(t *testing.T) {
 			w.Archives[0].Data = bad("main-1", v1alpha1.RestoreDataUnknown)
 			w.Data[2].Voters, w.Data[2].WrittenAt = w.Data[2].Voters[2:], restore.OptionalTime(w.Now)
 			w.Data[2].State, w.Data[2].Recovery = v1alpha1.RestoreDataCorrupt, v1alpha1.RecoveryWhole
-		}, false},
+		}, true},
+		"a new cluster beside its old cluster's archive": {func(w *world) { replaceOld(w); w.Archives[0].Cluster = "old" }, true},
+		"a new cluster beside its own archive":           {func(w *world) { replaceOld(w); w.Archives[0].Cluster = "main" }, false},
+		"a new cluster beside its old cluster's PVCs":    {func(w *world) { replaceOld(w); w.OldCluster.Claims = []string{"data-old-0"} }, true},
+		"a new cluster without a list of archives":       {func(w *world) { replaceOld(w); w.ArchivesUnlisted = "timeout" }, true},
+		"a copy without a list of archives":              {func(w *world) { replaceOld(w); w.ArchivesUnlisted, w.OldCluster = "timeout", nil }, false},
 	} {
 		w := withArchive(ofOrigin(sound("main-1", 7, 1000), "other"))
 		c.change(w)

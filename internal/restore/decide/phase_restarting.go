@@ -25,7 +25,7 @@ func awaitRestart(v *restore.View) *decision.Decision {
 		return cmp.Or(precondition.BeforeStarting.Check(v), restore.Act(restore.StartMembers, "", v.Set.UID, "start the members with the data that they have"))
 	}
 	// Check each member as soon as the member serves, because the clients' writes hide a lower revision.
-	if d := cmp.Or(refuseIfDataLost(v), awaitMembers(v), compareWithSurvey(v)); d != nil {
+	if d := cmp.Or(refuseIfDataLost(v), awaitMembers(v), compareWithSurvey(v), compareMembers(v)); d != nil {
 		return d
 	}
 	done := decision.Succeed("the members serve again with their existing data, so nothing was restored, and " + statement.DescribeLoss(statement.Build(v)))

@@ -134,7 +134,7 @@ func TestUnappliedEntriesMayBeDropped(t *testing.T) {
 func TestKeysCannotBeCompared(t *testing.T) {
 	w := stoppedQuorum()
 	w.until(t, restore.StartMembers)
-	w.NotCompared = "the keys could not be compared"
+	w.NotCompared, w.MutualCheck = "the keys could not be compared", &v1alpha1.TaskDataCheck{}
 	wantEnd(t, Next(&w.View), v1alpha1.TaskReasonSucceeded, "is unknown", "the keys could not be compared")
 }
 

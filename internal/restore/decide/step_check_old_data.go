@@ -3,7 +3,9 @@ package decide
 import (
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -16,12 +18,17 @@ import (
 
 // refuseIfDataLost fails the task if the started members lack data. It returns nil if no loss is evident.
 func refuseIfDataLost(v *restore.View) *decision.Decision {
-	loss := restart.FindLoss(v)
-	if loss == nil {
+	lost := restart.FindLoss(v)
+	if lost == nil {
 		return nil
 	}
+	if v.MutualCheck != nil && v.Unequal != "" {
+		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonDataDiffers,
+			"the members have started with different data: %s. Stop the clients, and do not replace any member. To choose the data to keep, %s, and run %s",
+			v.Unequal, statement.AdviseManualStop(v), advice.Plugin("restore").For(v.Cluster).Quoted())
+	}
 	return restore.Refuse(safety.RuleSameCluster, v1alpha1.TaskReasonDataNotKept, "the members have lost data when they started: %s. %s",
-		loss.Evidence, statement.AdviseAfterLoss(v, loss.Writes, "Check the start script and the init containers"))
+		lost.Evidence, statement.AdviseAfterLoss(v, lost.Writes, "Check the start script and the init containers"))
 }
 
 // compareWithSurvey returns the step that compares the keys of a serving member. It returns nil if that is done, or is impossible.
@@ -31,6 +38,21 @@ func compareWithSurvey(v *restore.View) *decision.Decision {
 		return nil
 	}
 	return restore.Act(restore.CompareWithSurvey, member, "", "check that %s still has the keys of revision %d", member, hash.Revision)
+}
+
+// compareMembers requires that the started members have equal data. It returns nil if they do. If the members cannot be compared, only a survey
+// that has compared the data of all voters lets the task succeed.
+func compareMembers(v *restore.View) *decision.Decision {
+	switch {
+	case len(v.Members) == 1:
+	case v.MutualCheck == nil:
+		return restore.Act(restore.CompareMembers, "", "", "compare the members' data hashes at one revision")
+	case v.MutualCheck.Skipped != "" && loss.ListUncompared(v) != nil:
+		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotVerified,
+			"the members serve, but may have different data, which could not be compared: %s. To compare the data, run %s",
+			v.MutualCheck.Skipped, advice.Plugin("doctor").For(v.Cluster).With("--hash").Quoted())
+	}
+	return nil
 }
 
 // isStartUnchecked reports whether a script has started the members, and none of the members with data serves.
@@ -77,5 +99,6 @@ func HasLostData(v *restore.View) bool {
 // warning (safety.RuleEveryTaskEnds).
 func MustStayVisible(v *restore.View, reason string) bool {
 	hasWrongData := reason == v1alpha1.TaskReasonDataNotKept || reason == v1alpha1.TaskReasonNotRestored
+	hasWrongData = hasWrongData || (reason == v1alpha1.TaskReasonDataDiffers && restart.FindLoss(v) != nil)
 	return hasWrongData || v.Set.Gated || restart.ExplainStayingStopped(v) != ""
 }

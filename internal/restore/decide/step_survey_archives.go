@@ -23,7 +23,7 @@ const (
 
 // surveyArchives reads and records the archives that the survey of the members has found.
 func surveyArchives(v *restore.View) *decision.Decision {
-	if d := awaitSnapshotClaim(v); d != nil || v.Archive != "" {
+	if d := awaitSnapshotClaim(v); d != nil || v.IsArchiveRefused() {
 		return d // Do not mount an archive that a later check may refuse.
 	}
 	var pending, missing, waiting []string

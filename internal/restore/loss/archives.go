@@ -17,10 +17,10 @@ import (
 )
 
 // A retained volume outlives its PVC, and can then have writes that no member has. Such a volume can also belong to an earlier installation, or to
-// a history that the user has abandoned. Data cannot always tell these cases apart, so every archive that is ahead of the source is an omission.
+// a history that the user has abandoned. Members that have started empty can overtake the archive's revision. An archive with keys is therefore an
+// omission, unless the source is proven to contain the archive, or to descend from the archive.
 
-// findInArchives returns an omission for each archive that is ahead of the source, the last written first. The highest revision may
-// belong to an earlier installation.
+// findInArchives returns the omissions in the archives, the last written first. The highest revision may belong to an earlier installation.
 func findInArchives(v *restore.View) (all []Omission) {
 	archives := datasource.OtherArchives(v)
 	if len(archives) == 0 || (datasource.IsExternal(v) && datasource.AsCopy(v).Revision == 0) {
@@ -32,50 +32,61 @@ func findInArchives(v *restore.View) (all []Omission) {
 	})
 	for _, a := range archives {
 		if o := findInArchive(v, a); o.What != "" {
+			o.IsNote = !v.Counts(a)
 			all = append(all, o)
 		}
 	}
 	return all
 }
 
-// findInArchive returns the zero value unless an archive is ahead of the source. An unread archive counts with its recorded revision.
+// findInArchive returns the zero value if the source contains all writes of an archive.
 func findInArchive(v *restore.View, a *v1alpha1.RestoreArchive) Omission {
-	source, archive, name := datasource.AsCopy(v), history.Of(&a.Data), datasource.DescribeArchive(a)
-	isUnread, relation := a.Data.State == v1alpha1.RestoreDataUnknown, history.Compare(archive, source)
-	// The revision of a running member is unknown if the member does not respond, and its files could not be read.
-	isAhead := history.IsAhead(archive, source) || source.Revision == 0
-	o := Omission{Archive: UnrankedArchive, Short: "the data of archive " + a.Name}
-	switch {
+	name := datasource.DescribeArchive(a)
+	o := Omission{Archive: UnprovenArchive, Short: "the data of archive " + a.Name}
+	switch relation := history.Compare(history.Of(&a.Data), datasource.AsCopy(v)); {
 	case relation == history.Newer:
 		o.Archive, o.Short = NewerArchive, "later writes in archive "+a.Name
 		o.What = fmt.Sprintf("%s has revision %d, and is newer than %s", name, a.Data.Revision, datasource.Name(v))
 		if hasOneHistory(v, a) {
 			o.Writes = countMissingWrites(v, a.Data.Revision)
 		}
-	case isUnread && (isAhead || (a.Data.Revision == 0 && !hasEveryWrite(v))):
-		o.Archive = UnreadArchive
+	case a.Data.State == v1alpha1.RestoreDataUnknown:
 		o.What = fmt.Sprintf("%s was not read (%s), and may have later writes than %s", name, a.Data.Message, datasource.Name(v))
-	case !isUnread && (isAhead || isWorkVolume(v, source)):
-		// A published revision beyond the source suggests that the other history is the cluster's own.
-		if relation == history.Other && !isPublishedRevisionOf(v, a) {
-			o.Archive = ForeignArchive
-		}
+	case !relation.IsRanked():
 		o.What = fmt.Sprintf("%s has revision %d, and may have writes that %s lacks", name, a.Data.Revision, datasource.Name(v))
 	}
 	return o
 }
 
-// FindInEarlierClaims returns an omission for the PVCs of a renamed volume claim template. They count like an unread archive without a record.
-func FindInEarlierClaims(v *restore.View) []Omission {
-	if len(v.EarlierClaims) == 0 || (datasource.Exists(v) && hasEveryWrite(v)) {
+// findInUnlistedArchives returns an omission if the task has not looked at every archive.
+func findInUnlistedArchives(v *restore.View) []Omission {
+	if v.ArchivesUnlisted == "" {
 		return nil
 	}
-	claims := plural.Enumerate(v.EarlierClaims)
 	return []Omission{{
-		Archive: UnreadArchive, Short: "the unread data on " + claims,
-		What:   "the PVCs of an earlier volumeClaimTemplate were not read, and may have later writes: " + claims,
-		Remedy: "recreate the StatefulSet with the template's earlier name",
+		Archive: UnlistedArchives, IsNote: v.IsNewCluster() && v.OldCluster == nil, Short: "the archives that were not read",
+		What:   fmt.Sprintf("some archives were not read, and may have writes that %s lacks: %s", datasource.Name(v), v.ArchivesUnlisted),
+		Remedy: "name such an archive with --from archive=NAME, or delete the archives that you do not need",
 	}}
+}
+
+// FindInUnreadClaims returns the omissions for PVCs that no member of the task uses. Such PVCs count like an unread archive without a record.
+func FindInUnreadClaims(v *restore.View) (all []Omission) {
+	add := func(names []string, of, remedy string) {
+		if claims := plural.Enumerate(names); len(names) > 0 {
+			all = append(all, Omission{
+				Archive: UnprovenArchive, Short: "the unread data on " + claims, Remedy: remedy,
+				What: "the PVCs of " + of + " were not read, and may have later writes: " + claims,
+			})
+		}
+	}
+	if !v.IsNewCluster() {
+		add(v.EarlierClaims, "an earlier volumeClaimTemplate", "recreate the StatefulSet with the template's earlier name")
+	}
+	if old := v.Request.OldCluster; v.OldCluster != nil {
+		add(v.OldCluster.Claims, old, "restore "+old+" without --into. If its StatefulSet is gone, first create the StatefulSet again with replicas: 0")
+	}
+	return all
 }
 
 // hasOneHistory reports whether the source fits no other history than that of an archive. Two installations can begin with the same writes, and a
@@ -87,24 +98,6 @@ func hasOneHistory(v *restore.View, a *v1alpha1.RestoreArchive) bool {
 		return o != a && isRead && history.Compare(history.Of(&o.Data), source).IsRanked() && !history.Compare(history.Of(&o.Data), history.Of(&a.Data)).IsRanked()
 	}
 	return (source.Revision > 1 || !datasource.IsExternal(v)) && !slices.ContainsFunc(datasource.OtherArchives(v), isRival)
-}
-
-// hasEveryWrite reports whether the source is proven complete. Members that have started empty prove nothing about the data before that start.
-func hasEveryWrite(v *restore.View) bool {
-	return history.MaxRevision(datasource.AsCopy(v).RestoreData) > 1 && IsProvenComplete(v)
-}
-
-// isWorkVolume reports whether the source is an archive with restored data on which no member has run. The revision of such data has only
-// jumped, and says nothing about other archives.
-func isWorkVolume(v *restore.View, source history.Copy) bool {
-	return datasource.RequestedArchive(v) != nil && source.Term == 1 && source.Revision > 1
-}
-
-// HasHigherArchive reports whether an archive has a higher revision than the source, or an unknown revision. The members may then have started
-// empty, so a proof about their own history does not show that nothing is lost.
-func HasHigherArchive(v *restore.View) bool {
-	_, highest := datasource.Revisions(v)
-	return slices.ContainsFunc(datasource.OtherArchives(v), func(a *v1alpha1.RestoreArchive) bool { return a.Data.Revision > highest || a.Data.Revision == 0 })
 }
 
 // isPublishedRevisionOf reports whether an archive of another history has reached a published revision that the source lacks.

@@ -22,21 +22,27 @@ type Omission struct {
 	IsNewerMember bool
 	// Archive is set if the data is in an archive.
 	Archive ArchiveKind
+	// IsNote is true if the data belongs to an earlier cluster with the name of a new cluster, and needs no consent.
+	IsNote bool
 }
 
-// ArchiveKind says what is known about an archive that is ahead of the source.
+// ArchiveKind says what is known about an archive that the source may not contain.
 type ArchiveKind int
 
 const (
 	// NewerArchive is proven to continue the source.
 	NewerArchive ArchiveKind = iota + 1
-	// UnrankedArchive may continue the source, or may be the cluster's own history.
-	UnrankedArchive
-	// ForeignArchive is proven to have another history.
-	ForeignArchive
-	// UnreadArchive is known only from its record.
-	UnreadArchive
+	// UnprovenArchive has another history, has an unknown history, or was not read.
+	UnprovenArchive
+	// UnlistedArchives stands for the archives that the task could not list, or that are beyond its limit.
+	UnlistedArchives
 )
+
+// IncludesArchive reports whether an omission concerns an archive. The members may then have started empty, so a proof about their own history
+// does not show that nothing is lost.
+func IncludesArchive(all []Omission) bool {
+	return slices.ContainsFunc(all, func(o Omission) bool { return o.Archive != 0 })
+}
 
 // Find compares the source with everything else that is known about the cluster's data.
 func Find(v *restore.View) []Omission {
@@ -50,7 +56,8 @@ func FindInStoredData(v *restore.View) []Omission {
 	if len(v.Archives) > 0 && len(findOnVolumes(v)) > 0 {
 		compared = datasource.WithArchiveAsMember(v)
 	}
-	return slices.Concat(findOnVolumes(compared), findInHashes(compared), findInArchives(v), FindInEarlierClaims(v), findInBackup(v))
+	return slices.Concat(findOnVolumes(compared), findInHashes(compared),
+		findInUnlistedArchives(v), FindInUnreadClaims(v), findInArchives(v), findInBackup(v))
 }
 
 // CountLostWrites returns a lower bound for the number of lost writes. Omissions overlap, so their numbers are not added up.

@@ -24,7 +24,7 @@ func coversEveryQuorum(v *restore.View) bool {
 	if datasource.IsExternal(v) || len(source.Voters) == 0 || v.Published > history.MaxRevision(source) || history.IsSurpassed(v.Data, source) {
 		return false
 	}
-	if IsDisputed(v) {
+	if IsDisputed(v) || ListUncompared(v) != nil {
 		return false
 	}
 	read := 0
@@ -40,4 +40,20 @@ func coversEveryQuorum(v *restore.View) bool {
 		return read >= quorum
 	}
 	return read > len(source.Voters)-quorum
+}
+
+// ListUncompared returns the voters whose data could not be compared with the source. Equal terms do not prove one history, so such a voter may
+// have writes of its own. The source must be a member's data.
+func ListUncompared(v *restore.View) (names []string) {
+	source := datasource.MemberData(v)
+	for i := range v.Data {
+		d := &v.Data[i]
+		isFormerVoter := restore.IsTrue(d.Removed) || restore.IsTrue(d.Superseded)
+		isVoter := !isFormerVoter && !restore.IsTrue(d.Learner) && history.MayBeVoter(d, source.Voters)
+		hasData := d.State == v1alpha1.RestoreDataUnknown || d.Recovery != "" || (history.IsReadable(d) && !history.HasNoWrites(d))
+		if d != source && isVoter && hasData && !history.AgreeAtEnd(d, source) {
+			names = append(names, d.Member)
+		}
+	}
+	return names
 }

@@ -128,6 +128,8 @@ func mayBeNewer(v *restore.View, d *v1alpha1.RestoreData) bool {
 		return false // Nothing is left of the data.
 	case highest > 0 && d.Revision > highest:
 		return true
+	case !datasource.IsExternal(v) && history.HaveForked(d, source):
+		return true
 	case datasource.IsBackup(v):
 		if history.IsReadable(d) {
 			// Revision 0 means that a running etcd uses the data, and that the revision is unknown.
@@ -158,7 +160,7 @@ func mayBeNewer(v *restore.View, d *v1alpha1.RestoreData) bool {
 // isSplitFromSource detects the splits that history.Group misses because the data of one side is corrupt.
 func isSplitFromSource(v *restore.View, d *v1alpha1.RestoreData) bool {
 	source := datasource.MemberData(v)
-	if history.AreDifferent(d.ClusterID, source.ClusterID) {
+	if history.AreDifferent(d.ClusterID, source.ClusterID) || history.HaveForked(d, source) {
 		return true
 	}
 	return history.IsReadable(d) && history.IsRecoverable(source) && history.Contradicts(slices.Concat(history.Group(v.Data)...), d, source)

@@ -85,7 +85,7 @@ func listDataRefusals(v *restore.View) []*decision.Decision {
 // isChoiceFinal reports whether later steps would keep the current size and source, and would not just start the members.
 func isChoiceFinal(v *restore.View) bool {
 	hasUnreadArchive := slices.ContainsFunc(v.Archives, func(a v1alpha1.RestoreArchive) bool { return restore.IsTrue(a.Pending) })
-	awaitsArchive := hasUnreadArchive && v.Archive == ""
+	awaitsArchive := hasUnreadArchive && !v.IsArchiveRefused()
 	if awaitsArchive || checkSize(v) != nil || newcluster.NeedsOtherMembers(v) || restart.IsSufficient(v) {
 		return false
 	}

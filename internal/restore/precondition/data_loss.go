@@ -33,8 +33,15 @@ func checkLossAccepted(v *restore.View) *decision.Decision {
 	if writes := loss.CountLostWrites(c.Unaccepted); writes > 0 {
 		o.What = fmt.Sprintf("restoring %s loses at least %s; %s", c.Source, plural.Of(writes, "write"), o.What)
 	}
-	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData, "%s%s%s",
-		o.What, advice.Prefixed(". To keep that data, ", o.Remedy), statement.WarnOfOtherData(v))
+	if v.OldCluster != nil {
+		o.What = v.Request.OldCluster + " " + v.OldCluster.Reason + ", so the new cluster is not only a copy; " + o.What
+	}
+	unlisted := statement.WarnOfUnlistedArchives(v)
+	if o.Archive == loss.UnlistedArchives {
+		unlisted = ""
+	}
+	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData, "%s%s%s%s",
+		o.What, advice.Prefixed(". To keep that data, ", o.Remedy), statement.WarnOfOtherSnapshots(v), unlisted)
 }
 
 // checkConfirmedRevision requires that the source can still reach the revision that the user has confirmed.

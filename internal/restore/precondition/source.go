@@ -32,7 +32,7 @@ func checkSourceExists(v *restore.View) *decision.Decision {
 	} else {
 		next = "To continue, " + next
 	}
-	for _, o := range loss.FindInEarlierClaims(v) {
+	for _, o := range loss.FindInUnreadClaims(v) {
 		next = "However, " + o.What + ". To keep that data, " + o.Remedy + ". " + next
 	}
 	who := "no member has data"
@@ -61,9 +61,7 @@ func checkSourceOutlivesStop(v *restore.View) *decision.Decision {
 
 // checkSameCluster refuses to replace the cluster's data with the data of another cluster. It also refuses an archived volume that cannot be used.
 func checkSameCluster(v *restore.View) *decision.Decision {
-	// v.Archive says why the archived volume is unusable. Another cluster's volume is accepted if this cluster has never had data, as with restore
-	// --into.
-	if v.Archive != "" && !(v.OtherCluster && v.IsFresh()) {
+	if v.IsArchiveRefused() {
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonNoSource, "%s. To list the archives, run %s",
 			v.Archive, advice.Plugin("archive list").In(v.Cluster.Namespace).Quoted())
 	}

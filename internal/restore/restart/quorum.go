@@ -45,7 +45,7 @@ func FindQuorum(v *restore.View) (names []string, replicas int) {
 	}
 	// Starting the members would give up writes that damaged data still has.
 	if source := datasource.MemberData(v); slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool {
-		return history.IsRecoverable(&d) && history.WasBypassed(&d, source)
+		return history.IsRecoverable(&d) && (history.WasBypassed(&d, source) || history.HaveForked(&d, source))
 	}) {
 		return nil, 0
 	}
@@ -74,9 +74,9 @@ func DescribeQuorum(v *restore.View) string {
 }
 
 // IsLossless reports whether the members start instead of a restore, and lose no write. Raft guarantees that for a quorum, unless a higher known
-// revision proves otherwise.
+// revision proves otherwise, or a voter may have another history.
 func IsLossless(v *restore.View) bool {
-	if v.HasStoppedMembers() || datasource.IsExternal(v) || !IsSufficient(v) {
+	if v.HasStoppedMembers() || datasource.IsExternal(v) || !IsSufficient(v) || loss.ListUncompared(v) != nil {
 		return false
 	}
 	// A sufficient quorum has usable data and is not split, so there is one history. Group puts its best data first.

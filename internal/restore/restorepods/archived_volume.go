@@ -44,16 +44,17 @@ func (c *Client) explainUnusableArchive(ctx context.Context, r *objects) (why st
 	if err != nil {
 		return "", false, fmt.Errorf("reading the kept volume %s: %w", volume, err)
 	}
-	record := v1alpha1.ArchiveRecord{}
-	if text := pv.Annotations[v1alpha1.AnnotationArchive]; text != "" && json.Unmarshal([]byte(text), &record) != nil {
-		record = v1alpha1.ArchiveRecord{} // Ignore an invalid record. The data itself is checked too.
-	}
-	key := r.cluster.Key
+	record, key := recordOf(pv), r.cluster.Key
 	former, _ := safety.FormerClaimOf(pv.Annotations, ptr.Deref(pv.Spec.ClaimRef, corev1.ObjectReference{}).Name)
-	switch ref := pv.Spec.ClaimRef; {
 	// Volumes have no namespace. Without this check, a user who may restore in one namespace could read the data of another namespace.
-	case ref == nil || ref.Namespace != key.Namespace:
+	if ref := pv.Spec.ClaimRef; ref == nil || ref.Namespace != key.Namespace {
 		return fmt.Sprintf("volume %s was not used in namespace %s", volume, key.Namespace), false, nil
+	}
+	switch forbidden, err := c.explainForbiddenVolume(ctx, r.t, pv); {
+	case err != nil:
+		return "", false, err
+	case forbidden != "":
+		return fmt.Sprintf("volume %s cannot be restored: %s", volume, forbidden), false, nil
 	case !isRetainedAndUnused(pv):
 		return fmt.Sprintf("volume %s is %s with reclaim policy %s. Only a retained volume that no PVC uses can be restored", volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy), false, nil
 	case record.Cluster.Name != "" && record.Cluster.Name != key.Name:
@@ -62,6 +63,14 @@ func (c *Client) explainUnusableArchive(ctx context.Context, r *objects) (why st
 		return fmt.Sprintf("volume %s has data of another cluster, %s", volume, former.Cluster), true, nil
 	}
 	return "", false, nil
+}
+
+// recordOf returns the archive record of a volume. An invalid record is ignored, because the data itself is checked too.
+func recordOf(pv *corev1.PersistentVolume) (record v1alpha1.ArchiveRecord) {
+	if json.Unmarshal([]byte(pv.Annotations[v1alpha1.AnnotationArchive]), &record) != nil {
+		return v1alpha1.ArchiveRecord{}
+	}
+	return record
 }
 
 // isRetainedAndUnused reports whether a volume is retained, and is not used by any PVC.
@@ -84,6 +93,9 @@ func (c *Client) claimArchive(ctx context.Context, r *objects, a *v1alpha1.Resto
 	if !isRetainedAndUnused(pv) {
 		return "", kubeclient.Refuse(fmt.Errorf("volume %s is %s with reclaim policy %s. Only a retained volume that no PVC uses can be restored",
 			volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy))
+	}
+	if forbidden, err := c.explainForbiddenVolume(ctx, r.t, pv); err != nil || forbidden != "" {
+		return "", cmp.Or(err, kubeclient.Refuse(fmt.Errorf("volume %s cannot be read: %s", volume, forbidden)))
 	}
 	made := &corev1.PersistentVolumeClaim{
 		ObjectMeta: meta,

@@ -42,6 +42,7 @@ func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 	var facts []string
 	if restart.IsSufficient(v) {
 		facts = []string{"the StatefulSet is scaled to zero, and " + restart.DescribeQuorum(v), DescribeSize(v, s), DescribeLoss(s)}
+		facts = append(facts, describeOmissions(c)...)
 	} else {
 		_, identity := datasource.Identify(v)
 		facts = append([]string{describeSource(v), identity, DescribeSize(v, s), DescribeLoss(s)}, describeOmissions(c)...)
@@ -63,15 +64,12 @@ func describeOmissions(c choice.Choice) (facts []string) {
 	return facts
 }
 
-const overlookedArchive = "archive with newer data may have been overlooked: "
-
 // listWarnings returns the side effects and the limits of the task. Some items are empty.
 func listWarnings(v *restore.View) []string {
-	unlisted := advice.Prefixed("an "+overlookedArchive, v.ArchivesUnlisted)
 	if restart.IsSufficient(v) {
-		return []string{warnOfScript(v), unlisted}
+		return []string{warnOfScript(v)}
 	}
-	warnings := []string{safety.WarnOfOtherFiles(newcluster.OtherFiles(v)), warnOfWaitingScript(v), unlisted, warnOfUnverifiedResult(v), warnOfBlockedOwner(v)}
+	warnings := []string{safety.WarnOfOtherFiles(newcluster.OtherFiles(v)), warnOfWaitingScript(v), warnOfUnverifiedResult(v), warnOfBlockedOwner(v)}
 	if v.Script.InPods {
 		return append([]string{safety.PodsStillErase}, warnings...)
 	}
@@ -80,15 +78,15 @@ func listWarnings(v *restore.View) []string {
 
 // WarnOfUnlistedArchives returns a sentence for a refusal, if the list of choices may be incomplete.
 func WarnOfUnlistedArchives(v *restore.View) string {
-	return advice.Prefixed(". An "+overlookedArchive, v.ArchivesUnlisted)
+	return advice.Prefixed(". Some archives were not read: ", v.ArchivesUnlisted)
 }
 
-// WarnOfOtherData returns the sentences for a refusal that say which data the list of choices cannot show.
-func WarnOfOtherData(v *restore.View) string {
+// WarnOfOtherSnapshots returns a sentence for a refusal, if nothing shows how old the listed archives are.
+func WarnOfOtherSnapshots(v *restore.View) string {
 	if choice.HasMemberData(v) || len(v.Archives) == 0 {
-		return WarnOfUnlistedArchives(v)
+		return ""
 	}
-	return ". No member has data, so a snapshot that is not listed may be newer" + WarnOfUnlistedArchives(v)
+	return ". No member has data, so a snapshot that is not listed may be newer"
 }
 
 // warnOfWaitingScript warns of a script that runs 'etcdctl member update' or a similar command first. All restored members start at once.

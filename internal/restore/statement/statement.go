@@ -27,9 +27,10 @@ func Build(v *restore.View) *v1alpha1.RestoreStatement {
 	s.Revision, _ = datasource.Revisions(v)
 	s.Identity, _ = datasource.Identify(v)
 	all := loss.Find(v)
+	isComplete := (len(all) == 0 && loss.IsProvenComplete(v)) || restart.IsLossless(v)
 	switch missing := loss.CountLostWrites(all); {
 	// The loss stays unknown without a proof, because a lost volume may have had writes of which no trace is left.
-	case ((len(all) == 0 && loss.IsProvenComplete(v)) || restart.IsLossless(v)) && !loss.HasHigherArchive(v):
+	case isComplete && !loss.IncludesArchive(all):
 		s.Loss = v1alpha1.LossNone
 	case missing > 0:
 		s.Loss, s.LostWrites = v1alpha1.LossAtLeast, missing

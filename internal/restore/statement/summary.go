@@ -10,6 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
@@ -85,10 +86,22 @@ func summarizeLoss(v *restore.View, s *v1alpha1.RestoreStatement, c choice.Choic
 			gone = append(gone, d.Member)
 		}
 	}
+	if uncompared := listUncompared(v); len(gone) == 0 && uncompared != nil {
+		return "unknown, because the data of " + plural.Enumerate(uncompared) + " could not be compared with the source"
+	}
 	if len(gone) == 0 || restore.IsTrue(v.Request.NewCluster) {
 		return "unknown, because later writes may be lost"
 	}
 	return "unknown, because " + plural.Enumerate(gone) + " may have had later writes"
+}
+
+// listUncompared returns the stopped voters whose data could not be compared with the source. A running member is compared after its stop.
+func listUncompared(v *restore.View) []string {
+	isRunning := func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataInUse }
+	if datasource.IsExternal(v) || slices.ContainsFunc(v.Data, isRunning) {
+		return nil
+	}
+	return loss.ListUncompared(v)
 }
 
 // describeDowntime says how long the cluster stays down after the confirmation.

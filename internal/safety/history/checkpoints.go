@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/bits"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -35,10 +36,14 @@ func CheckpointRevisions(compacted, last int64) []int64 {
 	return append(slices.Sorted(slices.Values(all[:min(len(all), maxCheckpoints-1)])), last)
 }
 
-// FormatCheckpoints returns the value of RestoreData.Checkpoints. hashAt is called with ascending revisions.
-func FormatCheckpoints(compacted, last int64, hashAt func(revision int64) uint32) string {
+// FormatCheckpoints returns the value of RestoreData.Checkpoints. hashAt is called with ascending revisions. ends lists the last revisions of
+// other copies, if those are known.
+func FormatCheckpoints(compacted, last int64, hashAt func(revision int64) uint32, ends ...int64) string {
 	var words []string
-	for _, revision := range CheckpointRevisions(compacted, last) {
+	revisions := slices.DeleteFunc(slices.Clone(ends), func(end int64) bool { return end < max(compacted, 2) || end > last })
+	revisions = append(revisions, CheckpointRevisions(compacted, last)...)
+	slices.Sort(revisions)
+	for _, revision := range slices.Compact(revisions) {
 		words = append(words, fmt.Sprintf("%d:%x", revision, hashAt(revision)))
 	}
 	return strings.Join(words, " ")
@@ -56,9 +61,9 @@ func CountWritesSinceCompaction(d *v1alpha1.RestoreData) int64 {
 // parseCheckpoints is the inverse of FormatCheckpoints. It skips invalid words.
 func parseCheckpoints(text string) (all []v1alpha1.RestoreHash) {
 	for word := range strings.FieldsSeq(text) {
-		var h v1alpha1.RestoreHash
-		if _, err := fmt.Sscanf(word, "%d:%s", &h.Revision, &h.Hash); err == nil {
-			all = append(all, h)
+		number, hash, _ := strings.Cut(word, ":")
+		if revision, err := strconv.ParseInt(number, 10, 64); err == nil && hash != "" {
+			all = append(all, v1alpha1.RestoreHash{Revision: revision, Hash: hash})
 		}
 	}
 	return all

@@ -49,7 +49,7 @@ func IsSplit(data []v1alpha1.RestoreData) bool { return len(Group(data)) > 1 }
 func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	switch {
 	// Origin is a checksum of the log's first request, which distinguishes two bootstraps with the same IDs.
-	case AreDifferent(a.ClusterID, b.ClusterID), AreDifferent(a.Origin, b.Origin), hasOverwritten(a, b):
+	case AreDifferent(a.ClusterID, b.ClusterID), AreDifferent(a.Origin, b.Origin), hasOverwritten(a, b), HaveForked(a, b):
 		return true
 	case isTrue(a.Served) && isTrue(b.Served):
 		return !MayBeVoter(b, a.Voters) // Only the member list shows --force-new-cluster, which keeps the IDs and the log.
@@ -64,14 +64,20 @@ func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 		return true // The leader of a later term has every committed entry.
 	}
 	// A log that has lost its beginning cannot be compared with a new log. However, a quorum cannot lack an entry that b has applied.
-	voters := slices.DeleteFunc(slices.Clone(all), func(o *v1alpha1.RestoreData) bool {
+	lagging := slices.DeleteFunc(slices.Clone(all), func(o *v1alpha1.RestoreData) bool {
 		// Count only members that may have started again: they serve, or their log still has its beginning while the log of b does not.
 		young := isTrue(o.Served) || (o.Origin != "" && b.Origin == "")
-		// A member that starts again gets its first ID, which b no longer lists if the member was replaced.
-		isVoter := isTrue(o.Served) || MayBeVoter(o, b.Voters)
-		return !young || !lacksAppliedEntry(o, b) || AreDifferent(o.ClusterID, b.ClusterID) || !isVoter
+		return !young || !lacksAppliedEntry(o, b) || AreDifferent(o.ClusterID, b.ClusterID)
 	})
-	return len(b.Voters) > 0 && len(voters) >= model.Quorum(len(b.Voters))
+	// A member that starts again gets its first ID, which b no longer lists if the member was replaced. That replacement would have needed a
+	// quorum of the first voters too.
+	return isQuorumOf(lagging, b.Voters) || (len(a.Voters) > 1 && isQuorumOf(lagging, a.Voters))
+}
+
+// isQuorumOf reports whether enough of some members are among the voters. A member that serves always counts.
+func isQuorumOf(members History, voters []v1alpha1.RestoreVoter) bool {
+	members = slices.DeleteFunc(slices.Clone(members), func(o *v1alpha1.RestoreData) bool { return !isTrue(o.Served) && !MayBeVoter(o, voters) })
+	return len(voters) > 0 && len(members) >= model.Quorum(len(voters))
 }
 
 // hasOverwritten reports whether a leader of a later term has written to a's log at an index where b has a committed entry. That happens when members

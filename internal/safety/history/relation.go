@@ -49,7 +49,11 @@ func Compare(a, b Copy) Relation {
 			return kinship
 		}
 	}
-	return rank(a, b)
+	// The log of data without writes may belong to another cluster, and says nothing about writes that are only in the other copy's WAL.
+	if relation := rank(a, b); relation != Equal || isBlank(a) == isBlank(b) {
+		return relation
+	}
+	return Unknown
 }
 
 // IsAhead reports whether a would be newer than b if both copies had one history.
@@ -63,24 +67,6 @@ func Contains(a, b Copy) bool {
 	return relation == Newer || (relation == Equal && order >= 0)
 }
 
-// Descends reports whether intact data is known to continue an archive. The member of the archive has rejoined that cluster, or a restore has
-// made that cluster from the archive. The IDs come from the archive's record, and may be empty.
-func Descends(d *v1alpha1.RestoreData, newMemberID, restoredClusterID v1alpha1.EtcdID) bool {
-	if d.State == v1alpha1.RestoreDataCorrupt || d.State == v1alpha1.RestoreDataUnknown {
-		return false
-	}
-	isVoter := slices.ContainsFunc(d.Voters, func(v v1alpha1.RestoreVoter) bool { return v.ID == newMemberID })
-	hasRejoined := newMemberID != "" && (isVoter || slices.Contains(d.KnownIDs, newMemberID))
-	return hasRejoined || (restoredClusterID != "" && d.ClusterID == restoredClusterID)
-}
-
-// Supersedes reports whether data descends from an archive, and the archive's data does not contradict that. The replaced member of a cluster that
-// had lost writes can have had more writes than its successor.
-func Supersedes(d *v1alpha1.RestoreData, a *v1alpha1.RestoreArchive) bool {
-	isAhead := d.Index > 0 && a.Data.Index > d.Index && MaxRevision(&a.Data) > MaxRevision(d)
-	return Descends(d, a.NewMemberID, a.RestoredClusterID) && !isAhead
-}
-
 func isBlank(c Copy) bool { return MaxRevision(c.RestoreData) == 1 && !isUnread(c) }
 
 func isUnread(c Copy) bool { return c.State == v1alpha1.RestoreDataUnknown }
@@ -91,7 +77,10 @@ func findKinship(a, b Copy) Relation {
 	switch {
 	case Contradicts(both, both[0], both[1]), Contradicts(both, both[1], both[0]):
 		return Other
-	case a.Line != "" && a.Line == b.Line, a.Origin != "" && a.Origin == b.Origin:
+	case a.Line != "" && a.Line == b.Line, compareEntries(a.RestoreData, b.RestoreData) == Equal:
+		return Equal
+	// The survey of an earlier release has recorded only the first request, which does not rule out a later fork.
+	case a.Origin != "" && a.Origin == b.Origin && a.Entries+b.Entries == "":
 		return Equal
 	// A database lists every member that its cluster has had. Equal hashes would only show that both clusters were restored from one source.
 	case haveNoCommonMember(a, b):

@@ -17,6 +17,9 @@ func snapshot(seed uint32, compacted, revision int64) Copy {
 func TestCompare(t *testing.T) {
 	linked := func(c Copy) Copy { c.Line = "task"; return c }
 	with := func(c Copy, ids ...v1alpha1.EtcdID) Copy { c.KnownIDs = ids; return c }
+	withLog := func(index, unapplied int64) Copy {
+		return Of(&v1alpha1.RestoreData{State: v1alpha1.RestoreDataSound, Revision: 1, Term: 2, Index: index, Unapplied: unapplied})
+	}
 	const restored = 1_000_000_000
 	opposite := map[Relation]Relation{Older: Newer, Newer: Older, Equal: Equal, Other: Other, Unknown: Unknown}
 	for name, c := range map[string]struct {
@@ -31,6 +34,7 @@ func TestCompare(t *testing.T) {
 		"no common revision":                  {snapshot(1, 0, 22), snapshot(1, 100, 237), Unknown},
 		"no common revision, but a record":    {linked(snapshot(1, 0, 22)), linked(snapshot(1, 100, 237)), Older},
 		"no writes":                           {snapshot(1, 0, 1), snapshot(2, 0, 237), Older},
+		"no writes, and writes only in a WAL": {withLog(9, 0), withLog(8, 3), Unknown},
 		"the jump of a restore":               {snapshot(1, 0, 30), snapshot(1, restored+2, restored+2), Unknown},
 		"two raised revisions with one ID":    {snapshot(1, restored, restored+20), snapshot(2, restored, restored+40), Other},
 		"the same, without a common revision": {snapshot(1, restored, restored+5), snapshot(2, restored+50, restored+90), Unknown},

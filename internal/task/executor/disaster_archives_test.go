@@ -3,6 +3,7 @@ package executor
 import (
 	"fmt"
 	"iter"
+	"maps"
 	"slices"
 	"testing"
 
@@ -99,8 +100,11 @@ func TestRestoreModelWithArchives(t *testing.T) {
 				completeWALs++
 			}
 		}
+		fault(d.dropsNewerCopy(fromAuto, out), "the list drops a copy that no listed copy contains")
+		hasUnread := slices.ContainsFunc(slices.Collect(maps.Values(d.archives)), func(a retainedData) bool { return !a.sound() })
+		fault(hasUnread && out.refused == "", "an unread archive is left out unasked")
 		if best <= e.restorable {
-			fault(out.refused != before.refused, "an archive that is not newer changes the result")
+			fault(!hasUnread && out.refused != before.refused, "an archive that is not newer changes the result")
 			fault(out.end() == "loss None" && out.revision < acknowledged, "it says that nothing is lost")
 			continue
 		}
@@ -109,10 +113,11 @@ func TestRestoreModelWithArchives(t *testing.T) {
 			continue
 		}
 		advised := offers[0]
-		fault(advised.allowLoss != (best < e.published), "the command does not have --allow-data-loss exactly for a known loss")
+		fault(advised.allowLoss != (best < e.published || hasUnread), "the command does not have --allow-data-loss exactly for a known loss or unread data")
 		out = api.restore(&d, c, advised.from, advised.allowLoss)
 		fault(out.refused != "" || out.revision != best, "the advised command does not restore the newest data")
 		fault(out.end() == "loss None" && best < acknowledged, "it says that the archive has every write")
-		fault(out.end() != "loss None" && completeWALs >= 2, "it does not say that nothing is lost")
+		fault(out.end() != "loss None" && completeWALs >= 2 && !hasUnread, "it does not say that nothing is lost")
+		fault(out.end() == "loss None" && hasUnread, "it says that nothing is lost beside an unread archive")
 	}
 }

@@ -3,6 +3,7 @@ package executor
 import (
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -24,6 +25,7 @@ func reviewed() []disaster {
 		{voters: []remains{{acknowledged, fileGone, fileSound}}},
 		{voters: []remains{{acknowledged, fileDamaged, fileSound}, noWAL, current}, replicas: 3, running: true},
 		{voters: []remains{current}, extra: aRemoved},
+		{voters: []remains{{acknowledged, fileSound, fileDamaged}, current, gone}, replicas: 3, running: true},
 		{voters: []remains{lagging, current, gone}, adopted: true},
 	}
 }
@@ -132,6 +134,7 @@ func (d *disaster) judge(from string, allowLoss bool, out outcome) (faults []str
 		fault(out.end() == "loss None", "it says that nothing is lost")
 		return faults
 	}
+	fault(d.dropsNewerCopy(from, out), "the list drops a copy that no listed copy contains")
 	if out.refused != "" {
 		fault(!d.mayRefuse(from, allowLoss, out.refused), "it refuses a safe way out with "+out.refused)
 		return faults
@@ -170,9 +173,30 @@ func (d *disaster) judge(from string, allowLoss bool, out outcome) (faults []str
 		fault(e.restorable > 0 && int(s.FormerVoters) != len(d.voters), "it states other former voters")
 		fault(from == fromStaging && s.Identity == v1alpha1.IdentitySame, "it takes another cluster's snapshot for its own")
 	}
-	provable := ofMember && lost == 0 && !e.unreadable && d.majority(remains.whole)
+	// A database without its WAL cannot be compared with other data.
+	isComparable := !e.unreadable && d.count(func(r remains) bool { return r.db == fileSound && r.wal == fileGone }) == 0
+	provable := ofMember && lost == 0 && isComparable && d.majority(remains.whole)
 	fault(provable && out.statements[len(out.statements)-1].Loss != v1alpha1.LossNone, "it does not say that nothing is lost")
 	return faults
+}
+
+// dropsNewerCopy reports whether a member or an archive gives more than every copy in the list of choices. All copies have one history.
+func (d *disaster) dropsNewerCopy(from string, out outcome) bool {
+	best, listed := d.evidence().restorable, out.listedSources(from)
+	for _, a := range d.archives {
+		best = max(best, a.gives())
+	}
+	return listed != nil && !slices.ContainsFunc(listed, func(source string) bool {
+		switch {
+		case strings.HasPrefix(source, "archive="):
+			return d.archives[ordinalOf(source)].gives() >= best
+		case strings.HasPrefix(source, "main-"):
+			return d.gives(ordinalOf(source)) >= best
+		case source == fromBackup:
+			return backupAt >= best
+		}
+		return out.revision >= best
+	})
 }
 
 // mayRefuse says whether a reason is true of the disaster.

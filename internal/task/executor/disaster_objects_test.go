@@ -101,6 +101,8 @@ func (a *disasterAPI) answer(r *http.Request) any {
 		return corev1.Pod{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"}, Spec: a.set.Spec.Template.Spec} // a dry run
 	case i >= 0:
 		return a.claims[i]
+	case name == "ns":
+		return &corev1.Namespace{}
 	case name == "main":
 		return a.set
 	case name == "statefulsets":

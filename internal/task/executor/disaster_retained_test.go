@@ -28,6 +28,7 @@ func (d *disaster) reportReinstalled(ordinal int) restore.Found {
 		Layout: restore.Layout{Data: "data/etcd", WAL: "wal/etcd"}, Written: time.Unix(2*acknowledged, 0),
 	}
 	f.Voters, f.IDs = listed("a", len(d.voters))
+	f.Entries = entriesOf(f.Origin, f.Index)
 	return f
 }
 
@@ -108,8 +109,9 @@ func TestRestoreModelAfterReinstallation(t *testing.T) {
 					out = api.restore(&d, c, from, true)
 					fault(out.refused != "" || out.statements[0].LostWrites < newWrites, "it does not state the new cluster's writes as the least loss")
 					fault(out.refused == "" && out.statements[0].LostWrites > max(newWrites, best-out.revision), "it states more than is lost")
-				} else if out.refused == "" {
-					fault(best > out.revision && !strings.Contains(out.asked, "--from archive="), "it does not name an archive that may be newer")
+				} else {
+					fault(out.refused == "", "the earlier cluster's writes are left out unasked")
+					fault(!strings.Contains(out.message, "--from archive="), "it does not name an archive that may be newer")
 				}
 				continue
 			}
@@ -144,7 +146,7 @@ func TestTooManyArchives(t *testing.T) {
 	for from, want := range map[string]string{fromAuto: "[retained-1 retained-0]", fromFile: "[retained-1 retained-0]", "archive=retained-0": "[retained-2 retained-1]"} {
 		e := &restoreEngine{pass: &pass{t: &v1alpha1.EtcdMemberTask{}, c: &model.Cluster{Key: disasterKey}}}
 		e.view.Request, e.view.Members = *requestOf(from, false), []restore.Member{{Name: "main-0"}}
-		if skipped := e.selectArchives(all); fmt.Sprint(skipped) != want || len(e.restoreStatus().Archives) != maxSurveyedArchives {
+		if skipped := e.selectArchives(all, nil); fmt.Sprint(skipped) != want || len(e.restoreStatus().Archives) != maxSurveyedArchives {
 			t.Errorf("from %s: %d archives are read, and %v are skipped, want %s", from, len(e.restoreStatus().Archives), skipped, want)
 		}
 	}

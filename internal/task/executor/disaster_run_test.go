@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"context"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
@@ -53,6 +55,40 @@ type truth interface {
 	judgeStart(before restore.View) []string
 }
 
+// archiveLister is the part of the controller's access that finds archives.
+type archiveLister struct {
+	restorer
+	list func() []model.Archive
+}
+
+func (l archiveLister) listArchives(context.Context, ...model.Cluster) ([]model.Archive, error) {
+	return l.list(), nil
+}
+
+func (archiveLister) FindForbiddenArchives(context.Context, *v1alpha1.EtcdMemberTask, []model.Archive) (map[string]string, error) {
+	return nil, nil
+}
+
+// listedSources returns the value of --from for each copy in the task's list of choices. requested stands for a snapshot.
+func (o outcome) listedSources(requested string) (all []string) {
+	if !slices.Contains([]string{"", v1alpha1.TaskReasonNewerData, v1alpha1.TaskReasonNoSource, v1alpha1.TaskReasonSplitCluster}, o.refused) {
+		return nil
+	}
+	for _, row := range choice.Choose(&o.engine.view).List() {
+		switch words := strings.Fields(row.Source); {
+		case words[0] == "archive":
+			all = append(all, "archive="+words[1])
+		case strings.HasPrefix(row.Source, "the data of main-"):
+			all = append(all, words[3])
+		case row.Source == "the backup":
+			all = append(all, fromBackup)
+		default:
+			all = append(all, requested)
+		}
+	}
+	return all
+}
+
 func (d *disaster) gives(ordinal int) int64 { return d.all()[ordinal].gives() }
 
 func finishedReader(found restore.Found) restore.Worker {
@@ -92,7 +128,8 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 	t := task.New(c.Key, members, v1alpha1.TaskConfig{Restore: requestOf(from, allowLoss)}, task.Options{})
 	t.Name, a.hasStopped = a.newName("task"), false
 	t.UID = types.UID(t.Name)
-	e, o := &restoreEngine{pass: &pass{t: t, c: c}}, a.read(c, t)
+	e, o := &restoreEngine{pass: &pass{Executor: &Executor{now: time.Now}, t: t, c: c}}, a.read(c, t)
+	e.restorer = archiveLister{list: func() []model.Archive { return d.findArchives(a) }}
 	each := func(names string, do func(*restore.Member)) {
 		for _, list := range [][]restore.Member{o.Members, o.Surplus} {
 			for i := range list {
@@ -110,7 +147,7 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 		}
 	}
 	findsArchives := func() bool {
-		e.selectArchives(d.findArchives(a))
+		e.findArchives(a.t.Context())
 		readArchives()
 		return len(status.Archives) > 0
 	}
@@ -142,14 +179,13 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 			e.recordSurvey(step.Argument == restore.WhileStopped)
 			each("", func(m *restore.Member) { m.Reader = restore.Worker{} })
 			if step.Argument != restore.WhileStopped {
-				e.forgetPendingArchives()
-				e.selectArchives(d.findArchives(a))
+				e.findArchives(a.t.Context())
 			}
 		case step.Name == restore.SurveyArchives:
 			readArchives()
 		case step.Name == restore.RecordArchives:
 			e.recordArchiveReports()
-			e.selectArchives(d.findArchives(a))
+			e.findArchives(a.t.Context())
 			o.ArchiveReaders = nil
 		case step.Name == restore.RecordMembers:
 			t.Status.Members = pendingMembers(strings.Split(step.Argument, ","))

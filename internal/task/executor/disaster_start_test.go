@@ -76,5 +76,9 @@ func (d *disaster) startWith(v restore.View, script startScript) (decision.Decis
 		}
 		next = decide.Next(&v)
 	}
+	if next.Step.Name == restore.CompareMembers {
+		v.MutualCheck = &v1alpha1.TaskDataCheck{}
+		next = decide.Next(&v)
+	}
 	return next, statement.Build(&v)
 }

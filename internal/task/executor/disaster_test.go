@@ -2,6 +2,7 @@ package executor
 
 import (
 	"fmt"
+	"hash/crc32"
 	"iter"
 	"slices"
 	"strings"
@@ -18,6 +19,8 @@ const (
 	removedAt, snapshotAt, laggingAt, backupAt, sampledAt, acknowledged = 40, 50, 60, 70, 80, 100
 	// notWrites is how many entries of the WAL are no revision.
 	notWrites = 10
+	// firstRequest is the index of a log's first request.
+	firstRequest = 5
 )
 
 type fileState string
@@ -182,6 +185,7 @@ func (d *disaster) report(ordinal int) restore.Found {
 		return restore.Found{Corrupt: f.Corrupt, Layout: f.Layout}
 	case r.gives() == 0:
 		f.Recovery, f.Index = v1alpha1.RecoveryWithSnapshot, uint64(r.inWAL()+notWrites)
+		f.Entries = entriesOf(letter, f.Index)
 		return f
 	case r.sound():
 		f.Sound, f.Corrupt = true, ""
@@ -193,10 +197,18 @@ func (d *disaster) report(ordinal int) restore.Found {
 	f.Index, f.Revision, f.Unapplied = uint64(r.gives()+notWrites), base+r.had-2, r.gives()-r.had+2
 	f.Learner, f.Removed = extra && d.extra == aLearner, extra && d.extra == aRemoved
 	f.Voters, f.IDs = listed(letter, n)
+	if r.wal != fileGone {
+		f.Entries = entriesOf(letter, f.Index)
+	}
 	if len(d.archives) > 0 {
 		f.Origin = "first"
 	}
 	return f
+}
+
+// entriesOf describes the first and the last request in a log of one term. Each history has other requests.
+func entriesOf(history string, last uint64) string {
+	return fmt.Sprintf("%d:2:%x %d:2:%[2]x", firstRequest, crc32.ChecksumIEEE([]byte(history)), last)
 }
 
 // What a user restores, beside the members' data.

@@ -24,6 +24,7 @@ import (
 type archivist interface {
 	SettleVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, namespaceDeleted, held bool) ([]v1alpha1.TaskArchive, error)
 	LabelArchive(ctx context.Context, namespace, volume string, r v1alpha1.ArchiveRecord) error
+	MarkContinued(ctx context.Context, namespace string, a model.Archive, by model.Continuation) error
 	MarkFilled(ctx context.Context, t *v1alpha1.EtcdMemberTask, claim v1alpha1.TaskClaim, since time.Time) error
 }
 
@@ -56,6 +57,9 @@ func (p *pass) accountForVolumes(ctx context.Context, phase v1alpha1.TaskPhase, 
 		if err := p.errorOrWarning(err, "volume "+a.Location+" is kept, but could not be labelled with its cluster and member"); err != nil {
 			return err
 		}
+	}
+	if err := p.markContinued(ctx, phase); err != nil {
+		return err
 	}
 	t.Status.Archives = t.Status.Archives[:min(len(t.Status.Archives), maxArchives)]
 	if !changes || config.Restore != nil { // A restore annotates the PVCs when creating them.

@@ -13,11 +13,19 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // SettleVolumes finds nothing: the simulations check that the steps themselves leave no volume behind.
 func (s *sim) SettleVolumes(context.Context, *v1alpha1.EtcdMemberTask, bool, bool) ([]v1alpha1.TaskArchive, error) {
 	return nil, nil
+}
+
+func (s *sim) MarkContinued(_ context.Context, _ string, a model.Archive, by model.Continuation) error {
+	if slices.Contains(by.Volumes, a.Name) {
+		s.violate("archive %s is marked as continued while a member uses the volume", a.Name)
+	}
+	return nil
 }
 
 func (s *sim) MarkFilled(_ context.Context, _ *v1alpha1.EtcdMemberTask, filled v1alpha1.TaskClaim, _ time.Time) error {

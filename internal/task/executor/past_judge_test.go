@@ -28,6 +28,13 @@ type story struct {
 	hasOlderRelease bool
 }
 
+// needsNoFlag reports whether current data is restored or started, and only tasks have left volumes behind.
+func (s story) needsNoFlag() bool {
+	isCurrent := slices.Contains([]string{"a stopped survivor", "a running survivor", "a stop"}, s.outage)
+	isByHand := func(event string) bool { return event == "reinstall" || event == "rollback" }
+	return isCurrent && s.way == wayGuide && !s.hasOlderRelease && !slices.ContainsFunc(s.events, isByHand)
+}
+
 // The user's ways to begin.
 const (
 	wayGuide, waySnapshot = "restore without --from", "restore the snapshot"
@@ -51,18 +58,36 @@ var (
 				t.restore(restoreCommand{fromFile, true}, false)
 			}
 		},
-		"restore":    func(t *teller) { t.write(2, 0, 1, 2); t.repair("a stopped survivor", wayGuide) },
+		"restore": func(t *teller) { t.write(2, 0, 1, 2); t.repair("a stopped survivor", wayGuide) },
+		"restored snapshot": func(t *teller) {
+			if t.write(2, 0, 1, 2); t.hasOwnSnapshot() {
+				t.scale(0)
+				command := restoreCommand{fromFile, true}
+				out, result := t.restore(command, true)
+				t.judgeConsent(command, out, result)
+			}
+		},
 		"compaction": func(t *teller) { t.compact(0, 1, 2) },
 		"short WALs": func(t *teller) { t.shortenWALs(0, 1, 2) },
 		"rollback":   func(t *teller) { t.snapshot = t.current; t.write(20, 0, 1, 2); t.rollBack() },
 	}
 
 	pastOutages = map[string]func(*teller){
-		"a stopped survivor": func(t *teller) { t.loseClaims(1, 2); t.scale(0) },
-		"a running survivor": func(t *teller) { t.loseClaims(1, 2); t.keepRunning() },
-		"a lagging survivor": func(t *teller) { t.write(3, 1, 2); t.loseClaims(1, 2); t.keepRunning() },
-		"all PVCs lost":      func(t *teller) { t.write(3, 0, 1); t.loseClaims(0, 1, 2); t.scale(0) },
-		"an empty restart":   func(t *teller) { t.loseClaims(0, 1, 2); t.bootstrap(stored{}, 0, 1, 2); t.scale(0) },
+		"a stopped survivor":   func(t *teller) { t.loseClaims(1, 2); t.scale(0) },
+		"a running survivor":   func(t *teller) { t.loseClaims(1, 2); t.keepRunning() },
+		"a lagging survivor":   func(t *teller) { t.write(3, 1, 2); t.loseClaims(1, 2); t.keepRunning() },
+		"all PVCs lost":        func(t *teller) { t.write(3, 0, 1); t.loseClaims(0, 1, 2); t.scale(0) },
+		"an empty restart":     func(t *teller) { t.loseClaims(0, 1, 2); t.bootstrap(stored{}, 0, 1, 2); t.scale(0) },
+		"a stop":               func(t *teller) { t.scale(0) },
+		"a used empty restart": func(t *teller) { t.loseClaims(0, 1, 2); t.startEmpty(1, 0, 1, 2); t.scale(0) },
+		"an empty restart that has overtaken": func(t *teller) {
+			t.loseClaims(0, 1, 2)
+			t.startEmpty(len(t.current.writes)+30, 0, 1, 2)
+			t.scale(0)
+		},
+		"erased volumes that have overtaken": func(t *teller) { t.startEmpty(len(t.current.writes)+30, 0, 1, 2); t.scale(0) },
+		"a fork with a shorter first side":   func(t *teller) { t.fork(3, 10); t.scale(0) },
+		"a fork with a longer first side":    func(t *teller) { t.fork(10, 3); t.scale(0) },
 		"a survivor far behind": func(t *teller) {
 			t.write(40, 1, 2)
 			t.compact(1, 2)
@@ -123,8 +148,11 @@ func (t *teller) tell(s story) {
 	}
 	if !t.isOver {
 		t.write(2, 0, 1, 2)
+		refusals := t.ends[v1alpha1.TaskReasonNewerData]
 		t.repair(s.outage, s.way)
+		t.fault(s.needsNoFlag() && t.ends[v1alpha1.TaskReasonNewerData] > refusals, "it needs the flag although tasks have recorded the descent")
 	}
+	t.fault(t.dropsCopy, "the list drops a copy that no listed copy contains")
 	for _, pv := range t.api.volumes {
 		t.fault(t.volumes[pv.Name].isWork && !s.hasOlderRelease, "a work volume is left")
 	}
@@ -174,6 +202,7 @@ func (t *teller) repair(outage, way string) {
 			t.fault(kept < best && !(command.allowLoss && shown >= best), "the loss was avoidable")
 			t.fault(kept < best && command.allowLoss && shown >= best, "the first command is not the best one")
 			t.judgeStatements(out, acknowledged, result, best)
+			t.judgeConsent(command, out, result)
 			return
 		}
 		t.fault(isOffered, "a printed command is refused")
@@ -205,6 +234,20 @@ func (t *teller) judgeStatements(out outcome, acknowledged, result stored, best 
 	}
 }
 
+// judgeConsent looks for writes that a volume has, and that the result lacks. The writes of every history count, until the user gives them up.
+func (t *teller) judgeConsent(command restoreCommand, out outcome, result stored) {
+	var leftOut []int
+	for _, pv := range t.api.volumes {
+		leftOut = append(leftOut, t.listLeftOut(pv.Name, result)...)
+	}
+	saysNone := slices.ContainsFunc(out.statements, func(s v1alpha1.RestoreStatement) bool { return s.Loss == v1alpha1.LossNone })
+	t.fault(leftOut != nil && !command.allowLoss, "writes are left out unasked")
+	t.fault(leftOut != nil && saysNone, "it says that nothing is lost beside writes that are left out")
+	for _, write := range leftOut {
+		t.givenUp[write] = true
+	}
+}
+
 // countContinuing returns the most writes that a volume has in addition to all writes of some data. A snapshot from which the user has rolled
 // back really lacks the writes of the abandoned volumes.
 func (t *teller) countContinuing(data stored) (most int) {
@@ -216,36 +259,28 @@ func (t *teller) countContinuing(data stored) (most int) {
 	return most
 }
 
-// dataOf returns the data that a value of --from names. For the automatic choice, that is the data of the survivor.
-func (t *teller) dataOf(from string) stored {
-	if name, ok := strings.CutPrefix(from, "archive="); ok {
-		return t.volumes[name]
-	}
-	switch from {
-	case fromFile:
-		return t.snapshot
-	case fromAuto:
-		return t.volumes[t.volumeOf(0)]
-	}
-	return t.volumes[t.volumeOf(ordinalOf(from))]
-}
-
 var countsWrites = regexp.MustCompile(`loses at least (\d+) write`)
 
 // judgeMessage checks what a refusal or a confirmation advises and counts.
 func (t *teller) judgeMessage(out outcome, acknowledged stored, command restoreCommand) {
 	// The first writes of two WALs prove one history, so the list needs only the newer copy. The user's own source is always listed.
-	newest := map[string]int{}
+	newest := map[string]stored{}
 	for _, offer := range listOffers(command, out.message+out.asked) {
 		data := t.dataOf(offer.from)
 		t.fault(data.isWork, "it advises a work volume")
 		if origin := t.describe(data).Origin; origin != "" && offer.from != command.from {
-			writes, isListed := newest[origin]
-			t.fault(isListed && len(data.writes) > writes, "it lists an older copy of a history before the newest copy")
-			newest[origin] = len(data.writes)
+			before, isListed := newest[origin]
+			isOlder := isListed && countKept(before, data) == len(before.writes) && len(data.writes) > len(before.writes)
+			t.fault(isOlder, "it lists an older copy of a history before the newest copy")
+			newest[origin] = data
 		}
 	}
 	source := t.dataOf(command.from)
+	if offers := listOffers(command, out.message); command.from == fromFile && len(offers) > 0 && strings.HasPrefix(offers[0].from, "archive=") {
+		first := t.dataOf(offers[0].from)
+		isOlder := first.lineage == source.lineage && len(first.writes) < len(source.writes)
+		t.fault(isOlder, "it lists an older archive before the user's snapshot")
+	}
 	if count := countsWrites.FindStringSubmatch(out.message); count != nil && source.lineage == acknowledged.lineage {
 		writes, _ := strconv.Atoi(count[1])
 		t.fault(writes > max(len(acknowledged.writes)-len(source.writes), len(t.stray.writes), t.countContinuing(source)), "it counts the writes of another history as lost")
@@ -275,12 +310,14 @@ func (t *teller) choose(refused restoreCommand, message string, snapshots []rest
 }
 
 // findYoungestArchive returns the last archive of the list that is intact and has no warning. It returns an empty string if the user can tell
-// that the archive belongs to an earlier cluster. The user cannot tell that of a work volume, which was written last.
+// that the archive belongs to an earlier cluster, or is behind the snapshot. The user cannot tell that of a work volume, which was written last.
 func (t *teller) findYoungestArchive() string {
 	for _, a := range slices.Backward(t.api.readArchives()) {
 		s := t.volumes[a.Name]
 		switch {
 		case s.lineage == nil || a.Message != "":
+		case !s.isWork && t.hasOwnSnapshot() && len(s.writes) < len(t.snapshot.writes):
+			return ""
 		case s.isWork || s.lineage == t.current.lineage:
 			return a.Name
 		default:
@@ -295,7 +332,19 @@ func knownStories() []story {
 	const retain, discard = corev1.PersistentVolumeReclaimRetain, corev1.PersistentVolumeReclaimDelete
 	rolledBack := []string{"many writes", "few writes", "few writes", "rollback", "few writes", "snapshot"}
 	reinstalled := []string{"many writes", "reinstall", "few writes", "snapshot"}
+	afterTasks := []string{"roll", "replace", "restore", "restore"}
 	return []story{
+		{outage: "a used empty restart", way: wayGuide, policy: retain},
+		{outage: "an empty restart that has overtaken", way: wayGuide, policy: retain},
+		{events: []string{"snapshot", "many writes", "restored snapshot"}, outage: "a used empty restart", way: wayGuide, policy: discard},
+		{events: []string{"roll"}, outage: "erased volumes that have overtaken", way: wayGuide, policy: discard},
+		{events: []string{"roll", "many writes", "snapshot"}, outage: "an empty restart", way: waySnapshot, policy: discard, isAged: true},
+		{outage: "a fork with a shorter first side", way: wayGuide, policy: discard},
+		{events: []string{"many writes"}, outage: "a fork with a longer first side", way: wayGuide, policy: discard, isAged: true},
+		{events: afterTasks, outage: "a stopped survivor", way: wayGuide, policy: discard, isAged: true},
+		{events: afterTasks, outage: "a stop", way: wayGuide, policy: retain, isAged: true},
+		{events: []string{"roll", "snapshot", "restored snapshot", "roll"}, outage: "a stop", way: wayGuide, policy: discard},
+		{events: []string{"roll", "many writes", "roll", "many writes"}, outage: "a running survivor", way: wayGuide, policy: discard, isAged: true},
 		{events: []string{"snapshot", "many writes"}, outage: "all PVCs lost", way: wayYoungest, policy: retain},
 		{events: []string{"snapshot", "many writes"}, outage: "all PVCs lost", way: wayYoungest, policy: retain, hasOlderRelease: true},
 		{events: reinstalled, outage: "a running survivor", way: wayGuide, policy: retain},
@@ -328,6 +377,9 @@ func knownStories() []story {
 func listStories(events []string) (all []story) {
 	for _, outage := range slices.Sorted(maps.Keys(pastOutages)) {
 		for _, way := range pastWays {
+			if way == waySnapshot && !slices.Contains(events, "snapshot") && !slices.Contains(events, "rollback") {
+				continue // Without a snapshot, the user follows the guide.
+			}
 			for _, isAged := range []bool{false, true} {
 				s := story{events, outage, way, corev1.PersistentVolumeReclaimDelete, isAged, false}
 				retained := s

@@ -27,6 +27,7 @@ type lineage struct {
 	// inherited is the number of writes that a restore has brought along, and jump is what restores have added to the revision.
 	inherited int
 	jump      int64
+	began     time.Time
 }
 
 // stored is the content of a volume or of a snapshot. The zero value is an empty volume.
@@ -42,6 +43,8 @@ type stored struct {
 	compacted int64
 	// hasShortWAL is true if the WAL has lost its beginning. isWork is true if no member has used the data.
 	hasShortWAL, isWork bool
+	// purged is the number of writes that a short WAL lacks. beforeElection is the number of writes before term 3, or 0 if there is no such term.
+	purged, beforeElection int
 }
 
 // replacedOrdinal is the member that a past replaces.
@@ -71,13 +74,17 @@ type past struct {
 	// snapshot is the last one that the user has saved.
 	snapshot  stored
 	lastWrite int
+	// givenUp has the writes that the user has left out of a restore with --allow-data-loss.
+	givenUp map[int]bool
+	// dropsCopy is true if a list of choices has lacked a copy that no listed copy contains.
+	dropsCopy bool
 	// running lists the members that answer. serving lists those of them that have a quorum.
 	running, serving []int
 }
 
 func newPast(a *disasterAPI, policy corev1.PersistentVolumeReclaimPolicy, isAged bool) *past {
 	a.claims, a.volumes, a.members, a.clock = nil, nil, []v1alpha1.EtcdMember{}, time.Unix(1e9, 0)
-	p := &past{api: a, policy: policy, isAged: isAged, volumes: map[string]stored{}}
+	p := &past{api: a, policy: policy, isAged: isAged, volumes: map[string]stored{}, givenUp: map[int]bool{}}
 	p.install()
 	return p
 }
@@ -97,17 +104,20 @@ func (p *past) provisionFor(ordinal int, annotations map[string]string) string {
 	return p.api.provision(meta, p.policy)
 }
 
-// bootstrap gives members without PVCs new volumes, and returns the data of their cluster. The cluster has the keys of from, and the IDs that
+// bootstrap erases the volumes of members, or gives them new volumes, and returns the data of their cluster. The cluster has the keys of from, and the IDs that
 // the manifest determines.
 func (p *past) bootstrap(from stored, ordinals ...int) stored {
 	data := stored{writes: from.writes, compacted: from.compacted, at: p.api.tick(time.Hour), lineage: &lineage{
 		clusterID: "a", origin: p.api.newName("origin"), inherited: len(from.writes),
 	}}
-	if from.lineage != nil {
+	if data.began = data.at; from.lineage != nil {
 		data.jump = from.jump
 	}
 	for _, data.ordinal = range ordinals {
-		p.volumes[p.provisionFor(data.ordinal, nil)] = data
+		if p.volumeOf(data.ordinal) == "" {
+			p.provisionFor(data.ordinal, nil)
+		}
+		p.volumes[p.volumeOf(data.ordinal)] = data
 	}
 	return data
 }
@@ -123,12 +133,30 @@ func (p *past) rollBack() {
 	p.current = p.bootstrap(p.snapshot, 0, 1, 2)
 }
 
-// split lets the last two members form an empty cluster, which takes writes of its own.
-func (p *past) split(writes int) {
+// startEmpty lets members form an empty cluster, which takes writes of its own.
+func (p *past) startEmpty(writes int, ordinals ...int) {
 	original := p.current
+	p.current = p.bootstrap(stored{}, ordinals...)
+	p.write(writes, ordinals...)
+	p.current, p.stray = original, p.current
+}
+
+// split lets the last two members start empty.
+func (p *past) split(writes int) {
 	p.loseClaims(1, 2)
-	p.current = p.bootstrap(stored{}, 1, 2)
-	p.write(writes, 1, 2)
+	p.startEmpty(writes, 1, 2)
+}
+
+// fork gives one term two leaders. The last member elects the second member, loses its volume, and then elects the first member.
+func (p *past) fork(first, second int) {
+	p.current.beforeElection = len(p.current.writes)
+	common := p.current
+	p.write(first, 1, 2)
+	original := p.current
+	p.loseClaims(2)
+	p.provisionFor(2, nil)
+	p.current = common
+	p.write(second, 0, 2)
 	p.current, p.stray = original, p.current
 }
 
@@ -140,7 +168,7 @@ func (p *past) compact(ordinals ...int) {
 
 // shortenWALs lets the given members delete the beginning of their WALs.
 func (p *past) shortenWALs(ordinals ...int) {
-	p.current.hasShortWAL = true
+	p.current.hasShortWAL, p.current.purged = true, len(p.current.writes)
 	p.write(1, ordinals...)
 }
 
@@ -205,7 +233,12 @@ func (p *past) end(t *v1alpha1.EtcdMemberTask, phase v1alpha1.TaskPhase) {
 	t.Status.StartedAt = &metav1.Time{Time: p.api.clock}
 	e := &Executor{now: func() time.Time { return p.api.tick(time.Second) }}
 	e.archivist = volumes.New(p.api.api)
-	if err := (&pass{Executor: e, t: t}).accountForVolumes(p.api.t.Context(), phase, ""); err != nil {
+	serving := &model.Cluster{}
+	for i := range 3 {
+		m := model.Member{Name: memberNamed(i), Live: known(model.Live{Serves: true}), Claim: known(model.Claim{Volume: p.volumeOf(i)})}
+		serving.Members = append(serving.Members, m)
+	}
+	if err := (&pass{Executor: e, t: t, c: serving}).accountForVolumes(p.api.t.Context(), phase, ""); err != nil {
 		p.api.t.Fatal(err)
 	}
 }
@@ -275,6 +308,9 @@ func (p *past) restore(command restoreCommand, confirms bool) (out outcome, resu
 	}
 	t := out.engine.t
 	p.markRead(t)
+	if listed := out.listedSources(command.from); listed != nil && out.engine.view.ArchivesUnlisted == "" {
+		p.dropsCopy = p.dropsCopy || p.hasWritesBeyond(listed...)
+	}
 	if out.refused != "" || !confirms {
 		p.cleanUp(c, command.from, out)
 		return out, stored{}
@@ -289,14 +325,31 @@ func (p *past) restore(command restoreCommand, confirms bool) (out outcome, resu
 	for i := range 3 {
 		p.swap(t, i, map[string]string{v1alpha1.AnnotationRestoredBy: t.Name})
 	}
+	out.engine.recordContinued(a.t.Context())
 	p.end(t, v1alpha1.TaskSucceeded)
 	return out, result
+}
+
+// listLeftOut returns the writes of a volume that some data lacks, and that the user has not given up. A work volume is no copy.
+func (p *past) listLeftOut(volume string, data stored) []int {
+	if p.volumes[volume].isWork {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(p.volumes[volume].writes), func(write int) bool { return p.givenUp[write] || slices.Contains(data.writes, write) })
+}
+
+// hasWritesBeyond reports whether a volume is contained in none of the sources.
+func (p *past) hasWritesBeyond(sources ...string) bool {
+	return slices.ContainsFunc(p.api.volumes, func(pv corev1.PersistentVolume) bool {
+		return !slices.ContainsFunc(sources, func(from string) bool { return len(p.listLeftOut(pv.Name, p.dataOf(from))) == 0 })
+	})
 }
 
 // rebuilt returns the data of the cluster that a restore makes from a source.
 func (p *past) rebuilt(source stored) stored {
 	return stored{writes: source.writes, compacted: source.revision() + restore.Bump, at: p.api.tick(time.Second), lineage: &lineage{
 		clusterID: p.api.newName("c"), origin: p.api.newName("origin"), inherited: len(source.writes), jump: source.jump + restore.Bump,
+		began: p.api.clock.Add(time.Minute),
 	}}
 }
 
@@ -336,8 +389,8 @@ func (p *past) cleanUp(c *model.Cluster, from string, out outcome) {
 	p.end(t, v1alpha1.TaskRejected)
 }
 
-// describe returns what a pod finds in some data.
-func (p *past) describe(s stored) restore.Found {
+// describe returns what a pod finds in some data. ends lists further revisions at which the pod hashes the keys.
+func (p *past) describe(s stored, ends ...int64) restore.Found {
 	if s.lineage == nil {
 		return restore.Found{Empty: true}
 	}
@@ -347,20 +400,51 @@ func (p *past) describe(s stored) restore.Found {
 	}
 	f.Voters, f.IDs = listed(s.clusterID, 3)
 	f.Voters[replacedOrdinal].ID, f.IDs = s.memberID(replacedOrdinal), append(f.IDs, s.newIDs...)
-	compacted := s.compacted
+	compacted, purged := s.compacted, s.purged
 	if s.hasShortWAL {
 		f.Origin = ""
 	}
 	if p.isAged && len(s.writes) > s.inherited && s.lineage != p.stray.lineage {
 		f.Origin, compacted = "", max(compacted, s.revision()/8*8-8)
+		purged = max(purged, len(s.writes)/8*8-8)
+	}
+	if f.Entries = s.sampleLog(purged, f.Origin != ""); f.Origin != "" {
+		f.Began = s.began
+	}
+	if s.beforeElection > 0 {
+		f.Term = 3
 	}
 	if s.isWork {
-		f.Origin, f.Term, f.Index = "", 1, 3
+		f.Origin, f.Term, f.Index, f.Entries, f.Began = "", 1, 3, "", time.Time{}
 	}
 	f.Checkpoints = history.FormatCheckpoints(compacted, s.revision(), func(revision int64) uint32 {
 		return crc32.ChecksumIEEE(fmt.Append(nil, s.writes[:revision-s.jump-1]))
-	})
+	}, ends...)
 	return f
+}
+
+// sampleLog returns the requests that a pod reports of a WAL which lacks the first purged writes.
+func (s stored) sampleLog(purged int, isWhole bool) string {
+	var log, sample []history.Entry
+	add := func(index, term int, request any) {
+		log = append(log, history.Entry{Index: int64(index), Term: int64(term), Sum: crc32.ChecksumIEEE(fmt.Append(nil, request))})
+	}
+	for index := firstRequest; isWhole && index <= notWrites; index++ {
+		add(index, 2, s.origin)
+	}
+	for i := max(purged, s.inherited); i < len(s.writes); i++ {
+		term := 2
+		if s.beforeElection > 0 && i >= s.beforeElection {
+			term = 3
+		}
+		add(i-s.inherited+notWrites+1, term, s.writes[i])
+	}
+	for i, e := range log {
+		if i == 0 || log[i-1].Term != e.Term || slices.Contains(history.CheckpointRevisions(log[0].Index, log[len(log)-1].Index), e.Index) {
+			sample = append(sample, e)
+		}
+	}
+	return history.FormatEntries(sample)
 }
 
 func (p *past) report(ordinal int) restore.Found {
@@ -378,10 +462,24 @@ func (p *past) base() int64                                 { return 0 }
 func (p *past) judgeStart(restore.View) []string            { return nil }
 
 func (p *past) made(from string, job restore.Job) (restore.Made, int64) {
-	f := p.describe(p.source(from, outcome{}))
+	f := p.describe(p.source(from, outcome{}), job.Ends...)
 	made := restore.Made{Source: true, From: restore.Original{Revision: f.Revision, Voters: 3, IDs: strings.Join(f.IDs, " ")}}
 	if job.Checkpoints {
 		made.From.Checkpoints = f.Checkpoints
 	}
 	return made, f.Revision
+}
+
+// dataOf returns the data that a value of --from names. For the automatic choice, that is the data of the survivor.
+func (p *past) dataOf(from string) stored {
+	if name, ok := strings.CutPrefix(from, "archive="); ok {
+		return p.volumes[name]
+	}
+	switch from {
+	case fromFile:
+		return p.snapshot
+	case fromAuto:
+		return p.volumes[p.volumeOf(0)]
+	}
+	return p.volumes[p.volumeOf(ordinalOf(from))]
 }

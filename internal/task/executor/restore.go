@@ -44,8 +44,12 @@ type restorer interface {
 	SurveyArchive(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, a *v1alpha1.RestoreArchive) error
 	ReleaseArchives(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	MarkUnfinished(ctx context.Context, c *model.Cluster, task string) error
-	// listArchives returns the archives in the cluster's namespace. With an error, the list may be incomplete.
-	listArchives(ctx context.Context, c *model.Cluster) ([]model.Archive, error)
+	FindForbiddenArchives(ctx context.Context, t *v1alpha1.EtcdMemberTask, all []model.Archive) (map[string]string, error)
+	FindOldClaims(ctx context.Context, namespace, cluster string) (claims, templates []string, err error)
+	// listArchives returns the archives in the namespace of the clusters. With an error, the list may be incomplete.
+	listArchives(ctx context.Context, clusters ...model.Cluster) ([]model.Archive, error)
+	// oldCluster reads and queries a cluster of any kind. A cluster that does not exist has no members.
+	oldCluster(ctx context.Context, namespace, name string) (*model.Cluster, error)
 	// countKeys returns how many keys a member has at a revision. known is false if the revision was compacted.
 	countKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (keys int64, known bool, err error)
 	// hashKeys returns the hash of a member's keys at a revision, in the form of the survey.
@@ -260,7 +264,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	})
 	if st.Restore != nil {
 		v.Data, v.Backup, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
-		v.Choices = st.Restore.Choices
+		v.Choices, v.OldCluster = st.Restore.Choices, st.Restore.OldCluster
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
 		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision
 		v.Made, v.Statement, v.ScaledToZero = st.Restore.Made, st.Restore.Statement, ptr.Deref(st.Restore.ScaledToZero, false)
@@ -295,6 +299,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	}
 	if e := st.Evidence; e != nil {
 		v.Compared, v.Unequal = e.HashRevision != 0 || e.Difference != "" || e.ComparedAtEnd != nil, e.Difference
+		v.MutualCheck = e.ComparedAtEnd
 	}
 	for i := range c.Members {
 		m := &c.Members[i]

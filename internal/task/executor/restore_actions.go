@@ -48,6 +48,7 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		restore.RecordArchives:    e.recordArchives,
 		restore.CheckEmptyVolumes: e.checkEmptyVolumes,
 		restore.CompareWithSurvey: e.compareWithSurvey,
+		restore.CompareMembers:    e.compareMembers,
 		restore.ReadBackup:        func(ctx ctx, _ chosen) error { return e.readBackup(ctx) },
 		restore.RecordBackup: func(ctx ctx, s chosen) error {
 			e.recordBackup()
@@ -221,7 +222,11 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 	default:
 		job.Archive = true
 	}
-	job.Checkpoints = !job.Archive && slices.ContainsFunc(datasource.OtherArchives(&e.view), datasource.IsArchiveRestorable)
+	for _, a := range datasource.OtherArchives(&e.view) {
+		if !job.Archive && datasource.IsArchiveRestorable(a) {
+			job.Checkpoints, job.Ends = true, append(job.Ends, a.Data.Revision)
+		}
+	}
 	if log := datasource.WALForSnapshot(&e.view); log != nil {
 		job.AddLog, job.FromMember, job.From = true, log.Member, restore.Layout{Data: log.DataPath, WAL: log.WALPath}
 	}
@@ -261,5 +266,6 @@ func (e *restoreEngine) recordVolumes(ctx context.Context, step step.Step) error
 			}
 		}
 	}
+	e.recordContinued(ctx)
 	return e.saveStep(ctx, step)
 }

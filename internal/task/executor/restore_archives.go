@@ -1,12 +1,10 @@
 package executor
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -19,11 +17,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// A restore looks for archives that may be newer than the members' data. A failure only causes a warning, because the cluster is down meanwhile.
+// A restore looks for archives that may have writes which the source lacks. The cluster is down meanwhile, so a failure is not retried.
+// The archives then count as unread.
 
 const (
 	listArchivesTimeout = 10 * time.Second
@@ -31,12 +31,14 @@ const (
 	conditionArchivesListed = "ArchivesListed"
 	// maxSurveyedArchives is how many archives the schema of status.restore allows.
 	maxSurveyedArchives = 15
+	// maxArchiveNames is the same for the lists that have only names.
+	maxArchiveNames = 256
 )
 
-func (h *clusterActuator) listArchives(ctx context.Context, c *model.Cluster) ([]model.Archive, error) {
+func (h *clusterActuator) listArchives(ctx context.Context, clusters ...model.Cluster) ([]model.Archive, error) {
 	ctx, cancel := context.WithTimeout(ctx, listArchivesTimeout)
 	defer cancel()
-	all, problems, err := h.server.Archives(ctx, c.Key.Namespace, []model.Cluster{*c})
+	all, problems, err := h.server.Archives(ctx, clusters[0].Key.Namespace, clusters)
 	for _, p := range problems {
 		err = errors.Join(err, fmt.Errorf("%s %w", p.Subject, p.Err))
 	}
@@ -45,13 +47,17 @@ func (h *clusterActuator) listArchives(ctx context.Context, c *model.Cluster) ([
 
 // findArchives lists the archives, and records those that the task has to read. Call it before the survey, and after each read.
 func (e *restoreEngine) findArchives(ctx context.Context) {
-	all, err := e.restorer.listArchives(ctx, e.c)
-	if err == nil {
+	all, err := e.listWithOldCluster(ctx)
+	// The worker's PVC is refused for a forbidden archive too, so an error here only costs the explanation.
+	forbidden, unknown := e.restorer.FindForbiddenArchives(ctx, e.t, all)
+	if err = errors.Join(err, unknown); err == nil {
 		e.forgetPendingArchives()
 	}
-	skipped := e.selectArchives(all)
-	if len(skipped) > 0 {
-		err = errors.Join(err, fmt.Errorf("a task reads at most %d archives, and has not read %s", maxSurveyedArchives, strings.Join(skipped, ", ")))
+	if skipped := e.selectArchives(all, forbidden); len(skipped) > 0 {
+		if more := len(skipped) - 3; more > 0 {
+			skipped = append(skipped[:3], fmt.Sprint(more, " more"))
+		}
+		err = errors.Join(err, fmt.Errorf("a task reads at most %d archives with data, and has not read %s", maxSurveyedArchives, plural.Enumerate(skipped)))
 	}
 	meta.RemoveStatusCondition(&e.t.Status.Conditions, conditionArchivesListed)
 	if err != nil {
@@ -62,42 +68,100 @@ func (e *restoreEngine) findArchives(ctx context.Context) {
 	}
 }
 
-// forgetPendingArchives lets the next selection skip the archives that were read as a precaution. An archive without a worker stays, because an
+// forgetPendingArchives lets the next selection skip the archives that were selected as a precaution. An archive without a worker stays, because an
 // interrupted step may have reserved its volume. Only reading the archive ends that reservation.
 func (e *restoreEngine) forgetPendingArchives() {
 	status := e.restoreStatus()
 	status.Archives = slices.DeleteFunc(slices.Clone(status.Archives), func(a v1alpha1.RestoreArchive) bool {
-		return restore.IsTrue(a.Pending) && e.view.ArchiveReaders[a.Name].Exists
+		isNeverRead := restore.IsTrue(a.VolumeSnapshot) && a.Name != e.view.Request.ArchiveName
+		return isNeverRead || (restore.IsTrue(a.Pending) && e.view.ArchiveReaders[a.Name].Exists)
 	})
 }
 
-// selectArchives records the requested archive, and the archives that no proof lets the task skip. It returns the archives that do not fit into
-// the status.
-func (e *restoreEngine) selectArchives(all []model.Archive) (skipped []string) {
+// selectArchives records the requested archive, and the archives that no proof lets the task skip. forbidden says why the task must not read an
+// archive. The result lists the archives that need consent, and do not fit into the status.
+func (e *restoreEngine) selectArchives(all []model.Archive, forbidden map[string]string) (skipped []string) {
 	status, name := e.restoreStatus(), e.view.Request.ArchiveName
-	survey, inUse := e.summarizeSurvey()
-	selected := safety.ArchivesToRead(safety.OwnArchives(e.c.Key, all, inUse), survey)
+	own, selected := e.listUnproven(all, forbidden)
 	if i := slices.IndexFunc(all, func(a model.Archive) bool { return a.Name == name && (!a.Snapshot || a.State == model.ArchiveKept) }); i >= 0 {
 		selected = slices.Insert(selected, 0, all[i])
 	}
+	v := e.surveyedView()
 	for _, a := range selected {
-		switch {
-		case slices.ContainsFunc(status.Archives, func(r v1alpha1.RestoreArchive) bool { return slices.Contains(restore.VolumesOf(&r), a.Name) }):
-		case len(status.Archives) == maxSurveyedArchives:
-			skipped = append(skipped, a.Name)
-		default:
-			record := describeUnreadArchive(a, safety.ArchiveCompanions(all, a, len(e.view.Members[0].Claims)), a.Name == name)
-			record.Final = onlyTrue(safety.IsFinalArchive(e.c, all, a))
-			status.Archives = append(status.Archives, record)
+		if slices.ContainsFunc(status.Archives, func(r v1alpha1.RestoreArchive) bool { return slices.Contains(restore.VolumesOf(&r), a.Name) }) {
+			continue
 		}
+		record := safety.DescribeArchive(a, own)
+		if len(status.Archives) == maxSurveyedArchives && !e.dropEmptyArchive() {
+			if v.Counts(&record) {
+				skipped = append(skipped, a.Name)
+			}
+			continue
+		}
+		record.VolumeSnapshot, record.CreatedAt = onlyTrue(a.Snapshot), restore.OptionalTime(a.Created)
+		record.Final = onlyTrue(safety.IsFinalArchive(e.c, all, a))
+		for _, companion := range safety.ArchiveCompanions(all, a, len(e.view.Members[0].Claims)) {
+			record.Companions = append(record.Companions, companion.Name)
+		}
+		switch {
+		case forbidden[a.Name] != "":
+			record.Data.Message, record.ContinuedBy, record.NewMemberID, record.RestoredClusterID = forbidden[a.Name], nil, "", ""
+		case a.Snapshot && a.Name != name:
+			record.Data.Message = "a VolumeSnapshot is read only if you name it with --from"
+		default:
+			record.Pending = new(true)
+		}
+		status.Archives = append(status.Archives, record)
 	}
 	return skipped
 }
 
+// listUnproven returns the archives that may have data of the cluster, and those of them that the task has neither selected nor may skip. The
+// archives of an old cluster come first.
+func (e *restoreEngine) listUnproven(all []model.Archive, forbidden map[string]string) (own, unproven []model.Archive) {
+	status, owners := e.restoreStatus(), []model.Key{e.c.Key}
+	survey, inUse := e.summarizeSurvey()
+	if status.OldCluster != nil {
+		owners = slices.Insert(owners, 0, model.Key{Namespace: e.c.Key.Namespace, Name: e.view.Request.OldCluster})
+	}
+	for _, owner := range owners {
+		var readable, unreadable []model.Archive
+		for _, a := range safety.OwnArchives(owner, all, slices.Concat(inUse, status.EmptyArchives)) {
+			if forbidden[a.Name] == "" {
+				readable = append(readable, a)
+			} else {
+				unreadable = append(unreadable, a)
+			}
+		}
+		own, unproven = slices.Concat(own, readable, unreadable), slices.Concat(unproven, safety.ArchivesToRead(readable, survey), unreadable)
+	}
+	return own, unproven
+}
+
+// dropEmptyArchive frees the place of an archive in which the task has found nothing to restore. It reports whether there was such an archive.
+func (e *restoreEngine) dropEmptyArchive() bool {
+	status := e.restoreStatus()
+	i := slices.IndexFunc(status.Archives, func(a v1alpha1.RestoreArchive) bool {
+		fits := len(status.EmptyArchives)+len(a.Companions) < maxArchiveNames
+		return fits && a.Name != e.view.Request.ArchiveName && !datasource.MayHaveRestorableWrites(&a)
+	})
+	if i >= 0 {
+		status.EmptyArchives = append(status.EmptyArchives, restore.VolumesOf(&status.Archives[i])...)
+		status.Archives = slices.Delete(slices.Clone(status.Archives), i, i+1)
+	}
+	return i >= 0
+}
+
+// surveyedView returns the view with everything that the current step has recorded.
+func (e *restoreEngine) surveyedView() *restore.View {
+	v, status := e.view, e.restoreStatus()
+	v.Data, v.Archives, v.OldCluster = status.Data, status.Archives, status.OldCluster
+	return &v
+}
+
 // summarizeSurvey returns what the task has read so far, and the volumes of the members.
 func (e *restoreEngine) summarizeSurvey() (s safety.Survey, inUse []string) {
-	v := e.view
-	v.Data, v.Archives = e.restoreStatus().Data, e.restoreStatus().Archives
+	v := e.surveyedView()
 	s.Volumes = map[string]*v1alpha1.RestoreData{}
 	for _, m := range v.All() {
 		for _, claim := range m.Claims {
@@ -119,30 +183,11 @@ func (e *restoreEngine) summarizeSurvey() (s safety.Survey, inUse []string) {
 			}
 		}
 	}
-	if !datasource.IsExternal(&v) && !datasource.NeedsSide(&v) {
-		s.Source, s.AwaitsSource = datasource.MemberData(&v), len(v.Data) == 0 && len(inUse) > 0
+	if !datasource.IsExternal(v) && !datasource.NeedsSide(v) {
+		s.Source, s.AwaitsSource = datasource.MemberData(v), len(v.Data) == 0 && len(inUse) > 0
 		s.IsSourceAtRisk = v.Set.Scripted && v.Set.Replicas == 0
 	}
 	return s, inUse
-}
-
-func describeUnreadArchive(a model.Archive, companions []model.Archive, isRequested bool) v1alpha1.RestoreArchive {
-	record := v1alpha1.RestoreArchive{
-		Name: a.Name, Cluster: a.Cluster.Name, VolumeSnapshot: onlyTrue(a.Snapshot), CreatedAt: restore.OptionalTime(a.Created),
-		NewMemberID: v1alpha1.EtcdID(a.NewMemberID), RestoredClusterID: v1alpha1.EtcdID(a.RestoredClusterID),
-		Data: v1alpha1.RestoreData{
-			Member: cmp.Or(a.Member, "unknown"), State: v1alpha1.RestoreDataUnknown, ClusterID: v1alpha1.EtcdID(a.ClusterID), Revision: a.Revision,
-		},
-	}
-	for _, companion := range companions {
-		record.Companions = append(record.Companions, companion.Name)
-	}
-	if a.Snapshot && !isRequested {
-		record.Data.Message = "a VolumeSnapshot is read only if you name it with --from"
-	} else {
-		record.Pending = new(true)
-	}
-	return record
 }
 
 // surveyArchives starts a worker for each pending archive.

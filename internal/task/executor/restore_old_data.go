@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -38,6 +39,17 @@ func (e *restoreEngine) compareWithSurvey(ctx context.Context, step step.Step) e
 	return e.saveStep(ctx, step)
 }
 
+// compareMembers records as evidence whether the members that serve have the same data, or why they cannot be compared.
+func (e *restoreEngine) compareMembers(ctx context.Context, step step.Step) error {
+	serving := *e.c
+	serving.Members = slices.DeleteFunc(slices.Clone(serving.Members), func(m model.Member) bool { return !m.Live.Value.Serves })
+	hashes, err := e.hash(ctx, &serving, step, compare.SpaceOf(e.c, e.now()), true)
+	if err != nil && (etcd.IsPermissionDenied(err) || e.isFailingPersistently()) {
+		return e.recordSkippedComparison(ctx, step, err)
+	}
+	return e.recordFinalComparison(ctx, step, hashes, nil, err)
+}
+
 func (h *clusterActuator) hashKeys(ctx context.Context, c *model.Cluster, member string, revision int64) (string, error) {
 	m, err := h.member(c, member)
 	if err != nil {
@@ -58,7 +70,7 @@ func (h *clusterActuator) hashKeys(ctx context.Context, c *model.Cluster, member
 // listCopies returns the cluster's archives that can be restored. An error only makes the list incomplete, and the message names the command that
 // lists all archives.
 func (e *restoreEngine) listCopies(ctx context.Context) []model.Archive {
-	all, _ := e.restorer.listArchives(ctx, e.c)
+	all, _ := e.restorer.listArchives(ctx, *e.c)
 	return slices.DeleteFunc(all, func(a model.Archive) bool {
 		return a.Cluster.Name != e.c.Key.Name || a.State != model.ArchiveKept || safety.IsWorkVolume(a)
 	})

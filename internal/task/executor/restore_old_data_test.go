@@ -13,7 +13,7 @@ import (
 
 // TestStartIsChecked starts members with their old data through a script.
 func TestStartIsChecked(t *testing.T) {
-	const succeeded, notKept = v1alpha1.TaskReasonSucceeded, v1alpha1.TaskReasonDataNotKept
+	const succeeded, notKept, differs = v1alpha1.TaskReasonSucceeded, v1alpha1.TaskReasonDataNotKept, v1alpha1.TaskReasonDataDiffers
 	for name, c := range map[string]struct {
 		change        func(*simRestore)
 		reason, words string
@@ -24,18 +24,22 @@ func TestStartIsChecked(t *testing.T) {
 		"an older revision": {
 			func(r *simRestore) { r.answer = func(m *model.Member) { m.Revision.Value -= 18 } }, notKept, "at least 18 writes", v1alpha1.LossAtLeast,
 		},
+		"other keys on one member": {
+			func(r *simRestore) { r.s.hashes = map[string]string{r.s.members["main-1"].id: "other"} }, differs, "the data of main-1 differs", v1alpha1.LossUnknown,
+		},
 		"a compaction": {func(r *simRestore) { r.hashErr = rpctypes.ErrGRPCCompacted }, succeeded, "the keys could not be compared", v1alpha1.LossUnknown},
 	} {
 		s := newStartSim(t)
 		s.restore.Set.Scripted = true
 		s.restore.archives = []model.Archive{{Name: "old", State: model.ArchiveKept, Cluster: task.Key(s.task), Member: "main-0", Revision: 5}}
+		s.restore.archives[0].RestoredClusterID = "c1"
 		c.change(s.restore)
 		isEnded := s.passes(s.executor(), 200)
 		st := s.task.Status
 		if !isEnded || st.Reason != c.reason || !strings.Contains(st.Message, c.words) || st.Restore.Statement.Loss != c.loss {
 			t.Errorf("%s: got %s with loss %s: %s", name, st.Reason, st.Restore.Statement.Loss, s.left())
 		}
-		if isMarked := s.restore.unfinished != ""; isMarked != (c.reason == notKept) {
+		if isMarked := s.restore.unfinished != ""; isMarked != (c.reason != succeeded) {
 			t.Errorf("%s: the StatefulSet's annotation is %q", name, s.restore.unfinished)
 		}
 	}

@@ -146,6 +146,9 @@ func onlyTrue(b bool) *bool {
 // dataOf returns the description of a member's data, and the alarms that the member knows about.
 func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.Alarm) {
 	data := v1alpha1.RestoreData{Member: m.Name, State: v1alpha1.RestoreDataUnknown}
+	if len(m.Claims) > 0 {
+		data.Volume = m.Claims[0].Volume
+	}
 	if c := e.c.Member(m.Name); e.view.StoppedReplicas == 0 && e.view.Live[m.Name].Answers && c != nil {
 		data.State, data.Message = v1alpha1.RestoreDataInUse, "the member is running without a quorum"
 		if c.Live.Value.Serves {
@@ -158,6 +161,7 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 			data.DataPath, data.WALPath, data.Origin = found.Layout.Data, found.Layout.WAL, truncate(found.Origin, 16)
 			data.IDFile, data.OtherFiles = found.Layout.IDFile, truncate(found.OtherFiles, 256)
 			data.Index, data.KnownIDs = max(data.Index, int64(found.Index)), knownIDs(&found)
+			data.Entries, data.BeganAt = truncate(found.Entries, 1024), restore.OptionalTime(found.Began)
 		}
 		data.Unapplied, data.Learner = max(0, data.Index-c.RaftAppliedIndex.Or(data.Index)), onlyTrue(c.Live.Value.Learner)
 		for _, listed := range c.Live.Value.List {
@@ -208,7 +212,7 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 	data.ClusterID, data.Term, data.Index, data.Revision = v1alpha1.EtcdID(f.ClusterID), int64(f.Term), int64(f.Index), f.Revision
 	data.MemberID, data.Unapplied, data.Recovery = v1alpha1.EtcdID(f.MemberID), f.Unapplied, f.Recovery
 	data.Inconsistent, data.Hashes, data.Terms = onlyTrue(f.Inconsistent), f.Hashes, f.Terms
-	data.Checkpoints = truncate(f.Checkpoints, 512)
+	data.Checkpoints, data.Entries, data.BeganAt = truncate(f.Checkpoints, 512), truncate(f.Entries, 1024), restore.OptionalTime(f.Began)
 	if f.Size > 0 {
 		data.DBSize = resource.NewQuantity(f.Size, resource.BinarySI)
 	}

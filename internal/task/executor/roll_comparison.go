@@ -45,16 +45,22 @@ func (e *rollEngine) compare(ctx context.Context, step step.Step) error {
 
 // recordFinalComparison records as evidence whether all members have the same data. err is the comparison's error. For filled, see safety.Sides.
 func (p *pass) recordFinalComparison(ctx context.Context, step step.Step, hashes dataHashes, filled []string, err error) error {
-	if err != nil && !errors.Is(err, compare.ErrPastLimit) {
+	if errors.Is(err, compare.ErrPastLimit) {
+		return p.recordSkippedComparison(ctx, step, err)
+	}
+	if err != nil {
 		return err
 	}
 	evidence := p.evidence()
-	evidence.ComparedAtEnd = p.dataCheckOf(hashes, len(hashes.of), filled, err)
-	if err == nil {
-		hash, difference := hashes.common()
-		evidence.Hash, evidence.HashRevision, evidence.Difference = hash, hashes.revision, describeDifference(difference, filled)
-		return p.saveComparison(ctx, step, nil)
-	}
+	evidence.ComparedAtEnd = p.dataCheckOf(hashes, len(hashes.of), filled, nil)
+	hash, difference := hashes.common()
+	evidence.Hash, evidence.HashRevision, evidence.Difference = hash, hashes.revision, describeDifference(difference, filled)
+	return p.saveComparison(ctx, step, nil)
+}
+
+// recordSkippedComparison records why the task ends without the final comparison.
+func (p *pass) recordSkippedComparison(ctx context.Context, step step.Step, err error) error {
+	p.evidence().ComparedAtEnd = p.dataCheckOf(dataHashes{}, 0, nil, err)
 	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonNotVerified, "the members' data was not compared, because "+err.Error())
 	return p.saveComparison(ctx, step, func() bool { return p.evidence().ComparedAtEnd != nil })
 }

@@ -26,6 +26,12 @@ type simRestore struct {
 	restore.Objects
 	// archives cannot be read. TestRestoreModelWithArchives covers their data.
 	archives []model.Archive
+	// listErr is the error of listing the archives. forbidden has the archives that are older than the namespace.
+	listErr   error
+	forbidden map[string]string
+	// old is the old cluster of a restore into a new cluster, and oldClaims lists its PVCs.
+	old       model.Cluster
+	oldClaims []string
 	// answer changes what a restored member answers, and keys is how many it has. stuck is a member whose image can't be pulled.
 	answer func(m *model.Member)
 	keys   int64
@@ -354,8 +360,8 @@ func (r *simRestore) queryQuickly(ctx context.Context, c *model.Cluster) error {
 	return r.query(ctx, c)
 }
 
-func (r *simRestore) listArchives(context.Context, *model.Cluster) ([]model.Archive, error) {
-	return r.archives, nil
+func (r *simRestore) listArchives(context.Context, ...model.Cluster) ([]model.Archive, error) {
+	return r.archives, r.listErr
 }
 
 func (r *simRestore) SurveyArchive(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, a *v1alpha1.RestoreArchive) error {
@@ -370,4 +376,16 @@ func (r *simRestore) ReleaseArchives(context.Context, *model.Cluster, *v1alpha1.
 		r.ArchiveReaders = nil
 		return nil
 	})
+}
+
+func (r *simRestore) FindForbiddenArchives(context.Context, *v1alpha1.EtcdMemberTask, []model.Archive) (map[string]string, error) {
+	return r.forbidden, nil
+}
+
+func (r *simRestore) FindOldClaims(context.Context, string, string) (claims, templates []string, err error) {
+	return r.oldClaims, nil, nil
+}
+
+func (r *simRestore) oldCluster(context.Context, string, string) (*model.Cluster, error) {
+	return new(r.old), nil
 }

@@ -299,7 +299,7 @@ func TestJourneyFromVolumeSnapshot(t *testing.T) {
 	j.kubectl("scale", "sts/main", "--replicas=0")
 	j.kubectl("delete", "pvc", "--all")
 
-	j.run(j.advised(j.run("plan restore main --timeout=5m", 3, "at least revision 2"), "restore")+" --yes --timeout=10m", 0)
+	j.run(j.advised(j.run("plan restore main --timeout=5m", 3, "at least revision 2"), "restore")+" --allow-data-loss --yes --timeout=10m", 0)
 	j.wantSampleIntact()
 	if claims := strings.Fields(j.kubectl("get", "pvc", "-o", "name")); len(claims) != 3 {
 		t.Errorf("the PVCs are %q, want only those of the members", claims)

@@ -108,6 +108,8 @@ func TestRestoreInto(t *testing.T) {
 
 	snapshot := filepath.Join(t.TempDir(), "drill.db")
 	r.plugin(t, "snapshot", "drill", "--to", snapshot, e2e.Patiently).Contains(t, 0)
+	_, err = copied.Put(t.Context(), "after the snapshot", "3")
+	e2e.NoError(t, err)
 	volume := r.deleteKept(t, drill)
 	// The agent has a member without data wait.
 	again := r.lab.StartEtcd(t, r.namespace(), lab.EtcdOptions{Name: "again", Replicas: 1, Version: lab.Etcd36, Supervisor: true, NoWait: true})
@@ -117,9 +119,10 @@ func TestRestoreInto(t *testing.T) {
 	}
 
 	saved := r.newSet(t, "saved", 1)
-	// Only a task's record links a volume to a deleted cluster.
-	r.lab.Kubectl(t, "annotate", "pv", volume, "--overwrite", v1alpha1.AnnotationArchive+`={"cluster":{"kind":"StatefulSet","name":"drill"},"member":"drill-0"}`)
-	r.plugin(t, "plan", "restore", "drill", "--into", "saved", "--from", "file="+snapshot).Contains(t, 0, "drill has 1 archive with data that may be newer")
+	// The StatefulSet of drill is gone, so only the name of the former PVC links the volume to that cluster.
+	fromSnapshot := []string{"plan", "restore", "drill", "--into", "saved", "--from", "file=" + snapshot}
+	r.plugin(t, fromSnapshot...).Contains(t, 3, "drill does not serve", "--into saved --from archive="+volume)
+	r.plugin(t, append(fromSnapshot, "--allow-data-loss")...).Contains(t, 0)
 	r.restoreInto(t, "main", saved, "--from", "pvc/"+snapshotClaim)
 	if value, now := valueOf(t, saved.Client(t), "before"); value != "1" || now == id {
 		t.Errorf("the cluster %x, from a snapshot on a claim, has %q", now, value)

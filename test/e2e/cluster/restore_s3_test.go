@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -137,6 +138,9 @@ func TestRestoreFromS3(t *testing.T) {
 	restore = append(restore, "--s3-secret=s3")
 	job.grantAdvised(job.run(strings.Join(restore, " "))) // The Secret s3.
 	job.allowBucket(endpoint)
+	refusal := job.run(strings.Join(restore, " "))
+	refusal.Contains(t, 3, "was saved in namespace "+first)
+	restore[3] = regexp.MustCompile(`s3://backups/prod/main-\S+`).FindString(refusal.Stderr)
 	job.killRestore(restore, beforeUpload)
 	if e2e.Soaking() {
 		job.killRestore(restore, afterCreation)

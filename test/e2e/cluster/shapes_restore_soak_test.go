@@ -113,7 +113,7 @@ func (s *shapeRestores) into(t *testing.T) {
 	if s.hibernated { // no member gives a snapshot
 		s.Plugin(t, "snapshot", s.Ref, "--to", s.file+".last", e2e.Patiently).Contains(t, 0)
 		s.Hibernate(t)
-		args = append(args, "--from", "file="+s.file+".last")
+		args = append(args, "--from", "file="+s.file+".last", "--allow-data-loss") // The stopped cluster's PVCs are not read.
 	}
 	s.restore(t, args...)
 	s.twin.WaitRestored(t)

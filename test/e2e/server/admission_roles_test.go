@@ -52,6 +52,7 @@ func restrictedCases(t *testing.T, s *apiServer) []admissionCase {
 		{"restricted denies the repository", restricted, task("upgrade", map[string]any{"sameRepository": false}), "the verb anyImage", "etcdmember-tasks"},
 		{"restricted restores", restricted, task("restore", nil), "", ""},
 		{"restricted restores with an image", restricted, image, "requires the verb anyImage", "etcdmember-tasks"},
+		{"restricted reads older archives", restricted, task("restore", map[string]any{"readOlderArchives": true}), "older than the namespace requires the verb anyClaim", "etcdmember-tasks"},
 		{"restricted restores from a claim", restricted, claim, "requires the verb anyClaim", "etcdmember-tasks"},
 		{"restricted writes a ConfigMap", restricted, create(e2e.ConfigMaps, record), `cannot create resource "configmaps"`, ""},
 		{"restorer restores with an image", restorer, image, "", ""},

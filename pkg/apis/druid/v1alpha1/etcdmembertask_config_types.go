@@ -174,6 +174,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="has(self.claimName) == (self.source == 'Claim')",message="claimName must be set if, and only if, source is Claim"
 // +kubebuilder:validation:XValidation:rule="!has(self.path) || self.source == 'Claim'",message="path may be set only if source is Claim"
 // +kubebuilder:validation:XValidation:rule="!has(self.backupOf) || self.source == 'Backup'",message="backupOf may be set only if source is Backup"
+// +kubebuilder:validation:XValidation:rule="!has(self.oldCluster) || (has(self.newCluster) && self.newCluster)",message="oldCluster may be set only if newCluster is true"
 type Restore struct {
 	// source is Survivor (the most advanced remaining member), Archive (an archive of an earlier task), Backup (the latest backup in
 	// the store of etcd-druid's sidecar), File (a snapshot file, which the client sends to a pod that the task creates) or Claim (a snapshot
@@ -194,13 +195,23 @@ type Restore struct {
 	// keep serving.
 	// +optional
 	VerifyOnly *bool `json:"verifyOnly,omitempty"`
-	// allowDataLoss permits a restore although a member or an archive has data that may be newer than the source.
+	// allowDataLoss permits a restore although a member or an archive has data that the source may lack.
 	// +optional
 	AllowDataLoss *bool `json:"allowDataLoss,omitempty"`
 	// newCluster declares that the task fills a new cluster with another cluster's data, as 'restore --into' does. If the members have never
 	// had data, archives of an earlier cluster with the same name then need no allowDataLoss.
 	// +optional
 	NewCluster *bool `json:"newCluster,omitempty"`
+	// oldCluster names the cluster in the task's namespace that the new cluster's data comes from. Unless the old cluster serves, and has
+	// not started empty beside older data, the source is compared with the old cluster's PVCs and archives. The old cluster need not exist.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	OldCluster string `json:"oldCluster,omitempty"`
+	// readOlderArchives lets the task read archives that are older than the task's namespace, and may belong to an earlier tenant. Setting
+	// the field requires the verb anyClaim on etcdmembertasks. Without the field, such archives count as unread.
+	// +optional
+	ReadOlderArchives *bool `json:"readOlderArchives,omitempty"`
 	// claimName is the PersistentVolumeClaim with the snapshot file, in the namespace of the task.
 	// +optional
 	// +kubebuilder:validation:MinLength=1

@@ -75,6 +75,23 @@ type TaskRestore struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=15
 	Archives []RestoreArchive `json:"archives,omitempty"`
+	// emptyArchives lists the archives in which the task has found nothing to restore, and whose places in archives were needed for others.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=253
+	EmptyArchives []string `json:"emptyArchives,omitempty"`
+	// continued lists the archives that the restored cluster continues, as pv/NAME or volumesnapshot/NAME. The list is recorded together with
+	// the new volumes. A later restore of that cluster needs no consent for these archives.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=280
+	Continued []string `json:"continued,omitempty"`
+	// oldCluster is set if the source is compared with the data of the cluster that spec.config.restore.oldCluster names. The field is
+	// absent if the task only makes a copy.
+	// +optional
+	OldCluster *RestoreOldCluster `json:"oldCluster,omitempty"`
 	// backup is the result of reading the latest backup from the store.
 	// +optional
 	Backup *RestoreBackup `json:"backup,omitempty"`
@@ -273,6 +290,10 @@ type RestoreData struct {
 	// memberID is the ID of the member that has written the data.
 	// +optional
 	MemberID EtcdID `json:"memberID,omitempty"`
+	// volume is the PersistentVolume with the data.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Volume string `json:"volume,omitempty"`
 	// node is the node on which the data was read. The new volume of the source member must be usable on this node.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
@@ -307,6 +328,9 @@ type RestoreData struct {
 	// writtenAt is when the log was last written to.
 	// +optional
 	WrittenAt *metav1.Time `json:"writtenAt,omitempty"`
+	// beganAt is when the cluster of this data was first started. The field is absent if the log has lost its beginning.
+	// +optional
+	BeganAt *metav1.Time `json:"beganAt,omitempty"`
 	// stopped is true if the data was read after the task had stopped all members. Such data no longer changes.
 	// +optional
 	Stopped *bool `json:"stopped,omitempty"`
@@ -382,6 +406,11 @@ type RestoreData struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Checkpoints string `json:"checkpoints,omitempty"`
+	// entries lists checksums of some entries of the log, as INDEX:TERM:CHECKSUM with spaces between them. Logs with different entries at
+	// the same index and term belong to different histories.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Entries string `json:"entries,omitempty"`
 	// terms are the last raft terms with committed entries in the WAL, the oldest first.
 	// +optional
 	// +listType=atomic
@@ -466,45 +495,4 @@ func (t *EtcdMemberTask) MemberNames() (names []string) {
 		names = append(names, m.Name)
 	}
 	return names
-}
-
-// RestoreArchive describes the archived volumes of one member.
-type RestoreArchive struct {
-	// name is the name of the PersistentVolume or the VolumeSnapshot.
-	// +required
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=253
-	Name string `json:"name,omitempty"`
-	// companions lists the member's other archives from the same task, such as the volume of the WAL.
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=15
-	// +kubebuilder:validation:items:MaxLength=253
-	Companions []string `json:"companions,omitempty"`
-	// cluster is the name of the cluster that the data was archived from.
-	// +optional
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=253
-	Cluster string `json:"cluster,omitempty"`
-	// volumeSnapshot is true if the archive is a VolumeSnapshot.
-	// +optional
-	VolumeSnapshot *bool `json:"volumeSnapshot,omitempty"`
-	// final is true if the member is known not to have continued on a copy of this data.
-	// +optional
-	Final *bool `json:"final,omitempty"`
-	// createdAt is since when the volume exists.
-	// +optional
-	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
-	// newMemberID is the ID with which the member has rejoined after giving up this data.
-	// +optional
-	NewMemberID EtcdID `json:"newMemberID,omitempty"`
-	// restoredClusterID is the ID of the cluster that a restore has made from this data.
-	// +optional
-	RestoredClusterID EtcdID `json:"restoredClusterID,omitempty"`
-	// pending is true if the task has yet to read the archive.
-	// +optional
-	Pending *bool `json:"pending,omitempty"`
-	// data describes the archived data. If the state is Unknown, the revision is a lower bound from the time of archiving.
-	// +required
-	Data RestoreData `json:"data,omitzero"`
 }

@@ -160,13 +160,10 @@ func (rs *Restoration) Restore(flags string) advice.Steps {
 	if !rs.hasArchives() {
 		return rs.restoreFrom("restore", flags, needsStop)
 	}
-	remark := " (the command also reads the archives)"
 	if flags == "--from "+rs.SomeSnapshot() {
-		if flags = ""; needsStop { // The members' data is intact, so the command itself would only start the members again.
-			remark = " (if the command lists an archive, do not confirm, but run the command of that archive)"
-		}
+		flags = ""
 	}
-	return advice.Lead(remark, rs.restoreFrom("restore", flags, needsStop))
+	return advice.Lead(" (the command also reads the archives)", rs.restoreFrom("restore", flags, needsStop))
 }
 
 func (rs *Restoration) restoreFrom(verb, flags string, needsStop bool) advice.Steps {

@@ -1,0 +1,124 @@
+package safety
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// An archive needs no consent if the source of a restore descends from the archive (RuleStateLoss). This file has the record that tasks write for
+// that proof, and follows the records from one archive to the next. history.Descends compares the result with the source.
+
+// maxDescendants is how many volumes or IDs a record has. If earlier ones are dropped, a restore only needs consent more often.
+const maxDescendants = 64
+
+// ContinuedBy is an annotation on an archive. It identifies the cluster that has continued the archive's data.
+type ContinuedBy struct {
+	// Volumes has the UIDs of the volumes that had the data when a task ended, by name. Static volumes are recreated under their old names.
+	Volumes map[string]string `json:"volumes,omitempty"`
+	// ClusterIDs lists the IDs that restores have given to the cluster, the oldest first.
+	ClusterIDs []string `json:"clusterIDs,omitempty"`
+}
+
+// ContinuedOf returns the annotation of an archive. It returns the zero value if the annotation is missing or invalid.
+func ContinuedOf(annotations map[string]string) (c ContinuedBy) {
+	if json.Unmarshal([]byte(annotations[v1alpha1.AnnotationContinued]), &c) != nil {
+		return ContinuedBy{}
+	}
+	return c
+}
+
+// With returns the record with the volumes and IDs of a later task.
+func (c ContinuedBy) With(later ContinuedBy) ContinuedBy {
+	all := ContinuedBy{Volumes: map[string]string{}, ClusterIDs: keepLast(appendNew(slices.Clone(c.ClusterIDs), later.ClusterIDs...))}
+	maps.Copy(all.Volumes, c.Volumes)
+	maps.Copy(all.Volumes, later.Volumes)
+	return all
+}
+
+// String returns the value of the annotation.
+func (c ContinuedBy) String() string {
+	text, _ := json.Marshal(c) // Strings cannot fail.
+	return string(text)
+}
+
+// Resolve drops the volumes that no longer exist. uids has the UIDs of all volumes, by name. It returns nil if nothing is left.
+func (c ContinuedBy) Resolve(uids map[string]string) *model.Continuation {
+	volumes := slices.DeleteFunc(slices.Sorted(maps.Keys(c.Volumes)), func(name string) bool { return uids[name] != c.Volumes[name] })
+	if len(volumes)+len(c.ClusterIDs) == 0 {
+		return nil
+	}
+	return &model.Continuation{Volumes: volumes, ClusterIDs: c.ClusterIDs}
+}
+
+// DescribeArchive returns what the records say about an archive that was not read. own lists the archives of the same cluster.
+func DescribeArchive(a model.Archive, own []model.Archive) v1alpha1.RestoreArchive {
+	return v1alpha1.RestoreArchive{
+		Name: a.Name, Cluster: a.Cluster.Name, ContinuedBy: findDescendants(a, own),
+		NewMemberID: v1alpha1.EtcdID(a.NewMemberID), RestoredClusterID: v1alpha1.EtcdID(a.RestoredClusterID),
+		Data: v1alpha1.RestoreData{
+			Member: cmp.Or(a.Member, "unknown"), Volume: a.Name, State: v1alpha1.RestoreDataUnknown,
+			ClusterID: v1alpha1.EtcdID(a.ClusterID), Revision: a.Revision,
+		},
+	}
+}
+
+// findDescendants collects the records of an archive, and of every archive that has continued it. It returns nil if there are no records.
+func findDescendants(a model.Archive, own []model.Archive) *v1alpha1.RestoreDescendants {
+	var found v1alpha1.RestoreDescendants
+	reached := map[string]bool{a.Name: true}
+	for queue := []model.Archive{a}; len(queue) > 0; queue = queue[1:] {
+		from := queue[0]
+		volumes, clusterIDs := listContinuations(from)
+		found.Volumes, found.MemberIDs = appendNew(found.Volumes, volumes...), appendNew(found.MemberIDs, v1alpha1.EtcdID(from.NewMemberID))
+		for _, id := range clusterIDs {
+			found.ClusterIDs = appendNew(found.ClusterIDs, v1alpha1.EtcdID(id))
+		}
+		for _, next := range own {
+			// A volume that was erased in the meantime has not continued the data.
+			hasStartedAgain := history.AreDifferent(from.ClusterID, next.ClusterID) || (next.Revision > 0 && next.Revision < from.Revision)
+			continues := (slices.Contains(volumes, next.Name) && !hasStartedAgain) || slices.Contains(clusterIDs, next.ClusterID)
+			if continues && !reached[next.Name] {
+				reached[next.Name], queue = true, append(queue, next)
+			}
+		}
+	}
+	if len(found.Volumes)+len(found.MemberIDs)+len(found.ClusterIDs) == 0 {
+		return nil
+	}
+	found.Volumes, found.MemberIDs, found.ClusterIDs = keepLast(found.Volumes), keepLast(found.MemberIDs), keepLast(found.ClusterIDs)
+	if !a.Time.IsZero() {
+		found.ArchivedAt = &metav1.Time{Time: a.Time}
+	}
+	return &found
+}
+
+// listContinuations returns the volumes and the restored clusters that an archive's own records name.
+func listContinuations(a model.Archive) (volumes, clusterIDs []string) {
+	if a.Continued != nil {
+		volumes, clusterIDs = slices.Clone(a.Continued.Volumes), slices.Clone(a.Continued.ClusterIDs)
+	}
+	if !a.SuccessorGone && a.RestoredClusterID == "" {
+		volumes = appendNew(volumes, a.Successor)
+	}
+	return volumes, appendNew(clusterIDs, a.RestoredClusterID)
+}
+
+// appendNew appends the values that are neither empty nor in the list.
+func appendNew[T ~string](list []T, values ...T) []T {
+	for _, value := range values {
+		if value != "" && !slices.Contains(list, value) {
+			list = append(list, value)
+		}
+	}
+	return list
+}
+
+func keepLast[T any](list []T) []T { return list[max(0, len(list)-maxDescendants):] }

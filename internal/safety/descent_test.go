@@ -1,0 +1,82 @@
+package safety_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Two rolls have moved a cluster from "first" over "second" to "third". The direct successors are gone.
+func TestDescent(t *testing.T) {
+	rolled := time.Date(2027, 1, 5, 6, 0, 0, 0, time.UTC)
+	type facts struct {
+		first, second model.Archive
+		source        v1alpha1.RestoreData
+	}
+	restore := func(f *facts) {
+		f.second.Continued.ClusterIDs, f.source.ClusterID, f.source.Volume = []string{"c2"}, "c2", "restored"
+	}
+	beginLater := func(f *facts) { f.source.BeganAt = &metav1.Time{Time: rolled.Add(time.Hour)} }
+	for name, c := range map[string]struct {
+		change func(*facts)
+		want   bool
+	}{
+		"the recorded volume":             {func(*facts) {}, true},
+		"another volume with the same ID": {func(f *facts) { f.source.Volume = "new" }, false},
+		"a volume that was erased":        {beginLater, false},
+		"a lower revision":                {func(f *facts) { f.source.Revision = 19 }, false},
+		"another cluster on the volume":   {func(f *facts) { f.source.ClusterID = "c3" }, false},
+		"a link that was erased":          {func(f *facts) { f.second.Revision = 3 }, false},
+		"a link without a record":         {func(f *facts) { f.second.Continued = nil }, false},
+		"a later restore":                 {func(f *facts) { restore(f); beginLater(f) }, true},
+		"a member that has rejoined": {func(f *facts) {
+			f.second.NewMemberID, f.source.KnownIDs, f.source.Volume = "f1", []v1alpha1.EtcdID{"f1"}, ""
+		}, true},
+		"partly recoverable data": {func(f *facts) {
+			f.source.State, f.source.Recovery = v1alpha1.RestoreDataCorrupt, v1alpha1.RecoveryPartial
+		}, false},
+		"wholly recoverable data": {func(f *facts) {
+			f.source.State, f.source.Recovery = v1alpha1.RestoreDataCorrupt, v1alpha1.RecoveryWhole
+		}, true},
+	} {
+		f := facts{
+			first:  model.Archive{Name: "first", ClusterID: "c1", Revision: 20, Time: rolled, Continued: &model.Continuation{Volumes: []string{"second"}}},
+			second: model.Archive{Name: "second", ClusterID: "c1", Revision: 50, Continued: &model.Continuation{Volumes: []string{"third"}}},
+			source: v1alpha1.RestoreData{State: v1alpha1.RestoreDataSound, ClusterID: "c1", Revision: 60, Volume: "third"},
+		}
+		c.change(&f)
+		record := safety.DescribeArchive(f.first, []model.Archive{f.first, f.second})
+		if got := history.Descends(&f.source, &record); got != c.want {
+			t.Errorf("%s: got %t, want %t", name, got, c.want)
+		}
+	}
+}
+
+func TestContinuedAnnotation(t *testing.T) {
+	roll := safety.ContinuedBy{Volumes: map[string]string{"kept": "1", "recreated": "2", "gone": "3"}}
+	text := roll.With(safety.ContinuedBy{ClusterIDs: []string{"c2"}}).String()
+	got := safety.ContinuedOf(map[string]string{v1alpha1.AnnotationContinued: text}).Resolve(map[string]string{"kept": "1", "recreated": "4"})
+	if got == nil || strings.Join(append(got.Volumes, got.ClusterIDs...), " ") != "kept c2" {
+		t.Errorf("annotation %s resolves to %+v, want the volume kept and cluster c2", text, got)
+	}
+}
+
+// A later VolumeSnapshot stands only for snapshots of the same volume, because a new volume may have started empty.
+func TestEarlierSnapshotIsListed(t *testing.T) {
+	for volume, want := range map[string]int{"volume": 1, "earlier volume": 2} {
+		own := []model.Archive{
+			{Name: "later", Snapshot: true, ClusterID: "c1", Revision: 31, Successor: "volume", Time: time.Unix(2000, 0)},
+			{Name: "earlier", Snapshot: true, ClusterID: "c1", Revision: 21, Successor: volume, Time: time.Unix(1000, 0)},
+		}
+		if got := safety.ArchivesToRead(own, safety.Survey{}); len(got) != want {
+			t.Errorf("with a snapshot of the %s: got %d archives, want %d", volume, len(got), want)
+		}
+	}
+}

@@ -1,0 +1,107 @@
+package executor
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A task records on each archive which cluster has continued the data. Without that record, a later restore needs consent for the archive, unless
+// the data can still be compared (safety rule 21).
+
+// These prefixes give the kind of an archive in status.restore.continued.
+const volumePrefix, snapshotPrefix = "pv/", "volumesnapshot/"
+
+// markContinued writes the records of a task that ends.
+func (p *pass) markContinued(ctx context.Context, phase v1alpha1.TaskPhase) error {
+	mark := func(a model.Archive, by model.Continuation) error {
+		err := p.archivist.MarkContinued(ctx, p.t.Namespace, a, by)
+		return p.errorOrWarning(err, "archive "+a.Name+" could not be marked as continued, so a later restore may need --allow-data-loss")
+	}
+	if r := p.t.Status.Restore; r != nil {
+		for i := 0; phase == v1alpha1.TaskSucceeded && r.Made != nil && i < len(r.Continued); i++ {
+			name, isSnapshot := strings.CutPrefix(r.Continued[i], snapshotPrefix)
+			a := model.Archive{Name: strings.TrimPrefix(name, volumePrefix), Snapshot: isSnapshot}
+			if err := mark(a, model.Continuation{ClusterIDs: []string{string(r.Made.ClusterID)}}); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	for _, a := range p.t.Status.Archives {
+		if volumes := p.listContinuingVolumes(a); len(volumes) > 0 {
+			archive := model.Archive{Name: a.Location, Snapshot: a.Mode == v1alpha1.ArchiveVolumeSnapshot}
+			if err := mark(archive, model.Continuation{Volumes: volumes}); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// listContinuingVolumes returns the volumes that have all writes of an archive. A member that serves now has applied every earlier write. It returns
+// nil for a volume on which the member may continue, because that volume can take further writes.
+func (p *pass) listContinuingVolumes(a v1alpha1.TaskArchive) (volumes []string) {
+	record, isSnapshot := *p.t.Status.RecordOf(a.Member), a.Mode == v1alpha1.ArchiveVolumeSnapshot
+	isReplaced := slices.ContainsFunc(record.Claims, func(c v1alpha1.TaskClaim) bool {
+		return c.OldVolume == a.Location && c.NewVolume != "" && c.NewVolume != a.Location
+	})
+	if p.c == nil || (!isSnapshot && !(isReplaced && p.isVerified(record))) {
+		return nil
+	}
+	for i := range p.c.Members {
+		m := &p.c.Members[i]
+		serves := m.Live.Value.Serves && !history.AreDifferent(m.ClusterID.Value, string(p.t.Status.ClusterID))
+		for _, claim := range claimsOf(m) {
+			if isOriginal := isSnapshot && m.Name == a.Member; claim.Volume != "" && (serves || isOriginal) {
+				volumes = append(volumes, claim.Volume)
+			}
+		}
+	}
+	return volumes
+}
+
+// recordContinued records which archives the restored cluster continues. These are the old volumes, and the archives that the task has compared
+// with the source or has skipped by proof. The user has accepted the loss of whatever the source lacks. Data of a separate cluster is left out,
+// because no descent leads from that data to the source. An error only means that a later restore may need consent again.
+func (e *restoreEngine) recordContinued(ctx context.Context) {
+	v, status := &e.view, e.restoreStatus()
+	if status.Continued = nil; v.IsNewCluster() {
+		return
+	}
+	source := datasource.AsCopy(v)
+	isSeparate := func(d *v1alpha1.RestoreData) bool { return history.Compare(history.Of(d), source) == history.Other }
+	otherSides := slices.Concat(datasource.OtherHistories(v)...)
+	for _, a := range e.t.Status.Archives {
+		if d := restore.DataOf(v.Data, a.Member); !slices.Contains(otherSides, d) || !isSeparate(d) {
+			status.Continued = append(status.Continued, volumePrefix+a.Location)
+		}
+	}
+	all, _ := e.restorer.listArchives(ctx, *e.c)
+	forbidden, err := e.restorer.FindForbiddenArchives(ctx, e.t, all)
+	if err != nil {
+		return
+	}
+	own, unseen := e.listUnproven(all, forbidden)
+	for _, a := range own {
+		isLeftOut := slices.ContainsFunc(datasource.OtherArchives(v), func(o *v1alpha1.RestoreArchive) bool {
+			return slices.Contains(restore.VolumesOf(o), a.Name) && isSeparate(&o.Data)
+		})
+		if name := kindPrefix(a) + a.Name; !isLeftOut && !slices.Contains(unseen, a) && len(status.Continued) < maxArchiveNames {
+			status.Continued = append(status.Continued, name)
+		}
+	}
+}
+
+func kindPrefix(a model.Archive) string {
+	if a.Snapshot {
+		return snapshotPrefix
+	}
+	return volumePrefix
+}
