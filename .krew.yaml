@@ -13,7 +13,7 @@ spec:
     leader, replication lag, volumes, backups, and whether quorum holds.
 
     Nothing needs to be installed in the cluster: the plugin reads what
-    etcd-druid writes, queries the members with --live, and reads dumps with -f.
+    etcd-druid writes, queries the members, and reads dumps with -f.
     With the project's controller in the cluster it replaces pods and volumes of
     a live etcd one member at a time, defragments, and moves leadership. It also
     manages the EtcdMember resources with which members publish their status.

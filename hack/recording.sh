@@ -18,7 +18,7 @@ enter() {
 }
 
 if [[ ${1:-} == session ]]; then
-  enter 'An ordinary StatefulSet of etcd. How is each member doing?' 'kubectl etcdmember status plain --live'
+  enter 'An ordinary StatefulSet of etcd. How is each member doing?' 'kubectl etcdmember status plain'
   sleep 3
   enter 'Move it to another storage class and smaller volumes, while it keeps serving.' \
     'kubectl etcdmember roll-volumes plain --storage-class lab-expandable --size 1Gi --soak 5s --yes'

@@ -48,4 +48,4 @@ plugins:
     command: env
     background: false
     args: [KUBECONFIG=$KUBECONFIG, sh, -c, '"$@" 2>&1 | less', sh,
-      kubectl, etcdmember, doctor, --drain, $NAME, -A, --live, --context, $CONTEXT]
+      kubectl, etcdmember, doctor, --drain, $NAME, -A, --context, $CONTEXT]

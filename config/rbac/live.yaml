@@ -1,4 +1,4 @@
-# For users of "kubectl etcdmember status --live". Bind this role with a RoleBinding in the clusters' namespace. The role is not aggregated
+# For users whose commands query the members. Bind this role with a RoleBinding in the clusters' namespace. The role is not aggregated
 # to view, because a port-forward reaches every port of every pod in the namespace, and RBAC cannot restrict that.
 #
 # Client certificates for etcd are in Secrets. They give full access to etcd, so grant them by name, in a Role with resourceNames: see

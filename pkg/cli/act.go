@@ -94,7 +94,7 @@ func newVerifyAction() *actionType {
 	return &actionType{
 		typ: v1alpha1.MemberActionVerify, name: "verify", does: "verify", short: "Hash the keys of members, or validate the files of held members",
 		long: `Compute a hash of each member's keys, while the member keeps serving. If the member is held, its agent also validates the files. To
-compare the members' data at one revision, use 'kubectl etcdmember status --live --hash' instead.`,
+compare the members' data at one revision, use 'kubectl etcdmember status --hash' instead.`,
 		example: `  kubectl etcdmember act verify main-1`,
 	}
 }

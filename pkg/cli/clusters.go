@@ -31,7 +31,7 @@ type clustersOptions struct {
 }
 
 func newClustersCommand(f *Factory) *cobra.Command {
-	o := &clustersOptions{readOptions: newReadOptions(f)}
+	o := &clustersOptions{readOptions: newVerdictOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "clusters [CLUSTER...]",
 		Short: "List clusters, least healthy first",
@@ -81,8 +81,8 @@ Exit codes with --exit-code, in order of precedence:
 		"Other outputs receive only the clusters that have changed.")
 	fs.BoolVar(&o.exitCode, "exit-code", false, "Set the exit code according to the worst verdict.")
 	fs.BoolVar(&o.noHeaders, "no-headers", false, "Do not print the headers and the totals.")
-	fs.BoolVar(&o.live.Live, "live", false, "Query the members through port-forwards, and use their responses instead of the published status.")
-	o.live.addConnectionFlags(fs, " Requires --live.", " Implies --live.")
+	o.live.addLiveFlag(fs)
+	o.live.addConnectionFlags(fs, "", " Implies --live.")
 	o.contexts.add(fs)
 	o.output.add(cmd)
 	return cmd
@@ -99,6 +99,7 @@ func (o *clustersOptions) complete(args []string) (err error) {
 		return err
 	}
 	o.live.details, o.hibernated = true, true // Match the verdicts of 'status --exit-code', and show the volumes of hibernated clusters.
+	o.live.isWatched = o.watch
 	o.fleet, err = newFleet(o.readOptions, &o.contexts, args)
 	return err
 }
@@ -112,6 +113,10 @@ func (o *clustersOptions) run(ctx context.Context) error {
 		return err
 	}
 	o.warnAll(warnings)
+	i := slices.IndexFunc(rows, func(row printer.ClusterRow) bool { return row.Report != nil && isOnlyUnanswered(*row.Report) })
+	if i >= 0 && o.output.isTable() {
+		o.noteFailedQuery([]health.Report{*rows[i].Report})
+	}
 	if err := o.fleet.checkClustersFound(); err != nil || !o.exitCode {
 		return err
 	}

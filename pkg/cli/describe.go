@@ -17,7 +17,7 @@ type describeOptions struct {
 }
 
 func newDescribeCommand(f *Factory) *cobra.Command {
-	o := &describeOptions{readOptions: newReadOptions(f)}
+	o := &describeOptions{readOptions: newVerdictOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "describe MEMBER...",
 		Short: "Show details of members",

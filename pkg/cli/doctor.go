@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
@@ -22,7 +23,7 @@ type doctorOptions struct {
 }
 
 func newDoctorCommand(f *Factory) *cobra.Command {
-	o := &doctorOptions{statusOptions: statusOptions{readOptions: newReadOptions(f)}}
+	o := &doctorOptions{statusOptions: statusOptions{readOptions: newVerdictOptions(f)}}
 	cmd := &cobra.Command{
 		Use:   "doctor [CLUSTER...]",
 		Short: "Show what is wrong with clusters and what to do next",
@@ -33,8 +34,9 @@ A cause that several members share is shown once. A terminal omits findings that
 quotations and advice. To read more about a finding, use 'explain'.
 
 With --drain NODE, the command reports whether the node can be drained now, and if not, why. For each etcd member on the node, in
-any namespace, the command checks that the cluster keeps quorum and data without the member, and that the drain can finish. If a
-StatefulSet is not recognized as etcd from its containers, pass the StatefulSet as an argument.
+any namespace, the command checks that the cluster keeps quorum and data without the member, and that the drain can finish. The
+command always queries these clusters. If a StatefulSet is not recognized as etcd from its containers, pass the StatefulSet as an
+argument.
 
 With --data-dir DIR, no cluster is needed. The command checks the database and the WAL of a stopped member separately, and reports
 what 'rescue' can recover from them.
@@ -152,6 +154,10 @@ func (o *doctorOptions) findEtcdOutsidePods(ctx context.Context) *health.Report 
 	if !found {
 		return nil
 	}
-	r := health.Judge(c, health.Options{Now: o.serverNow()})
+	clusters, judgement := []model.Cluster{c}, health.Options{Now: o.serverNow()}
+	if err := o.queryMembers(ctx, clusters, &judgement); err != nil {
+		return nil
+	}
+	r := health.Judge(clusters[0], judgement)
 	return &r
 }

@@ -71,12 +71,6 @@ func (o *doctorOptions) runDrain(ctx context.Context) error {
 	} else if err := printer.WriteDrain(o.Out, drain, o.printerOptions()); err != nil {
 		return err
 	}
-	for _, key := range o.withoutLogs {
-		if !o.live.isRequested() {
-			o.printMessage(o.ErrOut, fmt.Sprintf("note: The logs of %s in namespace %s could not be read, so the check may "+
-				"overlook a voter without a pod. Use --live to read the member list.", key.Argument(), key.Namespace))
-		}
-	}
 	switch drain.Answer {
 	case health.DrainYes:
 		return nil

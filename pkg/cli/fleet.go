@@ -41,7 +41,7 @@ func newFleet(o readOptions, contexts *contextsFlag, args []string) (*fleet, err
 	f, factories := &fleet{selector: selector}, o.forContexts(names)
 	for _, name := range names {
 		c := &fleetContext{name: name, readOptions: o}
-		c.Factory, c.Selector, c.deferWarnings = factories[name], "", true
+		c.Factory, c.Selector, c.clusterSelector, c.deferWarnings = factories[name], "", selector, true
 		if name != "" {
 			_, c.invalid = c.RESTConfig()
 		}

@@ -29,7 +29,7 @@ type helpGroup struct {
 
 // commonJobs open the root command's help.
 var commonJobs = [][2]string{
-	{"Check the health", "status -A, and then doctor CLUSTER --live"},
+	{"Check the health", "status -A, and then doctor CLUSTER"},
 	{"Move the volumes", "roll-volumes CLUSTER --storage-class CLASS"},
 	{"Replace a member", "replace MEMBER"},
 	{"Regain lost quorum", "restore CLUSTER"},

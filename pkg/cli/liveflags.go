@@ -26,6 +26,10 @@ type liveOptions struct {
 	Endpoints             []string
 
 	user userOptions
+	// isDefault is true for the reports that query a cluster without a current published status, unless --live=false is given.
+	isDefault bool
+	// isWatched is true if the clusters are read again and again.
+	isWatched bool
 	// details is true if the members' metrics and peer certificates are also read.
 	details bool
 	// members lists the names of the members to show. If the list is nil, all members are shown.
@@ -37,15 +41,38 @@ type liveOptions struct {
 	disks  node.Disks
 }
 
-// liveFlags are the flags that work only with a connection to the members.
-var liveFlags = []string{"cacert", "cert", "key", "etcd-user", "etcd-password-file", "member-timeout"}
+var (
+	credentialFlags = []string{"cacert", "cert", "key", "etcd-user", "etcd-password-file"}
+	// liveFlags are the flags that work only with a connection to the members.
+	liveFlags = append(slices.Clone(credentialFlags), "member-timeout")
+)
+
+const (
+	// unrequestedQueryInterval is how often a watch repeats a query that nobody has requested, while the pods do not change.
+	unrequestedQueryInterval = 15 * time.Second
+	// watchKeepsTLS is how long such a watch keeps the certificates from Secrets.
+	watchKeepsTLS = 10 * time.Minute
+)
 
 func (o *liveOptions) addFlags(fs *pflag.FlagSet) {
-	fs.BoolVar(&o.Live, "live", false, "Query the members through port-forwards, and use their responses instead of the published status.")
+	o.addLiveFlag(fs)
 	fs.BoolVar(&o.Hash, "hash", false, "Compare the members' data. Each member sends its whole database, and keeps serving clients meanwhile. Implies --live.")
 	fs.StringSliceVar(&o.Endpoints, "endpoints", nil,
 		"Query the members at these client URLs, for example https://10.0.0.1:2379. No API server or kubeconfig is needed.")
-	o.addConnectionFlags(fs, " Requires --live or --endpoints.", " Implies --live.")
+	requires := " Requires --live or --endpoints."
+	if o.isDefault {
+		requires = ""
+	}
+	o.addConnectionFlags(fs, requires, " Implies --live.")
+}
+
+func (o *liveOptions) addLiveFlag(fs *pflag.FlagSet) {
+	usage := "Query the members through port-forwards, and use their responses instead of the published status."
+	if o.isDefault {
+		usage = "Query the members of all clusters, and log in if necessary. By default, only clusters without a current published status " +
+			"are queried. With --live=false, none are."
+	}
+	fs.BoolVar(&o.Live, "live", false, usage)
 }
 
 // addConnectionFlags adds the flags for the connection. implies is appended to the description of --in-cluster, and requires to the other
@@ -59,7 +86,7 @@ func (o *liveOptions) addConnectionFlags(fs *pflag.FlagSet, requires, implies st
 	fs.DurationVar(&o.MemberTimeout, "member-timeout", etcd.DefaultTimeout, "Timeout for all requests to one member."+requires)
 }
 
-// isRequested reports whether to connect to the members.
+// isRequested reports whether the user has asked to connect to the members.
 func (o *liveOptions) isRequested() bool { return o.Live || o.InCluster || o.Hash }
 
 // maxQueryDuration returns how long the requests to the members can take.
@@ -69,8 +96,10 @@ func (o *liveOptions) maxQueryDuration() time.Duration {
 		return time.Hour // The transfer has limits of its own, which depend on the size of the databases.
 	case o.direct != nil:
 		return 2 * o.MemberTimeout // The members at --endpoints are queried before the other members.
-	case !o.isRequested():
+	case o.querier == nil:
 		return 0
+	case !o.isRequested():
+		return 2 * o.MemberTimeout // The first cluster of a namespace is queried before the others.
 	default:
 		return o.MemberTimeout
 	}
@@ -78,7 +107,16 @@ func (o *liveOptions) maxQueryDuration() time.Duration {
 
 // completeLive checks the flags, and creates the client for the members.
 func (o *readOptions) completeLive() error {
-	if !o.live.isRequested() {
+	isDeclined := o.flags.Changed("live") && !o.live.Live
+	isAutomatic := o.live.isDefault && !isDeclined && !o.flags.Changed("filename")
+	if o.drain != "" && !o.flags.Changed("filename") {
+		o.live.Live = true
+	}
+	// A user who passes credentials wants them to be used.
+	if isAutomatic && slices.ContainsFunc(credentialFlags, o.flags.Changed) {
+		o.live.Live = true
+	}
+	if !o.live.isRequested() && !isAutomatic {
 		for _, name := range liveFlags {
 			if o.flags.Changed(name) {
 				return fmt.Errorf("--%s works only with --live or --endpoints", name)
@@ -96,20 +134,25 @@ func (o *readOptions) completeLive() error {
 	if err != nil {
 		return err
 	}
-	user, err := o.live.user.read(o.Factory)
-	if err != nil {
-		return err
+	options := live.Options{
+		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", Suggest: o.live.isRequested(), Unrequested: !o.live.isRequested(),
+		TLS: given, IsUserFor: o.isNamedByUser, Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
+		Details: o.live.details, InCluster: o.live.InCluster, NodeTLS: o.PKI.read, ForReport: o.live.isDefault,
+	}
+	switch {
+	case o.live.isRequested():
+		if options.User, err = o.live.user.read(o.Factory); err != nil {
+			return err
+		}
+	case o.live.isWatched:
+		options.KeepAnswers, options.KeepTLS = unrequestedQueryInterval, watchKeepsTLS
 	}
 	cfg, err := o.RESTConfig()
 	if err != nil {
 		return err
 	}
 	o.memberRoute = o.routeToMembers()
-	o.live.querier, err = live.New(cfg, live.Options{
-		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", Suggest: true,
-		TLS: given, User: user, IsUserFor: o.isNamedByUser, Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
-		Details: o.live.details, InCluster: o.live.InCluster, NodeTLS: o.PKI.read,
-	})
+	o.live.querier, err = live.New(cfg, options)
 	return err
 }
 
@@ -146,9 +189,10 @@ func (o *readOptions) queryMembers(ctx context.Context, clusters []model.Cluster
 	if o.live.querier == nil {
 		return nil
 	}
+	j.NeedsAnswer = o.live.isDefault
 	var ask []*model.Cluster
 	for i := range clusters {
-		if slices.ContainsFunc(clusters[i].Members, o.isMemberShown) {
+		if o.shouldQuery(&clusters[i], *j) {
 			ask = append(ask, &clusters[i])
 		}
 	}
@@ -157,6 +201,19 @@ func (o *readOptions) queryMembers(ctx context.Context, clusters []model.Cluster
 	}
 	j.Now = o.serverNow()
 	return nil
+}
+
+// shouldQuery reports whether the command's result depends on the responses of a cluster's members.
+func (o *readOptions) shouldQuery(c *model.Cluster, j health.Options) bool {
+	switch {
+	case o.drain != "":
+		return slices.ContainsFunc(c.Members, func(m model.Member) bool {
+			return m.PodState.Value.Node == o.drain || m.Claim.Value.Node == o.drain
+		})
+	case !slices.ContainsFunc(c.Members, o.isMemberShown), !o.clusterSelector.Matches(labels.Set(c.Labels)):
+		return false
+	}
+	return o.live.isRequested() || health.NeedsQuery(*c, j)
 }
 
 // isMemberShown reports whether a member is shown.

@@ -101,10 +101,25 @@ func oneAnswer(t *testing.T, cluster string) string {
 			}
 		}
 	}
-	answer := func(from string) string {
-		return given(t, "", "doctor", "-A", from, "-o", `jsonpath={range .items[*]}{.verdict}{range .findings[*]}, {.severity} {.code} {.subject}{end}{end}`).stdout
+	answer := func(flags ...string) string {
+		const findings = `jsonpath={range .items[*]}{.verdict}{range .findings[*]}, {.severity} {.code} {.subject}{end}{end}`
+		return given(t, "", append([]string{"doctor", "-A", "-o", findings}, flags...)...).stdout
 	}
-	want := answer(cluster)
+	want := answer(cluster, "--live=false")
+	// This server opens no port-forward. The failed query must hide no fault, and must not end in Healthy.
+	got := answer(cluster)
+	for problem := range strings.SplitSeq(want, ", ") {
+		isFault := strings.HasPrefix(problem, "Critical") || strings.HasPrefix(problem, "Warning") || problem == "Unhealthy"
+		if isFault && !strings.Contains(problem, "NotProven") && !strings.Contains(got, problem) {
+			t.Errorf("after a failed query, doctor lacks %q: %s", problem, got)
+		}
+	}
+	isPublished := func() bool {
+		return strings.Contains(given(t, "", "status", "-A", cluster, "-o", "json").stdout, `"publishedAt"`)
+	}
+	if strings.Contains(got, "Healthy") && !isPublished() {
+		t.Errorf("without an answer from etcd, doctor says %s", got)
+	}
 	for _, from := range []string{archive, files} {
 		if got := answer("--filename=" + from); got != want || got == "" {
 			t.Errorf("%s gives\n%s\nand the cluster\n%s", filepath.Base(from), got, want)

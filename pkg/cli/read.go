@@ -43,13 +43,11 @@ type readResults struct {
 	noPods bool
 	// skippedLogs is the number of ready pods whose logs were not read because of the limit.
 	skippedLogs int
-	// withoutLogs are the clusters on the node of --drain whose logs could not be read.
-	withoutLogs []model.Key
 	// warnings describe what could not be read.
 	warnings []string
 }
 
-// observe reads the requested clusters and, with --live, their members. It prints warnings for what could not be read.
+// observe reads the requested clusters and queries their members if necessary. It prints warnings for what could not be read.
 func (o *readOptions) observe(ctx context.Context) ([]model.Cluster, health.Options, error) {
 	if o.live.Hash {
 		return o.observeWithHashes(ctx)
@@ -93,12 +91,8 @@ func (o *readOptions) observeOnce(ctx context.Context) ([]model.Cluster, health.
 			return nil, judgement, err
 		}
 	}
-	switch {
-	case !o.withLogs || o.failingOnly || o.server == nil:
-	case o.drain == "":
+	if o.withLogs && !o.failingOnly && o.server != nil && o.drain == "" {
 		o.skippedLogs = o.server.ReadReady(ctx, clusters)
-	default:
-		o.withoutLogs = o.server.ReadReadyOn(ctx, clusters, o.drain)
 	}
 	if o.withLogs && o.server != nil && o.drain == "" {
 		o.server.ReadStarts(ctx, clusters, judgement.Now)
@@ -111,8 +105,12 @@ func (o *readOptions) observeOnce(ctx context.Context) ([]model.Cluster, health.
 	}
 	o.warnings, o.problems = nil, set.Problems
 	o.addWarnings(set.Problems)
-	if len(o.Files) == 0 { // A denial in a report concerns another user.
+	switch {
+	case len(o.Files) > 0: // A denial in a report concerns another user.
+	case o.live.isRequested():
 		o.noteDenials(set.Problems, clusters)
+	default: // One line says why a query that nobody has requested was denied.
+		o.noteDenials(set.Problems, nil)
 	}
 	return clusters, judgement, nil
 }
@@ -295,15 +293,23 @@ func (o *readOptions) noteUnverified(reports []health.Report) {
 		for _, m := range r.Members {
 			from := map[model.Source]string{model.SourcePod: "pods and Leases", model.SourceMemberLease: "Leases"}[m.Basis]
 			if from != "" && m.Health == health.MemberHealthy {
-				note := "note: Health is derived from " + from + ", which lag and do not show alarms."
-				if len(o.Files) == 0 && o.live.querier == nil {
-					note += " Use --live to query the members."
-				}
-				fmt.Fprintln(o.ErrOut, note)
+				fmt.Fprintln(o.ErrOut, "note: Health is derived from "+from+", which lag and do not show alarms.")
 				return
 			}
 		}
 	}
+}
+
+// noteFailedQuery says in one line what would help, for the first cluster that is Unknown only because no member could be queried.
+func (o *readOptions) noteFailedQuery(reports []health.Report) {
+	if i := slices.IndexFunc(reports, isOnlyUnanswered); i >= 0 {
+		f := reports[i].Findings[0]
+		o.printMessage(o.ErrOut, "note: "+f.Message+". Next, "+f.Advice)
+	}
+}
+
+func isOnlyUnanswered(r health.Report) bool {
+	return r.IsUnanswered && r.Verdict == health.Unknown && r.Reason == health.MemberNotAsked
 }
 
 // printerOptions returns the printer options that all commands share.

@@ -27,9 +27,11 @@ type readOptions struct {
 	candidates map[string][]string
 	flags      *pflag.FlagSet
 	selector   labels.Selector
-	namespace  string
-	now        time.Time
-	server     *source.Server
+	// clusterSelector selects clusters by the labels of their Etcd or StatefulSet. Other clusters are read, but are not queried.
+	clusterSelector labels.Selector
+	namespace       string
+	now             time.Time
+	server          *source.Server
 }
 
 // readFlags are the values of the flags that select what to read.
@@ -69,7 +71,14 @@ type readNeeds struct {
 }
 
 func newReadOptions(f *Factory) readOptions {
-	return readOptions{Factory: f, readFlags: readFlags{ChunkSize: 500}}
+	return readOptions{Factory: f, readFlags: readFlags{ChunkSize: 500}, clusterSelector: labels.Everything()}
+}
+
+// newVerdictOptions returns the options of a command that prints a verdict, and therefore queries etcd by default.
+func newVerdictOptions(f *Factory) readOptions {
+	o := newReadOptions(f)
+	o.live.isDefault = true
+	return o
 }
 
 func (o *readOptions) addFlags(fs *pflag.FlagSet) {

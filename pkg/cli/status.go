@@ -29,7 +29,7 @@ type statusOptions struct {
 }
 
 func newStatusCommand(f *Factory) *cobra.Command {
-	o := &statusOptions{readOptions: newReadOptions(f)}
+	o := &statusOptions{readOptions: newVerdictOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "status [CLUSTER...]",
 		Short: "Show the health of clusters and their members",
@@ -39,16 +39,15 @@ For each cluster, the command prints the verdict, the reason, and a table of the
   Healthy     All desired members are healthy voters.
   Degraded    The cluster has quorum, but something is wrong.
   Unhealthy   Quorum is lost, the cluster is split, or data is corrupt.
-  Unknown     Some members cannot be observed, and quorum depends on them.
+  Unknown     Quorum depends on members that cannot be observed, or etcd could not be queried.
   Hibernated  The desired number of members is 0.
 
-Nothing has to be installed in the cluster. The health of a member is derived from its EtcdMember. Without an EtcdMember, the
-command uses the pod and the Lease that etcd-druid's sidecar renews. Pods and Leases cannot confirm roles or replication. A member
-is Unknown if the publisher of its status was last seen more than 1 minute ago, or if the Lease was last renewed more than 30
-seconds ago.
+Nothing has to be installed in the cluster. The health of a member is derived from its EtcdMember. If a running member has no current
+status there, the command queries the cluster through port-forwards, without logging in. If that fails, pods and logs can show a
+fault, but the cluster is not reported as Healthy.
 
-With --live, the command queries the members of every cluster directly. With --endpoints, the command queries the members without
-an API server.
+With --live, the command queries every cluster. With --live=false, the command queries none, and trusts ready pods. With --endpoints,
+the command queries the members without an API server.
 
 CLUSTER is the name of an Etcd or a StatefulSet, or etcd/NAME or sts/NAME. By default, all clusters are shown. This includes
 clusters with an Etcd or with EtcdMembers, and any StatefulSets, static pods and operator-managed pods that run etcd. If a
@@ -68,7 +67,7 @@ Exit codes with --exit-code:
   # Show one cluster with more columns
   kubectl etcdmember status main -o wide
 
-  # Query the members of any StatefulSet that runs etcd
+  # Query the members, even if they publish their status
   kubectl etcdmember status sts/main --live
 
   # Query etcd directly while the API server is down, here as root on a kubeadm control-plane node
@@ -131,6 +130,7 @@ func (o *statusOptions) complete(args []string) error {
 	}
 	o.allPods = o.output.is("wide") && !o.usage.Usage
 	o.live.details = o.live.details || o.output.is("wide") || o.printer != nil || o.ExitCode // These formats must give the same verdict.
+	o.live.isWatched = o.Watch
 	o.withLogs, o.failingOnly = true, o.Watch || (o.live.isRequested() && !o.live.details)
 	return o.readOptions.complete(args)
 }
@@ -154,6 +154,7 @@ func (o *statusOptions) run(ctx context.Context) error {
 	}
 	if o.output.isTable() {
 		o.noteUnverified(reports)
+		o.noteFailedQuery(reports)
 		o.nameDoctor(reports)
 	}
 	if err := o.checkClustersFound(); err != nil {
@@ -167,7 +168,9 @@ func (o *statusOptions) run(ctx context.Context) error {
 
 // nameDoctor ends a terminal's screen with the command that explains the first cluster with a problem.
 func (o *statusOptions) nameDoctor(reports []health.Report) {
-	i := slices.IndexFunc(reports, func(r health.Report) bool { return r.Verdict != health.Healthy && r.Verdict != health.Hibernated })
+	i := slices.IndexFunc(reports, func(r health.Report) bool {
+		return r.Verdict != health.Healthy && r.Verdict != health.Hibernated && !isOnlyUnanswered(r)
+	})
 	isForPerson := screen.Fitted(o.Out) != nil && !o.NoHeaders
 	if i < 0 || !isForPerson || o.server == nil || reports[i].Unmanaged != "" {
 		return
@@ -199,7 +202,7 @@ func (o *statusOptions) print(w io.Writer, reports []health.Report) error {
 		if o.checkClustersFound() == nil {
 			if isMistake := o.printEmpty(o.noResourcesMessage()); !isMistake && o.server != nil && len(o.found) == 0 {
 				fmt.Fprintln(o.ErrOut, "note: If a StatefulSet runs etcd but was not recognized, name the StatefulSet: "+
-					advice.Plugin("status sts/NAME --live").In(o.namespace).Via(o.route()).String())
+					advice.Plugin("status sts/NAME").In(o.namespace).Via(o.route()).String())
 				o.printHints(suggest.Guide.ForDefaultNamespace)
 			}
 		}

@@ -116,7 +116,7 @@ func TestNotReadIsNotAbsent(t *testing.T) {
 		},
 		"what must be named": {
 			objects: aSet + aPod, empty: []string{"etcds", "etcdmembers"}, args: "status",
-			code: 0, stderr: "No resources found in ns namespace.\nnote: If a StatefulSet runs etcd but was not recognized, name the StatefulSet: kubectl etcdmember status sts/NAME --live -n ns\n",
+			code: 0, stderr: "No resources found in ns namespace.\nnote: If a StatefulSet runs etcd but was not recognized, name the StatefulSet: kubectl etcdmember status sts/NAME -n ns\n",
 		},
 	}
 	for name, tc := range tests {

@@ -1,11 +1,6 @@
 package etcd
 
 import (
-	"context"
-	"encoding/json"
-	"fmt"
-	"io"
-	"net/http"
 	"regexp"
 	"strconv"
 	"strings"
@@ -75,21 +70,4 @@ func OwnAlarms(alarms []Alarm, member ID) []string {
 		}
 	}
 	return own
-}
-
-// HealthAlarm reads one alarm of the cluster from the member's /health endpoint, which requires no login. It returns an empty string if the
-// response names no alarm, which is always the case before etcd 3.5.
-func (c *Client) HealthAlarm(ctx context.Context) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
-	defer cancel()
-	var health struct{ Reason string }
-	url := strings.TrimSuffix(c.endpoint, "/") + "/health?serializable=true"
-	decode := func(body io.Reader) error { return json.NewDecoder(body).Decode(&health) }
-	if err := c.get(ctx, url, decode, http.StatusServiceUnavailable); err != nil {
-		return "", fmt.Errorf("reading %s: %w", url, err)
-	}
-	if alarm, raised := strings.CutPrefix(health.Reason, "ALARM "); raised {
-		return alarm, nil
-	}
-	return "", nil
 }

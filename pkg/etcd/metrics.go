@@ -143,15 +143,13 @@ func (c *Client) dialTLS(ctx context.Context, _, address string) (net.Conn, erro
 // summarize extracts Metrics from a page. A value that is missing or out of range stays zero.
 func (p metricsPage) summarize() Metrics {
 	m := Metrics{
+		Quota:               p.integer(quotaMetric),
 		Fsync:               p.histogram(fsyncMetric).latency(),
 		Commit:              p.histogram(commitMetric).latency(),
 		Snapshots:           int64(p.amount(snapshotsMetric)),
 		Defragmentations:    int64(p.amount(defragMetric + "_count")),
 		DefragmentationTime: time.Duration(p.amount(defragMetric+"_sum") * float64(time.Second)),
 		Defragmenting:       p.amount(defragRunningMetric) > 0,
-	}
-	if bytes, _ := p.find(quotaMetric, nil); bytes > 0 && bytes < 1<<63 {
-		m.Quota = int64(bytes)
 	}
 	if seconds := p.amount(startMetric); seconds > 0 {
 		m.Started = time.Unix(int64(seconds), 0)

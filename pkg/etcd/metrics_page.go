@@ -39,5 +39,13 @@ func (p metricsPage) amount(name string) float64 {
 	return 0
 }
 
+// integer returns a size or an index from a sample without labels. It returns 0 if the sample is missing or out of range.
+func (p metricsPage) integer(name string) int64 {
+	if value, _ := p.find(name, nil); value > 0 && value < 1<<63 {
+		return int64(value)
+	}
+	return 0
+}
+
 // isAmount reports whether a value is positive, and small enough for a time.Duration in seconds.
 func isAmount(value float64) bool { return value > 0 && value < 1<<33 }

@@ -13,7 +13,11 @@ func (c *Client) ActivePeers(ctx context.Context) (ids []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range page[activePeersMetric] {
+	return page.activePeers(), nil
+}
+
+func (p metricsPage) activePeers() (ids []string) {
+	for _, s := range p[activePeersMetric] {
 		id := s.Labels["Remote"]
 		if _, err := ParseID(id); err != nil {
 			continue
@@ -25,7 +29,7 @@ func (c *Client) ActivePeers(ctx context.Context) (ids []string, err error) {
 			ids = append(ids, id)
 		}
 	}
-	return ids, nil
+	return ids
 }
 
 // ReceivedFrom returns how many bytes of raft messages the member has received from a peer since the member started. On the leader, the number

@@ -128,16 +128,16 @@ func advisorFor(c model.Cluster, o Options) *remedy.Advisor { return newPipeline
 
 // TestAdviceForFiles: nothing that was read from files can be asked.
 func TestAdviceForFiles(t *testing.T) {
-	compare := advisorFor(model.Cluster{}, Options{}).Connection.RunOnMembers("status", "--live")
+	compare := advisorFor(cluster(3), Options{}).Connection.RunOnMembers("status", "--live")
 	for want, steps := range map[string]advice.Steps{
 		"":            remedy.AskLive("ask etcd").Then(compare),
 		"check again": advice.Do("check again").Then(remedy.AskLive(", or ask etcd now")),
 		"wait":        remedy.AskLive("ask etcd").Do("wait"),
 	} {
-		if got := advisorFor(model.Cluster{}, Options{Offline: true}).Filter.KeepPossible(steps); got.String() != want {
+		if got := advisorFor(cluster(3), Options{Offline: true}).Filter.KeepPossible(steps); got.String() != want {
 			t.Errorf("%q: %q, want %q", steps, got, want)
 		}
-		if got := advisorFor(model.Cluster{}, Options{}).Filter.KeepPossible(steps); got.String() != steps.String() {
+		if got := advisorFor(cluster(3), Options{}).Filter.KeepPossible(steps); got.String() != steps.String() {
 			t.Errorf("%q became %q, although members can be asked", steps, got)
 		}
 	}

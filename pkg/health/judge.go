@@ -20,7 +20,17 @@ import (
 // Judge evaluates a cluster, and returns its members, quorum, findings and verdict.
 func Judge(c model.Cluster, o Options) Report {
 	p := newPipeline(c, o)
-	return p.buildReport(p.run())
+	r := p.buildReport(p.run())
+	if r.IsUnanswered {
+		r.restoreResponses(c.Members)
+	}
+	return r
+}
+
+// NeedsQuery reports whether a cluster has a running member without a current published status. Only a query can then show that the
+// cluster is healthy.
+func NeedsQuery(c model.Cluster, o Options) bool {
+	return facts.New(c, o, state.View{}).NeedsQuery()
 }
 
 // pipeline is one evaluation of one cluster. It owns the findings, which the stages return.
@@ -73,7 +83,10 @@ func (p *pipeline) run() verdict.Summary {
 	p.runChecks(checks.AfterQuorum)
 
 	p.findings = revise.Findings(p.findings, &p.state, &count, p.diagnoser, p.advisor)
-	return verdict.Summarize(p.facts, &count, p.findings)
+	p.findings = verdict.AddFailedQuery(p.facts, p.findings)
+	summary := verdict.Summarize(p.facts, &count, p.findings)
+	verdict.WithholdHealth(p.facts, &p.state, summary.Verdict)
+	return summary
 }
 
 // evaluateMember adds the state and the findings of one member.

@@ -28,11 +28,16 @@ type Report struct {
 	Findings []Finding
 	// HashesCompared is true if the members' hashes were requested, and all hashes are comparable.
 	HashesCompared bool
+	// IsUnanswered is true if Options.NeedsAnswer is set, and no member could be queried. A finding MemberNotAsked without a subject
+	// then says why.
+	IsUnanswered bool
 	// At is the time against which ages were measured.
 	At time.Time
 
 	headline verdict.Headline
 	route    advice.Route
+	// needsAnswer is Options.NeedsAnswer, which also applies to a drain.
+	needsAnswer bool
 }
 
 // Line explains the verdict in one line: how many voters serve, who leads, the worst cause, and how many more causes there are.
@@ -73,6 +78,7 @@ func (p *pipeline) buildReport(s verdict.Summary) Report {
 		Cluster: p.facts.Cluster, At: p.facts.Now, route: p.facts.Route,
 		Verdict: s.Verdict, Reason: s.Reason, Message: s.Message, headline: s.Headline,
 		Quorum: p.state.Quorum, Leader: p.state.Leader, HashesCompared: p.state.HashesCompared,
+		IsUnanswered: p.facts.FailedQuery != nil, needsAnswer: p.facts.NeedsAnswer,
 	}
 	r.Cluster.Members = nil // Report.Members has the same facts, and a second copy is expensive for 10,000 members.
 	r.Members = slices.Grow(r.Members, len(p.state.Members))
@@ -87,4 +93,13 @@ func (p *pipeline) buildReport(s verdict.Summary) Report {
 		r.Findings = append(r.Findings, renderFinding(f, r.route))
 	}
 	return r
+}
+
+// restoreResponses shows the errors of a failed query, which the pipeline has not evaluated.
+func (r *Report) restoreResponses(queried []model.Member) {
+	for _, from := range queried {
+		if i := slices.IndexFunc(r.Members, func(m MemberReport) bool { return m.Name == from.Name }); i >= 0 {
+			r.Members[i].Live = from.Live
+		}
+	}
 }

@@ -37,6 +37,9 @@ type Live struct {
 	// is set for a learner, because learners do not serve such reads.
 	Serves   bool
 	ServeErr string
+	// OverHTTP is true if the member's facts come from /health and /metrics, because the client API was not usable. The term is then
+	// unknown, and so may be the cluster ID and the member list.
+	OverHTTP bool `json:",omitempty"`
 	// Proxy is true if the endpoint is etcd's gRPC proxy instead of a member.
 	Proxy bool
 	// Learner is true if the member reports itself as a learner.

@@ -159,6 +159,8 @@ type Container struct {
 	MemoryLimit int64
 	// Probed is true if the container has a readiness probe. Without a probe, a running container is always ready.
 	Probed bool
+	// ProbePort is the port at which a probe requests one of etcd's health endpoints without TLS, or 0 if there is none.
+	ProbePort int `json:",omitempty"`
 	// Liveness and Startup say whether these probes, which restart the container, fail while etcd's alarm NOSPACE is raised.
 	Liveness, Startup AlarmProbe
 	// StartLimit is how long the startup or liveness probe allows for starting, or 0 if the container has neither probe. StartupProbe is a

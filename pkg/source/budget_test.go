@@ -100,21 +100,3 @@ func TestHasNode(t *testing.T) {
 		}
 	}
 }
-
-// TestReadReadyOn checks that a drain reads only the logs on its node, and names a cluster whose logs it cannot read.
-func TestReadReadyOn(t *testing.T) {
-	api := listserver.Start(t, drained)
-	api.Refuse("log", http.StatusForbidden)
-	on := func(name, node string) model.Cluster {
-		pod := model.Pod{Node: node, Ready: "True", Etcd: model.Container{Name: "etcd", Ready: true}}
-		return model.Cluster{
-			Key:     model.Key{Namespace: "ns", Kind: model.KindStatefulSet, Name: name},
-			Members: []model.Member{{Pod: name + "-0", PodState: model.Known(pod, model.SourcePod, time.Time{})}},
-		}
-	}
-	clusters := []model.Cluster{on("here", "n0"), on("elsewhere", "n1")}
-	unread := serverOf(t, api).ReadReadyOn(t.Context(), clusters, "n0")
-	if len(unread) != 1 || unread[0].Name != "here" || len(api.Requests()) != 1 {
-		t.Errorf("got %v after the requests %v, want the cluster here after one request", unread, api.Requests())
-	}
-}

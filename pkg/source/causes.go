@@ -79,8 +79,6 @@ type causeReading struct {
 	mu    sync.Mutex
 	set   *Set
 	asked map[string]bool
-	// hidesDenials is true if the caller reports unread logs itself.
-	hidesDenials bool
 }
 
 // once starts a request, unless a request with the same key was already started.

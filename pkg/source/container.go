@@ -46,7 +46,7 @@ func (c container) model() model.Container {
 	hook := c.Lifecycle.Value.PreStop.Value.text(nil)
 	return model.Container{
 		Name: c.Name.Value, Image: c.Image.Value, MemoryLimit: int64(c.Resources.Value.Limits.Value.Memory.Value),
-		Probed: c.Readiness.OK, Liveness: c.Liveness.Value.onAlarm(), Startup: c.Startup.Value.onAlarm(),
+		Probed: c.Readiness.OK, ProbePort: c.probePort(), Liveness: c.Liveness.Value.onAlarm(), Startup: c.Startup.Value.onAlarm(),
 		StartLimit: c.startLimit(), StartupProbe: c.startupProbe(), User: int64(c.Security.Value.User.Value), Bitnami: c.isBitnami(),
 		LeavesOnStop: etcd.RemovesMember(hook), HasUnknownStopHook: hook != "" && !etcd.RemovesMember(hook) && !podspec.OnlyWaits(hook),
 	}

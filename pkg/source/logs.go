@@ -100,9 +100,7 @@ func (r *causeReading) log(ctx context.Context, of LogOf) {
 	defer r.mu.Unlock()
 	switch {
 	case apierrors.IsForbidden(err):
-		if !r.hidesDenials {
-			r.skipIfDenied(err, "Logs", of.Namespace, "errors in the members' logs")
-		}
+		r.skipIfDenied(err, "Logs", of.Namespace, "errors in the members' logs")
 		r.set.addUnreadLog(of, "you may not get pods/log in namespace "+of.Namespace)
 	case err != nil && ctx.Err() != nil:
 		r.set.addUnreadLog(of, "the kubelet did not send the log within "+logsTimeout.String())

@@ -31,16 +31,34 @@ func (p probe) text(ports []lax[containerPort]) string {
 	if len(p.Exec.Value.Command.Value) > 0 {
 		return strings.Join(p.Exec.Value.Command.Value, " ")
 	}
+	port := p.port(ports)
+	if port == "" {
+		return ""
+	}
+	return p.HTTPGet.Value.Path.Value + ":" + port
+}
+
+// port returns the port of the HTTP request, or an empty string for other types of probe. Named ports are resolved.
+func (p probe) port(ports []lax[containerPort]) string {
 	port := strings.Trim(string(p.HTTPGet.Value.Port.Value), `"`)
 	for _, named := range ports {
 		if port != "" && named.Value.Name.Value == port {
 			port = strconv.Itoa(int(named.Value.ContainerPort.Value))
 		}
 	}
-	if port == "" {
-		return ""
+	return port
+}
+
+// probePort returns the port at which a probe requests one of etcd's health endpoints without TLS, or 0 if there is none.
+func (c container) probePort() int {
+	for _, p := range []probe{c.Readiness.Value, c.Liveness.Value, c.Startup.Value} {
+		at, _, _ := strings.Cut(p.HTTPGet.Value.Path.Value, "?")
+		isEtcds := slices.Contains([]string{"health", "livez", "readyz"}, strings.Trim(at, "/"))
+		if port, err := strconv.Atoi(p.port(c.Ports.Value)); err == nil && isEtcds && p.HTTPGet.Value.Scheme.Value != "HTTPS" {
+			return port
+		}
 	}
-	return p.HTTPGet.Value.Path.Value + ":" + port
+	return 0
 }
 
 // needsQuorum reports whether the probe succeeds only if etcd serves a linearizable read, which requires quorum. That applies to etcd's /readyz

@@ -16,44 +16,13 @@ const MostReadyLogs = 60
 // Kubernetes control plane, the nodes' Leases are read too. Information that cannot be read stays unknown. The result is the number of logs
 // that were skipped because of MostReadyLogs.
 func (c *Server) ReadReady(ctx context.Context, clusters []model.Cluster) (skipped int) {
-	all := make([]*model.Cluster, len(clusters))
-	for i := range clusters {
-		all[i] = &clusters[i]
-	}
-	return (&causeReading{Server: c, set: &Set{}}).readyPods(ctx, all)
-}
-
-// ReadReadyOn is like ReadReady, for the clusters that have a pod on a node. The logs may show a voter that has no pod.
-// etcd-druid's clusters are left out, because their logs are not searched for such voters. The result lists the clusters
-// of which no log could be read.
-func (c *Server) ReadReadyOn(ctx context.Context, clusters []model.Cluster, node string) (unread []model.Key) {
-	var onNode []*model.Cluster
-	for i := range clusters {
-		hasPod := slices.ContainsFunc(clusters[i].Members, func(m model.Member) bool { return m.PodState.Value.Node == node })
-		if hasPod && clusters[i].Key.Kind != model.KindEtcd {
-			onNode = append(onNode, &clusters[i])
-		}
-	}
-	r := &causeReading{Server: c, set: &Set{}, hidesDenials: true}
-	r.readyPods(ctx, onNode)
-	for _, cluster := range onNode {
-		isRead := func(m model.Member) bool {
-			return slices.ContainsFunc(r.set.logs[cluster.Key.Namespace+"/"+m.Pod], func(l model.Log) bool { return l.Unread == "" })
-		}
-		isReady := func(m model.Member) bool { return m.PodState.Value.Ready == "True" }
-		if slices.ContainsFunc(cluster.Members, isReady) && !slices.ContainsFunc(cluster.Members, isRead) {
-			unread = append(unread, cluster.Key)
-		}
-	}
-	return unread
-}
-
-func (r *causeReading) readyPods(ctx context.Context, clusters []*model.Cluster) (skipped int) {
+	r := &causeReading{Server: c, set: &Set{}}
 	ctx, cancel := context.WithTimeout(ctx, logsTimeout)
 	defer cancel()
 	r.SetLimit(parallelReads)
 	wanted := 0
-	for _, cluster := range clusters {
+	for i := range clusters {
+		cluster := &clusters[i]
 		for k := range cluster.Members {
 			m := &cluster.Members[k]
 			if node := m.PodState.Value.Node; node != "" && isControlPlaneEtcd(cluster) {

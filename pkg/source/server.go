@@ -60,7 +60,7 @@ func NewServer(cfg *rest.Config) (*Server, error) {
 type MissingCRDError struct{ Err error }
 
 func (e *MissingCRDError) Error() string {
-	return fmt.Sprintf("the server has no resource %s.%s and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME, with --live), or "+
+	return fmt.Sprintf("the server has no resource %s.%s and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME), or "+
 		"install the resource with '%s', then '%s'",
 		v1alpha1.EtcdMemberResource.Resource, v1alpha1.GroupName, advice.Plugin("crd install"), advice.Plugin("adopt CLUSTER"))
 }

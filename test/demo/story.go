@@ -57,7 +57,7 @@ func (d *demo) inspect(ctx context.Context) error {
 	if err := awaitVerdict(ctx, "Healthy"); err != nil {
 		return err
 	}
-	if err := d.show(ctx, "kubectl", onPlain("status", "--live")...); err != nil {
+	if err := d.show(ctx, "kubectl", onPlain("status")...); err != nil {
 		return err
 	}
 	if err := d.quiet(ctx, nil, "kubectl", onPlain("adopt")...); err != nil {

@@ -31,25 +31,9 @@ var blindSpots = []blindSpot{
 		"any, without EtcdMembers", "alerts", "The controller observes only clusters that have EtcdMembers.",
 	},
 	{
-		[]string{"quota-full", "alarm-of-removed-member"}, []Setup{Bare}, []string{"status", "doctor", "doctor -f"},
-		"an alarm, without EtcdMembers", "all but `--live`",
-		"Pods stay ready. Only the [end of a log](log-causes.md#what-is-read) may show the alarm.",
-	},
-	{
-		[]string{repairOf("quota-full"), repairOf("alarm-of-removed-member")}, []Setup{Bare}, []string{"status", "doctor", "doctor -f"},
-		"the end of that alarm, for 10 minutes", "all but `--live`", "etcd 3.6 and later log refused writes, but not that an alarm was disarmed.",
-	},
-	{
-		[]string{"all-pvcs-lost"}, []Setup{Bare}, []string{"status", "status --live", "doctor", "doctor --live", "doctor -f"},
-		"all PVCs lost in the cluster's first hour, without EtcdMembers", "all", "No earlier revision is recorded.",
-	},
-	{
-		[]string{"scale-in-pruned"}, nil, []string{"EtcdMembers", "alerts"},
-		"a voter that has neither a pod nor an EtcdMember", "EtcdMembers, alerts", "EtcdMembers do not record etcd's member list.",
-	},
-	{
-		[]string{"scale-in-pruned"}, []Setup{Agents}, []string{"status"},
-		"the same, with agents", "`status` without `--live`", "If all members have an agent, `status` reads no logs.",
+		[]string{repairOf("quota-full"), repairOf("alarm-of-removed-member")}, []Setup{Bare}, []string{"status as viewer", "doctor as viewer"},
+		"the end of an alarm, for 10 minutes, without EtcdMembers", "users who may not port-forward",
+		"etcd 3.6 and later log refused writes, but not that an alarm was disarmed.",
 	},
 	{
 		[]string{"backups-stopped"}, nil, []string{"EtcdMembers", "alerts"},

@@ -422,8 +422,11 @@ func (d diagnosis) String() (text string) {
 	return text
 }
 
+// reportTimeout lets the members respond on a busy machine.
+const reportTimeout = "--member-timeout=8s"
+
 // live are the flags with which doctor queries the members.
-var live = []string{"--live", "--member-timeout=8s"}
+var live = []string{"--live", reportTimeout}
 
 func (r *run) doctor(flags ...string) (diagnosis, error) {
 	var list struct{ Items []diagnosis }

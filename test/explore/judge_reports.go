@@ -12,6 +12,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
 // This file compares every report of the product with the truth, while a fault lasts and after its repair.
@@ -60,6 +62,9 @@ func (s Setup) cluster(faults []string) Cluster {
 func RunReports(t *testing.T, p Product, s Setup, faults []string, log io.Writer) {
 	j := &reportJudge{run: newRun(t, p, s.cluster(faults), log), setup: s}
 	j.buildAlertsTool()
+	// The role view includes the role etcdmember-viewer, which install creates.
+	j.lab.Kubectl(t, "apply", "--server-side", "--force-conflicts", "-f", e2e.RepoPath("config/rbac/viewer.yaml"))
+	j.lab.Kubectl(t, "create", "rolebinding", "viewer", "-n", j.ns, "--clusterrole=view", "--user="+j.viewer())
 	t.Cleanup(func() {
 		for _, f := range j.Faults { // A repair that cannot run ends the test, and must not hide the earlier faults.
 			t.Error(f)
@@ -112,15 +117,16 @@ type question struct {
 
 // reporters return an error unless their report agrees with the truth.
 var reporters = map[string]func(*reportJudge, question) error{
-	"status":        func(j *reportJudge, q question) error { return j.askStatus(q) },
-	"status --live": func(j *reportJudge, q question) error { return j.askStatus(q, live...) },
-	"doctor":        func(j *reportJudge, q question) error { return j.askVerdict(q, "doctor") },
-	"doctor --live": func(j *reportJudge, q question) error { return j.askVerdict(q, append([]string{"doctor"}, live...)...) },
-	"doctor -f":     (*reportJudge).askReport,
-	"backup verify": (*reportJudge).askSnapshot,
-	"drain":         (*reportJudge).askDrain,
-	"EtcdMembers":   (*reportJudge).askMembers,
-	"alerts":        (*reportJudge).askAlerts,
+	"status":           func(j *reportJudge, q question) error { return j.askStatus(q) },
+	"doctor":           func(j *reportJudge, q question) error { return j.askVerdict(q, "doctor", reportTimeout) },
+	"status as viewer": func(j *reportJudge, q question) error { return j.askAsViewer(q, "status") },
+	"doctor as viewer": func(j *reportJudge, q question) error { return j.askAsViewer(q, "doctor") },
+	"doctor --live":    func(j *reportJudge, q question) error { return j.askVerdict(q, append([]string{"doctor"}, live...)...) },
+	"doctor -f":        (*reportJudge).askReport,
+	"backup verify":    (*reportJudge).askSnapshot,
+	"drain":            (*reportJudge).askDrain,
+	"EtcdMembers":      (*reportJudge).askMembers,
+	"alerts":           (*reportJudge).askAlerts,
 }
 
 // judgeHealth requires that no reporter raises anything for the healthy cluster, after the repair of a fault.
@@ -217,8 +223,8 @@ func (j *reportJudge) askVerdict(q question, args ...string) error {
 }
 
 // askStatus also checks the first line of the table.
-func (j *reportJudge) askStatus(q question, flags ...string) error {
-	args := append([]string{"status"}, flags...)
+func (j *reportJudge) askStatus(q question) error {
+	args := []string{"status", reportTimeout}
 	if err := j.askVerdict(q, args...); err != nil || !q.is.refusesWrites() {
 		return err
 	}
@@ -229,9 +235,33 @@ func (j *reportJudge) askStatus(q question, flags ...string) error {
 	return nil
 }
 
+// viewer is a user who has only the role view.
+func (j *reportJudge) viewer() string { return "viewer-" + j.ns }
+
+// askAsViewer accepts Unknown only if nothing is published, and if no pod or log shows a fault. The viewer may not port-forward, so no
+// permitted request could decide then.
+func (j *reportJudge) askAsViewer(q question, command string) error {
+	args := []string{command, "--as=" + j.viewer()}
+	if j.setup != Bare || (q.fault != nil && !q.fault.isSilent) {
+		return j.askVerdict(q, args...)
+	}
+	var v verdict
+	switch err := j.read(&v, append(args, setName)...); {
+	case err != nil || v.Verdict == "Unknown":
+		return err
+	case q.fault == nil:
+		return fmt.Errorf("the verdict is %s without an answer from etcd: %q", v.Verdict, v.listProblems())
+	}
+	return j.askVerdict(q, args...)
+}
+
 func (j *reportJudge) askReport(q question) error {
 	file := filepath.Join(j.t.TempDir(), "report.tar.gz")
-	if out := j.plugin(j.ctx, "report", setName, "-o", file); out.code != succeeded {
+	args := []string{"report", setName, "-o", file}
+	if j.setup == Bare { // A report has only the evidence that the user has chosen.
+		args = append(args, live...)
+	}
+	if out := j.plugin(j.ctx, args...); out.code != succeeded {
 		return fmt.Errorf("report ends with exit code %d: %s", out.code, out.lastLine())
 	}
 	return j.askVerdict(q, "doctor", "-f", file)
@@ -267,7 +297,7 @@ func (j *reportJudge) askDrain(q question) error {
 			Answer  string
 			Members []struct{ Reasons []struct{ Message string } }
 		}
-		if err := j.read(&said, "doctor", "--drain", node); err != nil {
+		if err := j.read(&said, "doctor", "--drain", node, reportTimeout); err != nil {
 			return err
 		}
 		if isSafe != (said.Answer == "Yes") {
@@ -285,6 +315,7 @@ func (j *reportJudge) askMembers(q question) error {
 			Status   struct {
 				Conditions          []struct{ Type, Status, Reason string }
 				Alarms, OtherAlarms []any
+				Voters              []any
 				LastRestoration     struct{ WritesLost bool }
 			}
 		}
@@ -303,7 +334,8 @@ func (j *reportJudge) askMembers(q question) error {
 			return fmt.Errorf("%s has the conditions %v, but the truth is %+v", name, s.Conditions, q.is)
 		}
 		hasAlarm := len(s.Alarms)+len(s.OtherAlarms) > 0
-		if conditions["Ready"] != "True" || conditions["DataCorrupt"] == "True" || hasAlarm || s.LastRestoration.WritesLost {
+		hasBadData := conditions["DataCorrupt"] == "True" || s.LastRestoration.WritesLost
+		if conditions["Ready"] != "True" || hasBadData || hasAlarm || len(s.Voters) > len(list.Items) {
 			signs = append(signs, fmt.Sprintf("%s has %+v", name, s))
 		}
 	}

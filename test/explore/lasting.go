@@ -33,6 +33,8 @@ type lastingFault struct {
 	alert *regexp.Regexp
 	// isLiveAtOnce is true if --live must report the fault at its first attempt.
 	isLiveAtOnce bool
+	// isSilent is true if the pods stay ready, and the logs need not show the fault.
+	isSilent bool
 }
 
 var (
@@ -51,11 +53,11 @@ var lastingFaults = map[string]lastingFault{
 		named: noQuorum, alert: regexp.MustCompile(`^EtcdQuorumLost$`),
 	},
 	"quota-full": {
-		cause: fillQuota, hasBegun: truth.refusesWrites,
+		cause: fillQuota, hasBegun: truth.refusesWrites, isSilent: true,
 		named: fullDatabase, alert: regexp.MustCompile(`^EtcdAlarmRaised$`),
 	},
 	"alarm-of-removed-member": {
-		cause: raiseForeignAlarm, hasBegun: truth.refusesWrites,
+		cause: raiseForeignAlarm, hasBegun: truth.refusesWrites, isSilent: true,
 		named: fullDatabase, alert: regexp.MustCompile(`^EtcdAlarmRaised$`),
 	},
 	"volume-full": {cause: fillVolume, hasBegun: truth.lacksOneMember, named: memberDown, alert: degraded},

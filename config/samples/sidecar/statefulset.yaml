@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/name: etcd
     app.kubernetes.io/instance: main
   annotations:
-    # Client certificate of the controller and of "kubectl etcdmember status --live".
+    # Client certificate of the controller and of "kubectl etcdmember status".
     etcdmember.github.io/client-tls-secret: main-client-tls
 spec:
   replicas: 3

@@ -84,3 +84,38 @@ mutants:
   new: 'state.QuorumIsLost && false'
   tests:
   - {package: ./pkg/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
+- rule: 27
+  description: ready pods are Healthy although no member could be queried
+  file: pkg/health/internal/verdict/unanswered.go
+  old: 'if fs.FailedQuery == nil || fs.IsScaledToZero() {'
+  new: 'if true {'
+  tests:
+  - {package: ./pkg/health, run: '^TestGoodNewsNeedsAnswer$'}
+- rule: 27
+  description: a drain is approved without a member list
+  file: pkg/health/drain.go
+  old: 'if r.needsAnswer {'
+  new: 'if false {'
+  tests:
+  - {package: ./pkg/health, run: '^TestGoodNewsNeedsAnswer$'}
+- rule: 27
+  description: a status that the controller could not observe counts as etcd's answer
+  file: pkg/health/internal/facts/answers.go
+  old: ' && !IsObserverBlind(m)'
+  new: ''
+  tests:
+  - {package: ./pkg/health, run: '^TestNeedsQuery$'}
+- rule: 27
+  description: a read counts as an answer without /health
+  file: pkg/health/internal/members/access_denied.go
+  old: 'case ev.NeedsAnswer && m.Alarms.Source != model.SourceLive:'
+  new: 'case false:'
+  tests:
+  - {package: ./pkg/health, run: '^TestGoodNewsNeedsAnswer$'}
+- rule: 27
+  description: a published voter without a pod is ignored
+  file: pkg/health/internal/membership/comparer.go
+  old: 'cp.compareVoters()'
+  new: ''
+  tests:
+  - {package: ./pkg/health, run: '^TestRecordedFacts$'}

@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -31,6 +32,14 @@ type query struct {
 	isHashDenied bool
 	// mayUseTLS is true if the member closed a plaintext connection, and the workload does not specify whether clients use TLS.
 	mayUseTLS bool
+	// lacksTLS is true if no client was made, because the certificates could not be read or used.
+	lacksTLS bool
+	// isPortClosed is true if nothing listens on the client port at the pod's loopback address.
+	isPortClosed bool
+	// followsLeader is true if the member's metrics say that the member knows a leader. The metrics do not name that leader.
+	followsLeader bool
+	// forwardDenial is the error of a port-forward that the API server has denied, or nil.
+	forwardDenial error
 	// isUnresolved is true if the DNS lookup of the endpoint failed.
 	isUnresolved bool
 	// isBoundToIDs is true if the client must be bound to the member and cluster IDs that were already observed. The field is false for queries
@@ -107,7 +116,7 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 		m.live.Idle = (details || o.Hash) && readErr == nil && m.isIdle(ctx)
 	} else {
 		m.failed(ctx, statusErr, credentials)
-		if details && m.live.Denied {
+		if (details || o.ForReport) && m.live.Denied {
 			m.askAlarm(ctx)
 		}
 		if o.TimeoutFlag != "" && etcd.IsTimeout(statusErr) && m.live.Err == statusErr.Error() {
@@ -132,8 +141,8 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 
 // askAlarm checks for an alarm without authenticating. Reads succeed during an alarm, so the member would otherwise count as healthy.
 func (m *query) askAlarm(ctx context.Context) {
-	if alarm, _ := m.client.HealthAlarm(ctx); alarm != "" {
-		set(&m.Alarms, []string{alarm}, m.at)
+	if alarm, err := m.client.HealthAlarm(ctx); err == nil {
+		set(&m.Alarms, strings.Fields(alarm), m.at)
 	}
 }
 
@@ -149,15 +158,7 @@ func (m *query) takeStatus() {
 	s := m.status
 	set(&m.ID, s.MemberID.String(), m.at)
 	set(&m.ClusterID, s.ClusterID.String(), m.at)
-	state, subState := v1alpha1.StateStarted, v1alpha1.SubStateFollower
-	switch {
-	case s.Learner:
-		state, subState = v1alpha1.StateStarting, v1alpha1.SubStateLearner
-	case s.IsLeader():
-		subState = v1alpha1.SubStateLeader
-	}
-	set(&m.State, string(state), m.at)
-	set(&m.SubState, string(subState), m.at)
+	m.takeRole(s.Learner, s.IsLeader())
 	set(&m.DBSize, s.DBSize, m.at)
 	set(&m.DBSizeInUse, s.DBSizeInUse, m.at)
 	if s.DBSizeQuota > 0 {
@@ -170,12 +171,26 @@ func (m *query) takeStatus() {
 	set(&m.Version, s.Version, m.at)
 	set(&m.Alarms, etcd.OwnAlarms(s.Alarms, s.MemberID), m.at)
 
-	m.live.Learner, m.live.StorageVersion, m.live.Downgrade = s.Learner, s.StorageVersion, s.Downgrade
+	m.live.StorageVersion, m.live.Downgrade = s.StorageVersion, s.Downgrade
 	m.live.Leader = idOrNone(s.Leader)
 	m.live.Complaints = s.Errors
 	for _, a := range s.Alarms {
 		m.live.Alarms = append(m.live.Alarms, model.Alarm{MemberID: idOrNone(a.Member), Type: a.Type})
 	}
+}
+
+// takeRole records the member's state.
+func (m *query) takeRole(isLearner, isLeader bool) {
+	state, subState := v1alpha1.StateStarted, v1alpha1.SubStateFollower
+	switch {
+	case isLearner:
+		state, subState = v1alpha1.StateStarting, v1alpha1.SubStateLearner
+	case isLeader:
+		subState = v1alpha1.SubStateLeader
+	}
+	set(&m.State, string(state), m.at)
+	set(&m.SubState, string(subState), m.at)
+	m.live.Learner = isLearner
 }
 
 // takeList records the facts from a member list. With authentication enabled, a member may return the list but deny the status request.

@@ -39,6 +39,8 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 	}
 	if rejected := cutOff && strings.Contains(text, remoteAlert); failure != nil && !rejected {
 		m.live.Err, m.live.NotAsked, m.live.Forbidden = failure.Error(), ours, apierrors.IsForbidden(failure)
+		forward, _ := errors.AsType[*ForwardError](failure)
+		m.isPortClosed = forward != nil && forward.Refused()
 		m.isUnresolved = errors.As(failure, new(*net.DNSError))
 		return
 	}

@@ -60,6 +60,14 @@ type Options struct {
 	// KeepTLS is how long Ask caches certificates and keys from Secrets, in memory only. If either side rejects the other's certificate,
 	// the Secrets are read again immediately. The value 0 disables the cache.
 	KeepTLS time.Duration
+	// KeepAnswers is how long Ask repeats a cluster's last responses, unless one of its pods has changed. The value 0 disables that.
+	KeepAnswers time.Duration
+	// ForReport is true if the responses only decide a verdict. A member whose client port cannot be used is then queried at the port of
+	// its probe, and a ready pod that refuses the connection counts as not queried.
+	ForReport bool
+	// Unrequested is true if the user has not asked for the query. The Querier then does not log in, and does not connect to the addresses
+	// of externally managed members. A denied port-forward ends the attempts in its namespace.
+	Unrequested bool
 }
 
 // Querier queries the members of etcd clusters.
@@ -69,6 +77,7 @@ type Querier struct {
 	slots    *semaphore.Weighted
 	cache    *secretCache
 	sessions sessions
+	answers  keptAnswers
 	// reach begins to connect to a member.
 	reach func(ctx context.Context, c *model.Cluster, m *model.Member) route
 }
@@ -115,20 +124,34 @@ const (
 // report stay unchanged. Only the context's error is returned. Errors from members are recorded in their facts.
 func (l *Querier) Ask(ctx context.Context, clusters []*model.Cluster) error {
 	var wg sync.WaitGroup
+	l.answers.dropOlder(l.o.KeepAnswers)
+	gates := map[string]*namespaceGate{}
 	for _, c := range clusters {
+		if l.answers.repeat(c) {
+			continue
+		}
 		// A cluster's members are queried at the same time, so that their responses are comparable.
 		slots := min(len(c.Members), maxConcurrentQueries)
 		if err := l.slots.Acquire(ctx, int64(slots)); err != nil {
 			break
 		}
-		wg.Go(func() { l.cluster(ctx, c, slots) })
+		ask := func() error { return l.cluster(ctx, c, slots) }
+		if l.o.Unrequested {
+			ask = l.throughGate(gates, c, slots, ask)
+		}
+		wg.Go(func() {
+			_ = ask() // The members' facts have the denial.
+			if l.o.KeepAnswers > 0 && ctx.Err() == nil {
+				l.answers.keep(c)
+			}
+		})
 	}
 	wg.Wait()
 	return ctx.Err()
 }
 
-// cluster queries the members of one cluster, and releases the slots.
-func (l *Querier) cluster(ctx context.Context, c *model.Cluster, slots int) {
+// cluster queries the members of one cluster, and releases the slots. It returns the error of a denied port-forward, or nil.
+func (l *Querier) cluster(ctx context.Context, c *model.Cluster, slots int) (denial error) {
 	credentials := l.cachedCredentials(ctx, c)
 	members := make([]*query, len(c.Members))
 	var wg sync.WaitGroup
@@ -156,9 +179,15 @@ func (l *Querier) cluster(ctx context.Context, c *model.Cluster, slots int) {
 	}
 	l.addHints(c, members)
 	l.adviseOnCredentials(ctx, c, members, credentials)
+	if l.o.ForReport {
+		excuseRefusals(members)
+		addLeaders(members)
+	}
 	for _, m := range members {
 		set(&m.Live, m.live, m.at)
+		denial = cmp.Or(denial, m.forwardDenial)
 	}
+	return denial
 }
 
 // member queries one member for everything except the hash.
@@ -181,6 +210,9 @@ func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentia
 	defer cancel()
 	m.at = time.Now()
 	switch {
+	case m.Address != "" && l.o.Unrequested:
+		m.notAsked(errors.New("the member is externally managed, and only --live connects to its address"))
+		return
 	case m.Address != "", m.SourceCluster:
 	case m.NoPod || m.Pod == "":
 		m.notAsked(errors.New("the member has no pod"))
@@ -190,9 +222,12 @@ func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentia
 			"Set spec.serviceName, or leave out --in-cluster on the command line", c.Key.Argument()))
 		return
 	}
+	if l.o.ForReport {
+		defer l.completeForReport(ctx, c, m)
+	}
 	if err := l.connect(ctx, c, m, credentials); err != nil {
 		m.notAsked(err)
-		m.live.NoCredentials = isMissingCredentials(err)
+		m.live.NoCredentials, m.lacksTLS = isMissingCredentials(err), m.route != nil
 		return
 	}
 	m.ask(ctx, credentials, l.o)
@@ -217,7 +252,9 @@ func (l *Querier) connect(ctx context.Context, c *model.Cluster, m *query, crede
 		return credentials.err
 	}
 	config := l.config(c, m.Member, m.route, credentials)
-	config.Session, config.Others = l.session(c, m.Member), l.others(c, m.Name, credentials)
+	if !l.o.Unrequested { // A login writes to the WAL, and sends a password.
+		config.Session, config.Others = l.session(c, m.Member), l.others(c, m.Name, credentials)
+	}
 	m.live.Endpoint = config.Endpoint
 	err := m.open(config)
 	m.hasAuthFailure = err != nil
@@ -234,18 +271,23 @@ func (l *Querier) route(ctx context.Context, c *model.Cluster, m *model.Member) 
 
 // config says how a client reaches a member on a route. The credentials must have been read.
 func (l *Querier) config(c *model.Cluster, m *model.Member, route route, credentials *credentials) etcd.Config {
-	host, source := m.Pod, credentials.tls
+	source := credentials.tls
+	if m.Address == "" && l.o.InCluster && source != nil {
+		source = namedTLS{source, podNames(m.Pod, c.Access.Service, c.Key.Namespace)}
+	}
+	endpoint := credentials.scheme + "://" + net.JoinHostPort(l.hostOf(c, m), strconv.Itoa(port(c)))
+	return etcd.Config{Endpoint: endpoint, TLS: source, Timeout: l.o.Timeout, Dialer: route.Dial}
+}
+
+// hostOf returns the host in a member's URLs. A port-forward ignores the host.
+func (l *Querier) hostOf(c *model.Cluster, m *model.Member) string {
 	switch {
 	case m.Address != "":
-		host = m.Address
+		return m.Address
 	case l.o.InCluster:
-		names := podNames(m.Pod, c.Access.Service, c.Key.Namespace)
-		if host = names[0]; source != nil {
-			source = namedTLS{source, names}
-		}
+		return podNames(m.Pod, c.Access.Service, c.Key.Namespace)[0]
 	}
-	endpoint := credentials.scheme + "://" + net.JoinHostPort(host, strconv.Itoa(port(c)))
-	return etcd.Config{Endpoint: endpoint, TLS: source, Timeout: l.o.Timeout, Dialer: route.Dial}
+	return m.Pod
 }
 
 // withMemberTimeout returns a context with the timeout for all requests to one member.

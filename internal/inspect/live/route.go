@@ -10,6 +10,8 @@ import (
 	"sync"
 	"syscall"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
@@ -84,6 +86,14 @@ func (r *forwardRoute) Failure() (bool, error) {
 	return true, fmt.Errorf("the port-forward to %s was not opened in time", r.tunnel.subject)
 }
 
+// Denial waits until the port-forward is open or has failed. It returns the error if the API server has denied the port-forward.
+func (r *forwardRoute) Denial() error {
+	if <-r.tunnel.opened; apierrors.IsForbidden(r.tunnel.err) {
+		return r.tunnel.err
+	}
+	return nil
+}
+
 // Reached relies on the kubelet, which acknowledges a stream after trying to connect inside the pod's network, even if the attempt fails.
 func (r *forwardRoute) Reached() bool {
 	ours, failure := r.Failure()
@@ -130,7 +140,7 @@ func (r *directRoute) Failure() (bool, error) {
 			why = r.err
 		}
 		return true, fmt.Errorf("%w: externally managed members are queried at their own addresses. "+
-			"Run the command where these addresses can be reached, for example in a pod, or without --live", why)
+			"Run the command where these addresses can be reached, for example in a pod, or with --live=false", why)
 	}
 	var unresolved *net.DNSError
 	if errors.As(r.err, &unresolved) {

@@ -70,15 +70,15 @@ func (c *liveCluster) ask(t *testing.T, args ...string) (a e2e.LiveStatus) {
 // unproven wants nothing to be concluded from a silence that is ours, and the reason to be told.
 func (c *liveCluster) unproven(t *testing.T, a e2e.LiveStatus, why ...string) {
 	t.Helper()
-	if a.Verdict != "Unknown" || a.Code != 2 || a.Quorum.Healthy != 0 || a.Quorum.Unknown != 3 {
-		t.Errorf("%s, exit code %d, %+v", a.Verdict, a.Code, a.Quorum)
+	if a.Verdict != "Unknown" || a.Code != 2 || a.Quorum.Healthy != 0 || a.Quorum.Unknown != 3 || a.NotAsked("") == "" {
+		t.Errorf("%s, exit code %d, %+v, findings %+v", a.Verdict, a.Code, a.Quorum, a.Findings)
 	}
 	for _, pod := range c.Pods() {
 		if m := a.Member(pod); m.Health != "Unknown" || m.Live == nil || !m.Live.NotAsked {
-			t.Errorf("%+v", m)
+			t.Fatalf("%+v", m)
 		}
 		for _, w := range why {
-			if got := a.NotAsked(pod); !strings.Contains(got, w) {
+			if got := a.Member(pod).Live.Error; !strings.Contains(got, w) {
 				t.Errorf("%s: %q: want %q", pod, got, w)
 			}
 		}

@@ -86,18 +86,20 @@ func (c *clusterDrain) checkQuorum(*state.Member) *Reason {
 	oneByOne := len(c.onNode) > 1 && c.canEvictOneByOne()
 	keepsQuorum := healthy >= q.Needed || oneByOne
 	switch {
+	case c.Unproven != nil && (keepsQuorum || healthy+unknown >= q.Needed):
+		return c.Unproven
 	case keepsQuorum && c.Unmanaged == "" && !c.Wanted.Known():
 		return &Reason{CodeQuorum, Unknown, text + ". The desired number of members is unknown, so there may be more members than were found", "grant permission to read the StatefulSet or Etcd " +
 			"resource, or add that object to the files"}
 	case keepsQuorum && c.MayHaveUncountedVoters:
 		return &Reason{CodeQuorum, Unknown, text + ". The member list may also have a voter without a pod, so a quorum may need more members",
-			"do not drain the node yet. Run this check against the cluster with --live, which reads the member list"}
+			"do not drain the node yet. Run this check against the cluster, to read the member list"}
 	case healthy >= q.Needed:
 		return &Reason{CodeQuorum, Yes, text, ""}
 	case oneByOne:
 		return &Reason{CodeQuorum, Yes, joinNames(c.onNode) + " are evicted one at a time, each after the previous member is ready on another node", ""}
 	case healthy+unknown >= q.Needed:
-		next := "add --live to find out whether the other members serve requests"
+		next := c.renderAdvice("find out why", advice.Plugin("doctor").For(c.Key).With("--live"))
 		if c.isOffline {
 			next = ""
 		}

@@ -24,6 +24,8 @@ type Cluster struct {
 	RolloutAdvice    string
 	// MayHaveUncountedVoters is true if logs, flags or nodes suggest a voter that is not in Members, and the member list was not read.
 	MayHaveUncountedVoters bool
+	// Unproven is the reason why the members' own answer is missing. It is nil if the members have answered, or if files are evaluated.
+	Unproven *Reason
 }
 
 // Answer says whether a node may be drained now.

@@ -18,12 +18,18 @@ type Facts struct {
 	Route advice.Route
 	// IsAnyServing is true if a member has responded to a linearizable read, or if a saved status shows a leader.
 	IsAnyServing bool
+	// FailedQuery is the result for one member if the verdict needs etcd's answer, and no member could be queried. The members in Cluster
+	// then look as if there had been no query. FailedQuery is nil in all other cases.
+	FailedQuery *model.Live
 }
 
 // New returns the facts about a cluster.
 func New(c model.Cluster, o Options, concluded state.View) *Facts {
 	fs := &Facts{Options: o, Cluster: c, State: concluded}
 	fs.Route = advice.Route{Kubectl: o.Connection.Kubectl, Endpoints: o.Connection.Endpoints, Members: o.Connection.Flags}
+	if o.NeedsAnswer && c.Unmanaged != model.ByEndpoints {
+		fs.setFailedQueryAside()
+	}
 	fs.IsAnyServing = fs.HasMember(func(m model.Member) bool { return m.Live.Value.Serves || fs.IsFollowingLeader(m) })
 	return fs
 }

@@ -10,6 +10,9 @@ type Options struct {
 	FreshnessUnknown bool
 	// Offline is true if the facts are from files. Advice then leaves out the steps that query the members.
 	Offline bool
+	// NeedsAnswer is true if good news requires etcd's own answer. The caller has then queried each cluster for which NeedsQuery is
+	// true. If no member could be queried, the other sources can prove a fault, but cannot prove Healthy.
+	NeedsAnswer bool
 	// ControllerDown says why the installed controller does not run, and ControllerCure says what to do. Both are empty unless the
 	// controller is known to be down.
 	ControllerDown, ControllerCure string

@@ -26,6 +26,9 @@ func (ev *Evaluator) evaluateDenied(m *state.Member) state.Vote {
 		return v
 	case etcd.Name != "" && !etcd.Ready:
 		ev.evaluatePod(m) // The probe may see an alarm, which a read does not show.
+	case ev.NeedsAnswer && m.Alarms.Source != model.SourceLive:
+		ev.reportUnknown(finding.NotProven, m, state.ReasonNotProven, "serves reads, but neither the status nor /health shows whether an alarm is raised",
+			advice.Do("log in with --etcd-user"))
 	default:
 		m.SetHealth(state.Healthy, "", "")
 	}

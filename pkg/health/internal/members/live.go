@@ -1,6 +1,7 @@
 package members
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,7 +29,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 		// Denied means that etcd's authentication has rejected the status request. The linearizable read needs no user, and still decides the
 		// vote. Refused is also true for such a member, so this case must come before the case for Refused.
 		return ev.evaluateDenied(m)
-	case l.NoCredentials && ev.Cluster.Unmanaged == "" && !ev.hasInvalidClientCertificate(l):
+	case l.NoCredentials && !ev.NeedsAnswer && ev.Cluster.Unmanaged == "" && !ev.hasInvalidClientCertificate(l):
 		// A workload's pods and statuses still allow a verdict. An invalid certificate is handled below, because the user must renew it.
 		return ev.evaluateWithoutCredentials(m)
 	case l.Serves && l.Err != "":
@@ -76,7 +77,7 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 			m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be queried: "+l.Err)
 			v = state.VoteUnknown
 		}
-		next := advice.Do(fixQuery)
+		next := advice.Do(cmp.Or(ev.Route.Message(l.Cure), fixQuery))
 		if m.NoPod {
 			next = nil // The query is not at fault, and another finding explains the missing pod.
 		}

@@ -27,7 +27,7 @@ func (ev *Evaluator) evaluatePublished(m *state.Member) state.Vote {
 		return facts.IsObserverDenied(*m.Member) || (facts.IsObserverBlind(*m.Member) && ev.isPodConclusive(*m))
 	}
 	switch {
-	case isFresh && ev.hasEndedSincePublished(*m.Member):
+	case isFresh && ev.HasEndedSincePublished(*m.Member):
 		// The status was published before the pod or its etcd ended.
 		m.Basis = model.SourcePod
 		v := ev.evaluatePod(m)
@@ -98,49 +98,16 @@ func (ev *Evaluator) isUnreadinessExplained(m model.Member) bool {
 	return m.Published.Source != model.SourceAgent && ev.diagnoser.Diagnose(m).Name != ""
 }
 
-// hasEndedSincePublished reports whether the pod overrules a current status, because the pod is gone or does not run etcd. A Ready status from
-// the controller can also be overruled by a failing probe or a lost node. A true result does not prove that the pod's report is the newer one.
-func (ev *Evaluator) hasEndedSincePublished(m model.Member) bool {
-	p := m.PodState.Value
-	if m.Published.Source == model.SourceObserver && m.Ready.Value.Status == "True" {
-		// The controller's status can be minutes old, if the controller has died since. druid's probe checks what the
-		// controller checks. Another probe can fail all the time, so it counts only if etcd was restarted since.
-		unready := p.Etcd.State == "Running" && !p.Etcd.Ready && (ev.Cluster.Key.Kind == model.KindEtcd || p.Etcd.Since.After(m.Published.Value))
-		if unready || facts.IsMarkedNodeLost(p) {
-			return true
-		}
-	}
-	etcdStopped := p.Etcd.State == "Waiting" || p.Etcd.State == "Terminated"
-	return m.NoPod || facts.HasPodEnded(p) || p.Phase == "Pending" || etcdStopped
-}
-
 // checkFreshness reports whether a member's published status is current, and if not, why.
 // It also adds a notice if a current heartbeat is more than SkewTolerated in the future.
 func (ev *Evaluator) checkFreshness(m model.Member) (fresh bool, reason finding.Code, message string) {
-	beat, known := m.Heartbeat.Get()
-	stale, last := facts.StaleAfter, "last heartbeat"
-	// The controller has no heartbeat Lease, and rewrites an unchanged status only rarely, so its status may be older.
-	if m.Heartbeat.Source == model.SourceObserver {
-		stale, last = facts.StaleAfter+facts.ObserverRefresh+m.SamplingInterval, "last status from the controller"
-	}
-	switch {
-	case !m.Published.Known() && !m.State.Known() && !m.Ready.Known():
+	if !facts.IsPublished(m) {
 		return false, finding.NeverPublished, "the member has no published status yet"
-	case ev.FreshnessUnknown:
-		return false, finding.PublisherGone, "the age of the published status is unknown: the files have no other current timestamp. Set the time with --now"
-	case m.NoHeartbeat:
-		return false, finding.PublisherGone, "the heartbeat Lease " + v1alpha1.HeartbeatLeaseName(m.Name) + " is missing, or lacks the required labels"
-	case !known:
-		return false, finding.PublisherGone, "the heartbeat cannot be read"
-	case beat.Sub(ev.Now) > facts.StaleAfter:
-		// The true age is unknown, and a publisher that has died must not look current until that time.
-		return false, finding.PublisherGone, fmt.Sprintf("the heartbeat is %s in the future, because clocks differ", phrase.Duration(beat.Sub(ev.Now)))
-	case beat.IsZero():
-		return false, finding.PublisherGone, "the heartbeat has never been renewed"
-	case ev.Now.Sub(beat) > stale:
-		return false, finding.PublisherGone, fmt.Sprintf("%s %s ago", last, phrase.Age(ev.Now, beat))
 	}
-	if ahead := beat.Sub(ev.Now); ahead > facts.SkewTolerated {
+	if message := ev.DescribeStaleness(m); message != "" {
+		return false, finding.PublisherGone, message
+	}
+	if ahead := m.Heartbeat.Value.Sub(ev.Now); ahead > facts.SkewTolerated {
 		ev.found.Add(finding.HeartbeatInFuture, finding.Notice, m.Name, fmt.Sprintf("the heartbeat is %s in the future, because clocks differ", phrase.Duration(ahead)), advice.Do("compare the clock of the member's node with the "+
 			"clocks of other nodes"))
 	}

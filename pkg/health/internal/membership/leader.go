@@ -17,9 +17,13 @@ import (
 // Roles are observed at different times, so after an election no member or several members may appear to lead. This file chooses the leader
 // that the report shows, without mistaking outdated roles for an outage.
 
-// leadSeparately reports whether two published leaders are too many for one cluster: they have one term, or both have led for longer than an
+// leadSeparately reports whether two leaders are too many for one cluster: they are not connected, they have published one term, or both have led for longer than an
 // outdated role can last.
 func (cp *Comparer) leadSeparately(a, b *state.Member) bool {
+	// Metrics show neither a term nor a cluster ID, but the members of one cluster are connected.
+	if a.Live.Value.OverHTTP && b.Live.Value.OverHTTP {
+		return !slices.Contains(a.Live.Value.ActivePeers, b.ID.Value)
+	}
 	isLasting := true
 	for _, m := range []*state.Member{a, b} {
 		isPublished := m.Basis == model.SourceObserver || m.Basis == model.SourceAgent
@@ -97,6 +101,9 @@ func (cp *Comparer) findLeader() {
 			cp.found.Add(finding.ClusterSplit, finding.Critical, "", leaders[0].Name+" and "+leaders[1].Name+" both serve as leaders: they are separate clusters",
 				cp.adviseOnSplit())
 			return
+		} else if leaders[0].Live.Value.OverHTTP {
+			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", leaders[0].Name+" and "+leaders[1].Name+" both report themselves as leader",
+				advice.Do("check again in a minute, because this is normal just after an election"))
 		} else if terms := leaders[0].RaftTerm.Known() && leaders[1].RaftTerm.Known(); terms {
 			cp.found.Add(finding.SeveralLeaders, finding.Notice, "", fmt.Sprintf("%s and %s both report themselves as leader, in terms %d and %d", leaders[0].Name, leaders[1].Name, leaders[0].RaftTerm.Value, leaders[1].RaftTerm.Value),
 				advice.Do("check again in a minute, because this is normal just after an election. If this notice stays, follow the other findings"))

@@ -33,7 +33,10 @@ func (cn *Connection) BuildMemberCommand(verb, flags string) (where string, comm
 	others, live := strings.CutPrefix(flags, "--live")
 	// Pods are reached by port forwarding. For static pods, that is advised only if it has just worked, because the API server depends on
 	// them.
-	if forwarded := r.Endpoints == "" && cn.IsAnyServing && cn.Cluster.Unmanaged == model.StaticPods; forwarded || !cn.IsOnHosts() {
+	if forwarded := r.Endpoints == "" && cn.HasMember(hasClientAccess) && cn.Cluster.Unmanaged == model.StaticPods; forwarded || !cn.IsOnHosts() {
+		if live && cn.isQueriedByDefault() {
+			flags = strings.TrimSpace(others)
+		}
 		if command = cn.commands.PluginOnCluster(verb, flags).With(r.Members); live {
 			command = command.That(advice.AsksMembers)
 		}
@@ -49,6 +52,16 @@ func (cn *Connection) BuildMemberCommand(verb, flags string) (where string, comm
 		}
 	}
 	return where, command.ToMembers(r).With(others)
+}
+
+// hasClientAccess reports whether a member serves, and has accepted this user as a client.
+func hasClientAccess(m model.Member) bool { return m.Live.Value.Serves && !m.Live.Value.OverHTTP }
+
+// isQueriedByDefault reports whether a report without --live queries the members in the same way.
+func (cn *Connection) isQueriedByDefault() bool {
+	return cn.Cluster.Access.LoginSecret == "" && !cn.HasMember(func(m model.Member) bool {
+		return m.HasEtcdMember || m.Address != "" || m.Live.Value.NeedsLogin
+	})
 }
 
 // CompareMembers returns the advice to show the members side by side.

@@ -23,15 +23,15 @@ type Filter struct {
 func (fl *Filter) KeepPossible(steps advice.Steps) (left advice.Steps) {
 	numbered := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
 	byEndpoints := fl.Cluster.Unmanaged == model.ByEndpoints
-	asked := fl.HasMember(func(m model.Member) bool { return m.Live.Known() })
+	isUseless := fl.IsQueryUseless()
 	for _, s := range steps {
 		s = s.Reword(fl.AdaptText)
-		// A step that queries members without a command is the hint to add --live, which is useless if the members were just queried.
-		justDone := asked && len(s.Commands) == 0
+		// A step that queries members without a command is the hint to add --live, which the user may have no use for.
+		isIdleHint := isUseless && len(s.Commands) == 0
 		switch {
 		case numbered: // A numbered procedure was written for this cluster.
 			left = append(left, s)
-		case s.Effect&advice.AsksMembers != 0 && (fl.Offline || byEndpoints || justDone):
+		case s.Effect&advice.AsksMembers != 0 && (fl.Offline || byEndpoints || isIdleHint):
 		case s.Effect&advice.UsesAPIServer == 0 || !byEndpoints:
 			left = append(left, s)
 		case s.Effect&advice.ReadsLog != 0 && !fl.Offline:

@@ -216,10 +216,13 @@ func (sm *summarizer) buildHeadline(causes []finding.Finding) Headline {
 		h.Quorum, h.ShortQuorum = sm.count.UnknownReason.Brief, sm.count.UnknownReason.Brief
 	case unproven:
 		h.ShortVoters = fmt.Sprintf("%d of %d ready", ready, max(ready, q.Voters))
-		h.Voters = fmt.Sprintf("%d of %d pods ready, but etcd was not queried", ready, max(ready, q.Voters))
+		h.Voters = fmt.Sprintf("%d of %d pods ready", ready, max(ready, q.Voters))
+		if sm.FailedQuery == nil { // Otherwise a note says so.
+			h.Voters += ", but " + notQueried
+		}
 		if sm.Cluster.Unmanaged == model.NotInPods {
 			h.Voters = strings.Replace(h.Voters, "pods", "etcd nodes", 1)
-		} else if !sm.Offline && !sm.HasMember(func(m model.Member) bool { return m.Live.Known() }) {
+		} else if !sm.Offline && !sm.IsQueryUseless() {
 			h.Voters, h.ShortVoters = h.Voters+" (add --live)", h.ShortVoters+" (add --live)"
 		}
 	case sm.count.IsNew && q.State == state.QuorumIsLost:

@@ -112,13 +112,15 @@ func (sm *summarizer) describeExternal() string {
 // missing.
 func (sm *summarizer) describeMissingAccess() string {
 	switch {
+	case sm.FailedQuery != nil && sm.verdict == Unknown:
+		return notQueried
 	case sm.isListDenied():
 		return "etcd denies access, so the member list is unknown"
 	case sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.Denied && !m.Live.Value.LoginUnanswered }):
 		// A login that got no response is not a denial of access.
 		return "etcd denies access"
 	case sm.Cluster.Unmanaged == "" && sm.State.HasMember(func(m state.Member) bool { return m.Live.Value.NoCredentials }):
-		return "etcd was not queried, because --live has no client certificate"
+		return notQueried + ", because there is no client certificate"
 	case sm.State.HasMember(func(m state.Member) bool { return m.Basis == model.SourcePod && facts.IsObserverDenied(*m.Member) }):
 		return "the controller has no access to etcd"
 	}

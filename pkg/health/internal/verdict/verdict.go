@@ -23,7 +23,7 @@ const (
 	Degraded Verdict = "Degraded"
 	// Unhealthy means that quorum is lost, the cluster is split, or data is corrupt.
 	Unhealthy Verdict = "Unhealthy"
-	// Unknown means that the quorum depends on members that could not be observed.
+	// Unknown means that the quorum depends on members that could not be observed, or that etcd could not be queried.
 	Unknown Verdict = "Unknown"
 	// Hibernated means that the desired number of members is 0.
 	Hibernated Verdict = "Hibernated"
@@ -36,6 +36,9 @@ func (sm *summarizer) selectCauses() []finding.Finding {
 	for _, f := range sm.findings {
 		countsVoters := f.Code == finding.QuorumLost || f.Code == finding.QuorumUnknown || f.Code == finding.NoLeaderKnown
 		// If the quorum is merely unproven, the count of voters already says so, and NotProven would repeat that for each member.
+		if isOnlyUnanswered(sm.Facts, f) {
+			continue // describeMissingAccess says so.
+		}
 		if f.Severity != finding.Notice && (!unproven || f.Code != finding.NotProven) && !countsVoters {
 			causes = append(causes, f)
 		}
@@ -87,7 +90,7 @@ func decideVerdict(fs *facts.Facts, findings []finding.Finding) (Verdict, findin
 	switch q := fs.State.Quorum(); {
 	case fs.State.IsSplit() || fs.State.IsCorrupt() || q.State == state.QuorumIsLost:
 		return Unhealthy, worst.Code
-	case q.State == state.QuorumIsUnknown:
+	case q.State == state.QuorumIsUnknown, isOnlyUnanswered(fs, worst):
 		return Unknown, worst.Code
 	case worst.Severity != finding.Notice:
 		return Degraded, worst.Code

@@ -1,0 +1,56 @@
+package facts
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Good news about a running cluster needs etcd's own answer, now or published. This file decides which clusters lack a published
+// answer, and what remains to be evaluated if a query has reached nobody.
+
+// NeedsQuery reports whether a member may be running, and has no current published status that comes from etcd.
+func (fs *Facts) NeedsQuery() bool {
+	return !fs.IsScaledToZero() && fs.HasMember(func(m model.Member) bool {
+		isCurrent := IsPublished(m) && fs.DescribeStaleness(m) == "" && !IsObserverBlind(m)
+		return MayRun(m) && (!isCurrent || fs.HasEndedSincePublished(m))
+	})
+}
+
+// MayRun reports whether a member's etcd runs, or whether that is unknown.
+func MayRun(m model.Member) bool {
+	p, isKnown := m.PodState.Get()
+	isStopped := p.Phase == "Pending" || HasPodEnded(p) || p.Etcd.State == "Waiting" || p.Etcd.State == "Terminated"
+	return !m.SourceCluster && !m.NoPod && !(isKnown && isStopped)
+}
+
+// setFailedQueryAside removes the results of a query that has reached no running member, so that the other sources decide.
+func (fs *Facts) setFailedQueryAside() {
+	hasFailed := func(m model.Member) bool {
+		l := m.Live.Value
+		return l.NotAsked || (l.Refused && !l.Denied)
+	}
+	// A closed port says nothing new about a container that is not ready.
+	isReached := func(m model.Member) bool {
+		l := m.Live.Value
+		hasResponded := HasResponded(m) || l.Serves || l.Denied
+		return hasResponded || (m.Live.Known() && !hasFailed(m) && m.PodState.Value.Etcd.Ready)
+	}
+	i := slices.IndexFunc(fs.Cluster.Members, func(m model.Member) bool { return MayRun(m) && hasFailed(m) })
+	if i < 0 || fs.HasMember(isReached) {
+		return
+	}
+	fs.FailedQuery = new(fs.Cluster.Members[i].Live.Value)
+	fs.Cluster.Members = slices.Clone(fs.Cluster.Members)
+	for i := range fs.Cluster.Members {
+		// The certificates of a failed handshake may have expired, and are still checked.
+		live := &fs.Cluster.Members[i].Live
+		*live = model.Fact[model.Live]{Value: model.Live{Certificates: live.Value.Certificates}}
+	}
+}
+
+// IsQueryUseless reports whether --live would add nothing, because the members were just queried, or because none runs.
+func (fs *Facts) IsQueryUseless() bool {
+	wasQueried := fs.FailedQuery != nil || fs.HasMember(func(m model.Member) bool { return m.Live.Known() })
+	return wasQueried || !fs.HasMember(MayRun)
+}
