@@ -51,7 +51,7 @@ func (d Discard) Check() *Objection {
 		return newObjection(RuleCompareData, v1alpha1.TaskReasonDataDiffers,
 			"%s may have the only copy of the original data, because %s started empty and are not known to "+
 				"have that data. For the steps that keep the original data, run %s. If the majority has the data that you need, run %s",
-			original, strings.Join(h.Majority, " and "), advice.Plugin("doctor").For(d.Cluster).With("--live --hash").Quoted(),
+			original, strings.Join(h.Majority, " and "), advice.Plugin("doctor").For(d.Cluster).With("--hash").Quoted(),
 			advice.Plugin("replace", original).In(d.Cluster.Namespace).With("--allow-data-loss").Quoted())
 	case len(h.Differing) == 0:
 	case len(h.Majority) == 0:

@@ -7,9 +7,9 @@ import (
 	"github.com/go-logr/logr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 const (

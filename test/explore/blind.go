@@ -36,6 +36,10 @@ var blindSpots = []blindSpot{
 		"etcd 3.6 and later log refused writes, but not that an alarm was disarmed.",
 	},
 	{
+		nil, nil, nil, // The judge lets Verify find the damage, because these reporters cannot.
+		"damage that only a snapshot's Job has found", "EtcdMembers, alerts", "The controller does not watch Jobs.",
+	},
+	{
 		[]string{"backups-stopped"}, nil, []string{"EtcdMembers", "alerts"},
 		"scheduled snapshots have stopped", "EtcdMembers; alerts without kube-state-metrics", "The controller does not watch CronJobs.",
 	},

@@ -58,7 +58,7 @@ var mayImport = map[string][]string{
 	"internal/suggest":                       {"internal/util/failure", "internal/util/plural", "internal/util/podname"},
 	"internal/estimate":                      {"pkg/apis", "pkg/model"},
 	"internal/util/failure":                  {},
-	"internal/member/lifecycle":              {"pkg/apis"},
+	"internal/member/lifecycle":              {"pkg/apis", "pkg/model"},
 	"internal/member/observe":                {"internal/safety/history", "internal/inspect/logs", "pkg/apis", "internal/member/lifecycle", "internal/util/promtext"},
 	"internal/member/action":                 {"pkg/apis", "pkg/etcd", "pkg/model", "internal/member/lifecycle"},
 	"internal/member/action/actiontable":     {"internal/util/plural", "pkg/apis", "pkg/printer"},

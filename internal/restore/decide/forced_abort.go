@@ -68,7 +68,7 @@ func Duties(v *restore.View) []engine.Duty {
 		all = append(all, release)
 	}
 	if v.VolumesRecorded {
-		all = append(all, engine.Duty{Name: "result", Left: "the restored data was not verified: run " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted()})
+		all = append(all, engine.Duty{Name: "result", Left: "the restored data was not verified: run " + advice.Plugin("doctor").For(v.Cluster).With("--hash").Quoted()})
 	}
 	return all
 }

@@ -25,7 +25,7 @@ func decideVerifying(v *restore.View) *decision.Decision {
 	if v.WantsNoMembers() {
 		done := decision.Succeed("the members have the restored data, and " + statement.DescribeLoss(v.Statement))
 		done.Message += done.Marks.Instruction(". The cluster is scaled to zero, so the result was not verified. When the cluster runs again, "+
-			"check the data with "+advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted()) +
+			"check the data with "+advice.Plugin("doctor").For(v.Cluster).With("--hash").Quoted()) +
 			done.Marks.Repeat(". The old volumes are kept") + done.Marks.Instruction(statement.AdviseInitialState(v))
 		return cmp.Or(releaseCluster(v), done)
 	}

@@ -25,5 +25,5 @@ func AdviseOnLogin(v *restore.View) string {
 	// The controller may not list Secrets, so only the plugin can find the certificate.
 	return lead + "Name a client certificate that has etcd's role root with " +
 		advice.AnnotateSet(v.Cluster, v1alpha1.AnnotationClientTLSSecret+"="+advice.AnyCertificate).Quoted() +
-		". To find that certificate, run " + advice.Plugin("doctor").For(v.Cluster).With("--live --hash").Quoted()
+		". To find that certificate, run " + advice.Plugin("doctor").For(v.Cluster).With("--hash").Quoted()
 }

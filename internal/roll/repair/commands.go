@@ -48,7 +48,7 @@ func ReplaceCommand(s *state.State, m *view.Member) advice.Command {
 // MentionOldVolumes returns the end of a sentence about a member that has failed on its new volumes.
 func MentionOldVolumes(s *state.State) string {
 	return ". Read the member's log. The old volumes are kept (" + advice.Plugin("archive list").In(s.Key.Namespace).String() + "). " +
-		"Do not delete the old volumes until " + advice.Plugin("doctor").For(s.Key).With("--live --hash").Quoted() +
+		"Do not delete the old volumes until " + advice.Plugin("doctor").For(s.Key).With("--hash").Quoted() +
 		" finds no problem and you have checked that your latest data is present"
 }
 

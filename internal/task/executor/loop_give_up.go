@@ -114,7 +114,7 @@ func (p *pass) lastDecision() decision.Decision {
 		return decision.Decision{Kind: decision.KindDone, Reason: v1alpha1.TaskReasonGaveWay, Message: message}
 	}
 	if c := meta.FindStatusCondition(p.t.Status.Conditions, v1alpha1.ConditionVerified); c != nil && c.Status == metav1.ConditionFalse && !isForced(p.t) {
-		message := "the result could not be verified: " + c.Message + ". Check the cluster with 'doctor --live --hash'"
+		message := "the result could not be verified: " + c.Message + ". Check the cluster with 'doctor --hash'"
 		return decision.Decision{Kind: decision.KindRefuse, Rule: safety.RuleVerifyFromOutside, Reason: v1alpha1.TaskReasonNotVerified, Message: message}
 	}
 	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonForced, "the task has ended without querying the members to verify the result")
