@@ -1051,6 +1051,13 @@ mutants:
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
 - rule: 21
+  description: a cluster that has started empty is listed before its archives
+  file: internal/restore/choice/copies.go
+  old: ', isEmptyStart(v, d):'
+  new: ':'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestEmptyStartIsListedLast$'}
+- rule: 21
   description: an old archive is listed before a newer snapshot
   file: internal/restore/choice/list.go
   old: 'case needsFlag || isBehindRequest:'

@@ -8,6 +8,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -40,7 +41,7 @@ func listCandidates(v *restore.View, hasSource bool) []candidate {
 		}
 		switch {
 		case datasource.MemberData(c.task) != d && !isSource: // The member stands for a side that has served, and another member of that side is newer.
-		case v.HasServed(m.Name):
+		case v.HasServed(m.Name), isEmptyStart(v, d):
 			serving = append(serving, c)
 		default:
 			stopped = append(stopped, c)
@@ -59,6 +60,14 @@ func listCandidates(v *restore.View, hasSource bool) []candidate {
 		sortTwins(serving)
 	}
 	return slices.Concat(stopped, others, listExternal(v, hasSource), serving)
+}
+
+// isEmptyStart reports whether the members would only start with data whose cluster has begun after the last write to an archive.
+func isEmptyStart(v *restore.View, d *v1alpha1.RestoreData) bool {
+	isEarlier := func(a v1alpha1.RestoreArchive) bool {
+		return a.Data.WrittenAt != nil && history.HasBegunAfter(d, a.Data.WrittenAt.Time) && !history.Descends(d, &a)
+	}
+	return slices.ContainsFunc(v.Archives, isEarlier) && restart.IsSufficient(v)
 }
 
 // sortTwins puts the highest revision first if all sides of a split have begun together, as after --force-new-cluster. No such side has started empty.

@@ -202,3 +202,14 @@ func TestDamagedMemberWasBypassed(t *testing.T) {
 		t.Errorf("got the omissions %+v and the rows %q, want a refusal that lists main-2 first", chosen.Unaccepted, rows)
 	}
 }
+
+// A user who has stopped a cluster that had started empty looks for the earlier data, and may run the first command.
+func TestEmptyStartIsListedLast(t *testing.T) {
+	w := withArchive(ofOrigin(sound("main-1", 7, 50), "earlier"))
+	w.Data[1] = ofOrigin(sound("main-1", 7, 100), "first")
+	w.Archives[0].Data.WrittenAt = restore.OptionalTime(w.Now.Add(-time.Hour))
+	w.Data[1].BeganAt, w.Data[2].BeganAt = restore.OptionalTime(w.Now), restore.OptionalTime(w.Now)
+	if got, want := describeRows(choice.Choose(&w.View).List()), "main --from archive=pv --allow-data-loss; main --allow-data-loss"; got != want {
+		t.Errorf("got the rows %q, want %q", got, want)
+	}
+}

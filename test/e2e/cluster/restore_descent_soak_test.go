@@ -3,9 +3,11 @@
 package cluster
 
 import (
+	"fmt"
 	"path/filepath"
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
 )
@@ -47,4 +49,28 @@ func TestJourneyPastOwnArchives(t *testing.T) {
 	j.put("stray")
 	j.Hibernate(t)
 	j.run(restore, 3, "NewerData", "--from archive=")
+}
+
+// TestJourneyPastEarlierTenant finds retained volumes that are older than their namespace. Only a user with the verb anyClaim may read them.
+func TestJourneyPastEarlierTenant(t *testing.T) {
+	t.Parallel()
+	j := beginJourney(t, shapes.Start(t, shapes.Options{Kind: shapes.Plain}))
+	j.put("secret")
+	j.run("roll-volumes "+j.Ref+" "+j.Pods()[1]+" --renew --soak=1s"+taskFlags, 0)
+	volumes := j.loseClaims()
+	for i, volume := range volumes {
+		record := fmt.Sprintf(`{"cluster":{"kind":"StatefulSet","name":%q},"member":%q,"time":"2020-01-01T00:00:00Z"}`, j.Name, j.Pods()[i])
+		j.kubectl("annotate", "pv", volume, v1alpha1.AnnotationArchive+"="+record)
+	}
+	j.Wake(t)
+	j.Hibernate(t)
+	tenant := newAccount(t, j.Lab, j.Namespace, "tenant")
+	tenant.bind("view", "etcdmember-admin", "etcdmember-restorer-restricted")
+	restore := "restore " + j.Ref + " --yes --timeout=10m"
+	tenant.run(restore).Contains(t, 3, "NewerData", "not read")
+	tenant.run(restore+" --allow-data-loss --from archive="+volumes[0]).Contains(t, 3, "is older than namespace", "anyClaim")
+
+	j.run(j.advised(j.run(restore, 3, "is newer than the data of"), "restore")+" --yes --timeout=10m", 0, "the cluster is restored")
+	j.Wake(t)
+	j.wantKey("secret")
 }
