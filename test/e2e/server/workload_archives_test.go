@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
@@ -113,6 +115,11 @@ func testArchives(t *testing.T, w *workloads) {
 	label(w.namespace)
 	e2e.NoError(t, w.clients.LabelArchive(ctx, w.namespace, "gone", record))
 	w.merge(t, "", persistentVolumes, volume, `{"status":{"phase":"`+string(corev1.VolumeReleased)+`"}}`, "status")
+	marker := volumes.New(e2e.MustGet[*kubeclient.Clients](t)(kubeclient.New(w.Config)))
+	for _, a := range []model.Archive{{Name: volume}, {Name: name, Snapshot: true}, {Name: "gone"}, {Name: "gone", Snapshot: true}} {
+		e2e.NoError(t, marker.MarkContinued(ctx, w.namespace, a, model.Continuation{Volumes: []string{volume, "gone"}}))
+		e2e.NoError(t, marker.MarkContinued(ctx, w.namespace, a, model.Continuation{ClusterIDs: []string{"c2"}}))
+	}
 
 	all, _, err := e2e.MustGet[*source.Server](t)(source.NewServer(w.Config)).Archives(ctx, w.namespace, nil)
 	e2e.NoError(t, err)
@@ -122,6 +129,9 @@ func testArchives(t *testing.T, w *workloads) {
 	for _, a := range all {
 		if a.State != model.ArchiveKept || a.Member != "main-0" || a.MemberID != "a1" || a.Revision != 7 || a.Size != 2*gibi || !a.Recorded || a.Name != map[bool]string{true: name, false: volume}[a.Snapshot] {
 			t.Errorf("%+v", a)
+		}
+		if d := cmp.Diff(&model.Continuation{Volumes: []string{volume}, ClusterIDs: []string{"c2"}}, a.Continued); d != "" {
+			t.Errorf("the continuation of %s (-want +got):\n%s", a.Name, d)
 		}
 	}
 }
