@@ -29,8 +29,8 @@ func TestDruidOnServer(t *testing.T) {
 	t.Parallel()
 	s := startAPIServer(t)
 	t.Run("neither druid nor anything of ours", func(t *testing.T) {
-		s.plugin(t, "status").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME, with --live), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
-		s.plugin(t, "doctor", "-A", "-o", "json").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME, with --live), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
+		s.plugin(t, "status").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
+		s.plugin(t, "doctor", "-A", "-o", "json").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
 	})
 	s.installDruidCRDs(t)
 	t.Run("druid, and no cluster", func(t *testing.T) {
@@ -62,7 +62,7 @@ func TestDruidOnServer(t *testing.T) {
 				{[]string{"doctor", "-n", ns, "-o", "json"}, d.Write(t)},
 			} {
 				args, file := asked.args, asked.file
-				onServer := s.plugin(t, args...)
+				onServer := s.plugin(t, append(args, withoutQuery)...)
 				inFiles := s.plugin(t, append(args, "-f", file, "--now", judgedAt(t, onServer))...)
 				if onServer.Code != inFiles.Code {
 					t.Errorf("%q: exit code %d on the server, and %d in files", args, onServer.Code, inFiles.Code)
@@ -86,6 +86,9 @@ func TestDruidOnServer(t *testing.T) {
 		})
 	}
 }
+
+// withoutQuery evaluates only the objects, because this server has no kubelets.
+const withoutQuery = "--live=false"
 
 // anyEtcd finds an Etcd, a plain StatefulSet and a static pod without their names.
 func (s *apiServer) anyEtcd(t *testing.T) {
@@ -122,7 +125,7 @@ func (s *apiServer) druidDumped(t *testing.T) {
 	ns := s.Namespace(t, "druid-dumped")
 	s.load(t, e2e.ReadDump(t, "03a-member-cut-80s", ns, time.Now()))
 	s.renew(t, ns)
-	table := s.plugin(t, "status", "-n", ns, "-o", "json", "--exit-code")
+	table := s.plugin(t, "status", withoutQuery, "-n", ns, "-o", "json", "--exit-code")
 	const kinds = "etcds.druid.gardener.cloud,etcdopstasks,leases,statefulsets,pods,persistentvolumeclaims"
 	for _, format := range []string{"yaml", "json"} {
 		file := filepath.Join(t.TempDir(), "all."+format)
@@ -193,7 +196,7 @@ func (s *apiServer) druidForbidden(t *testing.T) {
 
 			// Until here more time may have passed than a Lease is good for.
 			s.renew(t, ns)
-			r := s.plugin(t, "status", "-n", ns, "etcd/etcd-main", "--as="+user, "--exit-code", "-o", "jsonpath={.verdict}").WithoutGrants()
+			r := s.plugin(t, "status", withoutQuery, "-n", ns, "etcd/etcd-main", "--as="+user, "--exit-code", "-o", "jsonpath={.verdict}").WithoutGrants()
 			if r.Code != tc.code || r.Stdout != tc.verdict || !strings.HasPrefix(r.Stderr, tc.stderr) {
 				t.Errorf("got %+v, want code %d, verdict %q and %q", r, tc.code, tc.verdict, tc.stderr)
 			}
@@ -250,7 +253,7 @@ func (s *apiServer) druidRubbish(t *testing.T) {
 	s.load(t, e2e.ReadDump(t, "07-0-before", ns, time.Now()))
 	ask := func(t *testing.T, code int, what, want string) e2e.Result {
 		t.Helper()
-		r := s.plugin(t, "status", "-n", ns, "etcd-main", "--exit-code", "-o", "jsonpath="+what)
+		r := s.plugin(t, "status", withoutQuery, "-n", ns, "etcd-main", "--exit-code", "-o", "jsonpath="+what)
 		if r.Code != code || r.Stdout != want {
 			t.Errorf("%s: got %+v, want code %d and %q", what, r, code, want)
 		}
@@ -277,7 +280,7 @@ func (s *apiServer) druidRubbish(t *testing.T) {
 			}
 			change(t, e2e.Leases, "etcd-main-0", `{"spec":{"holderIdentity":`+string(text)+`}}`)
 			ask(t, 1, "{.verdict} {.members[0].health} {.quorum.healthy}", "Degraded Healthy 3")
-			r := s.plugin(t, "status", "-n", ns, "etcd-main")
+			r := s.plugin(t, "status", withoutQuery, "-n", ns, "etcd-main")
 			if r.Code != 0 || !strings.Contains(r.Stderr, "holderIdentity") || strings.ContainsAny(r.Stdout+r.Stderr, "\x1b\x07") {
 				t.Errorf("%q: %+v", rubbish, r)
 			}
@@ -295,7 +298,7 @@ func (s *apiServer) druidRubbish(t *testing.T) {
 		} {
 			change(t, e2e.Etcds, "etcd-main", `{"spec":{"replicas":`+tc.replicas+`}}`)
 			s.renew(t, ns)
-			r := s.plugin(t, "status", "-n", ns, "etcd-main", "--exit-code", "-o", "jsonpath={.verdict}")
+			r := s.plugin(t, "status", withoutQuery, "-n", ns, "etcd-main", "--exit-code", "-o", "jsonpath={.verdict}")
 			if r.Code != tc.code || r.Stdout != tc.verdict {
 				t.Errorf("replicas %s: got %+v, want %s", tc.replicas, r, tc.verdict)
 			}
@@ -312,13 +315,13 @@ func (s *apiServer) druidRubbish(t *testing.T) {
 			change(t, e2e.Etcds, "etcd-main", `{"status":`+status+`}`, "status")
 			s.renew(t, ns)
 			// What druid says may be worth a warning; members are judged by their pods and Leases.
-			r := s.plugin(t, "status", "-n", ns, "etcd-main", "-o", "jsonpath={.quorum.state} {.quorum.healthy} {.leader}")
+			r := s.plugin(t, "status", withoutQuery, "-n", ns, "etcd-main", "-o", "jsonpath={.quorum.state} {.quorum.healthy} {.leader}")
 			r.Want(t, 0, "Held 3 etcd-main-2", "")
 		}
 	})
 	t.Run("an Etcd without a status and without anything else", func(t *testing.T) {
 		s.in(t, ns, e2e.Etcds, etcd(t, "just-created", 3))
-		r := s.plugin(t, "status", "-n", ns, "just-created", "--exit-code", "-o", "jsonpath={.wanted} {.quorum.healthy} {.members[*].health}")
+		r := s.plugin(t, "status", withoutQuery, "-n", ns, "just-created", "--exit-code", "-o", "jsonpath={.wanted} {.quorum.healthy} {.members[*].health}")
 		if r.Stdout != "3 0 Missing Missing Missing" || r.Code == 0 {
 			t.Errorf("%+v", r)
 		}

@@ -101,7 +101,7 @@ func (s *apiServer) runPod(t *testing.T, namespace, set string, ordinal int, cha
 }
 
 // mustBeNamed is told where there is nothing that says of itself that it is etcd.
-const mustBeNamed = "note: If a StatefulSet runs etcd but was not recognized, name the StatefulSet: kubectl etcdmember status sts/NAME --live"
+const mustBeNamed = "note: If a StatefulSet runs etcd but was not recognized, name the StatefulSet: kubectl etcdmember status sts/NAME"
 
 func TestStatus(t *testing.T) {
 	t.Parallel()
@@ -109,7 +109,7 @@ func TestStatus(t *testing.T) {
 	e2e.BuildCommand(t, bin, "kubectl-etcdmember") // before anything is published, which is fresh for a minute
 	s := startAPIServer(t)
 	t.Run("no CRD", func(t *testing.T) {
-		s.plugin(t, "status").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME, with --live), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
+		s.plugin(t, "status").Want(t, 2, "", lines("error: the server has no resource etcdmembers.druid.gardener.cloud and no etcds of etcd-druid. Name a StatefulSet that runs etcd (sts/NAME), or install the resource with 'kubectl etcdmember crd install', then 'kubectl etcdmember adopt CLUSTER'"))
 	})
 	if r := s.plugin(t, "crd", "install"); r.Code != 0 {
 		t.Fatal(r.Stderr)

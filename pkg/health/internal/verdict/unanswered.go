@@ -7,6 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Pods stay ready while etcd refuses all writes. If no member could be queried, pods and logs can therefore prove a fault, but cannot
@@ -50,8 +51,8 @@ func explainFailedQuery(fs *facts.Facts) (message string, next advice.Steps) {
 		return message, advice.Do(fs.Route.Message(l.Cure))
 	case l.Forbidden && isDenied:
 		return notQueried + ": you may not " + denied.String(), advice.Do("ask an administrator for that permission")
-	case l.NoCredentials && fs.Cluster.Unmanaged == "":
-		return message, advice.Do("give a client certificate with --cert and --key, or search the Secrets for one with --live")
+	case l.NoCredentials && fs.Cluster.Unmanaged == "" && fs.Cluster.Key.Kind == model.KindStatefulSet:
+		return message, advice.Do("give a client certificate with --cert and --key. Only --live searches the namespace's Secrets for one")
 	}
 	return message, advice.Do("fix that error, and run this command again")
 }
