@@ -80,7 +80,7 @@ func TestChoices(t *testing.T) {
 			w.Request.Member, w.Request.Image, w.Request.Fenced = "main-2", "mirror/etcd", []string{"main-0"}
 		}, rows: archive + " --image mirror/etcd --fenced main-0; main --from member=main-2 --image mirror/etcd --fenced main-0" + flag},
 		"PVCs of an earlier template": {
-			archived: behind, change: func(w *world) { w.EarlierClaims = []string{"old-main-0"} }, isRefused: true, rows: survivor + flag + "; " + archive + flag,
+			archived: ofOrigin(behind, "first"), change: func(w *world) { w.EarlierClaims = []string{"old-main-0"} }, isRefused: true,
 		},
 		"no member has data": {archived: ahead, change: func(w *world) {
 			w.Data[2], w.Request.Source, w.Members[0].Maker.Made.From.Revision = bad("main-2", v1alpha1.RestoreDataLost), v1alpha1.RestoreFromFile, 1
