@@ -74,9 +74,9 @@ func DescribeQuorum(v *restore.View) string {
 }
 
 // IsLossless reports whether the members start instead of a restore, and lose no write. Raft guarantees that for a quorum, unless a higher known
-// revision proves otherwise, or a voter may have another history.
+// revision proves otherwise. The voters must have one history.
 func IsLossless(v *restore.View) bool {
-	if v.HasStoppedMembers() || datasource.IsExternal(v) || !IsSufficient(v) || loss.ListUncompared(v) != nil {
+	if v.HasStoppedMembers() || datasource.IsExternal(v) || !IsSufficient(v) {
 		return false
 	}
 	// A sufficient quorum has usable data and is not split, so there is one history. Group puts its best data first.

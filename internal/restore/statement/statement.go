@@ -2,6 +2,7 @@ package statement
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
@@ -27,7 +28,11 @@ func Build(v *restore.View) *v1alpha1.RestoreStatement {
 	s.Revision, _ = datasource.Revisions(v)
 	s.Identity, _ = datasource.Identify(v)
 	all := loss.Find(v)
-	isComplete := (len(all) == 0 && loss.IsProvenComplete(v)) || restart.IsLossless(v)
+	isComplete := len(all) == 0 && loss.IsProvenComplete(v)
+	if restart.IsLossless(v) { // Members that start with their own data elect the newest log, even if the user has named another member.
+		all = slices.DeleteFunc(all, func(o loss.Omission) bool { return o.Archive == 0 })
+		isComplete = loss.ListUncompared(v) == nil
+	}
 	switch missing := loss.CountLostWrites(all); {
 	// The loss stays unknown without a proof, because a lost volume may have had writes of which no trace is left.
 	case isComplete && !loss.IncludesArchive(all):

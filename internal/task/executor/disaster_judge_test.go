@@ -25,6 +25,7 @@ func reviewed() []disaster {
 		{voters: []remains{{acknowledged, fileGone, fileSound}}},
 		{voters: []remains{{acknowledged, fileDamaged, fileSound}, noWAL, current}, replicas: 3, running: true},
 		{voters: []remains{current}, extra: aRemoved},
+		{voters: []remains{lagging, current, {acknowledged, fileUnreadable, fileUnreadable}}},
 		{voters: []remains{{acknowledged, fileSound, fileDamaged}, current, gone}, replicas: 3, running: true},
 		{voters: []remains{lagging, current, gone}, adopted: true},
 	}
