@@ -188,6 +188,11 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{}", "{spec: {config: {restore: {source: Backup, member: null}}}}"},
 		refused:  []string{"{spec: {config: {restore: {source: Backup}}}}"},
 	},
+	"EtcdMemberTask spec.config.restore: oldCluster may be set only if newCluster is true": {
+		example:  "etcdmembertask-restore-snapshot",
+		accepted: []string{"{}", "{spec: {config: {restore: {newCluster: false, oldCluster: null}}}}"},
+		refused:  []string{"{spec: {config: {restore: {newCluster: false}}}}", "{spec: {config: {restore: {newCluster: null}}}}"},
+	},
 	"EtcdMemberTask spec.config.restore: compareBackup may be set only if source is Survivor, without a member": {
 		example:  "etcdmembertask-restore-newest",
 		accepted: []string{"{}", "{spec: {config: {restore: {compareBackup: null, member: main-0}}}}"},

@@ -13,7 +13,9 @@ spec:
     restore:
       source: Survivor
       member: main-0
-      newCluster: false
+      newCluster: true
+      oldCluster: old
+      readOlderArchives: false
       image: registry.example.com/etcdmember:v1.0.0
       archive:
         mode: VolumeSnapshot
@@ -47,6 +49,9 @@ status:
       idFile: /data/member_id
       otherFiles: settings.env
       checkpoints: "2:1a2b3c4d"
+      entries: "4:2:1a2b3c4d"
+      beganAt: "2026-11-01T10:00:00Z"
+      volume: pvc-0
       member: main-0
       state: Sound
       message: all entries are there
@@ -83,7 +88,11 @@ status:
         peerURLs: [https://main-0.main-peer:2380]
     archives:
     - {name: pvc-1, companions: [pvc-2], cluster: main, volumeSnapshot: false, final: true, pending: false, data: *data,
-      createdAt: "2026-11-01T10:00:00Z", newMemberID: 8e9e05c52164694e, restoredClusterID: cdf818194e3a8c34}
+      createdAt: "2026-11-01T10:00:00Z", newMemberID: 8e9e05c52164694e, restoredClusterID: cdf818194e3a8c34,
+      continuedBy: {archivedAt: "2026-11-02T10:00:00Z", volumes: [pvc-0], memberIDs: [8e9e05c52164694e], clusterIDs: [cdf818194e3a8c34]}}
+    emptyArchives: [pvc-3]
+    continued: [pv/pvc-1]
+    oldCluster: {reason: the cluster does not serve, claims: [data-old-0]}
     summary: [{label: Kept, text: the old volumes}]
     choices:
     - {source: the data of main-0, state: Sound, revision: 98765, createdAt: "2026-11-01T10:00:00Z", writtenAt: "2026-12-01T10:00:00Z",
