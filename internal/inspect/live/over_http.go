@@ -33,7 +33,8 @@ func (l *Querier) completeForReport(ctx context.Context, c *model.Cluster, m *qu
 	if l.o.Hash || (lacksLogin && m.askOverHTTP(ctx, m.client) == nil) {
 		return
 	}
-	isUnusable := lacksAccess || lacksLogin || m.isPortClosed
+	// If the container is not ready, a closed port means that etcd is down.
+	isUnusable := lacksAccess || lacksLogin || (m.isPortClosed && m.PodState.Value.Etcd.Ready)
 	if probePort := m.PodState.Value.Etcd.ProbePort; isUnusable && probePort != 0 && probePort != port(c) {
 		l.askProbePort(ctx, c, m, probePort)
 	}
@@ -56,7 +57,7 @@ func (l *Querier) askProbePort(ctx context.Context, c *model.Cluster, m *query, 
 	switch err := m.askOverHTTP(ctx, client); {
 	case err == nil:
 		m.live.Endpoint = endpoint
-	case ctx.Err() != nil && isConnected.Load() && !m.live.Denied:
+	case ctx.Err() != nil && isConnected.Load() && !m.live.Denied && !m.isPortClosed:
 		m.live = model.Live{Endpoint: endpoint, Err: err.Error(), Reached: true}
 	}
 }
