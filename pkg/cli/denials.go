@@ -87,7 +87,7 @@ func (f *Factory) noteDenials(problems []model.Problem, clusters []model.Cluster
 	for i := range clusters {
 		for _, m := range clusters[i].Members {
 			if l := m.Live.Value; l.Forbidden {
-				f.noteDenialIn(l.Err)
+				f.noteDenialIn(cmp.Or(l.Err, l.ListErr))
 			}
 		}
 	}

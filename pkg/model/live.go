@@ -17,6 +17,7 @@ type Live struct {
 	// about the member.
 	NotAsked bool
 	// Forbidden is true if the member was not queried because the API server denied access to the certificates or the port-forward.
+	// If the port of the probe has responded instead, ListErr has that denial.
 	Forbidden bool
 	// NoCredentials is true if no usable client certificate is known or readable. Cure may explain how to make a failed query work.
 	NoCredentials bool   `json:",omitempty"`

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"slices"
@@ -77,6 +78,9 @@ func (m *query) askOverHTTP(ctx context.Context, client *etcd.Client) error {
 	m.live = model.Live{
 		Endpoint: failed.Endpoint, Certificates: failed.Certificates, List: failed.List, NeedsLogin: failed.NeedsLogin,
 		OverHTTP: true, Reached: true, ActivePeers: s.ActivePeers, Fsync: model.Latency(s.Fsync), Commit: model.Latency(s.Commit),
+	}
+	if failed.List == nil {
+		m.live.ListErr, m.live.Forbidden = cmp.Or(failed.ListErr, failed.Err), failed.Forbidden
 	}
 	m.takeMetrics(s)
 	set(&m.Alarms, strings.Fields(alarm), m.at)
