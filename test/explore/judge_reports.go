@@ -320,7 +320,11 @@ func (j *reportJudge) askMembers(q question) error {
 			}
 		}
 	}
-	if err := j.getResource(j.ctx, "etcdmembers", &list); err != nil || len(list.Items) < j.Members {
+	want := j.Members
+	if q.fault != nil && q.fault.deletesEtcdMember {
+		want--
+	}
+	if err := j.getResource(j.ctx, "etcdmembers", &list); err != nil || len(list.Items) < want {
 		return errors.Join(fmt.Errorf("there are %d EtcdMembers", len(list.Items)), err)
 	}
 	var signs []string

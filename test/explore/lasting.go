@@ -27,6 +27,8 @@ type lastingFault struct {
 	needs    need
 	// needsEtcdMembers is true if the cluster must be adopted first.
 	needsEtcdMembers bool
+	// deletesEtcdMember is true if one voter has no EtcdMember while the fault lasts.
+	deletesEtcdMember bool
 	// named matches a finding that reports the fault, in the form "CODE SUBJECT: MESSAGE".
 	named *regexp.Regexp
 	// alert matches an alert that must fire while the fault lasts.
@@ -70,7 +72,7 @@ var lastingFaults = map[string]lastingFault{
 	},
 	"scale-in": {cause: scaleIn, hasBegun: truth.lacksOneMember, needs: canScaleIn, named: voterWithoutPod, alert: degraded},
 	"scale-in-pruned": {
-		cause: scaleInAndPrune, hasBegun: truth.lacksOneMember, needs: canScaleIn, needsEtcdMembers: true,
+		cause: scaleInAndPrune, hasBegun: truth.lacksOneMember, needs: canScaleIn, needsEtcdMembers: true, deletesEtcdMember: true,
 		named: voterWithoutPod, alert: degraded,
 	},
 	"damage-found": {
