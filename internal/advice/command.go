@@ -34,6 +34,7 @@ type Command struct {
 	input  *Command
 	effect Effect
 	pods   []string
+	change Change
 }
 
 // Kubectl returns a kubectl command, for example Kubectl("delete pod", name).In(namespace).
@@ -168,11 +169,6 @@ func Quote(word string) string {
 
 func quoted(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-}
-
-// SetOnDelete returns the command after which a changed template of a StatefulSet restarts no pod automatically.
-func SetOnDelete(set model.Key) Command {
-	return Kubectl("patch statefulset", set.Name).In(set.Namespace).With("-p", `{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}`)
 }
 
 // RetainVolumes returns the command that keeps volumes when their PVCs are deleted.

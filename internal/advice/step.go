@@ -39,6 +39,10 @@ const (
 	AwaitsTask
 	// OnMachine means that the step assumes that etcd is a service or a static pod of a machine.
 	OnMachine
+	// ChangesTemplate means that the text tells or allows the user to change the pod template. A command declares its own Change.
+	ChangesTemplate
+	// IsWayBack means that the step undoes a temporary setting of an earlier step.
+	IsWayBack
 	// isLater is set by Steps.Later.
 	isLater
 )

@@ -42,7 +42,7 @@ func (s ErasingScript) TurnOff() advice.Steps {
 	if s.RollsPods {
 		onDelete = advice.SetOnDelete(s.Set)
 	}
-	off := advice.Kubectl("set env statefulset", s.Set.Name).In(s.Set.Namespace).Flag("-c", s.Container).With(ErasingVariable + "=no")
+	off := advice.EditTemplate(s.Set, "set env").Flag("-c", s.Container).With(ErasingVariable + "=no")
 	return advice.Do("turn off the start script's disaster recovery, which restarts no member", onDelete, off)
 }
 

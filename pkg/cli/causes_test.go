@@ -42,7 +42,7 @@ func TestCauses(t *testing.T) {
 			[]string{"Unhealthy.", "CRITICAL StatefulSetWaits: the StatefulSet waits until state-0 is ready before it creates state-1 and state-2 (podManagementPolicy OrderedReady)", "does not resolve automatically", "--cascade=orphan"},
 			[]string{"delete pod", "delete pvc"}},
 		{"broken-rollout", "sts/payments-etcd", plain, 2,
-			[]string{"CRITICAL RolloutFails: the rollout is about to replace payments-etcd-1, which will break quorum", "3.6.4-hardened", "flag provided but not defined: -enable-v2", `"partition":2`, "kubectl rollout undo"},
+			[]string{"CRITICAL RolloutFails: the rollout is about to replace payments-etcd-1, which will break quorum", "3.6.4-hardened", "flag provided but not defined: -enable-v2", `"type":"OnDelete"`, "kubectl rollout undo"},
 			[]string{"do not restart anything else until all pods have revision", "0 of 3"}},
 		{"sidecar", "sts/logistics-etcd", plain, 1,
 			[]string{"3 of 3 voters ready", "CRITICAL ContainerNotReady: clients are cut off", "container backup has not been ready for 22m", "says: fatal: upload s3://logistics-etcd-backup: AccessDenied", "do not restart etcd"},

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -30,8 +30,8 @@ func TestHeldPod(t *testing.T) {
 	}{
 		"by its pod":      {func(*model.Member) {}, hold, "rollout status task/copy"},
 		"asked":           {silent, hold, "rollout status task/copy"},
-		"dead node":       {onNode("Unknown", false), "node node-a has not reported for 5h, and " + hold, remedy.TaintOutOfService("node-a").String()},
-		"dead node, live": {func(m *model.Member) { silent(m); onNode("Unknown", false)(m) }, "node node-a has not reported for 5h, and " + hold, remedy.TaintOutOfService("node-a").String()},
+		"dead node":       {onNode("Unknown", false), "node node-a has not reported for 5h, and " + hold, advice.TaintOutOfService("node-a").String()},
+		"dead node, live": {func(m *model.Member) { silent(m); onNode("Unknown", false)(m) }, "node node-a has not reported for 5h, and " + hold, advice.TaintOutOfService("node-a").String()},
 		"deleted node":    {func(m *model.Member) { m.NoNode = true }, "node node-a no longer exists, and " + hold, "rollout status task/copy"},
 	} {
 		for _, cluster := range []model.Cluster{withHeldPod(1, "Succeeded", c.change), withHeldPod(3, "Failed", c.change), withHeldPod(3, "Running", c.change)} {

@@ -82,7 +82,7 @@ func withHealthyLogs(in input) (bool, string) {
 	return true, worseThan(in.report, in.judge())
 }
 
-var kubectlCommand = regexp.MustCompile(`(?:kubectl|\boc) [^&;|\n]*`)
+var kubectlCommand = regexp.MustCompile(`(?:kubectl|\boc) (?:[^&;|.\n]|\.\S)*`)
 
 func withoutRoute(in input) (applies bool, how string) {
 	for _, f := range health.Judge(in.Cluster, health.Options{Now: present, Connection: health.Connection{Kubectl: " --context other"}}).Findings {

@@ -73,7 +73,7 @@ func TestObservedFirst(t *testing.T) {
 		"scaled from three to five":         {byPods(5, three, empty(unnamed, 3, 4)), "never added", "--replicas=3", "delete pod"},
 		"scaled, without logs":              {byPods(3, peers("main-0"), empty("", 1, 2)), "never added", "--replicas=1", "are lost"},
 		"a member's name is wrong":          {byPods(3, three, empty(unnamed, 2)), "does not match", "state to existing", "--replicas"},
-		"empty pods fail for another cause": {byPods(3, three, empty(badFlag, 1, 2)), "does not recognize a flag", "first set updateStrategy to OnDelete, so that no member with data restarts. Then set --initial-cluster-state=existing", "--replicas"},
+		"empty pods fail for another cause": {byPods(3, three, empty(badFlag, 1, 2)), "does not recognize a flag", "--initial-cluster-state=existing, so that the new pods do not form a second cluster. Before you change the pod template, set updateStrategy to OnDelete", "--replicas"},
 		"a client of another CA":            {byPods(3, logging(0, false, strings.Repeat(foreign, 4))), "3 of 3", "the client at 10.9.9.9", "all members"},
 		"all miss a fourth": {
 			byPods(3, each(func(i int) change { return logging(i, false, strings.Repeat(refused, 4)) }, 0, 1, 2)), "at 10.0.0.7 has no pod", "remove-member sts/main 6a40fb43fd32183c", "restore",

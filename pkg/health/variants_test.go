@@ -77,11 +77,13 @@ func TestVariants(t *testing.T) {
 		"the template excludes the node":              {pending, excluded(func(*model.Cluster) {}), "etcd-main-1 etcd-main-0 --method rejoin --renew", "etcdmember replace"},
 		"and the PVCs differ from their template":     {pending, excluded(func(c *model.Cluster) { c.ClaimIntent.Size = 1 << 30 }), "etcdmember replace etcd/etcd-main etcd-main-1", "rejoin"},
 		"and the template is old":                     {pending, excluded(func(c *model.Cluster) { c.Set.Value.CurrentRevision = "new" }), "Keep the PVC", "on purpose"},
-		"and undoing that would stop a second member": {pending, excluded(func(*model.Cluster) {}), "would restart etcd-main-2 first", "let the pod run there"},
+		"and undoing that would stop a second member": {pending, excluded(func(*model.Cluster) {}), "Do not change pods in the Etcd resource under RollingUpdate, which would stop etcd-main-2", "OnDelete"},
 		"and the Pending pod is replaced first": {pending, excluded(func(c *model.Cluster) {
 			c.Members[1].PodState, c.Members[2].PodState = c.Members[2].PodState, c.Members[1].PodState
-		}), "let the pod run there", "would restart"},
-		"and a StatefulSet can have OnDelete": {pending, excluded(func(c *model.Cluster) { c.Key.Kind = model.KindStatefulSet }), "set updateStrategy to OnDelete. Otherwise", "Etcd's spec"},
+		}), "let the pod run there", "would stop"},
+		"and a StatefulSet can have OnDelete": {pending, excluded(func(c *model.Cluster) {
+			c.Key.Kind, c.Set.Value.Owner = model.KindStatefulSet, ""
+		}), "set updateStrategy to OnDelete until", "Etcd resource"},
 		"and another member is down": {pending, excluded(func(c *model.Cluster) {
 			c.Members[2].PodState.Value = c.Members[1].PodState.Value
 		}), "add a node where the volume is", "on purpose"},

@@ -191,7 +191,7 @@ func cleanUpSet(s *state.State, cluster string) (all []Duty) {
 			"the pod template has the new image, but a member has the old image. Set the old image again, or repeat the upgrade"))
 	}
 	const onDelete = "the StatefulSet's updateStrategy stays OnDelete"
-	setBack := advice.Kubectl("patch statefulset").With(cluster).In(s.Key.Namespace).With("-p", `{"spec":{"updateStrategy":{"type":"RollingUpdate"}}}`).Quoted()
+	setBack := advice.SetRollingUpdate(s.Key, 0).Quoted()
 	switch rollPods := fmt.Sprintf("run '%s'", advice.Plugin("roll-pods").With(cluster).In(s.Key.Namespace)); {
 	case !w.StrategyHeld && s.HasEffect(effect.RevertsImage) && s.HasOutdatedPod():
 		all = append(all, Duty{Name: "pods", Left: "some pods do not have the image of the pod template: " + rollPods})

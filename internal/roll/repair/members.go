@@ -62,7 +62,7 @@ func adviseOnMembers(s *state.State) (safety.Repair, string) {
 	template := ""
 	// The task may have just restarted this member, so the pod template is a likely cause.
 	if m.Record.Phase == v1alpha1.TaskMemberInProgress {
-		template = " If the pod template is wrong, correct the template, and the task continues automatically."
+		template = " " + adviseTemplateChange(s, "If the pod template is wrong, correct the template, and the task continues automatically", nil) + "."
 	}
 	return safety.Repair{Type: safety.RepairByReplace, Member: m.Name}, fmt.Sprintf(
 		"%s does not come back without a fix. For the cause, run %s.%s If the member has lost its data or its node, run %s%s",
@@ -78,16 +78,17 @@ func isCrashLoopAhead(s *state.State, m *view.Member) bool {
 // AdviseOnPod says what to do for a member whose pod cannot start for a cause that new volumes do not remove. It returns an empty string if no such
 // cause is known.
 func AdviseOnPod(s *state.State, m *view.Member) string {
-	recreate := ". If you change the pod template, also run " + advice.Kubectl("delete pod").With(m.Name).In(s.Key.Namespace).Quoted()
+	recreate := advice.Do("If you change the pod template, also run " + advice.DeletePods(s.Key.Namespace, []string{m.Name}).Quoted())
 	switch {
 	case m.Pod.LacksImage:
-		return "Replacing the member does not help, because its new pod needs the same image. Correct the image or its pull secret, or " + MakeImageAvailable + recreate
+		return adviseTemplateChange(s, "Replacing the member does not help, because its new pod needs the same image. "+
+			"Correct the image or its pull secret, or "+MakeImageAvailable, recreate)
 	case m.Pod.LacksConfig:
-		return "Replacing the member does not help, because its new pod has the same template. Correct what " +
-			advice.Kubectl("describe pod").With(m.Name).In(s.Key.Namespace).Quoted() + " reports" + recreate
+		return adviseTemplateChange(s, "Replacing the member does not help, because its new pod has the same template. Correct what "+
+			advice.Kubectl("describe pod").With(m.Name).In(s.Key.Namespace).Quoted()+" reports", recreate)
 	case m.Pod.Pending && m.Pod.Node == "" && !member.HasUnboundClaim(m):
 		// The pod has its volumes, but the scheduler finds no node.
-		return "Add or free a node that fits the pod, or correct the requests and the placement in the pod template" + recreate +
+		return adviseTemplateChange(s, "Add or free a node that fits the pod, or correct the requests and the placement in the pod template", recreate) +
 			". Only if the node or zone of its volume is lost, run " + ReplaceCommand(s, m).Quoted()
 	}
 	return ""

@@ -110,10 +110,10 @@ func (l AdviceLayout) Lines(text string, steps advice.Steps) string {
 const uncutLines, usualWidth = 3, 120
 
 // shortAdvice cuts long advice after the first step with commands, and refers to the finding's page for the rest. Advice without commands
-// and numbered procedures are never cut. Advice is also printed in full if the cut would hide a prohibition or an alternative.
+// and numbered procedures are never cut. Advice is also printed in full if the cut would hide a prohibition, an alternative or only the way back.
 func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 	first := slices.IndexFunc(steps, func(s advice.Step) bool { return len(s.Commands) > 0 })
-	if first < 0 || first == len(steps)-1 {
+	if first < 0 || first == len(steps)-1 || steps[first+1].Effect&advice.IsWayBack != 0 {
 		return steps
 	}
 	l := PipeLayout(usualWidth, false)

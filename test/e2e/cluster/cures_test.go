@@ -44,6 +44,8 @@ func (tc cureCase) run(t *testing.T) {
 	c := &cureRun{shapes.Start(t, tc.options), t.TempDir()}
 	tc.breaks(t, c)
 	command := strings.Replace(c.printedCommand(t, tc.says), " plan restore ", " restore ", 1) // The user accepts the plan.
+	// The way back from OnDelete is for later.
+	command, _, _ = strings.Cut(command, ". When all members are healthy")
 	shell := c.shell(t, command)
 	if strings.Contains(command, "kubectl etcdmember") {
 		c.StartController(t)

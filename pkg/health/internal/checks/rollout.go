@@ -3,7 +3,6 @@ package checks
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -33,7 +32,7 @@ func (ck *Checker) checkRollout(s model.StatefulSet) {
 		// See processReplica in pkg/controller/statefulset/stateful_set_control.go of Kubernetes, and "forced
 		// rollback" in its documentation.
 		ck.found.Add(finding.RolloutPending, finding.Warning, "", "pods of an older template: "+strings.Join(old, ", ")+". etcd is not running in "+hangs+", and Kubernetes does not replace such a pod automatically",
-			ck.advisor.Pods.GuardRestart(advice.Do("if the template is correct now, delete the pod in which etcd is not running", ck.advisor.Commands.ChangePod("delete pod", hangs))))
+			ck.advisor.Pods.GuardRestart(advice.Do("if the template is correct now, delete the pod in which etcd is not running", ck.advisor.Commands.DeletePod(hangs))))
 	case len(old) > 0 && failing >= 0:
 		bad := ck.State.At(failing)
 		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+". The new template fails in "+bad.Name+describeImage(bad.PodState.Value.Etcd), advice.Do("do not replace any other pod").Then(ck.undoRollout(s, *bad.Member)))
@@ -77,7 +76,7 @@ func (ck *Checker) checkStrategyLeft(s model.StatefulSet) {
 func (ck *Checker) reportPartition(s model.StatefulSet, old []string) {
 	mixed := ck.describeMixedImages()
 	message := fmt.Sprintf("the rollout has stopped at partition %d, and Kubernetes never updates %s%s", s.Partition, strings.Join(old, ", "), mixed)
-	cure := ck.advisor.Pods.ChangeTemplate("lower the partition by one at a time, and only while all members are healthy", ck.advisor.Commands.SetPartition(min(s.Partition, s.Replicas)-1))
+	cure := ck.advisor.Pods.ChangeTemplate("lower the partition by one at a time, and only while all members are healthy", advice.SetPartition(ck.Cluster.Key, min(s.Partition, s.Replicas)-1))
 	if s.Owner != "" {
 		cure = advice.Do("find out why " + s.Owner + ", which manages the StatefulSet, does not continue the rollout")
 	}
@@ -148,7 +147,7 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Me
 	if bad.PodState.Value.Etcd.State == "Running" {
 		message = fmt.Sprintf("the new template fails in %s%s, which has not been ready%s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeDuration(bad.PodState.Value.ReadySince))
 	}
-	cure := ck.stopRollout(s, after.Pod, *bad.Member)
+	cure := ck.stopRollout(s, *bad.Member)
 	left := 0
 	for _, m := range ck.State.Members() {
 		if m.Name != after.Name && m.IsReady() {
@@ -196,18 +195,19 @@ func describeImage(c model.Container) string {
 }
 
 // stopRollout returns the advice to stop the update before the next pod, and to undo the update.
-func (ck *Checker) stopRollout(s model.StatefulSet, next string, bad model.Member) advice.Steps {
+func (ck *Checker) stopRollout(s model.StatefulSet, bad model.Member) advice.Steps {
 	undo, failing := ck.undoRollout(s, bad), bad.Pod
-	// The operator would revert a partition that the user sets.
+	// The operator would revert an update strategy that the user sets.
 	if ck.Cluster.Key.Kind == model.KindEtcd || s.Owner != "" {
 		return undo.Do("Do not restart any other member").That(advice.Prohibits)
 	}
-	ordinal, _ := model.Ordinal(ck.Cluster.Key.Name, next)
+	// A partition is not enough. After the undo, the update would replace the healthy pods above the partition.
+	stop := advice.SetOnDelete(ck.Cluster.Key)
 	if ck.HasOldTemplateSameImage(bad) || ck.HasEphemeralData() {
-		return advice.Do("do not delete any other pod. Stop the rollout with a partition, and lower the partition later, when the template is fixed", ck.advisor.Commands.SetPartition(ordinal+1)).Then(undo)
+		return advice.Do("do not delete any other pod. Stop the rollout", stop).Then(undo)
 	}
-	return advice.Do("do not delete any other pod. Stop the rollout with a partition (lower the partition later, when all members serve), undo the rollout, and recreate pod "+failing,
-		slices.Insert(ck.listUndoCommands(failing), 0, ck.advisor.Commands.SetPartition(ordinal+1))...)
+	return advice.Do("do not delete any other pod. Stop the rollout, undo the change, and recreate pod "+failing,
+		append([]advice.Command{stop}, ck.listUndoCommands(failing)...)...)
 }
 
 // undoRollout returns the advice to go back to the previous template.
@@ -216,9 +216,9 @@ func (ck *Checker) undoRollout(s model.StatefulSet, bad model.Member) advice.Ste
 	case ck.HasOldTemplateSameImage(bad):
 		return advice.Do("make the image available, because the previous template has the same image")
 	case ck.Cluster.Key.Kind == model.KindEtcd:
-		return advice.Do("undo the change in the Etcd resource")
+		return advice.Do("undo the change in the Etcd resource").That(advice.ChangesTemplate)
 	case s.Owner != "":
-		return advice.Do(fmt.Sprintf("undo the change in %s, which manages the StatefulSet", s.Owner))
+		return advice.Do(fmt.Sprintf("undo the change in %s, which manages the StatefulSet", s.Owner)).That(advice.ChangesTemplate)
 	case ck.HasEphemeralData():
 		return advice.Do("save a snapshot before you undo the rollout, because the data is on an emptyDir", ck.advisor.Connection.SaveAnySnapshot())
 	}
@@ -228,5 +228,5 @@ func (ck *Checker) undoRollout(s model.StatefulSet, bad model.Member) advice.Ste
 // listUndoCommands returns the commands that go back to the previous template. They also delete the failing pod, which Kubernetes does not
 // always replace.
 func (ck *Checker) listUndoCommands(failing string) []advice.Command {
-	return []advice.Command{ck.advisor.Commands.UndoSet(), ck.advisor.Commands.ChangePod("delete pod", failing).With(remedy.IgnoreNotFound)}
+	return []advice.Command{ck.advisor.Commands.UndoSet(), ck.advisor.Commands.DeletePod(failing).With(remedy.IgnoreNotFound)}
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -114,7 +113,7 @@ func (ev *Evaluator) findBlocker(m model.Member) blocker {
 			fill := strings.NewReplacer("$1", found[len(found)-1]).Replace
 			next := advice.Do(fill(r.next[0].Text), r.next[0].Commands...)
 			if r.mayChangeTemplate {
-				next = ev.advisor.Placement.GuardTemplateChange(m, next)
+				next = next.That(advice.ChangesTemplate)
 			}
 			if r.mayMoveMember {
 				next = next.Then(ev.advisor.Placement.MoveToOtherNodes(m))
@@ -232,13 +231,12 @@ func (ev *Evaluator) findBlockerOnNode(m model.Member) blocker {
 	switch other, attach := m.AttachedTo, cmp.Or(last("Multi-Attach"), last("FailedAttachVolume")); {
 	case other.Ready == "Unknown":
 		return blocker{"the volume is still attached to node " + other.Name, "that node has not reported" + ev.DescribeDuration(other.Since),
-			advice.Do("keep the PVC. If machine "+other.Name+" is certainly off, let Kubernetes detach the volume", remedy.TaintOutOfService(other.Name))}
+			advice.Do("keep the PVC. If machine "+other.Name+" is certainly off, let Kubernetes detach the volume", advice.TaintOutOfService(other.Name))}
 	case strings.Contains(attach, "Multi-Attach") && ev.IsDeployment():
 		// A Deployment's rolling update keeps the old pod until the new pod is ready, so the volume is never released.
 		return blocker{"the old pod still uses the volume", attach, ev.advisor.Pods.UseRecreateStrategy()}
 	case strings.Contains(attach, "Multi-Attach"), other.Name != "" && attach != "":
-		return blocker{"the volume is still attached to " + cmp.Or(advice.Prefixed("node ", other.Name), "another node"), attach,
-			advice.Do("keep the PVC, and stop whatever uses the volume on that node. If that machine is certainly off, taint the node out-of-service. Find the attachment", advice.Kubectl("get volumeattachments").Pipe(advice.Program("grep", cmp.Or(m.Claim.Value.Volume, "true"))))}
+		return ev.explainAttachedVolume(m, attach)
 	case attach != "":
 		return blocker{"the volume cannot be attached to node " + pod.Node, attach, advice.Do("keep the PVC. Check the disk at the storage provider, and " +
 			"the log of the storage driver's controller")}
@@ -261,6 +259,39 @@ func (ev *Evaluator) findBlockerOnNode(m model.Member) blocker {
 	return blocker{}
 }
 
+var (
+	attachedVolume = regexp.MustCompile(`for volume "([^"]+)"`)
+	volumeUsers    = regexp.MustCompile(`used by pod\(s\) ([\w.-]+(?:, [\w.-]+)*)`)
+)
+
+// explainAttachedVolume returns the blocker of a pod that needs a volume which is attached to another node. The volume need not be the data
+// volume, and its user can be a member that the quorum needs. said is the event's message.
+func (ev *Evaluator) explainAttachedVolume(m model.Member, said string) blocker {
+	volume, users := m.Claim.Value.Volume, []string(nil)
+	if found := attachedVolume.FindStringSubmatch(said); found != nil {
+		volume = found[1]
+	}
+	if found := volumeUsers.FindStringSubmatch(said); found != nil {
+		users = strings.Split(found[1], ", ")
+	}
+	if sharing := ev.SelectOthers(m, func(o model.Member) bool { return slices.Contains(users, o.Pod) }); len(sharing) > 0 {
+		user := sharing[0].Name
+		return blocker{"a shared volume is attached to the node of " + user, said,
+			advice.Do("do not stop " + user + ", and do not detach the volume. Give the pods a ReadWriteMany PVC instead of that volume, " +
+				"or remove the volume from the pod template. Then delete pod " + m.Pod).That(advice.ChangesTemplate)}
+	}
+	find := advice.Kubectl("get volumeattachments").Pipe(advice.Program("grep", cmp.Or(volume, "true")))
+	isOwn := func(c model.Claim) bool { return c.Volume == volume }
+	if m.Claim.Value.Volume != "" && !isOwn(m.Claim.Value) && !slices.ContainsFunc(m.OtherClaims, isOwn) {
+		return blocker{"a volume other than the data volume is attached to another node", said,
+			advice.Do("do not stop any member, and do not detach the volume. If several pods mount the volume, use a ReadWriteMany PVC. Find the attachment", find).
+				That(advice.ChangesTemplate)}
+	}
+	return blocker{"the volume is still attached to " + cmp.Or(advice.Prefixed("node ", m.AttachedTo.Name), "another node"), said,
+		advice.Do("keep the PVC, and stop whatever uses the volume on that node, unless that is another member. "+
+			"If that machine is certainly off, taint the node out-of-service. Find the attachment", find)}
+}
+
 // explainClosedNode says why a node takes no pod, and what to do. said is the scheduler's message, which shows the taints that the pod does not tolerate.
 func (ev *Evaluator) explainClosedNode(n model.Node, said string) (state string, next advice.Steps) {
 	switch {
@@ -275,7 +306,8 @@ func (ev *Evaluator) explainClosedNode(n model.Node, said string) (state string,
 	}
 	for taint := range strings.FieldsSeq(n.Taints) {
 		if strings.Contains(said, "{"+taint+":") {
-			return "node " + n.Name + " has taint " + taint, advice.Do("give the pod a toleration, or remove the taint", advice.Kubectl("taint node", n.Name, taint+"-"))
+			return "node " + n.Name + " has taint " + taint, advice.Do("give the pod a toleration, or remove the taint", advice.Kubectl("taint node", n.Name, taint+"-")).
+				That(advice.ChangesTemplate)
 		}
 	}
 	return "", nil

@@ -1,8 +1,6 @@
 package remedy
 
 import (
-	"fmt"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -37,7 +35,7 @@ func (cmd *Commands) ReadLogs(pod, container string, flags ...string) advice.Com
 	return advice.Kubectl("logs", pod).Flag("-c", container).With("", flags...).In(cmd.Cluster.Key.Namespace).That(advice.ReadsLog)
 }
 
-// ChangePod returns a kubectl command that deletes or edits a pod.
+// ChangePod returns a kubectl command that edits a pod.
 func (cmd *Commands) ChangePod(words, pod string, flags ...string) advice.Command {
 	return cmd.Kubectl(words, append([]string{pod}, flags...)...).That(advice.ChangesPods, pod)
 }
@@ -45,32 +43,25 @@ func (cmd *Commands) ChangePod(words, pod string, flags ...string) advice.Comman
 // IgnoreNotFound is the flag for deleting a pod after a change of the template, because the StatefulSet controller can be faster.
 const IgnoreNotFound = "--ignore-not-found"
 
+// DeletePod returns the command that deletes a pod.
+func (cmd *Commands) DeletePod(pod string, flags ...string) advice.Command {
+	return advice.DeletePods(cmd.Cluster.Key.Namespace, []string{pod}, flags...)
+}
+
 func (cmd *Commands) deletePods(members ...model.Member) advice.Command {
 	var pods []string
 	for _, m := range members {
 		pods = append(pods, m.Pod)
 	}
-	return cmd.Kubectl("delete pod", pods...).That(advice.ChangesPods, pods...)
-}
-
-func (cmd *Commands) patchSet(patch string) advice.Command {
-	return cmd.Kubectl("patch statefulset", cmd.Cluster.Key.Name).With("-p", patch)
-}
-
-// SetPartition returns the command that keeps a rolling update from the pods below an ordinal.
-func (cmd *Commands) SetPartition(ordinal int) advice.Command {
-	return cmd.patchSet(fmt.Sprintf(`{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%d}}}}`, ordinal))
+	return advice.DeletePods(cmd.Cluster.Key.Namespace, pods)
 }
 
 // Scale returns the command that scales the StatefulSet.
 func (cmd *Commands) Scale(replicas int) advice.Command {
-	return cmd.Kubectl("scale statefulset", cmd.Cluster.Key.Name, fmt.Sprint("--replicas=", replicas))
+	return advice.Scale(cmd.Cluster.Key, replicas)
 }
 
-// TaintOutOfService returns the command that declares a node to be off.
-func TaintOutOfService(node string) advice.Command {
-	return advice.Kubectl("taint node", node).With("node.kubernetes.io/out-of-service=nodeshutdown:NoExecute")
-}
+func (cmd *Commands) editSet() advice.Command { return advice.EditTemplate(cmd.Cluster.Key, "edit") }
 
 // ListReleasedVolumes returns the command that lists the volumes whose PVC was deleted.
 func ListReleasedVolumes() advice.Command {
@@ -82,7 +73,7 @@ func AskLive(text string) advice.Steps { return advice.Do(text).That(advice.Asks
 
 // UndoSet returns the command that restores the StatefulSet's previous template.
 func (cmd *Commands) UndoSet() advice.Command {
-	return cmd.Kubectl("rollout undo statefulset", cmd.Cluster.Key.Name)
+	return advice.EditTemplate(cmd.Cluster.Key, "rollout undo")
 }
 
 // setOnDelete returns the command after which a changed template restarts no pod automatically. It returns zero if the strategy is OnDelete

@@ -54,7 +54,8 @@ func (dr *Druid) Reconcile() advice.Steps {
 
 // changeEtcd returns the advice to make a change in the Etcd resource, and to have that change applied.
 func (dr *Druid) changeEtcd(change string) advice.Steps {
-	return advice.Lead(change, advice.Do(", and have etcd-druid apply the change", dr.AnnotateEtcd(ReconcileAnnotation)).Later())
+	return advice.Lead(change, advice.Do(", and have etcd-druid apply the change", dr.AnnotateEtcd(ReconcileAnnotation)).Later()).
+		That(advice.ChangesTemplate)
 }
 
 // AnnotateEtcd returns the command that sets annotations of the Etcd resource.

@@ -13,7 +13,7 @@ import (
 )
 
 // Many fixes change the pod template. These functions apply such a change to the failing pods only, because restarting a healthy member
-// could cost the quorum.
+// could cost the quorum. The gate for printed commands adds the update strategy OnDelete where it is needed.
 
 // FailingPods applies a change of the pod template to the failing pods only.
 type FailingPods struct {
@@ -43,7 +43,8 @@ func (fp *FailingPods) changeOutsideSet(d diagnosis.Diagnosis, change string) ad
 	case fp.Cluster.Key.Kind == model.KindEtcd:
 		return fp.druid.changeEtcd(change + ". Make the change in the Etcd resource")
 	case owner != "":
-		return advice.Do(change + ". Make the change in " + owner + ", which manages the StatefulSet. Do not restart any other pod")
+		return advice.Do(change + ". Make the change in " + owner + ", which manages the StatefulSet. Do not restart any other pod").
+			That(advice.ChangesTemplate)
 	case fp.HasEphemeralData() && fp.isAnyOtherReady(d):
 		return advice.Do(change + ". Do not make the change before you have saved a snapshot. A new template replaces the pods, and their data is on an emptyDir")
 	default:
@@ -60,20 +61,16 @@ func (fp *FailingPods) editPods(d diagnosis.Diagnosis, change string) advice.Ste
 	if next := fp.changeOutsideSet(d, change); next != nil {
 		return next
 	}
-	set, name := fp.Cluster.Set.Value, fp.Cluster.Key.Name
+	set := fp.Cluster.Set.Value
 	switch revision := d.Member.PodState.Value.RevisionHash; {
 	case revision != "" && set.UpdateRevision != "" && revision != set.UpdateRevision:
 		// The pod is older than the template. The user may have made the change already, because a rollout can hang on an unready pod.
-		return advice.Do(change+". If the template already has this change, delete only the failing pods", fp.deleteAlike(d))
+		return advice.Do(change).That(advice.ChangesTemplate).Do("If the template already has this change, delete only the failing pods", fp.deleteAlike(d))
 	case set.CurrentRevision != set.UpdateRevision && fp.isAnyOtherReady(d) && !fp.HasOldTemplateSameImage(d.Member):
 		// A rollout has reached this pod while another member is still ready, so the new template is the likely cause.
-		return advice.Do(change+". Do not delete any other pod").Do("To roll back", fp.commands.UndoSet(), fp.deleteAlike(d))
-	case fp.isAnyOtherReady(d) && !fp.commands.setOnDelete().IsZero():
-		return advice.Do(change + ". Before you make the change, set updateStrategy to OnDelete, so that healthy members do not restart").
-			Then(advice.Do("Afterwards, delete only the failing pods", fp.deleteAlike(d)).Later())
+		return advice.Do(change+". Do not delete any other pod").That(advice.ChangesTemplate).Do("To roll back", fp.commands.UndoSet(), fp.deleteAlike(d))
 	default:
-		// No healthy member can be restarted: either none is ready, or the strategy is OnDelete.
-		return advice.Do(change, fp.commands.Kubectl("edit statefulset", name), fp.deleteAlike(d))
+		return advice.Do(change, fp.commands.editSet(), fp.deleteAlike(d))
 	}
 }
 
@@ -85,11 +82,7 @@ func (fp *FailingPods) LetScriptLogIn(m model.Member) advice.Steps {
 
 // patchPods continues a sentence with the commands that patch the pod template, and restart only the failing pods.
 func (fp *FailingPods) patchPods(d diagnosis.Diagnosis, patch string) advice.Steps {
-	note, strategy := "", ""
-	if !fp.commands.setOnDelete().IsZero() && fp.isAnyOtherReady(d) {
-		note, strategy = " (the patch also sets OnDelete, so that healthy members do not restart)", `"updateStrategy":{"type":"OnDelete","rollingUpdate":null},`
-	}
-	return advice.Do(note, fp.commands.patchSet(fmt.Sprintf(`{"spec":{%s"template":{"spec":{%s}}}}`, strategy, patch)), fp.deleteAlike(d))
+	return advice.Do("", advice.PatchPodSpec(fp.Cluster.Key, patch), fp.deleteAlike(d))
 }
 
 // patchContainer is patchPods for fields of the failing container.

@@ -27,7 +27,7 @@ type containerFixes struct {
 func (cf *containerFixes) fixImagePull(d diagnosis.Diagnosis) advice.Steps {
 	const change = "correct the image or its pull secret, or let the node reach the registry"
 	if cf.failingPods.changeOutsideSet(d, "") != nil {
-		return advice.Do(change+". To see the registry's response", cf.commands.Kubectl("describe pod", d.Member.Pod))
+		return advice.Do(change+". To see the registry's response", cf.commands.Kubectl("describe pod", d.Member.Pod)).That(advice.ChangesTemplate)
 	}
 	return cf.failingPods.editPods(d, change)
 }
@@ -60,7 +60,8 @@ func (cf *containerFixes) raiseMemory(d diagnosis.Diagnosis) advice.Steps {
 		return cf.singlePod.raiseMemoryOfOne(d.Member)
 	case !isEtcd && cf.Cluster.Key.Kind == model.KindEtcd: // This is the backup sidecar.
 		patch := fmt.Sprintf(`{"spec":{"backup":{"resources":{"limits":{"memory":%q}}}}}`, more)
-		return advice.Do("give the container more memory in spec.backup.resources", cf.commands.Kubectl("patch etcd", cf.Cluster.Key.Name).With("--type merge -p", patch), cf.druid.AnnotateEtcd(ReconcileAnnotation))
+		return advice.Do("give the container more memory in spec.backup.resources", cf.commands.Kubectl("patch etcd", cf.Cluster.Key.Name).With("--type merge -p", patch), cf.druid.AnnotateEtcd(ReconcileAnnotation)).
+			That(advice.ChangesTemplate)
 	case c.MemoryLimit == 0:
 		return advice.Do("the container has no memory limit, so " + phrase.NameNode(d.Member) + " is short of memory. Add memory to the node, or move other pods away")
 	}

@@ -65,7 +65,7 @@ func (ic *InitialCluster) scaleBack(d diagnosis.Diagnosis) advice.Steps {
 		manual.Do("Through a serving member, add the next member as a learner:", advice.Etcdctl("member add", next).With("--learner --peer-urls PEER_URL")),
 		manual.Do("Use updateStrategy OnDelete, so that no member restarts. Set --initial-cluster to the list that step 2 printed, and "+
 			"--initial-cluster-state to existing. Then start the new member:",
-			ic.commands.setOnDelete(), ic.commands.Kubectl("edit statefulset", ic.Cluster.Key.Name), ic.commands.Scale(keep+1)),
+			ic.commands.setOnDelete(), ic.commands.editSet(), ic.commands.Scale(keep+1)),
 		manual.Do("Promote the learner, and repeat from step 2 for each further member:", advice.Etcdctl("member promote ID")),
 	})
 }
@@ -114,11 +114,8 @@ func (ic *InitialCluster) PreventSecondCluster(d diagnosis.Diagnosis, cure advic
 	if !canForm || !ic.HasEmptyClaim(d.Member) || d.Has(diagnosis.Unusable|diagnosis.InObjects) {
 		return cure
 	}
-	first := "first set "
-	if !ic.commands.setOnDelete().IsZero() {
-		first += "updateStrategy to OnDelete, so that no member with data restarts. Then set "
-	}
-	return advice.Do(first + "--initial-cluster-state=existing, so that the new pods do not form a second cluster").Then(cure.Later())
+	return advice.Do("first set --initial-cluster-state=existing, so that the new pods do not form a second cluster").
+		That(advice.ChangesTemplate).Then(cure.Later())
 }
 
 // fixUnmatchedList is the fix for a member without data whose --initial-cluster differs from the member list. If the member has been added

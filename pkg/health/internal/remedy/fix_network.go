@@ -44,7 +44,7 @@ func (nf *networkFixes) publishNames(d diagnosis.Diagnosis) advice.Steps {
 	const dns = "check the cluster's DNS and domain, and "
 	if other := nf.findOtherNamespace(d); other != "" {
 		return advice.Do("keep all volumes. The peer URLs name namespace " + other + ", but the pods run in " + nf.Cluster.Key.Namespace + ". Correct the URLs in the template. " +
-			"Data from that namespace also stores the old URLs, and then needs a new member list, as 'explain QuorumLost' describes")
+			"Data from that namespace also stores the old URLs, and then needs a new member list, as 'explain QuorumLost' describes").That(advice.ChangesTemplate)
 	}
 	// Detail is set only if Bitnami's start script has complained about the Service. That can also happen if unready pods are published.
 	if nf.Cluster.Access.PublishesUnready && d.Detail == "" {

@@ -91,7 +91,7 @@ func (sf *storageFixes) fixVolumeOwner(d diagnosis.Diagnosis) advice.Steps {
 		return advice.Do(chown + ", because this storage ignores fsGroup, as NFS and hostPath do. The pods then start automatically")
 	case c.User == 0 || sf.failingPods.changeOutsideSet(d, "") != nil:
 		// A patch needs a known user ID other than root, and a StatefulSet that the user can change directly.
-		return advice.Do(chown + ", or set securityContext.fsGroup")
+		return advice.Do(chown + ", or set securityContext.fsGroup").That(advice.ChangesTemplate)
 	default:
 		return advice.Lead("set fsGroup, or on NFS and hostPath "+chown, sf.failingPods.patchPods(d, fmt.Sprintf(`"securityContext":{"fsGroup":%d}`, c.User)))
 	}

@@ -55,11 +55,11 @@ func (lm *LostMembers) FreeFromNode(m model.Member) advice.Steps {
 	case c.Node != "":
 		return advice.Lead(restart+repair+", because the member's volume can only be used there. ", advice.Lead(lost, lm.ReplaceLostMember(m)).Later())
 	case m.NoNode:
-		return advice.Do(restart+"Kubernetes deletes the pod within minutes. If the pod remains, and you are certain that the machine is off, force the deletion", lm.commands.ChangePod("delete pod", m.Pod, "--force"))
+		return advice.Do(restart+"Kubernetes deletes the pod within minutes. If the pod remains, and you are certain that the machine is off, force the deletion", lm.commands.DeletePod(m.Pod, "--force"))
 	case m.Node.Value.OutOfService:
 		return advice.Do(restart + "The node has taint out-of-service, so Kubernetes deletes the pod within minutes")
 	default:
-		return advice.Do(restart+"Only if you are certain that the machine is off, mark the node as out of service, so that the member can move", TaintOutOfService(node))
+		return advice.Do(restart+"Only if you are certain that the machine is off, mark the node as out of service, so that the member can move", advice.TaintOutOfService(node))
 	}
 }
 
@@ -82,6 +82,6 @@ func (lm *LostMembers) DeleteEndedPod(m model.Member) advice.Steps {
 		// members.
 		return lm.pods.DeletePod(m)
 	default:
-		return advice.Do("do not delete any running pod. Delete only this terminated pod, which is then recreated with the same data", lm.commands.ChangePod("delete pod", m.Pod))
+		return advice.Do("do not delete any running pod. Delete only this terminated pod, which is then recreated with the same data", lm.commands.DeletePod(m.Pod))
 	}
 }

@@ -43,25 +43,6 @@ func (pl *Placement) MoveToOtherNodes(m model.Member) advice.Steps {
 		pl.replacement.tasks.after(listEvictionPrerequisites(failed), advice.Do("", command.That(advice.DiscardsData))))
 }
 
-// GuardTemplateChange adapts advice that may change the pod template while the pod of m is Pending. A rolling update begins with the highest ordinal,
-// and under podManagementPolicy Parallel it does not wait for a lower ordinal that is down. Undoing a change therefore stops a second member, too.
-func (pl *Placement) GuardTemplateChange(m model.Member, next advice.Steps) advice.Steps {
-	set, ready := pl.Cluster.Set.Value, pl.SelectOthers(m, isPodReady)
-	stopsOthers := set.UpdateStrategy == "RollingUpdate" && set.PodManagement == "Parallel"
-	if !stopsOthers || len(ready) != model.Quorum(pl.Size()) {
-		return next
-	}
-	last := ready[len(ready)-1]
-	if model.CompareNatural(last.Pod, m.Pod) < 0 {
-		return next
-	}
-	danger := "the rolling update would restart " + last.Name + " first, which breaks quorum"
-	if pl.Cluster.Key.Kind == model.KindEtcd {
-		return advice.Do("add or free a node that fits the pod and can use the volume. Keep the PVC. Do not change the Etcd's spec now, because " + danger)
-	}
-	return next.Do("before you change the pod template, set updateStrategy to OnDelete. Otherwise, " + danger).That(advice.Prohibits)
-}
-
 func isPodReady(m model.Member) bool { return m.PodState.Value.Etcd.Ready }
 
 // differsFromClaimTemplate reports whether a PVC from the StatefulSet would lose a setting of the member's PVC. A roll then refuses to rejoin.

@@ -36,17 +36,23 @@ func extractRefusal(message string) string {
 	return logs.Quote(message)
 }
 
-// refusals pairs a part of the API server's message with advice. It has the common reasons other than a quota.
-var refusals = [][2]string{
+// refusal pairs a part of the API server's message with advice.
+type refusal struct {
+	part, fix string
+	effect    advice.Effect
+}
+
+// refusals has the common reasons other than a quota.
+var refusals = []refusal{
 	{"security context constraint", "remove the fixed runAsUser and fsGroup from the template, so that OpenShift assigns them, or grant the pod's " +
-		"service account an SCC that allows them"},
-	{"violates PodSecurity", "give the template the securityContext that the message asks for, or relax the namespace's label pod-security.kubernetes.io/enforce"},
-	{"failed calling webhook", "bring that webhook's pods back, or exempt this namespace from the webhook"},
-	{"admission webhook", "change the template as that webhook asks, or exempt these pods from its policy"},
-	{"service account", "create that service account, or name one that exists in the template"},
-	{"no PriorityClass", "create that PriorityClass, or remove it from the template"},
-	{"must specify", "set the requests and limits that the quota needs in the template"},
-	{"usage per", "set requests and limits in the template that the namespace's LimitRange allows"},
+		"service account an SCC that allows them", advice.ChangesTemplate},
+	{"violates PodSecurity", "give the template the securityContext that the message asks for, or relax the namespace's label pod-security.kubernetes.io/enforce", advice.ChangesTemplate},
+	{"failed calling webhook", "bring that webhook's pods back, or exempt this namespace from the webhook", 0},
+	{"admission webhook", "change the template as that webhook asks, or exempt these pods from its policy", advice.ChangesTemplate},
+	{"service account", "create that service account, or name one that exists in the template", advice.ChangesTemplate},
+	{"no PriorityClass", "create that PriorityClass, or remove it from the template", advice.ChangesTemplate},
+	{"must specify", "set the requests and limits that the quota needs in the template", advice.ChangesTemplate},
+	{"usage per", "set requests and limits in the template that the namespace's LimitRange allows", advice.ChangesTemplate},
 }
 
 // createRetried is how old the last warning can be while the StatefulSet still cannot create a pod. The StatefulSet controller retries
@@ -60,8 +66,8 @@ func (pd *Pods) ExplainMissingPod() (why string, next advice.Steps) {
 		return "", advice.Do("find out why", pd.commands.Kubectl("describe statefulset", pd.Cluster.Key.Name))
 	}
 	next = advice.Do("resolve that error. The StatefulSet then creates the pod")
-	if i := slices.IndexFunc(refusals, func(r [2]string) bool { return strings.Contains(t.Message, r[0]) }); i >= 0 {
-		next = advice.Do(refusals[i][1])
+	if i := slices.IndexFunc(refusals, func(r refusal) bool { return strings.Contains(t.Message, r.part) }); i >= 0 {
+		next = advice.Do(refusals[i].fix).That(refusals[i].effect)
 	}
 	if quota := FindExceededQuota(t.Message); quota != "" {
 		next = advice.Do("raise the quota or delete what is not needed. The StatefulSet then creates the pod automatically. To see the usage", pd.commands.Kubectl("describe resourcequota", quota))

@@ -34,7 +34,8 @@ func (pd *Pods) ChangeTemplate(change string, commands ...advice.Command) advice
 	case pd.IsQuorumOnTerminatingClaims():
 		return advice.Do("do not change any pod while PVCs are being deleted. After that repair, " + change)
 	case pd.IsAnyMemberDown():
-		change = "when every member is known to be healthy, " + change
+		// The commands would restart a healthy member now. doctor prints them when the time has come.
+		change, commands = "when every member is known to be healthy, "+change, nil
 	}
 	if _, isInPods := pd.FindUnseenPods(); pd.IsOnHosts() && !isInPods {
 		change += ", on one machine after the other, in " + pd.hosts.locateHostSettings()
@@ -48,7 +49,7 @@ func (pd *Pods) DeletePod(m model.Member) advice.Steps {
 	case pd.Cluster.Unmanaged == model.StaticPods:
 		return advice.Do("the kubelet is responsible for restarting this static pod. Read the kubelet's log on node " + m.PodState.Value.Node)
 	case pd.IsDeployment() && facts.HasPodEnded(m.PodState.Value):
-		return advice.Do("the Deployment has already replaced this pod, so you can delete the old pod", pd.commands.ChangePod("delete pod", m.Pod))
+		return advice.Do("the Deployment has already replaced this pod, so you can delete the old pod", pd.commands.DeletePod(m.Pod))
 	case pd.Cluster.Unmanaged != "" && !pd.IsDeployment():
 		return advice.Do("do not delete any pod. Only the tool that created the pod can recreate it")
 	case pd.Cluster.NoSet:
@@ -56,7 +57,7 @@ func (pd *Pods) DeletePod(m model.Member) advice.Steps {
 	case facts.IsEphemeral(m.PodState.Value):
 		return advice.Do("do not delete any pod. The data is on an emptyDir, and would be lost with the pod")
 	default:
-		return advice.Do("delete the pod, but only while the other members have quorum and none of them is a learner. The pod is then recreated", pd.commands.ChangePod("delete pod", m.Pod))
+		return advice.Do("delete the pod, but only while the other members have quorum and none of them is a learner. The pod is then recreated", pd.commands.DeletePod(m.Pod))
 	}
 }
 
@@ -82,12 +83,12 @@ func (pd *Pods) RaiseMemoryOfAll(m model.Member, c model.Container) advice.Steps
 		// Give no command if the workload is unknown, or if running the command now would replace pods with ephemeral data.
 		return pd.ChangeTemplate(change)
 	}
-	kind := "statefulset"
+	limit := []string{"-c", c.Name, "--limits=memory=" + raiseMemoryLimit(pd.Facts, c)}
+	command := advice.EditTemplate(pd.Cluster.Key, "set resources", limit...)
 	if pd.IsDeployment() {
-		kind = "deployment"
+		command = pd.commands.Kubectl("set resources deployment", append([]string{pd.Cluster.Key.Name}, limit...)...)
 	}
-	return pd.ChangeTemplate("raise the memory limit, and make the same change in your chart or manifests",
-		pd.commands.Kubectl("set resources "+kind, pd.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+raiseMemoryLimit(pd.Facts, c)))
+	return pd.ChangeTemplate("raise the memory limit, and make the same change in your chart or manifests", command)
 }
 
 // UseRecreateStrategy returns the advice for a Deployment whose new pod waits for the volume of the old pod.

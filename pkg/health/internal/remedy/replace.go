@@ -63,7 +63,7 @@ func (rp *Replacement) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 	}
 	if rp.Cluster.Key.Kind != model.KindEtcd { // etcd-druid's sidecar takes these steps automatically.
 		steps = steps.Then(rp.preventRollout())
-		steps = append(steps, manual.Do("Give etcd "+flags+". Do not change etcd's directories:", rp.commands.Kubectl("edit statefulset", rp.Cluster.Key.Name)), manual.Do(entry+"."))
+		steps = append(steps, manual.Do("Give etcd "+flags+". Do not change etcd's directories:", rp.commands.editSet()), manual.Do(entry+"."))
 	}
 	var commands []advice.Command
 	last := "Start the broken member without data:"
@@ -83,7 +83,7 @@ func (rp *Replacement) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 	commands = append(commands, rp.commands.deletePods(m))
 	// A pod on an unreachable node stays terminating until the node is declared to be off.
 	if rp.DescribeLostNode(m) != "" && !m.NoNode {
-		steps = append(steps, manual.Do("Only if you are certain that the member's machine is off, mark the node as out of service:", TaintOutOfService(m.PodState.Value.Node)))
+		steps = append(steps, manual.Do("Only if you are certain that the member's machine is off, mark the node as out of service:", advice.TaintOutOfService(m.PodState.Value.Node)))
 	}
 	return append(steps, manual.Do(last, commands...))
 }

@@ -40,7 +40,7 @@ func memoryInTemplate(fs *facts.Facts, c model.Container) int64 {
 func (sp *singlePod) raiseMemoryOfOne(m model.Member) advice.Steps {
 	c := m.PodState.Value.Etcd
 	more := raiseMemoryLimit(sp.Facts, c)
-	change := sp.commands.Kubectl("set resources statefulset", sp.Cluster.Key.Name, "-c", c.Name, "--limits=memory="+more)
+	change := advice.EditTemplate(sp.Cluster.Key, "set resources", "-c", c.Name, "--limits=memory="+more)
 	switch {
 	case sp.IsOnHosts():
 		return advice.Do("raise the memory limit on " + phrase.NameNode(m) + ", in " + sp.hosts.locateHostSettings() + ". Do not restart any other member").
@@ -88,7 +88,7 @@ func (sp *singlePod) raiseQuotaOfOne(m model.Member) advice.Steps {
 		return sp.changeThroughOwner(m, "raise the quota of the database").Then(free.Later())
 	case several && sp.Cluster.Key.Kind == model.KindStatefulSet && !sp.Cluster.NoSet:
 		return advice.Do("first raise --quota-backend-bytes, so that etcd can start, and restart only this pod",
-			sp.commands.setOnDelete(), sp.commands.Kubectl("edit statefulset", sp.Cluster.Key.Name), sp.commands.deletePods(m)).Then(free)
+			sp.commands.setOnDelete(), sp.commands.editSet(), sp.commands.deletePods(m)).Then(free)
 	}
 	// OnDelete is not advised here. Either no second member is known that a rollout could restart, or there is no StatefulSet to patch.
 	return advice.Do("first " + sp.quota.RaiseQuota() + ", so that etcd can start").Then(free.Later())

@@ -10,7 +10,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -75,7 +74,7 @@ func (rv *reviser) adviseWhileHeld(m model.Member) advice.Steps {
 	case rv.DescribeLostNode(m) != "" && !facts.IsNodeCertainlyOff(m):
 		// The task cannot continue while etcd may still write to the volume on the unreachable node.
 		node := m.PodState.Value.Node
-		return advice.Do(leave+"Repair node "+node+". Only if you are certain that the machine is off, mark the node as out of service", remedy.TaintOutOfService(node))
+		return advice.Do(leave+"Repair node "+node+". Only if you are certain that the machine is off, mark the node as out of service", advice.TaintOutOfService(node))
 	case rv.IsControllerDown(t):
 		return advice.Do(leave + "Only the controller releases the member; " + rv.Route.Message(rv.ControllerCure))
 	case rv.IsTaskUnwatched(t):

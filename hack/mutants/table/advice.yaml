@@ -1,0 +1,30 @@
+# Mutants of the gate for printed commands. The type mutant in ../table.go describes the fields.
+mutants:
+- rule: 19
+  description: findings do not pass the gate for printed commands
+  file: pkg/health/internal/revise/workload.go
+  old: 'if len(rv.findings) == 0 {'
+  new: 'if true {'
+  tests:
+  - {package: ./pkg/health, run: '^TestPrintedCommandsKeepQuorum$'}
+- rule: 19
+  description: a template is changed under RollingUpdate while a member is down
+  file: internal/safety/printed.go
+  old: 'if change.Template && g.now.needsOnDelete() {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/safety, run: '^TestGuard$'}
+- rule: 19
+  description: advice leaves the update strategy OnDelete
+  file: internal/safety/printed.go
+  old: 'if hasSetOnDelete && !w.KeepsOnDelete && w.hasMemberDown() {'
+  new: 'if hasSetOnDelete && false {'
+  tests:
+  - {package: ./internal/safety, run: '^TestGuard$'}
+- rule: 19
+  description: a printed command may stop a member that the quorum needs
+  file: internal/safety/printed_stops.go
+  old: 'return len(stopped) > 0 && left < model.Quorum(w.Voters)'
+  new: 'return len(stopped) > 0 && left < model.Quorum(w.Voters)-1'
+  tests:
+  - {package: ./internal/safety, run: '^TestGuard$'}
