@@ -39,12 +39,14 @@ func (cf *containerFixes) useLegacyImage(d diagnosis.Diagnosis) advice.Steps {
 }
 
 // fixUnknownArgument is the fix for a flag or a command that a program does not have. If etcdctl rejects a flag, etcd may still need the flag
-// of the same name.
+// of the same name. Without the flag, a tool in any container may also skip its work, such as a restore.
 func (cf *containerFixes) fixUnknownArgument(d diagnosis.Diagnosis) advice.Steps {
-	if d.Name == diagnosis.UnknownFlag && d.NameTool() == "" {
+	isFromEtcd := d.Container.Name == d.Member.PodState.Value.Etcd.Name && d.NameTool() == ""
+	if d.Name == diagnosis.UnknownFlag && isFromEtcd {
 		return cf.failingPods.fixInTemplate("remove or rename option --$1")(d)
 	}
-	return cf.failingPods.fixInTemplate("keep etcd's own flags. Correct the call of etcdctl or another tool, or use the image that the script was made for. " +
+	return cf.failingPods.fixInTemplate("keep etcd's own flags, and do not just remove the option. Correct the call of etcdctl or another tool, " +
+		"or use the image that the script was made for. " +
 		"Since 3.6, only etcdutl restores and inspects snapshots, and works on a data directory")(d)
 }
 
