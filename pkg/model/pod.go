@@ -49,7 +49,7 @@ type StatefulSet struct {
 	UnfinishedRestore string `json:",omitempty"`
 	// Trouble is the last warning event about a failure to create a pod.
 	Trouble Event
-	// UpdateTrouble is the last warning that the StatefulSet's controller could not update a pod.
+	// UpdateTrouble is the last warning that a pod or an immutable field of the StatefulSet could not be updated.
 	UpdateTrouble Event
 }
 

@@ -89,6 +89,8 @@ type builder struct {
 	claimsOf map[string][]*claimObject
 	// mounted is the set of PVCs that a pod uses, keyed by namespace/name.
 	mounted map[string]bool
+	// refusalsIn is set by eventRefusals.
+	refusalsIn map[string][]refusedUpdate
 }
 
 // cluster is a cluster that is being assembled.
@@ -203,6 +205,9 @@ func (b *builder) workload(c *cluster) {
 		set := c.set.set()
 		set.Trouble = b.lastWarning("StatefulSet", c.Key.Namespace, c.Key.Name, set.UID, "FailedCreate")
 		set.UpdateTrouble = b.lastWarning("StatefulSet", c.Key.Namespace, c.Key.Name, set.UID, "FailedUpdate")
+		if set.UpdateTrouble.Reason == "" {
+			set.UpdateTrouble = b.lastRefusedUpdate(c.Key, set)
+		}
 		c.Set = model.Known(set, model.SourceWorkload, b.readAt)
 		c.FirstOrdinal = int(c.set.Spec.Value.Ordinals.Value.Start.Value)
 	} else {

@@ -27,6 +27,8 @@ type savedLog struct {
 	member string
 	// isBare is true if the log is evaluated in case the files contain no Kubernetes objects.
 	isBare bool
+	// refused has the names of the StatefulSets whose update the log shows as refused.
+	refused []string
 }
 
 // namesAsPeer reports whether the log shows a pod as a peer of its writer. A member does not name itself as its peer.
@@ -54,6 +56,9 @@ func (f *fileSink) Log(l dump.Log) error {
 	}
 	f.otherLogs--
 	saved := savedLog{Log: l, entries: logs.ParseAfter(l.Alarms, string(l.Text))}
+	for _, r := range listRefusedUpdates(string(l.Text)) {
+		f.set.loggedRefusals, saved.refused = append(f.set.loggedRefusals, r), append(saved.refused, r.name)
+	}
 	if l.Pod == "" && l.Near {
 		if m := startedAs.FindSubmatch(l.Text); m != nil {
 			saved.member = string(m[1])
@@ -331,7 +336,10 @@ func (f *fileSink) reportSkipped(skipped []*savedLog, why string) {
 	var files []string
 	var entries []model.LogEntry
 	for _, l := range skipped {
-		if f.isMeant(l) {
+		isUsed := len(l.refused) > 0 && slices.ContainsFunc(f.set.statefulSets, func(o statefulSetObject) bool {
+			return slices.Contains(l.refused, o.Metadata.Name.Value)
+		})
+		if f.isMeant(l) && !isUsed {
 			files, entries = append(files, l.File), append(entries, l.entries...)
 		}
 	}

@@ -29,6 +29,8 @@ type Set struct {
 	snapshotPods []snapshotPodObject
 	// publishing are the Services with publishNotReadyAddresses, as NAMESPACE/NAME.
 	publishing []string
+	// loggedRefusals are the refused updates of StatefulSets that saved logs report.
+	loggedRefusals []refusedUpdate
 	// logs is keyed by NAMESPACE/POD.
 	logs map[string][]model.Log
 

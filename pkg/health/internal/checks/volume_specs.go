@@ -91,6 +91,19 @@ func (ck *Checker) checkClaimSpecs() {
 	}
 }
 
+// checkRefusedUpdate reports an update of the StatefulSet that the API server has refused. Before Kubernetes 1.37, the error does not name the
+// field. ReconcileFailed covers etcd-druid.
+func (ck *Checker) checkRefusedUpdate() {
+	refusal := model.Error{Description: ck.Cluster.Set.Value.UpdateTrouble.Message}
+	if ck.Cluster.Key.Kind != model.KindStatefulSet || !refusal.ClaimTemplatesRefused() {
+		return
+	}
+	ck.found.Add(finding.VolumeNotAsWanted, finding.Notice, "",
+		"an update of the StatefulSet was refused: the update changes an immutable field, such as a volume claim template",
+		advice.Do("for another size or StorageClass, run roll-volumes with --size or --storage-class, and then repeat the update. For details",
+			advice.Plugin("explain VolumeNotAsWanted")))
+}
+
 // rollVolumes returns the advice to roll the volumes. It returns nil while such a roll runs, and without the quorum that a roll needs.
 func (ck *Checker) rollVolumes(introduction, flags string) advice.Steps {
 	isRolling := slices.ContainsFunc(ck.Cluster.MemberTasks, func(t model.MemberTask) bool { return t.Type == "rollVolumes" })

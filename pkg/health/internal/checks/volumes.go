@@ -56,6 +56,7 @@ func (ck *Checker) checkClaims() {
 		}
 	}
 	ck.checkClaimSpecs()
+	ck.checkRefusedUpdate()
 	ck.checkQuotaFits()
 	if len(unclaimed) > 0 {
 		ck.reportUnclaimedData(unclaimed)
