@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
@@ -53,7 +54,32 @@ func (dg *Diagnoser) IsQuorumDataLost() bool {
 			}
 		}
 	}
-	return lost > 0 && dg.Size()-lost < model.Quorum(dg.Size())
+	return (lost > 0 && dg.Size()-lost < model.Quorum(dg.Size())) || dg.isScaleOutStranded()
+}
+
+// isScaleOutStranded reports whether etcd-druid's scale-out has lost the data of a quorum of the members that have joined so far. A pod that never
+// joined cannot bring the quorum back, because joining needs a quorum.
+func (dg *Diagnoser) isScaleOutStranded() bool {
+	joined := dg.SelectMembers(func(m model.Member) bool { return !dg.HasEmptyClaim(m) || dg.WasMember(m) })
+	if dg.Cluster.Key.Kind != model.KindEtcd || len(joined) >= dg.Size() || len(joined) != dg.Cluster.Etcd.Value.StatusMembers {
+		return false
+	}
+	left := 0
+	for _, m := range joined {
+		switch p := m.PodState.Value; {
+		case dg.HasNoData(m), m.LeaseRole.Known() && !p.Etcd.Ready && facts.HasLogged(m, isFailedRejoin):
+		case p.Etcd.State != "Running" || p.Etcd.Ready:
+			return false // The sidecar may have removed the lost member. This member then needs no restore.
+		default:
+			left++
+		}
+	}
+	return left < model.Quorum(len(joined))
+}
+
+// isFailedRejoin reports whether etcd-druid's sidecar has given up adding its member as a learner. The sidecar tries that only without data.
+func isFailedRejoin(e model.LogEntry) bool {
+	return e.Level == model.LogFatal && strings.Contains(e.Text, "unable to add a learner")
 }
 
 // AreAllVolumesNew reports whether every member has an empty PVC, so that only a backup or an old volume has data.
