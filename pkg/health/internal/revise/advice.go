@@ -2,8 +2,10 @@ package revise
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 )
 
@@ -74,6 +76,23 @@ func (rv *reviser) warnOfErasingStart() {
 		if mayStartMember && f.Code != finding.StartErasesData {
 			rv.findings[i].Steps = advice.Do("before any member starts or restarts, follow finding StartErasesData").That(advice.Waits).Then(f.Steps.Later())
 		}
+	}
+}
+
+// warnOfAutomaticRecovery tells the user of HyperShift that the data of a crashing member does not wait for a repair. HyperShift's recovery Job is on
+// by default for highly available clusters.
+func (rv *reviser) warnOfAutomaticRecovery() {
+	if !strings.HasPrefix(rv.Cluster.Set.Value.Owner, "HostedControlPlane/") || rv.Size() < 2 {
+		return
+	}
+	for i, f := range rv.findings {
+		m := rv.Cluster.Member(f.Subject)
+		if m == nil || !f.IsMemberFailure() || !facts.HasExited(m.PodState.Value.Etcd) {
+			continue
+		}
+		warning := advice.Do("HyperShift deletes the PVC of a crashing member automatically. To keep the data, set the volume's reclaim policy to Retain now").
+			That(advice.Prohibits)
+		rv.findings[i].Steps = f.Steps.Then(warning)
 	}
 }
 

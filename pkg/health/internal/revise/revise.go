@@ -36,6 +36,7 @@ func Findings(found []finding.Finding, s *state.Cluster, count *quorum.Count, dg
 	rv.silenceConsequences()
 	rv.warnOfBadRemoval()
 	rv.warnOfErasingStart()
+	rv.warnOfAutomaticRecovery()
 	rv.guardQuorum()
 	rv.chooseNext()
 	return rv.findings
