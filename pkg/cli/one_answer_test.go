@@ -77,7 +77,7 @@ func serveState(t *testing.T, file string, now time.Time, log func(source.LogOf)
 			fmt.Fprint(w, log(source.LogOf{Namespace: parts[4], Pod: parts[6], Container: query.Get("container"), Previous: query.Has("previous")}))
 		case object != nil:
 			_, _ = w.Write(object)
-		case slices.Contains(parts, "deployments"), parts[len(parts)-2] == "nodes", parts[len(parts)-2] == "persistentvolumes":
+		case slices.Contains(parts, "deployments"), parts[len(parts)-2] == "services", parts[len(parts)-2] == "nodes", parts[len(parts)-2] == "persistentvolumes":
 			w.WriteHeader(http.StatusForbidden)
 		default:
 			lists.ServeHTTP(w, r)

@@ -79,6 +79,7 @@ const (
 	RolloutPending         = finding.RolloutPending
 	RolloutFails           = finding.RolloutFails
 	UpdateStrategyLeft     = finding.UpdateStrategyLeft
+	PeerServiceMissing     = finding.PeerServiceMissing
 	StatefulSetWaits       = finding.StatefulSetWaits
 	ProbeFailsOnAlarm      = finding.ProbeFailsOnAlarm
 	BootstrapsAgain        = finding.BootstrapsAgain

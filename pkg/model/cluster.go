@@ -134,6 +134,8 @@ type Cluster struct {
 	// PartlyRead is true if the input files contain text that could not be parsed and that may show serving members. Problems has the
 	// details.
 	PartlyRead bool
+	// MissingPeerService names a Service that the peer URLs need, and that does not exist. It is empty if none is known.
+	MissingPeerService string `json:",omitempty"`
 }
 
 // Unmanaged describes how the members of a cluster without an Etcd or a StatefulSet are run or found.

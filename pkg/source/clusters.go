@@ -232,7 +232,7 @@ func (b *builder) workload(c *cluster) {
 	case b.workloadsRead && c.Key.Kind != "":
 		c.problem(fmt.Sprintf("%s %s", c.Key.Kind, key), fmt.Errorf("the object does not exist, so the desired number of members is unknown"))
 	}
-	c.Access.PublishesUnready = slices.Contains(b.publishing, c.Key.Namespace+"/"+c.Access.Service)
+	c.Access.PublishesUnready = slices.Contains(b.services.publishing, c.Key.Namespace+"/"+c.Access.Service)
 	c.quota(quota)
 }
 

@@ -118,7 +118,7 @@ func (f *fileSink) Object(t dump.Type, raw []byte, from string) error {
 		s.addReport(raw, from)
 		return f.count(len(raw))
 	}
-	if t.Kind == "Service" && f.hasSign(raw) {
+	if t.Kind == "Service" {
 		s.addService(raw)
 		return f.count(0)
 	}

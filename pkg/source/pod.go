@@ -29,6 +29,7 @@ type podObject struct {
 
 type podSpec struct {
 	NodeName       lax[string]           `json:"nodeName"`
+	Subdomain      lax[string]           `json:"subdomain"`
 	InitContainers lax[[]lax[container]] `json:"initContainers"`
 	Containers     lax[[]lax[container]] `json:"containers"`
 	Volumes        lax[[]lax[podVolume]] `json:"volumes"`

@@ -27,8 +27,7 @@ type Set struct {
 	budgets      []budgetObject
 	cronJobs     []cronJobObject
 	snapshotPods []snapshotPodObject
-	// publishing are the Services with publishNotReadyAddresses, as NAMESPACE/NAME.
-	publishing []string
+	services     services
 	// loggedRefusals are the refused updates of StatefulSets that saved logs report.
 	loggedRefusals []refusedUpdate
 	// logs is keyed by NAMESPACE/POD.

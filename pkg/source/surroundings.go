@@ -41,6 +41,7 @@ func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string)
 	waiting := map[string]bool{}
 	for i := range s.pods {
 		o := &s.pods[i]
+		r.readService(ctx, o.Metadata.Namespace.Value, o.peerService())
 		if o.isStatic() {
 			nodes(rolePrefix + "control-plane")
 		}

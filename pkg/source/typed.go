@@ -140,6 +140,7 @@ func typedStatefulSet(from *appsv1.StatefulSet, o *statefulSetObject) {
 
 func typedPodSpec(from *corev1.PodSpec) podSpec {
 	spec := podSpec{NodeName: given(from.NodeName), Containers: typedContainers(from.Containers), InitContainers: typedContainers(from.InitContainers)}
+	spec.Subdomain = given(from.Subdomain)
 	if s := from.SecurityContext; s != nil {
 		spec.Security = given(securityContext{User: optionalNumber(s.RunAsUser), FSGroup: optionalNumber(s.FSGroup)})
 	}

@@ -37,6 +37,7 @@ var (
 		(*Checker).checkHashes,
 		(*Checker).checkRecordedComparisons,
 		(*Checker).checkPeerTLS,
+		(*Checker).checkPeerService,
 		(*Checker).checkLeases,
 		(*Checker).checkClaims,
 		(*Checker).checkNewClaims,

@@ -81,6 +81,7 @@ const (
 	RolloutPending         Code = "RolloutPending"
 	RolloutFails           Code = "RolloutFails"
 	UpdateStrategyLeft     Code = "UpdateStrategyLeft"
+	PeerServiceMissing     Code = "PeerServiceMissing"
 	StatefulSetWaits       Code = "StatefulSetWaits"
 	ProbeFailsOnAlarm      Code = "ProbeFailsOnAlarm"
 	BootstrapsAgain        Code = "BootstrapsAgain"
