@@ -36,6 +36,11 @@ var blindSpots = []blindSpot{
 		"etcd 3.6 and later log refused writes, but not that an alarm was disarmed.",
 	},
 	{
+		[]string{"all-pvcs-lost"}, []Setup{Bare}, []string{"doctor -f"},
+		"all PVCs lost in the StatefulSet's first hour, without EtcdMembers", "`-f`. Users who may only view get Unknown",
+		"No earlier revision is recorded. Unless Events show that the PVCs were created twice, only the archives show the loss.",
+	},
+	{
 		nil, nil, nil, // The judge lets Verify find the damage, because these reporters cannot.
 		"damage that only a snapshot's Job has found", "EtcdMembers, alerts", "The controller does not watch Jobs.",
 	},

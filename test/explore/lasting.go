@@ -66,7 +66,8 @@ var lastingFaults = map[string]lastingFault{
 	"pvc-lost":    {cause: losePVC, hasBegun: truth.lacksOneMember, needs: staysEmpty, named: memberDown, alert: degraded},
 	"all-pvcs-lost": {
 		cause: loseAllPVCs, hasBegun: func(t truth) bool { return t.lostWrites > 0 || !t.hasQuorum() }, isLiveAtOnce: true,
-		named: regexp.MustCompile(`^(DataRestored|ClaimYoung|QuorumLost) `),
+		isSilent: true,
+		named:    regexp.MustCompile(`^(DataRestored|ClaimYoung|QuorumLost) `),
 		// If no member and no agent responds, the controller cannot tell a lost quorum from a fault of its own network.
 		alert: regexp.MustCompile(`^Etcd(DataRestored|QuorumLost|QuorumUnknown)$`),
 	},
