@@ -16,20 +16,29 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
 
-// incident is what the operator has to repair. The first member always keeps its data, unless losesData is set.
-type incident struct {
+// Incident is what the operator has to repair.
+type Incident struct {
 	// faults are caused in order. Each has the form NAME:ORDINAL.
-	faults    string
-	with      []string
-	losesData bool
+	faults string
+	with   []string
+	// leader is the ordinal of the member that leads before the first fault.
+	leader int
+	// isAdopted gives the cluster EtcdMembers. isExisting sets the initial cluster state existing after the first start.
+	isAdopted, isExisting bool
+	losesData             bool
 }
 
-// incidents has each lasting fault alone, eight pairs, and faults that involve a task.
-var incidents = map[string]incident{
+// startedMembers is the number of pods that every incident keeps. A scale-in begins with one more.
+const startedMembers = 3
+
+// Incidents has each lasting fault alone, faults that the pairs lack, and known dead ends. The first member keeps its data, unless
+// losesData is set.
+var Incidents = map[string]Incident{
 	"member-crashed":          {faults: "member-crashed:1"},
 	"member-hung":             {faults: "member-hung:1"},
 	"member-disconnected":     {faults: "member-disconnected:1"},
@@ -45,26 +54,24 @@ var incidents = map[string]incident{
 	"backups-stopped":         {faults: "backups-stopped:0"},
 	"scale-out":               {faults: "scale-out:3"},
 
-	"quota-and-hang":           {faults: "quota-full:0 member-hung:2"},
+	"wrong-certificate": {faults: "wrong-certificate:1", with: []string{"tls", "peer-tls"}, isAdopted: true},
+
 	"memory-and-dns":           {faults: "out-of-memory:2 names-unresolved:0", with: []string{"on-delete"}},
 	"damage-and-blocked-peers": {faults: "database-damaged:2 peers-blocked:0"},
-	"quota-and-lost-pvc":       {faults: "quota-full:0 pvc-lost:2"},
-	"lost-pvc-and-hang":        {faults: "pvc-lost:2 member-hung:1"},
-	"crash-and-hang":           {faults: "member-crashed:2 member-hung:1"},
-	"found-damage-and-hang":    {faults: "damage-found:1 member-hung:2"},
 	"damage-and-lost-pvc":      {faults: "pvc-lost:1 database-damaged:2"},
+	"quota-and-hang":           {faults: "quota-full:0 member-hung:2"},
+	"quota-and-lost-leader":    {faults: "quota-full:0 size-published:0 pvc-lost:1", leader: 1, isAdopted: true},
+	"two-pvcs-lost-at-once":    {faults: "two-pvcs-lost:1", isExisting: true},
 
 	"waiting-defrag":   {faults: "quota-full:0 member-hung:2 defrag-started:0"},
 	"crashing-upgrade": {faults: "upgrade-crashes:0"},
 }
 
-// Incidents returns the names of all incidents.
-func Incidents() []string { return names(incidents) }
-
 // otherFaults are the faults that the judge for reports does not have.
 var otherFaults = map[string]func(r *run, victim int) (heal func()){
 	"scale-out": scaleOut, "out-of-memory": limitMemory, "names-unresolved": hideNames, "database-damaged": damageDatabase,
 	"peers-blocked": blockPeers, "defrag-started": startDefrag, "upgrade-crashes": upgradeToCrashingImage,
+	"wrong-certificate": useWrongCertificate, "two-pvcs-lost": loseTwoPVCs, "size-published": awaitPublishedSize,
 }
 
 var (
@@ -76,29 +83,45 @@ var (
 var personalSteps = map[string]*regexp.Regexp{
 	"member-crashed": investigation, "quorum-lost": investigation, "member-disconnected": network, "peers-blocked": network,
 	"names-unresolved": regexp.MustCompile(`Service's selector`), "backups-stopped": regexp.MustCompile(`CronJob|PVC`),
-	"quota-full": regexp.MustCompile(`etcdctl compact`),
+	"quota-full": regexp.MustCompile(`etcdctl compact`), "alarm-of-removed-member": regexp.MustCompile(`etcdctl alarm disarm`),
+	"wrong-certificate": regexp.MustCompile(`Secret server\b`),
 }
 
-func (in incident) cluster() Cluster {
-	c := Cluster{Members: 3, With: in.with}
-	if strings.HasPrefix(in.faults, "scale-in") {
+func (in Incident) cluster() Cluster {
+	c := Cluster{Members: startedMembers, With: in.with}
+	if strings.Contains(in.faults, "scale-in") {
 		c.Members++
 	}
 	return c
 }
 
-// begin causes the faults of the incident.
-func (o *operator) begin() {
-	o.lead(0)
+// prepare gives the healthy cluster the settings of the incident.
+func (o *operator) prepare() {
+	in := o.incident
+	if in.isExisting {
+		o.apply(func(m *manifest) { m.Mistakes = map[string]any{"initial-cluster-state": "existing"} })
+		o.lab.Kubectl(o.t, "rollout", "status", setRef, "-n", o.ns, "--timeout=4m")
+		o.await("the members serve again", o.serves)
+	}
+	needsEtcdMembers := slices.ContainsFunc(names(lastingFaults), func(name string) bool {
+		return lastingFaults[name].needsEtcdMembers && strings.Contains(in.faults, name+":")
+	})
+	if in.isAdopted || in.losesData || needsEtcdMembers {
+		o.adopt()
+	}
+	o.lead(in.leader)
 	// A member that fails in its first seconds looks like one that is still starting.
 	members, _ := o.pods()
 	time.Sleep(time.Until(members[0].CreationTimestamp.Add(25 * time.Second)))
+}
+
+// begin causes the faults of the incident.
+func (o *operator) begin() {
+	o.logf("the incident is %+v", o.incident)
+	o.prepare()
 	for i, fault := range strings.Fields(o.incident.faults) {
 		name, ordinal, _ := strings.Cut(fault, ":")
 		victim, lasting := int(ordinal[0]-'0'), lastingFaults[name]
-		if lasting.needsEtcdMembers || o.incident.losesData {
-			o.adopt()
-		}
 		c := cause{name: name, named: personalSteps[name]}
 		switch other := otherFaults[name]; {
 		case other != nil:
@@ -108,10 +131,11 @@ func (o *operator) begin() {
 		default:
 			c.heal = lasting.cause(o.run, victim)
 		}
-		if c.named == investigation {
+		o.isTroubled = true
+		switch name {
+		case "member-crashed":
 			c.victim = podName(victim)
-		}
-		if name == "quota-full" {
+		case "quota-full", "alarm-of-removed-member":
 			c.heal = o.freeSpaceByHand
 		}
 		if c.named != nil {
@@ -130,23 +154,54 @@ func (o *operator) adopt() {
 
 // freeSpaceByHand takes the steps for etcdctl on the members that serve.
 func (r *run) freeSpaceByHand() {
+	serving := r.learnTruth().serving
+	if len(serving) == 0 {
+		r.t.Fatal("the steps for etcdctl cannot work, because no member serves")
+	}
+	first := r.members[serving[0]]
 	r.await("the database has free space again", func(ctx context.Context) error {
-		now, err := r.members[0].Get(ctx, "none")
+		now, err := first.Get(ctx, "none")
 		if err != nil {
 			return err
 		}
-		if _, err := r.members[0].Compact(ctx, now.Header.Revision, clientv3.WithCompactPhysical()); err != nil && !errors.Is(err, rpctypes.ErrCompacted) {
+		if _, err := first.Compact(ctx, now.Header.Revision, clientv3.WithCompactPhysical()); err != nil && !errors.Is(err, rpctypes.ErrCompacted) {
 			return err
 		}
 		return nil
 	})
-	for _, i := range r.learnTruth().serving {
+	for _, i := range serving {
 		r.await("the member is defragmented", func(ctx context.Context) error {
 			_, err := pb.NewMaintenanceClient(r.members[i].ActiveConnection()).Defragment(ctx, &pb.DefragmentRequest{})
 			return err
 		})
 	}
-	r.await("the alarm is disarmed", r.disarm)
+	r.await("the alarm is disarmed", func(ctx context.Context) error {
+		_, err := first.AlarmDisarm(ctx, &clientv3.AlarmMember{})
+		return err
+	})
+}
+
+// awaitPublishedSize waits until the EtcdMembers show the full database.
+func awaitPublishedSize(r *run, _ int) func() {
+	r.await("the size is published", func(ctx context.Context) error {
+		sizes, err := r.lab.TryKubectl(ctx, "get", "etcdmembers", "-n", r.ns, "-o", "jsonpath={..dbSize}")
+		for size := range strings.FieldsSeq(sizes) {
+			if published := resource.MustParse(size); published.Value() < 7<<20 {
+				return errors.New("the sizes are " + sizes)
+			}
+		}
+		return err
+	})
+	return nil
+}
+
+// loseTwoPVCs deletes the PVCs and pods of all members but the first at once, and waits until the new pods have copied the data.
+func loseTwoPVCs(r *run, _ int) func() {
+	r.writer.pause(func() {
+		r.loseAllButFirst()
+		r.await("the members serve again", r.serves)
+	})
+	return nil
 }
 
 // scaleOut adds a pod that is no member.

@@ -116,8 +116,9 @@ func disconnectMember(r *run, victim int) func() {
 // crashQuorum crashes the fewest members that cost the quorum.
 func crashQuorum(r *run, victim int) func() {
 	var faults []*lab.Fault
+	members, _ := r.pods()
 	for i := range r.Members - r.quorum() + 1 {
-		faults = append(faults, r.lab.Crash(r.t, r.ns, podName((victim+i)%r.Members), lab.EtcdContainer))
+		faults = append(faults, r.lab.Crash(r.t, r.ns, podName((victim+i)%len(members)), lab.EtcdContainer))
 	}
 	return r.healer(faults...)
 }
@@ -186,10 +187,15 @@ func (r *run) dropBallast() {
 
 // fillVolume fills a member's volume, and writes more than the database file has free.
 func fillVolume(r *run, victim int) func() {
-	r.await("the database file has no spare blocks", r.cureByHand)
-	r.lead((victim + 1) % r.Members)
+	if !r.isTroubled {
+		r.await("the database file has no spare blocks", r.cureByHand)
+	}
+	r.lead((victim + 1) % startedMembers)
 	full := r.lab.FillClaim(r.t, r.ns, claimName(victim), 0)
 	r.addBallast()
+	if r.isTroubled { // The file may have had spare blocks.
+		r.addBallast()
+	}
 	return func() {
 		full.Heal(r.t)
 		r.dropBallast()
@@ -222,7 +228,9 @@ func canScaleIn(c Cluster) bool { return c.Members > 3 && !c.Has("druid") }
 
 // scaleIn stops the last member without removing it. The repair makes the cluster smaller permanently.
 func scaleIn(r *run, _ int) func() {
-	r.lead(0)
+	if !r.isTroubled {
+		r.lead(0)
+	}
 	r.scaleDown(r.Members - 1)
 	return func() {
 		r.followDoctor("remove-member", setRef, podName(r.Members-1))
@@ -242,7 +250,7 @@ func scaleInAndPrune(r *run, victim int) func() {
 
 // damageAndVerify damages pages that the running member does not read, and lets the action Verify find the damage.
 func damageAndVerify(r *run, victim int) func() {
-	r.lead((victim + 1) % r.Members)
+	r.lead((victim + 1) % startedMembers)
 	r.writer.pause(r.addBallast) // A key between the large keys would be damaged too, and reading that key would crash the member.
 	r.await("the large keys are in the middle of the file", r.cureByHand)
 	path := databasePath

@@ -59,7 +59,7 @@ var setTemplate = template.Must(template.New("set").Funcs(template.FuncMap{
 }).Parse(setText))
 
 func (m manifest) scheme(port int) string {
-	if m.Has("tls", "druid") && port == 2379 {
+	if (m.Has("tls", "druid") && port == 2379) || (m.Has("peer-tls") && port == 2380) {
 		return "https"
 	}
 	return "http"
@@ -97,7 +97,7 @@ func (m manifest) Settings(pod string) map[string]any {
 	settings := map[string]any{
 		"name": pod, "data-dir": dir, "quota-backend-bytes": m.QuotaMiB << 20,
 		"listen-client-urls": m.scheme(2379) + "://0.0.0.0:2379", "advertise-client-urls": m.url(pod, 2379),
-		"listen-peer-urls": "http://0.0.0.0:2380", "initial-advertise-peer-urls": m.url(pod, 2380),
+		"listen-peer-urls": m.scheme(2380) + "://0.0.0.0:2380", "initial-advertise-peer-urls": m.url(pod, 2380),
 		"initial-cluster": strings.Join(peers, ","), "initial-cluster-state": "new",
 		"heartbeat-interval": 250, "election-timeout": 2000, "listen-metrics-urls": "http://0.0.0.0:2381",
 	}
@@ -113,6 +113,11 @@ func (m manifest) Settings(pod string) map[string]any {
 		settings["client-transport-security"] = security
 	} else if m.Has("tls") {
 		maps.Copy(settings, security)
+	}
+	if m.Has("peer-tls") {
+		for name, value := range security {
+			settings["peer-"+name] = value
+		}
 	}
 	return settings
 }

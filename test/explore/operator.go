@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
-// The operator in this file sees only 'doctor --live' on a terminal, and follows the last step on that screen. The operator knows the
+// The operator in this file sees only 'doctor' on a terminal, and follows the last step on that screen. The operator knows the
 // faults only as a person would find them: after the screen has said where to look.
 
 // maxRounds is how many steps may lead to a healthy cluster.
@@ -22,7 +22,7 @@ const maxRounds = 6
 // operator repairs one incident.
 type operator struct {
 	*run
-	incident incident
+	incident Incident
 	// causes are the faults that only a person can remove, and that still last.
 	causes []cause
 	// taken has the steps that were followed, each with the state of the cluster at that time.
@@ -39,12 +39,13 @@ type cause struct {
 }
 
 // RunOperator causes an incident, follows doctor until the cluster is healthy, and returns the number of rounds.
-func RunOperator(t *testing.T, p Product, name string, log io.Writer) (rounds int) {
-	in, known := incidents[name]
-	if !known {
-		t.Fatalf("there is no incident %s", name)
-	}
+func RunOperator(t *testing.T, p Product, in Incident, log io.Writer) (rounds int) {
 	o := &operator{run: newRun(t, p, in.cluster(), log), incident: in}
+	defer func() {
+		if t.Failed() {
+			o.plugin(o.ctx, "doctor", setName, "-o=wide")
+		}
+	}()
 	o.begin()
 	for last := ""; ; rounds++ {
 		page := o.lookAgain(last)
@@ -61,6 +62,8 @@ func RunOperator(t *testing.T, p Product, name string, log io.Writer) (rounds in
 			t.Fatalf("the screen has no last step:\n%s", page)
 		case slices.Contains(o.taken, state):
 			t.Fatalf("the same advice has returned without progress:\n%s", page)
+		case stopsCluster.MatchString(last) && is.isServing() && is.lostWrites == 0:
+			t.Fatalf("the last step stops a cluster that serves all its data:\n%s", page)
 		case rounds == maxRounds:
 			t.Fatalf("the cluster is not healthy after %d rounds:\n%s", rounds, page)
 		}
@@ -72,7 +75,7 @@ func RunOperator(t *testing.T, p Product, name string, log io.Writer) (rounds in
 // look returns doctor's screen.
 func (o *operator) look() string {
 	return e2e.OnTerminal(o.t, 80, func(terminal io.Writer) {
-		o.product.Plugin(o.ctx, terminal, io.Discard, "doctor", setName, "-n", o.ns, "--live", "--member-timeout=4s")
+		o.product.Plugin(o.ctx, terminal, io.Discard, "doctor", setName, "-n", o.ns)
 	})
 }
 
@@ -87,6 +90,7 @@ func (o *operator) lookAgain(previous string) (page string) {
 	var seen string
 	var since time.Time
 	_ = o.poll(patience, func(context.Context) error { // The caller judges the last screen.
+		time.Sleep(2 * time.Second)
 		page = o.look()
 		now := fmt.Sprint(o.isDone(page), lastStep(page))
 		if now != seen {
@@ -106,9 +110,12 @@ var (
 	asksToWait      = regexp.MustCompile(`(?i)^Next[^:]*: (wait|check again)|check\s+again\s+in\s`)
 	problem         = regexp.MustCompile(`(?m)^(?:CRITICAL|WARNING) (\w+):`)
 	// changingCommand matches a line with a command that does more than show something.
-	changingCommand = regexp.MustCompile(`(?m)^ +(kubectl (?:etcdmember )?(?:replace|restore|defrag|roll-\w+|rollout|remove-member|adopt|delete|patch|scale|set) .*)$`)
-	restoreCommand  = regexp.MustCompile(`kubectl etcdmember (restore [^'\n]*)`)
-	shellWord       = regexp.MustCompile(`'([^']*)'|(\S+)`)
+	changingCommand = regexp.MustCompile(`(?m)^ +(kubectl (?:etcdmember )?` +
+		`(?:replace|restore|plan|snapshot|defrag|roll-\w+|rollout|remove-member|adopt|act|delete|patch|scale|set) .*)$`)
+	stopsCluster   = regexp.MustCompile(`--replicas=0|etcdmember restore`)
+	numbered       = regexp.MustCompile(`(?m)^ +2\. `)
+	restoreCommand = regexp.MustCompile(`kubectl etcdmember (restore [^'\n]*)`)
+	shellWord      = regexp.MustCompile(`'([^']*)'|(\S+)`)
 )
 
 func lastStep(page string) string { return strings.TrimSpace(lastStepPattern.FindString(page)) }
@@ -138,9 +145,14 @@ func (o *operator) checkData() {
 func (o *operator) takeLastStep(page string) {
 	step := lastStep(page)
 	if commands := changingCommand.FindAllStringSubmatch(step, -1); commands != nil {
-		for command := range strings.SplitSeq(commands[len(commands)-1][1], " && ") {
-			if !o.execute(command) {
-				return
+		if !numbered.MatchString(step) {
+			commands = commands[len(commands)-1:]
+		}
+		for _, line := range commands {
+			for command := range strings.SplitSeq(line[1], " && ") {
+				if !o.execute(command) {
+					return
+				}
 			}
 		}
 		return
@@ -175,7 +187,9 @@ func (o *operator) execute(command string) bool {
 		args = append(args, "--soak=1s", "--yes")
 	case "remove-member":
 		args = append(args, "--snapshot="+o.t.TempDir()+"/before.db", "--yes")
-	case "restore", "defrag":
+	case "snapshot":
+		args = append(args, "--to="+o.t.TempDir()+"/saved.db")
+	case "restore", "defrag", "act":
 		args = append(args, "--yes")
 	}
 	if args[0] == "rollout" && args[1] == "abort" {

@@ -28,7 +28,9 @@ func loseOtherVolume(r *run, victim *corev1.Pod) func() {
 // loseVolume deletes a member's PVC and pod, and waits until etcd has tried to start on the empty volume.
 func (r *run) loseVolume(ordinal int) {
 	// An election would interrupt the writer, and judgeQuorum would blame the task.
-	r.lead((ordinal + 1) % r.Members)
+	if !r.isTroubled {
+		r.lead((ordinal + 1) % r.Members)
+	}
 	old, err := r.podCache.Get(podName(ordinal))
 	r.must(old, err)
 	claim, err := r.core.PersistentVolumeClaims(r.ns).Get(r.ctx, claimName(ordinal), get)

@@ -90,6 +90,8 @@ type run struct {
 	leftOut, lost []string
 	// These fields record that the scenario itself has broken quorum, damaged members, erased the only data, or deleted the namespace.
 	outage, damaged, erased, deleted bool
+	// isTroubled is true once an incident has begun. A further fault then does not prepare the cluster, because that needs all members.
+	isTroubled bool
 }
 
 // Run runs a scenario up to the first faulty step, and writes the progress to log. The test fails only if the scenario cannot be set up.

@@ -17,14 +17,44 @@ func (r *run) createCertificates() {
 	ca, err := pki.NewAuthority("etcd-ca")
 	r.must(ca, err)
 	for _, name := range []string{"server", "client", "client-rotated"} {
-		pair, err := ca.Issue(pki.Subject{CommonName: name, Names: []string{"*." + setName + "." + r.ns + ".svc"}, Server: name == "server", Client: true})
-		r.must(pair, err)
+		pair := r.issue(ca, name)
 		r.must(r.core.Secrets(r.ns).Create(r.ctx, &corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Name: name}, Data: map[string][]byte{"ca.crt": ca.Cert, "tls.crt": pair.Cert, "tls.key": pair.Key},
 		}, create))
 		certificate, err := pair.TLS()
 		r.must(certificate, err)
 		r.tls = &tls.Config{RootCAs: ca.Pool(), Certificates: []tls.Certificate{certificate}}
+	}
+}
+
+// issue returns a certificate for all members. A peer checks the name that the member's address resolves to.
+func (r *run) issue(ca *pki.Authority, name string) pki.Pair {
+	members := "*." + setName + "." + r.ns + ".svc"
+	pair, err := ca.Issue(pki.Subject{CommonName: name, Names: []string{members, members + ".cluster.local"}, Server: name == "server", Client: true})
+	r.must(pair, err)
+	return pair
+}
+
+// useWrongCertificate puts a certificate of another CA into the members' Secret, and deletes one pod. The other members keep their
+// connections.
+func useWrongCertificate(r *run, victim int) func() {
+	secret, err := r.core.Secrets(r.ns).Get(r.ctx, "server", get)
+	r.must(secret, err)
+	store := func(certificate, key []byte) {
+		secret.Data["tls.crt"], secret.Data["tls.key"] = certificate, key
+		secret, err = r.core.Secrets(r.ns).Update(r.ctx, secret, metav1.UpdateOptions{})
+		r.must(secret, err)
+	}
+	other, err := pki.NewAuthority("other-ca")
+	r.must(other, err)
+	wrong, certificate, key := r.issue(other, "server"), secret.Data["tls.crt"], secret.Data["tls.key"]
+	store(wrong.Cert, wrong.Key)
+	members, _ := r.pods()
+	r.deletePods(members[victim])
+	return func() {
+		store(certificate, key)
+		// Otherwise the kubelet would take over a minute to update the files.
+		r.lab.Kubectl(r.t, "annotate", "pods", "-l", "app="+setName, "-n", r.ns, "example.com/certificate=right")
 	}
 }
 

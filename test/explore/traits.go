@@ -31,6 +31,7 @@ var traits = map[string]trait{
 
 	"claims-deleted-when-scaled": {dimension: "retention"},
 	"tls":                        {dimension: "clients", needs: func(c Cluster) bool { return !c.Has("resetting-init-container") }},
+	"peer-tls":                   {dimension: "peers", needs: func(c Cluster) bool { return c.Has("tls") && !c.Has("config-file") }, writtenOnly: true},
 	"ordered-pods":               {dimension: "management"},
 	"ordered-with-probe":         {dimension: "management", add: (*run).recreateOrdered},
 	"late-probe":                 {dimension: "management", writtenOnly: true},

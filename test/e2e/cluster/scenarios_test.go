@@ -38,7 +38,7 @@ func TestReportsOfAnAlarm(t *testing.T) {
 // TestOperatorFollowsDoctor is one pair of faults for the simulated operator. The soak has the other incidents.
 func TestOperatorFollowsDoctor(t *testing.T) {
 	t.Parallel()
-	explore.RunOperator(t, checkedOutProduct(t), "quota-and-hang", t.Output())
+	explore.RunOperator(t, checkedOutProduct(t), explore.Incidents["quota-and-hang"], t.Output())
 }
 
 // checkedOutProduct returns this checkout's product, with a controller for each cluster.
