@@ -43,6 +43,8 @@ const (
 	ChangesTemplate
 	// IsWayBack means that the step undoes a temporary setting of an earlier step.
 	IsWayBack
+	// FollowsCheck means that the step repairs a member whose data an earlier step has saved or compared.
+	FollowsCheck
 	// isLater is set by Steps.Later.
 	isLater
 )
@@ -124,6 +126,26 @@ func (s Steps) Later() Steps {
 		s[0].Effect, s[0].later = s[0].Effect|isLater, s[0].Text
 	}
 	return s
+}
+
+// Protection returns the steps at the start of s, up to the last unnumbered step that protects data. It returns nil if there is none.
+func (s Steps) Protection() Steps {
+	var protection Steps
+	for i, step := range s {
+		if step.Numbered || step.Effect&(ChangesPods|DiscardsData|StartsCluster) != 0 {
+			break
+		}
+		if step.Effect&ProtectsData != 0 {
+			protection = slices.Clone(s[:i+1])
+		}
+	}
+	return protection
+}
+
+// Postpone makes the steps wait for another finding, which the reason names. Steps that protect data do not wait.
+func (s Steps) Postpone(reason string) Steps {
+	protection := s.Protection()
+	return protection.Do(reason).That(Waits).Then(s[len(protection):].Later())
 }
 
 // Beginning returns the first thing to do, with its conditions. isWhole is true if no command is left out, and the result is then s.

@@ -4,11 +4,13 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
@@ -27,10 +29,48 @@ func (o *readOptions) observeWithHashes(ctx context.Context) ([]model.Cluster, h
 	}
 	deferred := o.deferWarnings
 	o.deferWarnings = true // The first read has printed the warnings.
-	clusters, judgement, err := o.observeOnce(live.WithoutHashes(ctx))
+	clusters, judgement, err := o.observeOnce(live.WithHashes(ctx, false))
 	o.deferWarnings = deferred
 	copyHashes(hashed, clusters)
 	return clusters, judgement, err
+}
+
+// settleDoubts compares the data of small clusters whose verdict depends on that comparison. Otherwise each report would ask for --hash
+// again, because a report records nothing. A comparison that fails is left out, and a watch compares a cluster only once.
+func (o *readOptions) settleDoubts(ctx context.Context, clusters []model.Cluster, j health.Options) error {
+	isLarge := func(m model.Member) bool { return !m.DBSize.Known() || m.DBSize.Value > safety.LargeDatabase }
+	lacksHash := func(m model.Member) bool { return m.Live.Value.Hash == nil }
+	for i := range clusters {
+		c := &clusters[i]
+		if !health.NeedsComparison(*c, j) || slices.ContainsFunc(c.Members, isLarge) || !o.isShown(c) {
+			continue
+		}
+		doubt := doubt{c.Key, c.EmptyMajority().Since.Unix()}
+		hashed, isKnown := o.live.compared[doubt]
+		if !isKnown {
+			hashed = *c
+			hashed.Members = slices.Clone(c.Members)
+			if err := o.live.querier.Ask(live.WithHashes(ctx, true), []*model.Cluster{&hashed}); err != nil {
+				return err
+			}
+			o.live.compared[doubt] = hashed
+		}
+		if slices.ContainsFunc(hashed.Members, lacksHash) {
+			continue
+		}
+		for k := range c.Members {
+			if m := hashed.Member(c.Members[k].Name); m != nil {
+				c.Members[k].Live.Value.Hash = m.Live.Value.Hash
+			}
+		}
+	}
+	return nil
+}
+
+// doubt identifies the empty start of a quorum, by its time in seconds.
+type doubt struct {
+	cluster model.Key
+	since   int64
 }
 
 // copyHashes copies each member's comparison result to the newer observation. A voter that has joined or has a new ID since the comparison

@@ -35,6 +35,8 @@ type liveOptions struct {
 	// members lists the names of the members to show. If the list is nil, all members are shown.
 	members []string
 	querier *live.Querier
+	// compared has the responses with hashes that settleDoubts has collected.
+	compared map[doubt]model.Cluster
 	// direct queries the members at urls, which come from --endpoints. The field is nil without that flag.
 	direct *live.Endpoints
 	urls   []string
@@ -151,7 +153,7 @@ func (o *readOptions) completeLive() error {
 	if err != nil {
 		return err
 	}
-	o.memberRoute = o.routeToMembers()
+	o.memberRoute, o.live.compared = o.routeToMembers(), map[doubt]model.Cluster{}
 	o.live.querier, err = live.New(cfg, options)
 	return err
 }
@@ -196,7 +198,11 @@ func (o *readOptions) queryMembers(ctx context.Context, clusters []model.Cluster
 			ask = append(ask, &clusters[i])
 		}
 	}
-	if err := o.live.querier.Ask(ctx, ask); err != nil {
+	err := o.live.querier.Ask(ctx, ask)
+	if err == nil && o.live.isDefault && !o.live.Hash {
+		err = o.settleDoubts(ctx, clusters, *j)
+	}
+	if err != nil {
 		return fmt.Errorf("can't connect to the members: %w", err)
 	}
 	j.Now = o.serverNow()
@@ -205,15 +211,17 @@ func (o *readOptions) queryMembers(ctx context.Context, clusters []model.Cluster
 
 // shouldQuery reports whether the command's result depends on the responses of a cluster's members.
 func (o *readOptions) shouldQuery(c *model.Cluster, j health.Options) bool {
-	switch {
-	case o.drain != "":
+	return o.isShown(c) && (o.live.isRequested() || health.NeedsQuery(*c, j))
+}
+
+// isShown reports whether a cluster is part of the command's result.
+func (o *readOptions) isShown(c *model.Cluster) bool {
+	if o.drain != "" {
 		return slices.ContainsFunc(c.Members, func(m model.Member) bool {
 			return m.PodState.Value.Node == o.drain || m.Claim.Value.Node == o.drain
 		})
-	case !slices.ContainsFunc(c.Members, o.isMemberShown), !o.clusterSelector.Matches(labels.Set(c.Labels)):
-		return false
 	}
-	return o.live.isRequested() || health.NeedsQuery(*c, j)
+	return slices.ContainsFunc(c.Members, o.isMemberShown) && o.clusterSelector.Matches(labels.Set(c.Labels))
 }
 
 // isMemberShown reports whether a member is shown.

@@ -239,5 +239,11 @@ func TestEmptyStartLeadsToRestore(t *testing.T) {
 	empty := at(0, func(m *model.Member) {
 		m.Restoration = &model.Restoration{Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Hour)}, WritesMayBeLost: true}
 	})
-	wantAdvice(t, Judge(byPods(1, empty), Options{Now: now}), "backup-restore", "kubectl etcdmember restore sts/main", "--from file=")
+	wantAdvice(t, Judge(byPods(1, empty, hasSnapshots), Options{Now: now}), "backup-restore", "kubectl etcdmember restore sts/main --from pvc/backups")
+	// Without a known copy, an outage would bring nothing back.
+	wantAdvice(t, Judge(byPods(1, empty), Options{Now: now}), "replicas", "look for a snapshot or an old volume")
+}
+
+func hasSnapshots(c *model.Cluster) {
+	c.Schedule = by(model.SourceWorkload, model.SnapshotSchedule{CronJob: "main-snapshot", Claim: "backups", Last: now.Add(-2 * time.Hour)})
 }

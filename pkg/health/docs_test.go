@@ -171,7 +171,7 @@ func readDoc(t *testing.T, name string) string {
 	return string(text)
 }
 
-// codesInSource are the constants of type Code in codes.go, in their order.
+// codesInSource are the codes that codes.go declares, in their order.
 func codesInSource(t *testing.T) []string {
 	t.Helper()
 	file, err := parser.ParseFile(token.NewFileSet(), "internal/finding/codes.go", nil, 0)
@@ -179,23 +179,16 @@ func codesInSource(t *testing.T) []string {
 		t.Fatal(err)
 	}
 	var codes []string
-	for _, d := range file.Decls {
-		decl, ok := d.(*ast.GenDecl)
-		if !ok || decl.Tok != token.CONST {
+	for node := range ast.Preorder(file) {
+		spec, ok := node.(*ast.ValueSpec)
+		if !ok {
 			continue
 		}
-		for _, s := range decl.Specs {
-			spec := s.(*ast.ValueSpec)
-			if typ, ok := spec.Type.(*ast.Ident); !ok || typ.Name != "Code" {
-				continue
-			}
-			for i, name := range spec.Names {
-				if value, ok := spec.Values[i].(*ast.BasicLit); !ok || value.Value != `"`+name.Name+`"` {
-					t.Errorf("code %s is not written as it is named", name.Name)
-				}
-				codes = append(codes, name.Name)
-			}
+		name := spec.Names[0].Name
+		if call, ok := spec.Values[0].(*ast.CallExpr); !ok || call.Args[0].(*ast.BasicLit).Value != `"`+name+`"` {
+			t.Errorf("code %s is not declared with its name and an urgency", name)
 		}
+		codes = append(codes, name)
 	}
 	if len(codes) < 60 {
 		t.Fatalf("only %d codes were found: the rule would prove nothing", len(codes))

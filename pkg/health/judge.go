@@ -33,6 +33,12 @@ func NeedsQuery(c model.Cluster, o Options) bool {
 	return facts.New(c, o, state.View{}).NeedsQuery()
 }
 
+// NeedsComparison reports whether only a comparison of the members' data can show that a ready cluster is healthy.
+func NeedsComparison(c model.Cluster, o Options) bool {
+	fs := facts.New(c, o, state.View{})
+	return len(fs.RecentEmptyMajority().Empty) > 0 && !fs.IsAnyEtcdUnready() && !c.HasEqualData()
+}
+
 // pipeline is one evaluation of one cluster. It owns the findings, which the stages return.
 type pipeline struct {
 	facts     *facts.Facts

@@ -77,14 +77,11 @@ func TestEmptyMajorityIsNoEvidence(t *testing.T) {
 	}
 	const logIsAhead = `{"level":"panic","msg":"found data inconsistency with peers"}`
 	for name, c := range map[string]model.Cluster{
-		"by pods":                      foundedAgo(young, emptied),
-		"with --live":                  foundedAgo(young, emptied, served, respondingAsFounders),
-		"with --hash":                  foundedAgo(young, emptied, served, respondingAsFounders, firstMemberDiffers),
-		"in an old cluster":            foundedAgo(900*time.Hour, emptied, respondingAsFounders, firstMemberDiffers),
-		"a month later":                foundedAgo(1000*time.Hour, recreated(800*time.Hour, 1, 2), respondingAsFounders, firstMemberDiffers),
-		"one volume after the other":   foundedAgo(young, emptied, recreated(time.Minute, 2), respondingAsFounders, firstMemberDiffers),
-		"the older member crashes":     foundedAgo(young, emptied, endsWith(0, 2, logIsAhead)),
-		"the older volume is readonly": foundedAgo(young, emptied, at(0, readOnly)),
+		"with --hash":                foundedAgo(young, emptied, served, respondingAsFounders, firstMemberDiffers),
+		"in an old cluster":          foundedAgo(900*time.Hour, emptied, respondingAsFounders, firstMemberDiffers),
+		"a month later":              foundedAgo(1000*time.Hour, recreated(800*time.Hour, 1, 2), respondingAsFounders, firstMemberDiffers),
+		"one volume after the other": foundedAgo(young, emptied, recreated(time.Minute, 2), respondingAsFounders, firstMemberDiffers),
+		"the older member crashes":   foundedAgo(young, emptied, endsWith(0, 2, logIsAhead)),
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := Judge(c, Options{Now: now})
@@ -458,7 +455,11 @@ func TestBypassedMemberIsNotReplaced(t *testing.T) {
 	damaged := endsWith(1, 2, `{"level":"panic","msg":"failed to open database","path":"/data/member/snap/db","error":"invalid database"}`)
 	c := foundedAgo(48*time.Hour, damaged, recreated(5*time.Minute, 0), all(func(m *model.Member) { m.PodState.Value.NoAgent = true }))
 	c.Members[1].PodState.Value.ReadySince, c.Members[1].Claim.Value.Phase = now.Add(-time.Hour), "Bound"
-	wantAdvice(t, Judge(c, Options{Now: now}), "etcdmember replace", "plan restore sts/main --from member=main-1")
+	r := Judge(c, Options{Now: now})
+	wantAdvice(t, r, "--allow-data-loss", "plan restore sts/main --from member=main-1", "Then, for main-1", "etcdmember replace")
+	if got := firstStep(r); !strings.Contains(got, "plan restore") || strings.Contains(got, "etcdmember replace") {
+		t.Errorf("the first step is %q, want only the comparison", got)
+	}
 }
 
 // The template has got another data directory, and all pods were replaced.

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -62,6 +63,27 @@ func (c *Cluster) LastComparison(m *Member) *Comparison {
 		return &disputed
 	}
 	return last
+}
+
+// HasEqualData reports whether all members are proven to have the same data. The hashes of a query decide if there are any. Otherwise each
+// member needs a recorded comparison from after the last start on an empty PVC. Equal data can still lack writes, because members that
+// have all started empty agree too.
+func (c *Cluster) HasEqualData() bool {
+	var hash *Hash
+	var lastEmptyStart time.Time
+	for _, m := range c.Members {
+		hash = cmp.Or(hash, m.Live.Value.Hash)
+		if claim := m.Claim.Value; claim.FilledBy == "" && claim.Created.After(lastEmptyStart) {
+			lastEmptyStart = claim.Created
+		}
+	}
+	return len(c.Members) > 0 && !slices.ContainsFunc(c.Members, func(m Member) bool {
+		if hash != nil {
+			return m.Live.Value.Hash == nil || *m.Live.Value.Hash != *hash
+		}
+		last := c.LastComparison(&m)
+		return last == nil || last.Result != ComparisonEqual || last.At.Before(lastEmptyStart)
+	})
 }
 
 // IsDisputedMajority reports whether members that agree are no evidence against the others, because an earlier comparison has left each of them

@@ -106,7 +106,8 @@ func (r *causeReading) log(ctx context.Context, of LogOf) {
 		r.set.addUnreadLog(of, "the kubelet did not send the log within "+logsTimeout.String())
 	case err != nil:
 		r.set.addUnreadLog(of, errors.Unwrap(err).Error())
-	case bytes.HasPrefix(text, []byte("unable to retrieve container logs")): // The kubelet reports this error with status 200.
+	case bytes.HasPrefix(text, []byte("unable to retrieve container logs")), bytes.HasPrefix(text, []byte("failed to try resolving symlinks")):
+		// The kubelet reports these errors with status 200.
 		r.set.addUnreadLog(of, "the kubelet no longer has the log")
 	default:
 		r.set.addLog(of, text)

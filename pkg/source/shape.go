@@ -20,7 +20,10 @@ func (o *podObject) shape(p *model.Pod, runs container, settings podspec.Setting
 	}
 	joins := slices.ContainsFunc(flags.Names(), func(f string) bool { return strings.HasPrefix(f, "discovery") }) || flags.Get("initial-cluster-state") == "existing"
 	noPeers := len(peers) == 1 || !flags.Has("initial-cluster")
-	p.Alone = flags.Has("listen-client-urls") && !joins && noPeers && !o.isStatic()
+	// Bitnami's image runs a script, which derives the peers from the headless Service.
+	isDerived := !runs.isEtcd() && runs.isBitnami()
+	isSingle := noPeers && !joins && !isDerived
+	p.Alone = flags.Has("listen-client-urls") && isSingle && !o.isStatic()
 	switch volume, known := settings.DataVolume(); {
 	case o.isStatic() || runs.VolumeMounts.Bad != "" || o.Spec.Value.Volumes.Bad != "":
 	case known && len(flags) > 0:

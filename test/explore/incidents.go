@@ -76,6 +76,7 @@ var otherFaults = map[string]func(r *run, victim int) (heal func()){
 
 var (
 	investigation = regexp.MustCompile(`read (the|etcd's) log|does not recognize the cause`)
+	freeing       = regexp.MustCompile(`etcdctl (compact|alarm disarm)`)
 	network       = regexp.MustCompile(`network policies, firewalls|reach each other at their peer URLs`)
 )
 
@@ -83,7 +84,7 @@ var (
 var personalSteps = map[string]*regexp.Regexp{
 	"member-crashed": investigation, "quorum-lost": investigation, "member-disconnected": network, "peers-blocked": network,
 	"names-unresolved": regexp.MustCompile(`Service's selector`), "backups-stopped": regexp.MustCompile(`CronJob|PVC`),
-	"quota-full": regexp.MustCompile(`etcdctl compact`), "alarm-of-removed-member": regexp.MustCompile(`etcdctl alarm disarm`),
+	"quota-full": freeing, "alarm-of-removed-member": freeing,
 	"wrong-certificate": regexp.MustCompile(`Secret server\b`),
 }
 

@@ -19,6 +19,9 @@ import (
 // maxRounds is how many steps may lead to a healthy cluster.
 const maxRounds = 6
 
+// arrivesAfter is how long the operator needs to look at the screen. The controller has sampled the members by then.
+const arrivesAfter = 20 * time.Second
+
 // operator repairs one incident.
 type operator struct {
 	*run
@@ -47,6 +50,7 @@ func RunOperator(t *testing.T, p Product, in Incident, log io.Writer) (rounds in
 		}
 	}()
 	o.begin()
+	time.Sleep(arrivesAfter)
 	for last := ""; ; rounds++ {
 		page := o.lookAgain(last)
 		o.logf("after %d rounds, doctor shows:\n%s", rounds, page)
@@ -57,19 +61,30 @@ func RunOperator(t *testing.T, p Product, in Incident, log io.Writer) (rounds in
 		last = lastStep(page)
 		is := o.learnTruth()
 		state := fmt.Sprint(last, is.serving, is.voters, is.acceptsWrites)
+		laterCode := laterSteps.FindStringSubmatch(strings.Join(strings.Fields(last), " "))
+		step := last
+		if laterCode != nil && slices.Contains(o.taken, state) { // The operator has taken the first step, and reads on.
+			state, step = state+" and later", o.readLaterSteps(laterCode[1])
+		}
 		switch {
 		case last == "":
 			t.Fatalf("the screen has no last step:\n%s", page)
 		case slices.Contains(o.taken, state):
 			t.Fatalf("the same advice has returned without progress:\n%s", page)
-		case stopsCluster.MatchString(last) && is.isServing() && is.lostWrites == 0:
+		case stopsCluster.MatchString(step) && is.isServing() && is.lostWrites == 0:
 			t.Fatalf("the last step stops a cluster that serves all its data:\n%s", page)
 		case rounds == maxRounds:
 			t.Fatalf("the cluster is not healthy after %d rounds:\n%s", rounds, page)
 		}
 		o.taken = append(o.taken, state)
-		o.takeLastStep(page)
+		o.takeStep(step, page)
 	}
+}
+
+// readLaterSteps returns the whole advice of the first finding with a code.
+func (o *operator) readLaterSteps(code string) string {
+	wide := o.plugin(o.ctx, "doctor", setName, "-o=wide").stdout
+	return regexp.MustCompile(`(?m)^  [A-Z]+ ` + code + `: .*\n(?:   .*\n)*`).FindString(wide)
 }
 
 // look returns doctor's screen.
@@ -84,7 +99,7 @@ func (o *operator) look() string {
 func (o *operator) lookAgain(previous string) (page string) {
 	const steadyFor = 6 * time.Second
 	patience := o.product.Patience
-	if asksToWait.MatchString(previous) {
+	if asksToWait.MatchString(previous) || strings.Contains(previous, "certificate") { // A log shows no end of an error.
 		patience += 3 * time.Minute
 	}
 	var seen string
@@ -96,7 +111,10 @@ func (o *operator) lookAgain(previous string) (page string) {
 		if now != seen {
 			seen, since = now, time.Now()
 		}
-		isNew := o.isDone(page) || (lastStep(page) != previous && lastStep(page) != "")
+		isNew := lastStep(page) != previous && lastStep(page) != ""
+		if o.isDone(page) {
+			isNew = o.learnTruth().isServing()
+		}
 		if !isNew || time.Since(since) < steadyFor {
 			return fmt.Errorf("the last step is %q", now)
 		}
@@ -108,10 +126,13 @@ func (o *operator) lookAgain(previous string) (page string) {
 var (
 	lastStepPattern = regexp.MustCompile(`(?ms)^Next\b.*`)
 	asksToWait      = regexp.MustCompile(`(?i)^Next[^:]*: (wait|check again)|check\s+again\s+in\s`)
-	problem         = regexp.MustCompile(`(?m)^(?:CRITICAL|WARNING) (\w+):`)
-	// changingCommand matches a line with a command that does more than show something.
-	changingCommand = regexp.MustCompile(`(?m)^ +(kubectl (?:etcdmember )?` +
+	// printedCommand matches a line with a command that does more than show an object.
+	printedCommand = regexp.MustCompile(`(?m)^ +(kubectl (?:etcdmember )?` +
 		`(?:replace|restore|plan|snapshot|defrag|roll-\w+|rollout|remove-member|adopt|act|delete|patch|scale|set) .*)$`)
+	readingCommand = regexp.MustCompile(`^kubectl etcdmember (plan|snapshot) `)
+	laterSteps     = regexp.MustCompile(`The later steps are under (\w+)`)
+	// leavesLoss matches a last step that only a person who knows the lost data can take.
+	leavesLoss     = regexp.MustCompile(`clients that write|what the clients expect|explain (ClaimYoung|DataRestored)`)
 	stopsCluster   = regexp.MustCompile(`--replicas=0|etcdmember restore`)
 	numbered       = regexp.MustCompile(`(?m)^ +2\. `)
 	restoreCommand = regexp.MustCompile(`kubectl etcdmember (restore [^'\n]*)`)
@@ -120,12 +141,10 @@ var (
 
 func lastStep(page string) string { return strings.TrimSpace(lastStepPattern.FindString(page)) }
 
-// isDone reports whether the screen says Healthy, or reports only data that the incident has lost.
+// isDone reports whether the screen says Healthy, or ends with the data that the incident has lost.
 func (o *operator) isDone(page string) bool {
-	problems := problem.FindAllStringSubmatch(page, -1)
-	isOther := func(found []string) bool { return found[1] != "ClaimYoung" && found[1] != "DataRestored" }
-	reportsOnlyLoss := o.incident.losesData && len(problems) > 0 && !slices.ContainsFunc(problems, isOther)
-	return strings.HasPrefix(page, setRef+": Healthy") || reportsOnlyLoss
+	endsWithLoss := o.incident.losesData && leavesLoss.MatchString(strings.Join(strings.Fields(lastStep(page)), " "))
+	return strings.HasPrefix(page, setRef+": Healthy") || endsWithLoss
 }
 
 // checkData requires that all voters serve, and have every write that has survived the faults.
@@ -141,31 +160,31 @@ func (o *operator) checkData() {
 	}
 }
 
-// takeLastStep does what the end of a screen says.
-func (o *operator) takeLastStep(page string) {
-	step := lastStep(page)
-	if commands := changingCommand.FindAllStringSubmatch(step, -1); commands != nil {
-		if !numbered.MatchString(step) {
-			commands = commands[len(commands)-1:]
+// takeStep runs the commands of a step. If no command repairs anything, the operator removes the fault to which the step leads.
+func (o *operator) takeStep(step, page string) {
+	commands, hasRepaired := printedCommand.FindAllStringSubmatch(step, -1), false
+	for i, line := range commands {
+		// Of several commands outside a procedure, the earlier ones are alternatives, unless they only read.
+		onlyReads := readingCommand.MatchString(line[1])
+		if !onlyReads && i < len(commands)-1 && !numbered.MatchString(step) {
+			continue
 		}
-		for _, line := range commands {
-			for command := range strings.SplitSeq(line[1], " && ") {
-				if !o.execute(command) {
-					return
-				}
+		hasRepaired = hasRepaired || !onlyReads
+		for command := range strings.SplitSeq(line[1], " && ") {
+			if !o.execute(command) && !strings.Contains(command, " plan ") { // A plan is refused if the restore is not needed.
+				return
 			}
 		}
-		return
 	}
 	words := strings.Join(strings.Fields(step), " ")
 	at := slices.IndexFunc(o.causes, func(c cause) bool { return c.named.MatchString(words) && strings.Contains(page, c.victim) })
 	switch {
-	case asksToWait.MatchString(step):
+	case hasRepaired, asksToWait.MatchString(step):
 	case at >= 0:
 		o.logf("the operator finds and removes the fault %s", o.causes[at].name)
 		o.causes[at].heal()
 		o.causes = slices.Delete(o.causes, at, at+1)
-	default:
+	case commands == nil && !laterSteps.MatchString(words):
 		o.t.Fatalf("the last step has no command, and leads to no fault:\n%s", page)
 	}
 }

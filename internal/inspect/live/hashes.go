@@ -11,15 +11,18 @@ import (
 // Hasher hashes the keys of members at one revision, and calls result once for each client. progress may be nil.
 type Hasher func(ctx context.Context, clients []*etcd.Client, progress func(read, total int64), result func(i int, hash *etcd.Hash, isDamaged bool, err error))
 
-type withoutHashes struct{}
+type hashesKey struct{}
 
-// WithoutHashes returns a context in which queries ignore Options.Hash, for a caller that already has the hashes.
-func WithoutHashes(ctx context.Context) context.Context {
-	return context.WithValue(ctx, withoutHashes{}, true)
+// WithHashes returns a context that overrides Options.Hash.
+func WithHashes(ctx context.Context, wanted bool) context.Context {
+	return context.WithValue(ctx, hashesKey{}, wanted)
 }
 
 func (l *Querier) wantsHashes(ctx context.Context) bool {
-	return l.o.Hash && ctx.Value(withoutHashes{}) == nil
+	if wanted, isSet := ctx.Value(hashesKey{}).(bool); isSet {
+		return wanted
+	}
+	return l.o.Hash
 }
 
 // hashes adds hashes at one revision to the responses of a cluster's voters. Learners are left out, because they may lag far behind.

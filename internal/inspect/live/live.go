@@ -127,7 +127,7 @@ func (l *Querier) Ask(ctx context.Context, clusters []*model.Cluster) error {
 	l.answers.dropOlder(l.o.KeepAnswers)
 	gates := map[string]*namespaceGate{}
 	for _, c := range clusters {
-		if l.answers.repeat(c) {
+		if !l.wantsHashes(ctx) && l.answers.repeat(c) {
 			continue
 		}
 		// A cluster's members are queried at the same time, so that their responses are comparable.
@@ -141,7 +141,7 @@ func (l *Querier) Ask(ctx context.Context, clusters []*model.Cluster) error {
 		}
 		wg.Go(func() {
 			_ = ask() // The members' facts have the denial.
-			if l.o.KeepAnswers > 0 && ctx.Err() == nil {
+			if l.o.KeepAnswers > 0 && ctx.Err() == nil && !l.wantsHashes(ctx) {
 				l.answers.keep(c)
 			}
 		})

@@ -83,7 +83,9 @@ func (m *query) askOverHTTP(ctx context.Context, client *etcd.Client) error {
 		m.live.ListErr, m.live.Forbidden = cmp.Or(failed.ListErr, failed.Err), failed.Forbidden
 	}
 	m.takeMetrics(s)
-	set(&m.Alarms, strings.Fields(alarm), m.at)
+	if readErr == nil || alarm != "" { // A failed request says nothing about alarms.
+		set(&m.Alarms, strings.Fields(alarm), m.at)
+	}
 	switch {
 	case s.Learner:
 	case readErr != nil:

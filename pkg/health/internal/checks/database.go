@@ -69,7 +69,7 @@ func (ck *Checker) checkCorruption(m state.Member) {
 		// A replaced member needs a quorum from which to copy the data. Without one, a replacement would only discard a copy.
 		next = advice.Lead("too few members have intact data for a quorum. Do not delete anything. See what can be restored", ck.advisor.Restoration.Restore(""))
 	case ck.Cluster.Damage(m.Member) != nil:
-		next = ck.advisor.Replacement.ReplaceDiffering("replace this member while the other members have quorum", *m.Member)
+		next = ck.advisor.Replacement.ReplaceDiffering("", "replace this member while the other members have quorum", *m.Member)
 	}
 	ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, "data is corrupt: "+cmp.Or(details, "no details were published"), next)
 }
@@ -106,6 +106,6 @@ func (ck *Checker) checkDatabase(m state.Member) {
 				message += ". The volume has too little free space to defragment"
 			}
 		}
-		ck.found.Add(finding.DatabaseNearQuota, finding.Warning, m.Name, message, advice.Lead("compact and defragment, or ", ck.advisor.Pods.ChangeTemplate(ck.advisor.Quota.RaiseQuota())).Then(ck.advisor.Quota.ShowUsage(*m.Member)))
+		ck.found.Add(finding.DatabaseNearQuota, finding.Warning, m.Name, message, ck.advisor.Quota.FreeSpace(*m.Member))
 	}
 }

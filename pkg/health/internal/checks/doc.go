@@ -8,7 +8,7 @@
 //
 // # Adding a finding
 //
-//  1. Declare the code in pkg/health/internal/finding/codes.go, with its name as its value. Add the public name to pkg/health/codes.go.
+//  1. Declare the code in pkg/health/internal/finding/codes.go, with its name and the urgency of its advice.
 //  2. Call ck.found.Add(code, severity, subject, message, advice.Do("...")) in the file that fits. The subject is a member's name, or
 //     empty for the cluster. checkInitialClusterState in statefulset.go is an example.
 //     Read the facts from ck.Cluster. For example, ck.Cluster.Wanted.Or(0) is the desired size, or 0 if the size is unknown.

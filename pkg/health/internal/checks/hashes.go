@@ -62,7 +62,7 @@ func (ck *Checker) reportMissingHash(m model.Member) {
 		// There is neither a hash nor an error, so no hash was requested from this member.
 	case l.Damaged:
 		ck.effects.IsCorrupt = true
-		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, l.HashErr, ck.advisor.Replacement.ReplaceDiffering("save a snapshot of every other member. "+
+		ck.found.Add(finding.DataCorrupt, finding.Critical, m.Name, l.HashErr, ck.advisor.Replacement.ReplaceDiffering("save a snapshot of every other member",
 			"Then replace this member while the other members have quorum", m))
 	case l.Cure != "" && (l.Serves || l.Denied):
 		ck.found.Add(finding.HashesNotCompared, finding.Warning, m.Name, "the keys were not compared: "+l.HashErr,
@@ -103,7 +103,7 @@ func (ck *Checker) reportDifference(p hashPoint, by map[uint32][]string) {
 			names = append(names, m.Name)
 		}
 		subject = "the data of " + plural.Enumerate(names) + " differs from the majority's"
-		next = ck.advisor.Replacement.ReplaceDiffering(keep+". The majority's data is most likely right. Then replace the members that differ, one at a time, while the "+
+		next = ck.advisor.Replacement.ReplaceDiffering(keep, "The majority's data is most likely right. Then replace the members that differ, one at a time, while the "+
 			"other members have quorum", differing[0])
 		// A difference proves that the empty members did not get the older data, however long ago they started.
 		// The majority is then not the reference, and replacing the differing member would discard the original data.
@@ -152,8 +152,9 @@ func (ck *Checker) checkRecordedComparisons() {
 func (ck *Checker) reportDifferingMember(m model.Member, c *model.Comparison) {
 	ck.effects.IsCorrupt = true
 	ck.markDiffering(m.Name)
-	const keep = "copy the data of every member. The majority's data is most likely right. Then replace this member while the other members have quorum"
-	ck.found.Add(finding.HashesDiffer, finding.Critical, m.Name, "has different data than the majority: "+ck.describeComparison(c), ck.advisor.Replacement.ReplaceDiffering(keep, m))
+	next := ck.advisor.Replacement.ReplaceDiffering("copy the data of every member",
+		"The majority's data is most likely right. Then replace this member while the other members have quorum", m)
+	ck.found.Add(finding.HashesDiffer, finding.Critical, m.Name, "has different data than the majority: "+ck.describeComparison(c), next)
 }
 
 // reportDispute reports members that have different data, where no majority shows which data is right.

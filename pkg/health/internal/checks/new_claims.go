@@ -146,17 +146,25 @@ func (ck *Checker) reportEmptyMajority() bool {
 	}
 	older := *ck.Cluster.Member(majority.Older[0])
 	message := plural.Enumerate(majority.Empty) + " started without data on new PVCs" + ck.DescribeAgo(majority.Since) + ", and are a quorum: the original data may exist only on " + plural.Enumerate(majority.Older)
-	switch isTroubled := ck.State.IsSplit() || ck.State.IsCorrupt() || ck.IsAnyMemberDown(); {
+	isCorrupt := ck.State.IsSplit() || ck.State.IsCorrupt()
+	isTroubled, isRecent := isCorrupt || ck.IsAnyMemberDown(), ck.Now.Sub(majority.Since) < facts.EmptyStartWarnedFor
+	switch {
 	case ck.State.IsSplit():
 		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message, nil) // ClusterSplit has the advice.
-	case ck.State.HashesCompared() && !isTroubled:
+	case !isCorrupt && ck.Cluster.HasEqualData():
+		if ck.reportRetainedMajority() { // Equal data can still lack the writes that the old volumes have.
+			return true
+		}
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", plural.Enumerate(majority.Empty)+" started without data on new PVCs"+ck.DescribeAgo(majority.Since)+", and all members have the same data now",
 			advice.Do("check that clients find their keys, because the empty members may have overwritten the data of "+plural.Enumerate(majority.Older)))
-	case ck.WereReplacedOneByOne(created) && !isTroubled:
+	case !isTroubled && (ck.WereReplacedOneByOne(created) || !isRecent):
 		// Volumes that were copied by hand look the same, and such a cluster is healthy.
+		if ck.reportRetainedMajority() {
+			return true
+		}
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message, advice.Lead("unless you have copied these volumes yourself, compare the data before you replace any member", ck.advisor.Connection.RunOnMembers("doctor", "--hash")))
 	default:
-		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message, ck.advisor.OriginalData.KeepDataOf(older, majority.Empty))
+		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message, ck.advisor.OriginalData.KeepPossibleOriginal(older, majority.Empty))
 	}
 	ck.found.SetBrief("a quorum started without data" + ck.DescribeAgo(majority.Since))
 	return true
@@ -190,7 +198,7 @@ func (ck *Checker) reportBypassedMembers() bool {
 		return false
 	}
 	ck.found.Add(finding.ClaimYoung, finding.Warning, "", fmt.Sprintf("%s started without data%s, while %s could not vote",
-		plural.Enumerate(empty), ck.DescribeAgo(since), plural.Enumerate(bypassed)), ck.advisor.OriginalData.CompareBeforeRepair(bypassed[0]))
+		plural.Enumerate(empty), ck.DescribeAgo(since), plural.Enumerate(bypassed)), ck.advisor.OriginalData.CompareBeforeRepair(*ck.Cluster.Member(bypassed[0])))
 	return true
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -139,7 +139,7 @@ func (ck *Checker) reportLostWrites(m model.Member, recent bool, message, when s
 	if ck.Cluster.Key.Kind == model.KindEtcd {
 		next = next.Do("Find out why the data was replaced", ck.advisor.Commands.ReadLogs(m.Pod, "backup-restore"))
 	} else {
-		next = next.Then(advice.Lead("Unless you have installed the cluster again on purpose, restore a snapshot or an archive that has more data", ck.advisor.Restoration.Restore("--from "+cmp.Or(remedy.LocateSnapshots(ck.Cluster.Schedule.Value), ck.advisor.Restoration.SomeSnapshot()))))
+		next = next.Then(ck.advisor.Restoration.RecoverEarlierData())
 	}
 	if !recent {
 		ck.found.Add(finding.DataRestored, finding.Notice, m.Name, message, advice.Do("compare the data with what clients expect, unless you have already done so"))
@@ -147,12 +147,20 @@ func (ck *Checker) reportLostWrites(m model.Member, recent bool, message, when s
 	}
 	// An older member may have the only copy of the earlier data, even while that member follows the others. Protecting that copy
 	// comes before all other advice.
-	hasEqualData := ck.State.HashesCompared() && !ck.State.IsCorrupt()
 	for _, other := range ck.State.Members() {
-		if keep := ck.advisor.OriginalData.KeepOnlyCopy(*other.Member); keep != nil && (!other.IsReady() || !hasEqualData) {
+		if keep := ck.advisor.OriginalData.KeepOnlyCopy(*other.Member); keep != nil {
 			next = keep
+		} else if ck.mayHaveLostWrites(other, m) {
+			next = ck.advisor.OriginalData.CompareBeforeRepair(*other.Member)
 		}
 	}
 	ck.found.Add(finding.DataRestored, finding.Warning, m.Name, message, next)
 	ck.found.SetBrief("may have lost writes: the data was replaced " + when)
+}
+
+// mayHaveLostWrites reports whether a member that is down still has the volume on which it had a later revision than a serving member has.
+func (ck *Checker) mayHaveLostWrites(down state.Member, serving model.Member) bool {
+	hasOwnData := down.Claim.Value.Phase == "Bound" && !down.HasServedBeforeClaim() && !ck.Cluster.HasLateClaim(down.Member)
+	revision := max(down.Revision.Value, down.HighestRevision.Value)
+	return !down.IsReady() && hasOwnData && serving.Revision.Known() && revision > serving.Revision.Value
 }

@@ -2,10 +2,12 @@ package diagnosis
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -19,9 +21,11 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 	switch alarm, _ := logs.Alarm(c.Text); {
 	case alarm != "":
 		// A member responds despite an alarm, so the alarm does not explain its silence. The members that respond report the alarm.
-		return dg.isDisarmedSince(m, alarm, c) || dg.MayHang(m)
+		return dg.isDisarmedSince(m, alarm, c) || dg.MayHang(m) || (alarm == "NOSPACE" && cannotRead(m))
 	case dg.hasFallenSilentSince(m, c) && matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum):
 		// A member that was still cut off would have repeated the message.
+		return true
+	case dg.hasCertificateErrorEnded(c):
 		return true
 	case strings.Contains(c.Text, "Peer URLs already exists") && dg.IsLearner(m):
 		// The entry that exists is the member's own. etcd-druid's sidecar requests the entry again if etcd restarts before the promotion.
@@ -31,6 +35,9 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 		return !m.PodState.Value.Etcd.Ready && some(func(o model.Member) bool {
 			return dg.HasProvenQuorum(o) && facts.HasLogged(o, func(e model.LogEntry) bool { return e.Text == c.Text })
 		})
+	case dg.isAboutScaledAwayPod(c) && dg.Size() > 1:
+		// The name of a pod that a scale-in has removed does not resolve, although DNS works.
+		return true
 	case strings.Contains(c.Text, "lookup ") && !c.Time.IsZero():
 		// The name of a pod does not resolve before the pod runs, and DNS caches that failure.
 		return some(func(o model.Member) bool {
@@ -47,6 +54,32 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 		}) && !hasKnownCause(c.Text)
 	}
 	return false
+}
+
+// cannotRead reports whether a running member has failed a linearizable read. The alarm NOSPACE stops only writes.
+func cannotRead(m model.Member) bool {
+	if l := m.Live.Value; l.Reached {
+		return l.ServeErr != "" && m.Alarms.Source == model.SourceLive
+	}
+	reasons := []string{v1alpha1.ReadyReasonNoLeader, v1alpha1.ReadyReasonReadFailed, v1alpha1.ReadyReasonNotAnswering}
+	return m.PodState.Value.Etcd.State == "Running" && slices.Contains(reasons, m.Ready.Value.Reason)
+}
+
+// isAboutScaledAwayPod reports whether a message is a failed lookup of a pod beyond the StatefulSet's replicas.
+func (dg *Diagnoser) isAboutScaledAwayPod(c Clue) bool {
+	_, name, isLookup := strings.Cut(c.Text, "lookup "+dg.Cluster.Key.Name+"-")
+	ordinal, _, _ := strings.Cut(name, ".")
+	n, err := strconv.Atoi(ordinal)
+	wanted, isKnown := dg.Cluster.Wanted.Get()
+	return isLookup && err == nil && isKnown && n >= dg.Cluster.FirstOrdinal+wanted
+}
+
+// hasCertificateErrorEnded reports whether all members are up, and a member no longer repeats an error about a certificate. Peers and
+// clients connect again and again, so a certificate that is still wrong is still logged.
+func (dg *Diagnoser) hasCertificateErrorEnded(c Clue) bool {
+	isAboutConnection := c.Peer.ID+c.Rejected.From != "" && strings.Contains(c.Text, "certificate")
+	hasCeased := !c.Time.IsZero() && dg.Now.Sub(c.Time) > StillLoggedWithin
+	return isAboutConnection && hasCeased && !dg.Offline && !dg.IsAnyEtcdUnready()
 }
 
 // peerErrorsRepeatWithin is how soon a member that is still cut off logs that again. etcd reports an unreachable peer every five seconds.

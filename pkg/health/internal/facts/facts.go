@@ -30,6 +30,7 @@ func New(c model.Cluster, o Options, concluded state.View) *Facts {
 	if o.NeedsAnswer && c.Unmanaged != model.ByEndpoints {
 		fs.setFailedQueryAside()
 	}
+	fs.forgetLostData()
 	fs.IsAnyServing = fs.HasMember(func(m model.Member) bool { return m.Live.Value.Serves || fs.IsFollowingLeader(m) })
 	return fs
 }

@@ -211,10 +211,7 @@ func (cp *Comparer) reportSecondCluster() {
 
 // reportIndependentMembers reports pods that each start a cluster of their own. Such pods do not vote for each other.
 func (cp *Comparer) reportIndependentMembers() {
-	// The flags prove nothing if a member lists peers that were added later, or if the agent supplies the peers at the start.
-	if len(cp.state.Members) < 2 || slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
-		return !m.PodState.Value.Alone || len(m.Live.Value.List) > 1 || m.Published.Source == model.SourceAgent
-	}) {
+	if len(cp.state.Members) < 2 || slices.ContainsFunc(cp.state.Members, mayHavePeers) {
 		return
 	}
 	var serving []string
@@ -245,4 +242,11 @@ func (cp *Comparer) reportIndependentMembers() {
 			}
 		}
 	}
+}
+
+// mayHavePeers reports whether a member may belong to a cluster of several members. Flags describe only the first start, so what the member
+// has answered or published outranks them. An agent supplies the peers at the start.
+func mayHavePeers(m state.Member) bool {
+	knowsPeers := len(m.Live.Value.List) > 1 || len(m.Voters.Value) > 1 || m.SubState.Value == string(v1alpha1.SubStateFollower)
+	return knowsPeers || !m.PodState.Value.Alone || m.Published.Source == model.SourceAgent
 }

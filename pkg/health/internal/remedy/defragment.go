@@ -74,17 +74,16 @@ func (df *Defragmentation) Defragment(flags string, after advice.Steps) advice.S
 	return advice.Lead(advice.Prefixed(" by hand, since ", refused), steps)
 }
 
-// WithEtcdctl continues a sentence with the manual steps that free space in pods. why says why the command defrag cannot be used.
-func (df *Defragmentation) WithEtcdctl(why string) advice.Steps {
-	return advice.Lead(" by hand, since "+why, listEtcdctlSteps())
-}
-
 func listEtcdctlSteps() advice.Steps {
 	return advice.Steps{
 		manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, advice.Etcdctl("compact REVISION")),
 		manual.Do("On one member at a time, if the disk has enough free space for a copy of the database:", advice.Etcdctl("defrag --command-timeout 10m")),
 		manual.Do("Then:", advice.Etcdctl("alarm disarm")),
 	}
+}
+
+func (df *Defragmentation) isRefused() bool {
+	return df.explainDefragRefusal(df.taskChecker.checkDefragmentation()) != ""
 }
 
 // explainDefragRefusal says why the command defrag would refuse this cluster. It returns an empty string if no reason is known.

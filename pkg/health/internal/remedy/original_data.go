@@ -9,6 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -43,10 +44,21 @@ func (od *OriginalData) KeepOnlyCopy(m model.Member) advice.Steps {
 	if majority := od.RecentEmptyMajority(); slices.Contains(majority.Older, m.Name) && !m.Claim.Value.NoNode && od.CanServeWithout(m) {
 		younger = majority.Empty
 	}
-	if len(younger) == 0 {
+	if len(younger) == 0 || od.Cluster.HasEqualData() {
 		return nil
 	}
-	return od.KeepDataOf(m, younger)
+	return od.KeepPossibleOriginal(m, younger)
+}
+
+// KeepPossibleOriginal returns the advice for a member that may have other data than younger members. If the member serves and no
+// difference is known, a comparison comes before any outage (safety rule 19).
+func (od *OriginalData) KeepPossibleOriginal(m model.Member, younger []string) advice.Steps {
+	serves := od.State.HasMember(func(o state.Member) bool { return o.Name == m.Name && o.IsReady() })
+	if !serves || od.State.IsSplit() || od.State.IsCorrupt() {
+		return od.KeepDataOf(m, younger)
+	}
+	keep := advice.Do("do not delete anything, because only " + m.Name + " may have the real data").That(advice.Prohibits)
+	return keep.Then(advice.Lead("Compare the data while the cluster keeps serving", od.connection.RunOnMembers("doctor", "--hash")))
 }
 
 // KeepDataOf returns the steps that keep the data of a member while younger members may serve an empty cluster.
@@ -78,13 +90,17 @@ func (od *OriginalData) canRestore() bool {
 }
 
 // CompareBeforeRepair returns the advice for a member that is down, and may have later writes than the serving members.
-func (od *OriginalData) CompareBeforeRepair(member string) advice.Steps {
-	keep := advice.Do("do not delete anything, because "+member+" may have later writes").That(advice.ProtectsData, member)
-	if !od.canRestore() {
-		return keep.Do("compare the data with what clients expect before you repair that member")
+func (od *OriginalData) CompareBeforeRepair(m model.Member) advice.Steps {
+	keep := advice.Do("do not delete anything, because "+m.Name+" may have later writes").That(advice.ProtectsData, m.Name)
+	switch {
+	case od.diagnoser.Diagnose(m).IsAboutPeers() && od.CanRespond(m):
+		// The controller may be unable to reach a member that is cut off, but a port-forward can.
+		return keep.Do("Save that member's data, so that you can look for missing writes later", od.connection.SaveSnapshot(m)).That(advice.ProtectsData)
+	case !od.canRestore():
+		return keep.Do("compare the data with what clients expect before you repair that member").That(advice.ProtectsData)
 	}
-	return keep.Then(advice.Lead("compare the data while the cluster keeps serving. Repair that member only if the command finds no later writes",
-		od.tasks.startTask(od.tasks.listRepairPrerequisites(), "plan restore", "--from "+advice.Quote("member="+member))))
+	plan := od.tasks.startTask(od.tasks.listRepairPrerequisites(), "plan restore", "--from "+advice.Quote("member="+m.Name))
+	return keep.Then(advice.Lead("compare the data while the cluster keeps serving. Repair that member only if the command finds no later writes", plan))
 }
 
 // keepLaterWrites returns the advice for a leaderless member that has writes which all serving members have lost. It returns nil for other

@@ -45,6 +45,28 @@ func (qt *Quota) DescribeSpaceAlarm(m model.Member) (message string, next advice
 		"database. In that case, ", qt.pods.ChangeTemplate(qt.RaiseQuota())).Do(", then free space and disarm the alarm again").Then(qt.ShowUsage(m))))
 }
 
+// FreeSpace returns the advice for a database that is near its quota.
+func (qt *Quota) FreeSpace(m model.Member) advice.Steps {
+	raise := qt.pods.ChangeTemplate(qt.RaiseQuota())
+	// The command defrag would wait for a member that is down. The steps for hosts are too long for a warning.
+	if qt.IsOnHosts() || qt.IsAnyEtcdUnready() || qt.defragmentation.isRefused() {
+		return advice.Lead("compact and defragment, or ", raise).Then(qt.ShowUsage(m))
+	}
+	otherwise := advice.Lead("if that is not enough, ", raise).Then(qt.ShowUsage(m))
+	return advice.Lead("compact and defragment", qt.defragmentation.Defragment("--compact", otherwise))
+}
+
+// EndAlarmByHand returns the steps for etcdctl in pods. why says why the command defrag cannot be used.
+func (qt *Quota) EndAlarmByHand(why string) advice.Steps {
+	hasSpace := func(m model.Member) bool {
+		return m.DBSize.Known() && float64(m.DBSize.Value) < facts.QuotaWarning*float64(m.DBSizeQuota.Value)
+	}
+	if qt.HasMember(func(m model.Member) bool { return qt.CanRespond(m) && !hasSpace(m) }) || !qt.HasMember(hasSpace) {
+		return advice.Lead("free space and disarm the alarm by hand, since "+why, listEtcdctlSteps())
+	}
+	return advice.Do("disarm the alarm by hand, since "+why, advice.Etcdctl("alarm disarm"))
+}
+
 // ShowUsage returns the advice to find out which keys fill the database. It returns nil unless the data in use is known to be near the
 // quota.
 func (qt *Quota) ShowUsage(m model.Member) advice.Steps {

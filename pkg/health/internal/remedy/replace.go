@@ -97,12 +97,14 @@ func (rp *Replacement) preventRollout() advice.Steps {
 	return advice.Steps{manual.Do("Prevent a changed template from restarting the other members"+advice.Prefixed(", and pause the operator of ", rp.Cluster.Set.Value.Owner)+":", patch)}
 }
 
-// ReplaceDiffering returns the steps that give a running member the data of the others, after an introduction.
-func (rp *Replacement) ReplaceDiffering(introduction string, m model.Member) advice.Steps {
+// ReplaceDiffering returns the steps that give a running member the data of the others. protection says how to keep the present data
+// first, and may be empty.
+func (rp *Replacement) ReplaceDiffering(protection, introduction string, m model.Member) advice.Steps {
+	keep := advice.Do(protection).That(advice.ProtectsData)
 	if rp.IsOnHosts() {
-		return advice.Lead(introduction, rp.hosts.DescribeHosts().Rejoin(rp.hosts.DescribeHost(m)))
+		return keep.Then(advice.Lead(introduction, rp.hosts.DescribeHosts().Rejoin(rp.hosts.DescribeHost(m))))
 	}
-	return advice.Lead(introduction, rp.Replace(m))
+	return keep.Then(advice.Lead(introduction, rp.Replace(m)))
 }
 
 // Replace continues a sentence with how broken members get the data of the others. The result may end with numbered steps.

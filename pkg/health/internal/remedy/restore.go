@@ -148,6 +148,17 @@ func (rs *Restoration) RecoverLaterWrites(lost, kept []string) advice.Steps {
 		Then(advice.Lead("compare the data with what clients expect. If writes are missing, restore them", rs.Restore("--from "+rs.SomeSnapshot())))
 }
 
+// RecoverEarlierData returns the advice for a serving cluster that has lost writes. The advice stops the cluster only if a snapshot or an
+// archive is known.
+func (rs *Restoration) RecoverEarlierData() advice.Steps {
+	const unless = "Unless you have installed the cluster again on purpose, "
+	from := LocateSnapshots(rs.Cluster.Schedule.Value)
+	if from == "" && !rs.hasArchives() {
+		return advice.Do(unless+"look for a snapshot or an old volume that has more data, and then follow 'explain DataRestored'", ListReleasedVolumes())
+	}
+	return advice.Lead(unless+"restore a snapshot or an archive that has more data", rs.Restore("--from "+cmp.Or(from, rs.SomeSnapshot())))
+}
+
 // SomeSnapshot is the source to advise if the location of the snapshots is unknown.
 func (rs *Restoration) SomeSnapshot() string { return "file=" + rs.Cluster.Key.Name + ".db" }
 

@@ -25,8 +25,17 @@ func (rv *reviser) suspendProbesFirst() {
 // see only one member, and assume that the other members have the same history.
 func (rv *reviser) protectOriginalData() {
 	for i, f := range rv.findings {
-		if f.Steps.Has(advice.DiscardsData) && rv.isProtected(f.Subject) {
-			rv.findings[i].Steps = advice.Do("do not replace this member before you have compared its data").That(advice.Waits)
+		if guard := rv.findProtection(f.Subject); guard != nil && len(f.Steps) > 0 && f.Severity != finding.Notice {
+			// No report can know that the data was checked, so the advice that protects the data must lead on to the repair.
+			if !guard.Steps.Has(advice.FollowsCheck) {
+				guard.Steps = guard.Steps.Then(advice.Lead("Then, for "+f.Subject+", ", f.Steps).That(advice.FollowsCheck))
+			}
+			if f.Steps.Has(advice.DiscardsData) {
+				rv.findings[i].Steps = advice.Do("do not replace this member before you have compared its data").That(advice.Waits)
+			}
+			continue
+		}
+		if f.Steps.Has(advice.FollowsCheck) {
 			continue
 		}
 		m := rv.Cluster.Member(f.Subject)
@@ -44,12 +53,15 @@ func (rv *reviser) protectOriginalData() {
 	}
 }
 
-// isProtected reports whether the finding ClaimYoung says that a member may have the latest writes.
-func (rv *reviser) isProtected(member string) bool {
+// findProtection returns the finding which says that another member may have the latest writes. It returns nil if there is none.
+func (rv *reviser) findProtection(member string) *finding.Finding {
 	protects := func(s advice.Step) bool { return s.Effect&advice.ProtectsData != 0 && slices.Contains(s.Pods, member) }
-	return slices.ContainsFunc(rv.findings, func(f finding.Finding) bool {
-		return f.Code == finding.ClaimYoung && slices.ContainsFunc(f.Steps, protects)
-	})
+	for i, f := range rv.findings {
+		if finding.UrgencyOf(f.Code) == finding.UrgencyLostData && f.Subject != member && slices.ContainsFunc(f.Steps, protects) {
+			return &rv.findings[i]
+		}
+	}
+	return nil
 }
 
 // protectTerminatingClaims postpones other repairs while the end of a pod would delete data that the quorum needs. The commands of notices
@@ -61,7 +73,7 @@ func (rv *reviser) protectTerminatingClaims() {
 	for i, f := range rv.findings {
 		canWait := f.Severity == finding.Notice && f.Steps.Has(advice.UsesAPIServer)
 		if canWait || f.Steps.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster) {
-			rv.findings[i].Steps = advice.Do("do not delete or restart any pod. First follow finding ClaimTerminating").That(advice.Waits)
+			rv.findings[i].Steps = f.Steps.Protection().Postpone("do not delete or restart any pod. First follow finding ClaimTerminating")
 		}
 	}
 }
@@ -74,7 +86,7 @@ func (rv *reviser) warnOfErasingStart() {
 	for i, f := range rv.findings {
 		mayStartMember := len(f.Steps) > 0 && (f.Severity != finding.Notice || f.Steps.Has(advice.UsesAPIServer))
 		if mayStartMember && f.Code != finding.StartErasesData {
-			rv.findings[i].Steps = advice.Do("before any member starts or restarts, follow finding StartErasesData").That(advice.Waits).Then(f.Steps.Later())
+			rv.findings[i].Steps = f.Steps.Postpone("before any member starts or restarts, follow finding StartErasesData")
 		}
 	}
 }

@@ -76,6 +76,10 @@ func (rv *reviser) followsFrom(f, cause finding.Finding) bool {
 		return true
 	case cause.Code == finding.ClusterSplit:
 		return slices.Contains(ofSplit, f.Code)
+	case cause.Code == finding.MembersSurplus:
+		// The pod of a member that was scaled away is not expected to exist.
+		isScaledAway := func(m state.Member) bool { return m.Name == f.Subject && m.IsSurplus && m.NoPod }
+		return f.Severity != finding.Critical && slices.ContainsFunc(rv.state.Members, isScaledAway)
 	case cause.Code == finding.QuorumUnknown && rv.count.IsStarting:
 		return f.IsMemberFailure() || slices.Contains(ofFailure, f.Code)
 	case cause.Code == finding.QuorumLost && rv.HasWorkload() && rv.diagnoser.IsQuorumDataLost():

@@ -12,31 +12,9 @@ import (
 // Findings are sorted by how bad they are, but the worst finding often cannot be repaired first. For example, freeing a full database
 // waits for a member that hangs. Only this file chooses the next step.
 
-// urgency says how soon the advice of a finding should be followed. A higher urgency comes first.
-type urgency int
-
-const (
-	// urgencyNone is for a notice, and for a finding without advice.
-	urgencyNone urgency = iota
-	// urgencyWaits is for advice that depends on another finding.
-	urgencyWaits
-	urgencyOther
-	urgencyAlarm
-	// urgencyNewData is for replacing a member, which waits for all members that can return with their own data.
-	urgencyNewData
-	// urgencyBlocksRepair is for what keeps a repair task from starting.
-	urgencyBlocksRepair
-	urgencyMemberDown
-	urgencyOutage
-	// urgencyCostsQuorum is for members that would be a quorum if they could reach each other.
-	urgencyCostsQuorum
-	urgencyIntegrity
-	urgencyProtectsData
-)
-
 // chooseNext marks the finding with the most urgent advice. Of equally urgent findings, the first is nearest to the cause.
 func (rv *reviser) chooseNext() {
-	next, highest := -1, urgencyNone
+	next, highest := -1, finding.UrgencyNone
 	for i, f := range rv.findings {
 		if u := rv.urgencyOf(f); u > highest {
 			next, highest = i, u
@@ -47,45 +25,47 @@ func (rv *reviser) chooseNext() {
 	}
 }
 
-var (
-	protectingCodes = []finding.Code{finding.ClaimTerminating, finding.StartErasesData}
-	integrityCodes  = []finding.Code{finding.ClusterSplit, finding.DuplicateMemberID, finding.DataCorrupt, finding.HashesDiffer}
-	alarmCodes      = []finding.Code{finding.AlarmRaised, finding.AlarmOfRemovedMember}
-	blockingCodes   = []finding.Code{finding.DataVolumeFull, finding.TaskNotPickedUp, finding.StatefulSetMissing}
-	// absenceCodes are about voters that are down, although the finding names no such member.
-	absenceCodes = []finding.Code{finding.MembersMissing, finding.MembersSurplus, finding.RolloutFails}
-)
-
-func (rv *reviser) urgencyOf(f finding.Finding) urgency {
-	is := func(codes []finding.Code) bool { return slices.Contains(codes, f.Code) }
-	replaces := f.Steps.Has(advice.DiscardsData) && !f.Steps.Has(advice.StartsCluster)
+func (rv *reviser) urgencyOf(f finding.Finding) finding.Urgency {
+	declared := finding.UrgencyOf(f.Code)
+	replaces := f.Steps.Has(advice.DiscardsData) && !f.Steps.Has(advice.StartsCluster|advice.FollowsCheck)
+	waits := f.Steps.Has(advice.Waits | advice.AwaitsTask | advice.Refers)
+	needsQuorum := f.Steps.Has(advice.RemovesMember) && f.Severity != finding.Critical
 	switch {
 	case len(f.Steps) == 0:
-		return urgencyNone
+		return finding.UrgencyNone
 	case f.Task != "" && rv.isTaskAwaited():
-		return urgencyBlocksRepair
+		return finding.UrgencyBlocksRepair
 	case f.Severity == finding.Notice:
-		return urgencyNone
-	case f.Steps.Has(advice.Waits | advice.AwaitsTask | advice.Refers):
-		return urgencyWaits
-	case f.Steps.Has(advice.ProtectsData), is(protectingCodes):
-		return urgencyProtectsData
-	case is(integrityCodes) && !(replaces && rv.isOtherVoterDown(f.Subject)):
-		return urgencyIntegrity
+		return finding.UrgencyNone
+	case waits, rv.isNeedlessCheck(f), needsQuorum && rv.state.Quorum.State != state.QuorumHeld:
+		return finding.UrgencyWaits
+	case f.Steps.Has(advice.ProtectsData) && !replaces, declared == finding.UrgencyProtectsData:
+		return finding.UrgencyProtectsData
+	case declared == finding.UrgencyIntegrity && !(replaces && rv.isOtherVoterDown(f.Subject)):
+		return declared
 	case rv.isCutOffFromQuorum(f):
-		return urgencyCostsQuorum
-	case is(alarmCodes):
-		return urgencyAlarm
+		return finding.UrgencyCostsQuorum
+	case declared == finding.UrgencyAlarm:
+		return declared
 	case replaces && rv.state.Quorum.State == state.QuorumHeld && f.Code != finding.NodeLost:
-		return urgencyNewData
-	case f.Severity == finding.Critical && !is(integrityCodes):
-		return urgencyOutage
-	case is(blockingCodes):
-		return urgencyBlocksRepair
-	case f.Rank > finding.RankUnrelated && f.Code != finding.MemberNotAsked, is(absenceCodes):
-		return urgencyMemberDown
+		return finding.UrgencyNewData
+	case declared == finding.UrgencyIntegrity:
+		return finding.UrgencyNewData
+	case declared == finding.UrgencyLostData && !f.Steps.Has(advice.StartsCluster):
+		return declared
+	case f.Severity == finding.Critical:
+		return finding.UrgencyOutage
+	case declared == finding.UrgencyMemberDown && f.Subject != "" && f.Rank == finding.RankUnrelated:
+		return finding.UrgencyOther
 	}
-	return urgencyOther
+	return declared
+}
+
+// isNeedlessCheck reports whether a finding only asks for a further check, although another finding knows why a member is down.
+func (rv *reviser) isNeedlessCheck(f finding.Finding) bool {
+	return f.Code == finding.QuorumUnknown && rv.count.IsUnexplained && slices.ContainsFunc(rv.findings, func(o finding.Finding) bool {
+		return o.Cause != "" && o.Rank > finding.RankUnrelated && len(o.Steps) > 0
+	})
 }
 
 // isTaskAwaited reports whether a repair can start only when a task has ended.

@@ -18,10 +18,8 @@ import (
 // orderAlarmAndMembers orders the repairs of a full database and of members that are down. The command defrag waits for every member,
 // and the command replace waits for the end of the alarm.
 func (rv *reviser) orderAlarmAndMembers() {
-	isAlarm := func(f finding.Finding) bool {
-		return slices.Contains(alarmCodes, f.Code) && f.Severity == finding.Critical
-	}
-	if rv.IsOnHosts() || !slices.ContainsFunc(rv.findings, isAlarm) || rv.advisor.Quota.SuspendProbes() != nil {
+	alarm := slices.IndexFunc(rv.findings, isCriticalAlarm)
+	if rv.IsOnHosts() || alarm < 0 || rv.advisor.Quota.SuspendProbes() != nil {
 		return
 	}
 	var returning, replaced []string
@@ -33,23 +31,34 @@ func (rv *reviser) orderAlarmAndMembers() {
 			returning = append(returning, m.Name)
 		}
 	}
+	// A compaction discards history, so the step that protects data also precedes the repair of the alarm.
+	var protection advice.Steps
+	for i, f := range rv.findings {
+		if isReplacement(f) {
+			protection = protection.Or(f.Steps.Protection())
+			rv.findings[i].Steps = f.Steps.Postpone("first end the alarm (see finding " + string(rv.findings[alarm].Code) + ")")
+		}
+	}
 	for i := range rv.findings {
 		switch f := &rv.findings[i]; {
-		case isAlarm(*f) && len(returning) > 0:
+		case !isCriticalAlarm(*f):
+		case len(returning) > 0:
 			f.Steps = advice.Lead("first bring "+plural.Enumerate(returning)+" back (see the other findings). Then ", f.Steps.Later()).
 				That(advice.Waits, returning...)
-		case isAlarm(*f) && len(replaced) > 0:
+		case len(replaced) > 0:
 			why := "defrag would wait for " + plural.Enumerate(replaced) + ", and replace would wait for the alarm"
-			f.Steps = advice.Lead("free space and disarm the alarm", rv.advisor.Defragmentation.WithEtcdctl(why))
-		case isReplacement(*f):
-			f.Steps = advice.Do("first end the alarm (see finding AlarmRaised)").That(advice.Waits).Then(f.Steps.Later())
+			f.Steps = protection.Then(rv.advisor.Quota.EndAlarmByHand(why))
 		}
 	}
 }
 
+func isCriticalAlarm(f finding.Finding) bool {
+	return finding.UrgencyOf(f.Code) == finding.UrgencyAlarm && f.Severity == finding.Critical
+}
+
 // isReplacement reports whether the first step of a finding gives a member new data.
 func isReplacement(f finding.Finding) bool {
-	first, _ := f.Steps.Beginning()
+	first, _ := f.Steps[len(f.Steps.Protection()):].Beginning()
 	return f.Subject != "" && f.Severity != finding.Notice && f.Code != finding.NodeLost && first.Has(advice.DiscardsData)
 }
 
