@@ -125,6 +125,8 @@ type observer struct {
 	// lastSampleEnd is when the last sample ended. served is when a read last succeeded.
 	lastSampleEnd, served time.Time
 	leader                string
+	// isFailing is true if no member served in the last sample.
+	isFailing bool
 }
 
 // resume continues from the evidence of the task's previous observer. The time between the two observers counts as unobserved, not as a gap
@@ -185,13 +187,18 @@ func (o *observer) add(begun, ended time.Time, s sample) {
 	if s.reads == 0 {
 		increase(&e.Failures)
 		o.served = cmp.Or(o.served, begun)
-		s.voters = 0 // Earlier responses would hide a short loss of quorum.
+		// Earlier responses would hide a short loss of quorum. One failed sample proves no such loss, because a busy node or a
+		// transfer of leadership fails a sample too.
+		if o.isFailing {
+			s.voters = 0
+		}
 	} else {
 		if o.served.IsZero() {
 			s.voters = max(s.voters, s.quorum) // A slow member has not responded yet, but a linearizable read proves quorum.
 		}
 		o.served = ended
 	}
+	o.isFailing = s.reads == 0
 	if e.Failures == nil {
 		e.Failures = new(int64)
 	}

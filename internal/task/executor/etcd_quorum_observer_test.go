@@ -114,7 +114,7 @@ func TestObserverOfHibernatedCluster(t *testing.T) {
 func TestEvidenceOfFailedSamples(t *testing.T) {
 	healthy := sample{reads: 3, voters: 3, quorum: 2}
 	for want, between := range map[string]sample{
-		"1 failed, gap 2s, 0 voters, unobserved 0s": {voters: 3, quorum: 2},           // a short loss of quorum
+		"1 failed, gap 2s, 3 voters, unobserved 0s": {voters: 3, quorum: 2},           // one slow read
 		"0 failed, gap 1s, 1 voters, unobserved 0s": {reads: 1, voters: 1, quorum: 2}, // two are defragmented, and still vote
 		"0 failed, gap 1s, 3 voters, unobserved 2s": {quorum: 2, inconclusive: true},
 	} {
@@ -182,5 +182,19 @@ func TestAbsentControllerIsNoGap(t *testing.T) {
 	}
 	if gap, unobserved := o.seen.LongestGap.Duration, o.seen.LongestUnobserved.Duration; gap != time.Second || unobserved != 74*time.Second {
 		t.Errorf("got a gap of %s and %s unobserved, want 1s and 1m14s", gap, unobserved)
+	}
+}
+
+func TestOnlyConsecutiveFailuresCountAsNoVoters(t *testing.T) {
+	healthy, failed := sample{reads: 3, voters: 3, quorum: 2}, sample{voters: 3, quorum: 2}
+	for want, samples := range map[int32][]sample{3: {healthy, failed, healthy, failed, healthy}, 0: {healthy, failed, failed, healthy}} {
+		o := &observer{}
+		for i, s := range samples {
+			at := time.Unix(int64(i), 0)
+			o.add(at, at, s)
+		}
+		if got := *o.seen.MinimumVoters; got != want {
+			t.Errorf("the fewest voters are %d, want %d", got, want)
+		}
 	}
 }

@@ -26,12 +26,17 @@ func describeLostQuorum(t *v1alpha1.EtcdMemberTask, end v1alpha1.TaskPhase, mark
 		return ""
 	}
 	// A transfer of leadership can fail one sample within a fraction of this time.
-	if quorum := ptr.Deref(e.Quorum, 0); quorum < 2 || *e.MinimumVoters >= quorum || e.LongestGap.Duration < sampleTimeout {
+	quorum := ptr.Deref(e.Quorum, 0)
+	if quorum < 2 || e.LongestGap.Duration < sampleTimeout {
 		return ""
 	}
 	gap := e.LongestGap.Round(100 * time.Millisecond)
-	if *e.Failures == 1 && gap < shortGap && end == v1alpha1.TaskSucceeded {
+	wasOnlySlow := gap < shortGap && (*e.Failures == 1 || *e.MinimumVoters >= quorum)
+	switch {
+	case wasOnlySlow && end == v1alpha1.TaskSucceeded && *e.Failures == 1:
 		return fmt.Sprintf(". Clients may have waited once for up to %s, which needs no action", gap)
+	case wasOnlySlow && *e.MinimumVoters >= quorum:
+		return fmt.Sprintf(". Clients may have waited for up to %s", gap)
 	}
 	return marks.Instruction(fmt.Sprintf(". The cluster was without a quorum during the task. No member served clients for up to %s. To look for the cause, run %s",
 		gap, advice.Plugin("timeline").For(task.Key(t)).Quoted()))

@@ -66,13 +66,17 @@ func TestResultStatesLostQuorum(t *testing.T) {
 		gap            time.Duration
 		want           string
 	}{
-		"lost":              {0, 2, 4, 5123 * time.Millisecond, lost + "5.1s" + lookUp},
-		"one long read":     {0, 2, 1, 8 * time.Second, lost + "8s" + lookUp},
-		"one slow read":     {0, 2, 1, 1734 * time.Millisecond, ". Clients may have waited once for up to 1.7s, which needs no action"},
-		"kept":              {2, 2, 0, 300 * time.Millisecond, ""},
-		"a new leader":      {0, 2, 1, 500 * time.Millisecond, ""},
-		"a member was slow": {1, 2, 0, 2 * time.Second, ""},
-		"a single member":   {0, 1, 9, 7 * time.Second, ""},
+		"lost":          {0, 2, 4, 5123 * time.Millisecond, lost + "5.1s" + lookUp},
+		"one long read": {0, 2, 1, 8 * time.Second, lost + "8s" + lookUp},
+		"one slow read": {0, 2, 1, 1734 * time.Millisecond, ". Clients may have waited once for up to 1.7s, which needs no action"},
+		"one slow read, all voters": {
+			3, 2, 1, 1200 * time.Millisecond, ". Clients may have waited once for up to 1.2s, which needs no action",
+		},
+		"separate slow reads": {2, 2, 3, 1200 * time.Millisecond, ". Clients may have waited for up to 1.2s"},
+		"kept":                {2, 2, 0, 300 * time.Millisecond, ""},
+		"a new leader":        {0, 2, 1, 500 * time.Millisecond, ""},
+		"a member was slow":   {1, 2, 0, 2 * time.Second, ""},
+		"a single member":     {0, 1, 9, 7 * time.Second, ""},
 	} {
 		task.Status.Evidence = &v1alpha1.TaskEvidence{MinimumVoters: &c.voters, Quorum: &c.quorum, Failures: &c.failures, LongestGap: &metav1.Duration{Duration: c.gap}}
 		if got := describeLostQuorum(task, v1alpha1.TaskSucceeded, &advice.Marks{}); got != c.want {
