@@ -150,6 +150,8 @@ type Live struct {
 	Answers, Serves bool
 	// NotAsked is true if the controller could not send the query. That proves nothing about the member.
 	NotAsked bool
+	// IsSilent is true if etcd has been running for longer than TransientErrorTimeout, and connections to the pod get no reply.
+	IsSilent bool
 	// Held is true if the action Hold keeps the member stopped.
 	Held bool
 	// Why explains why the member does not respond or serve.

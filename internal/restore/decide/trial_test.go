@@ -161,3 +161,26 @@ func TestTrialWorkerStays(t *testing.T) {
 		}
 	}
 }
+
+func TestPartitionedSurvivorIsNamedEarly(t *testing.T) {
+	silent := restore.Live{NotAsked: true, IsSilent: true, Why: "timed out"}
+	ready := silent
+	ready.Ready = true
+	for name, c := range map[string]struct {
+		survivor, other restore.Live
+		isCutOff        bool
+	}{
+		"a partition":                {silent, restore.Live{Answers: true}, true},
+		"a policy blocks all":        {silent, silent, false},
+		"the silent member is ready": {ready, restore.Live{Answers: true}, false},
+		"a new pod":                  {restore.Live{NotAsked: true}, restore.Live{Answers: true}, false},
+	} {
+		w := oneSurvivor()
+		w.Live["main-2"], w.Live["main-1"], w.LastProgress = c.survivor, c.other, w.Now.Add(-15*time.Second)
+		d := Next(&w.View)
+		isNamed := strings.Contains(d.Message, "main-2 is cut off") && strings.Contains(d.Message, "--replicas 0")
+		if isNamed != c.isCutOff || (d.Kind == decision.KindWait) == c.isCutOff || strings.Contains(d.Message, "Give the controller") {
+			t.Errorf("%s: %s: %s", name, d.Kind, d.Message)
+		}
+	}
+}

@@ -1,6 +1,9 @@
 package precondition
 
 import (
+	"slices"
+	"time"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -20,6 +23,12 @@ func checkAccess(v *restore.View) *decision.Decision {
 		if !shutOut || !m.Pod.Exists || m.Pod.Lost {
 			continue
 		}
+		if isCutOff(v, l) && v.Now.Sub(v.LastProgress) >= cutOffTimeout {
+			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoAccess,
+				"%s is cut off from the network, and is not ready: %s. The controller reaches other members. "+
+					"If you cannot repair the network of that pod, %s, and then restore again. The task then reads the member's volume",
+				m.Name, l.Why, statement.AdviseManualStop(v))
+		}
 		if v.Now.Sub(v.LastProgress) < restore.TransientErrorTimeout {
 			return restore.Wait(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotObserved,
 				"cannot query %s to find out whether the member is serving: %s. The task keeps trying for up to a minute", m.Name, l.Why)
@@ -29,6 +38,17 @@ func checkAccess(v *restore.View) *decision.Decision {
 				"If the cluster has no quorum, you can also restore without verifying the result. To do so, %s, and then restore again", m.Name, l.Why, statement.AdviseManualStop(v))
 	}
 	return nil
+}
+
+// cutOffTimeout is how long the task retries a member that is cut off. Such a fault does not end when a pod starts or DNS catches up.
+const cutOffTimeout = 10 * time.Second
+
+// isCutOff reports whether the fault is in the member's network, and not in the controller's access. It returns false if an unreachable
+// member is ready, because that member may belong to a quorum.
+func isCutOff(v *restore.View, l restore.Live) bool {
+	responds := func(m restore.Member) bool { return v.Live[m.Name].Answers }
+	mayServe := func(m restore.Member) bool { return v.Live[m.Name].Ready && !responds(m) }
+	return l.IsSilent && slices.ContainsFunc(v.All(), responds) && !slices.ContainsFunc(v.All(), mayServe)
 }
 
 // checkWorkersCanStart refuses the task if a worker can never run. A survey worker that cannot run only leaves a member's data unknown, which

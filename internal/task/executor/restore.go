@@ -200,6 +200,9 @@ func (e *restoreEngine) conclude(ctx context.Context, d decision.Decision) (v1al
 			e.setVerified(metav1.ConditionTrue, v1alpha1.TaskReasonSucceeded, "every member serves the restored data, and has accepted a write")
 		}
 	}
+	if finalPhase(d) == v1alpha1.TaskSucceeded && !e.view.VolumesRecorded {
+		e.finishUnrestoredMembers()
+	}
 	if err := e.errorOrLeftover("warning", "doctor does not repeat the warnings of this task", e.markUnfinished(ctx, d)); err != nil {
 		return "", err
 	}
@@ -229,6 +232,19 @@ func (e *restoreEngine) finishMembers() {
 			if state := podState(e.c, to.Name); state != nil {
 				to.NewPodUID = v1alpha1.UID(state.UID)
 			}
+		}
+	}
+}
+
+// finishUnrestoredMembers ends the members' records of a task that has replaced no data. A member is Done if the task has started
+// the member, and the member serves.
+func (e *restoreEngine) finishUnrestoredMembers() {
+	now := metav1.NewTime(e.now())
+	for i := range e.t.Status.Members {
+		to := &e.t.Status.Members[i]
+		to.Phase, to.FinishedAt = v1alpha1.TaskMemberSkipped, &now
+		if e.view.Started && e.view.Live[to.Name].Serves {
+			to.Phase = v1alpha1.TaskMemberDone
 		}
 	}
 }
@@ -303,7 +319,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	}
 	for i := range c.Members {
 		m := &c.Members[i]
-		live := liveStateOf(m, objects)
+		live := liveStateOf(m, objects, now)
 		if m.NoPod {
 			live.Stuck = c.Set.Value.Trouble.Message
 		}

@@ -39,6 +39,11 @@ func TestStartIsChecked(t *testing.T) {
 		if !isEnded || st.Reason != c.reason || !strings.Contains(st.Message, c.words) || st.Restore.Statement.Loss != c.loss {
 			t.Errorf("%s: got %s with loss %s: %s", name, st.Reason, st.Restore.Statement.Loss, s.left())
 		}
+		for _, name := range s.task.MemberNames() {
+			if phase := st.RecordOf(name).Phase; c.reason == succeeded && phase != v1alpha1.TaskMemberDone {
+				t.Errorf("%s is %q in a task that has succeeded", name, phase)
+			}
+		}
 		if isMarked := s.restore.unfinished != ""; isMarked != (c.reason != succeeded) {
 			t.Errorf("%s: the StatefulSet's annotation is %q", name, s.restore.unfinished)
 		}

@@ -24,7 +24,7 @@ import (
 // This file has the checks that a restore makes before stopping the members (safety rule 13), and after starting them (safety rule 12).
 
 // liveStateOf returns a member's response. If the member does not respond, the result has the likely reason from the pod's status.
-func liveStateOf(m *model.Member, objects *restore.Objects) restore.Live {
+func liveStateOf(m *model.Member, objects *restore.Objects, now time.Time) restore.Live {
 	live, pod := m.Live.Value, m.PodState.Value
 	l := restore.Live{
 		Answers: live.Err == "" && m.Live.Known(), Serves: live.Serves, NotAsked: live.NotAsked, Why: cmp.Or(live.Err, live.ServeErr),
@@ -51,7 +51,8 @@ func liveStateOf(m *model.Member, objects *restore.Objects) restore.Live {
 	case unreached && live.NotAsked:
 		l.NotAsked = l.Ready // Most Services publish no name for an unready pod, so clients and peers cannot reach the pod either.
 	case unreached:
-		l.NotAsked = pod.Etcd.State == "Running" // A running pod would accept or refuse the connection, so a policy drops the traffic.
+		l.NotAsked = pod.Etcd.State == "Running" // A running pod would accept or refuse the connection, so the network drops the traffic.
+		l.IsSilent = l.NotAsked && now.Sub(pod.Etcd.Since) > restore.TransientErrorTimeout
 	}
 	return l
 }

@@ -3,6 +3,7 @@ package executor
 import (
 	"strings"
 	"testing"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -134,8 +135,21 @@ func TestSilence(t *testing.T) {
 		"a ready pod has no name":          {unresolved, model.Pod{Ready: "True"}, true},
 		"a pod that is not ready has none": {unresolved, running, false},
 	} {
-		if got := liveStateOf(&model.Member{Live: known(c.live), PodState: known(c.pod)}, &restore.Objects{}).NotAsked; got != c.notAsked {
+		if got := liveStateOf(&model.Member{Live: known(c.live), PodState: known(c.pod)}, &restore.Objects{}, time.Time{}).NotAsked; got != c.notAsked {
 			t.Errorf("%s: not asked is %t", name, got)
+		}
+	}
+}
+
+func TestOnlyLongRunningMemberIsSilent(t *testing.T) {
+	now := time.Unix(1e9, 0)
+	for age, want := range map[time.Duration]bool{10 * time.Second: false, time.Hour: true} {
+		m := &model.Member{
+			Live:     known(model.Live{Err: "timed out", Endpoint: "http://main-0:2379"}),
+			PodState: known(model.Pod{Etcd: model.Container{State: "Running", Since: now.Add(-age)}}),
+		}
+		if got := liveStateOf(m, &restore.Objects{}, now).IsSilent; got != want {
+			t.Errorf("after %s: got %t, want %t", age, got, want)
 		}
 	}
 }
