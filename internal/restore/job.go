@@ -212,6 +212,8 @@ type Made struct {
 	// Bare is true if the snapshot had no checksum. Log completes a sentence about the WAL that was to be applied to the snapshot.
 	Bare bool   `json:"bare,omitempty"`
 	Log  string `json:"log,omitempty"`
+	// Snapshot has the name and the time of the file that the worker has read from a PVC.
+	Snapshot string `json:"snapshot,omitempty"`
 	// LogApplied is true if the WAL continued the snapshot, and was applied.
 	LogApplied bool `json:"logApplied,omitempty"`
 	// From describes the source, including the writes from the WAL.

@@ -348,7 +348,8 @@ func (o *restoreOptions) run(ctx context.Context) error {
 
 // reportUnchanged reminds the user that a stopped cluster is still down, after a restore has ended without changing anything.
 func (o *restoreOptions) reportUnchanged(t *v1alpha1.EtcdMemberTask) {
-	if !o.isStopped || o.restore.target.name != "" {
+	// The other task may be the one that has stopped the members, and may be replacing their data.
+	if !o.isStopped || o.restore.target.name != "" || t.Status.Reason == v1alpha1.TaskReasonOtherTask {
 		return
 	}
 	next := "Do not scale the cluster up yourself, because a start script can change the data"

@@ -1,10 +1,16 @@
 package cli
 
 import (
+	"cmp"
+	"os"
+	"slices"
+	"time"
+
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
@@ -30,7 +36,28 @@ func (o *restoreOptions) printConfirmation(t *v1alpha1.EtcdMemberTask) {
 	if screen.IsTerminal(o.ErrOut) && hasSummary(t) {
 		view = taskview.RestoreConfirmation
 	}
+	if upload := o.restore.describeUpload(); upload != "" && hasSummary(t) {
+		t = t.DeepCopy()
+		r := t.Status.Restore
+		r.Summary = slices.Insert(r.Summary, 1, v1alpha1.RestoreLine{Label: "Snapshot", Text: upload})
+		r.Notes = append(r.Notes, "the snapshot is "+upload)
+	}
 	_ = writeView(o.ErrOut, view(t, o.viewOptions(o.ErrOut)))
+}
+
+// describeUpload returns the name and the time of the snapshot that this command has sent, which the task cannot know. It returns an
+// empty string for other sources.
+func (r *restoreFlags) describeUpload() string {
+	info, err := os.Stat(r.file)
+	switch {
+	case err != nil:
+		return ""
+	case r.target.snapshot:
+		return "taken from " + cmp.Or(r.target.member, r.target.sourceName) + " at " + restore.FormatTime(info.ModTime())
+	case r.at.Kind == location.Bucket:
+		return snapshots.Describe(r.at.String(), time.Time{}) // The file's time is that of the download.
+	}
+	return snapshots.Describe(r.file, info.ModTime())
 }
 
 func hasSummary(t *v1alpha1.EtcdMemberTask) bool {

@@ -2,11 +2,16 @@ package cli
 
 import (
 	"bytes"
+	"errors"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -116,6 +121,44 @@ func TestPlanRestoreNamesTheMatchingRestore(t *testing.T) {
 		got := o.restoreCommand(model.Key{Kind: model.KindStatefulSet, Namespace: "ns", Name: "main"}).String()
 		if got != "kubectl etcdmember restore "+want {
 			t.Errorf("plan restore %s advises %q, want the arguments %q", flags, got, want)
+		}
+	}
+}
+
+func TestConfirmationNamesSnapshot(t *testing.T) {
+	file, modified := filepath.Join(t.TempDir(), "nightly.db"), time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
+	if err := errors.Join(os.WriteFile(file, nil, 0o600), os.Chtimes(file, modified, modified)); err != nil {
+		t.Fatal(err)
+	}
+	inBucket, err := location.Parse("s3://backups/main-20260101T000000Z-r7.db", location.Bucket)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for want, flags := range map[string]*restoreFlags{
+		"nightly.db, last modified 2026-01-02 03:04:05 UTC":   {file: file},
+		"taken from main at 2026-01-02 03:04:05 UTC":          {file: file, target: intoOptions{snapshot: true, sourceName: "main"}},
+		inBucket.String() + ", saved 2026-01-01 00:00:00 UTC": {file: file, at: inBucket},
+	} {
+		var out bytes.Buffer
+		f, restore := NewFactory(), unconfirmedRestore(&v1alpha1.RestoreStatement{})
+		f.ErrOut, restore.Status.Restore.Summary = &out, []v1alpha1.RestoreLine{{Label: "Source"}}
+		o := &restoreOptions{restore: flags}
+		o.taskOptions = newTaskOptions(f, newRestoreType(flags))
+		if o.printConfirmation(restore); !strings.Contains(out.String(), want) {
+			t.Errorf("got\n%swant %q in it", &out, want)
+		}
+	}
+}
+
+func TestRepeatedRestoreDoesNotAdviseStart(t *testing.T) {
+	for reason, advises := range map[string]bool{v1alpha1.TaskReasonOtherTask: false, v1alpha1.TaskReasonNewerData: true} {
+		var out bytes.Buffer
+		f, restore := NewFactory(), unconfirmedRestore(nil)
+		f.ErrOut, restore.Status.Reason = &out, reason
+		o := &restoreOptions{restore: &restoreFlags{}, isStopped: true}
+		o.taskOptions = newTaskOptions(f, newRestoreType(o.restore))
+		if o.reportUnchanged(restore); (out.Len() > 0) != advises {
+			t.Errorf("%s: got %q", reason, &out)
 		}
 	}
 }

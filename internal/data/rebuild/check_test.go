@@ -97,3 +97,16 @@ func TestTruncatedSnapshot(t *testing.T) {
 		}
 	}
 }
+
+func TestSnapshotOnClaimIsNamed(t *testing.T) {
+	const name = "main-20260102T030405Z-r7.db"
+	p := &Pod{Old: t.TempDir(), New: t.TempDir(), Job: restore.Job{Snapshot: true, Path: name}}
+	dir := filepath.Join(p.Old, restore.ArchiveDir)
+	if err := errors.Join(os.Mkdir(dir, 0o700), os.WriteFile(filepath.Join(dir, name), make([]byte, 8192), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	d := Database{File: filepath.Join(p.New, "snapshot.db")}
+	if err := p.copySnapshot(t.Context(), &d); err != nil || d.Snapshot != name+", saved 2026-01-02 03:04:05 UTC" {
+		t.Errorf("got %q and error %v", d.Snapshot, err)
+	}
+}

@@ -68,6 +68,7 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 		if err := p.Programs.checkVersion(ctx, from.File); err != nil {
 			return err
 		}
+		report.Snapshot = from.Snapshot
 		if p.Job.AddLog {
 			snapshot := from.File
 			if report.Log, err = p.addLog(ctx, &from, work); err != nil {

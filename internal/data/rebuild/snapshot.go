@@ -37,11 +37,12 @@ func (e *OwnerError) Unwrap() error { return e.error }
 // panics on damaged pages. The checksum proves only that the file equals what the member read from its disk.
 func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error) {
 	d.File = filepath.Join(work, "snapshot.db")
-	get := p.receive
 	if p.Job.Snapshot {
-		get = p.copySnapshot
+		err = p.copySnapshot(ctx, &d)
+	} else {
+		d.Unalarmed, err = p.receive(ctx, d.File)
 	}
-	if d.Unalarmed, err = get(ctx, d.File); err != nil {
+	if err != nil {
 		return d, err
 	}
 	unpacked, err := snapfile.Unpack(ctx, d.File, work)
@@ -62,16 +63,22 @@ func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error)
 }
 
 // copySnapshot copies the snapshot from the PVC. The Job that saves snapshots there never uses a member with a CORRUPT alarm.
-func (p *Pod) copySnapshot(ctx context.Context, file string) (unalarmed bool, err error) {
+func (p *Pod) copySnapshot(ctx context.Context, to *Database) error {
 	kept, err := p.findSnapshot(ctx)
 	if err != nil {
-		return false, err
+		return err
 	}
 	if err := p.checkFilesFit(kept); err != nil {
-		return false, err
+		return err
 	}
-	name, _ := os.Readlink(kept)
-	return snapshots.SavedByJob(cmp.Or(name, kept)), copyFile(ctx, kept, file)
+	info, err := os.Stat(kept)
+	if err != nil {
+		return err
+	}
+	linked, _ := os.Readlink(kept)
+	name := filepath.Base(cmp.Or(linked, kept))
+	to.Unalarmed, to.Snapshot = snapshots.SavedByJob(name), snapshots.Describe(name, info.ModTime())
+	return copyFile(ctx, kept, to.File)
 }
 
 // findSnapshot returns the path of the snapshot on the PVC, and fails if the pod cannot read the snapshot.

@@ -66,6 +66,19 @@ func parseFileName(name string, size int64) Snapshot {
 // SavedByJob says whether a file has the name that a Job gives to a snapshot.
 func SavedByJob(file string) bool { return saved.MatchString(filepath.Base(file)) }
 
+// Describe returns the location of a snapshot and its time. The time is taken from the name that a Job has given, or else is when the file
+// was modified. A zero time is left out.
+func Describe(location string, modified time.Time) string {
+	const layout = time.DateTime + " UTC"
+	switch at := parseFileName(filepath.Base(location), 0).Time; {
+	case !at.IsZero():
+		return location + ", saved " + at.UTC().Format(layout)
+	case !modified.IsZero():
+		return location + ", last modified " + modified.UTC().Format(layout)
+	}
+	return location
+}
+
 // list returns a cluster's snapshots, with the newest last. If cluster is empty, list returns all files that look like snapshots.
 func list(ctx context.Context, in store, cluster string) ([]Snapshot, error) {
 	files, err := in.list(ctx)

@@ -30,6 +30,8 @@ func Notes(v *restore.View) []string {
 	next := "after you confirm, all members are stopped, and their data is replaced with the source's data"
 	if restart.IsSufficient(v) {
 		next = "after you confirm, the members are only started with their existing data. Nothing is restored"
+	} else if restore.IsTrue(v.Request.NewCluster) {
+		next = "after you confirm, the new cluster starts with the source's data. No other cluster is changed"
 	}
 	s := Build(v)
 	isInFields := func(fact string) bool { return fact == describeVoters(s) || fact == DescribeLoss(s) }

@@ -49,7 +49,7 @@ func describeSnapshot(v *restore.View) (text string) {
 	} else if a := datasource.RequestedArchive(v); a != nil && a.Data.Revision > 0 {
 		text = fmt.Sprintf(", which has at least revision %d", a.Data.Revision)
 	}
-	return text + describeSnapshotWAL(v) + DescribeAlarms(v.Cluster, v.ReportedData()) + describeSupersededBackup(v)
+	return text + describeSnapshotFile(v) + DescribeAlarms(v.Cluster, v.ReportedData()) + describeSupersededBackup(v)
 }
 
 func describeSupersededBackup(v *restore.View) string {
@@ -59,11 +59,13 @@ func describeSupersededBackup(v *restore.View) string {
 	return fmt.Sprintf(". The restored data supersedes the backup, which has revision %d", v.Announced)
 }
 
-// describeSnapshotWAL says whether the snapshot lacks writes from a WAL, and whether a member's WAL was applied.
-func describeSnapshotWAL(v *restore.View) (text string) {
+// describeSnapshotFile names the file that was chosen on a PVC. It also says whether the snapshot lacks writes from a WAL, and whether a
+// member's WAL was applied.
+func describeSnapshotFile(v *restore.View) string {
 	made := datasource.ExternalSender(v).Maker.Made
+	text := advice.Prefixed(". The file is ", made.Snapshot)
 	if made.Bare {
-		text = ". The snapshot has no checksum, so only the database pages were checked. A copy of member/snap/db lacks the writes that were only in the WAL"
+		text += ". The snapshot has no checksum, so only the database pages were checked. A copy of member/snap/db lacks the writes that were only in the WAL"
 	}
 	if log := datasource.WALForSnapshot(v); log != nil && made.Log != "" {
 		text += ". The WAL of " + log.Member + " " + made.Log

@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -15,5 +16,16 @@ func TestSmallerClusterWithTerminatingClaim(t *testing.T) {
 	got := DescribeSize(v, &v1alpha1.RestoreStatement{Voters: 1, FormerVoters: 3})
 	if !strings.Contains(got, "kubectl patch pv pv-0 ") || !strings.Contains(got, "and only then scale the StatefulSet to zero") {
 		t.Errorf("the advice does not retain the volume before the stop: %s", got)
+	}
+}
+
+func TestQuestionForNewCluster(t *testing.T) {
+	v := &restore.View{Request: v1alpha1.Restore{Source: v1alpha1.RestoreFromClaim, ClaimName: "backups", NewCluster: new(true)}}
+	v.Members, v.Data = []restore.Member{{Name: "drill-0"}}, []v1alpha1.RestoreData{{Member: "drill-0", State: v1alpha1.RestoreDataLost}}
+	v.Members[0].Maker.Made.Snapshot = "nightly.db, saved yesterday"
+	for _, got := range []string{fmt.Sprint(Summarize(v)), fmt.Sprint(Notes(v))} {
+		if !strings.Contains(got, "nightly.db, saved yesterday") || strings.Contains(strings.ToLower(got), "all members") {
+			t.Error(got)
+		}
 	}
 }

@@ -64,7 +64,7 @@ func summarizeSource(v *restore.View, rows []v1alpha1.RestoreChoice) string {
 	case datasource.IsBackup(v), i < 0:
 		return describeSource(v)
 	case datasource.IsExternal(v):
-		return rows[i].Source + ": " + choice.Facts(rows[i]) + describeSnapshotWAL(v) + describeSupersededBackup(v)
+		return rows[i].Source + ": " + choice.Facts(rows[i]) + describeSnapshotFile(v) + describeSupersededBackup(v)
 	}
 	return rows[i].Source + ": " + choice.Facts(rows[i]) + MentionBackup(v)
 }
@@ -108,6 +108,9 @@ func listUncompared(v *restore.View) []string {
 func describeDowntime(v *restore.View, s *v1alpha1.RestoreStatement) string {
 	if v.Hibernated {
 		return "the cluster stays hibernated"
+	}
+	if restore.IsTrue(v.Request.NewCluster) {
+		return "none. The new cluster starts with " + plural.Of(int(s.Voters), "voter")
 	}
 	size := v.LargestDB
 	if d := datasource.AsCopy(v); d.DBSize != nil {
