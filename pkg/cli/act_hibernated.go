@@ -18,13 +18,25 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// explainHibernated returns the error for a name without EtcdMembers, if the name refers to a hibernated Etcd or to a
-// member of that Etcd. The result is nil for any other name, and if the Etcd cannot be read.
-func (o *actOptions) explainHibernated(ctx context.Context, name string) error {
-	key, ok := o.findHibernated(ctx, name)
-	if !ok {
+// explainEtcdWithoutMembers returns the error for a name without EtcdMembers, if the name refers to an Etcd or to a member of that
+// Etcd, and adopt would not help. The result is nil for any other name, and if the Etcd cannot be read.
+func (o *actOptions) explainEtcdWithoutMembers(ctx context.Context, name string) error {
+	key, isHibernated := o.findEtcd(ctx, name)
+	switch {
+	case isHibernated:
+		return o.explainHibernated(key)
+	case key.Name != name:
+		return nil // A wrong ordinal does not show that the Etcd lacks EtcdMembers.
+	}
+	c := o.controller(ctx)
+	if c == nil || c.Host == "" {
 		return nil
 	}
+	return fmt.Errorf("%s in namespace %s has no EtcdMembers, because the controller inside %s has not created them. "+
+		"The operator's log names any missing role. To find the pod, run %s", key.Argument(), key.Namespace, c.Host, c.Pods.Quoted())
+}
+
+func (o *actOptions) explainHibernated(key model.Key) error {
 	cause := fmt.Sprintf("%s in namespace %s is hibernated, so it has no EtcdMembers to take an action", key.Argument(), key.Namespace)
 	if !o.kind.task.Has(task.WhileStopped) {
 		return fmt.Errorf("%s. Run the command again when the cluster is no longer hibernated", cause)
@@ -43,8 +55,8 @@ func (o *actOptions) explainHibernated(ctx context.Context, name string) error {
 	return fmt.Errorf("%s. Run %s instead", cause, o.withRollFlags(command).Quoted())
 }
 
-// findHibernated looks for an Etcd without replicas that has the name, or whose member would have it.
-func (o *actOptions) findHibernated(ctx context.Context, name string) (model.Key, bool) {
+// findEtcd looks for an Etcd that has the name, or whose member would have it. The key is zero if there is none.
+func (o *actOptions) findEtcd(ctx context.Context, name string) (_ model.Key, isHibernated bool) {
 	for _, candidate := range []string{name, podname.TrimOrdinal(name)} {
 		etcd, err := o.client.Dynamic.Resource(adopt.EtcdResource).Namespace(o.client.Namespace).Get(ctx, candidate, metav1.GetOptions{})
 		if err == nil {

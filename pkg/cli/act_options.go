@@ -113,7 +113,7 @@ func (o *actOptions) selectTargets(ctx context.Context) ([]request.Target, error
 	}
 	targets, err := request.Select(o.client.Namespace, all, o.selection)
 	if unknown, is := errors.AsType[*failure.NameError](err); is {
-		return nil, cmp.Or(o.explainHibernated(ctx, unknown.Name), err)
+		return nil, cmp.Or(o.explainEtcdWithoutMembers(ctx, unknown.Name), err)
 	}
 	return targets, err
 }

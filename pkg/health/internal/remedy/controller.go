@@ -15,11 +15,13 @@ type Controller struct {
 
 // CheckController returns the advice to check whether the controller runs, in its own Deployment or inside another operator.
 func (ctl *Controller) CheckController() advice.Steps {
-	pods := advice.Kubectl("get pods -A -l app.kubernetes.io/name=etcdmember-controller")
+	check, pods := "check "+ctl.ControllerName(), advice.Kubectl("get pods -A -l app.kubernetes.io/name=etcdmember-controller")
 	if h := ctl.ControllerHost; h.Namespace != "" {
+		// The operator runs even while the controller inside waits for its roles.
+		check += ". The operator's log names any missing role. To find the pod"
 		pods = advice.Kubectl("get pods").In(h.Namespace).Flag("--field-selector", "spec.serviceAccountName="+h.ServiceAccount)
 	}
-	return advice.Do("check "+ctl.ControllerName(), pods).Then(AskLive("or query etcd with --live"))
+	return advice.Do(check, pods).Then(AskLive("or query etcd with --live"))
 }
 
 // UpgradeController returns the advice to upgrade the controller, or the operator in which the controller runs.
