@@ -62,15 +62,17 @@ func TestRestoreUnfinished(t *testing.T) {
 	restoring := func(c *model.Cluster) {
 		c.MemberTasks = []model.MemberTask{{Name: "again", Type: "restore", Phase: "Running", Desired: "Run"}}
 	}
+	confirmed := func(c *model.Cluster) { c.Key.Kind, c.MemberTasks[0].Confirmed = model.KindStatefulSet, true }
 	for name, c := range map[string]struct {
 		cluster model.Cluster
 		verdict Verdict
 		advice  string
 	}{
-		"really hibernated": {asked(3, scaledToZero), Hibernated, ""},
-		"left stopped":      {asked(3, scaledToZero, marked), Unhealthy, "do not scale the StatefulSet up"},
-		"restoring again":   {asked(3, scaledToZero, marked, restoring), Hibernated, ""},
-		"scaled up anyway":  {asked(3, marked), Degraded, "etcdmember.github.io/unfinished-restore-"},
+		"really hibernated":  {asked(3, scaledToZero), Hibernated, ""},
+		"left stopped":       {asked(3, scaledToZero, marked), Unhealthy, "do not scale the StatefulSet up"},
+		"restoring again":    {asked(3, scaledToZero, marked, restoring), Hibernated, ""},
+		"replacing the data": {asked(3, scaledToZero, restoring, confirmed), Unhealthy, ""},
+		"scaled up anyway":   {asked(3, marked), Degraded, "etcdmember.github.io/unfinished-restore-"},
 	} {
 		got, verdict := findingsOf(c.cluster, RestoreUnfinished), Judge(c.cluster, Options{Now: now}).Verdict
 		if verdict != c.verdict || !strings.Contains(got, c.advice) || (got == "") != (c.advice == "") {

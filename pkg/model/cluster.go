@@ -188,6 +188,8 @@ type MemberTask struct {
 	FailedMember string
 	// Stalled explains why the task missed the progress deadline, and is empty if the task is not stalled.
 	Stalled string
+	// Confirmed is true if the user has allowed the task to finish. A restore changes nothing until then.
+	Confirmed bool `json:",omitempty"`
 	// Abandoned is true for an unconfirmed restore whose command has stopped. Such a task has changed nothing, and cannot continue alone.
 	Abandoned bool `json:",omitempty"`
 }

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/quorum"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Users and scripts need one word for the state of a cluster. Only a lost quorum, a split or corrupt data make a cluster Unhealthy. While
@@ -68,6 +70,14 @@ func Summarize(fs *facts.Facts, count *quorum.Count, findings []finding.Finding)
 		// Nobody has chosen the zero replicas that a restore leaves behind.
 		if i := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Code == finding.RestoreUnfinished }); i >= 0 {
 			return Summary{Verdict: Unhealthy, Reason: finding.RestoreUnfinished, Message: findings[i].Message}
+		}
+		// A restore scales a StatefulSet to zero, and starts the members again. A hibernated Etcd stays hibernated.
+		if t, _ := fs.FindActiveTask(); t.Type == safety.RepairByRestore && t.Confirmed && fs.Cluster.Key.Kind != model.KindEtcd {
+			reason := finding.TaskInProgress
+			if i := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Task == t.Name }); i >= 0 {
+				reason = findings[i].Code
+			}
+			return Summary{Verdict: Unhealthy, Reason: reason, Message: "task/" + t.Name + " is restoring the cluster, and the members are stopped"}
 		}
 		message := "the desired number of members is 0"
 		if !fs.IsFullyHibernated() {
