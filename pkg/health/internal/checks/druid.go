@@ -232,6 +232,7 @@ func (ck *Checker) checkLeases() {
 				next = advice.Lead("the Lease must exist before druid recreates the StatefulSet, so ", logs)
 			}
 			ck.found.Add(finding.LeaseMissing, finding.Notice, m.Name, "there is no Lease "+m.Name+", so druid does not count this member", next)
+		case ck.IsAwaitingLease(*m.Member):
 		case known && (lease.IsZero() || ck.Now.Sub(lease) > facts.LeaseStaleAfter):
 			ck.found.Add(finding.LeaseExpired, finding.Notice, m.Name, "the Lease is not renewed: druid counts the member as lost, and backups may have stopped", logs)
 		}

@@ -49,6 +49,8 @@ func (ck *Checker) checkRestarts() {
 			switch {
 			case memory:
 				brief, next = "container "+c.Name+" ran out of memory (OOMKilled)", ck.advisor.Pods.RaiseMemoryOfAll(*m.Member, c)
+			case d.Has(diagnosis.Unusable) && !goesOn && ck.Cluster.Key.Kind == model.KindEtcd:
+				message, next = "the member has recovered from unusable data: "+message, ck.advisor.Fixes.ConfirmRecovery()
 			case d.Name != "" && (goesOn || d.Weight() >= diagnosis.WeightFatal):
 				message, brief, next = d.DescribeCause()+": "+message, d.DescribeCause()+" (the container keeps restarting)", ck.advisor.Fixes.PreventRecurrence(d)
 				// These causes last while the member runs.

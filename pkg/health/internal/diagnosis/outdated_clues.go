@@ -113,14 +113,17 @@ func dropOutdatedEntries(m model.Member, c model.Container, log model.Log) (left
 		// A fatal message of a run that has ended is kept, because that message can say why the run ended.
 		overcome := started && e.Level > model.LogInfo && (runs || e.Level < model.LogFatal)
 		// Peers connect every few seconds, so a certificate that is still wrong is still logged.
-		ceased := runs && !c.Ready && !e.Time.IsZero() && end.Sub(e.Time) > 2*StillLoggedWithin
+		// A member that has served after the message needs less time to show that. Peers reject a new pod until DNS has its address.
+		quietFor, hasServedSince := end.Sub(e.Time), p.ReadySince.After(e.Time)
+		isOver := (!c.Ready && quietFor > 2*StillLoggedWithin) || (hasServedSince && quietFor > peerErrorsRepeatWithin)
+		ceased := runs && !e.Time.IsZero() && isOver
 		switch {
 		case overcome && matchesAnyCause(e.Text, startCauses...):
 			// The entry is dropped, because etcd has started despite this error.
 		case servedLater && e.Level == model.LogError && !hasKnownCause(e.Text):
 			// The entry is dropped, because etcd has served after this unknown error. A known cause, such as an alarm, can last while etcd
 			// serves.
-		case ceased && e.Peer.ID+e.Rejected.From != "" && strings.Contains(e.Text, "certificate"):
+		case ceased && e.Peer.ID+e.Rejected.From != "" && isAboutCertificate(e.Text):
 			// The entry is dropped, because the certificate error is no longer repeated. That proves a recovery only for connections, which
 			// are retried. The message must therefore name a peer or the source of a rejected connection.
 		default:
@@ -131,6 +134,10 @@ func dropOutdatedEntries(m model.Member, c model.Container, log model.Log) (left
 	}
 	slices.Reverse(left)
 	return left
+}
+
+func isAboutCertificate(message string) bool {
+	return strings.Contains(message, "certificate") || matchesAnyCause(message, CertificateNames)
 }
 
 func hasKnownCause(message string) bool {

@@ -99,3 +99,11 @@ func IsNeverEvictable(m model.Member) bool {
 	b := m.Budgets.Value
 	return len(b) > 1 || (len(b) == 1 && b[0].Never)
 }
+
+// IsAwaitingLease reports whether the member's pod has just become ready, and the sidecar has not renewed the Lease since. The sidecar
+// renews the Lease only while etcd serves, so every start and every wake-up passes through this state.
+func (fs *Facts) IsAwaitingLease(m model.Member) bool {
+	p := m.PodState.Value
+	hasJustBecomeReady := p.Ready == "True" && !fs.FreshnessUnknown && fs.Now.Sub(p.ReadySince).Abs() <= LeaseStaleAfter
+	return hasJustBecomeReady && m.Lease.Value.Before(p.ReadySince)
+}

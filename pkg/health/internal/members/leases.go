@@ -33,6 +33,8 @@ func (ev *Evaluator) evaluateLease(m *state.Member) state.Vote {
 				"Save the output of this command, and add that file with -f", ev.advisor.Commands.Kubectl("get leases -o yaml")))
 	case !known:
 		return ev.reportUnrenewedLease(finding.LeaseMissing, m, "LeaseUnread", but+"the Lease was not read", advice.Do("the Lease may still exist. Grant permission to read Leases, and run this command again").Then(remedy.AskLive("You can also query etcd with --live")))
+	case ev.IsAwaitingLease(*m.Member):
+		// The readiness probe has just passed, which needs a quorum.
 	case lease.IsZero():
 		return ev.reportUnrenewedLease(finding.LeaseExpired, m, "LeaseUnheld", but+"the member's Lease has no holder", logs)
 	case ev.FreshnessUnknown:

@@ -235,6 +235,8 @@ func (ev *Evaluator) findBlockerOnNode(m model.Member) blocker {
 	case strings.Contains(attach, "Multi-Attach") && ev.IsDeployment():
 		// A Deployment's rolling update keeps the old pod until the new pod is ready, so the volume is never released.
 		return blocker{"the old pod still uses the volume", attach, ev.advisor.Pods.UseRecreateStrategy()}
+	case ev.mayPassByRetry(m) && !volumeUsers.MatchString(attach) && m.Node.Value.Trouble.Type == "":
+		return blocker{}
 	case strings.Contains(attach, "Multi-Attach"), other.Name != "" && attach != "":
 		return ev.explainAttachedVolume(m, attach)
 	case attach != "":
@@ -257,6 +259,12 @@ func (ev *Evaluator) findBlockerOnNode(m model.Member) blocker {
 			advice.Do("on that node, check the network plugin, the free IP addresses and the container runtime", advice.Kubectl("get pods -A --field-selector", "spec.nodeName="+pod.Node))}
 	}
 	return blocker{}
+}
+
+// mayPassByRetry reports whether a pod is too new for an error of its volumes or its sandbox to count. The kubelet retries, and such errors
+// are usual while a disk moves to another node. A task that is making progress gets more time, and reports what it waits for.
+func (ev *Evaluator) mayPassByRetry(m model.Member) bool {
+	return ev.HasNewPod(m) && (ev.Now.Sub(m.PodState.Value.Created) < facts.StartGrace || ev.HasAdvancingTask())
 }
 
 var (

@@ -175,6 +175,12 @@ func (fx *Fixes) PreventRecurrence(d diagnosis.Diagnosis) advice.Steps {
 	}
 }
 
+// ConfirmRecovery returns the advice for a member of etcd-druid that runs again after it has failed on its data.
+func (fx *Fixes) ConfirmRecovery() advice.Steps {
+	return advice.Do("no repair is needed, because the sidecar replaces unusable data. To check that the data is the same as on the other members, " +
+		fx.connection.AddHash())
+}
+
 // Unrecognized returns the advice for a failure whose evidence is quoted, but matches no known cause.
 func (fx *Fixes) Unrecognized(d diagnosis.Diagnosis) advice.Steps {
 	if fx.HasNewPod(d.Member) && !facts.HasExited(d.Container) && d.Weight() < diagnosis.WeightFatal {
