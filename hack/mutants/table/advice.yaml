@@ -28,3 +28,24 @@ mutants:
   new: 'return len(stopped) > 0 && left < model.Quorum(w.Voters)-1'
   tests:
   - {package: ./internal/safety, run: '^TestGuard$'}
+- rule: 19
+  description: an outage is advised before the members are compared
+  file: pkg/health/internal/remedy/original_data.go
+  old: 'if !serves || od.State.IsSplit()'
+  new: 'if true || !serves || od.State.IsSplit()'
+  tests:
+  - {package: ./pkg/health, run: '^TestEmptyMajorityIsComparedFirst$'}
+- rule: 19
+  description: a compaction comes before the step that protects data
+  file: pkg/health/internal/revise/prerequisites.go
+  old: 'protection = protection.Or(f.Steps.Protection())'
+  new: 'protection = nil'
+  tests:
+  - {package: ./pkg/health, run: '^TestLastStepOfPairs$'}
+- rule: 27
+  description: a comparison from before an empty start proves equal data
+  file: pkg/model/comparison.go
+  old: ' || last.At.Before(lastEmptyStart)'
+  new: ''
+  tests:
+  - {package: ./pkg/health, run: '^TestEmptyMajorityIsComparedFirst$'}
