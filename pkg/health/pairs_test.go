@@ -64,6 +64,17 @@ func TestLastStepOfPairs(t *testing.T) {
 	})
 	foreignAlarm := live(0, func(l *model.Live) { l.Alarms = []model.Alarm{{MemberID: "ff", Type: "NOSPACE"}} })
 	nearQuota := all(func(m *model.Member) { m.DBSize.Value = 7 << 20 })
+	damaged := at(1, func(m *model.Member) {
+		m.ID, m.Verification = by(model.SourceLive, "a1"), &model.Verification{IsDamaged: true, At: now.Add(-time.Minute), MemberID: "a1"}
+	})
+	waitingRoll := func(c *model.Cluster) {
+		c.MemberTasks = []model.MemberTask{{
+			Name: "t", Type: "rollVolumes", Phase: "Waiting", Reason: "Strangers", Desired: "Run", Created: now.Add(-time.Hour), Watched: now,
+		}}
+	}
+	removed := all(func(m *model.Member) {
+		m.Voters = by(model.SourceLive, []model.Listed{{ID: "a0", Name: "main-0"}, {ID: "a1", Name: "main-1"}, {ID: "a2", Name: "main-2"}})
+	})
 	rejected := func(c *model.Cluster) {
 		for i := range c.Members {
 			c.Members[i].Live.Value = model.Live{NotAsked: true, Err: "authentication handshake failed"}
@@ -88,6 +99,9 @@ func TestLastStepOfPairs(t *testing.T) {
 		},
 		"a scale-in": {byPods(4, servingAll, scaledIn), "remove-member sts/main main-3", "describe"},
 		"a scale-in, and a member that is cut off": {byPods(4, servingAll, scaledIn, leaderless(missesPeer+"\n"+missesPod, 0, 1, 2)), "reach each other", "DNS"},
+		"a scale-in, and a waiting task":           {byPods(4, servingAll, scaledIn, waitingRoll), "rollout abort task/t", "remove-member"},
+		"a scale-in after the removal":             {byPods(4, servingAll, scaledIn, removed), "adopt --prune", "remove-member"},
+		"damage, and a lost volume":                {byPods(3, servingAll, damaged, lostFullVolume), "replace sts/main main-2", "main-1"},
 		"a wrong certificate, and a new pod":       {byPods(3, servingAll, rejected), "certificates of one CA", "endpoint health"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -96,6 +110,8 @@ func TestLastStepOfPairs(t *testing.T) {
 			}
 		})
 	}
+	wantAdvice(t, Judge(byPods(3, servingAll, nearQuota, at(0, raisesNoSpace), damaged), Options{Now: now}), "etcdmember defrag",
+		"Stop the clients until you have replaced main-1", "except main-1")
 	wantAdvice(t, Judge(byPods(3, servingAll, foreignAlarm, differs), Options{Now: now}), "AlarmRaised", "see finding AlarmOfRemovedMember")
 }
 

@@ -20,6 +20,7 @@ spec:
   - name: etcd
     image: ` + image + `
     env: [{name: ETCD_LISTEN_CLIENT_URLS, value: "http://0.0.0.0:2379"}, {name: ETCD_ADVERTISE_CLIENT_URLS, value: "http://main-0:2379"}]
+status: {phase: Running}
 `
 		set, err := ReadFilesWith(t.Context(), []string{"-"}, strings.NewReader(pod), FileOptions{})
 		if err != nil {

@@ -76,7 +76,7 @@ var otherFaults = map[string]func(r *run, victim int) (heal func()){
 
 var (
 	investigation = regexp.MustCompile(`read (the|etcd's) log|does not recognize the cause`)
-	freeing       = regexp.MustCompile(`etcdctl (compact|alarm disarm)`)
+	freeing       = regexp.MustCompile(`etcdctl (compact|alarm disarm)|take the steps of Alarm`)
 	network       = regexp.MustCompile(`network policies, firewalls|reach each other at their peer URLs`)
 )
 
@@ -137,7 +137,7 @@ func (o *operator) begin() {
 		case "member-crashed":
 			c.victim = podName(victim)
 		case "quota-full", "alarm-of-removed-member":
-			c.heal = o.freeSpaceByHand
+			c.heal = o.endAlarmByHand
 		}
 		if c.named != nil {
 			o.causes = append(o.causes, c)
@@ -153,30 +153,35 @@ func (o *operator) adopt() {
 	o.lab.Kubectl(o.t, "wait", "etcdmembers", "--all", "-n", o.ns, "--for=condition=Ready", "--timeout=3m")
 }
 
-// freeSpaceByHand takes the steps for etcdctl on the members that serve.
-func (r *run) freeSpaceByHand() {
-	serving := r.learnTruth().serving
+// endAlarmByHand takes the printed steps for etcdctl on the members that serve.
+func (o *operator) endAlarmByHand() {
+	steps, serving := strings.Join(strings.Fields(o.page), " "), o.learnTruth().serving
 	if len(serving) == 0 {
-		r.t.Fatal("the steps for etcdctl cannot work, because no member serves")
+		o.t.Fatal("the steps for etcdctl cannot work, because no member serves")
 	}
-	first := r.members[serving[0]]
-	r.await("the database has free space again", func(ctx context.Context) error {
-		now, err := first.Get(ctx, "none")
-		if err != nil {
-			return err
-		}
-		if _, err := first.Compact(ctx, now.Header.Revision, clientv3.WithCompactPhysical()); err != nil && !errors.Is(err, rpctypes.ErrCompacted) {
-			return err
-		}
-		return nil
-	})
-	for _, i := range serving {
-		r.await("the member is defragmented", func(ctx context.Context) error {
-			_, err := pb.NewMaintenanceClient(r.members[i].ActiveConnection()).Defragment(ctx, &pb.DefragmentRequest{})
+	if strings.Contains(steps, "Stop the clients until") {
+		o.writer.isStopped.Store(true)
+	}
+	first := o.members[serving[0]]
+	if strings.Contains(steps, "etcdctl compact") {
+		o.await("the database has free space again", func(ctx context.Context) error {
+			now, err := first.Get(ctx, "none")
+			if err == nil {
+				_, err = first.Compact(ctx, now.Header.Revision, clientv3.WithCompactPhysical())
+			}
+			if errors.Is(err, rpctypes.ErrCompacted) {
+				return nil
+			}
 			return err
 		})
+		for _, i := range slices.DeleteFunc(serving, func(i int) bool { return strings.Contains(steps, "except "+podName(i)) }) {
+			o.await("the member is defragmented", func(ctx context.Context) error {
+				_, err := pb.NewMaintenanceClient(o.members[i].ActiveConnection()).Defragment(ctx, &pb.DefragmentRequest{})
+				return err
+			})
+		}
 	}
-	r.await("the alarm is disarmed", func(ctx context.Context) error {
+	o.await("the alarm is disarmed", func(ctx context.Context) error {
 		_, err := first.AlarmDisarm(ctx, &clientv3.AlarmMember{})
 		return err
 	})

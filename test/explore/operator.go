@@ -30,6 +30,8 @@ type operator struct {
 	causes []cause
 	// taken has the steps that were followed, each with the state of the cluster at that time.
 	taken []string
+	// page is the screen that the operator follows.
+	page string
 }
 
 // cause is a fault that ends when a person has been told about it.
@@ -77,7 +79,8 @@ func RunOperator(t *testing.T, p Product, in Incident, log io.Writer) (rounds in
 			t.Fatalf("the cluster is not healthy after %d rounds:\n%s", rounds, page)
 		}
 		o.taken = append(o.taken, state)
-		o.takeStep(step, page)
+		o.page = page
+		o.takeStep(step)
 	}
 }
 
@@ -99,7 +102,7 @@ func (o *operator) look() string {
 func (o *operator) lookAgain(previous string) (page string) {
 	const steadyFor = 6 * time.Second
 	patience := o.product.Patience
-	if asksToWait.MatchString(previous) || strings.Contains(previous, "certificate") { // A log shows no end of an error.
+	if asksToWait.MatchString(previous) {
 		patience += 3 * time.Minute
 	}
 	var seen string
@@ -161,7 +164,7 @@ func (o *operator) checkData() {
 }
 
 // takeStep runs the commands of a step. If no command repairs anything, the operator removes the fault to which the step leads.
-func (o *operator) takeStep(step, page string) {
+func (o *operator) takeStep(step string) {
 	commands, hasRepaired := printedCommand.FindAllStringSubmatch(step, -1), false
 	for i, line := range commands {
 		// Of several commands outside a procedure, the earlier ones are alternatives, unless they only read.
@@ -177,7 +180,7 @@ func (o *operator) takeStep(step, page string) {
 		}
 	}
 	words := strings.Join(strings.Fields(step), " ")
-	at := slices.IndexFunc(o.causes, func(c cause) bool { return c.named.MatchString(words) && strings.Contains(page, c.victim) })
+	at := slices.IndexFunc(o.causes, func(c cause) bool { return c.named.MatchString(words) && strings.Contains(o.page, c.victim) })
 	switch {
 	case hasRepaired, asksToWait.MatchString(step):
 	case at >= 0:
@@ -185,7 +188,7 @@ func (o *operator) takeStep(step, page string) {
 		o.causes[at].heal()
 		o.causes = slices.Delete(o.causes, at, at+1)
 	case commands == nil && !laterSteps.MatchString(words):
-		o.t.Fatalf("the last step has no command, and leads to no fault:\n%s", page)
+		o.t.Fatalf("the last step has no command, and leads to no fault:\n%s", o.page)
 	}
 }
 
@@ -218,6 +221,9 @@ func (o *operator) execute(command string) bool {
 	ctx, cancel := context.WithTimeout(o.ctx, 2*o.product.Patience)
 	defer cancel()
 	out := o.plugin(ctx, args...)
+	if args[0] == "replace" && out.code == succeeded {
+		o.writer.isStopped.Store(false)
+	}
 	if args[0] == "restore" && out.code == refused && !slices.Contains(args, "--from") {
 		if row := o.pickRow(out.stdout + out.stderr); row != "" {
 			return o.execute("kubectl etcdmember " + row)

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"crypto/tls"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -55,6 +56,7 @@ func useWrongCertificate(r *run, victim int) func() {
 		store(certificate, key)
 		// Otherwise the kubelet would take over a minute to update the files.
 		r.lab.Kubectl(r.t, "annotate", "pods", "-l", "app="+setName, "-n", r.ns, "example.com/certificate=right")
+		time.Sleep(70 * time.Second) // A log does not show the end of an error, so doctor reports the error for a minute.
 	}
 }
 

@@ -69,7 +69,7 @@ func (r *run) learnTruth() (t truth) {
 			t.leaderless++
 		}
 	}
-	if t.hasQuorum() {
+	if t.hasQuorum() && !r.writer.isStopped.Load() {
 		ctx, cancel := context.WithTimeout(r.ctx, patience)
 		defer cancel()
 		_, err := r.members[t.serving[0]].Put(ctx, "probe", "")

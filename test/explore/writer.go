@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
@@ -25,6 +26,8 @@ type writer struct {
 	// writing is held during a write, and guards tried.
 	writing sync.Mutex
 	tried   int
+	// isStopped is true while the operator has stopped all clients.
+	isStopped atomic.Bool
 
 	mu       sync.Mutex
 	keys     []string
@@ -59,7 +62,9 @@ func (w *writer) writeUntil(ctx context.Context, count int) (err error) {
 
 func (w *writer) loop(ctx context.Context) {
 	for ; ctx.Err() == nil; time.Sleep(500 * time.Millisecond) {
-		_ = w.write(ctx) // shows as silence
+		if !w.isStopped.Load() {
+			_ = w.write(ctx) // shows as silence
+		}
 	}
 }
 

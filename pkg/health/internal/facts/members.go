@@ -142,12 +142,16 @@ func ListAlarms(m state.Member) []model.Alarm {
 	return m.Live.Value.Alarms
 }
 
-// CountVoters returns the number of voters in the member list, or Size if the list is unknown.
+// CountVoters returns the number of voters in the member list. Without that list, the published voters and Size decide.
 func (fs *Facts) CountVoters() int {
 	if list := fs.MemberList(); list != nil {
 		return len(slices.DeleteFunc(slices.Clone(list), func(e model.Listed) bool { return e.Learner }))
 	}
-	return fs.Size()
+	voters := fs.Size()
+	for _, m := range fs.Cluster.Members {
+		voters = max(voters, len(m.Voters.Value))
+	}
+	return voters
 }
 
 // MemberList returns etcd's member list, preferably from a serving member. It returns nil if no member has reported the list.

@@ -93,6 +93,9 @@ func (cp *Comparer) compareReplicas() {
 // reportSurplusEtcdMembers reports the members that a scale-in has left, and why the controller does not remove them.
 func (cp *Comparer) reportSurplusEtcdMembers(count int) {
 	stall, list := "", cp.MemberList()
+	if list == nil {
+		list = cp.listPublishedVoters()
+	}
 	var removals []advice.Command
 	// The controller removes the highest ordinal first, and reports the stall on that member.
 	for _, m := range slices.Backward(cp.state.Members) {
@@ -111,8 +114,8 @@ func (cp *Comparer) reportSurplusEtcdMembers(count int) {
 	prune := cp.advisor.Commands.Plugin("adopt --prune", cp.Cluster.Key.Argument())
 	next := advice.Do("etcd no longer lists these members. Delete their EtcdMembers", prune)
 	if len(removals) > 0 {
-		next = advice.Do("only if these members are permanently gone, remove them from etcd's member list, "+
-			"where they count for the quorum", removals...).Do("Then delete their EtcdMembers", prune).That(advice.RemovesMember)
+		next = advice.Lead("only if these members are permanently gone, remove them from etcd's member list, where they count for the quorum",
+			cp.advisor.Tasks.AfterOtherTasks(advice.Do("", removals...))).Do("Then delete their EtcdMembers", prune).That(advice.RemovesMember)
 	}
 	brief := fmt.Sprintf("EtcdMembers beyond the desired members: %d", count)
 	cp.found.Add(finding.MembersSurplus, finding.Warning, "", brief+stall, next)

@@ -44,3 +44,13 @@ func (cp *Comparer) findAgreedVoters() (voters []model.Listed, witness state.Mem
 	}
 	return voters, witness
 }
+
+// listPublishedVoters returns the voters that any serving member with a current list names. It returns nil if there is no such list.
+func (cp *Comparer) listPublishedVoters() (voters []model.Listed) {
+	for _, m := range cp.state.Members {
+		if m.Vote == state.VoteUp && m.Voters.Source == m.Basis {
+			voters = append(voters, m.Voters.Value...)
+		}
+	}
+	return voters
+}

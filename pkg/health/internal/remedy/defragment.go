@@ -64,7 +64,7 @@ func (df *Defragmentation) Defragment(flags string, after advice.Steps) advice.S
 		return df.tasks.after(df.tasks.listTaskPrerequisites(), df.connection.RunOnMembers("defrag", flags)).Then(after)
 	// The remaining cases are pods for which the command would be refused, so the user runs etcdctl.
 	case compacts:
-		steps = listEtcdctlSteps()
+		steps = listEtcdctlSteps("")
 	default:
 		return advice.Do("", advice.Etcdctl("alarm disarm")).Then(after)
 	}
@@ -74,10 +74,12 @@ func (df *Defragmentation) Defragment(flags string, after advice.Steps) advice.S
 	return advice.Lead(advice.Prefixed(" by hand, since ", refused), steps)
 }
 
-func listEtcdctlSteps() advice.Steps {
+// listEtcdctlSteps returns the steps that free space. skipped names the members that must not be defragmented, and may be empty.
+func listEtcdctlSteps(skipped string) advice.Steps {
 	return advice.Steps{
 		manual.Do("On one member, with the revision from 'etcdctl endpoint status -w fields'. "+manual.CompactedAlready, advice.Etcdctl("compact REVISION")),
-		manual.Do("On one member at a time, if the disk has enough free space for a copy of the database:", advice.Etcdctl("defrag --command-timeout 10m")),
+		manual.Do("On one member at a time"+advice.Prefixed(", except ", skipped)+", if the disk has enough free space for a copy of the database:",
+			advice.Etcdctl("defrag --command-timeout 10m")),
 		manual.Do("Then:", advice.Etcdctl("alarm disarm")),
 	}
 }

@@ -2,8 +2,11 @@ package remedy
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/manual"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/phrase"
@@ -56,15 +59,23 @@ func (qt *Quota) FreeSpace(m model.Member) advice.Steps {
 	return advice.Lead("compact and defragment", qt.defragmentation.Defragment("--compact", otherwise))
 }
 
-// EndAlarmByHand returns the steps for etcdctl in pods. why says why the command defrag cannot be used.
-func (qt *Quota) EndAlarmByHand(why string) advice.Steps {
+// EndAlarmByHand returns the steps for etcdctl in pods, for a cluster in which members must be replaced.
+func (qt *Quota) EndAlarmByHand(replaced []string) advice.Steps {
+	byHand := " by hand, since defrag would wait for " + plural.Enumerate(replaced) + ", and replace would wait for the alarm"
 	hasSpace := func(m model.Member) bool {
 		return m.DBSize.Known() && float64(m.DBSize.Value) < facts.QuotaWarning*float64(m.DBSizeQuota.Value)
 	}
-	if qt.HasMember(func(m model.Member) bool { return qt.CanRespond(m) && !hasSpace(m) }) || !qt.HasMember(hasSpace) {
-		return advice.Lead("free space and disarm the alarm by hand, since "+why, listEtcdctlSteps())
+	full := qt.SelectMembers(func(m model.Member) bool { return qt.CanRespond(m) && !hasSpace(m) })
+	if len(full) == 0 && qt.HasMember(hasSpace) {
+		return advice.Do("disarm the alarm"+byHand, advice.Etcdctl("alarm disarm"))
 	}
-	return advice.Do("disarm the alarm by hand, since "+why, advice.Etcdctl("alarm disarm"))
+	// A defragmentation reads every page, and so crashes a member with a damaged database.
+	skipped := phrase.JoinNames(slices.DeleteFunc(full, func(m model.Member) bool { return !slices.Contains(replaced, m.Name) }))
+	steps := listEtcdctlSteps(skipped)
+	if skipped != "" {
+		steps = slices.Insert(steps, 0, manual.Do("Stop the clients until you have replaced "+skipped+", where any write would raise the alarm again."))
+	}
+	return advice.Lead("free space and disarm the alarm"+byHand, steps)
 }
 
 // ShowUsage returns the advice to find out which keys fill the database. It returns nil unless the data in use is known to be near the

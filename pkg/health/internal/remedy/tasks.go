@@ -33,6 +33,11 @@ func (ts *Tasks) after(first []string, next advice.Steps) advice.Steps {
 	return advice.Lead(", but first "+strings.Join(first, ", and "), next.Later())
 }
 
+// AfterOtherTasks continues a sentence with steps that are refused while a task is unfinished.
+func (ts *Tasks) AfterOtherTasks(next advice.Steps) advice.Steps {
+	return ts.after(ts.listTaskPrerequisites(), next)
+}
+
 // startTask continues a sentence with the prerequisites, and with the command that starts a task.
 func (ts *Tasks) startTask(first []string, verb, flags string) advice.Steps {
 	if verb == safety.RepairByReplace || verb == safety.RepairByRestore {

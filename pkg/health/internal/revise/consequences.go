@@ -76,6 +76,9 @@ func (rv *reviser) followsFrom(f, cause finding.Finding) bool {
 		return true
 	case cause.Code == finding.ClusterSplit:
 		return slices.Contains(ofSplit, f.Code)
+	case f.Code == finding.DatabaseNearQuota:
+		// The alarm has the same repair. If the data differs, a compaction would discard the history that shows which data is right.
+		return isCriticalAlarm(cause) || finding.UrgencyOf(cause.Code) == finding.UrgencyIntegrity
 	case cause.Code == finding.MembersSurplus:
 		// The pod of a member that was scaled away is not expected to exist.
 		isScaledAway := func(m state.Member) bool { return m.Name == f.Subject && m.IsSurplus && m.NoPod }

@@ -39,6 +39,8 @@ func (rv *reviser) urgencyOf(f finding.Finding) finding.Urgency {
 		return finding.UrgencyNone
 	case waits, rv.isNeedlessCheck(f), needsQuorum && rv.state.Quorum.State != state.QuorumHeld:
 		return finding.UrgencyWaits
+	case replaces && rv.isNeededForQuorum(f.Subject):
+		return finding.UrgencyWaits
 	case f.Steps.Has(advice.ProtectsData) && !replaces, declared == finding.UrgencyProtectsData:
 		return finding.UrgencyProtectsData
 	case declared == finding.UrgencyIntegrity && !(replaces && rv.isOtherVoterDown(f.Subject)):
@@ -75,6 +77,13 @@ func (rv *reviser) isTaskAwaited() bool {
 
 func (rv *reviser) isOtherVoterDown(name string) bool {
 	return slices.ContainsFunc(rv.state.Members, func(m state.Member) bool { return m.Name != name && m.Vote == state.VoteDown })
+}
+
+// isNeededForQuorum reports whether a member is up, and the other members that are up are too few for a quorum.
+func (rv *reviser) isNeededForQuorum(name string) bool {
+	isUp := slices.ContainsFunc(rv.state.Members, func(m state.Member) bool { return m.Name == name && m.Vote == state.VoteUp })
+	q := rv.state.Quorum
+	return isUp && q.Healthy <= q.Needed && q.Healthy < q.Voters
 }
 
 // isCutOffFromQuorum reports whether a finding is about one of enough running members for a quorum, which only fail to reach each other.

@@ -27,7 +27,7 @@ func (rv *reviser) orderAlarmAndMembers() {
 		switch {
 		case rv.hasAdvice(m.Name, isReplacement):
 			replaced = append(replaced, m.Name)
-		case rv.isDownApartFromAlarm(m):
+		case rv.isDownApartFromAlarm(m) && !m.IsSurplus:
 			returning = append(returning, m.Name)
 		}
 	}
@@ -46,8 +46,7 @@ func (rv *reviser) orderAlarmAndMembers() {
 			f.Steps = advice.Lead("first bring "+plural.Enumerate(returning)+" back (see the other findings). Then ", f.Steps.Later()).
 				That(advice.Waits, returning...)
 		case len(replaced) > 0:
-			why := "defrag would wait for " + plural.Enumerate(replaced) + ", and replace would wait for the alarm"
-			f.Steps = protection.Then(rv.advisor.Quota.EndAlarmByHand(why))
+			f.Steps = protection.Then(rv.advisor.Quota.EndAlarmByHand(replaced))
 		}
 	}
 }
