@@ -85,7 +85,7 @@ func TestNoEmptyStartBesideCopies(t *testing.T) {
 				m.Claim.Value.Created, m.PodState.Value.Created, m.PodState.Value.ReadySince = created, created, created
 			}))
 			c.Set.Value.Created = now.Add(-age)
-			if got := describeAll(c); strings.Contains(got, "start an empty cluster") || !strings.Contains(got, "etcdmember restore") {
+			if got := describeAll(c); strings.Contains(got, "kubectl edit statefulset") || !strings.Contains(got, "etcdmember restore") {
 				t.Errorf("%s, created %s ago: %s", name, age, got)
 			}
 		}

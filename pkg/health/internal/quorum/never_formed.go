@@ -25,7 +25,7 @@ func (qc *Count) hasNeverFormed() bool {
 	if !startKnown || qc.IsAnyServing || membersElsewhere || len(qc.Cluster.MemberTasks) > 0 {
 		return false
 	}
-	if qc.advisor.Restoration.HasKnownCopy() {
+	if b := qc.Cluster.Backups.Value; !b.Full.Time.IsZero() || b.Full.Revision > 0 || !qc.Cluster.Schedule.Value.Last.IsZero() {
 		return false
 	}
 	return !slices.ContainsFunc(qc.state.Members, func(m state.Member) bool {

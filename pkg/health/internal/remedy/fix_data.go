@@ -149,7 +149,7 @@ func (dt *dataFixes) clearMemberList(d diagnosis.Diagnosis) advice.Steps {
 // fixNothingToJoin is the fix for a member without data that finds no cluster to join.
 func (dt *dataFixes) fixNothingToJoin(d diagnosis.Diagnosis) advice.Steps {
 	switch all := len(dt.diagnoser.SelectAlike(d)) >= dt.Size(); {
-	case all && dt.restoration.HasKnownCopy():
+	case all && dt.restoration.hasKnownCopy():
 		return dt.restoration.RestoreBackup()
 	case all && !dt.IsOnHosts() && !slices.ContainsFunc(dt.Cluster.Members, func(m model.Member) bool { return facts.HasBeenReady(m.PodState.Value) }):
 		// All members wait to join each other, and none is known to have served. This happens if a cluster is installed with the state

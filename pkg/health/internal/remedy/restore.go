@@ -125,8 +125,8 @@ func (rs *Restoration) canRestore() bool {
 // hasArchives reports whether a restore would find archives. Only a restore reads archives, so doctor never chooses one.
 func (rs *Restoration) hasArchives() bool { return len(rs.ListArchives()) > 0 }
 
-// HasKnownCopy reports whether a backup, a scheduled snapshot or an archive of the cluster is known.
-func (rs *Restoration) HasKnownCopy() bool {
+// hasKnownCopy reports whether a backup, a scheduled snapshot or an archive of the cluster is known.
+func (rs *Restoration) hasKnownCopy() bool {
 	full := rs.Cluster.Backups.Value.Full
 	return !full.Time.IsZero() || full.Revision > 0 || !rs.Cluster.Schedule.Value.Last.IsZero() || rs.hasArchives()
 }
