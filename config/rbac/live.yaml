@@ -33,6 +33,10 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [list]
+# To report a missing peer Service.
+- apiGroups: [""]
+  resources: [services]
+  verbs: [get, list]
 # To connect to the members. A websocket requires get, and since Kubernetes 1.35 also create. SPDY requires create.
 - apiGroups: [""]
   resources: [pods/portforward]
