@@ -23,6 +23,8 @@ type Change struct {
 	// Strategy is the new update strategy, or empty if the strategy stays. Partition belongs to the strategy RollingUpdate.
 	Strategy  string
 	Partition int
+	// Parallel is true if the podManagementPolicy becomes Parallel, under which a rolling update no longer waits for every pod.
+	Parallel bool
 	// Replicas is the new number of pods, or nil if the number stays.
 	Replicas *int
 	// Node is a node whose pods are all deleted.
@@ -72,6 +74,18 @@ func EditTemplate(set model.Key, verb string, values ...string) Command {
 // PatchPodSpec returns the command that merges fields, given as JSON, into the spec of a StatefulSet's pod template.
 func PatchPodSpec(set model.Key, fields string) Command {
 	return patchSet(set, `{"spec":{"template":{"spec":{`+fields+`}}}}`).changing(Change{Template: true})
+}
+
+// EditDeployment returns a kubectl command that changes the pod template of a Deployment, which then replaces the pod.
+func EditDeployment(deployment model.Key, pod, verb string, values ...string) Command {
+	return Kubectl(verb+" deployment", deployment.Name).With("", values...).In(deployment.Namespace).changing(Change{Pods: []string{pod}})
+}
+
+// RecreateAsParallel returns the command that changes the podManagementPolicy. That field is immutable, so the StatefulSet is recreated
+// without its pods.
+func RecreateAsParallel(set model.Key) Command {
+	return Kubectl("get statefulset", set.Name).In(set.Namespace).With("-o yaml").Pipe(Program("sed", "s/: OrderedReady/: Parallel/")).
+		Pipe(Kubectl("replace --force --cascade=orphan -f -")).changing(Change{Parallel: true})
 }
 
 // Scale returns the command that scales a StatefulSet.

@@ -47,8 +47,9 @@ func (g *guard) addStep(step advice.Step) bool {
 	note := ""
 	for _, c := range step.Commands {
 		change := c.Change()
-		if change.Template && g.now.needsOnDelete() {
-			if g.now.Owner != "" {
+		resumesRollout := change.Parallel && g.now.hasOutdatedMemberUp()
+		if (change.Template || resumesRollout) && g.now.needsOnDelete() {
+			if change.Template && g.now.Owner != "" {
 				g.add(step, advice.Do("Change the pod template in "+g.now.Owner+", which manages the StatefulSet"))
 				g.warnOfRollout(step)
 				return false

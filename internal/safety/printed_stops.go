@@ -41,6 +41,10 @@ func (w Workload) hasMemberDown() bool {
 	return slices.ContainsFunc(w.Members, func(m WorkloadMember) bool { return !m.IsHealthy })
 }
 
+func (w Workload) hasOutdatedMemberUp() bool {
+	return slices.ContainsFunc(w.Members, func(m WorkloadMember) bool { return m.IsOutdated && !m.IsDown })
+}
+
 // needsOnDelete reports whether a new template can restart a member that is up while another member is down. Even OrderedReady does that
 // if the pod of the member that is down becomes ready for a moment.
 func (w Workload) needsOnDelete() bool {
@@ -53,6 +57,7 @@ func (w *Workload) apply(c advice.Change) []string {
 	if c.Strategy != "" {
 		w.Strategy, w.Partition = c.Strategy, c.Partition
 	}
+	w.IsOrdered = w.IsOrdered && !c.Parallel
 	var stopped []string
 	for i, m := range w.Members {
 		ordinal, isOfSet := model.Ordinal(w.Set.Name, m.Pod)

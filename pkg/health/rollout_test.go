@@ -79,3 +79,30 @@ func TestStatefulSetWaits(t *testing.T) {
 		}
 	}
 }
+
+func TestParallelPolicyResumesNoRollout(t *testing.T) {
+	for revision, needsOnDelete := range map[string]bool{"old": true, "new": false} {
+		c := byPods(5, hangs(0, ""), pod(4, func(p *model.Pod) { p.RevisionHash, p.ReadsWhenReady = revision, false }))
+		for i := 1; i < 4; i++ {
+			c.Members[i].PodState, c.Members[i].NoPod = model.Fact[model.Pod]{}, true
+		}
+		c.Set.Value.PodManagement, c.Set.Value.UpdateRevision = "OrderedReady", "new"
+		before, _, found := strings.Cut(findingsOf(c, StatefulSetWaits), "--cascade=orphan")
+		if !found || strings.Contains(before, `"type":"OnDelete"`) != needsOnDelete {
+			t.Errorf("with the %s template in main-4: %s", revision, before)
+		}
+	}
+}
+
+func TestChangeOfDeploymentAnnouncesOutage(t *testing.T) {
+	c := byPods(1, at(0, func(m *model.Member) {
+		etcd := &m.PodState.Value.Etcd
+		etcd.MemoryLimit, etcd.Restarts, etcd.Since = 256<<20, 1, now.Add(-time.Hour)
+		etcd.Last = model.Termination{Reason: "OOMKilled", ExitCode: 137, Time: etcd.Since}
+		m.Restarted = []model.Container{*etcd}
+	}))
+	c.Key.Kind, c.Set, c.Unmanaged, c.Owner = "", model.Fact[model.StatefulSet]{}, model.OwnPods, "Deployment/main"
+	if got := findingsOf(c, ContainerRestarts); !strings.Contains(got, "set resources deployment") || !strings.Contains(got, "does not serve while") {
+		t.Error(got)
+	}
+}

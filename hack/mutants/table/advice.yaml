@@ -10,10 +10,17 @@ mutants:
 - rule: 19
   description: a template is changed under RollingUpdate while a member is down
   file: internal/safety/printed.go
-  old: 'if change.Template && g.now.needsOnDelete() {'
-  new: 'if false {'
+  old: 'if (change.Template || resumesRollout) && g.now.needsOnDelete() {'
+  new: 'if resumesRollout && g.now.needsOnDelete() {'
   tests:
   - {package: ./internal/safety, run: '^TestGuard$'}
+- rule: 19
+  description: a StatefulSet is recreated as Parallel under RollingUpdate while a member is down
+  file: internal/safety/printed.go
+  old: 'resumesRollout := change.Parallel && g.now.hasOutdatedMemberUp()'
+  new: 'resumesRollout := false'
+  tests:
+  - {package: ./pkg/health, run: '^TestParallelPolicyResumesNoRollout$'}
 - rule: 19
   description: advice leaves the update strategy OnDelete
   file: internal/safety/printed.go

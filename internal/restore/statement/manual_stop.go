@@ -3,6 +3,7 @@ package statement
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -15,6 +16,9 @@ import (
 // (safety.RuleCheckAdvice).
 func AdviseManualStop(v *restore.View) string {
 	stop := adviseScalingToZero(v)
+	if slices.ContainsFunc(v.All(), func(m restore.Member) bool { return v.Live[m.Name].Serves }) {
+		stop += ", which begins an outage"
+	}
 	if retain := AdviseRetainingVolumes(v); retain != "" {
 		stop = retain + ", and only then " + stop
 	}

@@ -29,3 +29,13 @@ func TestQuestionForNewCluster(t *testing.T) {
 		}
 	}
 }
+
+func TestManualStopAnnouncesOutage(t *testing.T) {
+	for _, serves := range []bool{true, false} {
+		v := &restore.View{Live: map[string]restore.Live{"main-0": {Serves: serves}}}
+		v.Members = []restore.Member{{Name: "main-0"}}
+		if got := AdviseManualStop(v); strings.Contains(got, "outage") != serves {
+			t.Errorf("serves %t: %s", serves, got)
+		}
+	}
+}

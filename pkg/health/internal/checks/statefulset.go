@@ -128,9 +128,7 @@ func (ck *Checker) checkOrderedCreation(s model.StatefulSet) {
 	if s.Owner != "" {
 		change += s.Owner + " manages the StatefulSet, and must not revert this change. Pause that owner first, for example by stopping its operator. "
 	}
-	// podManagementPolicy is immutable, so the StatefulSet must be recreated without its pods.
-	cure := advice.Do(change+"The existing pods and PVCs are kept", ck.advisor.Commands.Kubectl("get statefulset", ck.Cluster.Key.Name).With("-o yaml").
-		Pipe(advice.Program("sed", "s/: OrderedReady/: Parallel/")).Pipe(advice.Kubectl("replace --force --cascade=orphan -f -")))
+	cure := advice.Do(change+"The existing pods and PVCs are kept", advice.RecreateAsParallel(ck.Cluster.Key))
 	if ck.diagnoser.IsQuorumDataLost() {
 		cure = advice.Lead("do not create the missing pods, because they have no data and can form an empty cluster. Restore the cluster instead", ck.advisor.Restoration.RestoreSurvivors())
 	}

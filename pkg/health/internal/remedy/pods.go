@@ -86,7 +86,7 @@ func (pd *Pods) RaiseMemoryOfAll(m model.Member, c model.Container) advice.Steps
 	limit := []string{"-c", c.Name, "--limits=memory=" + raiseMemoryLimit(pd.Facts, c)}
 	command := advice.EditTemplate(pd.Cluster.Key, "set resources", limit...)
 	if pd.IsDeployment() {
-		command = pd.commands.Kubectl("set resources deployment", append([]string{pd.Cluster.Key.Name}, limit...)...)
+		command = advice.EditDeployment(pd.Cluster.Key, m.Pod, "set resources", limit...)
 	}
 	return pd.ChangeTemplate("raise the memory limit, and make the same change in your chart or manifests", command)
 }
