@@ -77,6 +77,8 @@ func serveState(t *testing.T, file string, now time.Time, log func(source.LogOf)
 			fmt.Fprint(w, log(source.LogOf{Namespace: parts[4], Pod: parts[6], Container: query.Get("container"), Previous: query.Has("previous")}))
 		case object != nil:
 			_, _ = w.Write(object)
+		case parts[len(parts)-2] == "services" && slices.ContainsFunc(objects.all, func(o unstructured.Unstructured) bool { return o.GetKind() == "Service" }):
+			w.WriteHeader(http.StatusNotFound)
 		case slices.Contains(parts, "deployments"), parts[len(parts)-2] == "services", parts[len(parts)-2] == "nodes", parts[len(parts)-2] == "persistentvolumes":
 			w.WriteHeader(http.StatusForbidden)
 		default:
@@ -180,4 +182,51 @@ func TestReadyPodComplains(t *testing.T) {
 	cluster := serveState(t, "testdata/cases/full-database-logged-once/objects.yaml", now, func(of source.LogOf) string { return logs[of.Pod] })
 	oneAnswer(t, cluster)
 	given(t, "", "doctor", "-A", cluster).says(t, 1, "Degraded", "etcd-1: the disk", "slow fdatasync", "roll-volumes sts/etcd --storage-class")
+}
+
+func TestMissingPeerServiceOnServer(t *testing.T) {
+	now := time.Date(2027, 1, 5, 10, 0, 0, 0, time.UTC)
+	cluster := serveState(t, "testdata/cases/peer-service-pruned/objects.yaml", now, func(source.LogOf) string { return "" })
+	if got := oneAnswer(t, cluster); !strings.Contains(got, "PeerServiceMissing") {
+		t.Errorf("got %s", got)
+	}
+	if got := given(t, "", "doctor", "etcd", "-n", "tenant-quay", "--live=false", cluster); !strings.Contains(got.stdout, "PeerServiceMissing") {
+		t.Errorf("by name: got %s%s", got.stdout, got.stderr)
+	}
+}
+
+func TestRefusedUpdateInEvent(t *testing.T) {
+	const event = `
+---
+apiVersion: v1
+kind: Event
+metadata: {name: search.1, namespace: vectors}
+involvedObject: {kind: HelmRelease, name: release, namespace: vectors}
+type: Warning
+reason: UpgradeFailed
+lastTimestamp: %q
+message: >-
+  Helm upgrade failed: StatefulSet.apps %q is invalid: spec: Forbidden: updates to statefulset spec for fields other than
+  'replicas', 'template', and 'updateStrategy' are forbidden
+`
+	now := time.Date(2027, 1, 5, 10, 0, 0, 0, time.UTC)
+	for name, c := range map[string]struct {
+		set        string
+		at         time.Time
+		isReported bool
+	}{
+		"a refusal":                     {"search-etcd", now, true},
+		"of another StatefulSet":        {"search-minio", now, false},
+		"before the StatefulSet's time": {"search-etcd", now.AddDate(-5, 0, 0), false},
+	} {
+		file := filepath.Join(t.TempDir(), "objects.yaml")
+		objects := fmt.Appendf(readFile(t, "testdata/cases/size-change-refused/objects.yaml"), event, c.at.Format(time.RFC3339), c.set)
+		if err := os.WriteFile(file, objects, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		got := oneAnswer(t, serveState(t, file, now, func(source.LogOf) string { return "" }))
+		if strings.Contains(got, "VolumeNotAsWanted") != c.isReported {
+			t.Errorf("%s: got %s", name, got)
+		}
+	}
 }

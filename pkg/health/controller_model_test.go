@@ -2,7 +2,6 @@ package health_test
 
 import (
 	"fmt"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -159,12 +158,7 @@ func withSetVariants(in input) (all []input) {
 // TestPrintedCommandsKeepQuorum applies the printed commands of every case to the model.
 func TestPrintedCommandsKeepQuorum(t *testing.T) {
 	var all []input
-	dumps, _ := filepath.Glob("../cli/testdata/cases/*/dump.yaml")
-	cases := inputs(t)
-	for _, dump := range dumps {
-		cases = append(cases, evaluateFiles(filepath.Dir(dump))...)
-	}
-	for _, in := range cases {
+	for _, in := range inputs(t) {
 		if in.Set.Known() {
 			all = append(all, withSetVariants(in)...)
 		}

@@ -21,6 +21,10 @@ var standalonePodSelectors = []string{
 	"component=etcd,!" + appsv1.StatefulSetPodNameLabel, "app=etcd,!" + appsv1.StatefulSetPodNameLabel, "app.kubernetes.io/name=etcd,!" + appsv1.StatefulSetPodNameLabel,
 }
 
+// adoptedPodSelectors finds the pods that another owner has taken over from a StatefulSet, and that still have its label. These selectors
+// also match the pods of every StatefulSet, so they are used only if no other cluster is found.
+var adoptedPodSelectors = []string{"app=etcd," + appsv1.StatefulSetPodNameLabel, "app.kubernetes.io/name=etcd," + appsv1.StatefulSetPodNameLabel}
+
 // discovery holds the pods that the standalonePodSelectors selectors find.
 type discovery struct {
 	done     chan struct{}
@@ -31,13 +35,13 @@ type discovery struct {
 	err     error
 }
 
-// discover starts reading the etcd pods that belong to no StatefulSet.
-func (c *Server) discover(ctx context.Context, namespace string) *discovery {
+// discover starts reading the pods that match any of the selectors.
+func (c *Server) discover(ctx context.Context, namespace string, selectors []string) *discovery {
 	d := &discovery{done: make(chan struct{})}
 	cache := &Server{client: c.client, cached: true, Keep: c.Keep}
 	var mu sync.Mutex
 	var g errgroup.Group
-	for _, selector := range standalonePodSelectors {
+	for _, selector := range selectors {
 		g.Go(func() error {
 			pods, problems, err := listOf[podObject](ctx, cache, namespace, "pods", selector, nil)
 			if isNoResponse(err) {
@@ -82,6 +86,18 @@ func (d *discovery) add(s *Set, o *ReadOptions) error {
 		}
 	}
 	return nil
+}
+
+// discoverAdopted adds the etcd pods that have the label of a StatefulSet but another owner, unless the set has a cluster.
+func (c *Server) discoverAdopted(ctx context.Context, s *Set, namespace string) error {
+	hasSet := slices.ContainsFunc(s.statefulSets, func(o statefulSetObject) bool { return s.isDiscoverable(&o) })
+	if hasSet || len(s.members)+len(s.etcds)+len(s.pods)+len(s.unlisted) > 0 {
+		return nil
+	}
+	d := c.discover(ctx, namespace, adoptedPodSelectors)
+	<-d.done
+	s.pods = slices.DeleteFunc(d.pods, func(o podObject) bool { return o.Metadata.controller().Kind == string(model.KindStatefulSet) })
+	return d.err
 }
 
 // anyContainer reports whether any container of a pod matches the predicate. workload is the name of the pod's owner.

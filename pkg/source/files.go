@@ -120,6 +120,7 @@ func (f *fileSink) Object(t dump.Type, raw []byte, from string) error {
 	}
 	if t.Kind == "Service" {
 		s.addService(raw)
+		s.keepObject(typeMeta(t), raw)
 		return f.count(0)
 	}
 	if !slices.Contains(readKinds, t.Kind) {

@@ -85,6 +85,14 @@ func (c *Server) KeepEvents(ctx context.Context, namespace string) []error {
 	return failed
 }
 
+// KeepServices reads the Services of a namespace, and only passes them to Keep.
+func (c *Server) KeepServices(ctx context.Context, namespace string) error {
+	l := c.list(ctx, apiCore, namespace, "services", "")
+	for range l.items { // Keep has already received the items.
+	}
+	return l.err
+}
+
 // KeepPods reads the pods that match a selector in all namespaces, and only passes them to Keep.
 func (c *Server) KeepPods(ctx context.Context, selector string) error {
 	l := c.list(ctx, apiCore, "", "pods", selector)

@@ -1,6 +1,8 @@
 package source
 
 import (
+	"context"
+	"encoding/json"
 	"regexp"
 	"slices"
 	"strings"
@@ -28,6 +30,25 @@ func findRefusedUpdate(line string) refusedUpdate {
 	}
 	_, why, _ := strings.Cut(found[0], `" `)
 	return refusedUpdate{found[1], model.Event{Reason: "FailedUpdate", Message: logs.Quote("the StatefulSet " + why)}}
+}
+
+// RefusedStatefulSet returns the name of the StatefulSet whose update a message reports as refused because of an immutable field. It
+// returns an empty string for any other message.
+func RefusedStatefulSet(message string) string { return findRefusedUpdate(message).name }
+
+// refusedUpdates reads the Events that report a refused update. They are about the tool's own object, so no selector finds only these.
+func (r *causeReading) refusedUpdates(ctx context.Context, namespace string) {
+	r.once("refusals/"+namespace, func() {
+		raw, err := r.get(ctx, namespace, "events", "", map[string]string{"fieldSelector": "type=Warning,involvedObject.kind!=Pod", "limit": "500"})
+		if err != nil {
+			return // The tool reports the refusal itself, so this check is optional.
+		}
+		r.addItems(raw, func(item json.RawMessage) {
+			if RefusedStatefulSet(string(item)) != "" {
+				add(&Set{}, &r.set.events, item, "an Event")
+			}
+		})
+	})
 }
 
 // listRefusedUpdates returns the refusals in a log of any program.

@@ -124,7 +124,7 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 	s.hibernated = o.Hibernated
 	var pods *discovery
 	if o.Discover {
-		pods = c.discover(ctx, o.Namespace)
+		pods = c.discover(ctx, o.Namespace, standalonePodSelectors)
 	}
 	membersErr := collect(s, members, &s.members)
 	if isNoResponse(membersErr) {
@@ -152,6 +152,9 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 			return nil, fmt.Errorf("can't list StatefulSets%s: %w", where, err)
 		}
 		if err := pods.add(s, &o); err != nil {
+			return nil, err
+		}
+		if err := c.discoverAdopted(ctx, s, o.Namespace); err != nil {
 			return nil, err
 		}
 	}

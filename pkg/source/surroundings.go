@@ -42,6 +42,9 @@ func (c *Server) ReadSurroundings(ctx context.Context, s *Set, namespace string)
 	for i := range s.pods {
 		o := &s.pods[i]
 		r.readService(ctx, o.Metadata.Namespace.Value, o.peerService())
+		if _, ofSet := podSet(o); ofSet {
+			r.refusedUpdates(ctx, o.Metadata.Namespace.Value)
+		}
 		if o.isStatic() {
 			nodes(rolePrefix + "control-plane")
 		}

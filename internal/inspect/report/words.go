@@ -29,6 +29,8 @@ var (
 	amount     = pattern(`^[0-9]{1,20}(\.[0-9]+)?([kKMGTPE]i?B?|B|m|x|d)$`)
 	apiVersion = pattern(`^v[0-9]+((alpha|beta)[0-9]+)?$`)
 	letters    = pattern(`^[A-Za-z]+$`)
+	// cronWord is a step or a macro in a CronJob's schedule.
+	cronWord = pattern(`^(\*/[0-9]{1,2}|@(hourly|daily|midnight|weekly|monthly|yearly))$`)
 	// generated is a name with the suffix that Kubernetes generates, for example of a revision. Group 1 is the name.
 	generated = pattern(`^(.+)-[bcdfghjklmnpqrstvwxz2456789]{5,10}$`)
 	// compound matches a word that makes a multi-word name look like a secret, as in my-secret-password.
@@ -39,7 +41,7 @@ var (
 
 // isAllowedWord reports whether a word may appear in a report.
 func (r *Redactor) isAllowedWord(word string) bool {
-	if r.isKnownName(word) {
+	if r.isKnownName(word) || cronWord().MatchString(word) {
 		return true
 	}
 	word = strings.Trim(word, ".:!?*…")

@@ -17,6 +17,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 )
 
 // maxObjects limits the total bytes of the objects in a report. The objects of 10,000 members take about 100 MiB.
@@ -68,13 +69,20 @@ func (r *Objects) of(clusters []model.Cluster) []objectID {
 			if known[id.name] {
 				ours = append(ours, id)
 			}
+		case "Service":
+			// A part of a namespace's Services would make the other Services look missing.
+			lacksService := func(c model.Cluster) bool { return c.Key.Namespace == id.namespace && c.MissingPeerService != "" }
+			if slices.ContainsFunc(clusters, lacksService) {
+				ours = append(ours, id)
+			}
 		case "Pod":
 			if known[id.name] || isController(object) {
 				ours = append(ours, id)
 			}
 		default:
 			ofNode := (id.namespace == "kube-node-lease" && names[""][id.name]) || containsName(object["involvedObject"], names[""])
-			if known[id.name] || ofNode || containsName(object, known) {
+			message, _ := object["message"].(string)
+			if known[id.name] || ofNode || containsName(object, known) || known[source.RefusedStatefulSet(message)] {
 				ours = append(ours, id)
 			}
 		}
@@ -90,7 +98,7 @@ func namesIn(c *model.Cluster, names map[string]map[string]bool) {
 		ours = map[string]bool{}
 		names[c.Key.Namespace] = ours
 	}
-	ours[c.Key.Name] = true
+	ours[c.Key.Name], ours[c.Schedule.Value.CronJob] = true, true
 	claims := slices.Clone(c.LooseClaims)
 	for _, m := range c.Members {
 		ours[m.Name], ours[m.Pod], ours[v1alpha1.HeartbeatLeaseName(m.Name)] = true, true, true
@@ -144,6 +152,12 @@ func (o *collector) readMore(ctx context.Context, clusters []model.Cluster) (kub
 	namespaces := map[string]bool{}
 	for i := range clusters {
 		namespaces[clusters[i].Key.Namespace] = true
+		// Files show that a Service is missing only if they have the other Services.
+		if clusters[i].MissingPeerService != "" {
+			if err := o.Server.KeepServices(ctx, clusters[i].Key.Namespace); err != nil {
+				o.missingElsewhere = append(o.missingElsewhere, "the Services, which could not be listed")
+			}
+		}
 	}
 	for _, namespace := range slices.Sorted(maps.Keys(namespaces)) {
 		for _, err := range o.Server.KeepEvents(ctx, namespace) {

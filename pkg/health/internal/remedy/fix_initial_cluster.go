@@ -98,7 +98,8 @@ func (ic *InitialCluster) fixInitialClusterEntry(d diagnosis.Diagnosis) advice.S
 	// If a cluster exists, a member with corrected flags must join that cluster, and must not start another. A cluster may exist if some pod does
 	// not fail in this way, or on hosts, where not all members may have been observed. Otherwise no pod has data, and the state "existing" would
 	// keep the cluster from forming.
-	if ic.IsOnHosts() || len(ic.diagnoser.SelectAlike(d)) < ic.Size() {
+	mayExist := ic.IsOnHosts() || len(ic.diagnoser.SelectAlike(d)) < ic.Size()
+	if mayExist && ic.Cluster.Key.Kind != model.KindEtcd { // etcd-druid's sidecar adds the member, and chooses the state.
 		change += ". If a cluster already exists, add the member to that cluster ('etcdctl member add') and set --initial-cluster-state to existing"
 	}
 	return ic.failingPods.editPods(d, change)
@@ -111,7 +112,8 @@ func (ic *InitialCluster) PreventSecondCluster(d diagnosis.Diagnosis, cure advic
 	canForm := ic.Cluster.Set.Value.Bootstraps && len(empty) >= model.Quorum(ic.Size()) && len(empty) < ic.Size()
 	// The fixes for unusable data, lost volumes and scaled-up pods already say how an empty member gets its data.
 	// The fix for a member that has data is not what starts the empty pods, so that fix is also left unchanged.
-	if !canForm || !ic.HasEmptyClaim(d.Member) || d.Has(diagnosis.Unusable|diagnosis.InObjects) {
+	isEmpty := ic.HasEmptyClaim(d.Member) && d.Name != diagnosis.DatabaseFull
+	if !canForm || !isEmpty || d.Has(diagnosis.Unusable|diagnosis.InObjects) {
 		return cure
 	}
 	return advice.Do("first set --initial-cluster-state=existing, so that the new pods do not form a second cluster").

@@ -7,6 +7,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/state"
 )
 
 // Advice that is right for one finding can fail or destroy data in combination with another finding. A check cannot see that, so these
@@ -17,6 +18,19 @@ func (rv *reviser) suspendProbesFirst() {
 	for i, f := range rv.findings {
 		if f.Code == finding.AlarmRaised && f.Severity == finding.Critical {
 			rv.findings[i].Steps = rv.advisor.Quota.SuspendProbes().Or(f.Steps)
+		}
+	}
+}
+
+// keepServingCluster overrides a restore as the fix for one member, if the other members hold a quorum. The fix is chosen before the
+// quorum is counted, and cannot see a quorum whose members are unready because of an alarm.
+func (rv *reviser) keepServingCluster() {
+	if rv.state.Quorum.State != state.QuorumHeld || rv.CanServe() || rv.state.IsSplit {
+		return
+	}
+	for i, f := range rv.findings {
+		if f.IsMemberFailure() && f.Steps.Has(advice.StartsCluster) && !f.Steps.Has(advice.ProtectsData) {
+			rv.findings[i].Steps = advice.Do("keep all volumes. The other members have a quorum, so follow their findings first").That(advice.Waits)
 		}
 	}
 }

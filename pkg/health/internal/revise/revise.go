@@ -60,6 +60,7 @@ func (rv *reviser) supersedeFindings() {
 func (rv *reviser) overrideAdvice() {
 	rv.suspendProbesFirst()
 	rv.keepFirstUndo()
+	rv.keepServingCluster()
 	rv.protectOriginalData()
 	rv.protectTerminatingClaims()
 	rv.adviseOnRoll()
