@@ -15,6 +15,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -401,6 +402,16 @@ func write(t *testing.T, path string, content []byte) string {
 		t.Fatal(err)
 	}
 	return path
+}
+
+func TestOneFileForCertificateAndKey(t *testing.T) {
+	ca := newAuthority(t, "ca")
+	cert, key := ca.issue(t)
+	file := write(t, filepath.Join(t.TempDir(), "all.pem"), slices.Concat(cert, key, ca.pem))
+	config, err := TLSFiles{CA: file, Cert: file, Key: file}.TLSConfig()
+	if err != nil || len(config.Certificates) != 1 || config.RootCAs == nil {
+		t.Errorf("got the error %v, want a client certificate and a CA", err)
+	}
 }
 
 // TestRotation: a new CA, with a client certificate of it, is used for the next connection without a new Client.

@@ -39,7 +39,8 @@ func (f TLSFiles) TLSConfig() (*tls.Config, error) {
 	if (f.Cert == "") != (f.Key == "") {
 		return nil, errors.New("client certificate for etcd: specify both the certificate and the key, or neither")
 	}
-	for path, target := range map[string]*[]byte{f.CA: &pem.CA, f.Cert: &pem.Cert, f.Key: &pem.Key} {
+	// The paths are not the keys of the map, because one file may serve several purposes.
+	for target, path := range map[*[]byte]string{&pem.CA: f.CA, &pem.Cert: f.Cert, &pem.Key: f.Key} {
 		if path == "" {
 			continue
 		}
