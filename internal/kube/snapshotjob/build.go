@@ -84,7 +84,7 @@ func (s *Snapshots) CronJob(schedule string) *batchv1.CronJob {
 	return &batchv1.CronJob{
 		TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"}, ObjectMeta: meta,
 		Spec: batchv1.CronJobSpec{
-			Schedule: schedule, TimeZone: new("Etc/UTC"),
+			Schedule: schedule, TimeZone: new("UTC"), // Unlike Etc/UTC, this name needs no time zone database.
 			ConcurrencyPolicy: batchv1.ForbidConcurrent, StartingDeadlineSeconds: new(int64(startingDeadlineSeconds)),
 			SuccessfulJobsHistoryLimit: new(int32(1)), FailedJobsHistoryLimit: new(int32(1)),
 			JobTemplate: batchv1.JobTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: meta.Labels, Annotations: meta.Annotations}, Spec: s.jobSpec()},

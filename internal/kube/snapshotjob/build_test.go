@@ -29,8 +29,8 @@ func TestSnapshotJob(t *testing.T) {
 		Access: model.Access{TLS: true, CASecret: "ca", CAKey: "bundle.crt", ClientSecret: "client"}, Claim: "backups", Dir: "etcd", Keep: 3, Image: "agent:1",
 	}
 	job := s.CronJob("0 * * * *")
-	if zone := job.Spec.TimeZone; len(job.OwnerReferences) > 0 || zone == nil || *zone != "Etc/UTC" {
-		t.Errorf("got the owners %+v and the time zone %v, want no owner and Etc/UTC", job.OwnerReferences, zone)
+	if zone := job.Spec.TimeZone; len(job.OwnerReferences) > 0 || zone == nil || *zone != "UTC" {
+		t.Errorf("got the owners %+v and the time zone %v, want no owner and UTC", job.OwnerReferences, zone)
 	}
 	pod := job.Spec.JobTemplate.Spec.Template.Spec
 	want := []string{

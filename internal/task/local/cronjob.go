@@ -65,7 +65,7 @@ func (j CronJob) Object() (*unstructured.Unstructured, error) {
 		TypeMeta:   metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "etcdmember-defrag"},
 		Spec: batchv1.CronJobSpec{
-			Schedule: j.Schedule, TimeZone: new("Etc/UTC"), ConcurrencyPolicy: batchv1.ForbidConcurrent, StartingDeadlineSeconds: new(int64(600)),
+			Schedule: j.Schedule, TimeZone: new("UTC"), ConcurrencyPolicy: batchv1.ForbidConcurrent, StartingDeadlineSeconds: new(int64(600)),
 			JobTemplate: batchv1.JobTemplateSpec{Spec: batchv1.JobSpec{
 				BackoffLimit: new(int32), ActiveDeadlineSeconds: new(int64(3600)), Template: corev1.PodTemplateSpec{Spec: pod},
 			}},
