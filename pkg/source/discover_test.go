@@ -27,6 +27,8 @@ type podAPI struct {
 	sets []appsv1.StatefulSet
 	// forbidden are the resources that may not be listed.
 	forbidden []string
+	// onlyJSON is true if the server cannot respond in protobuf.
+	onlyJSON bool
 
 	mu       sync.Mutex
 	requests []string
@@ -70,6 +72,12 @@ func (a *podAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		a.sent += len(raw)
 		_, _ = w.Write(raw)
 	case resource == "persistentvolumeclaims":
+		_, _ = w.Write([]byte(`{"items": []}`))
+	case a.onlyJSON && !strings.Contains(r.Header.Get("Accept"), "application/json"):
+		status(http.StatusNotAcceptable, metav1.StatusReasonNotAcceptable)
+	case a.onlyJSON && resource == "statefulsets":
+		_ = json.NewEncoder(w).Encode(appsv1.StatefulSetList{Items: a.sets})
+	case a.onlyJSON && resource == "leases":
 		_, _ = w.Write([]byte(`{"items": []}`))
 	case resource == "statefulsets":
 		list := appsv1.StatefulSetList{Items: a.sets}
@@ -125,6 +133,18 @@ func (a *podAPI) discover(t testing.TB) (*Set, error) {
 		t.Fatal(err)
 	}
 	return server.Read(t.Context(), ReadOptions{Discover: true, Now: time.Now})
+}
+
+func TestServerWithoutProtobuf(t *testing.T) {
+	a := anyEtcd(0)
+	a.onlyJSON = true
+	s, err := a.discover(t)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slices.ContainsFunc(s.statefulSets, func(o statefulSetObject) bool { return o.Metadata.Name.Value == "main" }) {
+		t.Errorf("got the StatefulSets %+v, want main", s.statefulSets)
+	}
 }
 
 func TestDiscover(t *testing.T) {

@@ -1,9 +1,9 @@
 package source
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -19,8 +19,8 @@ import (
 // Leases and StatefulSets are read from the API server as protobuf, which is much cheaper than JSON for both sides. These lists can be
 // long, because every cluster has such objects. Objects that other software defines are read leniently as JSON.
 
-// protobufType is the requested content type. A server that does not support protobuf responds with JSON, which is treated as an error.
-const protobufType = "application/vnd.kubernetes.protobuf"
+// protobufOrJSON lists the accepted content types. Some proxies cannot respond in protobuf.
+const protobufOrJSON = "application/vnd.kubernetes.protobuf, application/json"
 
 // unmarshaler is implemented by generated protobuf types.
 type unmarshaler interface{ Unmarshal([]byte) error }
@@ -28,15 +28,15 @@ type unmarshaler interface{ Unmarshal([]byte) error }
 // protobufPrefix precedes each protobuf-encoded object (k8s.io/apimachinery/pkg/runtime/serializer/protobuf).
 const protobufPrefix = "k8s\x00"
 
-func unmarshalProtobuf(raw []byte, into unmarshaler) error {
-	if len(raw) < len(protobufPrefix) || string(raw[:len(protobufPrefix)]) != protobufPrefix {
-		return errors.New("the server's response is not in the requested protobuf format")
-	}
+// unmarshalTyped decodes a response in protobuf or in JSON.
+func unmarshalTyped(raw []byte, into unmarshaler) (err error) {
 	var u runtime.Unknown
-	if err := u.Unmarshal(raw[len(protobufPrefix):]); err != nil {
-		return fmt.Errorf("cannot read the server's response: %w", err)
+	if body, isProtobuf := bytes.CutPrefix(raw, []byte(protobufPrefix)); !isProtobuf {
+		err = json.Unmarshal(raw, into)
+	} else if err = u.Unmarshal(body); err == nil {
+		err = into.Unmarshal(u.Raw)
 	}
-	if err := into.Unmarshal(u.Raw); err != nil {
+	if err != nil {
 		return fmt.Errorf("cannot read the server's response: %w", err)
 	}
 	return nil
@@ -53,7 +53,7 @@ type typedListing[T any] struct {
 func (c *Server) listLeases(ctx context.Context, namespace, selector string) *typedListing[leaseObject] {
 	return listTyped(ctx, c, apiCoordination, namespace, "leases", selector, func(raw []byte) ([]leaseObject, string, error) {
 		var list coordinationv1.LeaseList
-		if err := unmarshalProtobuf(raw, &list); err != nil {
+		if err := unmarshalTyped(raw, &list); err != nil {
 			return nil, "", err
 		}
 		c.keepTyped("coordination.k8s.io/v1", "Lease", list.Items)
@@ -80,7 +80,7 @@ func typedLease(from *coordinationv1.Lease, o *leaseObject) {
 func (c *Server) listStatefulSets(ctx context.Context, namespace string) *typedListing[statefulSetObject] {
 	return listTyped(ctx, c, apiApps, namespace, "statefulsets", "", func(raw []byte) ([]statefulSetObject, string, error) {
 		var list appsv1.StatefulSetList
-		if err := unmarshalProtobuf(raw, &list); err != nil {
+		if err := unmarshalTyped(raw, &list); err != nil {
 			return nil, "", err
 		}
 		c.keepTyped("apps/v1", "StatefulSet", list.Items)
@@ -246,7 +246,7 @@ func listTyped[T any](ctx context.Context, c *Server, prefix, namespace, resourc
 	l := &typedListing[T]{done: make(chan struct{})}
 	go func() {
 		defer close(l.done)
-		l.err = c.pages(ctx, prefix, namespace, resource, selector, protobufType, func(raw []byte) (string, error) {
+		l.err = c.pages(ctx, prefix, namespace, resource, selector, protobufOrJSON, func(raw []byte) (string, error) {
 			objects, next, err := decode(raw)
 			l.items = append(l.items, objects...)
 			return next, err
