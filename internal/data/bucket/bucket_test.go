@@ -2,6 +2,7 @@ package bucket
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -125,5 +126,55 @@ func TestSilence(t *testing.T) {
 	})
 	if err == nil || !strings.Contains(err.Error(), "was silent") {
 		t.Error(err)
+	}
+}
+
+// TestOtherRegion has a bucket in eu-west-1, on a mock that responds to another region as Amazon S3 does.
+func TestOtherRegion(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "x")
+	if err := os.WriteFile(file, []byte("data"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	server, named := s3server.Start(t), atomic.Value{}
+	server.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if strings.Contains(r.Header.Get("Authorization"), "/eu-west-1/") {
+			next.ServeHTTP(w, r)
+			return
+		}
+		w.Header().Set("X-Amz-Bucket-Region", named.Load().(string))
+		w.WriteHeader(http.StatusMovedPermanently)
+		fmt.Fprint(w, "<Error><Code>PermanentRedirect</Code><Message>Use another endpoint.</Message></Error>")
+	})
+	// Any request can be the first, so each gets a new client.
+	fresh := func() *Bucket { return open(t, location.S3{Region: "eu-central-1"}, server.Getenv, nil) }
+	ctx := t.Context()
+	named.Store("eu-west-1")
+	put := fresh().Put(ctx, "x", file, nil)
+	objects, list := fresh().List(ctx)
+	_, notes := fresh().Notes(ctx, "x")
+	read := fresh().Read(ctx, "x", func(io.Reader) error { return nil })
+	abort := fresh().AbortUploads(ctx, "", func(string) bool { return true })
+	if err := errors.Join(put, list, notes, read, abort, fresh().Remove(ctx, "x")); err != nil || len(objects) != 1 {
+		t.Errorf("got %v and the error %v, want one object", objects, err)
+	}
+	named.Store("")
+	if _, err := fresh().List(ctx); !Misconfigured(err) {
+		t.Errorf("without the name of the region, got %v, want a misconfiguration", err)
+	}
+}
+
+// TestAmazonHosts opens no connection. The library replaces the host of a region that it does not know.
+func TestAmazonHosts(t *testing.T) {
+	for region, want := range map[string]string{"ap-southeast-6": "s3.ap-southeast-6.amazonaws.com", "xx-future-1": "s3.us-east-1.amazonaws.com"} {
+		ctx, cancel := context.WithCancel(t.Context())
+		never := func(context.Context, string, string) (net.Conn, error) {
+			cancel()
+			return nil, errors.New("the test opens no connection")
+		}
+		s := location.S3{Endpoint: "https://s3." + region + ".amazonaws.com", Region: region}
+		if err := open(t, s, new(s3server.Server).Getenv, never).Remove(ctx, "x"); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: got %v, want an error that names %s", region, err, want)
+		}
+		cancel()
 	}
 }

@@ -39,7 +39,11 @@ type Bucket struct {
 	// Dir is the location of the directory.
 	Dir    location.Location
 	server *url.URL
-	client *minio.Client
+	// options are the settings of the first client. client is replaced if the server names another region.
+	options minio.Options
+	client  atomic.Pointer[minio.Client]
+	// contacted is the URL of the last request, or nil before the first. The library replaces the hosts of Amazon S3, so it can differ from server.
+	contacted atomic.Pointer[url.URL]
 	// hidden contains the credentials, which are redacted because a server may repeat them in errors.
 	hidden []string
 }
@@ -69,15 +73,53 @@ func Open(dir location.Location, s location.S3, getenv func(string) string, dial
 		return nil, fmt.Errorf("there are no credentials for %s: set %s and %s, name a Secret that has them with --s3-secret, or use --s3-instance-credentials",
 			dir, location.EnvKeyID, location.EnvSecretKey)
 	}
-	b.client, err = minio.New(server.Host, &minio.Options{
-		Creds: login, Secure: server.Scheme == "https", Region: s.Region, Transport: transport, MaxRetries: attempts,
+	b.options = minio.Options{
+		Creds: login, Secure: server.Scheme == "https", Region: s.Region, Transport: hostRecorder{transport, b}, MaxRetries: attempts,
 		BucketLookup: map[string]minio.BucketLookupType{"path": minio.BucketLookupPath, "virtual": minio.BucketLookupDNS}[s.Addressing],
-	})
-	if err != nil {
+	}
+	if err := b.useRegion(s.Region); err != nil {
 		return nil, b.explain("connect to", "", err)
 	}
-	b.client.SetS3EnableDualstack(false) // Private VPC endpoints do not support the dual-stack host names.
 	return b, nil
+}
+
+// useRegion replaces the client. If the region is empty, the client asks the server.
+func (b *Bucket) useRegion(region string) error {
+	options := b.options
+	options.Region = region
+	client, err := minio.New(b.server.Host, &options)
+	if err != nil {
+		return err
+	}
+	client.SetS3EnableDualstack(false) // Private VPC endpoints do not support the dual-stack host names.
+	b.client.Store(client)
+	return nil
+}
+
+// send makes a request, and repeats it if the server responds that the bucket is in another region. The configured region is often only
+// the region of a laptop or of the cluster, because AWS_REGION is set there for other reasons.
+func (b *Bucket) send(request func(*minio.Client) error) error {
+	err := request(b.client.Load())
+	answer := minio.ToErrorResponse(err)
+	isMisdirected := answer.StatusCode == http.StatusMovedPermanently || answer.StatusCode == http.StatusBadRequest
+	if !isMisdirected || answer.Region == "" || answer.Region == b.options.Region {
+		return err
+	}
+	if b.useRegion(answer.Region) != nil {
+		return err
+	}
+	return request(b.client.Load())
+}
+
+// hostRecorder remembers the host of each request.
+type hostRecorder struct {
+	http.RoundTripper
+	bucket *Bucket
+}
+
+func (h hostRecorder) RoundTrip(r *http.Request) (*http.Response, error) {
+	h.bucket.contacted.Store(&url.URL{Scheme: r.URL.Scheme, Host: r.URL.Host})
+	return h.RoundTripper.RoundTrip(r)
 }
 
 // instanceCredentials returns the credentials of a web identity, of the container's agent, or else of the instance.

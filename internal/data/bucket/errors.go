@@ -1,6 +1,7 @@
 package bucket
 
 import (
+	"cmp"
 	"crypto/x509"
 	"errors"
 	"fmt"
@@ -27,11 +28,11 @@ func (e *Error) Unwrap() error { return e.cause }
 // Is makes a missing object an fs.ErrNotExist.
 func (e *Error) Is(target error) bool { return target == fs.ErrNotExist && e.code == minio.NoSuchKey }
 
-// Misconfigured reports whether the server has rejected the credentials or the bucket's name. Such a request would fail from any other
+// Misconfigured reports whether the server has rejected the credentials, the region or the bucket's name. Such a request would fail from any other
 // machine too.
 func Misconfigured(err error) bool {
 	e := (*Error)(nil)
-	return errors.As(err, &e) && (fixesByCode[e.code] == wrongKey || e.code == minio.NoSuchBucket)
+	return errors.As(err, &e) && (fixesByCode[e.code] == wrongKey || fixesByCode[e.code] == wrongRegion || e.code == minio.NoSuchBucket)
 }
 
 const (
@@ -46,7 +47,7 @@ var fixesByCode = map[string]string{
 	"InvalidAccessKeyId": wrongKey, "SignatureDoesNotMatch": wrongKey, "InvalidToken": wrongKey, "ExpiredToken": wrongKey,
 	"AuthorizationHeaderMalformed": wrongRegion, "PermanentRedirect": wrongRegion,
 	"RequestTimeTooSkewed": "correct this machine's clock",
-	minio.AccessDenied:     "check the credentials, and their permissions to list the bucket and to get, put and delete its objects",
+	minio.AccessDenied:     "check the credentials, and their permissions to list the bucket, to get, put and delete its objects, and to use its KMS key if it has one",
 	minio.NoSuchBucket:     "create the bucket, or check its name and --s3-endpoint",
 	minio.NoSuchKey:        advice.Plugin("backup list").Quoted() + " shows the snapshots",
 }
@@ -74,7 +75,8 @@ func (b *Bucket) explain(verb, name string, err error) error {
 			why = strings.ReplaceAll(why, secret, "***")
 		}
 	}
-	text := fmt.Sprintf("can't %s %s at %s: %.*s", verb, b.Dir.Join(name), b.server, maxMessageLength, strings.TrimSuffix(why, "."))
+	server := cmp.Or(b.contacted.Load(), b.server)
+	text := fmt.Sprintf("can't %s %s at %s: %.*s", verb, b.Dir.Join(name), server, maxMessageLength, strings.TrimSuffix(why, "."))
 	if todo != "" {
 		text += "; " + todo
 	}

@@ -26,22 +26,37 @@ func (b *Bucket) prefix() string { return strings.TrimPrefix(b.Dir.Path+"/", "/"
 // List returns the files in the directory, from all pages of the listing.
 func (b *Bucket) List(ctx context.Context) ([]Object, error) {
 	var all []Object
-	for o := range b.client.ListObjectsIter(ctx, b.Dir.Name, minio.ListObjectsOptions{Prefix: b.prefix()}) {
-		if o.Err != nil {
-			return nil, b.explain("list", "", o.Err)
+	err := b.send(func(c *minio.Client) error {
+		all = nil
+		for o := range c.ListObjectsIter(ctx, b.Dir.Name, minio.ListObjectsOptions{Prefix: b.prefix()}) {
+			if o.Err != nil {
+				return o.Err
+			}
+			if name := strings.TrimPrefix(o.Key, b.prefix()); !strings.Contains(name, "/") {
+				all = append(all, Object{name, o.Size})
+			}
 		}
-		if name := strings.TrimPrefix(o.Key, b.prefix()); !strings.Contains(name, "/") {
-			all = append(all, Object{name, o.Size})
-		}
+		return ctx.Err() // The library ends a cancelled listing without an error.
+	})
+	if err != nil {
+		return nil, b.explain("list", "", err)
 	}
-	return all, b.explain("list", "", ctx.Err()) // The library ends a cancelled listing without an error.
+	return all, nil
+}
+
+func (b *Bucket) stat(ctx context.Context, key string) (o minio.ObjectInfo, err error) {
+	err = b.send(func(c *minio.Client) (err error) {
+		o, err = c.StatObject(ctx, b.Dir.Name, key, minio.StatObjectOptions{})
+		return err
+	})
+	return o, err
 }
 
 // Resolve checks whether Dir names a file instead of a directory. If so, Resolve returns the file's name, and sets Dir to the parent
 // directory.
 func (b *Bucket) Resolve(ctx context.Context) (file string) {
 	// Credentials that are limited to a directory may not allow this request. Any other error recurs with the next request.
-	if o, err := b.client.StatObject(ctx, b.Dir.Name, b.Dir.Path, minio.StatObjectOptions{}); err != nil || o.Size == 0 {
+	if o, err := b.stat(ctx, b.Dir.Path); err != nil || o.Size == 0 {
 		return ""
 	}
 	if below, _ := b.List(ctx); len(below) > 0 {
@@ -53,7 +68,7 @@ func (b *Bucket) Resolve(ctx context.Context) (file string) {
 
 // Notes returns the user metadata of a file. The keys have the canonical form of HTTP headers.
 func (b *Bucket) Notes(ctx context.Context, name string) (map[string]string, error) {
-	o, err := b.client.StatObject(ctx, b.Dir.Name, b.prefix()+name, minio.StatObjectOptions{})
+	o, err := b.stat(ctx, b.prefix()+name)
 	return o.UserMetadata, b.explain("read", name, err)
 }
 
@@ -71,11 +86,14 @@ func (b *Bucket) Put(ctx context.Context, name, file string, notes map[string]st
 	upload := func(encryption encrypt.ServerSide) error {
 		// Content-MD5 is the only checksum that all servers support, and buckets with Object Lock require it. Some servers mistake the
 		// framing of newer checksums for data.
-		_, err := b.client.PutObject(ctx, b.Dir.Name, b.prefix()+name, io.NewSectionReader(f, 0, info.Size()), info.Size(), minio.PutObjectOptions{
+		options := minio.PutObjectOptions{
 			UserMetadata: notes, SendContentMd5: true, DisableContentSha256: true, PartSize: partSize, NumThreads: threads, ConcurrentStreamParts: true,
 			ServerSideEncryption: encryption,
+		}
+		return b.send(func(c *minio.Client) error {
+			_, err := c.PutObject(ctx, b.Dir.Name, b.prefix()+name, io.NewSectionReader(f, 0, info.Size()), info.Size(), options)
+			return err
 		})
-		return err
 	}
 	// A policy that requires the encryption header only responds with "denied". Always sending the header would override the bucket's key,
 	// and would fail on servers that have no key.
@@ -97,7 +115,7 @@ func (b *Bucket) Put(ctx context.Context, name, file string, notes map[string]st
 // encryptions returns the kinds of encryption that a policy may require. If the bucket has a default key, only that key is used.
 func (b *Bucket) encryptions(ctx context.Context) []encrypt.ServerSide {
 	key := ""
-	if config, err := b.client.GetBucketEncryption(ctx, b.Dir.Name); err == nil && len(config.Rules) > 0 {
+	if config, err := b.client.Load().GetBucketEncryption(ctx, b.Dir.Name); err == nil && len(config.Rules) > 0 {
 		key = config.Rules[0].Apply.KmsMasterKeyID
 	}
 	kms, _ := encrypt.NewSSEKMS(key, nil) // Only an encryption context can be invalid.
@@ -110,7 +128,11 @@ func (b *Bucket) encryptions(ctx context.Context) []encrypt.ServerSide {
 // Read passes a file's content to the function read, and returns that function's error. If the transfer fails, Read returns the transfer's
 // error instead.
 func (b *Bucket) Read(ctx context.Context, name string, read func(io.Reader) error) error {
-	body, _, _, err := minio.Core{Client: b.client}.GetObject(ctx, b.Dir.Name, b.prefix()+name, minio.GetObjectOptions{})
+	var body io.ReadCloser
+	err := b.send(func(c *minio.Client) (err error) {
+		body, _, _, err = minio.Core{Client: c}.GetObject(ctx, b.Dir.Name, b.prefix()+name, minio.GetObjectOptions{})
+		return err
+	})
 	if err != nil {
 		return b.explain("download", name, err)
 	}
@@ -138,23 +160,26 @@ func (r *errorRecorder) Read(p []byte) (int, error) {
 
 // Remove deletes a file.
 func (b *Bucket) Remove(ctx context.Context, name string) error {
-	return b.explain("delete", name, b.client.RemoveObject(ctx, b.Dir.Name, b.prefix()+name, minio.RemoveObjectOptions{}))
+	return b.explain("delete", name, b.send(func(c *minio.Client) error {
+		return c.RemoveObject(ctx, b.Dir.Name, b.prefix()+name, minio.RemoveObjectOptions{})
+	}))
 }
 
 // AbortUploads deletes the parts of the unfinished uploads that the function abandoned selects. Such parts use storage, although object
 // listings do not show them. name may be empty, but MinIO lists only the uploads of an exact name.
 func (b *Bucket) AbortUploads(ctx context.Context, name string, abandoned func(name string) bool) error {
-	var failed error
-	// The channel must be read to its end.
-	for u := range b.client.ListIncompleteUploads(ctx, b.Dir.Name, b.prefix()+name, false) {
-		err := u.Err
-		if err == nil && abandoned(strings.TrimPrefix(u.Key, b.prefix())) {
-			err = minio.Core{Client: b.client}.AbortMultipartUpload(ctx, b.Dir.Name, u.Key, u.UploadID)
+	return b.explain("delete unfinished uploads in", "", b.send(func(c *minio.Client) (failed error) {
+		// The channel must be read to its end.
+		for u := range c.ListIncompleteUploads(ctx, b.Dir.Name, b.prefix()+name, false) {
+			err := u.Err
+			if err == nil && abandoned(strings.TrimPrefix(u.Key, b.prefix())) {
+				err = minio.Core{Client: c}.AbortMultipartUpload(ctx, b.Dir.Name, u.Key, u.UploadID)
+			}
+			// Some servers return NoSuchUpload if there are no unfinished uploads.
+			if err != nil && minio.ToErrorResponse(err).Code != minio.NoSuchUpload {
+				failed = err
+			}
 		}
-		// Some servers return NoSuchUpload if there are no unfinished uploads.
-		if err != nil && minio.ToErrorResponse(err).Code != minio.NoSuchUpload {
-			failed = err
-		}
-	}
-	return b.explain("delete unfinished uploads in", "", failed)
+		return failed
+	}))
 }
