@@ -3,11 +3,14 @@ package roll_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/builder"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/expansion"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -83,7 +86,7 @@ func TestAttributesClassIsChecked(t *testing.T) {
 		"not of an older volume's driver":    {gold("disk"), "", "old", ""},
 		"of the new volume's driver":         {gold("file"), "fast", "disk", ""},
 		"only of the old volume's driver":    {gold("disk"), "fast", "disk", "needs a class for driver file"},
-		"a built-in provisioner is migrated": {gold("ebs.csi.aws.com"), "slow", "disk", ""},
+		"a built-in provisioner is migrated": {gold("ebs.csi.aws.com"), "slow", "disk", "creates no CSI volumes"},
 		"denied":                             {model.AttributesClass{Name: "gold", Denied: true}, "", "", ""},
 	} {
 		o := observe(attributes("gold"))
@@ -119,5 +122,57 @@ func TestWrongAttributesClassCanBeCorrected(t *testing.T) {
 	claim.AttributesClass, claim.ResizeFailed = "glod", "the change is Pending"
 	if got := builder.NewView(o.c, o.w, o.t, now).Members[1].Claims[0].Resize; got != view.ResizeNone {
 		t.Errorf("the change of the PVC is %q, want it to be requested again", got)
+	}
+}
+
+// TestAttributesClassNeedsCSI uses volumes like those of the StorageClass gp2 on EKS. No resizer ever applies a class to them.
+func TestAttributesClassNeedsCSI(t *testing.T) {
+	const builtIn, csi = "kubernetes.io/aws-ebs", "ebs.csi.aws.com"
+	for name, c := range map[string]struct {
+		provisioner, newClass string
+		isRefused             bool
+	}{
+		"in place":                     {builtIn, "", true},
+		"with a CSI class":             {builtIn, "gp3", false},
+		"the class has become CSI":     {csi, "", false},
+		"with the same built-in class": {builtIn, "gp2", true},
+	} {
+		o := observe(attributes("fast"))
+		o.t.Spec.Config.RollVolumes.StorageClassName, o.w.ClaimTemplates[0].StorageClass = c.newClass, "gp2"
+		o.w.AttributesClass = model.AttributesClass{Name: "fast", Driver: csi}
+		o.w.Classes = told(map[string]model.StorageClass{
+			"gp2": {Name: "gp2", Provisioner: c.provisioner}, "gp3": {Name: "gp3", Provisioner: csi},
+		})
+		for i := range o.c.Members {
+			claim := &o.c.Members[i].Claim.Value
+			claim.StorageClass, claim.Provisioner, claim.Driver = "gp2", builtIn, csi
+		}
+		v := builder.NewView(o.c, o.w, o.t, now)
+		d := engine.Decide(v)
+		isRefused := d.Kind == decision.KindRefuse && strings.Contains(d.Message, "--storage-class")
+		if isRefused != c.isRefused || (!isRefused && (d.Kind != decision.KindAct || v.Storage.Expand)) {
+			t.Errorf("%s: got the method %s and %+v", name, v.Storage.Method(), d)
+		}
+	}
+}
+
+func TestSilentResizerIsReported(t *testing.T) {
+	for name, c := range map[string]struct {
+		waited   time.Duration
+		resizing bool
+		want     string
+	}{
+		"just requested": {10 * time.Second, false, "is being expanded"},
+		"at work":        {5 * time.Minute, true, "is being expanded"},
+		"silent":         {5 * time.Minute, false, "no resizer has reacted"},
+	} {
+		o := observe(attributes("fast"))
+		claim := &o.c.Members[1].Claim.Value
+		claim.AttributesClass, claim.Resizing = "fast", c.resizing
+		v := builder.NewView(o.c, o.w, o.t, now)
+		v.Members[1].Record.LastStepAt = now.Add(-c.waited)
+		if d := (expansion.Procedure{}).Advance(procedure.NewState(&v), &v.Members[1]); !strings.Contains(d.Message, c.want) {
+			t.Errorf("%s: got %+v, want %q", name, d, c.want)
+		}
 	}
 }

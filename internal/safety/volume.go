@@ -194,6 +194,8 @@ type Volume struct {
 	// AttributesClass is the VolumeAttributesClass that the user has named. Driver is the driver that must apply that class.
 	AttributesClass model.AttributesClass
 	Driver          string
+	// NeedsCSI is true if the volume must get a VolumeAttributesClass, but is not a CSI volume.
+	NeedsCSI bool
 	// Used is the space that the data occupies. Needed is the space that a new file system must offer. Quota is the database's quota, and
 	// is set only if the cluster has backups.
 	Used, Needed, Quota int64
@@ -224,6 +226,11 @@ func (v Volume) Check() *Objection {
 	case v.AttributesClass.Missing:
 		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonWrongAttributesClass,
 			"VolumeAttributesClass %s does not exist. Create the class, or correct the name", v.AttributesClass.Name)
+	case v.NeedsCSI:
+		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonWrongAttributesClass,
+			"the volume of %s cannot get VolumeAttributesClass %s, because a built-in provisioner creates no CSI volumes. "+
+				"Use a StorageClass whose provisioner is a CSI driver%s",
+			v.Member, v.Kind.AttributesClass, cmp.Or(otherClass, ", and name that class with --storage-class"))
 	case v.hasOtherDriverThanAttributes():
 		return newObjection(RuleKeepVolumeSettings, v1alpha1.TaskReasonWrongAttributesClass,
 			"VolumeAttributesClass %s is for driver %s, but the volume of %s needs a class for driver %s. Choose such a class",
@@ -246,10 +253,18 @@ func (v Volume) Check() *Objection {
 	return v.checkStaticVolumeAvailable()
 }
 
-// hasOtherDriverThanAttributes is false if a driver is unknown. The name of a built-in provisioner does not say which CSI driver does its work.
+// hasOtherDriverThanAttributes is false if a driver is unknown.
 func (v Volume) hasOtherDriverThanAttributes() bool {
-	isKnown := v.Driver != "" && v.AttributesClass.Driver != "" && !strings.HasPrefix(v.Driver, "kubernetes.io/")
+	isKnown := v.Driver != "" && v.Driver != NoProvisioner && v.AttributesClass.Driver != ""
 	return isKnown && v.Driver != v.AttributesClass.Driver
+}
+
+// NoProvisioner is the provisioner of a StorageClass whose volumes an administrator creates.
+const NoProvisioner = "kubernetes.io/no-provisioner"
+
+// IsBuiltIn reports whether a provisioner is part of Kubernetes. Its volumes have no spec.csi, even if a CSI driver does the work.
+func IsBuiltIn(provisioner string) bool {
+	return strings.HasPrefix(provisioner, "kubernetes.io/") && provisioner != NoProvisioner
 }
 
 func (v Volume) explainTooSmall() string {

@@ -81,6 +81,8 @@ func (o *claimObject) claim() model.Claim {
 	}
 	switch modify := st.Modify.Value; {
 	case cmp.Or(modify.Target.Value, c.AttributesClass) != c.AttributesClass: // The status is about an earlier request.
+	case modify.Status.Value == "InProgress":
+		c.Resizing = c.Resizing || c.ResizeFailed == "" // After an error, the task must be able to request another class.
 	case modify.Status.Value == "Infeasible":
 		c.ResizeFailed = cmp.Or(c.ResizeFailed, "the storage driver can't give the volume the attributes of class "+c.AttributesClass)
 	case modify.Status.Value == "Pending":

@@ -34,6 +34,9 @@ func TestClaimAttributes(t *testing.T) {
 			if got.AttributesClass != "gold" || got.CurrentAttributesClass != c.current {
 				t.Errorf("it requests %q and has %q, want gold and %q", got.AttributesClass, got.CurrentAttributesClass, c.current)
 			}
+			if got.Resizing != (c.modify == "InProgress") {
+				t.Errorf("Resizing is %t", got.Resizing)
+			}
 			if got.ResizeFailed != c.failed {
 				t.Errorf("the failure is %q, want %q", got.ResizeFailed, c.failed)
 			}

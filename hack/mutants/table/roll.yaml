@@ -1119,6 +1119,13 @@ mutants:
   new: 'case false:'
   tests:
   - {package: ./internal/roll, run: '^TestAttributesClassIsChecked$'}
+- rule: 16
+  description: a VolumeAttributesClass is requested for a volume of a built-in provisioner
+  file: internal/safety/volume.go
+  old: 'case v.NeedsCSI:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/roll, run: '^TestAttributesClassNeedsCSI$'}
 - rule: 13
   description: an obstacle that was recorded is forgotten
   file: internal/roll/engine/decide.go

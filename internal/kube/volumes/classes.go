@@ -18,9 +18,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// noProvisioner is the provisioner of StorageClasses whose volumes an administrator creates, such as local disks.
-const noProvisioner = "kubernetes.io/no-provisioner"
-
 // annotationDefaultClass marks the default StorageClass.
 const annotationDefaultClass = "storageclass.kubernetes.io/is-default-class"
 
@@ -38,7 +35,7 @@ func (c *Client) ReadClasses(ctx context.Context, names []string) (model.Fact[ma
 		default:
 			m := model.StorageClass{
 				Name: name, Provisioner: class.Provisioner, Expandable: class.AllowVolumeExpansion != nil && *class.AllowVolumeExpansion,
-				Default: strings.EqualFold(class.Annotations[annotationDefaultClass], "true"), Static: class.Provisioner == noProvisioner,
+				Default: strings.EqualFold(class.Annotations[annotationDefaultClass], "true"), Static: class.Provisioner == safety.NoProvisioner,
 				FixedPath: safety.FixedPath(class.Parameters),
 			}
 			if m.Static {
@@ -117,7 +114,7 @@ func (c *Client) immediateClass(ctx context.Context, name string) (*storagev1.St
 	if err != nil && !apierrors.IsForbidden(err) {
 		return nil, err
 	}
-	if class == nil || class.Provisioner == noProvisioner || ptr.Deref(class.VolumeBindingMode, "") == storagev1.VolumeBindingWaitForFirstConsumer {
+	if class == nil || class.Provisioner == safety.NoProvisioner || ptr.Deref(class.VolumeBindingMode, "") == storagev1.VolumeBindingWaitForFirstConsumer {
 		return nil, nil
 	}
 	return class, nil

@@ -85,6 +85,7 @@ func (b *viewBuilder) buildClaim(from model.Claim, data bool, pod time.Time) vie
 		c.Wrong = strings.Join(want.listDifferences(from, data), ", ")
 		c.Right = c.Wrong == ""
 		c.Resize = b.classifyResize(from, data, pod, c.Right, want)
+		c.Resizing = from.Resizing || from.NeedsPod
 		if c.Resize == view.ResizeFailed {
 			c.Wrong = from.ResizeFailed
 		}

@@ -21,8 +21,8 @@ type newClaim struct {
 	safety.Origin
 	name   string
 	member *model.Member
-	// driver is the storage driver of the old volume, or empty if unknown.
-	driver string
+	// driver and provisioner are the old volume's. Each is empty if unknown.
+	driver, provisioner string
 	// data is true if the PVC has the database.
 	data bool
 }
@@ -81,7 +81,8 @@ func (b *viewBuilder) listNewClaims() (all []newClaim) {
 		for i, t := range b.objects.ClaimTemplates {
 			old := findClaimOfTemplate(m, t.Name)
 			all = append(all, newClaim{
-				Origin: b.collectOrigin(old, t, i == 0), name: model.ClaimName(t.Name, m.Pod), member: m, driver: old.Driver, data: i == 0,
+				Origin: b.collectOrigin(old, t, i == 0), name: model.ClaimName(t.Name, m.Pod), member: m, data: i == 0,
+				driver: old.Driver, provisioner: old.Provisioner,
 			})
 		}
 	}
@@ -155,8 +156,10 @@ func (b *viewBuilder) collectVolumeFacts(c newClaim) safety.Volume {
 	class, exists := b.objects.Classes.Value[v.Kind.StorageClass]
 	v.Class, v.ClassMissing = class, b.objects.Classes.Known() && !exists && v.Kind.StorageClass != ""
 	v.AttributesClass, v.Driver = b.objects.AttributesClass, class.Provisioner
-	if b.Storage.Expand {
-		v.Driver = cmp.Or(c.driver, v.Driver) // The volume may be older than its StorageClass.
+	v.NeedsCSI = v.Kind.AttributesClass != "" && safety.IsBuiltIn(class.Provisioner)
+	if b.Storage.Expand { // The volume may be older than its StorageClass.
+		v.Driver = cmp.Or(c.driver, v.Driver)
+		v.NeedsCSI = b.deriveTarget().attributes != "" && safety.IsBuiltIn(cmp.Or(c.provisioner, v.Driver))
 	}
 	if !b.Storage.Expand && !b.Task.Begun { // Later, the PVC may already be the new one.
 		v.OldClass = c.Old.StorageClass

@@ -123,6 +123,8 @@ type Claim struct {
 	SnapshotMessage string
 	// Resize is the progress of the expansion.
 	Resize Resize
+	// Resizing is true if the PVC's status shows that the storage driver works on a request.
+	Resizing bool
 }
 
 // Resize is the progress of a PVC's expansion.

@@ -8,6 +8,8 @@
 package expansion
 
 import (
+	"time"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
@@ -19,6 +21,9 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
+
+// resizerTimeout is how long a resizer may take to report a request in the PVC's status. A driver that cannot make a change reports nothing.
+const resizerTimeout = time.Minute
 
 // Procedure expands the volumes of one member at a time.
 type Procedure struct{ state.Defaults }
@@ -49,6 +54,9 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 				"Fix the cause that the PVC's Events show, and the task continues automatically", c.Name, m.Name, c.Wrong)
 		case c.Resize == view.ResizeNeedsPod && m.Pod.Exists && !m.Pod.Terminating: // This may be a replacement pod that predates the expansion.
 			return restartForFileSystem(s, m)
+		case !c.Resizing && !m.Record.LastStepAt.IsZero() && s.Now.Sub(m.Record.LastStepAt) > resizerTimeout:
+			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizing, "no resizer has reacted to the change of PVC %s of %s. "+
+				"Check that the storage driver runs, and that it supports the change. If it does not, abort the task", c.Name, m.Name)
 		default:
 			return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonResizing, "PVC %s of %s is being expanded", c.Name, m.Name)
 		}
