@@ -60,7 +60,7 @@ func (r *MembersReconciler) ensure(ctx context.Context, spec *ClusterSpec, m ado
 	}
 	if before == nil || !hasMetadata(before, want) || !Manages(before, v1alpha1.FieldManagerController, "") {
 		if err := r.apply(ctx, spec, want, before == nil, uidOf(before)); adopt.IsSpecUnknown(err) {
-			r.reportUnmanaged(spec, nil, adopt.RefuseForeign("create EtcdMember "+m.Name).Error())
+			r.reportUnmanaged(spec, want, adopt.RefuseForeign("create EtcdMember "+m.Name).Error())
 			return nil
 		} else if err != nil {
 			return err
@@ -131,6 +131,8 @@ func (r *MembersReconciler) removeAnnotation(ctx context.Context, m *v1alpha1.Et
 }
 
 // apply applies an EtcdMember or a Lease. It does not take fields over from other managers.
+//
+// Each Event names the applied object as related. Otherwise client-go would merge the Events about all members into the first Event.
 func (r *MembersReconciler) apply(ctx context.Context, spec *ClusterSpec, want *unstructured.Unstructured, isNew bool, uid types.UID) error {
 	if uid != "" {
 		want.SetUID(uid) // Fail if the object has been replaced.
@@ -139,27 +141,23 @@ func (r *MembersReconciler) apply(ctx context.Context, spec *ClusterSpec, want *
 	err := r.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(want), client.FieldOwner(v1alpha1.FieldManagerController))
 	switch {
 	case apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
-		r.reportUnmanaged(spec, nil, fmt.Sprintf("%s is left as it is, because other managers own some of its fields: %v", name, err))
+		r.reportUnmanaged(spec, want, fmt.Sprintf("%s is left as it is, because other managers own some of its fields: %v", name, err))
 		return nil
 	case apierrors.IsInvalid(err):
-		r.events.Eventf(spec.Object, nil, corev1.EventTypeWarning, reasonCantCreate, "Apply", "%s",
+		r.events.Eventf(spec.Object, want, corev1.EventTypeWarning, reasonCantCreate, "Apply", "%s",
 			Clip(fmt.Sprintf("%s can't be created: %v", name, err), MaxNote))
 		return nil // Only a change of the workload helps.
 	case err != nil:
 		return fmt.Errorf("applying %s in namespace %s: %w", name, spec.Key.Namespace, err)
 	}
 	if isNew {
-		r.events.Eventf(spec.Object, nil, corev1.EventTypeNormal, reasonMemberCreated, "Create", "Created %s", name)
+		r.events.Eventf(spec.Object, want, corev1.EventTypeNormal, reasonMemberCreated, "Create", "Created %s", name)
 	}
 	return nil
 }
 
 // reportUnmanaged records an Event about an object that the controller does not manage and therefore does not change.
 func (r *MembersReconciler) reportUnmanaged(spec *ClusterSpec, o client.Object, text string) {
-	if o == nil {
-		r.events.Eventf(spec.Object, nil, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", Clip(text, MaxNote))
-		return
-	}
 	r.events.Eventf(spec.Object, o, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s", Clip(text, MaxNote))
 }
 

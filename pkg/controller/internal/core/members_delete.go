@@ -167,7 +167,7 @@ func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *
 	}
 	switch {
 	case m.Labels[v1alpha1.LabelManagedBy] != v1alpha1.ManagedBy:
-		r.events.Eventf(about, nil, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s",
+		r.events.Eventf(about, m, corev1.EventTypeWarning, reasonNotOurs, "Leave", "%s",
 			Clip(fmt.Sprintf("EtcdMember %s no longer has a replica (%s), but was not deleted, because label %s is %q. Delete the EtcdMember manually",
 				m.Name, why, v1alpha1.LabelManagedBy, m.Labels[v1alpha1.LabelManagedBy]), MaxNote))
 		return nil
@@ -184,7 +184,7 @@ func (r *MembersReconciler) delete(ctx context.Context, about client.Object, m *
 		return fmt.Errorf("deleting EtcdMember %s/%s: %w", m.Namespace, m.Name, err)
 	}
 	log.FromContext(ctx).Info("Deleted an EtcdMember", "namespace", m.Namespace, "member", m.Name, "because", why)
-	r.events.Eventf(about, nil, corev1.EventTypeNormal, reasonMemberDeleted, "Delete", "Deleted EtcdMember %s: %s", m.Name, why)
+	r.events.Eventf(about, m, corev1.EventTypeNormal, reasonMemberDeleted, "Delete", "Deleted EtcdMember %s: %s", m.Name, why)
 	lease := &coordinationv1.Lease{}
 	name := leaseOf(types.NamespacedName{Namespace: m.Namespace, Name: m.Name})
 	if err := r.live.Get(ctx, name, lease); err != nil {
