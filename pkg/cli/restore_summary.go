@@ -1,11 +1,14 @@
 package cli
 
 import (
+	"strings"
+
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -39,24 +42,39 @@ func hasSummary(t *v1alpha1.EtcdMemberTask) bool {
 
 // printUnconfirmedEnd prints the result of a task that has ended before its confirmation, and returns the error for the exit code.
 func (o *restoreOptions) printUnconfirmedEnd(t *v1alpha1.EtcdMemberTask) error {
-	if !isRejectedRestore(t) {
+	if t = o.withBucketSettings(t); !isRejectedRestore(t) {
 		return o.printEnd(o.Factory, o.results, t)
 	}
 	o.reportUnchanged(t)
 	if !screen.IsTerminal(o.ErrOut) || *o.results.flags.OutputFormat != "" {
 		return o.printEnd(o.Factory, o.results, t)
 	}
-	if t = t.DeepCopy(); t.Status.Restore != nil && o.restore.at.Kind == location.Bucket {
-		for i, row := range t.Status.Restore.Choices {
-			if restore.IsTrue(row.Requested) && restore.IsTrue(row.AllowDataLoss) { // The controller does not know the settings of the bucket.
-				t.Status.Restore.Choices[i].Command = o.restoreCommand(task.Key(t)).With("--allow-data-loss").String()
-			}
-		}
-	}
 	if t.Status.Reason == v1alpha1.TaskReasonNoAccess {
 		o.noteDenialIn(t.Status.Message)
 	}
 	return exitWith(ExitRefused, writeView(o.ErrOut, taskview.RestoreRefusal(t, o.viewOptions(o.ErrOut))))
+}
+
+// withBucketSettings returns the task to show. The command that repeats a restore from a bucket needs the --s3 flags, which the
+// controller does not know.
+func (o *restoreOptions) withBucketSettings(t *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask {
+	if t.Status.Restore == nil || o.restore.at.Kind != location.Bucket {
+		return t
+	}
+	t = t.DeepCopy()
+	rows := t.Status.Restore.Choices
+	stored := choice.Offer(rows)
+	for i, row := range rows {
+		if restore.IsTrue(row.Requested) && restore.IsTrue(row.AllowDataLoss) {
+			rows[i].Command = o.restoreCommand(task.Key(t)).With("--allow-data-loss").String()
+		}
+	}
+	complete := strings.NewReplacer(stored, choice.Offer(rows)).Replace
+	t.Status.Message = complete(t.Status.Message)
+	if outline := t.Status.Outline; outline != nil {
+		outline.Summary = complete(outline.Summary)
+	}
+	return t
 }
 
 // restoreCommand returns the command that carries out what 'plan restore' has shown. It has only the flags that the user has passed.

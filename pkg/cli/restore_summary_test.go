@@ -2,11 +2,14 @@ package cli
 
 import (
 	"bytes"
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -116,6 +119,27 @@ func TestPlanRestoreNamesTheMatchingRestore(t *testing.T) {
 		got := o.restoreCommand(model.Key{Kind: model.KindStatefulSet, Namespace: "ns", Name: "main"}).String()
 		if got != "kubectl etcdmember restore "+want {
 			t.Errorf("plan restore %s advises %q, want the arguments %q", flags, got, want)
+		}
+	}
+}
+
+func TestRefusedRestoreFromBucketOffersCompleteCommand(t *testing.T) {
+	for _, format := range []string{"", "json"} {
+		f, stdout, _ := testFactory("")
+		o, cmd := &restoreOptions{restore: &restoreFlags{}, taskCommand: taskCommand{results: f.newResults()}}, &cobra.Command{}
+		o.taskOptions = newTaskOptions(f, newRestoreType(o.restore))
+		o.taskOptions.addFlags(cmd)
+		if err := cmd.ParseFlags([]string{"--from=s3://backups/x", "--s3-secret=keys"}); err != nil {
+			t.Fatal(err)
+		}
+		o.restore.at.Kind, *o.results.flags.OutputFormat = location.Bucket, format
+		refused := unconfirmedRestore(nil)
+		rows := []v1alpha1.RestoreChoice{{Source: "the file", Requested: new(true), AllowDataLoss: new(true), Command: "incomplete"}}
+		refused.Status.Phase, refused.Status.Restore.Choices = v1alpha1.TaskRejected, rows
+		refused.Status.Message = "newer data exists" + choice.Offer(rows)
+		err := o.printUnconfirmedEnd(refused)
+		if got := fmt.Sprint(stdout, err); strings.Contains(got, "incomplete") || !strings.Contains(got, "--s3-secret=keys") {
+			t.Errorf("format %q: got %s", format, got)
 		}
 	}
 }
