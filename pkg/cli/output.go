@@ -25,11 +25,14 @@ type outputFlags struct {
 	formatList []string
 }
 
-func (f *outputFlags) add(cmd *cobra.Command) {
+func (f *outputFlags) add(cmd *cobra.Command) { f.addWith(cmd, "wide", "name") }
+
+// addWith adds the flags for documents and columns. own lists the formats that the command prints itself.
+func (f *outputFlags) addWith(cmd *cobra.Command, own ...string) {
 	f.jsonYAML = genericclioptions.NewJSONYamlPrintFlags()
 	f.template = genericclioptions.NewKubeTemplatePrintFlags()
 	f.template.AddFlags(cmd)
-	f.formatList = append(f.formatList, "wide", "name")
+	f.formatList = append(f.formatList, own...)
 	f.formatList = append(f.formatList, f.jsonYAML.AllowedFormats()...)
 	f.formatList = append(f.formatList, f.template.AllowedFormats()...)
 	f.formatList = append(f.formatList, columnFormats...)
@@ -66,7 +69,9 @@ func (f *outputFlags) printer(noHeaders bool) (printers.ResourcePrinter, error) 
 		}
 		f.format = "go-template"
 	case "wide", "name":
-		return nil, nil
+		if slices.Contains(f.formatList, f.format) {
+			return nil, nil
+		}
 	}
 	if p, err := f.columns(noHeaders); p != nil || err != nil {
 		return p, err

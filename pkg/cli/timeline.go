@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
@@ -55,7 +54,7 @@ the log of etcd-druid's backup sidecar, from counters, or by comparing two sampl
 	fs := cmd.Flags()
 	o.readOptions.addFlags(fs)
 	fs.BoolVar(&o.NoHeaders, "no-headers", false, "Do not print headers.")
-	o.output.add(cmd)
+	o.output.addWith(cmd)
 	return cmd
 }
 
@@ -63,9 +62,6 @@ func (o *timelineOptions) complete(args []string) error {
 	var err error
 	if o.printer, err = o.output.printer(o.NoHeaders); err != nil {
 		return err
-	}
-	if o.output.is("name") || o.output.is("wide") {
-		return fmt.Errorf("--output %s can't be used with timeline; see '%s' for its formats", o.output.format, advice.Plugin("timeline --help"))
 	}
 	// Read all clusters, because only the result shows whether a name refers to a cluster or to a member.
 	o.names = args
@@ -106,7 +102,7 @@ func (o *timelineOptions) run(ctx context.Context) error {
 		return nil
 	}
 	return printer.WriteTimeline(o.Out, entries, reports[0].At, printer.StatusOptions{
-		Wide: o.output.is("wide"), NoHeaders: o.NoHeaders, Namespaces: o.hasSeveralNamespaces(),
+		NoHeaders: o.NoHeaders, Namespaces: o.hasSeveralNamespaces(),
 	})
 }
 
