@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
@@ -103,6 +104,16 @@ func TestNotAfterPasses(t *testing.T) {
 	}
 	if _, err := e.Reconcile(t.Context(), "ns", s.task.Name); err != nil || s.task.Status.Reason != v1alpha1.TaskReasonExpired || s.locked != "" {
 		t.Errorf("%s: %s (%v)", s.task.Status.Phase, s.task.Status.Message, err)
+	}
+}
+
+func TestInvalidSizeIsRejected(t *testing.T) {
+	for _, size := range []string{"-5Gi", "0", "100E"} {
+		s := newSim(t, 3, v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse(size))}})
+		_, err := s.executor().Reconcile(t.Context(), "ns", s.task.Name)
+		if st := s.task.Status; err != nil || st.Phase != v1alpha1.TaskRejected || !strings.Contains(st.Message, "greater than 0") {
+			t.Errorf("size %s: got %s: %s (%v)", size, st.Phase, st.Message, err)
+		}
 	}
 }
 

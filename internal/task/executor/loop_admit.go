@@ -33,6 +33,11 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonExpired, "the task has not started by %s, which is the deadline in spec.notAfter. "+
 			"Nothing was changed. Run the command again if you still need the task", notAfter.UTC().Format(time.RFC3339))
 	}
+	// The API server admits every quantity. The roll would take a size that is not positive, or that overflows, as no request.
+	if r := t.Spec.Config.RollVolumes; r != nil && r.Size != nil && (r.Size.Sign() <= 0 || r.Size.CmpInt64(1<<60) > 0) {
+		return end(v1alpha1.TaskRejected, v1alpha1.TaskReasonNotSupported,
+			"the requested size is %s, but must be greater than 0 and at most 1Ei. Request a valid size", r.Size)
+	}
 	if p.queue != nil {
 		if admitted, err := p.queue.Admits(ctx, t); err != nil {
 			return 0, false, err
