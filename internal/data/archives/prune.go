@@ -1,6 +1,7 @@
 package archives
 
 import (
+	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -40,12 +41,19 @@ func ExplainKept(all []model.Archive, ownerOf func(model.Archive) Owner, before 
 		}
 	}
 	for i, a := range all {
+		if a.State != model.ArchiveDeleting {
+			all[i].KeptBecause = Keep(a, volumes, ownerOf(a), before)
+		}
+	}
+	for i, a := range all {
 		if a.State == model.ArchiveDeleting {
 			continue
 		}
-		owner := ownerOf(a)
-		if all[i].KeptBecause = Keep(a, volumes, owner, before); all[i].KeptBecause != "" {
-			for _, name := range safety.ListLinks(a, volumes, owner.Heir) {
+		if a.KeptBecause == "" && a.RestoredClusterID != "" && hasOlderKeptArchive(all, a) {
+			all[i].KeptBecause = "an older archive is kept, and this source of a restore has newer data"
+		}
+		if all[i].KeptBecause != "" {
+			for _, name := range safety.ListLinks(a, volumes, ownerOf(a).Heir) {
 				isLink[name] = true
 			}
 		}
@@ -55,6 +63,15 @@ func ExplainKept(all []model.Archive, ownerOf func(model.Archive) Owner, before 
 			all[i].KeptBecause = "an older archive is kept, and could never be pruned without this archive"
 		}
 	}
+}
+
+// hasOlderKeptArchive reports whether pruning keeps an archive that an earlier task has taken from the same cluster. Deleting the source of
+// a restore would then leave only older data.
+func hasOlderKeptArchive(all []model.Archive, source model.Archive) bool {
+	return slices.ContainsFunc(all, func(a model.Archive) bool {
+		isSameCluster := a.Cluster.Namespace == source.Cluster.Namespace && a.Cluster.Name == source.Cluster.Name
+		return isSameCluster && a.KeptBecause != "" && a.Task != source.Task && a.Time.Before(source.Time)
+	})
 }
 
 // Keep returns a short reason why pruning keeps an archive, or an empty string if the archive may be pruned. The map volumes contains all

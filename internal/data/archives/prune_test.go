@@ -38,6 +38,38 @@ func TestExplainKept(t *testing.T) {
 	}
 }
 
+// TestSourceOfRestoreOutlivesOlderArchives prunes after a roll, the loss of the roll's new volume, and a restore from another member.
+func TestSourceOfRestoreOutlivesOlderArchives(t *testing.T) {
+	now := time.Now()
+	for name, c := range map[string]struct {
+		change func(older *model.Archive)
+		isKept bool
+	}{
+		"the older archive is kept":   {func(*model.Archive) {}, true},
+		"the older archive is pruned": {func(a *model.Archive) { a.NoSuccessor = v1alpha1.ArchiveEmpty }, false},
+		"of another cluster":          {func(a *model.Archive) { a.Cluster.Name = "other" }, false},
+		"of the restore itself":       {func(a *model.Archive) { a.Task = "restore" }, false},
+		"the kept archive is newer":   {func(a *model.Archive) { a.Time = now }, false},
+	} {
+		all := []model.Archive{
+			{Name: "link", Task: "later", Time: now.Add(-time.Minute), Successor: "used"},
+			{Name: "source", Task: "restore", Time: now.Add(-time.Hour), Successor: "link", RestoredClusterID: "c2", RestoredRevision: 20},
+			{Name: "older", Task: "roll", Time: now.Add(-2 * time.Hour), Successor: "lost", SuccessorGone: true},
+		}
+		for i := range all {
+			all[i].UID, all[i].State, all[i].Recorded = all[i].Name, model.ArchiveKept, true
+		}
+		c.change(&all[2])
+		owner := Owner{Verdict: health.Healthy, Heir: safety.Heir{Volumes: []string{"used"}, ClusterID: "c2", Revision: 21}}
+		ExplainKept(all, func(model.Archive) Owner { return owner }, now)
+		for _, a := range all[:2] {
+			if (a.KeptBecause != "") != c.isKept {
+				t.Errorf("%s: archive %s is kept because %q", name, a.Name, a.KeptBecause)
+			}
+		}
+	}
+}
+
 func TestKeep(t *testing.T) {
 	now, heir := time.Now(), safety.Heir{ClusterID: "c1", Revision: 11}
 	healthy := Owner{Verdict: health.Healthy, Heir: heir}
