@@ -35,7 +35,7 @@ const (
 	firstRetryAfter, laterRetriesAfter = 5 * time.Second, 30 * time.Second
 	// pullTimeout is how long a task waits for a result.
 	pullTimeout = 2 * time.Minute
-	// successValidFor is how long a pull counts. An image can be withdrawn during a roll.
+	// successValidFor is how long a pull counts after the task has begun. An image can be withdrawn during a roll.
 	successValidFor = time.Minute
 	// skipValidFor is how long an attempt without a result is not repeated, so that a task waits only once for each member.
 	skipValidFor = 10 * time.Minute
@@ -96,11 +96,12 @@ func (a attempt) next() (number, failures int, failure string) {
 	return a.number + 1, failures, failure
 }
 
-// needsRetry reports whether a new pod should replace this one.
-func (a attempt) needsRetry() bool {
+// needsRetry reports whether a new pod should replace this one. Before a task has begun, a success does not expire, because the task needs
+// the successes of all nodes at once. On a slow control plane, the first would expire before the last is read.
+func (a attempt) needsRetry(hasBegun bool) bool {
 	switch failures, _ := a.failures(); {
 	case a.pull.Done:
-		return a.now.Sub(cmp.Or(a.pull.DoneAt, a.pod.CreationTimestamp.Add(pullTimeout))) > successValidFor
+		return hasBegun && a.now.Sub(cmp.Or(a.pull.DoneAt, a.pod.CreationTimestamp.Add(pullTimeout))) > successValidFor
 	case failures >= definiteFailures && (a.pull.Failure != "" || a.hasEnded()):
 		return a.age() > laterRetriesAfter
 	case a.pull.Failure != "":

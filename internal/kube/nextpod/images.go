@@ -121,7 +121,7 @@ func (c *ImageTester) tryOnNode(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	}
 	key := trialKey(t, pod)
 	last := lastAttempt(existing, key, time.Now())
-	if last.pod != nil && !last.needsRetry() {
+	if last.pod != nil && !last.needsRetry(t.Status.StartedAt != nil) {
 		return last.pod.Name, last.result(), nil
 	}
 	number, failures, failure := last.next()

@@ -186,6 +186,7 @@ func TestTryImages(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newImageWorld(t)
+			w.task.Status.StartedAt = new(metav1.Now())
 			w.try()
 			for i, e := range events {
 				w.report(e.reason, e.age)
@@ -194,6 +195,20 @@ func TestTryImages(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestSuccessCountsUntilFirstStep(t *testing.T) {
+	w := newImageWorld(t)
+	w.task.Status.StartedAt = nil
+	w.try()
+	w.report("StartError", 9*time.Minute)
+	if got := describeTrial(w.try()); got != "passed" {
+		t.Errorf("before the first step, the trial is %s, want passed", got)
+	}
+	w.task.Status.StartedAt = new(metav1.Now())
+	if got := describeTrial(w.try()); got != "pending" {
+		t.Errorf("after the first step, the trial is %s, want a new one", got)
 	}
 }
 
