@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net/url"
 	"path"
 	"slices"
 	"strings"
@@ -140,7 +141,7 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 	}
 	from := &r.set.Set.Spec.Template
 	sidecar, templates := backupSidecar(&from.Spec), r.templates()
-	peer, err := c.readFirstPeer(ctx, t.Namespace, &from.Spec, sidecar)
+	peer, err := c.readFirstPeer(ctx, t.Namespace, &r.set.Set, sidecar)
 	if err != nil {
 		return err
 	}
@@ -226,8 +227,8 @@ func newRestoringSidecar(from *corev1.Container, peer restore.Peer) corev1.Conta
 
 // readFirstPeer reads the first member from etcd's configuration file, which the sidecar mounts. The sidecar does not restore the backup's member
 // list, but creates a cluster of this one member. The new members' URLs are derived from this member's URLs.
-func (c *Client) readFirstPeer(ctx context.Context, namespace string, spec *corev1.PodSpec, sidecar *corev1.Container) (restore.Peer, error) {
-	for _, v := range spec.Volumes {
+func (c *Client) readFirstPeer(ctx context.Context, namespace string, set *appsv1.StatefulSet, sidecar *corev1.Container) (restore.Peer, error) {
+	for _, v := range set.Spec.Template.Spec.Volumes {
 		if v.ConfigMap == nil || !slices.ContainsFunc(sidecar.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == v.Name }) {
 			continue
 		}
@@ -239,7 +240,7 @@ func (c *Client) readFirstPeer(ctx context.Context, namespace string, spec *core
 			return restore.Peer{}, fmt.Errorf("reading etcd's configuration in ConfigMap %s/%s: %w", namespace, v.ConfigMap.Name, err)
 		}
 		for _, text := range object.Data {
-			if peer := parseFirstPeer(text); peer.Name != "" {
+			if peer := parseFirstPeer(text, set); peer.Name != "" {
 				return peer, nil
 			}
 		}
@@ -247,22 +248,39 @@ func (c *Client) readFirstPeer(ctx context.Context, namespace string, spec *core
 	return restore.Peer{}, nil
 }
 
-// parseFirstPeer returns the first member of a configuration's initial cluster.
-func parseFirstPeer(config string) (first restore.Peer) {
+// parseFirstPeer returns the first member of a configuration's initial cluster. etcd-druid empties that setting at zero replicas, and the
+// member is then derived from the StatefulSet. The result is the zero value if the text is not etcd's configuration.
+func parseFirstPeer(config string, set *appsv1.StatefulSet) (first restore.Peer) {
 	var known struct {
 		InitialCluster string `json:"initial-cluster"`
+		ListenPeerURLs string `json:"listen-peer-urls"`
 	}
 	if yaml.Unmarshal([]byte(config), &known) != nil {
 		return first
 	}
+	if known.InitialCluster == "" {
+		return deriveFirstPeer(known.ListenPeerURLs, set)
+	}
 	for _, entry := range strings.Split(known.InitialCluster, ",") {
-		name, url, ok := strings.Cut(strings.TrimSpace(entry), "=")
+		name, peerURL, ok := strings.Cut(strings.TrimSpace(entry), "=")
 		// A member with several peer URLs has one entry for each URL.
-		if ok && url != "" && (first.Name == "" || first.Name == name) {
-			first.Name, first.PeerURLs = name, append(first.PeerURLs, url)
+		if ok && peerURL != "" && (first.Name == "" || first.Name == name) {
+			first.Name, first.PeerURLs = name, append(first.PeerURLs, peerURL)
 		}
 	}
 	return first
+}
+
+// deriveFirstPeer returns the member as etcd-druid configures it for the first pod. The URL on which etcd listens has the scheme and the port
+// that the Etcd resource requests. The result is the zero value if that URL or the peer Service is unknown.
+func deriveFirstPeer(listenURL string, set *appsv1.StatefulSet) restore.Peer {
+	u, err := url.Parse(listenURL)
+	if err != nil || u.Port() == "" || set.Spec.ServiceName == "" {
+		return restore.Peer{}
+	}
+	pod := set.Name + "-0"
+	u.Host = fmt.Sprintf("%s.%s.%s.svc:%s", pod, set.Spec.ServiceName, set.Namespace, u.Port())
+	return restore.Peer{Name: pod, PeerURLs: []string{u.String()}}
 }
 
 // backupReader returns the state of the pod that reads the backup.

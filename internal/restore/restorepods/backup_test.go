@@ -42,13 +42,17 @@ func TestReadingSidecar(t *testing.T) {
 }
 
 func TestFirstPeer(t *testing.T) {
+	set := &appsv1.StatefulSet{Spec: appsv1.StatefulSetSpec{ServiceName: "main-peer"}}
+	set.Namespace, set.Name = "ns", "main"
+	hibernated := restore.Peer{Name: "main-0", PeerURLs: []string{"https://main-0.main-peer.ns.svc:2390"}}
 	for config, want := range map[string]restore.Peer{
 		"initial-cluster: main-0=https://a:2380,main-1=https://b:2380,main-0=https://c:2380": {Name: "main-0", PeerURLs: []string{"https://a:2380", "https://c:2380"}},
+		"initial-cluster: ''\nlisten-peer-urls: https://0.0.0.0:2390":                        hibernated,
 		"name: main":          {},
 		"initial-cluster: ''": {},
 		"{":                   {},
 	} {
-		if got := parseFirstPeer(config); got.Name != want.Name || !slices.Equal(got.PeerURLs, want.PeerURLs) {
+		if got := parseFirstPeer(config, set); got.Name != want.Name || !slices.Equal(got.PeerURLs, want.PeerURLs) {
 			t.Errorf("%s: %+v", config, got)
 		}
 	}
