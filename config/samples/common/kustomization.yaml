@@ -1,4 +1,4 @@
-# Used by both samples: the agents' identity, the Services and the PodDisruptionBudget.
+# Used by both samples: the agents' identity, the controller's grant, the Services and the PodDisruptionBudget.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

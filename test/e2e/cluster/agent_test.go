@@ -461,6 +461,9 @@ func testSample(t *testing.T, path string, flags ...string) {
 		t.Fatal(err)
 	}
 	a.lab.Kubectl(t, "apply", "-k", dir)
+	// The guide's actions need this permission. kubectl fails if it is missing.
+	a.lab.Kubectl(t, "auth", "can-i", "get", "secret/main-client-tls", "-n", a.namespace,
+		"--as=system:serviceaccount:etcdmember-system:etcdmember-controller")
 	a.adopt(t, flags...)
 	a.leader(t, e2e.Settled)
 	e2e.WaitFor(t, e2e.Settled, "kubectl etcdmember status is healthy", func(context.Context) error {
