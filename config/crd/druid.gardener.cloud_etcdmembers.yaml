@@ -550,7 +550,7 @@ spec:
               conditions:
                 description: |-
                   conditions describe the member and its cluster. The agent or the observer writes Ready, DataVolumeReadOnly and
-                  DataCorrupt. The controller writes Reconciling, Stalled, ClusterReady and ClusterAllMembersReady, and sets Ready to
+                  DataCorrupt. The controller writes Reconciling, Stalled, ActionFinished, ClusterReady and ClusterAllMembersReady, and sets Ready to
                   Unknown with reason PublisherLost if the heartbeat expires.
                 items:
                   description: Condition contains details for one aspect of the current

@@ -105,6 +105,10 @@ const (
 	ConditionReconciling = "Reconciling"
 	// ConditionStalled is True if the controller cannot reach the state that the spec requests without help.
 	ConditionStalled = "Stalled"
+	// ConditionActionFinished is True if the action in spec.action has succeeded or failed, and False until then. The reason is the action's
+	// state. The condition describes the spec of its observedGeneration, and is absent while no action is requested. The controller writes the
+	// condition.
+	ConditionActionFinished = "ActionFinished"
 	// ConditionVerified is a condition of tasks. It is False if the members could not be queried to verify the task's result.
 	ConditionVerified = "Verified"
 	// ConditionClusterReady is True if the member's cluster has a quorum of healthy voters. The controller writes the condition.

@@ -9,7 +9,7 @@ import (
 // observer writes the status. An absent field means that the value is unknown.
 type EtcdMemberStatus struct {
 	// conditions describe the member and its cluster. The agent or the observer writes Ready, DataVolumeReadOnly and
-	// DataCorrupt. The controller writes Reconciling, Stalled, ClusterReady and ClusterAllMembersReady, and sets Ready to
+	// DataCorrupt. The controller writes Reconciling, Stalled, ActionFinished, ClusterReady and ClusterAllMembersReady, and sets Ready to
 	// Unknown with reason PublisherLost if the heartbeat expires.
 	// +optional
 	// +listType=map

@@ -65,7 +65,7 @@ func (r *ActionAnswerer) SetupWithManager(mgr manager.Manager) error {
 	if err != nil {
 		return fmt.Errorf("setting up the reconciler that answers waiting actions: %w", err)
 	}
-	return nil
+	return (&actionConditionReconciler{}).SetupWithManager(mgr)
 }
 
 // announceResult records an Event if an update of the EtcdMember shows that an action has finished.

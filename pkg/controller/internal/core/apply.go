@@ -75,6 +75,8 @@ func ApplyConditions(ctx context.Context, c client.Client, m *v1alpha1.EtcdMembe
 		has := meta.FindStatusCondition(m.Status.Conditions, w.Type)
 		if has == nil || has.Status != w.Status || has.Reason != w.Reason || has.Message != w.Message {
 			changed = true
+		} else if w.ObservedGeneration > has.ObservedGeneration {
+			changed = true
 		}
 		if has != nil && has.Status == w.Status {
 			w.LastTransitionTime = has.LastTransitionTime
