@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"path"
 	"strconv"
 	"strings"
 	"testing"
@@ -36,13 +37,16 @@ type snapshotter struct {
 	full     map[string]any
 	deltas   []map[string]any
 	log      []string
+	// members has all leaders so far, and formerLogs has the logs of the former leaders by pod.
+	members    []*reading
+	formerLogs map[string][]string
 	// denied is true if the permission for logs is missing. reads counts the requests for the log.
 	denied bool
 	reads  int
 }
 
 func newSnapshotter(t *testing.T) *snapshotter {
-	s := &snapshotter{T: t, now: time.Date(2026, 12, 29, 6, 0, 0, 0, time.UTC), suffix: ".gz"}
+	s := &snapshotter{T: t, now: time.Date(2026, 12, 29, 6, 0, 0, 0, time.UTC), suffix: ".gz", formerLogs: map[string][]string{}}
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
 	s.counting = &counting{started: s.now, requests: map[string]int{}}
@@ -53,10 +57,12 @@ func newSnapshotter(t *testing.T) *snapshotter {
 
 // elect makes a member with an empty log the leader.
 func (s *snapshotter) elect() {
-	former := s.leader
+	former, formerLog := s.leader, s.log
 	s.leader, s.log = &reading{object: &v1alpha1.EtcdMember{}, facts: &model.Member{}}, nil
-	s.leader.object.Namespace, s.leader.object.Spec.PodName = "ns", "main-0"
+	s.leader.object.Namespace, s.leader.object.Spec.PodName = "ns", fmt.Sprint("main-", len(s.members))
+	s.members = append(s.members, s.leader)
 	if former != nil {
+		s.formerLogs[former.object.Spec.PodName] = formerLog
 		s.leader.sample.Others = []observe.Other{{Status: &former.object.Status}}
 	}
 }
@@ -67,7 +73,11 @@ func (s *snapshotter) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var text strings.Builder
-	for _, line := range s.log {
+	lines, isFormer := s.formerLogs[path.Base(path.Dir(r.URL.Path))]
+	if !isFormer {
+		lines = s.log
+	}
+	for _, line := range lines {
 		if line >= r.FormValue("sinceTime") {
 			text.WriteString(line + "\n")
 		}
@@ -107,6 +117,7 @@ func (s *snapshotter) want(sizes string, reads int) {
 	m := s.leader
 	s.reads, s.now = 0, s.now.Add(snapshotsEvery)
 	m.sample = observe.Sample{Answer: observe.Answer{At: s.now, Stage: lifecycle.Leader}, HasSidecar: true, Others: m.sample.Others}
+	addFormerLeaders(s.members)
 	s.observer.readMetrics(s.Context(), &ClusterSpec{Object: &unstructured.Unstructured{}}, nil, m)
 	m.finish()
 	got := cmp.Or(m.sample.Snapshots, m.object.Status.Snapshots)
@@ -166,6 +177,34 @@ func TestSnapshotSizes(t *testing.T) {
 			s.elect()
 			s.take("delta", 20)
 			s.want("1000 20 21", 1)
+		},
+		"the former leader has saved a delta that is not published": func(s *snapshotter) {
+			s.take("delta", 1)
+			s.want("1000 1 1", 1)
+			s.log = nil // The log is rotated.
+			s.take("delta", 20)
+			s.leader.object.Status.Snapshots = nil // A follower publishes no snapshots.
+			s.elect()
+			s.take("delta", 300)
+			s.want("1000 300 321", 2)
+			s.take("delta", 4000)
+			s.want("1000 4000 4321", 1)
+		},
+		"the controller restarts during a change of leader": func(s *snapshotter) {
+			s.take("delta", 1)
+			s.elect()
+			s.take("delta", 20)
+			s.want("1000 20 21", 2)
+		},
+		"the former leader's log is gone": func(s *snapshotter) {
+			s.want("1000 - 0", 1)
+			s.take("delta", 1)
+			s.log = nil
+			s.elect()
+			s.take("delta", 20)
+			s.want("1000 20 -", 2)
+			s.take("delta", 300)
+			s.want("1000 300 -", 1)
 		},
 		"a compaction job saves the full snapshot": func(s *snapshotter) {
 			s.want("1000 - 0", 1)

@@ -66,6 +66,8 @@ type sourcesRead struct {
 	snapshots int64
 	// hasSearchedSizes is true if the log was searched for the sizes of all snapshots that were listed then.
 	hasSearchedSizes bool
+	// described is that list with its sizes, or nil if this member has never listed the snapshots. It outlasts the member's leadership.
+	described *v1alpha1.Snapshots
 	// agentDropped is true once the status of a removed agent has been cleared.
 	agentDropped bool
 }
@@ -90,6 +92,10 @@ type reading struct {
 	isPublishable bool
 	sample        observe.Sample
 	read          sourcesRead
+	// lastSnapshots is the newest list of snapshots from any member of the cluster, or nil. otherPods names the other members' pods, the
+	// most recent leader first.
+	lastSnapshots *v1alpha1.Snapshots
+	otherPods     []string
 }
 
 // inspect reads the additional sources for the samples that will be published, and adds information about the rest of the cluster.
@@ -100,6 +106,7 @@ func (r *ObserverReconciler) inspect(ctx context.Context, spec *ClusterSpec, c *
 			return fmt.Errorf("listing the EtcdMemberTasks of %s in namespace %s: %w", spec.Key.Resource(), spec.Key.Namespace, err)
 		}
 	}
+	addFormerLeaders(all)
 	var wg sync.WaitGroup
 	sidecars := make([]*observe.Sidecar, len(all))
 	for i, m := range all {
@@ -198,7 +205,7 @@ func (r *ObserverReconciler) readMetrics(ctx context.Context, spec *ClusterSpec,
 	// Only the leader's sidecar is queried. A follower's sidecar would forward the request, and still has the marker from when that member
 	// was the leader.
 	if s.Stage != lifecycle.Leader {
-		read.snapshots, read.snapshotsErr = 0, ""
+		read.snapshots, read.snapshotsErr, read.hasSearchedSizes = 0, "", false
 	} else if s.Sidecar.Snapshots != read.snapshots && s.Sidecar.Snapshots != 0 && mayList {
 		if text, err = from.SidecarSnapshots(ctx, c, m.facts, sidecar); err == nil {
 			s.Snapshots, err = r.describeSnapshots(ctx, m, text)
@@ -233,14 +240,14 @@ func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	read.logAt = s.At
-	text, err := r.getSidecarLog(ctx, m, since, false)
+	text, err := r.getSidecarLog(ctx, m.object.Namespace, m.object.Spec.PodName, since, false)
 	if err != nil {
 		s.LogErr = err.Error()
 		return
 	}
 	if state == v1alpha1.StateInitializing && !s.Answers() {
 		// The data may make the sidecar crash, which only the previous container's log shows. That log exists only after a restart.
-		if before, err := r.getSidecarLog(ctx, m, since, true); err == nil {
+		if before, err := r.getSidecarLog(ctx, m.object.Namespace, m.object.Spec.PodName, since, true); err == nil {
 			text = before[:strings.LastIndex(before, "\n")+1] + text
 		}
 	}
@@ -248,8 +255,8 @@ func (r *ObserverReconciler) readLog(ctx context.Context, m *reading) {
 }
 
 // getSidecarLog returns at most maxLog bytes of the log of the sidecar's container, or of its previous container.
-func (r *ObserverReconciler) getSidecarLog(ctx context.Context, m *reading, since time.Time, previous bool) (string, error) {
-	result := r.pods.Pods(m.object.Namespace).GetLogs(m.object.Spec.PodName, &corev1.PodLogOptions{
+func (r *ObserverReconciler) getSidecarLog(ctx context.Context, namespace, pod string, since time.Time, previous bool) (string, error) {
+	result := r.pods.Pods(namespace).GetLogs(pod, &corev1.PodLogOptions{
 		Container: sidecarContainer, Previous: previous, Timestamps: true, SinceTime: new(metav1.NewTime(since)), LimitBytes: new(int64(maxLog)),
 	}).Do(ctx)
 	text, _ := result.Raw()
