@@ -44,6 +44,9 @@ func (r *ActionReconciler) SetupWithManager(mgr manager.Manager) (err error) {
 	if err := core.AddIndexes(mgr); err != nil {
 		return err
 	}
+	if err := core.ShareHeartbeats(mgr, &r.Heartbeats); err != nil {
+		return err
+	}
 	r.cache, r.live, r.answers = mgr.GetCache(), mgr.GetAPIReader(), answer.NewWriter(mgr)
 	if r.querier, err = NewMemberQuerier(mgr.GetConfig(), r.Dialer); err != nil {
 		return err

@@ -9,16 +9,16 @@ import (
 
 // MembersReconciler keeps one EtcdMember, with its heartbeat Lease, for each replica of every Etcd, and of every StatefulSet with the label
 // v1alpha1.LabelCluster. When a StatefulSet was scaled in, the reconciler first removes the members from etcd's membership, if that is safe.
-// Set its field Asker.
 type MembersReconciler = core.MembersReconciler
 
-// ObserverReconciler publishes the status of members that have no agent. Set its fields Heartbeats and Asker.
+// ObserverReconciler publishes the status of members that have no agent.
 type ObserverReconciler = core.ObserverReconciler
 
-// PublisherReconciler sets a member's condition Ready to Unknown when the member's agent is lost. Set its field Heartbeats.
+// PublisherReconciler sets a member's condition Ready to Unknown when the member's agent is lost.
 type PublisherReconciler = core.PublisherReconciler
 
 // Heartbeats knows when the publisher of each member last renewed its heartbeat. The reconcilers of a manager share one Heartbeats.
+// A reconciler whose field Heartbeats is nil gets that one.
 type Heartbeats = core.Heartbeats
 
 // MemberQuerier queries the members of etcd clusters. NewMemberQuerier makes one.

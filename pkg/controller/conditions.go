@@ -50,6 +50,9 @@ func (r *ConditionsReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := core.AddIndexes(mgr); err != nil {
 		return err
 	}
+	if err := core.ShareHeartbeats(mgr, &r.Heartbeats); err != nil {
+		return err
+	}
 	r.cache, r.client, r.livenessOf = mgr.GetCache(), mgr.GetClient(), core.LivenessBy(r.Heartbeats)
 	c, err := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-conditions").
 		Watches(&appsv1.StatefulSet{}, core.ToSet, builder.WithPredicates(core.SpecChanged)).

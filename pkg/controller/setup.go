@@ -23,6 +23,9 @@ type Options struct {
 	PublisherLostAfter time.Duration
 	// Dialer opens connections to members, using their pods' DNS names and ports. If Dialer is nil, TCP is used from within the cluster.
 	Dialer etcd.Dialer
+	// Namespaces lists the namespaces to which the manager's cache is limited. The reconcilers start when they may list and watch in each of
+	// them. If the list is empty, Setup inspects the cache, which works only for the caches of known versions of controller-runtime.
+	Namespaces []string
 	// AgentImage is an image that contains etcdmember-agent. The pods of tasks need this image if the cluster's own pods do not contain the
 	// agent.
 	AgentImage string
@@ -46,7 +49,10 @@ func Setup(mgr manager.Manager, o Options) error {
 
 // core returns the options of the reconcilers that package members also runs.
 func (o Options) core() core.Options {
-	return core.Options{SamplingInterval: o.SamplingInterval, PublisherLostAfter: o.PublisherLostAfter, Dialer: o.Dialer, WithTasks: !o.MembersOnly}
+	return core.Options{
+		SamplingInterval: o.SamplingInterval, PublisherLostAfter: o.PublisherLostAfter, Dialer: o.Dialer,
+		Namespaces: o.Namespaces, WithTasks: !o.MembersOnly,
+	}
 }
 
 // parts returns what this package runs in addition to the reconcilers of package core.

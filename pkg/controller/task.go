@@ -37,7 +37,7 @@ const DefaultMaxDisruptedClusters = 20
 // TaskReconciler carries out EtcdMemberTasks: one at a time on each cluster, one safe step after the other. Package roll decides
 // on each step, which is recorded in the task's status before it is taken.
 type TaskReconciler struct {
-	// Config is the client configuration for the API server. Tasks bypass the manager's cache.
+	// Config is the client configuration for the API server, and defaults to the manager's. Tasks bypass the manager's cache.
 	Config *rest.Config
 	// Identity distinguishes this executor from others that may hold a cluster's lock, and should stay the same after a restart. If
 	// Identity is empty, podIdentity derives an identity from the pod.
@@ -62,6 +62,9 @@ type TaskReconciler struct {
 
 // SetupWithManager registers the reconciler.
 func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
+	if err := core.AddIndexes(mgr); err != nil {
+		return err
+	}
 	identity := r.Identity
 	if identity == "" {
 		host, err := os.Hostname()
@@ -73,7 +76,7 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 	var err error
 	maxDisrupted := max(cmp.Or(r.MaxDisruptedClusters, DefaultMaxDisruptedClusters), 0)
 	if r.executor, err = reconciler.New(mgr, identity, maxDisrupted, executor.Options{
-		Config: r.Config, Dialer: r.Dialer, KeepTLS: core.KeepTLS, AgentImage: r.AgentImage, AgentPullSecret: r.AgentPullSecret, Refresh: core.RefreshBy(r.observer),
+		Config: cmp.Or(r.Config, mgr.GetConfig()), Dialer: r.Dialer, KeepTLS: core.KeepTLS, AgentImage: r.AgentImage, AgentPullSecret: r.AgentPullSecret, Refresh: core.RefreshBy(r.observer),
 	}); err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -106,6 +107,58 @@ func TestHostInOneNamespace(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "members"},
 		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: s.sampleRole("members-only")}, Subjects: hostAccount,
 	}))
+	s.wantObserved("main")
+}
+
+// unknownCache is a cache whose fields do not show its namespaces, as after a change in controller-runtime.
+type (
+	unknownCache struct{ hiddenCache }
+	hiddenCache  = cache.Cache
+)
+
+func TestHostNamesItsNamespaces(t *testing.T) {
+	t.Parallel()
+	s := newSeed(t)
+	s.plugin(0, "crd install etcdmembers")
+	s.must(s.admin.Create(t.Context(), &rbacv1.RoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "members"},
+		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: s.sampleRole("members-only")}, Subjects: hostAccount,
+	}))
+	o := s.managerOptions()
+	o.Cache.DefaultNamespaces = map[string]cache.Config{"default": {}}
+	o.NewCache = func(config *rest.Config, o cache.Options) (cache.Cache, error) {
+		c, err := cache.New(config, o)
+		return &unknownCache{c}, err
+	}
+	mgr, err := manager.New(s.as("host"), o)
+	s.must(err)
+	s.must(members.Setup(mgr, members.Options{Namespaces: []string{"default"}, PublisherLostAfter: time.Second, Dialer: noMembers}))
+	defer s.run(mgr)()
+	s.wantObserved("main")
+}
+
+// TestReconcilersOneByOne sets up the reconcilers that docs/reference/embedding.md names, and leaves their fields at the defaults.
+func TestReconcilersOneByOne(t *testing.T) {
+	t.Parallel()
+	s := newSeed(t)
+	s.plugin(0, "install --without=controller")
+	mgr, err := manager.New(s.server.Config, s.managerOptions())
+	s.must(err)
+	owner, observer := &controller.MembersReconciler{}, &controller.ObserverReconciler{}
+	for _, r := range []interface{ SetupWithManager(manager.Manager) error }{
+		&controller.TaskReconciler{Dialer: noMembers}, owner, &controller.BootstrapReconciler{}, &controller.PublisherReconciler{},
+		&controller.ConditionsReconciler{}, observer, &controller.ActionReconciler{Dialer: noMembers},
+	} {
+		s.must(r.SetupWithManager(mgr))
+	}
+	if owner.Asker == nil || observer.Asker == nil {
+		t.Fatal("a reconciler has no default for Asker")
+	}
+	// The default would look up the DNS names of the pods.
+	querier, err := controller.NewMemberQuerier(s.server.Config, noMembers)
+	s.must(err)
+	owner.Asker, observer.Asker = querier, querier
+	defer s.run(mgr)()
 	s.wantObserved("main")
 }
 

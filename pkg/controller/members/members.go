@@ -24,6 +24,9 @@ type Options struct {
 	PublisherLostAfter time.Duration
 	// Dialer opens connections to members, by their pods' DNS names and ports. If it is nil, TCP is used.
 	Dialer etcd.Dialer
+	// Namespaces lists the namespaces to which the manager's cache is limited. The reconcilers start when they may list and watch in each of
+	// them. If the list is empty, Setup inspects the cache, which works only for the caches of known versions of controller-runtime.
+	Namespaces []string
 }
 
 // Setup registers the reconcilers with a manager, adds their kinds to the manager's scheme, and records for the plugin where they run. While
@@ -31,7 +34,9 @@ type Options struct {
 //
 // Call either this function or controller.Setup for a manager, not both.
 func Setup(mgr manager.Manager, o Options) error {
-	options := core.Options{SamplingInterval: o.SamplingInterval, PublisherLostAfter: o.PublisherLostAfter, Dialer: o.Dialer}
+	options := core.Options{
+		SamplingInterval: o.SamplingInterval, PublisherLostAfter: o.PublisherLostAfter, Dialer: o.Dialer, Namespaces: o.Namespaces,
+	}
 	return core.Setup(mgr, options, embedded.Record{}, func(manager.Manager, core.Shared) []core.Part {
 		return []core.Part{&conditionsRemover{}}
 	})

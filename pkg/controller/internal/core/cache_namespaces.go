@@ -15,7 +15,8 @@ type TolerantCache struct{ cache.Cache }
 // requiredNamespaces returns the namespaces in which a kind must be readable, or else the cache's informer never syncs.
 //
 // An operator whose cache is limited to namespaces may have no permission elsewhere. controller-runtime does not expose that limit, so this
-// function reads the cache's private fields. A cache without those fields is taken to cover all namespaces, which cannot harm the operator.
+// function reads the cache's private fields, unless Options.Namespaces is set.
+// A cache without those fields is taken to cover all namespaces, which cannot harm the operator.
 func requiredNamespaces(c cache.Cache, kind schema.GroupVersionKind) []string {
 	whole := reflect.ValueOf(c)
 	for fieldOf(whole, "Cache").IsValid() { // An operator can embed the cache in a type of its own.

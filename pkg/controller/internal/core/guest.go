@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"github.com/go-logr/logr"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,28 +29,38 @@ type guestManager struct {
 	manager.Manager
 	cache  *guestCache
 	logger logr.Logger
+	// hasFailed is true if a reconciler has stopped, or could not be set up. Only a restart of the host helps.
+	hasFailed atomic.Bool
 }
 
-func newGuestManager(host manager.Manager) (*guestManager, error) {
+// newGuestManager wraps the host. namespaces lists the namespaces of the host's cache, and may be empty.
+func newGuestManager(host manager.Manager, namespaces []string) (*guestManager, error) {
 	api, err := metadataclient.NewForConfigAndClient(host.GetConfig(), host.GetHTTPClient())
 	if err != nil {
 		return nil, fmt.Errorf("making a client: %w", err)
 	}
 	return &guestManager{
-		Manager: host, cache: &guestCache{Cache: host.GetCache(), host: host, api: api}, logger: host.GetLogger().WithName("etcdmember"),
+		Manager: host, logger: host.GetLogger().WithName("etcdmember"),
+		cache: &guestCache{Cache: host.GetCache(), host: host, api: api, namespaces: namespaces},
 	}, nil
 }
 
 func (m *guestManager) GetCache() cache.Cache { return m.cache }
 
 func (m *guestManager) Add(r manager.Runnable) error {
-	return m.Manager.Add(&guestRunnable{Runnable: r, logger: m.logger})
+	return m.Manager.Add(&guestRunnable{Runnable: r, mgr: m})
+}
+
+// fail logs an error that has stopped reconcilers, and ends the renewal of the controller's record.
+func (m *guestManager) fail(err error, message string) {
+	m.hasFailed.Store(true)
+	m.logger.Error(err, message)
 }
 
 // guestRunnable logs the error of a runnable instead of returning it.
 type guestRunnable struct {
 	manager.Runnable
-	logger logr.Logger
+	mgr *guestManager
 }
 
 func (r *guestRunnable) NeedLeaderElection() bool {
@@ -59,7 +70,7 @@ func (r *guestRunnable) NeedLeaderElection() bool {
 
 func (r *guestRunnable) Start(ctx context.Context) error {
 	if err := r.Runnable.Start(ctx); err != nil && ctx.Err() == nil {
-		r.logger.Error(err, "A reconciler has stopped; restart the operator")
+		r.mgr.fail(err, "A reconciler has stopped; restart the operator")
 	}
 	return nil
 }
@@ -70,6 +81,8 @@ type guestCache struct {
 	cache.Cache
 	host manager.Manager
 	api  metadataclient.Interface
+	// namespaces lists the namespaces of the cache. If the list is empty, the cache is inspected instead.
+	namespaces []string
 	// synced has the kinds whose informers were checked and have synced. Such an informer stays synced if a permission is withdrawn.
 	synced sync.Map
 }
@@ -116,7 +129,11 @@ func (c *guestCache) checkAccess(ctx context.Context, kind schema.GroupVersionKi
 	if err != nil {
 		return err
 	}
-	for _, namespace := range requiredNamespaces(c.Cache, kind) {
+	namespaces := c.namespaces
+	if len(namespaces) == 0 {
+		namespaces = requiredNamespaces(c.Cache, kind)
+	}
+	for _, namespace := range namespaces {
 		objects := c.api.Resource(mapping.Resource).Namespace(namespace)
 		list, err := objects.List(ctx, metav1.ListOptions{Limit: 1})
 		if err != nil {

@@ -84,14 +84,29 @@ const (
 
 // SetupWithManager adds the Heartbeats to a manager.
 func (h *Heartbeats) SetupWithManager(mgr manager.Manager) error {
-	h.cache, h.live = mgr.GetCache(), mgr.GetAPIReader()
+	if h.cache != nil {
+		return nil // Each reconciler that uses the Heartbeats sets it up.
+	}
 	ready, err := readyz(mgr.GetConfig())
 	if err != nil {
 		return err
 	}
-	h.ready = ready
+	h.cache, h.live, h.ready = mgr.GetCache(), mgr.GetAPIReader(), ready
 	h.init()
+	sharedHeartbeats.LoadOrStore(mgr.GetFieldIndexer(), h)
 	return mgr.Add(h)
+}
+
+// sharedHeartbeats has the first Heartbeats of each manager.
+var sharedHeartbeats sync.Map
+
+// ShareHeartbeats sets up a reconciler's Heartbeats. If the reconciler has none, it gets the Heartbeats of the manager.
+func ShareHeartbeats(mgr manager.Manager, h **Heartbeats) error {
+	if *h == nil {
+		shared, _ := sharedHeartbeats.LoadOrStore(mgr.GetFieldIndexer(), &Heartbeats{})
+		*h = shared.(*Heartbeats)
+	}
+	return (*h).SetupWithManager(mgr)
 }
 
 func (h *Heartbeats) init() {

@@ -13,7 +13,6 @@ import (
 	authenticationclient "k8s.io/client-go/kubernetes/typed/authentication/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -50,7 +49,7 @@ func (s *lateSetup) Start(ctx context.Context) error {
 		return false, nil
 	})
 	if err != nil && ctx.Err() == nil {
-		s.mgr.logger.Error(err, "The reconcilers could not be set up; restart the operator")
+		s.mgr.fail(err, "The reconcilers could not be set up; restart the operator")
 	}
 	return nil
 }
@@ -66,7 +65,7 @@ func (s *lateSetup) fillCache(ctx context.Context) error {
 
 // hostRecorder maintains the record that tells the plugin where the controller runs.
 type hostRecorder struct {
-	mgr manager.Manager
+	mgr *guestManager
 	// record holds the fields that do not change while the operator runs.
 	record embedded.Record
 	// user is the operator's user name, or empty until the API server has reported the name.
@@ -78,7 +77,7 @@ func (h *hostRecorder) Start(ctx context.Context) error {
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		err := h.write(ctx)
 		if err != nil && !failed && ctx.Err() == nil {
-			h.mgr.GetLogger().WithName("etcdmember").Info("Cannot record for the plugin where the controller runs. The reconcilers are not affected", "why", err.Error())
+			h.mgr.logger.Info("Cannot record for the plugin where the controller runs. The reconcilers are not affected", "why", err.Error())
 		}
 		failed = err != nil
 	}, embedded.RenewEvery)
@@ -86,6 +85,9 @@ func (h *hostRecorder) Start(ctx context.Context) error {
 }
 
 func (h *hostRecorder) write(ctx context.Context) error {
+	if h.mgr.hasFailed.Load() {
+		return nil // The record expires, so the plugin creates no task that nothing would run.
+	}
 	ctx, cancel := context.WithTimeout(ctx, embedded.RenewEvery)
 	defer cancel()
 	namespace, account, err := h.account(ctx)

@@ -58,7 +58,7 @@ const (
 // After a StatefulSet is scaled in, the reconciler first removes the members from etcd's membership, one at a time, if that is safe. The
 // reconciler does not change objects that other programs have created.
 type MembersReconciler struct {
-	// Asker queries the members before one is removed from the membership.
+	// Asker queries the members before one is removed from the membership. If Asker is nil, TCP is used.
 	Asker MemberQuerier
 
 	cache   client.Reader
@@ -73,6 +73,9 @@ type MembersReconciler struct {
 // SetupWithManager registers the reconciler.
 func (r *MembersReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := AddIndexes(mgr); err != nil {
+		return err
+	}
+	if err := defaultQuerier(mgr.GetConfig(), &r.Asker); err != nil {
 		return err
 	}
 	r.cache, r.live, r.client, r.events = mgr.GetCache(), mgr.GetAPIReader(), mgr.GetClient(), mgr.GetEventRecorder(v1alpha1.FieldManagerController)

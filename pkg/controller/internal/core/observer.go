@@ -92,6 +92,12 @@ func (r *ObserverReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := AddIndexes(mgr); err != nil {
 		return err
 	}
+	if err := defaultQuerier(mgr.GetConfig(), &r.Asker); err != nil {
+		return err
+	}
+	if err := ShareHeartbeats(mgr, &r.Heartbeats); err != nil {
+		return err
+	}
 	if r.Interval == 0 {
 		r.Interval = DefaultSamplingInterval
 	}

@@ -37,6 +37,9 @@ func (r *PublisherReconciler) SetupWithManager(mgr manager.Manager) error {
 	if err := AddIndexes(mgr); err != nil {
 		return err
 	}
+	if err := ShareHeartbeats(mgr, &r.Heartbeats); err != nil {
+		return err
+	}
 	r.cache, r.client, r.events = mgr.GetCache(), mgr.GetClient(), mgr.GetEventRecorder(v1alpha1.FieldManagerController)
 	err := builder.ControllerManagedBy(mgr).Named("etcdmember-publisher").
 		Watches(&v1alpha1.EtcdMember{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(predicate.Funcs{

@@ -38,3 +38,11 @@ func NewMemberQuerier(cfg *rest.Config, dial etcd.Dialer) (MemberQuerier, error)
 	}
 	return querier, nil
 }
+
+// defaultQuerier makes a querier for a reconciler that was set up without one.
+func defaultQuerier(cfg *rest.Config, querier *MemberQuerier) (err error) {
+	if *querier == nil {
+		*querier, err = NewMemberQuerier(cfg, nil)
+	}
+	return err
+}

@@ -21,11 +21,12 @@ const DefaultSamplingInterval = 15 * time.Second
 // InstalledName is the name of the ServiceAccount, and of the Lease for leader election, of a controller that the plugin has installed.
 const InstalledName = "etcdmember-controller"
 
-// Options configure the reconcilers of this package. The public options of the same names describe the first three fields.
+// Options configure the reconcilers of this package. The public options of the same names describe the first four fields.
 type Options struct {
 	SamplingInterval   time.Duration
 	PublisherLostAfter time.Duration
 	Dialer             etcd.Dialer
+	Namespaces         []string
 	// WithTasks makes the reconcilers read EtcdMemberTasks. Without it, that kind need not exist.
 	WithTasks bool
 }
@@ -52,12 +53,12 @@ func Setup(mgr manager.Manager, o Options, record embedded.Record, more MorePart
 		return err
 	}
 	record.MembersOnly = !o.WithTasks
-	if err := mgr.Add(&hostRecorder{mgr: mgr, record: record}); err != nil {
-		return fmt.Errorf("setting up the record of where the controller runs: %w", err)
-	}
-	guest, err := newGuestManager(mgr)
+	guest, err := newGuestManager(mgr, o.Namespaces)
 	if err != nil {
 		return err
+	}
+	if err := mgr.Add(&hostRecorder{mgr: guest, record: record}); err != nil {
+		return fmt.Errorf("setting up the record of where the controller runs: %w", err)
 	}
 	return mgr.Add(&lateSetup{mgr: guest, cached: o.cachedKinds(), register: func() error { return Register(guest, o, more) }})
 }
