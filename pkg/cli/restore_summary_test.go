@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -159,6 +161,27 @@ func TestRepeatedRestoreDoesNotAdviseStart(t *testing.T) {
 		o.taskOptions = newTaskOptions(f, newRestoreType(o.restore))
 		if o.reportUnchanged(restore); (out.Len() > 0) != advises {
 			t.Errorf("%s: got %q", reason, &out)
+		}
+	}
+}
+
+func TestRefusedRestoreFromBucketOffersCompleteCommand(t *testing.T) {
+	for _, format := range []string{"", "json"} {
+		f, stdout, _ := testFactory("")
+		o, cmd := &restoreOptions{restore: &restoreFlags{}, taskCommand: taskCommand{results: f.newResults()}}, &cobra.Command{}
+		o.taskOptions = newTaskOptions(f, newRestoreType(o.restore))
+		o.taskOptions.addFlags(cmd)
+		if err := cmd.ParseFlags([]string{"--from=s3://backups/x", "--s3-secret=keys"}); err != nil {
+			t.Fatal(err)
+		}
+		o.restore.at.Kind, *o.results.flags.OutputFormat = location.Bucket, format
+		refused := unconfirmedRestore(nil)
+		rows := []v1alpha1.RestoreChoice{{Source: "the file", Requested: new(true), AllowDataLoss: new(true), Command: "incomplete"}}
+		refused.Status.Phase, refused.Status.Restore.Choices = v1alpha1.TaskRejected, rows
+		refused.Status.Message = "newer data exists" + choice.Offer(rows)
+		err := o.printUnconfirmedEnd(refused)
+		if got := fmt.Sprint(stdout, err); strings.Contains(got, "incomplete") || !strings.Contains(got, "--s3-secret=keys") {
+			t.Errorf("format %q: got %s", format, got)
 		}
 	}
 }
