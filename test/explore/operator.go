@@ -214,6 +214,9 @@ func (o *operator) execute(command string) bool {
 	case "restore", "defrag", "act":
 		args = append(args, "--yes")
 	}
+	if slices.Contains(args, "--compact") {
+		args = append(args, "--compact-after=1s")
+	}
 	if args[0] == "rollout" && args[1] == "abort" {
 		args = append(args, "--yes")
 	}
