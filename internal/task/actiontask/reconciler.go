@@ -148,7 +148,7 @@ func (p *pass) withdraw(ctx context.Context, m *v1alpha1.EtcdMember) error {
 	switch {
 	case err != nil:
 		return err
-	case t == nil || isWaitingToStart(t):
+	case t == nil || canCancel(t):
 		return p.cancel(ctx, m, asked, t, action.Failed(action.ReasonWithdrawn, "The action was removed before its task started."))
 	case m.Spec.Action != nil && m.Spec.Action.ID != asked.ID:
 		return nil // The status is needed for the answer to the new action.
@@ -195,7 +195,7 @@ func (p *pass) follow(ctx context.Context, m *v1alpha1.EtcdMember) (needsTask bo
 		result = earlier
 	case t == nil && action.HasBegun(asked, last) && last.Task != "":
 		result = action.Failed(v1alpha1.TaskReasonDeleted, "Task "+last.Task+" was deleted, so the result of the action is unknown.")
-	case isExpired && (t == nil || isWaitingToStart(t)):
+	case isExpired && (t == nil || canCancel(t)):
 		return false, p.cancel(ctx, m, asked, t, late)
 	case t != nil:
 		result = actionresult.Of(t, m.Name)
@@ -303,6 +303,12 @@ func (p *pass) getTask(ctx context.Context, m *v1alpha1.EtcdMember, actionID, na
 		return nil, nil
 	}
 	return t, nil
+}
+
+// canCancel reports whether a task has not started. That includes a task that an earlier pass has deleted, because a conflict may have kept
+// that pass from writing the action's result.
+func canCancel(t *v1alpha1.EtcdMemberTask) bool {
+	return isWaitingToStart(t) || (t.Status.StartedAt == nil && t.Status.Reason == v1alpha1.TaskReasonDeleted)
 }
 
 // cancel fails an action that has not started, deletes its task, and fails the other actions of that task. t is nil if the action has no task.
