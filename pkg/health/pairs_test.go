@@ -75,6 +75,30 @@ func TestLastStepOfPairs(t *testing.T) {
 	removed := all(func(m *model.Member) {
 		m.Voters = by(model.SourceLive, []model.Listed{{ID: "a0", Name: "main-0"}, {ID: "a1", Name: "main-1"}, {ID: "a2", Name: "main-2"}})
 	})
+	slowThenSilent := func(c *model.Cluster) {
+		hangs(2, "")(c)
+		m := &c.Members[2]
+		m.PodState.Value.Etcd.Since, m.Live.Value = now.Add(-2*time.Hour), model.Live{Reached: true, Err: "the request timed out"}
+		m.Logs = []model.Log{{Container: "etcd", Entries: []model.LogEntry{
+			{Level: model.LogWarning, Time: now.Add(-time.Minute), Text: "apply request took too long", Took: 2 * time.Second, Repeats: 50},
+		}}}
+	}
+	publishedHang := func(c *model.Cluster) {
+		for i := range c.Members {
+			m, published := &c.Members[i], voter(i)
+			published.Claim, published.PodState = m.Claim, m.PodState
+			*m = published
+			observed(now, alarmed)(m)
+		}
+		hangs(2, "")(c)
+		m := &c.Members[2]
+		notServing("NotAnswering")(m)
+		m.PodState.Value.Etcd.Since = now.Add(-2 * time.Hour)
+		m.Logs = []model.Log{{Container: "etcd", Entries: []model.LogEntry{
+			{Level: model.LogInfo, Time: now.Add(-90 * time.Minute), Text: "a2 is starting a new election at term 2"},
+			{Level: model.LogWarning, Time: now.Add(-time.Hour), Text: "failed to apply request: etcdserver: no space"},
+		}}}
+	}
 	rejected := func(c *model.Cluster) {
 		for i := range c.Members {
 			c.Members[i].Live.Value = model.Live{NotAsked: true, Err: "authentication handshake failed"}
@@ -98,11 +122,13 @@ func TestLastStepOfPairs(t *testing.T) {
 			byPods(3, servingAll, at(0, raisesNoSpace), leaderless(missesPeer+"\n"+refusedWrite, 2)), "reach each other", "defrag",
 		},
 		"a scale-in": {byPods(4, servingAll, scaledIn), "remove-member sts/main main-3", "describe"},
-		"a scale-in, and a member that is cut off": {byPods(4, servingAll, scaledIn, leaderless(missesPeer+"\n"+missesPod, 0, 1, 2)), "reach each other", "DNS"},
-		"a scale-in, and a waiting task":           {byPods(4, servingAll, scaledIn, waitingRoll), "rollout abort task/t", "remove-member"},
-		"a scale-in after the removal":             {byPods(4, servingAll, scaledIn, removed), "adopt --prune", "remove-member"},
-		"damage, and a lost volume":                {byPods(3, servingAll, damaged, lostFullVolume), "replace sts/main main-2", "main-1"},
-		"a wrong certificate, and a new pod":       {byPods(3, servingAll, rejected), "certificates of one CA", "endpoint health"},
+		"a scale-in, and a member that is cut off":    {byPods(4, servingAll, scaledIn, leaderless(missesPeer+"\n"+missesPod, 0, 1, 2)), "reach each other", "DNS"},
+		"a scale-in, and a waiting task":              {byPods(4, servingAll, scaledIn, waitingRoll), "rollout abort task/t", "remove-member"},
+		"a scale-in after the removal":                {byPods(4, servingAll, scaledIn, removed), "adopt --prune", "remove-member"},
+		"damage, and a lost volume":                   {byPods(3, servingAll, damaged, lostFullVolume), "replace sts/main main-2", "main-1"},
+		"a member that was slow, and hangs":           {byPods(3, servingAll, slowThenSilent), "kubectl delete pod main-2", "roll-volumes"},
+		"an alarm, and a hang that is only published": {byPods(3, publishedHang), "kubectl delete pod main-2", "reach each other"},
+		"a wrong certificate, and a new pod":          {byPods(3, servingAll, rejected), "certificates of one CA", "endpoint health"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := firstStep(Judge(tc.cluster, Options{Now: now})); !strings.Contains(got, tc.want) || strings.Contains(got, tc.not) {

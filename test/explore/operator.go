@@ -133,7 +133,7 @@ var (
 	printedCommand = regexp.MustCompile(`(?m)^ +(kubectl (?:etcdmember )?` +
 		`(?:replace|restore|plan|snapshot|defrag|roll-\w+|rollout|remove-member|adopt|act|delete|patch|scale|set) .*)$`)
 	readingCommand = regexp.MustCompile(`^kubectl etcdmember (plan|snapshot) `)
-	laterSteps     = regexp.MustCompile(`The later steps are under (\w+)`)
+	laterSteps     = regexp.MustCompile(`(?:The later steps are under|take the steps of) (\w+)`)
 	// leavesLoss matches a last step that only a person who knows the lost data can take.
 	leavesLoss     = regexp.MustCompile(`clients that write|what the clients expect|explain (ClaimYoung|DataRestored)`)
 	stopsCluster   = regexp.MustCompile(`--replicas=0|etcdmember restore`)

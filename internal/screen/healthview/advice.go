@@ -110,8 +110,7 @@ func (l AdviceLayout) Lines(text string, steps advice.Steps) string {
 const uncutLines, usualWidth = 3, 120
 
 // shortAdvice cuts long advice after the first step with commands, and refers to the finding's page for the rest. Advice without commands
-// and numbered procedures are never cut. Advice is also printed in full if the cut would hide a prohibition, an alternative, the repair after a check, or
-// only the way back.
+// and numbered procedures are never cut. Advice is also printed in full if the cut would hide a prohibition, an alternative or only the way back.
 func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 	first := slices.IndexFunc(steps, func(s advice.Step) bool { return len(s.Commands) > 0 })
 	if first < 0 || first == len(steps)-1 || steps[first+1].Effect&advice.IsWayBack != 0 {
@@ -120,7 +119,7 @@ func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
 	l := PipeLayout(usualWidth, false)
 	fits := strings.Count(screen.Wrap(l.First, l.Rest, steps.String(), l.Width), "\n") <= uncutLines
 	isNumbered := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
-	if fits || isNumbered || steps.Has(advice.IsAlternative|advice.FollowsCheck) || steps[first+1:].Has(advice.Prohibits) {
+	if fits || isNumbered || steps.Has(advice.IsAlternative) || steps[first+1:].Has(advice.Prohibits) {
 		return steps
 	}
 	return steps[:first+1].Do("more steps follow", advice.Plugin("explain", string(code)))

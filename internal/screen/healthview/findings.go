@@ -54,7 +54,7 @@ func nextStep(f health.Finding, l AdviceLayout) string {
 	case isWhole || last < 0:
 	case steps[last].Numbered:
 		steps = steps[:last].Do("take the steps of " + string(f.Code) + " in order, beginning with:").Then(steps[last:])
-	case len(steps[last].Commands) == 0, stepsOf(f).Has(advice.FollowsCheck):
+	case len(steps[last].Commands) == 0:
 		steps = steps.Do("The later steps are under " + string(f.Code))
 	}
 	return l.Lines(steps.String(), steps)

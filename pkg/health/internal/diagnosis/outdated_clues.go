@@ -22,8 +22,8 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 	case alarm != "":
 		// A member responds despite an alarm, so the alarm does not explain its silence. The members that respond report the alarm.
 		return dg.isDisarmedSince(m, alarm, c) || dg.MayHang(m) || (alarm == "NOSPACE" && cannotRead(m))
-	case dg.hasFallenSilentSince(m, c) && matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum):
-		// A member that was still cut off would have repeated the message.
+	case dg.hasFallenSilentSince(m, c) && matchesAnyCause(c.Text, PeersUnreachable, NamesUnresolved, NoQuorum, SlowDisk):
+		// A member that was still cut off or slow would have repeated the message.
 		return true
 	case dg.hasCertificateErrorEnded(c):
 		return true
@@ -61,8 +61,8 @@ func cannotRead(m model.Member) bool {
 	if l := m.Live.Value; l.Reached {
 		return l.ServeErr != "" && m.Alarms.Source == model.SourceLive
 	}
-	reasons := []string{v1alpha1.ReadyReasonNoLeader, v1alpha1.ReadyReasonReadFailed, v1alpha1.ReadyReasonNotAnswering}
-	return m.PodState.Value.Etcd.State == "Running" && slices.Contains(reasons, m.Ready.Value.Reason)
+	reasons := []string{v1alpha1.ReadyReasonNoLeader, v1alpha1.ReadyReasonReadFailed}
+	return m.PodState.Value.Etcd.State == "Running" && m.Ready.Value.Status == "False" && slices.Contains(reasons, m.Ready.Value.Reason)
 }
 
 // isAboutScaledAwayPod reports whether a message is a failed lookup of a pod beyond the StatefulSet's replicas.
@@ -89,7 +89,7 @@ const peerErrorsRepeatWithin = 20 * time.Second
 // current run. Such a member may hang, and its log then ends with whatever happened earlier.
 func (dg *Diagnoser) hasFallenSilentSince(m model.Member, c Clue) bool {
 	l, etcd := m.Live.Value, m.PodState.Value.Etcd
-	isSilent := l.Reached && l.Err != "" && !l.Serves
+	isSilent := (l.Reached && l.Err != "" && !l.Serves) || dg.MayHang(m)
 	hasCeased := etcd.State == "Running" && c.Time.After(etcd.Since) && dg.Now.Sub(c.Time) > peerErrorsRepeatWithin
 	othersRespond := dg.IsAnyServing || dg.MayHang(m)
 	return isSilent && hasCeased && othersRespond && !dg.Offline

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/health/internal/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -52,7 +53,23 @@ func (dg *Diagnoser) MayHang(m model.Member) bool {
 	p := m.PodState.Value
 	// For an unready pod, ReadySince is when the pod became unready.
 	hasServed := p.Etcd.Ready || p.ReadySince.After(p.Etcd.Since.Add(facts.SkewTolerated))
-	return facts.HasIgnoredQuery(m) && p.Etcd.State == "Running" && hasServed && len(dg.SelectOthers(m, facts.HasResponded)) > 0
+	isSilent := facts.HasIgnoredQuery(m) && len(dg.SelectOthers(m, facts.HasResponded)) > 0
+	return (isSilent || dg.isPublishedAsSilent(m)) && p.Etcd.State == "Running" && hasServed
+}
+
+// isPublishedAsSilent reports whether a member that was not queried has ignored its publisher, while another member has responded.
+func (dg *Diagnoser) isPublishedAsSilent(m model.Member) bool {
+	hasReason := func(o model.Member, reasons ...string) bool {
+		isCurrent := o.Ready.Value.Status != "Unknown" && dg.DescribeStaleness(o) == ""
+		return slices.Contains(reasons, o.Ready.Value.Reason) && isCurrent
+	}
+	responds := func(o model.Member) bool {
+		return hasReason(o, v1alpha1.ReadyReasonServing, v1alpha1.ReadyReasonAlarm, v1alpha1.ReadyReasonNoLeader, v1alpha1.ReadyReasonReadFailed)
+	}
+	// The controller cannot reach a member that is cut off either, but such a member keeps logging.
+	isLogQuiet := len(m.Logs) > 0 && !facts.HasLogged(m, func(e model.LogEntry) bool { return dg.Now.Sub(e.Time) <= peerErrorsRepeatWithin })
+	isSilent := !m.Live.Known() && !dg.Offline && hasReason(m, v1alpha1.ReadyReasonNotAnswering)
+	return isSilent && isLogQuiet && len(dg.SelectOthers(m, responds)) > 0
 }
 
 // SelectCutOffQuorum returns the members that run with their data and only fail to reach their peers, if these members are enough for a

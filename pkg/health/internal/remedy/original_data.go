@@ -44,7 +44,7 @@ func (od *OriginalData) KeepOnlyCopy(m model.Member) advice.Steps {
 	if majority := od.RecentEmptyMajority(); slices.Contains(majority.Older, m.Name) && !m.Claim.Value.NoNode && od.CanServeWithout(m) {
 		younger = majority.Empty
 	}
-	if len(younger) == 0 || od.Cluster.HasEqualData() {
+	if len(younger) == 0 || (m.PodState.Value.Etcd.Ready && od.Cluster.HasEqualData()) {
 		return nil
 	}
 	return od.KeepPossibleOriginal(m, younger)
@@ -101,6 +101,12 @@ func (od *OriginalData) CompareBeforeRepair(m model.Member) advice.Steps {
 	}
 	plan := od.tasks.startTask(od.tasks.listRepairPrerequisites(), "plan restore", "--from "+advice.Quote("member="+m.Name))
 	return keep.Then(advice.Lead("compare the data while the cluster keeps serving. Repair that member only if the command finds no later writes", plan))
+}
+
+// RepairAfterCheck returns a procedure that repairs a member after the steps of CompareBeforeRepair. No report can know that the user has
+// checked the data, so the check must lead on to the repair.
+func (od *OriginalData) RepairAfterCheck(check, repair advice.Steps, member string) advice.Steps {
+	return check[:1].Then(numberSteps(check[1:].Then(advice.Lead("then, for "+member+", ", repair)))).That(advice.FollowsCheck)
 }
 
 // keepLaterWrites returns the advice for a leaderless member that has writes which all serving members have lost. It returns nil for other

@@ -40,9 +40,8 @@ func (rv *reviser) keepServingCluster() {
 func (rv *reviser) protectOriginalData() {
 	for i, f := range rv.findings {
 		if guard := rv.findProtection(f.Subject); guard != nil && len(f.Steps) > 0 && f.Severity != finding.Notice {
-			// No report can know that the data was checked, so the advice that protects the data must lead on to the repair.
 			if !guard.Steps.Has(advice.FollowsCheck) {
-				guard.Steps = guard.Steps.Then(advice.Lead("Then, for "+f.Subject+", ", f.Steps).That(advice.FollowsCheck))
+				guard.Steps = rv.advisor.OriginalData.RepairAfterCheck(guard.Steps, f.Steps, f.Subject)
 			}
 			if f.Steps.Has(advice.DiscardsData) {
 				rv.findings[i].Steps = advice.Do("do not replace this member before you have compared its data").That(advice.Waits)
