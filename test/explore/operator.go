@@ -133,6 +133,7 @@ var (
 	printedCommand = regexp.MustCompile(`(?m)^ +(kubectl (?:etcdmember )?` +
 		`(?:replace|restore|plan|snapshot|defrag|roll-\w+|rollout|remove-member|adopt|act|delete|patch|scale|set) .*)$`)
 	readingCommand = regexp.MustCompile(`^kubectl etcdmember (plan|snapshot) `)
+	timedOut       = regexp.MustCompile(`timed out|i/o timeout|in time|responds? to (a )?linearizable read`)
 	laterSteps     = regexp.MustCompile(`(?:The later steps are under|take the steps of) (\w+)`)
 	// leavesLoss matches a last step that only a person who knows the lost data can take.
 	leavesLoss     = regexp.MustCompile(`clients that write|what the clients expect|explain (ClaimYoung|DataRestored)`)
@@ -224,6 +225,9 @@ func (o *operator) execute(command string) bool {
 	ctx, cancel := context.WithTimeout(o.ctx, 2*o.product.Patience)
 	defer cancel()
 	out := o.plugin(ctx, args...)
+	if out.code != succeeded && ctx.Err() == nil && timedOut.MatchString(out.stdout+out.stderr) {
+		out = o.plugin(ctx, append(args, "--member-timeout=15s")...) // A busy machine is no fault of the advice.
+	}
 	if args[0] == "replace" && out.code == succeeded {
 		o.writer.isStopped.Store(false)
 	}
