@@ -87,6 +87,9 @@ func (u *adviceFollower) judgeAdvice(first restoreCommand) (faults []string) {
 	for _, offer := range listOffers(first, out.message+out.asked) {
 		// A running member's WAL is read only after the confirmation, so no list can foresee a later refusal.
 		without := u.run(restoreCommand{from: offer.from})
+		if without.refused == v1alpha1.TaskReasonQuorumPossible && u.run(offer).refused == without.refused && u.endsOutage(offer) {
+			continue // With or without the flag, the command only names a way that keeps all data.
+		}
 		if needsFlag := without.refused == v1alpha1.TaskReasonNewerData && without.asked == ""; needsFlag != offer.allowLoss && out.isBeforeStop() {
 			faults = append(faults, fmt.Sprintf("a printed command has --allow-data-loss: %t, and needs that flag: %t", offer.allowLoss, needsFlag))
 		}

@@ -28,6 +28,7 @@ func reviewed() []disaster {
 		{voters: []remains{lagging, current, {acknowledged, fileUnreadable, fileUnreadable}}},
 		{voters: []remains{{acknowledged, fileSound, fileDamaged}, current, gone}, replicas: 3, running: true},
 		{voters: []remains{lagging, current, gone}, adopted: true},
+		{voters: []remains{lagging, {acknowledged, fileDamaged, fileSound}, current}, extra: aLearner, replicas: 1, running: true},
 	}
 }
 
