@@ -813,6 +813,7 @@ spec:
                   conditions describe the task. Stalled is True if the progress deadline was missed. Reconciling is True while the task is unfinished.
                   Ready is True if the task has succeeded. Verified is False if the members could not be queried to verify the result, and Unknown
                   while the task is still trying. Queued is True while the task waits because the controller is disrupting too many other clusters.
+                  Archived is False if a restore has found unfinished Archive actions, and True once these actions have ended.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1488,6 +1489,29 @@ spec:
                       - Done
                       - Skipped
                       type: string
+                    refusal:
+                      description: refusal is why a task for several Archive actions
+                        has skipped this member.
+                      properties:
+                        message:
+                          description: message explains the refusal.
+                          maxLength: 4096
+                          minLength: 1
+                          type: string
+                        reason:
+                          description: reason is the reason with which the task ends.
+                          maxLength: 128
+                          minLength: 1
+                          type: string
+                        rule:
+                          description: rule is the number of the safety rule that
+                            stops the task.
+                          format: int32
+                          minimum: 1
+                          type: integer
+                      required:
+                      - reason
+                      type: object
                     startedAt:
                       description: startedAt is when the first step for this member
                         started.
@@ -1519,6 +1543,12 @@ spec:
                 format: int64
                 minimum: 0
                 type: integer
+              otherTask:
+                description: otherTask names the unfinished task of the same cluster
+                  for which this task was rejected with the reason OtherTask.
+                maxLength: 253
+                minLength: 1
+                type: string
               outline:
                 description: outline divides the message for display. It is set for
                   a task that has ended or waits for the user.
@@ -2811,8 +2841,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               warnings:
-                description: warnings are the plan's warnings, as the executor found
-                  them before the first step of a roll.
+                description: |-
+                  warnings are the plan's warnings, as the executor found them before the first step of a roll. A restore names the Archive
+                  actions for which it no longer waits.
                 items:
                   maxLength: 1024
                   minLength: 1

@@ -47,6 +47,11 @@ func (r Repair) Ends(other model.MemberTask, c *model.Cluster) bool {
 	return class == WaitRequested || class == WaitForRepair || !isServingWithoutAlarm(c.Member(r.Member))
 }
 
+// EndsArchive reports whether the task of Archive actions ends for the repair, although that task is at work. The repair has already waited.
+func (r Repair) EndsArchive(c *model.Cluster) bool {
+	return r.Type == RepairByRestore && !hasOneQuorum(c)
+}
+
 // MayGiveWay reports whether an unfinished task ends for a repair that its cluster needs. A task that is at work does not end.
 func MayGiveWay(t model.MemberTask) bool {
 	switch phase := v1alpha1.TaskPhase(t.Phase); {

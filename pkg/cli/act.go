@@ -52,9 +52,10 @@ the task commands, such as roll-volumes and defrag, if you want to save a plan, 
 	return cmd
 }
 
-const actHelp = `Name members or clusters, or select members with -l. A finished action is replaced. The command refuses to replace an unfinished
-action, and replaces a Hold only with --overwrite. Except for verify, the command asks you to type the name of the cluster. Without
-a terminal, --yes is required. With -o, the EtcdMembers are printed instead of the results.
+const actHelp = `Name members or clusters, or select members with -l. A finished action is replaced. An unfinished action with the same members and
+settings is followed. The command refuses to replace any other unfinished action, and replaces a Hold only with --overwrite. Except
+for verify, the command asks you to type the name of the cluster. Without a terminal, --yes is required. With -o, the EtcdMembers
+are printed instead of the results.
 
 Exit codes:
   0    All actions succeeded.

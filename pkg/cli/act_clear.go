@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -62,7 +63,9 @@ func (o *actOptions) clear(ctx context.Context) error {
 		}
 	}
 	if targets = slices.DeleteFunc(targets, func(t request.Target) bool { return len(t.Members) == 0 }); len(targets) == 0 {
-		o.results.Printf("there is no action to remove from %s", plural.Enumerate(selected))
+		nothing := document.PlanEnd{Message: "there is no action to remove from " + plural.Enumerate(selected)}
+		o.results.outcome = document.NewOutcome(document.NothingToDo, nothing)
+		o.results.Printf("%s", nothing.Message)
 	}
 	if err := o.tryAndConfirm(ctx, targets, nil); err != nil || o.dryRun != kubeapi.DryRunNone {
 		return err

@@ -14,27 +14,6 @@ import (
 
 // A Hold in the spec is never checked, because a fence must work in every state. Only act hold protects the quorum (safety rule 1).
 
-// keepHolds follows the Holds that members already have, so that a repeated command changes nothing. It returns the remaining targets.
-func (o *actOptions) keepHolds(targets []request.Target, w *actionFollower) (remaining []request.Target) {
-	for _, t := range targets {
-		selected := t.Members
-		t.Members = nil
-		for _, m := range selected {
-			if request.HasHold(m) {
-				o.results.Printf("%s already has the Hold %s", m.Name, m.Spec.Action.ID)
-				w.add(m)
-				t.Others = append(t.Others, m)
-			} else {
-				t.Members = append(t.Members, m)
-			}
-		}
-		if len(t.Members) > 0 {
-			remaining = append(remaining, t)
-		}
-	}
-	return remaining
-}
-
 // checkHolds refuses Holds that could cost a cluster its quorum. It returns the report of each target, or nil if the request needs no such check.
 func (o *actOptions) checkHolds(ctx context.Context, targets []request.Target) (reports []health.Report, _ error) {
 	if o.kind.typ != v1alpha1.MemberActionHold || o.allowDowntime {

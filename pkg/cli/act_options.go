@@ -39,6 +39,8 @@ type actOptions struct {
 
 	selection request.Selection
 	client    actionclient.Client
+	// hasRequested is true once the command has set an action.
+	hasRequested bool
 }
 
 func newActOptions(f *Factory, kind *actionType) *actOptions {

@@ -11,10 +11,13 @@ import (
 	"k8s.io/apimachinery/pkg/util/rand"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/actionclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/actiontable"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/repeat"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -29,14 +32,36 @@ func (o *actOptions) newAction() (*v1alpha1.MemberAction, error) {
 }
 
 func (o *actOptions) run(ctx context.Context, asked *v1alpha1.MemberAction) error {
-	targets, err := o.selectTargets(ctx)
+	first, err := o.selectTargets(ctx)
 	if err != nil {
 		return err
 	}
-	w := &actionFollower{actOptions: o, targets: targets, redraw: canRedraw(o.ErrOut), tasks: map[string]*followedTask{}}
-	if asked.Type == v1alpha1.MemberActionHold {
-		targets = o.keepHolds(targets, w)
+	asked.ID += repeat.IDSuffix(first)
+	var same []*v1alpha1.EtcdMember
+	if o.dryRun == kubeapi.DryRunNone {
+		same = findSameAction(first, first, asked)
 	}
+	err = o.requestAndFollow(ctx, first, same, asked)
+	if failure.CauseOf(err).Reason != actionclient.ReasonChanged || o.hasRequested || o.dryRun != kubeapi.DryRunNone {
+		return err
+	}
+	// Two runs of the same command may have started together.
+	targets, _ := o.selectTargets(ctx) // Without a new list, the refusal is still true.
+	if same = findSameAction(targets, first, asked); same == nil {
+		return err
+	}
+	return o.requestAndFollow(ctx, targets, same, asked)
+}
+
+// requestAndFollow sets the action of the selected members, and prints the results. same lists the members that already have the action.
+func (o *actOptions) requestAndFollow(ctx context.Context, targets []request.Target, same []*v1alpha1.EtcdMember, asked *v1alpha1.MemberAction) error {
+	w := &actionFollower{actOptions: o, targets: targets, redraw: canRedraw(o.ErrOut), tasks: map[string]*followedTask{}}
+	if len(same) > 0 {
+		asked = same[0].Spec.Action // The remaining members join that request.
+	}
+	targets = w.followExisting(targets, func(m *v1alpha1.EtcdMember) bool {
+		return slices.Contains(same, m) || (asked.Type == v1alpha1.MemberActionHold && request.HasHold(m))
+	})
 	for _, t := range targets {
 		if err := request.CheckReplaceable(t, o.overwrite); err != nil {
 			return err
@@ -72,6 +97,7 @@ func (o *actOptions) run(ctx context.Context, asked *v1alpha1.MemberAction) erro
 				return w.explainPartial(ctx, m, err)
 			}
 			w.add(requested)
+			o.hasRequested = true
 		}
 		if err := w.withdrawUnsafeHolds(ctx, targets, reports); err != nil {
 			return err

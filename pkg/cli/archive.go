@@ -35,7 +35,7 @@ show, verify, delete and prune work on existing archives.
 
 For stopped members, the volumes are labelled and their reclaim policy is set to Retain. For running members, the task takes CSI
 VolumeSnapshots. If the Kubernetes cluster does not support VolumeSnapshots, the command refuses. In that case, save a snapshot
-file with 'kubectl etcdmember snapshot CLUSTER --to FILE'.
+file with 'kubectl etcdmember snapshot CLUSTER --to FILE', or retain the volumes with 'kubectl etcdmember act archive CLUSTER'.
 
 The old volumes that roll-volumes, replace and restore leave behind are also archives. If a cluster has the same name as a
 subcommand, add the kind, as in sts/list.`,

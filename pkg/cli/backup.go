@@ -130,12 +130,8 @@ func (o *restoreOptions) verifySnapshot(ctx context.Context, saved *snapshotRead
 
 // verifyBackup creates a task that reads the backup, and prints the result.
 func (o *restoreOptions) verifyBackup(ctx context.Context) error {
-	t, err := o.start(ctx)
+	t, err := o.readBackup(ctx)
 	if err != nil {
-		return err
-	}
-	if t, err = o.followUntil(ctx, t, nil); err != nil {
-		o.abort(ctx, t)
 		return err
 	}
 	b := restoredBackup(t)
@@ -151,6 +147,26 @@ func (o *restoreOptions) verifyBackup(ctx context.Context) error {
 		return errors.Join(err, exitWith(ExitFindings, errors.New(t.Status.Message)))
 	}
 	return err
+}
+
+// readBackup returns the finished task that has read the backup. A task that another run of the command has created is never aborted.
+func (o *restoreOptions) readBackup(ctx context.Context) (*v1alpha1.EtcdMemberTask, error) {
+	same := o.findSameRestore(ctx)
+	if same == nil {
+		t, err := o.start(ctx)
+		if err != nil {
+			return nil, err
+		}
+		if t, err = o.followUntil(ctx, t, nil); err != nil {
+			o.abort(ctx, t)
+			return nil, err
+		}
+		if same = o.same.findInPlaceOf(ctx, t); same == nil {
+			return t, nil
+		}
+	}
+	o.announceSameTask(same)
+	return o.follow(ctx, o.Factory, o.client, o.results, same, isFinished)
 }
 
 // restoredBackup returns what a task has found in the backup, or nil if the task has not read the backup.

@@ -211,7 +211,7 @@ func (o *snapshotReadOptions) readClaim(ctx context.Context, reading snapshotjob
 	if err := useClaim(ctx, api, s, o.from); err != nil {
 		return nil, err
 	}
-	if _, err := o.configureJobPod(ctx, jobs, s, o.image); err != nil {
+	if _, err := o.configureJobPod(ctx, jobs, s, o.image, false); err != nil {
 		return nil, err
 	}
 	job, err := createJob(ctx, api, s, kubeapi.DryRunNone)
@@ -255,6 +255,15 @@ func printSnapshots(w io.Writer, p printers.ResourcePrinter, found []snapshots.S
 	return printDocument(p, object, w)
 }
 
+// printSnapshotsTo is like printSnapshots, for a command whose format is already validated.
+func printSnapshotsTo(r *results, found []snapshots.Snapshot) error {
+	var p printers.ResourcePrinter
+	if r.isFlushed = true; !r.isLineOutput() {
+		p, _ = r.flags.ToPrinter()
+	}
+	return printSnapshots(r.out, p, found)
+}
+
 // verify checks the newest snapshot and prints the result.
 func (o *snapshotReadOptions) verify(ctx context.Context, out *results) (err error) {
 	if err := out.validate(); err != nil {
@@ -268,14 +277,10 @@ func (o *snapshotReadOptions) verify(ctx context.Context, out *results) (err err
 		return cmp.Or(err, fmt.Errorf("reading %s returned %d results instead of one", o.from, len(found)))
 	}
 	s := found[0]
-	var p printers.ResourcePrinter
-	if !out.isLineOutput() {
-		p, _ = out.flags.ToPrinter() // validate has already checked the format.
-	}
 	if *out.flags.OutputFormat == "" {
 		err = printer.WriteBackup(o.Out, asBackup(s))
 	} else {
-		err = printSnapshots(o.Out, p, found)
+		err = printSnapshotsTo(out, found)
 	}
 	fault := o.checkSchedule(ctx, s)
 	if s.Message != "" {

@@ -16,6 +16,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
+var notConfirmed = failure.Cause{Reason: "NotConfirmed"}
+
 // confirm asks the user to type the word, unless yes is true. Without a terminal, yes is required. The caller has already printed what is
 // going to happen.
 func confirm(ctx context.Context, f *Factory, yes bool, what, word string) error {
@@ -30,9 +32,9 @@ func confirm(ctx context.Context, f *Factory, yes bool, what, word string) error
 	case err != nil || answer == word:
 		return err
 	case slices.Contains([]string{"", "n", "no"}, strings.ToLower(answer)):
-		return failure.Refusef("not confirmed: nothing was changed")
+		return notConfirmed.Refusef("not confirmed: nothing was changed")
 	}
-	return failure.Refusef("not confirmed: nothing was changed. To confirm, run the command again, and type %s", word)
+	return notConfirmed.Refusef("not confirmed: nothing was changed. To confirm, run the command again, and type %s", word)
 }
 
 // isInteractive reports whether standard input is a terminal, so that the user can be prompted.

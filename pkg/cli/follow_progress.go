@@ -99,7 +99,7 @@ func (w *taskFollower) followLocal() (show func(*v1alpha1.EtcdMemberTask), stop 
 		latest = t
 		w.printProgress(t)
 	}
-	return show, repeat(followInterval, func() {
+	return show, every(followInterval, func() {
 		mu.Lock()
 		defer mu.Unlock()
 		if latest != nil {

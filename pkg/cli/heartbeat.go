@@ -18,8 +18,8 @@ func withElapsed(elapsed time.Duration, line string) string {
 	return fmt.Sprintf("[%s] %s", max(elapsed, 0).Truncate(time.Second), line)
 }
 
-// repeat calls do at each interval, in another goroutine. The returned function stops that, and waits for a call that is in progress.
-func repeat(interval time.Duration, do func()) (stop func()) {
+// every calls do at each interval, in another goroutine. The returned function stops that, and waits for a call that is in progress.
+func every(interval time.Duration, do func()) (stop func()) {
 	return sleep.Repeat(context.Background(), interval, func(context.Context) { do() })
 }
 
@@ -29,7 +29,7 @@ func (f *Factory) startHeartbeat(describe func() string) (stop func()) {
 		return func() {}
 	}
 	began := time.Now()
-	return repeat(heartbeatInterval, func() { f.printMessage(f.ErrOut, withElapsed(time.Since(began), describe())) })
+	return every(heartbeatInterval, func() { f.printMessage(f.ErrOut, withElapsed(time.Since(began), describe())) })
 }
 
 // reportActivity starts a heartbeat for work that has no progress to report. The activity is printed after the word "still".

@@ -97,7 +97,7 @@ func (o *taskOptions) show(ctx context.Context, output *outputFlags, document pr
 	o.planner.Predict = true
 	p, err := o.plan(ctx)
 	if err != nil {
-		return err
+		return withOutcome(o.Out, output.format, outcomeOf(err), err)
 	}
 	o.warnOfMissingGrants(o.missingGrants)
 	notAfter, err := parseNotAfter(o.notAfter, o.serverNow())

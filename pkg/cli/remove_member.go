@@ -55,7 +55,8 @@ func (o *taskOptions) planRemoval(ctx context.Context, c *model.Cluster, member 
 	o.runner.Removal = &local.Removal{Snapshot: file, Save: func(ctx context.Context, c *model.Cluster) error {
 		serving := *c // A member that is not serving may lack the most recent writes.
 		serving.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return !m.Live.Value.Serves })
-		return o.saveSnapshot(ctx, &serving, "", file, io.Discard)
+		_, err := o.saveSnapshot(ctx, &serving, "", file, io.Discard)
+		return err
 	}}
 	p, err := o.runner.PlanRemoval(ctx, t)
 	if err != nil || p.Nothing() {

@@ -14,10 +14,12 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/clone"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -39,6 +41,9 @@ type restoreOptions struct {
 	script safety.ErasingScript
 	// afterwards is what the user has to do after the restore, or empty.
 	afterwards string
+	// isDownloaded is true once the command has tried to fetch the snapshot from a bucket, and downloadErr is the result.
+	isDownloaded bool
+	downloadErr  error
 }
 
 // restoreFlags are the flags that configure the task.
@@ -158,7 +163,8 @@ func newRestoreCommand(f *Factory, planOnly bool) *cobra.Command {
 		Long: kind.long + `
 
 etcdmember-controller runs the task. If you interrupt the command or --timeout expires before you confirm, the task is aborted.
-After you have confirmed, the task continues in both cases. If the command is killed before you confirm, run it again.
+After you have confirmed, the task continues in both cases. If the command is killed, run it again. The command follows a
+confirmed task that has the same request.
 
 Exit codes:
   0    The cluster was restored, or is serving again.
@@ -226,7 +232,7 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 		return nil, err
 	}
 	if o.restore.at.Kind == location.Bucket {
-		if err := o.download(ctx, c); err != nil {
+		if err := o.download(ctx, c.Key); err != nil {
 			return nil, err
 		}
 	}
@@ -272,7 +278,7 @@ func (o *restoreOptions) announceEndingTask(c *model.Cluster) error {
 			continue
 		}
 		if o.planOnly {
-			return failure.Refusef("task/%s is waiting and holds the cluster's lock, and a plan does not end a task. Run %s instead. "+
+			return causedBy(other.Name).Refusef("task/%s is waiting and holds the cluster's lock, and a plan does not end a task. Run %s instead. "+
 				"That command ends the waiting task, shows the same plan, and asks before it stops a member", other.Name, advice.Plugin("restore").For(c.Key).Quoted())
 		}
 		o.printMessage(o.ErrOut, "task/"+other.Name+" is waiting. If the cluster has no quorum, that task cleans up and ends first, and does not resume")
@@ -286,27 +292,26 @@ func (o *restoreOptions) run(ctx context.Context) error {
 			_ = os.RemoveAll(dir)
 		}
 	}()
+	if same := o.findSameRestore(ctx); same != nil {
+		return o.followSameTask(ctx, same)
+	}
 	t, err := o.start(ctx)
 	if err != nil {
 		return err
 	}
 	stopAttending := o.tasks().Attend(ctx, t, safety.AttendEvery, o.serverNow)
 	defer stopAttending()
-	t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, "") || len(requestedVolumeSnapshots(t)) > 0 })
-	if err == nil && len(requestedVolumeSnapshots(t)) > 0 {
-		if err = o.createSnapshotClaims(ctx, t); err == nil {
-			t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, "") })
-		}
-	}
-	if err == nil && o.restore.target.name != "" {
-		err = clone.CheckEmpty(t)
-	}
-	if err == nil {
-		t, err = o.provideFile(ctx, t)
-	}
-	if err != nil {
+	recordDigest := o.beginDigest()
+	if t, err = o.followToQuestion(ctx, t); err != nil {
 		o.abort(ctx, t)
 		return err
+	}
+	if same := o.same.findInPlaceOf(ctx, t); same != nil {
+		stopAttending()
+		return o.followSameTask(ctx, same)
+	}
+	for _, warning := range t.Status.Warnings {
+		o.warn("%s", warning)
 	}
 	if err := o.printSurvey(t); err != nil {
 		return err
@@ -335,6 +340,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		}
 		return err
 	}
+	recordDigest(ctx, t)
 	stopAttending()
 	confirmed, err := o.tasks().Finish(ctx, t)
 	if err != nil {
@@ -344,6 +350,29 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		return err
 	}
 	return o.followToEnd(ctx, o.Factory, o.client, o.results, confirmed)
+}
+
+// followToQuestion provides what a new task needs from the user's machine, until the task waits for the confirmation or has ended.
+func (o *restoreOptions) followToQuestion(ctx context.Context, t *v1alpha1.EtcdMemberTask) (_ *v1alpha1.EtcdMemberTask, err error) {
+	t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool {
+		return needsUser(t, "") || len(requestedVolumeSnapshots(t)) > 0 || (o.planOnly && repair.AwaitsArchives(t))
+	})
+	if err == nil && repair.AwaitsArchives(t) { // The task would end the actions that take too long.
+		return t, failure.Cause{Reason: request.ReasonOtherAction}.Refusef("%s has unfinished Archive actions, and a plan does not end them. "+
+			"Run the command again when the actions have finished, or run %s", task.Key(t).Argument(), o.restoreCommand(task.Key(t)).Quoted())
+	}
+	if err == nil && len(requestedVolumeSnapshots(t)) > 0 {
+		if err = o.createSnapshotClaims(ctx, t); err == nil {
+			t, err = o.followUntil(ctx, t, func(t *v1alpha1.EtcdMemberTask) bool { return needsUser(t, "") })
+		}
+	}
+	if err == nil && o.restore.target.name != "" {
+		err = clone.CheckEmpty(t)
+	}
+	if err != nil {
+		return t, err
+	}
+	return o.provideFile(ctx, t)
 }
 
 // reportUnchanged reminds the user that a stopped cluster is still down, after a restore has ended without changing anything.

@@ -79,9 +79,16 @@ func (o *restoreOptions) restoredCluster(ctx context.Context) (*model.Cluster, e
 	return o.cluster(ctx)
 }
 
-// download fetches the snapshot from the bucket into a temporary directory, before the task is created.
-func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
-	r, of := o.restore, clusterArg{c.Key.Kind, c.Key.Name}
+// download fetches the snapshot from the bucket into a temporary directory, before the task is created. The snapshot is fetched only once.
+func (o *restoreOptions) download(ctx context.Context, cluster model.Key) error {
+	if !o.isDownloaded {
+		o.isDownloaded, o.downloadErr = true, o.fetchSnapshot(ctx, cluster)
+	}
+	return o.downloadErr
+}
+
+func (o *restoreOptions) fetchSnapshot(ctx context.Context, cluster model.Key) error {
+	r, of := o.restore, clusterArg{cluster.Kind, cluster.Name}
 	if r.target.sourceName != "" {
 		of = clusterArg{name: r.target.sourceName}
 	}
@@ -105,19 +112,19 @@ func (o *restoreOptions) download(ctx context.Context, c *model.Cluster) error {
 	defer refuse(nil)
 	r.file, err = snapshots.InBucket(b, of.name, file, r.target.tempDir).Fetch(fetch, func(s snapshots.Snapshot) {
 		r.at = b.Dir.Join(s.Name)
-		if from := namespaceOfOrigin(s.Origin); file == "" && from != "" && from != c.Key.Namespace {
+		if from := namespaceOfOrigin(s.Origin); file == "" && from != "" && from != cluster.Namespace {
 			refuse(failure.Refusef("the newest snapshot was saved in namespace %s, and may belong to ANOTHER cluster. "+
-				"To restore that snapshot in namespace %s, name the file with --from %s", from, c.Key.Namespace, r.at))
+				"To restore that snapshot in namespace %s, name the file with --from %s", from, cluster.Namespace, r.at))
 			return
 		}
 		fmt.Fprintln(o.ErrOut, printer.Sanitize("downloading "+r.at.String()))
-		o.compareOrigin(ctx, s.Origin, c.Key.Namespace)
+		o.compareOrigin(ctx, s.Origin, cluster.Namespace)
 	})
 	if err = cmp.Or(context.Cause(fetch), err); err != nil {
 		return fmt.Errorf("can't restore from %s: %w", dir, err)
 	}
 	if schedule.CronJob == "" && r.target.name == "" {
-		again := advice.Plugin("snapshot").For(c.Key).With("--to", b.Dir.String()).With("--s3-secret", cmp.Or(r.s3.Secret, "SECRET")).Flag("--s3-endpoint", r.s3.Endpoint)
+		again := advice.Plugin("snapshot").For(cluster).With("--to", b.Dir.String()).With("--s3-secret", cmp.Or(r.s3.Secret, "SECRET")).Flag("--s3-endpoint", r.s3.Endpoint)
 		o.afterwards = "no snapshot CronJob was found, so schedule the snapshots again: " + again.With("--schedule SCHEDULE --keep NUMBER").String()
 	}
 	return nil

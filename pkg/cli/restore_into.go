@@ -97,7 +97,8 @@ func (o *restoreOptions) prepareInto(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	return old.saveSnapshot(ctx, c, into.member, o.restore.file, o.ErrOut)
+	_, err = old.saveSnapshot(ctx, c, into.member, o.restore.file, o.ErrOut)
+	return err
 }
 
 // withUnfinishedTask replaces the refusal of a target that has data, if a task is still working on the target. The data then comes from an
@@ -108,7 +109,7 @@ func (o *restoreOptions) withUnfinishedTask(ctx context.Context, err error) erro
 	}
 	all, _ := o.tasks().List(ctx, o.namespace, func(error) {}) // Without the list, the refusal is still true.
 	if t := task.Holder(task.On(all, model.KindStatefulSet, o.restore.target.name)); t != nil {
-		return failure.Refusef("task/%s is not finished on sts/%s. To follow that task, run %s",
+		return causedBy(t.Name).Refusef("task/%s is not finished on sts/%s. To follow that task, run %s",
 			t.Name, o.restore.target.name, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name).Quoted())
 	}
 	return err

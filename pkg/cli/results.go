@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 
@@ -10,6 +11,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
@@ -22,6 +24,9 @@ type results struct {
 	route   func() advice.Route
 	suffix  string
 	objects []unstructured.Unstructured
+	// isFlushed is true once the objects were printed. Otherwise outcome is printed when the command ends. A refusal need not set outcome.
+	isFlushed bool
+	outcome   *document.Outcome
 }
 
 // newResults returns results that print objects to out, and messages to errOut.
@@ -36,8 +41,16 @@ func (f *Factory) newResults() *results {
 	return r
 }
 
-// addFlags adds -o and its related flags.
+// addFlags adds -o and its related flags, and makes the command print its outcome. The command must already have its RunE.
 func (r *results) addFlags(cmd *cobra.Command) {
+	run := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		err := run(cmd, args)
+		if r.isFlushed {
+			return err
+		}
+		return withOutcome(r.out, *r.flags.OutputFormat, cmp.Or(r.outcome, outcomeOf(err)), err)
+	}
 	r.flags.AddFlags(cmd)
 	mustComplete(cmd, "output", func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		return r.flags.AllowedFormats(), cobra.ShellCompDirectiveNoFileComp
@@ -105,7 +118,7 @@ func (r *results) flush() error {
 	if err != nil {
 		return err
 	}
-	if len(r.objects) == 1 {
+	if r.isFlushed = true; len(r.objects) == 1 {
 		return printDocument(p, &r.objects[0], r.out)
 	}
 	list := &unstructured.UnstructuredList{

@@ -160,11 +160,32 @@ func (o *snapshotOptions) run(ctx context.Context) error {
 	case o.to.Kind == location.Bucket:
 		return o.upload(ctx, c)
 	case o.to.Kind == location.Stream:
-		return o.saveSnapshot(ctx, c, o.member, "-", o.ErrOut)
+		_, err = o.saveSnapshot(ctx, c, o.member, "-", o.ErrOut)
+		return err
 	case o.to.Path == "-":
 		o.to.Path = "./-"
 	}
-	return o.saveSnapshot(ctx, c, o.member, o.to.Path, o.Out)
+	saved, err := o.saveSnapshot(ctx, c, o.member, o.to.Path, o.summaryWriter())
+	if err != nil {
+		return err
+	}
+	return o.printDocumentOf(saved)
+}
+
+// summaryWriter returns where the sentence about a saved snapshot goes. With -o, standard output is reserved for the document.
+func (o *snapshotOptions) summaryWriter() io.Writer {
+	if *o.job.results.flags.OutputFormat != "" {
+		return o.ErrOut
+	}
+	return o.Out
+}
+
+// printDocumentOf prints a snapshot that this machine has saved in the format of -o. It prints nothing without that flag.
+func (o *snapshotOptions) printDocumentOf(saved snapshots.Snapshot) error {
+	if *o.job.results.flags.OutputFormat == "" {
+		return nil
+	}
+	return printSnapshotsTo(o.job.results, []snapshots.Snapshot{saved})
 }
 
 // onlyCluster reads the named cluster, and fails unless exactly one cluster matches.
@@ -195,7 +216,7 @@ func checkPages(ctx context.Context, file string) error {
 
 // saveSnapshot saves a snapshot of a cluster to a file, or to standard output if to is "-". A summary is printed to result. If member is
 // empty, a member is chosen automatically.
-func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member, to string, result io.Writer) error {
+func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member, to string, result io.Writer) (snapshots.Snapshot, error) {
 	var size int64
 	m, err := o.saveFromIntactMember(ctx, c, member, func(_ *model.Member, client *etcd.Client) (err error) {
 		if to == "-" {
@@ -214,11 +235,12 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 	})
 	if err == nil {
 		fmt.Fprintln(result, printer.Sanitize(fmt.Sprintf("saved %d bytes of %s, revision %d or later, to %s", size, m.Name, m.Revision.Value, to)))
+		return snapshots.Snapshot{Name: filepath.Base(to), Location: to, Revision: m.Revision.Value, Size: size}, nil
 	}
 	if call := (*etcd.CallError)(nil); size > 0 && errors.As(err, &call) {
-		return fmt.Errorf("%w. The transfer ended after %s, so the member may have restarted. Run the command again", err, printer.Bytes(size))
+		err = fmt.Errorf("%w. The transfer ended after %s, so the member may have restarted. Run the command again", err, printer.Bytes(size))
 	}
-	return err
+	return snapshots.Snapshot{}, err
 }
 
 // saveFromIntactMember calls save for the best member, and tries the next member whenever save returns errDamaged. The result is the member

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -75,7 +76,10 @@ func (o *snapshotOptions) saveInStore(ctx context.Context, tasks dynamic.Resourc
 		"metadata": map[string]any{"generateName": name + "-snapshot-", "namespace": namespace},
 		"spec":     map[string]any{"etcdName": name, "config": map[string]any{"onDemandSnapshot": map[string]any{"type": "full"}}},
 	}}
-	if o.job.dryRun != kubeapi.DryRunClient {
+	verb := "created"
+	if same := o.findSameOpsTask(ctx, tasks, t); same != nil {
+		t, verb = same, "already takes the same snapshot, so this command follows that task"
+	} else if o.job.dryRun != kubeapi.DryRunClient {
 		t, err = tasks.Create(ctx, t, metav1.CreateOptions{FieldManager: v1alpha1.FieldManagerCLI, DryRun: o.job.dryRun.Options()})
 		if apierrors.IsNotFound(err) {
 			return errors.New("the API server does not know EtcdOpsTasks: upgrade etcd-druid, or use --to pvc/NAME or a file")
@@ -85,7 +89,7 @@ func (o *snapshotOptions) saveInStore(ctx context.Context, tasks dynamic.Resourc
 		}
 	}
 	if o.job.dryRun == kubeapi.DryRunNone {
-		fmt.Fprintf(o.ErrOut, "%s created\n", printer.Sanitize(kubeapi.ObjectName(t)))
+		fmt.Fprintf(o.ErrOut, "%s %s\n", printer.Sanitize(kubeapi.ObjectName(t)), verb)
 		t, err = o.followOpsTask(ctx, tasks, t)
 	}
 	if o.job.dryRun != kubeapi.DryRunNone || *o.job.results.flags.OutputFormat != "" {
@@ -95,6 +99,27 @@ func (o *snapshotOptions) saveInStore(ctx context.Context, tasks dynamic.Resourc
 		fmt.Fprintln(o.Out, printer.Sanitize("saved a full snapshot of etcd/"+name+" in its backup store"))
 	}
 	return err
+}
+
+// findSameOpsTask returns an unfinished task that takes a full snapshot of the same Etcd, or nil. etcd-druid would reject a second task.
+func (o *snapshotOptions) findSameOpsTask(ctx context.Context, tasks dynamic.ResourceInterface, t *unstructured.Unstructured) *unstructured.Unstructured {
+	if o.job.dryRun != kubeapi.DryRunNone {
+		return nil
+	}
+	request := func(t *unstructured.Unstructured) [2]string {
+		etcd, _, _ := unstructured.NestedString(t.Object, "spec", "etcdName")
+		kind, _, _ := unstructured.NestedString(t.Object, "spec", "config", "onDemandSnapshot", "type")
+		return [2]string{etcd, kind}
+	}
+	all, _ := kubeapi.ListAll(ctx, tasks, "") // The request for a new task reports any error.
+	for i := range all {
+		state, _ := opsTaskState(&all[i])
+		isOpen := all[i].GetDeletionTimestamp() == nil && !slices.Contains([]string{"Succeeded", "Rejected", "Failed"}, state)
+		if isOpen && request(&all[i]) == request(t) {
+			return &all[i]
+		}
+	}
+	return nil
 }
 
 // followOpsTask waits for the task to end, and returns the most recently read state. The error is nil only if the task succeeded.

@@ -47,6 +47,14 @@ func (s *oneOpsTask) Create(_ context.Context, t *unstructured.Unstructured, _ m
 	return s.task.DeepCopy(), s.createErr
 }
 
+func (s *oneOpsTask) List(context.Context, metav1.ListOptions) (*unstructured.UnstructuredList, error) {
+	list := &unstructured.UnstructuredList{}
+	if s.task != nil {
+		list.Items = append(list.Items, *s.task)
+	}
+	return list, nil
+}
+
 func (s *oneOpsTask) Get(context.Context, string, metav1.GetOptions, ...string) (*unstructured.Unstructured, error) {
 	s.task.Object["status"] = map[string]any{"state": s.state, "lastErrors": []any{map[string]any{"description": s.why}}}
 	return s.task, s.getErr

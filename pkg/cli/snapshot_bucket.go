@@ -77,8 +77,7 @@ func (o *snapshotOptions) upload(ctx context.Context, c *model.Cluster) (err err
 	if err != nil {
 		return err
 	}
-	o.printSaved(saved, " of "+m.Name)
-	return notPruned
+	return cmp.Or(o.printSaved(saved, " of "+m.Name), notPruned)
 }
 
 // useBucket configures a Job to access the bucket. before is the schedule that a new schedule replaces.

@@ -68,7 +68,7 @@ func (o *snapshotOptions) needsJob() bool {
 // completeJob validates the flags that require a Job, or a destination that can store several snapshots.
 func (o *snapshotOptions) completeJob() error {
 	t := &o.job
-	for _, name := range []string{"schedule", "keep", "agent-image", "grant", "dry-run", "output"} {
+	for _, name := range []string{"schedule", "keep", "agent-image", "grant", "dry-run"} {
 		switch {
 		case o.needsJob() || !o.flags.Changed(name):
 		case o.to.Kind != location.Bucket:
@@ -78,6 +78,8 @@ func (o *snapshotOptions) completeJob() error {
 		}
 	}
 	switch {
+	case o.to.Kind == location.Stream && o.flags.Changed("output"):
+		return errors.New("--output does not work with --to -, because the snapshot itself goes to standard output")
 	case t.keep < 0:
 		return fmt.Errorf("invalid --keep=%d: use a positive number, or 0 to keep all snapshots", t.keep)
 	case o.flags.Changed("schedule") && t.schedule == "":
@@ -120,7 +122,7 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 	if s.Endpoints, err = endpointsForPods(c); err != nil {
 		return err
 	}
-	installed, err := o.configureJobPod(ctx, jobs, s, o.job.image)
+	installed, err := o.configureJobPod(ctx, jobs, s, o.job.image, o.job.schedule != "")
 	if err != nil {
 		return err
 	}
@@ -186,7 +188,8 @@ func endpointsForPods(c *model.Cluster) ([]string, error) {
 
 // configureJobPod chooses the agent image unless one is given, and copies settings from the members' pods to the Job's pod. It returns the
 // installed controller, or nil if none was found.
-func (f *Factory) configureJobPod(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, given string) (*install.Controller, error) {
+func (f *Factory) configureJobPod(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, given string,
+	isScheduled bool) (*install.Controller, error) {
 	image, err := jobs.AgentImageOf(ctx, s.Cluster)
 	if err != nil {
 		return nil, err
@@ -194,6 +197,11 @@ func (f *Factory) configureJobPod(ctx context.Context, jobs *snapshotjob.Client,
 	installed, unread := f.readController(ctx)
 	if installed != nil && (given == "" || given == installed.AgentImage) {
 		given, s.PullSecret = installed.AgentImage, installed.AgentPullSecret
+	}
+	// A narrow role can read the cluster's CronJob, which has the installed image. A new schedule must not keep an old image.
+	if given == "" && image == "" && apierrors.IsForbidden(unread) && !isScheduled {
+		schedule, _ := jobs.ScheduleOf(ctx, s.Cluster) // Without a CronJob, the other images apply.
+		given, s.PullSecret = schedule.Image, schedule.PullSecret
 	}
 	s.Image = cmp.Or(given, image, version.AgentImage())
 	switch isHidden := given == "" && image == "" && apierrors.IsForbidden(unread); {
@@ -209,7 +217,7 @@ func (f *Factory) configureJobPod(ctx context.Context, jobs *snapshotjob.Client,
 
 // offerPullSecret offers to copy the pull secret for the Job's image. Without the secret, a CronJob would fail unnoticed.
 func (o *snapshotOptions) offerPullSecret(ctx context.Context, client dynamic.Interface, s *snapshotjob.Snapshots, installed *install.Controller) error {
-	if s.PullSecret == "" { // If there is a pull secret, installed is not nil.
+	if s.PullSecret == "" || installed == nil {
 		return nil
 	}
 	missing, err := installed.PullSecretGrant(ctx, client, s.Cluster.Namespace)
@@ -319,12 +327,11 @@ func (o *snapshotOptions) report(outcome worker.Outcome, job *unstructured.Unstr
 	if err := json.Unmarshal([]byte(outcome.Message), saved); err != nil {
 		return fmt.Errorf("the pod of Job %s has ended without a result: %w", job.GetName(), err)
 	}
-	o.printSaved(saved, "")
-	return nil
+	return o.printSaved(saved, "")
 }
 
 // printSaved prints where on a PVC or in a bucket a snapshot was saved, and which older snapshots were deleted.
-func (o *snapshotOptions) printSaved(saved *snapshots.Saved, of string) {
+func (o *snapshotOptions) printSaved(saved *snapshots.Saved, of string) error {
 	for _, warning := range saved.Warnings {
 		o.warn("%s", warning)
 	}
@@ -332,11 +339,13 @@ func (o *snapshotOptions) printSaved(saved *snapshots.Saved, of string) {
 	if dir.Kind == location.Bucket {
 		dir, _ = dir.Split()
 	}
-	fmt.Fprintln(o.Out, printer.Sanitize(fmt.Sprintf("saved %d bytes%s, revision %d or later, to %s", saved.Size, of, saved.Revision, dir.Join(path.Base(saved.File)))))
+	file := snapshots.Snapshot{Name: path.Base(saved.File), Location: dir.Join(path.Base(saved.File)).String(), Revision: saved.Revision, Size: saved.Size}
+	fmt.Fprintln(o.summaryWriter(), printer.Sanitize(fmt.Sprintf("saved %d bytes%s, revision %d or later, to %s", file.Size, of, file.Revision, file.Location)))
 	for _, name := range saved.Deleted {
 		fmt.Fprintln(o.ErrOut, printer.Sanitize("deleted "+dir.Join(name).String()))
 	}
 	if saved.MoreDeleted > 0 {
 		fmt.Fprintf(o.ErrOut, "deleted %s, which the Job's log names\n", plural.Of(saved.MoreDeleted, "more snapshot"))
 	}
+	return o.printDocumentOf(file)
 }

@@ -19,12 +19,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/removal"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/textfile"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
@@ -42,6 +44,8 @@ type taskCommand struct {
 	client dynamic.Interface
 	// savedPlan is the plan that --plan names, or nil without that flag.
 	savedPlan *printer.TaskPlan
+	// same is nil if the command cannot follow another run of itself, as in a dry run.
+	same *sameTaskFinder
 }
 
 func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
@@ -192,7 +196,17 @@ func (f *Factory) readFile(ctx context.Context, name string) (text []byte, err e
 }
 
 func (o *taskCommand) run(ctx context.Context) error {
-	p, err := o.currentPlan(ctx)
+	c, err := o.cluster(ctx)
+	if err != nil {
+		return err
+	}
+	if !o.isLocalTask(c) && o.dryRun == kubeapi.DryRunNone {
+		o.same = o.newSameTaskFinder(c)
+	}
+	if same := o.same.find(ctx); same != nil {
+		return o.followSameTask(ctx, same)
+	}
+	p, err := o.currentPlan(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -209,15 +223,22 @@ func (o *taskCommand) run(ctx context.Context) error {
 		return err
 	}
 	if refused := planner.Refusal(p); refused != nil {
+		o.results.outcome = document.NewOutcome(document.Refused, p.End)
 		return &CodeError{Code: ExitRefused} // WritePlan has printed the reason
 	}
 	if p.Nothing() {
 		fmt.Fprintln(o.ErrOut, "nothing to do; no task was created")
+		o.results.outcome = document.NewOutcome(document.NothingToDo, p.End)
 		return nil
 	}
 	if o.runner != nil {
 		return o.runLocally(ctx, p)
 	}
+	return o.runByController(ctx, p)
+}
+
+// runByController asks for confirmation, creates the planned task, and follows the task.
+func (o *taskCommand) runByController(ctx context.Context, p printer.TaskPlan) error {
 	key := task.Key(p.Task)
 	grants, err := o.granter().confirmGrants(ctx, o.missingGrants)
 	if err != nil {
@@ -227,6 +248,9 @@ func (o *taskCommand) run(ctx context.Context) error {
 		if err := confirm(ctx, o.Factory, o.yes, printer.PlanDoes(p)+" "+key.Argument()+" in namespace "+key.Namespace, key.Name); err != nil {
 			return err
 		}
+	}
+	if same := o.same.find(ctx); same != nil { // Another run may have created its task since the plan.
+		return o.followSameTask(ctx, same)
 	}
 	if err := o.setNotAfter(p.Task); err != nil {
 		return err
@@ -261,19 +285,14 @@ func (o *taskCommand) run(ctx context.Context) error {
 	}
 	o.followOptions.warnings = &shownWarnings{}
 	o.followOptions.warnings.add(p.Notes)
-	return o.followToEnd(ctx, o.Factory, o.client, o.results, t)
+	return o.followToResult(ctx, t)
 }
 
 // currentPlan returns the plan for the current state of the cluster.
-func (o *taskCommand) currentPlan(ctx context.Context) (printer.TaskPlan, error) {
+func (o *taskCommand) currentPlan(ctx context.Context, c *model.Cluster) (p printer.TaskPlan, err error) {
 	if o.savedPlan == nil {
-		return o.plan(ctx)
+		return o.planFor(ctx, c)
 	}
-	c, err := o.cluster(ctx)
-	if err != nil {
-		return printer.TaskPlan{}, err
-	}
-	var p printer.TaskPlan
 	if o.isLocalTask(c) {
 		p, err = o.planLocally(ctx, c, o.savedPlan, o.planFile)
 	} else if p, err = o.planner.Replan(ctx, c, *o.savedPlan, o.planFile); err == nil {

@@ -232,6 +232,11 @@ func (o *taskOptions) plan(ctx context.Context) (printer.TaskPlan, error) {
 	if err != nil {
 		return printer.TaskPlan{}, err
 	}
+	return o.planFor(ctx, c)
+}
+
+// planFor plans the requested task for a cluster that was just read.
+func (o *taskOptions) planFor(ctx context.Context, c *model.Cluster) (printer.TaskPlan, error) {
 	if o.isLocalTask(c) {
 		p, err := o.planLocally(ctx, c, nil, "")
 		return p, o.suggestMember(c, err)

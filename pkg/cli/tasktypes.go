@@ -74,7 +74,8 @@ const byControllerHelp = `
 
 The command first shows the plan and asks you to type the name of the cluster. Without a terminal, --yes is required. The command
 then creates any missing EtcdMembers and an EtcdMemberTask, and follows the task until it ends. etcdmember-controller runs the
-task, one safe step at a time. If you interrupt the command, the task continues. See 'kubectl etcdmember rollout'.
+task, one safe step at a time. If you interrupt the command, the task continues. If an unfinished task has the same members and
+settings, the command follows that task instead. See 'kubectl etcdmember rollout'.
 
 CLUSTER is the name of an Etcd or a StatefulSet, or etcd/NAME or sts/NAME. Progress is printed to standard error, and the result
 to standard output. The result shows each member before and after the task, and the evidence that the task collected. With -o, the

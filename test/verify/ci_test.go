@@ -56,7 +56,7 @@ func TestWorkflows(t *testing.T) {
 }
 
 // TestCIJobs runs the jobs in the README, the docs and the samples with a kubectl that only records its arguments. The plugin must accept them, and
-// a script ends with the exit code of the first command that fails.
+// a script ends with the exit code of the first command that fails outside a condition.
 func TestCIJobs(t *testing.T) {
 	scripts := blocks(t, "docs/reference/pipelines.md", "sh")
 	scripts = append(scripts, blocks(t, "docs/guide/ci.md", "sh")[1:]...) // The first block is the administrator's setup.
@@ -77,7 +77,7 @@ func TestCIJobs(t *testing.T) {
 			commands++
 			accepts(t, args)
 		}
-		if failed, code := runScript(t, script, 3); code != 3 || len(failed) != 1 {
+		if failed, code := runScript(t, script, 3); code != 3 || len(failed) != 1+strings.Count(script, "if kubectl") {
 			t.Errorf("after the first command failed with 3, the script ran %d in all and ended with %d:\n%s", len(failed), code, script)
 		}
 	}

@@ -52,6 +52,8 @@ type Schedule struct {
 	// Cron, TimeZone and Suspended are from the CronJob's spec.
 	Cron, TimeZone string
 	Suspended      bool
+	// Image is the agent's image in the CronJob. PullSecret is the last of its pull Secrets, and may be empty.
+	Image, PullSecret string
 }
 
 // IsLate reports whether the CronJob should have saved another snapshot since the one that was taken at a time.
@@ -72,6 +74,9 @@ func (c *Client) ScheduleOf(ctx context.Context, cluster model.Key) (Schedule, e
 	}
 	if pod := job.Spec.JobTemplate.Spec.Template.Spec; len(pod.Containers) > 0 && job.Annotations[v1alpha1.AnnotationSnapshotOf] == cluster.Argument() {
 		s.To, s.S3, s.Origin = destination(&pod)
+		if s.Image = pod.Containers[0].Image; len(pod.ImagePullSecrets) > 0 {
+			s.PullSecret = pod.ImagePullSecrets[len(pod.ImagePullSecrets)-1].Name
+		}
 		s.Cron, s.TimeZone, s.Suspended = job.Spec.Schedule, ptr.Deref(job.Spec.TimeZone, ""), ptr.Deref(job.Spec.Suspend, false)
 	}
 	return s, nil

@@ -40,6 +40,7 @@ const (
 	ReasonDefragmented      = "Defragmented"
 	ReasonRolled            = "Rolled"
 	ReasonOtherMemberFailed = "OtherMemberFailed"
+	ReasonOvertaken         = "Overtaken"
 	ReasonSkipped           = "Skipped"
 	ReasonWithdrawn         = "Withdrawn"
 	ReasonNotInstalled      = "NotInstalled"
@@ -55,6 +56,11 @@ func NeedsTask(t v1alpha1.MemberActionType) bool {
 // AwaitsTask reports whether a member has an unfinished action that needs a task.
 func AwaitsTask(m *v1alpha1.EtcdMember) bool {
 	return m.Spec.Action != nil && NeedsTask(m.Spec.Action.Type) && !Finished(m.Spec.Action, m.Status.Action)
+}
+
+// AwaitsArchive reports whether a member has an unfinished Archive action.
+func AwaitsArchive(m *v1alpha1.EtcdMember) bool {
+	return AwaitsTask(m) && m.Spec.Action.Type == v1alpha1.MemberActionArchive
 }
 
 // Result is the progress or outcome of an action.

@@ -28,7 +28,7 @@ const (
 	RestoreStrategy Name = "RestoreStrategy"
 	// BeginMember records a member's identity before it is changed.
 	BeginMember Name = "BeginMember"
-	// SkipMember records that a member needs no change.
+	// SkipMember records that a member needs no change. For a member that cannot be archived, the argument is the reason.
 	SkipMember Name = "SkipMember"
 	// PostponeMember undoes BeginMember of an unchanged member, because it became the leader.
 	PostponeMember Name = "PostponeMember"

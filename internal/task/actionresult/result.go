@@ -17,25 +17,28 @@ import (
 
 // IsTaskOf reports whether a task was created for an action of the member with this ID.
 func IsTaskOf(t *v1alpha1.EtcdMemberTask, m *v1alpha1.EtcdMember, actionID string) bool {
-	isMember := func(named v1alpha1.TaskMember) bool { return named.Name == m.Name && named.UID == v1alpha1.UID(m.UID) }
-	return t.Annotations[v1alpha1.AnnotationAction] == actionID && slices.ContainsFunc(t.Spec.Members, isMember)
+	i := slices.IndexFunc(t.Spec.Members, func(named v1alpha1.TaskMember) bool { return named.Name == m.Name && named.UID == v1alpha1.UID(m.UID) })
+	ids := strings.Split(t.Annotations[v1alpha1.AnnotationAction], ",")
+	return i >= 0 && ids[min(i, len(ids)-1)] == actionID
 }
 
 // Of translates the status of an action's task for one of the task's members.
 func Of(t *v1alpha1.EtcdMemberTask, member string) action.Result {
 	var result action.Result
-	switch phase := t.Status.Phase; {
+	switch phase, refusal := t.Status.Phase, t.Status.RecordOf(member).Refusal; {
 	case phase == "":
 		result = action.InProgress(action.ReasonBegun, "Task "+t.Name+" was created.")
 		result.Progress = &v1alpha1.MemberActionProgress{Phase: v1alpha1.TaskPending}
 	case t.Spec.Config.RollVolumes != nil:
 		result = rolled(t, member)
+	case refusal != nil:
+		result = action.Failed(refusal.Reason, "Task "+t.Name+" has not archived "+member+": "+refusal.Message)
 	case !phase.Finished():
 		result = atWork(t)
 	case phase != v1alpha1.TaskSucceeded:
 		result = failed(t, "")
 	case t.Spec.Config.Archive != nil:
-		result = archived(t)
+		result = archived(t, member)
 	default:
 		result = defragmented(t)
 	}
@@ -90,8 +93,7 @@ func locationOf(t *v1alpha1.EtcdMemberTask, member string) string {
 	return strings.Join(names, ",")
 }
 
-func archived(t *v1alpha1.EtcdMemberTask) action.Result {
-	member := t.Spec.Members[0].Name
+func archived(t *v1alpha1.EtcdMemberTask, member string) action.Result {
 	location := locationOf(t, member)
 	if location == "" {
 		return action.Failed(action.ReasonFailed, fmt.Sprintf("Task %s found no volume of %s, so no data was archived.", t.Name, member))

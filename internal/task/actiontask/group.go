@@ -17,7 +17,7 @@ import (
 // gatherFor is how long a group waits for a further member. The status has times in whole seconds, so at least five seconds pass.
 const gatherFor = 6 * time.Second
 
-// group has the members whose actions share a task. Only RollVolume can have more than one member.
+// group has the members whose actions share a task. The group of a Defragment has one member.
 type group []*v1alpha1.EtcdMember
 
 // groupsOf returns the groups of the unfinished actions, oldest first. Of actions with the same age, the leader's is last.
@@ -35,7 +35,7 @@ func groupsOf(members []*v1alpha1.EtcdMember, now time.Time) []group {
 		if !action.AwaitsTask(m) {
 			continue
 		}
-		if i := slices.IndexFunc(groups, func(g group) bool { return requestSameRoll(g[0], m) }); i >= 0 {
+		if i := slices.IndexFunc(groups, func(g group) bool { return requestSameRoll(g[0], m) || requestSameArchive(g[0], m) }); i >= 0 {
 			groups[i] = append(groups[i], m)
 		} else {
 			groups = append(groups, group{m})
@@ -53,6 +53,13 @@ func requestSameRoll(a, b *v1alpha1.EtcdMember) bool {
 	return x.ID == y.ID && equality.Semantic.DeepEqual(x.RollVolume, y.RollVolume)
 }
 
+// requestSameArchive reports whether two members request an Archive with the same mode. The deadlines must be equal too, because the earliest
+// deadline would end the whole task.
+func requestSameArchive(a, b *v1alpha1.EtcdMember) bool {
+	x, y := a.Spec.Action, b.Spec.Action
+	return x.Archive != nil && equality.Semantic.DeepEqual(x.Archive, y.Archive) && x.NotAfter.Equal(y.NotAfter)
+}
+
 func isAnswered(m *v1alpha1.EtcdMember) bool {
 	return m.Status.Action != nil && m.Status.Action.ID == m.Spec.Action.ID
 }
@@ -68,7 +75,7 @@ func queuedAt(m *v1alpha1.EtcdMember, now time.Time) time.Time {
 // isGathering reports whether more of the cluster's members may be about to join the group.
 func (g group) isGathering(members []*v1alpha1.EtcdMember, now time.Time) bool {
 	isRecent := func(m *v1alpha1.EtcdMember) bool { return now.Sub(queuedAt(m, now)) < gatherFor }
-	return g[0].Spec.Action.RollVolume != nil && len(g) < len(members) && slices.ContainsFunc(g, isRecent)
+	return g[0].Spec.Action.Type != v1alpha1.MemberActionDefragment && len(g) < len(members) && slices.ContainsFunc(g, isRecent)
 }
 
 // findFailed returns a member whose request for the group's roll has failed, or nil. It prefers the member that has caused the other failures.

@@ -190,6 +190,7 @@ func (p *pass) follow(ctx context.Context, m *v1alpha1.EtcdMember) (needsTask bo
 	late, isExpired := action.Expired(asked, time.Now())
 	result, isRefused := refusal(m)
 	earlier, hasRun := earlierResult(m)
+	replaced, isOvertaken := overtaken(m, p.tasks, time.Now())
 	switch last := m.Status.Action; {
 	case t == nil && hasRun:
 		result = earlier
@@ -199,6 +200,8 @@ func (p *pass) follow(ctx context.Context, m *v1alpha1.EtcdMember) (needsTask bo
 		return false, p.cancel(ctx, m, asked, t, late)
 	case t != nil:
 		result = actionresult.Of(t, m.Name)
+	case isOvertaken:
+		result = replaced
 	case !isRefused:
 		return true, nil
 	}
@@ -246,9 +249,10 @@ func (p *pass) enqueue(ctx context.Context, g group) error {
 
 // explainWait says why the task of a group cannot be created now. It returns an empty string if the task can be created.
 func (p *pass) explainWait(ctx context.Context, g group) (string, error) {
-	if g.isGathering(p.members, time.Now()) {
+	// Gathering must not prolong an outage.
+	if g.isGathering(p.members, time.Now()) && !slices.ContainsFunc(p.tasks, g.isAwaitedBy) {
 		p.again = time.Second
-		return "The action waits a few seconds for other members to request the same roll.", nil
+		return "The action waits a few seconds for other members to request the same action.", nil
 	}
 	if why := explainWaitForTasks(g, p.tasks); why != "" {
 		return why, nil
@@ -259,8 +263,11 @@ func (p *pass) explainWait(ctx context.Context, g group) (string, error) {
 }
 
 func explainWaitForTasks(g group, tasks []v1alpha1.EtcdMemberTask) string {
-	if other := task.Holder(tasks); other != nil {
+	if other := task.Holder(slices.DeleteFunc(slices.Clone(tasks), g.isAwaitedBy)); other != nil {
 		return "The action waits until task " + other.Name + " has ended."
+	}
+	if slices.ContainsFunc(g, func(m *v1alpha1.EtcdMember) bool { _, is := overtaken(m, tasks, time.Now()); return is }) {
+		return "The controller is reading the task of a restore."
 	}
 	if slices.ContainsFunc(g, func(m *v1alpha1.EtcdMember) bool { return findCurrentTask(tasks, m) != nil }) {
 		return "The controller is reading the action's task."
@@ -306,8 +313,11 @@ func (p *pass) getTask(ctx context.Context, m *v1alpha1.EtcdMember, actionID, na
 }
 
 // canCancel reports whether a task has not started. That includes a task that an earlier pass has deleted, because a conflict may have kept
-// that pass from writing the action's result.
+// that pass from writing the action's result. A shared Archive is never cancelled, because the other actions have their own results.
 func canCancel(t *v1alpha1.EtcdMemberTask) bool {
+	if t.Spec.Config.Archive != nil && len(t.Spec.Members) > 1 {
+		return false
+	}
 	return isWaitingToStart(t) || (t.Status.StartedAt == nil && t.Status.Reason == v1alpha1.TaskReasonDeleted)
 }
 

@@ -20,7 +20,7 @@ const startWithin = 10 * time.Minute
 func newTask(g group, now time.Time) *v1alpha1.EtcdMemberTask {
 	asked, notAfter := g[0].Spec.Action, now.Add(startWithin)
 	var members []v1alpha1.TaskMember
-	var generations, requests []string
+	var ids, generations, requests []string
 	for _, m := range slices.SortedFunc(slices.Values(g), func(a, b *v1alpha1.EtcdMember) int { return model.CompareNatural(a.Name, b.Name) }) {
 		deadline := m.Spec.Action.NotAfter
 		if deadline != nil && deadline.Time.Before(notAfter) {
@@ -31,11 +31,17 @@ func newTask(g group, now time.Time) *v1alpha1.EtcdMemberTask {
 			member.NotAfter = deadline // The member's turn can come long after the task has started.
 		}
 		members, generations = append(members, member), append(generations, generationOf(m))
+		ids = append(ids, m.Spec.Action.ID)
 		// With the generation, an ID that is used again does not find the result of its earlier task.
-		requests = append(requests, fmt.Sprintf("%s/%d/%s", m.UID, m.Generation, asked.ID))
+		requests = append(requests, fmt.Sprintf("%s/%d/%s", m.UID, m.Generation, m.Spec.Action.ID))
+	}
+	if !slices.ContainsFunc(ids, func(id string) bool { return id != asked.ID }) {
+		ids = ids[:1]
 	}
 	t := task.New(action.ClusterOf(g[0]), members, configOf(asked), task.Options{NotAfter: notAfter})
-	t.Annotations = map[string]string{v1alpha1.AnnotationAction: asked.ID, v1alpha1.AnnotationActionGenerations: strings.Join(generations, ",")}
+	t.Annotations = map[string]string{
+		v1alpha1.AnnotationAction: strings.Join(ids, ","), v1alpha1.AnnotationActionGenerations: strings.Join(generations, ","),
+	}
 	task.SetName(t, strings.Join(requests, ","))
 	return t
 }

@@ -72,6 +72,8 @@ type PlanEnd struct {
 	Rule    int    `json:"rule,omitempty"`
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message,omitempty"`
+	// OtherTask names the unfinished task for which the task is refused, and is empty for other results.
+	OtherTask string `json:"otherTask,omitempty"`
 }
 
 // notCreatedYet is the UID in plan.Simulate for an object that an earlier step creates.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/lock"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/repair"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
@@ -45,10 +46,14 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 			return queueInterval, true, p.enqueue(ctx)
 		}
 	}
+	var members []*v1alpha1.EtcdMember
 	for _, named := range t.Spec.Members {
 		m, err := p.store.Member(ctx, t.Namespace, named.Name)
 		if err != nil {
 			return 0, false, err
+		}
+		if m != nil {
+			members = append(members, m)
 		}
 		reason, message := checkNamed(t, named, m)
 		if typ, _ := task.TypeOf(t.Spec.Config); reason != "" && typ.Has(task.WhileStopped) {
@@ -62,6 +67,16 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 			return end(v1alpha1.TaskRejected, reason, "%s", message)
 		}
 	}
+	return p.takeLock(ctx, p.listUnarchived(members))
+}
+
+// takeLock takes the cluster's lock for a new task, and sets the finalizers. A restore first waits for the Archive actions of the unarchived
+// members. The results are those of admit.
+func (p *pass) takeLock(ctx context.Context, unarchived []string) (again time.Duration, ends bool, err error) {
+	t, mustWait := p.t, len(unarchived) > 0 && p.mayAwaitArchives()
+	if mustWait && repair.AwaitsArchives(t) { // No other task is left to end.
+		return pollInterval, true, p.awaitArchives(ctx, unarchived)
+	}
 	switch other, err := p.store.Lock(ctx, t); {
 	case errors.Is(err, lock.ErrBusy):
 		if t.Status.Phase != "" {
@@ -74,7 +89,13 @@ func (p *pass) admit(ctx context.Context) (again time.Duration, ends bool, err e
 	case other != nil:
 		again, err := p.handleLockHolder(ctx, other.Name)
 		return again, true, err
+	case mustWait:
+		if err := p.releaseLock(ctx); err != nil {
+			return 0, false, err
+		}
+		return pollInterval, true, p.awaitArchives(ctx, unarchived)
 	}
+	p.endWaitForArchives(unarchived)
 	return 0, false, p.setFinalizers(ctx)
 }
 
@@ -132,13 +153,18 @@ func (p *pass) setMemberFinalizers(ctx context.Context, set bool) error {
 	return nil
 }
 
+// releaseLock undoes takeLock.
+func (p *pass) releaseLock(ctx context.Context) error {
+	if err := p.removeFinalizers(ctx); err != nil {
+		return err
+	}
+	return p.store.Unlock(ctx, p.t)
+}
+
 // enqueue makes the task wait in the queue. A queued task has neither the lock nor finalizers, so that a repair of the cluster can start.
 func (p *pass) enqueue(ctx context.Context) error {
 	if slices.Contains(p.t.Finalizers, v1alpha1.FinalizerTask) {
-		if err := p.removeFinalizers(ctx); err != nil {
-			return err
-		}
-		if err := p.store.Unlock(ctx, p.t); err != nil {
+		if err := p.releaseLock(ctx); err != nil {
 			return err
 		}
 	}

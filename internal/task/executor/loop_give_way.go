@@ -24,13 +24,25 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 	t := p.t
 	refusal := fmt.Sprintf("task %s is not finished on %s %s, and a cluster runs only one task at a time", name, t.Spec.ClusterRef.Kind, t.Spec.ClusterRef.Name)
 	refusal += ". Run the command again when that task has ended. To follow that task, run " + advice.Plugin("rollout status").ForTask(t.Namespace, name).Quoted()
+	reject := func(message string) (time.Duration, error) {
+		t.Status.OtherTask = name
+		return p.end(ctx, v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, message)
+	}
 	r := repair.Of(t)
-	if r.Type == "" || repair.AttendanceOf(t).IsAbandoned(p.now()) { // An abandoned restore would repair nothing.
-		return p.end(ctx, v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, refusal)
+	isRepair := r.Type != "" && !repair.AttendanceOf(t).IsAbandoned(p.now()) // An abandoned restore would repair nothing.
+	if !isRepair && !repair.IsArchiveAction(t) {
+		return reject(refusal)
 	}
 	holder, err := p.store.Task(ctx, t.Namespace, name)
-	if err != nil || holder == nil || holder.Status.Phase.Finished() {
+	switch {
+	case err != nil || holder == nil || holder.Status.Phase.Finished():
 		return pollInterval, err
+	case !isRepair && holder.Spec.Config.Restore != nil && holder.Status.StartedAt == nil:
+		return pollInterval, nil // The restore is about to release the lock for this action.
+	case !isRepair:
+		return reject(refusal)
+	case repair.IsArchiveAction(holder) && p.mayAwaitArchives():
+		return pollInterval, p.awaitArchives(ctx, holder.MemberNames())
 	}
 	if !hasGivenUp(holder) {
 		c, w, err := p.reader.observe(ctx, t)
@@ -45,15 +57,17 @@ func (p *pass) handleLockHolder(ctx context.Context, name string) (time.Duration
 		// A task that has begun to wait for a sign of the other command must not take over just before that command confirms its restore.
 		awaitsSign := t.Status.Reason == v1alpha1.TaskReasonOtherTask && attendance.At != "" && !other.Abandoned
 		switch {
+		case repair.IsArchiveAction(holder) && r.EndsArchive(c):
+			p.endWaitForArchives(holder.MemberNames())
 		case r.Ends(other, c) && !awaitsSign:
 		case attendance.IsSilentSince(t.CreationTimestamp.Time):
 			return pollInterval, p.save(ctx, v1alpha1.TaskPending, "", v1alpha1.TaskReasonOtherTask,
 				"task "+name+" is not confirmed yet, and gives way if the command that has created that task has stopped")
 		case attendance.At == "" && other.Reason == v1alpha1.TaskReasonAwaitingFile:
 			abort := advice.Plugin("rollout abort").ForTask(t.Namespace, name)
-			return p.end(ctx, v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, refusal+". If no command is uploading that task's snapshot, run "+abort.Quoted())
+			return reject(refusal + ". If no command is uploading that task's snapshot, run " + abort.Quoted())
 		default:
-			return p.end(ctx, v1alpha1.TaskRejected, v1alpha1.TaskReasonOtherTask, refusal)
+			return reject(refusal)
 		}
 		if t.Spec.Config.Replace != nil {
 			// Do not end a task for a repair that would be refused.

@@ -55,9 +55,7 @@ func (e *rollEngine) actions() map[step.Name]action {
 		},
 
 		step.BeginMember: e.recordMember(e.beginWithJoin),
-		step.SkipMember: e.recordMember(func(to *memberStatus, _ *view.Member, now *metav1.Time) {
-			to.Phase, to.FinishedAt = v1alpha1.TaskMemberSkipped, now
-		}),
+		step.SkipMember:  {record: e.skipMember},
 		step.PostponeMember: e.recordMember(func(to *memberStatus, _ *view.Member, _ *metav1.Time) {
 			*to = memberStatus{Name: to.Name, Phase: v1alpha1.TaskMemberPending}
 		}),

@@ -24,6 +24,15 @@ func (e *rollEngine) recordMember(change func(to *memberStatus, from *view.Membe
 	}}
 }
 
+// skipMember records that the task leaves a member alone. The step has an argument if the member is refused.
+func (e *rollEngine) skipMember(s step.Step, now time.Time) {
+	to := e.t.Status.RecordOf(s.Member)
+	to.Phase, to.FinishedAt = v1alpha1.TaskMemberSkipped, &metav1.Time{Time: now}
+	if s.Argument != "" {
+		to.Refusal = &v1alpha1.TaskRefusal{Reason: s.Argument, Message: truncate(s.Message, maxRefusal)}
+	}
+}
+
 // beginMember records a member's identity before the change. A finished member begins again if its new PVC was deleted, and the previous
 // record is then dropped.
 func beginMember(to *memberStatus, from *view.Member, now *metav1.Time) {

@@ -97,10 +97,10 @@ func (r *Runner) PlanRemoval(ctx context.Context, t *v1alpha1.EtcdMemberTask) (d
 		return document.TaskPlan{}, err
 	}
 	steps, end := removal.Plan(t, facts)
-	if other := planner.OtherTask(facts.Cluster, removal.Type); other != nil {
-		steps, end = nil, *other
+	p, isRefused := planner.RefuseForOtherTask(facts.Cluster, t, removal.Type, r.Now())
+	if !isRefused {
+		p = document.NewTaskPlan(t, steps, end, r.Now())
 	}
-	p := document.NewTaskPlan(t, steps, end, r.Now())
 	p.Type = string(removal.Type)
 	p.Notes = append(p.Notes, facts.Notes()...)
 	return p, nil

@@ -83,12 +83,9 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 		return nil, fmt.Errorf("%s takes exactly one member of %s, not %d. Wait until each member is a voter again before you continue with the next member",
 			typ.Command(), c.Key.Argument(), len(r.Members))
 	}
-	selected := func(m model.Member) bool {
-		return (len(r.Members) == 0 || slices.Contains(r.Members, m.Name)) && r.Selector.Matches(labels.Set(m.Labels))
-	}
-	members, err := task.Members(withPending(c), selected)
+	members, err := task.Members(withPending(c), r.selects)
 	if hibernated {
-		members = task.HibernatedMembers(c, selected)
+		members = task.HibernatedMembers(c, r.selects)
 	}
 	var missing *task.NoEtcdMemberError
 	if errors.As(err, &missing) {
@@ -114,6 +111,11 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 		return nil, refuseHibernated(c)
 	}
 	return r.newTask(c, members)
+}
+
+// selects reports whether the names and the selector include a member.
+func (r Request) selects(m model.Member) bool {
+	return (len(r.Members) == 0 || slices.Contains(r.Members, m.Name)) && (r.Selector == nil || r.Selector.Matches(labels.Set(m.Labels)))
 }
 
 func memberNames(c *model.Cluster) (names []string) {
@@ -142,7 +144,7 @@ func (r Request) newTask(c *model.Cluster, members []v1alpha1.TaskMember) (*v1al
 }
 
 func refuseHibernated(c *model.Cluster) error {
-	return failure.Refusef("%s in namespace %s is hibernated (spec.replicas is 0) and has no members. "+
+	return failure.Cause{Reason: v1alpha1.TaskReasonHibernated}.Refusef("%s in namespace %s is hibernated (spec.replicas is 0) and has no members. "+
 		"Run the command again when the cluster is running", c.Key.Argument(), c.Key.Namespace)
 }
 

@@ -64,7 +64,8 @@ func (p Planner) Replan(ctx context.Context, c *model.Cluster, saved document.Ta
 		return plan, err
 	}
 	if changed := changedSince(saved, v, c); len(changed) > 0 {
-		return plan, failure.Refusef("the plan in %s is outdated, and nothing was changed: %s. Create a new plan", file, strings.Join(changed, "; "))
+		return plan, failure.Cause{Reason: "PlanOutdated"}.Refusef(
+			"the plan in %s is outdated, and nothing was changed: %s. Create a new plan", file, strings.Join(changed, "; "))
 	}
 	return plan, nil
 }

@@ -73,8 +73,8 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 	now := p.Now()
 	typ, _ := task.TypeOf(t.Spec.Config)
 	c, ending := withoutEndingTasks(c, t)
-	if other := OtherTask(c, typ); other != nil {
-		return document.NewTaskPlan(t, nil, *other, now), nil, nil
+	if refused, isRefused := RefuseForOtherTask(c, t, typ, now); isRefused {
+		return refused, nil, nil
 	}
 	w, err := p.workload(ctx, c, t)
 	if err != nil {
@@ -185,8 +185,8 @@ func MayEndForRestore(other model.MemberTask) bool {
 	return safety.HasBegun(other) && safety.MayGiveWay(other) && !other.Abandoned
 }
 
-// OtherTask returns a refusal if another task on the cluster has not finished. Otherwise it returns nil.
-func OtherTask(c *model.Cluster, typ task.Type) *decision.Decision {
+// RefuseForOtherTask returns a refused plan for t if another task on the cluster has not finished.
+func RefuseForOtherTask(c *model.Cluster, t *v1alpha1.EtcdMemberTask, typ task.Type, now time.Time) (p document.TaskPlan, isRefused bool) {
 	// A repair does not wait for a task in the controller's queue, because a queued task does not hold the lock.
 	blocks := func(other model.MemberTask) bool {
 		return !typ.Has(task.Repairs) || other.Reason != v1alpha1.TaskReasonQueued
@@ -202,13 +202,14 @@ func OtherTask(c *model.Cluster, typ task.Type) *decision.Decision {
 		case other.Reason == v1alpha1.TaskReasonQueued:
 			state = "waits in the controller's queue. Follow that task"
 		}
-		return &decision.Decision{
+		p = document.NewTaskPlan(t, nil, decision.Decision{
 			Kind: decision.KindRefuse, Rule: safety.RuleOneMemberAtATime, Reason: v1alpha1.TaskReasonOtherTask,
 			Message: fmt.Sprintf("EtcdMemberTask %s (%s) on %s %s with '%s', or end it with rollout abort",
 				other.Name, other.Type, c.Key.Argument(), state, advice.Plugin("rollout", next).ForTask(c.Key.Namespace, other.Name)),
-		}
+		}, now)
+		p.End.OtherTask = other.Name
 	}
-	return nil
+	return p, p.End.OtherTask != ""
 }
 
 func (p Planner) workload(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (*model.Workload, error) {

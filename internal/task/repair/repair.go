@@ -36,3 +36,13 @@ func Summarize(t *v1alpha1.EtcdMemberTask, now time.Time) model.MemberTask {
 func AttendanceOf(t *v1alpha1.EtcdMemberTask) safety.Attendance {
 	return safety.Attendance{At: t.Annotations[v1alpha1.AnnotationAttendedAt], Confirmed: ptr.Deref(t.Spec.Finish, false), Generation: t.Generation}
 }
+
+// IsArchiveAction reports whether a task carries out Archive actions.
+func IsArchiveAction(t *v1alpha1.EtcdMemberTask) bool {
+	return t.Spec.Config.Archive != nil && t.Annotations[v1alpha1.AnnotationAction] != ""
+}
+
+// AwaitsArchives reports whether a task is a restore that lets Archive actions go first. Such a task does not hold the cluster's lock.
+func AwaitsArchives(t *v1alpha1.EtcdMemberTask) bool {
+	return t.Spec.Config.Restore != nil && t.Status.Phase == v1alpha1.TaskPending && t.Status.Reason == v1alpha1.TaskReasonArchiving
+}

@@ -62,9 +62,8 @@ func TestCIRoles(t *testing.T) {
 	e2e.Step(t, "the jobs of the README and the guide", func(t *testing.T) {
 		job := c.newJob(t, "runner")
 		commands := []string{regexp.MustCompile(`(?m)^  - kubectl etcdmember (.*)$`).FindStringSubmatch(readPage(t, "README.md"))[1]}
-		for _, m := range regexp.MustCompile(`(?m)^kubectl etcdmember ((?:roll|act ).*)$`).FindAllStringSubmatch(readPage(t, "docs/guide/ci.md"), -1) {
-			commands = append(commands, m[1])
-		}
+		// TestRunbookCancelledJob runs the guide's whole script.
+		commands = append(commands, regexp.MustCompile(`(?m)^kubectl etcdmember (act .*)$`).FindStringSubmatch(readPage(t, "docs/guide/ci.md"))[1])
 		job.bind("etcdmember-actor")
 		c.awaitObserved(t)
 		for _, command := range append(commands, "doctor main --live") {
@@ -187,7 +186,6 @@ func (c *ciCluster) newAccountWithout(t *testing.T, resource string) *account {
 
 var (
 	findingLine    = regexp.MustCompile(`(?m)^  (?:CRITICAL|WARNING|NOTICE) +(\w+)`)
-	followAdvice   = regexp.MustCompile(`'kubectl etcdmember (rollout status [^']*)'`)
 	markedAsLeader = regexp.MustCompile(`(\S+) \(the leader\)`)
 )
 
@@ -306,12 +304,7 @@ func (c *ciCluster) testKilledReplace(t *testing.T) {
 			t.Fatalf("the killed job has left %d tasks, want %d", got, want)
 		}
 	}
-	repeated := job.run(replace)
-	follow := followAdvice.FindStringSubmatch(repeated.Stderr)
-	if repeated.Code != 3 || follow == nil {
-		t.Fatal("the repeated command does not say how to follow the task")
-	}
-	job.run(follow[1]+" --timeout=10m").Contains(t, 0, "Succeeded")
+	job.run(replace).Contains(t, 0, "already has the same request", "Succeeded")
 	if got := countTasks(); got != 1 {
 		t.Errorf("the jobs have created %d tasks, want 1", got)
 	}

@@ -64,20 +64,8 @@ func TestRestoreAgentsFromS3(t *testing.T) {
 	job.killRestore(strings.Fields(restore), func(_ *http.Request, _ string, _, isSent bool) bool {
 		return isSent && confirmed(".metadata.name") != ""
 	})
-	// Until the controller records its first change, the task still gives way.
-	e2e.WaitFor(t, e2e.Settled, "the controller has seen the confirmation", func(context.Context) error {
-		if confirmed(".status.reason") == v1alpha1.TaskReasonFinishNotConfirmed {
-			return e2e.ErrNotYet
-		}
-		return nil
-	})
-	repeated := job.run(restore)
-	follow := followAdvice.FindStringSubmatch(repeated.Stderr)
-	if repeated.Code != 3 || follow == nil {
-		t.Fatal("the repeated command does not say how to follow the confirmed restore")
-	}
-	result := job.run(follow[1] + " --timeout=10m")
-	result.Contains(t, 0, "Afterwards: no snapshot CronJob was found")
+	result := job.run(restore)
+	result.Contains(t, 0, "already has the same request", "Afterwards: no snapshot CronJob was found")
 	again.WaitReady(t)
 	if got := allKeys(t, again.Client(t)); !maps.Equal(got, want) {
 		t.Errorf("the restored keys are %v", got)

@@ -122,8 +122,8 @@ func TestRunbookCI(t *testing.T) {
 	r.lab.Kubectl(t, "set", "env", "statefulset/main", "-n", r.namespace(), "-c", lab.EtcdContainer, "ETCD_SNAPSHOT_COUNT=20000")
 	ran, job := map[string]bool{}, newAccount(t, r.lab, r.namespace(), "runner")
 	job.grantAsInGuide()
-	commands := regexp.MustCompile(`kubectl etcdmember ((?:doctor|roll-pods|rollout status) .*)`).FindAllStringSubmatch(jobs, -1)
-	slices.SortFunc(commands, slices.Compare) // 'rollout status' needs a task, and so comes after 'roll-pods'
+	commands := regexp.MustCompile(`kubectl etcdmember ((?:doctor|roll-pods) .*)`).FindAllStringSubmatch(jobs, -1)
+	slices.SortFunc(commands, slices.Compare) // doctor comes first, as in the jobs.
 	for _, found := range commands {
 		command := strings.NewReplacer(`"$CLUSTER"`, "sts/main", " -n etcd", "").Replace(found[1])
 		if ran[command] || strings.Contains(command, "`") {
@@ -141,7 +141,7 @@ func TestRunbookCI(t *testing.T) {
 			t.Fatalf("exit code %d", run.Code)
 		}
 	}
-	if len(ran) != 5 {
+	if len(ran) != 4 {
 		t.Errorf("%d commands were run: %v", len(ran), ran)
 	}
 }

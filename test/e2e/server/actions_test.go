@@ -1,10 +1,13 @@
 package server
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -15,6 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
+
+	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
@@ -206,6 +211,33 @@ func TestActionPermissions(t *testing.T) {
 	s.wantNames(t, ns, taskResource, kept.Task)
 }
 
+// awaitSnapshot returns the VolumeSnapshot of a member's PVC, once that snapshot exists.
+func (s *apiServer) awaitSnapshot(t *testing.T, namespace, member string) (name string) {
+	t.Helper()
+	e2e.Eventually(t, e2e.Settled, func() error {
+		all := s.names(t, namespace, volumeSnapshots)
+		i := slices.IndexFunc(all, func(name string) bool { return strings.HasPrefix(name, "data-"+member) })
+		if i < 0 {
+			return fmt.Errorf("%s has no VolumeSnapshot among %v", member, all)
+		}
+		name = all[i]
+		return nil
+	})
+	return name
+}
+
+// awaitOnlyTask waits until exactly one task of a namespace is unfinished.
+func (s *apiServer) awaitOnlyTask(t *testing.T, namespace string) {
+	t.Helper()
+	e2e.Eventually(t, e2e.Settled, func() error {
+		open := slices.DeleteFunc(s.tasks(t, namespace), func(task v1alpha1.EtcdMemberTask) bool { return task.Status.Phase.Finished() })
+		if len(open) != 1 {
+			return fmt.Errorf("%d tasks are unfinished", len(open))
+		}
+		return nil
+	})
+}
+
 // TestActionQueue runs actions on several members of one cluster. The test plays the storage driver.
 func TestActionQueue(t *testing.T) {
 	t.Parallel()
@@ -231,21 +263,73 @@ func TestActionQueue(t *testing.T) {
 	stop() // The queue survives a restart.
 	startController(t, config, controller.ManagerOptions{}, controller.Options{})
 	act(t, ns, "main-2", "null") // Its task has started, so the task continues.
-	for _, member := range []string{"main-2", "main-0", "main-1"} {
-		s.wantAction(t, ns, member, "a InProgress/Begun", "is being taken")
-		all := s.names(t, ns, volumeSnapshots)
-		i := slices.IndexFunc(all, func(name string) bool { return strings.HasPrefix(name, "data-"+member) })
-		if i < 0 {
-			t.Fatalf("%s has no VolumeSnapshot among %v", member, all)
+	for _, members := range [][]string{{"main-2"}, {"main-0", "main-1"}} {
+		snapshots := map[string]string{}
+		for _, member := range members {
+			snapshots[member] = s.awaitSnapshot(t, ns, member)
+			s.merge(t, ns, volumeSnapshots, snapshots[member], `{"status":{"readyToUse":true}}`, "status")
 		}
-		s.merge(t, ns, volumeSnapshots, all[i], `{"status":{"readyToUse":true}}`, "status")
-		if got := s.wantAction(t, ns, member, "a Succeeded/Archived", "VolumeSnapshot"); got.Location != all[i] {
-			t.Errorf("the location of %s is %q, want %q", member, got.Location, all[i])
+		for member, want := range snapshots {
+			if got := s.wantAction(t, ns, member, "a Succeeded/Archived", "VolumeSnapshot"); got.Location != want {
+				t.Errorf("the location of %s is %q, want %q", member, got.Location, want)
+			}
 		}
 	}
-	if tasks := s.names(t, ns, taskResource); len(tasks) != 3 {
-		t.Errorf("three actions have created the tasks %v", tasks)
+	if tasks := s.names(t, ns, taskResource); len(tasks) != 2 {
+		t.Errorf("one action, and two that have waited together, have created the tasks %v", tasks)
 	}
+
+	t.Run("a member without a volume stops no other", func(t *testing.T) {
+		const ns = "shared"
+		s.hibernated(t, ns, "main", "csi")
+		s.merge(t, ns, claimResource, "data-main-0", `{"status":{"phase":"Lost"}}`, "status")
+		s.wantActionPolicy(t, ns)
+		for i := range 3 {
+			act(t, ns, fmt.Sprint("main-", i), archiveAction(fmt.Sprint("keep-", i), "RetainVolume"))
+		}
+		s.wantAction(t, ns, "main-0", "keep-0 Failed/VolumeNotBound", "PVC data-main-0")
+		for _, i := range []string{"1", "2"} {
+			if got := s.wantAction(t, ns, "main-"+i, "keep-"+i+" Succeeded/Archived", "of main-"+i); got.Location != ns+"-"+i {
+				t.Errorf("the location of main-%s is %q", i, got.Location)
+			}
+		}
+		if tasks := s.names(t, ns, taskResource); len(tasks) != 1 {
+			t.Errorf("three actions have created the tasks %v", tasks)
+		}
+	})
+
+	t.Run("a restore waits for the actions", func(t *testing.T) {
+		const ns = "restored"
+		s.hibernated(t, ns, "main", "csi")
+		s.wantActionPolicy(t, ns)
+		act(t, ns, "main-0", archiveAction("begun", "VolumeSnapshot"))
+		snapshot := s.awaitSnapshot(t, ns, "main-0")
+		act(t, ns, "main-1", archiveAction("queued", "RetainVolume"))
+		s.plugin(t, "plan", "restore", "main", "-n", ns, "--timeout=1m").Contains(t, 3, "unfinished Archive actions")
+		s.awaitOnlyTask(t, ns)
+		finishSnapshot := sync.OnceFunc(func() { s.merge(t, ns, volumeSnapshots, snapshot, `{"status":{"readyToUse":true}}`, "status") })
+		ctx, interrupt := context.WithCancel(t.Context())
+		defer interrupt()
+		var log bytes.Buffer
+		e2e.Invocation{Kubeconfig: s.Kubeconfig, KillBefore: func(*http.Request, string) bool {
+			for _, task := range s.tasks(t, ns) {
+				if isRestore := task.Spec.Config.Restore != nil && task.Spec.Desired == v1alpha1.DesiredRun; !isRestore {
+					continue
+				}
+				if meta.IsStatusConditionTrue(task.Status.Conditions, v1alpha1.ConditionArchived) {
+					interrupt()
+				} else if strings.Contains(task.Status.Message, "Archive of main-0") {
+					finishSnapshot()
+				}
+			}
+			return false
+		}}.RunTo(ctx, &log, &log, "restore", "main", "-n", ns, "--yes", "--timeout=90s")
+		for _, member := range []string{"main-0", "main-1"} {
+			if got := s.memberOf(t, ns, member).Status.Action; got.State != v1alpha1.OutcomeSucceeded || ctx.Err() == nil {
+				t.Errorf("the action of %s is %+v after the restore's wait:\n%s", member, got, &log)
+			}
+		}
+	})
 
 	t.Run("actions that do not start", func(t *testing.T) {
 		const ns = "down"

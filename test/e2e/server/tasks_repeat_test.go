@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -50,7 +49,7 @@ func (s *apiServer) killAfterWrites(t *testing.T, limit int, args ...string) (is
 	return isKilled
 }
 
-// testKilledCommands kills each command after each of its writes, and repeats the command. The repeat must do the work, or say how to follow
+// testKilledCommands kills each command after each of its writes, and repeats the command. The repeat must do the work, or follow
 // the work. No controller runs, so commands that wait end with a timeout. TestCIRoles kills replace, which needs running members.
 func testKilledCommands(t *testing.T, s *apiServer) {
 	const task = " --yes --grant --timeout=300ms"
@@ -76,7 +75,6 @@ func testKilledCommands(t *testing.T, s *apiServer) {
 			{before: "roll-pods main --yes --grant --wait=false", args: "rollout abort main --yes --wait=false"},
 		}...)
 	}
-	follow := regexp.MustCompile(`Follow that \w+ with 'kubectl etcdmember ([^']+)'`)
 	for i, c := range commands {
 		for writes, isKilled := 1, true; isKilled; writes++ {
 			ns := rollable(t, s, fmt.Sprintf("killed-%d-%d", i, writes), withTLS("main-tls"))
@@ -95,25 +93,27 @@ func testKilledCommands(t *testing.T, s *apiServer) {
 			isKilled = s.killAfterWrites(t, writes, args...)
 			r := s.plugin(t, args...)
 			t.Logf("%s, killed after %d writes (%t): exit code %d", c.args, writes, isKilled, r.Code)
-			if r.Code == c.code {
-				continue
-			}
-			advised := follow.FindStringSubmatch(r.Stderr)
-			if r.Code != 3 || advised == nil {
+			if r.Code != c.code || len(s.tasks(t, ns)) > 1 {
 				t.Errorf("%s, killed after %d writes: %+v", c.args, writes, r)
 				break
 			}
-			// An action is requested with one write for each of the three members.
-			if isPartial := strings.HasPrefix(c.args, "act ") && writes < 3; isPartial != strings.Contains(r.Stderr, "That action does not include") {
-				t.Errorf("%s, killed after %d writes, is wrong about the remaining members: %s", c.args, writes, r.Stderr)
+			if strings.HasPrefix(c.args, "act ") && c.code != 0 {
+				s.wantOneAction(t, ns)
 			}
-			args = strings.Fields(strings.Replace(advised[1], "rollout status", "rollout status --watch=false", 1))
-			if r := s.plugin(t, args...); r.Code == 2 || r.Stdout == "" {
-				t.Errorf("%s: %+v", advised[1], r)
-			}
-			if len(s.tasks(t, ns)) > 0 {
+			if strings.Contains(r.Stderr, "already has the same request") {
 				break // The command only waits after it has created the task.
 			}
+		}
+	}
+}
+
+// wantOneAction checks that all members have the same action.
+func (s *apiServer) wantOneAction(t *testing.T, namespace string) {
+	t.Helper()
+	first := s.memberOf(t, namespace, "main-0").Spec.Action
+	for _, name := range []string{"main-0", "main-1", "main-2"} {
+		if got := s.memberOf(t, namespace, name).Spec.Action; got == nil || first == nil || got.ID != first.ID {
+			t.Errorf("%s has the action %+v, and main-0 has %+v", name, got, first)
 		}
 	}
 }

@@ -252,6 +252,7 @@ func TestTasks(t *testing.T) {
 	t.Run("a plan in a file", func(t *testing.T) { testPlanFile(t, s) })
 	t.Run("a task in Git", func(t *testing.T) { testTaskInGit(t, s) })
 	t.Run("killed commands", func(t *testing.T) { testKilledCommands(t, s) })
+	t.Run("repeated commands", func(t *testing.T) { testRepeatedCommands(t, s) })
 	t.Run("the end of a task", func(t *testing.T) { testTaskEnds(t, s) })
 	t.Run("rollout", func(t *testing.T) { testRollout(t, s) })
 	t.Run("rollout status after two jobs at once", func(t *testing.T) { testStatusOfTwoJobs(t, s) })

@@ -23,6 +23,9 @@ import (
 // maxAttempts limits how often a change is sent. The publishers of the status write the same object, so a conflict is normal.
 const maxAttempts = 10
 
+// ReasonChanged is the reason with which Set refuses if another client has changed the action.
+const ReasonChanged = "ActionChanged"
+
 // Client reads and changes the EtcdMembers of one namespace.
 type Client struct {
 	Dynamic                 dynamic.Interface
@@ -75,8 +78,11 @@ func (c Client) Set(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1
 		if err != nil {
 			return nil, err
 		}
+		if now.UID == m.UID && asked != nil && now.Spec.Action != nil && now.Spec.Action.ID == asked.ID {
+			return now, nil // Another run of the same command was faster.
+		}
 		if now.UID != m.UID || !equality.Semantic.DeepEqual(now.Spec.Action, m.Spec.Action) {
-			return nil, failure.Refusef("another client has changed the action of %s meanwhile. Run the command again", m.Name)
+			return nil, failure.Cause{Reason: ReasonChanged}.Refusef("another client has changed the action of %s meanwhile. Run the command again", m.Name)
 		}
 		version = now.ResourceVersion
 	}

@@ -50,14 +50,16 @@ func describeWait(m *v1alpha1.EtcdMember) string {
 	return ""
 }
 
-// describeOmitted names the selected members that do not have an action, in sentences to append to a message. A command that was killed
-// between its requests leaves such members.
-func describeOmitted(selected []*v1alpha1.EtcdMember, id string) string {
-	omitted := slices.DeleteFunc(slices.Clone(selected), func(m *v1alpha1.EtcdMember) bool { return m.Spec.Action != nil && m.Spec.Action.ID == id })
-	if len(omitted) == 0 {
-		return ""
+// ReasonOtherAction is the reason of a refusal for which a member's action is responsible.
+const ReasonOtherAction = "OtherAction"
+
+// causedBy returns the cause of a refusal for which the action of a member is responsible.
+func causedBy(m *v1alpha1.EtcdMember) failure.Cause {
+	cause := failure.Cause{Reason: ReasonOtherAction}
+	if s := m.Status.Action; action.HasBegun(m.Spec.Action, s) {
+		cause.OtherTask = s.Task
 	}
-	return ". That action does not include " + plural.Enumerate(Names(omitted)) + ". Afterwards, repeat this command for what remains"
+	return cause
 }
 
 // CheckReplaceable refuses to replace the unfinished action of any selected member. It also refuses to replace a Hold, unless overwrite is
@@ -71,10 +73,10 @@ func CheckReplaceable(t Target, overwrite bool) error {
 			if IsHeld(m) {
 				releases = ", which also lets the member start"
 			}
-			return failure.Refusef("%s has the unfinished action %s (%s), so nothing was changed.%s Follow that action with %s, or withdraw it with %s%s%s",
-				m.Name, asked.ID, asked.Type, describeWait(m), follow(m).Quoted(), Clear(m).Quoted(), releases, describeOmitted(t.Members, asked.ID))
+			return causedBy(m).Refusef("%s has the unfinished action %s (%s), so nothing was changed.%s Follow that action with %s, or withdraw it with %s%s",
+				m.Name, asked.ID, asked.Type, describeWait(m), follow(m).Quoted(), Clear(m).Quoted(), releases)
 		case HasHold(m) && !overwrite:
-			return failure.Refusef("%s is held by action %s, so nothing was changed. To run the action while the member stays stopped, add --overwrite. "+
+			return causedBy(m).Refusef("%s is held by action %s, so nothing was changed. To run the action while the member stays stopped, add --overwrite. "+
 				"To let the member start, run %s", m.Name, asked.ID, Clear(m).Quoted())
 		}
 	}
@@ -105,6 +107,7 @@ func CheckHold(t Target, r health.Report) error {
 	if spare >= 0 {
 		return nil
 	}
-	return failure.Refusef("holding %s could cost %s its quorum, so nothing was changed. The cluster would have %s left and needs %d%s. "+
+	atRisk := failure.Cause{Reason: v1alpha1.TaskReasonQuorumAtRisk}
+	return atRisk.Refusef("holding %s could cost %s its quorum, so nothing was changed. The cluster would have %s left and needs %d%s. "+
 		"To stop all writes on purpose, add --allow-downtime", plural.Enumerate(Names(t.Members)), t.Cluster.Argument(), plural.Of(remaining, "healthy voter"), max(r.Quorum.Needed, 1), task)
 }

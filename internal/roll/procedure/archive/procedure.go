@@ -37,28 +37,23 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 			"archive mode %s is not supported: use RetainVolume or VolumeSnapshot", s.Task.Archive)
 	}
 	if s.Storage.Unsupported != "" {
-		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s%s", s.Storage.Unsupported, adviseSnapshotFile(s))
+		return decision.Refuse(safety.RuleStopIfUnknown, v1alpha1.TaskReasonNotSupported, "%s%s", s.Storage.Unsupported, adviseOtherWays(s))
 	}
 	var next *decision.Decision // All PVCs are checked first, so that a refusal precedes the first step.
-	for i := range s.Members {
-		m := &s.Members[i]
-		if !m.Task {
-			continue
-		}
+	members := listArchived(s)
+	for _, m := range members {
 		if d := precondition.BeforeInspectingMember.Check(s, m); d != nil {
 			return d
 		}
-		if len(m.Claims) == 0 {
-			return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim%s", m.Name, adviseSnapshotFile(s))
-		}
-		for _, c := range m.Claims {
-			switch d := keepClaim(s, m, &c); {
-			case d == nil:
-			case d.Kind == decision.KindRefuse:
-				return d
-			case next == nil, next.Kind == decision.KindWait && d.Kind == decision.KindAct: // The snapshots are taken concurrently.
-				next = d
-			}
+		switch d := keepMember(s, m); {
+		case d == nil:
+		case d.Kind == decision.KindRefuse && s.Task.ForAction && len(members) > 1:
+			// Each action has its own result, so one member's refusal must not stop the others.
+			return decision.Act(step.Step{Name: step.SkipMember, Member: m.Name, Argument: d.Reason}, "%s", d.Message)
+		case d.Kind == decision.KindRefuse:
+			return d
+		default:
+			next = preferStep(next, d)
 		}
 	}
 	if next != nil {
@@ -67,6 +62,41 @@ func (Procedure) Advance(s *state.State, _ *view.Member) *decision.Decision {
 	done := decision.Succeed(describeResult(s))
 	done.Message += done.Marks.Instruction(". To list the archives, run " + advice.Plugin("archive list").In(s.Key.Namespace).Quoted())
 	return done
+}
+
+// listArchived returns the task's members that were not skipped.
+func listArchived(s *state.State) (members []*view.Member) {
+	for i := range s.Members {
+		if m := &s.Members[i]; m.Task && m.Record.Phase != v1alpha1.TaskMemberSkipped {
+			members = append(members, m)
+		}
+	}
+	return members
+}
+
+// preferStep returns the first of two decisions, unless only the second takes a step. So the snapshots are taken concurrently. first may be nil.
+func preferStep(first, second *decision.Decision) *decision.Decision {
+	if first == nil || (first.Kind == decision.KindWait && second.Kind == decision.KindAct) {
+		return second
+	}
+	return first
+}
+
+// keepMember returns the next step that keeps the data of a member. It returns nil if the data is kept.
+func keepMember(s *state.State, m *view.Member) (next *decision.Decision) {
+	if len(m.Claims) == 0 {
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoClaims, "%s has no PersistentVolumeClaim%s", m.Name, adviseSnapshotFile(s))
+	}
+	for _, c := range m.Claims {
+		switch d := keepClaim(s, m, &c); {
+		case d == nil:
+		case d.Kind == decision.KindRefuse:
+			return d
+		default:
+			next = preferStep(next, d)
+		}
+	}
+	return next
 }
 
 // neverTaken matches the errors of Kubernetes' snapshot controller for a missing VolumeSnapshotClass, and for a volume without a CSI driver.
@@ -83,7 +113,7 @@ func keepClaim(s *state.State, m *view.Member, c *view.Claim) *decision.Decision
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotPending && neverTaken.MatchString(c.SnapshotMessage):
 		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonNoVolumeSnapshots, "the VolumeSnapshot of PVC %s cannot be taken: %s. "+
 			"If the volume's CSI driver has a VolumeSnapshotClass, run the command again with --volume-snapshot-class NAME%s",
-			c.Name, c.SnapshotMessage, adviseSnapshotFile(s))
+			c.Name, c.SnapshotMessage, adviseOtherWays(s))
 	case s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot && c.Snapshot == view.SnapshotPending:
 		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonArchiving,
 			"the VolumeSnapshot of PVC %s is being taken%s", c.Name, advice.Prefixed(": ", c.SnapshotMessage))
@@ -92,7 +122,7 @@ func keepClaim(s *state.State, m *view.Member, c *view.Claim) *decision.Decision
 	case m.Pod.Exists && !s.Task.ForAction:
 		// A retained volume does not preserve the current data while etcd writes to it. The action Archive of an EtcdMember is exempt, because that
 		// action only promises that the volume outlives its PVC.
-		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonMemberRuns, "%s is running, so the data on its volume is still changing%s", m.Name, adviseSnapshotFile(s))
+		return decision.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonMemberRuns, "%s is running, so the data on its volume is still changing%s", m.Name, adviseOtherWays(s))
 	}
 	return decision.Act(step.Step{Name: step.KeepVolume, Member: m.Name, Claim: c.Name, UID: c.UID},
 		"set volume %s of %s to Retain, and label the volume", c.Volume, m.Name)
@@ -102,16 +132,20 @@ func adviseSnapshotFile(s *state.State) string {
 	return ". Save a snapshot file instead: " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").String()
 }
 
+// adviseOtherWays says how to keep the data of running members without VolumeSnapshots.
+func adviseOtherWays(s *state.State) string {
+	return ". To copy the data, run " + advice.Plugin("snapshot").For(s.Key).With("--to FILE").Quoted() +
+		". To only let the volumes outlive their PVCs, run " + advice.Plugin("act archive").For(s.Key).Quoted()
+}
+
 // IsPastPointOfNoReturn is always false.
 func (Procedure) IsPastPointOfNoReturn(*state.State, *view.Member) bool { return false }
 
 // describeResult names the archived members, and says in which form their data is kept.
 func describeResult(s *state.State) string {
 	var names []string
-	for i := range s.Members {
-		if m := &s.Members[i]; m.Task {
-			names = append(names, m.Name)
-		}
+	for _, m := range listArchived(s) {
+		names = append(names, m.Name)
 	}
 	volumes := "the volumes of " + plural.Enumerate(names)
 	if s.Task.Archive == v1alpha1.ArchiveVolumeSnapshot {

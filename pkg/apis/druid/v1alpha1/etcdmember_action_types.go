@@ -11,7 +11,8 @@ type MemberActionType string
 const (
 	// MemberActionHold stops etcd, and keeps it from starting until the action is removed.
 	MemberActionHold MemberActionType = "Hold"
-	// MemberActionArchive retains the member's volumes, or takes VolumeSnapshots of them.
+	// MemberActionArchive retains the member's volumes, or takes VolumeSnapshots of them. Members that request it together, with the
+	// same mode, share a task.
 	MemberActionArchive MemberActionType = "Archive"
 	// MemberActionVerify checks the database. If etcd is stopped, the action runs a full check. If etcd is running, the action computes a
 	// hash.
@@ -209,7 +210,8 @@ type FinishedRoll struct {
 }
 
 const (
-	// AnnotationAction, on an EtcdMemberTask, is the ID of the action that the task carries out. Such a task may retain the volumes of a
+	// AnnotationAction, on an EtcdMemberTask, is the ID of the action that the task carries out. If the actions of the task's members have
+	// different IDs, the value lists the IDs in the order of spec.members, separated by commas. Such a task may retain the volumes of a
 	// running member.
 	AnnotationAction = "etcdmember.github.io/action"
 	// AnnotationActionGenerations, on an EtcdMemberTask, lists the generations of the EtcdMembers that have requested the action, as

@@ -43,6 +43,7 @@ type EtcdMemberTaskStatus struct {
 	// conditions describe the task. Stalled is True if the progress deadline was missed. Reconciling is True while the task is unfinished.
 	// Ready is True if the task has succeeded. Verified is False if the members could not be queried to verify the result, and Unknown
 	// while the task is still trying. Queued is True while the task waits because the controller is disrupting too many other clusters.
+	// Archived is False if a restore has found unfinished Archive actions, and True once these actions have ended.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -67,6 +68,11 @@ type EtcdMemberTaskStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
 	Message string `json:"message,omitempty"`
+	// otherTask names the unfinished task of the same cluster for which this task was rejected with the reason OtherTask.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	OtherTask string `json:"otherTask,omitempty"`
 	// outline divides the message for display. It is set for a task that has ended or waits for the user.
 	// +optional
 	Outline *TaskOutline `json:"outline,omitempty"`
@@ -93,7 +99,8 @@ type EtcdMemberTaskStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=64
 	Left []TaskLeftover `json:"left,omitempty"`
-	// warnings are the plan's warnings, as the executor found them before the first step of a roll.
+	// warnings are the plan's warnings, as the executor found them before the first step of a roll. A restore names the Archive
+	// actions for which it no longer waits.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -213,6 +220,9 @@ type TaskMemberStatus struct {
 	// phase is Pending, InProgress, Done, or Skipped if the member needs no change.
 	// +optional
 	Phase TaskMemberPhase `json:"phase,omitempty"`
+	// refusal is why a task for several Archive actions has skipped this member.
+	// +optional
+	Refusal *TaskRefusal `json:"refusal,omitempty"`
 	// oldID is the member's ID before the task.
 	// +optional
 	OldID EtcdID `json:"oldID,omitempty"`

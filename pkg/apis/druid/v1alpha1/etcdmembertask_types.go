@@ -147,3 +147,11 @@ const AnnotationAttendedAt = "etcdmember.github.io/attended-at"
 
 // AnnotationSnapshotLocation, on a task that restores an uploaded snapshot, says where the user has that snapshot. Only printed commands use the value.
 const AnnotationSnapshotLocation = "etcdmember.github.io/snapshot-location"
+
+// AnnotationSnapshotDigest, on a task that restores an uploaded snapshot, is the SHA-256 digest of that file in hexadecimal. A repeated command
+// follows the task only if its own file has this digest.
+const AnnotationSnapshotDigest = "etcdmember.github.io/snapshot-digest"
+
+// ConditionArchived is False from the time at which a restore has begun to wait for Archive actions, and True once these actions have ended. The
+// condition is absent if the restore has not waited.
+const ConditionArchived = "Archived"

@@ -1,0 +1,96 @@
+// Package repeat decides whether a command repeats a request that is still being carried out, as a CI job does after it was cancelled. Such a
+// command follows the earlier request. The package does no I/O.
+package repeat
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
+)
+
+// MayFollow reports whether a stored task works towards its result without the command that has created the task.
+func MayFollow(t *v1alpha1.EtcdMemberTask) bool {
+	isEnding := t.Spec.Desired == v1alpha1.DesiredAborted || t.DeletionTimestamp != nil || t.Status.GaveUpAt != nil
+	r := t.Spec.Config.Restore
+	isUnconfirmed := r != nil && !isTrue(r.VerifyOnly) && !isTrue(t.Spec.Finish)
+	return !isEnding && !isUnconfirmed && t.Status.Phase != v1alpha1.TaskRejected
+}
+
+// IsSameTask reports whether two tasks of one cluster have the same members and settings. The time by which a task must start does not count.
+func IsSameTask(requested, stored *v1alpha1.EtcdMemberTask) bool {
+	a, b := &requested.Spec, &stored.Spec
+	typ, _ := task.TypeOf(a.Config)
+	deadline := metav1.Duration{Duration: v1alpha1.DefaultProgressDeadline}
+	// 'rollout finish' changes the spec, and so raises the generation. A restore is always confirmed in that way.
+	isConfirmedLater := isTrue(b.Finish) && (stored.Generation > 1 || typ == task.Restore)
+	switch {
+	case !typ.Has(task.WholeCluster) && !slices.Equal(sortedNames(a.Members), sortedNames(b.Members)):
+	case isTrue(a.AllowDowntime) != isTrue(b.AllowDowntime), isTrue(a.CompareFirst) != isTrue(b.CompareFirst):
+	case isTrue(a.Finish) != isTrue(b.Finish) && !isConfirmedLater:
+	case ptr.Deref(a.ProgressDeadline, deadline) != ptr.Deref(b.ProgressDeadline, deadline):
+	default:
+		x, y := withDefaults(a.Config), withDefaults(b.Config)
+		// The default of compactAfter depends on an alarm, which the task disarms after the last member.
+		if done := task.ProgressOf(stored); compacts(x) && compacts(y) && done.Done+done.Skipped == done.Members {
+			x.Defragment.CompactAfter = y.Defragment.CompactAfter
+		}
+		return equality.Semantic.DeepEqual(x, y)
+	}
+	return false
+}
+
+func compacts(c v1alpha1.TaskConfig) bool {
+	return c.Defragment != nil && c.Defragment.CompactAfter != nil
+}
+
+func isTrue(flag *bool) bool { return ptr.Deref(flag, false) }
+
+func sortedNames(members []v1alpha1.TaskMember) (names []string) {
+	for _, m := range members {
+		names = append(names, m.Name)
+	}
+	slices.Sort(names)
+	return names
+}
+
+// withDefaults returns a copy of a configuration in which equal requests have one spelling. It drops the fields that only depend on the
+// permissions of the task's author.
+func withDefaults(config v1alpha1.TaskConfig) v1alpha1.TaskConfig {
+	c, soak := *config.DeepCopy(), &metav1.Duration{Duration: task.Soak(config)}
+	dropFalse := func(flags ...**bool) {
+		for _, flag := range flags {
+			if !isTrue(*flag) {
+				*flag = nil
+			}
+		}
+	}
+	switch {
+	case c.RollPods != nil:
+		c.RollPods.Soak = soak
+	case c.RollVolumes != nil:
+		r := c.RollVolumes
+		r.Soak, r.Archive = soak, cmp.Or(r.Archive, &v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume})
+		dropFalse(&r.Renew)
+	case c.Upgrade != nil:
+		c.Upgrade.Soak, c.Upgrade.SameRepository = soak, nil
+		slices.Sort(c.Upgrade.RemoveFlags)
+	case c.Replace != nil:
+		c.Replace.Soak = soak
+		dropFalse(&c.Replace.Fenced, &c.Replace.AllowDataLoss)
+	case c.Defragment != nil:
+		c.Defragment.MinimumFreePercent = new(ptr.Deref(c.Defragment.MinimumFreePercent, v1alpha1.DefaultMinimumFreePercent))
+		dropFalse(&c.Defragment.Disarm)
+	case c.Restore != nil:
+		r := c.Restore
+		r.ReadOlderArchives = nil
+		slices.Sort(r.Fenced)
+		dropFalse(&r.CompareBackup, &r.VerifyOnly, &r.AllowDataLoss, &r.NewCluster)
+	}
+	return c
+}
