@@ -38,7 +38,7 @@ func TestRestoreBackupOfHibernatedEtcd(t *testing.T) {
 	e2e.NoError(t, p.patchEtcd(t, `{"spec":{"replicas":3}}`))
 	r.etcd.WaitReady(t)
 	restored := p.Client(t)
-	if value, _ := valueOf(t, restored, "before"); value != "1" || len(peers(t, restored)) != 3 {
+	if value, _ := valueOf(t, restored, "before"); value != "1" || len(peers(t, restored)) != 6 { // Each member has an ID and a URL.
 		t.Errorf("the restored cluster has the value %q and the members %v", value, peers(t, restored))
 	}
 }
