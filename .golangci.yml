@@ -28,7 +28,7 @@ linters:
         - fmt.Fprintln
     exhaustive:
       default-signifies-exhaustive: true
-      ignore-types: [/pkg/roll\.Name$, /internal/roll/step\.Name$] # the steps of all tasks: code that handles some of them ignores the others
+      ignore-types: [/internal/roll/step\.Name$] # the steps of all tasks: code that handles some of them ignores the others
     nolintlint:
       require-explanation: true
       require-specific: true
@@ -69,10 +69,6 @@ linters:
       # Deferred cleanup: of connections, of what is only read, of temporary files. Code that writes a file checks its Sync or Close itself.
       - linters: [errcheck]
         source: '^\s*defer ([\w.]+\.Close\(\)|os\.Remove(All)?\()'
-      # The tests keep the deprecated package working.
-      - linters: [staticcheck]
-        path: _test\.go$
-        text: 'pkg/workload"? is deprecated'
       # A test's message may show an error that is nil, which %w can't print. No caller unwraps it.
       - linters: [errorlint]
         path: _test\.go$

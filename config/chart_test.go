@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
+	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
 )
 

@@ -53,7 +53,7 @@ jobs:
     - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl gcc git libc6-dev make
     - uses: actions/checkout@v6.0.2
       with:
-        fetch-depth: 0 # 'make verify' compares the public API with the first release
+        fetch-depth: 0 # TestSchemaVersion compares the CRDs with those of each release
         persist-credentials: false
     - uses: actions/setup-go@v6.4.0
       with:

@@ -9,7 +9,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/agent"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent"
 )
 
 func main() {

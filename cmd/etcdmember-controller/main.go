@@ -9,7 +9,7 @@ import (
 	"syscall"
 	_ "time/tzdata" // Schedules name time zones, and Windows and minimal images have no zone database.
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
+	"github.com/etcdmember/kubectl-etcdmember/internal/controller"
 )
 
 func main() {

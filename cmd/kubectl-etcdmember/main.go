@@ -13,7 +13,7 @@ import (
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // the same authentication plugins as kubectl
 	"k8s.io/klog/v2"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 )
 
 func main() { os.Exit(run()) }

@@ -1,4 +1,4 @@
-# Alerts about etcd clusters. TestAlerts in pkg/controller checks that each alert fires on what the controller exports,
+# Alerts about etcd clusters. TestAlerts in internal/controller checks that each alert fires on what the controller exports,
 # and that routine work fires none. testdata/alerts.yaml checks delays and texts.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

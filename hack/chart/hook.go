@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/limit"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 )
 
 const hookName = "etcdmember-check-uninstall"

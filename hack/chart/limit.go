@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/limit"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 )
 
 // These words stand for the listed namespaces and for the controller's namespace. Unlike template expressions, they stay intact inside the long

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/version"
+	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 )
 
 //go:embed values.yaml.tmpl

@@ -12,8 +12,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/agent"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 )
 
 func main() {
@@ -83,14 +83,18 @@ func writePage(cmd *cobra.Command, dir string) error {
 	if err := show(); err != nil {
 		return err
 	}
-	page := fmt.Sprintf("# %s\n\n%s.\n\n```text\n%s```\n\n## See also\n\n", cmd.CommandPath(), cmd.Short, &help)
+	page, subcommands := fmt.Sprintf("# %s\n\n%s.\n\n```text\n%s```\n\n", cmd.CommandPath(), cmd.Short, &help), cmd.Commands()
+	if cmd.Name() == "plan" {
+		page, subcommands = page+describePlans(cmd), nil
+	}
+	page += "## See also\n\n"
 	link := func(to *cobra.Command) {
 		page += fmt.Sprintf("- [%s](%s): %s\n", to.CommandPath(), fileName(to), to.Short)
 	}
 	if cmd.HasParent() {
 		link(cmd.Parent())
 	}
-	for _, sub := range cmd.Commands() {
+	for _, sub := range subcommands {
 		if !sub.IsAvailableCommand() {
 			continue
 		}

@@ -2,9 +2,9 @@
 
 # verify-tidy mostly waits for downloads, so it runs beside the linters. verify-generated writes sources, so it runs alone.
 .PHONY: verify
-verify: ## Check format, code, API types, the public API, generated files, modules and workflows
+verify: ## Check format, code, API types, generated files, modules and workflows
 	@$(MAKE) --no-print-directory -j2 verify-lint verify-tidy
-	@$(MAKE) --no-print-directory -j1 verify-public-api verify-generated verify-workflows verify-conditions
+	@$(MAKE) --no-print-directory -j1 verify-generated verify-workflows verify-conditions
 
 .PHONY: verify-darwin
 verify-darwin: ## Check that all code and tests compile for macOS
@@ -35,13 +35,6 @@ verify-workflows:
 .PHONY: verify-conditions
 verify-conditions:
 	$(call step,conditions,go test -run '^TestConditions' ./test/verify)
-
-.PHONY: verify-public-api
-verify-public-api: bin/tools/apidiff
-	$(call step,public API,$<)
-
-bin/tools/apidiff: $(wildcard hack/tools/apidiff/*)
-	@go build -C $(<D) -o $(CURDIR)/$@ .
 
 # The modules of a release's tools are left out: checking them would download hundreds of others.
 .PHONY: verify-tidy

@@ -41,7 +41,7 @@ type mutant struct {
 
 // tests selects tests of one package.
 type tests struct {
-	// Package is an argument of go test, such as ./pkg/roll.
+	// Package is an argument of go test, such as ./internal/roll.
 	Package string `json:"package"`
 	// Run is the value of go test's -run.
 	Run string `json:"run"`

@@ -87,6 +87,14 @@ func whyDown(d *unstructured.Unstructured) (why, cure string) {
 	return "", ""
 }
 
+// HowToUpgrade returns the sentence that tells a user how to upgrade the controller.
+func (c *Controller) HowToUpgrade() string {
+	if c.Host != "" {
+		return "Run " + advice.Plugin("install --without=controller").Quoted() + ", and then upgrade " + c.Host
+	}
+	return "Upgrade the controller with " + advice.Plugin("install").Quoted() + ", or upgrade the Helm chart"
+}
+
 // MayReadSecret asks the API server whether the controller may read a Secret. The caller needs permission to create
 // LocalSubjectAccessReviews.
 func (c *Controller) MayReadSecret(ctx context.Context, client dynamic.Interface, namespace, name string) (bool, error) {

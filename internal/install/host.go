@@ -17,8 +17,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/manifests"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 )
 
@@ -104,8 +104,8 @@ func (o *Uninstaller) deleteHostRecord(ctx context.Context, in *installation) {
 	}
 }
 
-// warnOfUnknownHosts warns about other ServiceAccounts that have the controller's role. A host that embeds an earlier release writes no
-// record, and cannot start without the CRDs.
+// warnOfUnknownHosts warns about other ServiceAccounts that have the controller's role. An operator that sets up single reconcilers
+// writes no record.
 func (o *Uninstaller) warnOfUnknownHosts(ctx context.Context) {
 	all, _ := kubeapi.ListAll(ctx, o.Client.Resource(rbacv1.SchemeGroupVersion.WithResource("clusterrolebindings")), "") // inspect has already reported any error
 	for i := range all {
@@ -116,8 +116,7 @@ func (o *Uninstaller) warnOfUnknownHosts(ctx context.Context) {
 		for _, s := range b.Subjects {
 			if s.Kind == rbacv1.ServiceAccountKind && s.Name != manifests.ControllerName {
 				o.Report.Printf("warning: ServiceAccount %s in namespace %s has the controller's role. "+
-					"If that operator runs the controller, turn the controller off first. "+
-					"An operator that was built with an earlier release cannot start without the CustomResourceDefinitions", s.Name, s.Namespace)
+					"If that operator runs the controller, turn the controller off first", s.Name, s.Namespace)
 			}
 		}
 	}

@@ -2,5 +2,5 @@
 // a first start. Package membership decides when a member may be added or removed. Package lifecycle defines the states, and observe
 // derives them without an agent. Package action carries out spec.action.
 //
-// These packages may import the model, the API types, pkg/etcd, internal/inspect/logs and internal/kube.
+// These packages may import the model, the API types, internal/etcd, internal/logs and internal/kube.
 package member

@@ -35,7 +35,7 @@ const FetchedFile = ".fetched"
 const PodUIDVariable = "POD_UID"
 
 // RequestVariable is the environment variable with the file in which a worker finds a TargetRequest. A worker with this variable keeps running after
-// its first part. An older agent ignores the variable.
+// its first part.
 const RequestVariable = "ETCDMEMBER_REQUEST"
 
 // TargetRequest tells the worker that has tried a member's new volume to build the member's data.

@@ -1,5 +1,5 @@
 // Package roll has the tests of the packages below it, which decide the next step of a task on a running etcd cluster. They do no I/O. Package builder
-// turns observed facts into a view, engine returns the next step, and plan simulates the task to its end. pkg/roll has the public names.
+// turns observed facts into a view, engine returns the next step, and plan simulates the task to its end.
 //
 // # Terms
 //

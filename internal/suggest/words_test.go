@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
 )
 
 // TestTablesNameRealCommands fails if a command or a flag is renamed, and the tables of this package are not.

@@ -8,5 +8,5 @@
 //   - document defines the versioned files for plans and results.
 //   - removal decides on remove-member, which only the plugin runs.
 //
-// These packages may import all others, except the programs and pkg/printer.
+// These packages may import all others, except the programs and internal/screen/printer.
 package task

@@ -61,12 +61,8 @@ type JoinJob struct {
 // JoinTestToken is the token of a job that only tests the volumes.
 const JoinTestToken = "test"
 
-// If these variables are set, the pod of a test stays. The pod accepts connections at JoinReadyAddressEnv, and waits until the file
-// JoinRequestEnv contains the learner's ID. An older agent ignores the variables, and ends after the test.
-const (
-	JoinRequestEnv      = "ETCDMEMBER_JOIN_REQUEST"
-	JoinReadyAddressEnv = "ETCDMEMBER_JOIN_READY_ADDRESS"
-)
+// JoinRequestEnv is the variable with the name of a file. If it is set, the pod of a test stays until that file contains the learner's ID.
+const JoinRequestEnv = "ETCDMEMBER_JOIN_REQUEST"
 
 // Token returns the token that the job's pod reports in a CopyResult on completion.
 func (j JoinJob) Token() string { return cmp.Or(j.MemberID, JoinTestToken) }

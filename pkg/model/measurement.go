@@ -30,6 +30,3 @@ const (
 	MeasurementFailed  MeasurementState = "Failed"
 	MeasurementLeaving MeasurementState = "Leaving"
 )
-
-// FilesMissingSuffix is appended to the result of a measuring pod to report Measurement.FilesMissing.
-const FilesMissingSuffix = "; files are missing"

@@ -14,7 +14,7 @@ import (
 )
 
 // captured has two healthy clusters of a real etcd-druid, in namespace capturedIn.
-const captured, capturedIn = "../../pkg/cli/testdata/druid/01-healthy-3/objects.yaml", "shoot--lab--a"
+const captured, capturedIn = "../../internal/cli/testdata/druid/01-healthy-3/objects.yaml", "shoot--lab--a"
 
 // BenchmarkFiles is 'status -f' of one List. Target: 300 MiB for 58 MB that are all about etcd.
 func BenchmarkFiles(b *testing.B) {

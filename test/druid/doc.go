@@ -1,6 +1,6 @@
 // Package druid is a fake etcd-druid, for tests that cannot run the real one. On a real Kubernetes cluster with real etcd, the fake
 // reproduces how etcd-druid was observed to behave during a roll of pods or volumes. No code of druid, the backup sidecar or the etcd
-// wrapper runs. Names, reasons and messages come from the captured objects in pkg/cli/testdata/druid (etcd-druid's master of July 2026).
+// wrapper runs. Names, reasons and messages come from the captured objects in internal/cli/testdata/druid (etcd-druid's master of July 2026).
 //
 //	l := lab.Get(t)
 //	d := druid.OnLab(t, l, l.Namespace(t), druid.Options{AutoReconcile: true, Timing: druid.Fast()})

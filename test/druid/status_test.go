@@ -30,7 +30,7 @@ func TestObserve(t *testing.T) {
 		"roll-orphan-first-m1-etcd-main-0-done":    "the Lease had its old holder",
 		"roll-orphan-first-m1-etcd-main-0-learner": "the StatefulSet had another status",
 	}
-	files, err := filepath.Glob("../../pkg/cli/testdata/druid/*/objects.yaml")
+	files, err := filepath.Glob("../../internal/cli/testdata/druid/*/objects.yaml")
 	if err != nil || len(files) < 30 {
 		t.Fatalf("there are %d captured states: %v", len(files), err)
 	}

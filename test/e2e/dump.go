@@ -36,7 +36,7 @@ var Loadable = []struct {
 type Dump []*unstructured.Unstructured
 
 func DruidDir(elements ...string) string {
-	return filepath.Join(RepoPath("pkg/cli/testdata/druid"), filepath.Join(elements...))
+	return filepath.Join(RepoPath("internal/cli/testdata/druid"), filepath.Join(elements...))
 }
 
 // ReadDump reads a state as if it had been captured at another time in another namespace.

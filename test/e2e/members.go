@@ -7,15 +7,16 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/agent"
+	etcdclient "github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
 )
 
@@ -44,7 +45,7 @@ func (k Members) Get(ctx context.Context, name string) (*v1alpha1.EtcdMember, er
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, m); err != nil {
 		return nil, err
 	}
-	return m, agent.CheckTransitions(m.Status.Transitions)
+	return m, lifecycle.Check(m.Status.Transitions)
 }
 
 // StageOf is a transition's stage with its reason.

@@ -19,7 +19,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/client-go/rest"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 )
 
 // Result is one run of the plugin.

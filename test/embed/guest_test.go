@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/controller/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/controller/members"
 )
@@ -144,9 +145,9 @@ func TestReconcilersOneByOne(t *testing.T) {
 	s.plugin(0, "install --without=controller")
 	mgr, err := manager.New(s.server.Config, s.managerOptions())
 	s.must(err)
-	owner, observer := &controller.MembersReconciler{}, &controller.ObserverReconciler{}
+	owner, observer := &core.MembersReconciler{}, &core.ObserverReconciler{}
 	for _, r := range []interface{ SetupWithManager(manager.Manager) error }{
-		&controller.TaskReconciler{Dialer: noMembers}, owner, &controller.BootstrapReconciler{}, &controller.PublisherReconciler{},
+		&controller.TaskReconciler{Dialer: noMembers}, owner, &controller.BootstrapReconciler{}, &core.PublisherReconciler{},
 		&controller.ConditionsReconciler{}, observer, &controller.ActionReconciler{Dialer: noMembers},
 	} {
 		s.must(r.SetupWithManager(mgr))
@@ -155,7 +156,7 @@ func TestReconcilersOneByOne(t *testing.T) {
 		t.Fatal("a reconciler has no default for Asker")
 	}
 	// The default would look up the DNS names of the pods.
-	querier, err := controller.NewMemberQuerier(s.server.Config, noMembers)
+	querier, err := core.NewMemberQuerier(s.server.Config, noMembers)
 	s.must(err)
 	owner.Asker, observer.Asker = querier, querier
 	defer s.run(mgr)()

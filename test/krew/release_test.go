@@ -13,7 +13,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/publisher"
+	"github.com/etcdmember/kubectl-etcdmember/internal/version/publisher"
 )
 
 // goreleaser has the parts of .goreleaser.yaml that must agree with other files.

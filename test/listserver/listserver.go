@@ -134,6 +134,15 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		refuse(w, status, resource)
 		return
 	}
+	if len(parts) > 1 && parts[len(parts)-2] == "deployments" { // No test has more than one Deployment.
+		if deployments := s.objects["deployments"]; len(deployments) > 0 {
+			w.Header().Set("Content-Type", "application/json")
+			_ = json.NewEncoder(w).Encode(deployments[0])
+		} else {
+			refuse(w, http.StatusNotFound, resource)
+		}
+		return
+	}
 	if resource == "log" {
 		_, _ = w.Write([]byte(s.Log))
 		return

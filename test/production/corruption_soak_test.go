@@ -11,9 +11,9 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -95,9 +95,9 @@ func wantStatusNames(t *testing.T, c *Cluster, corrupt string) {
 		return slices.Equal(named, []string{corrupt})
 	}
 	if !slices.ContainsFunc(status.Findings, func(f printer.Finding) bool {
-		return f.Code == string(health.HashesDiffer) && slices.ContainsFunc([]string{f.Subject, f.Message, f.Advice}, namesOnlyCorrupt)
+		return f.Code == string(finding.HashesDiffer) && slices.ContainsFunc([]string{f.Subject, f.Message, f.Advice}, namesOnlyCorrupt)
 	}) {
-		t.Errorf("no finding %s singles out %s: %+v", health.HashesDiffer, corrupt, status.Findings)
+		t.Errorf("no finding %s singles out %s: %+v", finding.HashesDiffer, corrupt, status.Findings)
 	}
 }
 

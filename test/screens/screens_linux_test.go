@@ -14,7 +14,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 

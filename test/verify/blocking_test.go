@@ -13,7 +13,7 @@ import (
 func TestNoBlockingHash(t *testing.T) {
 	blocking := regexp.MustCompile(`\.HashKV\b|pb\.Hash(KV)?Request|etcdctl[^\n]* endpoint hashkv|InitialCorruptCheck=true`)
 	// The first file keeps the call for other programs. The second file is the page that warns of it.
-	allowed := map[string]bool{"pkg/etcd/calls.go": true, "docs/reference/compare-data.md": true}
+	allowed := map[string]bool{"internal/etcd/calls.go": true, "docs/reference/compare-data.md": true}
 	root := filepath.Join("..", "..")
 	files := 0
 	for _, dir := range []string{"cmd", "config/samples", "docs", "internal", "pkg"} {

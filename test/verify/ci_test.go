@@ -16,7 +16,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/yaml"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 )
 
 // TestWorkflows: GitHub would accept the repository's workflows, and the one in docs/reference/pipelines.md. Others' actions are pinned to a version.

@@ -22,7 +22,7 @@ var assembled = regexp.MustCompile(`kubectl (etcdmember )?(%|$)|etcd[cu]tl [a-z]
 // TestCommandsAreValues keeps commands out of literals, where they would lack quoting, the namespace or the user's context.
 func TestCommandsAreValues(t *testing.T) {
 	// The one has the renderer, and the other the help of a report.
-	exempt := []string{"internal/advice", "internal/inspect/report/collect/readme.go"}
+	exempt := []string{"internal/advice", "internal/cli/collect/readme.go"}
 	for _, path := range files(t, ".go") {
 		name := strings.TrimPrefix(path, root+"/")
 		if matches(name, []string{"cmd", "internal", "pkg"}) && !strings.HasSuffix(name, "_test.go") && !matches(name, exempt) {

@@ -13,7 +13,7 @@ func TestMembersPackageIsSmall(t *testing.T) {
 	const limit = 30_000
 	linkedLines(t, "pkg/controller")
 	if lines := linkedLines(t, "pkg/controller/members"); lines > limit || lines == 0 {
-		t.Errorf("pkg/controller/members links %d lines of this module, and the limit is %d: move the new code to pkg/controller", lines, limit)
+		t.Errorf("pkg/controller/members links %d lines of this module, and the limit is %d: move the new code to internal/controller", lines, limit)
 	}
 }
 

@@ -12,11 +12,11 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 )
 
 // capturedDir has the files that examples in the docs are of.
-const capturedDir = "../../pkg/cli/testdata/druid"
+const capturedDir = "../../internal/cli/testdata/druid"
 
 // consoleBlock is an example of what a terminal shows.
 var consoleBlock = regexp.MustCompile("```console\n((?:.*\n)*?)```")

@@ -20,7 +20,7 @@ var deciders = []decider{
 		layers: `effect step etcdversion view member decision volumes state repair precondition workload restart cleanup
 			procedure/archive procedure/defragmentation procedure/expansion procedure/leader procedure/pods procedure/rejoin procedure/replacement
 			procedure/upgrade procedure/volumecopy procedure engine plan builder`,
-		shared: []string{"internal/estimate", "internal/member/membership", "internal/util/plural", "internal/safety", "pkg/apis", "pkg/model", "pkg/task"},
+		shared: []string{"internal/estimate", "internal/safety/membership", "internal/util/plural", "internal/safety", "pkg/apis", "pkg/model", "internal/api/task"},
 	},
 	{
 		dir:    "internal/restore",
@@ -28,10 +28,10 @@ var deciders = []decider{
 		shared: []string{"internal/estimate", "internal/util/plural", "internal/restore", "internal/safety", "pkg/apis", "pkg/model", "internal/roll"},
 	},
 	{
-		dir:    "pkg/health/internal",
-		layers: "phrase state facts diagnosis remedy finding members membership checks quorum revise verdict drain",
+		dir:    "internal/health",
+		layers: "manual phrase state facts diagnosis remedy finding members membership checks quorum revise verdict drain",
 		shared: []string{
-			"internal/inspect/logs", "internal/inspect/manual", "internal/util/plural", "internal/podspec/distribution", "internal/roll", "internal/safety",
+			"internal/logs", "internal/util/plural", "internal/podspec/distribution", "internal/roll", "internal/safety",
 			"pkg/apis", "pkg/model",
 		},
 	},

@@ -23,7 +23,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/google/go-containerregistry/pkg/v1/types"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/publisher"
+	"github.com/etcdmember/kubectl-etcdmember/internal/version/publisher"
 )
 
 // NonRoot is the default user ID and group ID of the images.

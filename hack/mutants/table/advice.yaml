@@ -2,11 +2,11 @@
 mutants:
 - rule: 19
   description: findings do not pass the gate for printed commands
-  file: pkg/health/internal/revise/workload.go
+  file: internal/health/revise/workload.go
   old: 'if len(rv.findings) == 0 {'
   new: 'if true {'
   tests:
-  - {package: ./pkg/health, run: '^TestPrintedCommandsKeepQuorum$'}
+  - {package: ./internal/health, run: '^TestPrintedCommandsKeepQuorum$'}
 - rule: 19
   description: a template is changed under RollingUpdate while a member is down
   file: internal/safety/printed.go
@@ -20,7 +20,7 @@ mutants:
   old: 'resumesRollout := change.Parallel && g.now.hasOutdatedMemberUp()'
   new: 'resumesRollout := false'
   tests:
-  - {package: ./pkg/health, run: '^TestParallelPolicyResumesNoRollout$'}
+  - {package: ./internal/health, run: '^TestParallelPolicyResumesNoRollout$'}
 - rule: 19
   description: advice leaves the update strategy OnDelete
   file: internal/safety/printed.go
@@ -37,22 +37,22 @@ mutants:
   - {package: ./internal/safety, run: '^TestGuard$'}
 - rule: 19
   description: an outage is advised before the members are compared
-  file: pkg/health/internal/remedy/original_data.go
+  file: internal/health/remedy/original_data.go
   old: 'if !serves || od.State.IsSplit()'
   new: 'if true || !serves || od.State.IsSplit()'
   tests:
-  - {package: ./pkg/health, run: '^TestEmptyMajorityIsComparedFirst$'}
+  - {package: ./internal/health, run: '^TestEmptyMajorityIsComparedFirst$'}
 - rule: 19
   description: a compaction comes before the step that protects data
-  file: pkg/health/internal/revise/prerequisites.go
+  file: internal/health/revise/prerequisites.go
   old: 'protection = protection.Or(f.Steps.Protection())'
   new: 'protection = nil'
   tests:
-  - {package: ./pkg/health, run: '^TestLastStepOfPairs$'}
+  - {package: ./internal/health, run: '^TestLastStepOfPairs$'}
 - rule: 27
   description: a comparison from before an empty start proves equal data
   file: pkg/model/comparison.go
   old: ' || last.At.Before(lastEmptyStart)'
   new: ''
   tests:
-  - {package: ./pkg/health, run: '^TestEmptyMajorityIsComparedFirst$'}
+  - {package: ./internal/health, run: '^TestEmptyMajorityIsComparedFirst$'}

@@ -2,120 +2,120 @@
 mutants:
 - rule: 19
   description: a roll is advised although the data is on no claim
-  file: pkg/health/internal/remedy/tasks.go
+  file: internal/health/remedy/tasks.go
   old: 'if failed.has(v1alpha1.TaskReasonNoClaims) {'
   new: 'if false {'
   tests:
-  - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
+  - {package: ./internal/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: replace is advised although a hook removes members
-  file: pkg/health/internal/remedy/replace.go
+  file: internal/health/remedy/replace.go
   old: 'if why == "" && failed.has(v1alpha1.TaskReasonPreStopHook) {'
   new: 'if false {'
   tests:
-  - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
+  - {package: ./internal/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: replace is advised without fencing a lost node
-  file: pkg/health/internal/remedy/replace.go
+  file: internal/health/remedy/replace.go
   old: 'if failed.has(v1alpha1.TaskReasonNotFenced) {'
   new: 'if false {'
   tests:
-  - {package: ./pkg/health, run: '^TestAdvicePassesGates$'}
+  - {package: ./internal/health, run: '^TestAdvicePassesGates$'}
 - rule: 19
   description: a new cluster is forced although a certificate has expired
-  file: pkg/health/internal/revise/hosts.go
+  file: internal/health/revise/hosts.go
   old: 'case outage && rv.describeFirstRepair() != "":'
   new: 'case false:'
   tests:
-  - {package: ./pkg/health, run: '^TestObservedFirst$'}
+  - {package: ./internal/health, run: '^TestObservedFirst$'}
 - rule: 19
   description: a cure starts pods that form a second cluster
-  file: pkg/health/internal/remedy/fix_initial_cluster.go
+  file: internal/health/remedy/fix_initial_cluster.go
   old: 'canForm := ic.Cluster.Set.Value.Bootstraps &&'
   new: 'canForm := false &&'
   tests:
-  - {package: ./pkg/health, run: '^TestObservedFirst$'}
+  - {package: ./internal/health, run: '^TestObservedFirst$'}
 - rule: 19
   description: replace is advised for the member that differs from an empty majority
-  file: pkg/health/internal/checks/hashes.go
+  file: internal/health/checks/hashes.go
   old: 'return slices.Contains(empty.Older, m.Name) }); i >= 0 {'
   new: 'return slices.Contains(empty.Older, m.Name) }); false {'
   tests:
-  - {package: ./pkg/health, run: '^TestEmptyMajorityIsNoEvidence$'}
+  - {package: ./internal/health, run: '^TestEmptyMajorityIsNoEvidence$'}
 - rule: 19
   description: replace is advised for a survivor of a split
-  file: pkg/health/internal/revise/advice.go
+  file: internal/health/revise/advice.go
   old: 'if keep == nil && rv.state.IsSplit &&'
   new: 'if false &&'
   tests:
-  - {package: ./pkg/health, run: '^TestSplitKeepsSurvivors$'}
+  - {package: ./internal/health, run: '^TestSplitKeepsSurvivors$'}
 - rule: 19
   description: a change of the pod template is advised although the rolling update would break quorum
-  file: pkg/health/internal/members/pending_pod.go
+  file: internal/health/members/pending_pod.go
   old: 'if r.mayChangeTemplate {'
   new: 'if r.mayChangeTemplate && false {'
   tests:
-  - {package: ./pkg/health, run: '^TestVariants$'}
+  - {package: ./internal/health, run: '^TestVariants$'}
 - rule: 19
   description: a repair is advised for the member on which a task makes progress
-  file: pkg/health/internal/revise/tasks.go
+  file: internal/health/revise/tasks.go
   old: 'if len(f.Steps) > 0 && rv.isLeftToTask(f, t) {'
   new: 'if len(f.Steps) > 0 && false {'
   tests:
-  - {package: ./pkg/health, run: '^TestAdviceProperties$/^a_task_in_progress'}
+  - {package: ./internal/health, run: '^TestAdviceProperties$/^a_task_in_progress'}
 - rule: 19
   description: a stalled task hides the repair
-  file: pkg/health/internal/facts/tasks.go
+  file: internal/health/facts/tasks.go
   old: 'isHalted := t.Stalled != "" ||'
   new: 'isHalted := false ||'
   tests:
-  - {package: ./pkg/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
+  - {package: ./internal/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
 - rule: 19
   description: a task that waits for a repair hides the repair
-  file: pkg/health/internal/facts/tasks.go
+  file: internal/health/facts/tasks.go
   old: ' || safety.ClassOfWait(t.Reason) == safety.WaitForRepair'
   new: ''
   tests:
-  - {package: ./pkg/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
+  - {package: ./internal/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
 - rule: 19
   description: a task hides the repair although quorum is lost
-  file: pkg/health/internal/revise/tasks.go
+  file: internal/health/revise/tasks.go
   old: 'state.QuorumIsLost && rv.Size() > 1'
   new: 'state.QuorumIsLost && false'
   tests:
-  - {package: ./pkg/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
+  - {package: ./internal/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
 - rule: 27
   description: ready pods are Healthy although no member could be queried
-  file: pkg/health/internal/verdict/unanswered.go
+  file: internal/health/verdict/unanswered.go
   old: 'if fs.FailedQuery == nil || fs.IsScaledToZero() {'
   new: 'if true {'
   tests:
-  - {package: ./pkg/health, run: '^TestGoodNewsNeedsAnswer$'}
+  - {package: ./internal/health, run: '^TestGoodNewsNeedsAnswer$'}
 - rule: 27
   description: a drain is approved without a member list
-  file: pkg/health/drain.go
+  file: internal/health/drain.go
   old: 'if r.needsAnswer {'
   new: 'if false {'
   tests:
-  - {package: ./pkg/health, run: '^TestGoodNewsNeedsAnswer$'}
+  - {package: ./internal/health, run: '^TestGoodNewsNeedsAnswer$'}
 - rule: 27
   description: a status that the controller could not observe counts as etcd's answer
-  file: pkg/health/internal/facts/answers.go
+  file: internal/health/facts/answers.go
   old: ' && !IsObserverBlind(m)'
   new: ''
   tests:
-  - {package: ./pkg/health, run: '^TestNeedsQuery$'}
+  - {package: ./internal/health, run: '^TestNeedsQuery$'}
 - rule: 27
   description: a read counts as an answer without /health
-  file: pkg/health/internal/members/access_denied.go
+  file: internal/health/members/access_denied.go
   old: 'case ev.NeedsAnswer && m.Alarms.Source != model.SourceLive:'
   new: 'case false:'
   tests:
-  - {package: ./pkg/health, run: '^TestGoodNewsNeedsAnswer$'}
+  - {package: ./internal/health, run: '^TestGoodNewsNeedsAnswer$'}
 - rule: 27
   description: a published voter without a pod is ignored
-  file: pkg/health/internal/membership/comparer.go
+  file: internal/health/membership/comparer.go
   old: 'cp.compareVoters()'
   new: ''
   tests:
-  - {package: ./pkg/health, run: '^TestRecordedFacts$'}
+  - {package: ./internal/health, run: '^TestRecordedFacts$'}

@@ -2,7 +2,7 @@
 mutants:
 - rule: 1
   description: act hold keeps its Hold although another Hold has appeared
-  file: pkg/cli/act_hold.go
+  file: internal/cli/act_hold.go
   old: 'if refusal == nil {'
   new: 'if true {'
   tests:
@@ -16,39 +16,39 @@ mutants:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: one healthy voter too few is enough
-  file: internal/member/membership/voter.go
+  file: internal/safety/membership/voter.go
   old: 'healthyOthers >='
   new: 'healthyOthers+1 >='
   tests:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: a member counts that lags behind
-  file: internal/member/membership/voter.go
+  file: internal/safety/membership/voter.go
   old: 'case !m.Serves:'
   new: 'case false:'
   tests:
   - {package: ./internal/roll, run: '^TestExhaustive$/^all$/^.*$/^[13]$'}
 - rule: 1
   description: a member is removed although the desired ones are no quorum
-  file: pkg/controller/internal/core/scalein_rules.go
+  file: internal/controller/core/scalein_rules.go
   old: QuorumWithout(len(desired), voters)
   new: QuorumWithout(len(desired)+1, voters)
   tests:
-  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
+  - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 1
   description: learners count for the quorum when a member is removed
-  file: internal/member/membership/voter.go
+  file: internal/safety/membership/voter.go
   old: 'if !e.Learner {'
   new: 'if !e.Learner || e.ID != "" {'
   tests:
-  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
+  - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 1
   description: a member is removed although it is requested again
-  file: pkg/controller/internal/core/scalein.go
+  file: internal/controller/core/scalein.go
   old: if !spec.Same(now) || pod
   new: if now == nil || pod
   tests:
-  - {package: ./pkg/controller/internal/core, run: '^TestRemovalLooksAgain$'}
+  - {package: ./internal/controller/core, run: '^TestRemovalLooksAgain$'}
 - rule: 1
   description: remove-member removes a member that answers
   file: internal/task/removal/removal.go
@@ -79,39 +79,39 @@ mutants:
   - {package: ./internal/task/removal, run: '^TestGuards$'}
 - rule: 2
   description: a member is added beside another learner
-  file: internal/member/membership/change.go
+  file: internal/safety/membership/change.go
   old: 'bool { return e.Learner }'
   new: 'bool { return e.Learner && e.Name != "" }'
   tests:
-  - {package: ./internal/member/membership, run: '^TestCheckAdd$'}
+  - {package: ./internal/safety/membership, run: '^TestCheckAdd$'}
 - rule: 2
   description: a learner is promoted with nine tenths of the log
-  file: internal/member/membership/change.go
+  file: internal/safety/membership/change.go
   old: 'p.Applied >= p.Committed'
   new: 'p.Applied >= p.Committed*9/10'
   tests:
-  - {package: ./internal/member/membership, run: '^TestPromotion$'}
+  - {package: ./internal/safety/membership, run: '^TestPromotion$'}
 - rule: 2
   description: a member is removed while a desired one is a learner in the list
-  file: pkg/controller/internal/core/scalein_rules.go
+  file: internal/controller/core/scalein_rules.go
   old: 'entry >= 0 && !l.List[entry].Learner'
   new: 'entry >= 0'
   tests:
-  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
+  - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 2
   description: a member is removed while another one raises an alarm
-  file: pkg/controller/internal/core/scalein_rules.go
+  file: internal/controller/core/scalein_rules.go
   old: case len(l.Alarms) > 0
   new: case len(l.Alarms) > 1
   tests:
-  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
+  - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 2
   description: a member is removed although a task has begun meanwhile
-  file: pkg/controller/internal/core/scalein.go
+  file: internal/controller/core/scalein.go
   old: '|| pod || len(unfinished) > 0 {'
   new: '|| pod || len(unfinished) > 9 {'
   tests:
-  - {package: ./pkg/controller/internal/core, run: '^TestRemovalLooksAgain$'}
+  - {package: ./internal/controller/core, run: '^TestRemovalLooksAgain$'}
 - rule: 2
   description: a campaign exceeds its concurrency
   file: internal/task/campaign/progress.go
@@ -156,11 +156,11 @@ mutants:
   - {package: ./internal/kube/memberpods, run: '^TestStopHooks$'}
 - rule: 4
   description: an archive is deleted that a task needs
-  file: internal/data/archives/archives.go
+  file: internal/task/archives/archives.go
   old: 'case a.NeededBy != "":'
   new: 'case a.NeededBy == a.Name:'
   tests:
-  - {package: ./pkg/cli, run: '^TestArchiveDeleteRefused$'}
+  - {package: ./internal/cli, run: '^TestArchiveDeleteRefused$'}
 - rule: 4
   description: a snapshot of a lower revision displaces a better one
   file: internal/data/snapshots/retention.go
@@ -205,11 +205,11 @@ mutants:
   - {package: ./internal/data/snapshots, run: '^Test'}
 - rule: 4
   description: the archives of an unhealthy cluster are pruned
-  file: internal/data/archives/prune.go
-  old: 'owner.Verdict != health.Healthy'
-  new: 'owner.Verdict == health.Unknown'
+  file: internal/task/archives/prune.go
+  old: 'owner.Verdict != verdict.Healthy'
+  new: 'owner.Verdict == verdict.Unknown'
   tests:
-  - {package: ./internal/data/archives, run: '^TestKeep$'}
+  - {package: ./internal/task/archives, run: '^TestKeep$'}
 - rule: 4
   description: remove-member removes a member without a snapshot
   file: internal/task/removal/removal.go
@@ -233,11 +233,11 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestBudgetOfDeletedCluster$'}
 - rule: 5
   description: a claim that all pods mount is rolled as the member's
-  file: pkg/source/pod.go
+  file: internal/inspect/source/pod.go
   old: 'if claim == model.ClaimName(v.Value.Name.Value, o.Metadata.Name.Value) {'
   new: 'if claim != "" {'
   tests:
-  - {package: ./pkg/source, run: '^TestClaimsBesideData$'}
+  - {package: ./internal/inspect/source, run: '^TestClaimsBesideData$'}
 - rule: 5
   description: the image is changed while the StatefulSet's controller replaces pods
   file: internal/kube/statefulset/upgrade.go
@@ -303,7 +303,7 @@ mutants:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 8
   description: the controller fails a Hold that an agent may still receive
-  file: pkg/controller/internal/core/actions.go
+  file: internal/controller/core/actions.go
   old: 'case isForAgent:'
   new: 'case isForAgent && r.RunsActions:'
   tests:
@@ -331,25 +331,25 @@ mutants:
   - {package: ./internal/data/snapshots, run: '^TestSaveInBucket$'}
 - rule: 7
   description: a member is removed although a desired one does not serve
-  file: pkg/controller/internal/core/scalein_rules.go
+  file: internal/controller/core/scalein_rules.go
   old: 'Serves: l.Serves,'
   new: 'Serves: true,'
   tests:
-  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
+  - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 7
   description: a member is removed although the member lists differ
-  file: pkg/controller/internal/core/scalein_rules.go
+  file: internal/controller/core/scalein_rules.go
   old: case !membership.Equal(
   new: case false && !membership.Equal(
   tests:
-  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
+  - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 7
   description: a member is removed although one could not be asked
-  file: pkg/controller/internal/core/scalein_rules.go
+  file: internal/controller/core/scalein_rules.go
   old: '!m.Live.Known() || l.NotAsked'
   new: '!m.Live.Known()'
   tests:
-  - {package: ./pkg/controller/internal/core, run: '^TestRemoval$'}
+  - {package: ./internal/controller/core, run: '^TestRemoval$'}
 - rule: 7
   description: the newest snapshot of several clusters is chosen
   file: internal/data/snapshots/read.go
@@ -436,14 +436,14 @@ mutants:
   - {package: ./internal/kube/worker, run: '^TestCannotStart$'}
 - rule: 13
   description: restored data is of a snapshot whose pages were not checked
-  file: internal/data/rebuild/snapshot.go
+  file: internal/restore/rebuild/snapshot.go
   old: 'datadir.CheckFile(ctx, d.File)'
   new: 'os.Stat(d.File)'
   tests:
   - {package: ./test/e2e/process, run: '^TestRebuildSnapshot$/^with_a_damaged_page$'}
 - rule: 13
   description: restored data is of a newer etcd
-  file: internal/data/rebuild/check.go
+  file: internal/restore/rebuild/check.go
   old: '> 0 && data != "3.6"'
   new: '> 1 && data != "3.6"'
   tests:
@@ -471,7 +471,7 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestEveryTaskEnds$/^restore$'}
 - rule: 14
   description: restored data is awaited a second time after a failure
-  file: internal/data/rebuild/snapshot.go
+  file: internal/restore/rebuild/snapshot.go
   old: 'err == nil || !received {'
   new: 'err == nil || received {'
   tests:
@@ -541,11 +541,11 @@ mutants:
   - {package: ./internal/kube/mover, run: '^TestSpreadStaysMandatory$'}
 - rule: 17
   description: a volume with quarantined data or snapshots counts as empty
-  file: internal/data/rebuild/blank.go
+  file: internal/restore/rebuild/blank.go
   old: 'return blank && err == nil'
   new: 'return blank || err == nil'
   tests:
-  - {package: ./internal/data/rebuild, run: '^TestBlankWithoutMemberData$'}
+  - {package: ./internal/restore/rebuild, run: '^TestBlankWithoutMemberData$'}
 - rule: 17
   description: a volume stays reserved after its task
   file: internal/kube/volumes/leftovers.go
@@ -590,7 +590,7 @@ mutants:
   - {package: ./test/e2e/process, run: '^TestRescueMethods$/^well-formed'}
 - rule: 21
   description: a restore takes well-formed pages for sound data
-  file: internal/data/rebuild/damaged.go
+  file: internal/restore/rebuild/damaged.go
   old: '!d.Intact()'
   new: 'd.Survey == nil'
   tests:
@@ -632,39 +632,39 @@ mutants:
   - {package: ./internal/kube/nextpod, run: '^TestQuota$'}
 - rule: 24
   description: the addressee may be any member
-  file: pkg/etcd/addressee.go
+  file: internal/etcd/addressee.go
   old: 'h.MemberID == a.member && '
   new: ''
   tests:
-  - {package: ./pkg/etcd, run: '^TestAddressee'}
+  - {package: ./internal/etcd, run: '^TestAddressee'}
 - rule: 24
   description: the addressee may be of another cluster
-  file: pkg/etcd/addressee.go
+  file: internal/etcd/addressee.go
   old: 'a.cluster == 0 || h.ClusterID == a.cluster'
   new: 'true'
   tests:
-  - {package: ./pkg/etcd, run: '^TestAddressee'}
+  - {package: ./internal/etcd, run: '^TestAddressee'}
 - rule: 24
   description: the addressee is not checked on a new connection
-  file: pkg/etcd/addressee.go
+  file: internal/etcd/addressee.go
   old: 'if a.pinned {'
   new: 'if false {'
   tests:
-  - {package: ./pkg/etcd, run: '^TestAddressee'}
+  - {package: ./internal/etcd, run: '^TestAddressee'}
 - rule: 24
   description: the addressee of a snapshot is not checked
-  file: pkg/etcd/snapshot.go
+  file: internal/etcd/snapshot.go
   old: '"a snapshot"); err != nil'
   new: '"a snapshot"); false'
   tests:
-  - {package: ./pkg/etcd, run: '^TestAddressee'}
+  - {package: ./internal/etcd, run: '^TestAddressee'}
 - rule: 24
   description: the addressee of metrics is not checked
-  file: pkg/etcd/peers.go
+  file: internal/etcd/peers.go
   old: 'if id != 0 &&'
   new: 'if false &&'
   tests:
-  - {package: ./pkg/etcd, run: '^TestAddressee'}
+  - {package: ./internal/etcd, run: '^TestAddressee'}
 - rule: 24
   description: a client of a pod has no addressee
   file: internal/inspect/live/live.go
@@ -772,25 +772,25 @@ mutants:
   - {package: ./internal/task/campaign, run: '^TestRefusedClusterIsNotDone$'}
 - rule: 12
   description: a suspended schedule passes the verification
-  file: pkg/cli/backup_snapshots.go
+  file: internal/cli/backup_snapshots.go
   old: 'case s.Suspended:'
   new: 'case false:'
   tests:
-  - {package: ./pkg/cli, run: '^TestVerifyChecksTheSchedule$'}
+  - {package: ./internal/cli, run: '^TestVerifyChecksTheSchedule$'}
 - rule: 21
   description: an empty start beside older data is only a notice
-  file: pkg/health/internal/checks/empty_start.go
+  file: internal/health/checks/empty_start.go
   old: 'if mayHaveData || ck'
   new: 'if true || mayHaveData || ck'
   tests:
-  - {package: ./pkg/health, run: '^TestRetainedVolumesShowALoss$'}
+  - {package: ./internal/health, run: '^TestRetainedVolumesShowALoss$'}
 - rule: 21
   description: an empty start beside the archive of a task is not reported
-  file: pkg/health/internal/checks/empty_start.go
+  file: internal/health/checks/empty_start.go
   old: 'isOfTask && a.Time.Before(since)'
   new: 'isOfTask && false'
   tests:
-  - {package: ./pkg/health, run: '^TestRetainedVolumesShowALoss$'}
+  - {package: ./internal/health, run: '^TestRetainedVolumesShowALoss$'}
 - rule: 22
   description: a snapshot Job forgets the damage that an earlier Job has found
   file: internal/data/snapshots/damage.go
@@ -811,7 +811,7 @@ mutants:
   old: 'since = claim.DataSince'
   new: '_ = claim'
   tests:
-  - {package: ./pkg/health, run: '^TestRecordedFacts$'}
+  - {package: ./internal/health, run: '^TestRecordedFacts$'}
 - rule: 24
   description: a given password goes to every cluster
   file: internal/inspect/live/password.go
@@ -821,8 +821,8 @@ mutants:
   - {package: ./internal/inspect/live, run: '^TestGivenPasswordIsOnlyForNamedClusters$'}
 - rule: 24
   description: a given password goes to a name in any namespace
-  file: pkg/cli/liveuser.go
+  file: internal/cli/liveuser.go
   old: 'c.Key.Namespace == o.namespace && '
   new: ''
   tests:
-  - {package: ./pkg/cli, run: '^TestWhichClusterGetsThePassword$'}
+  - {package: ./internal/cli, run: '^TestWhichClusterGetsThePassword$'}

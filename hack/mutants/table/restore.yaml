@@ -318,17 +318,17 @@ mutants:
 - rule: 12
   description: an open port counts as a helper pod's result
   file: internal/kube/worker/probes.go
-  old: 'case slices.ContainsFunc(pod.Status.InitContainerStatuses, isSupported):'
-  new: 'case false && slices.ContainsFunc(pod.Status.InitContainerStatuses, isSupported):'
+  old: 'corev1.ProbeHandler{HTTPGet: get}'
+  new: 'connectTo(get.Port.IntVal)'
   tests:
   - {package: ./internal/kube/worker, run: '^TestOnlyTheAgentStatesReadiness$'}
-- rule: 12
-  description: a terminating helper pod with an older agent counts as done
-  file: internal/kube/worker/probes.go
-  old: '*own.Started && pod.DeletionTimestamp == nil, false'
-  new: '*own.Started, false'
+- rule: 13
+  description: a task waits for a helper pod whose agent is too old to become ready
+  file: internal/kube/worker/version.go
+  old: '>= helperprobe.MinVersion'
+  new: '>= helperprobe.MinVersion-1'
   tests:
-  - {package: ./internal/kube/worker, run: '^TestOnlyTheAgentStatesReadiness$'}
+  - {package: ./internal/kube/worker, run: '^TestOldAgentImage$'}
 - rule: 12
   description: a restore passes its point of no return without the helper pod's report
   file: internal/restore/decide/phase_rebuilding.go
@@ -346,8 +346,8 @@ mutants:
 - rule: 12
   description: a restore waits for a helper pod's report that cannot be read
   file: internal/restore/restorepods/read.go
-  old: 'own.Stated && !w.Made.Source'
-  new: 'own.Stated && false'
+  old: 'own.Ready && !w.Made.Source'
+  new: 'own.Ready && false'
   tests:
   - {package: ./internal/restore/restorepods, run: '^TestUnreadableReport$'}
 - rule: 12
@@ -541,39 +541,39 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestRestoreAdviceEndsTask$'}
 - rule: 21
   description: a stopped cluster forgets its retained volumes
-  file: pkg/source/archives.go
+  file: internal/inspect/source/archives.go
   old: '(!isReserved && s.attributeByTemplate(&a))'
   new: '(!isReserved && false)'
   tests:
-  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreListed$'}
+  - {package: ./internal/cli, run: '^TestRetainedVolumesAreListed$'}
 - rule: 4
   description: a volume that is reserved for a future PVC counts as retained
-  file: pkg/source/archives.go
+  file: internal/inspect/source/archives.go
   old: '"Available" && !wasRead'
   new: '"Available" && false'
   tests:
-  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreListed$'}
+  - {package: ./internal/cli, run: '^TestRetainedVolumesAreListed$'}
 - rule: 17
   description: a retained volume keeps its former PVC after it was reused
   file: internal/safety/former_claim.go
   old: ' || f.Temporary != claim'
   new: ''
   tests:
-  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreListed$'}
+  - {package: ./internal/cli, run: '^TestRetainedVolumesAreListed$'}
 - rule: 17
   description: a retained volume counts as recorded after it was read
-  file: pkg/source/archives.go
+  file: internal/inspect/source/archives.go
   old: 'a.Recorded = recorded ||'
   new: 'a.Recorded = recorded || wasRead ||'
   tests:
-  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreNeverPruned$'}
+  - {package: ./internal/cli, run: '^TestRetainedVolumesAreNeverPruned$'}
 - rule: 17
   description: a retained volume that an earlier release has read is pruned with its namespace
   file: internal/safety/data.go
   old: 'ArchiveNotVerified && a.Task == "":'
   new: 'ArchiveNotVerified && a.Task == "" && !h.Gone:'
   tests:
-  - {package: ./pkg/cli, run: '^TestRetainedVolumesAreNeverPruned$'}
+  - {package: ./internal/cli, run: '^TestRetainedVolumesAreNeverPruned$'}
 - rule: 20
   description: a retained volume that was read is restored into another cluster
   file: internal/restore/restorepods/archived_volume.go
@@ -631,10 +631,10 @@ mutants:
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithArchives$'}
 - rule: 14
-  description: a restore waits without end for a pod that ignores its request
+  description: a restore waits without end for a pod that fails after its request
   file: internal/restore/decide/phase_rebuilding.go
-  old: '(w.Failures > 0 || hasIgnored)'
-  new: '(w.Failures > 0 || (false && hasIgnored))'
+  old: '!w.Done && w.Failures > 0'
+  new: '!w.Done && w.Failures > 99'
   tests:
   - {package: ./internal/restore/decide, run: '^TestTrialWorkerStays$'}
 - rule: 21
@@ -786,11 +786,11 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 4
   description: a restore overwrites a volume that existed before the task
-  file: internal/data/rebuild/check.go
+  file: internal/restore/rebuild/check.go
   old: 'isOwn || checkUnused(p.New, paths) == nil'
   new: 'isOwn || true'
   tests:
-  - {package: ./internal/data/rebuild, run: '^TestUsedVolumeIsNotOverwritten$'}
+  - {package: ./internal/restore/rebuild, run: '^TestUsedVolumeIsNotOverwritten$'}
 - rule: 21
   description: naming a member waives the consent for an archive
   file: internal/restore/choice/choose.go

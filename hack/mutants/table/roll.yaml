@@ -1324,11 +1324,11 @@ mutants:
   - {package: ./internal/roll, run: '^TestGates'}
 - rule: 18
   description: the OnDelete of a user is taken for a strategy that was left
-  file: pkg/source/workload.go
+  file: internal/inspect/source/workload.go
   old: '!= "" && !isChosen'
   new: '!= "" && (!isChosen || true)'
   tests:
-  - {package: ./pkg/source, run: '^TestStrategyLeft$'}
+  - {package: ./internal/inspect/source, run: '^TestStrategyLeft$'}
 - rule: 19
   description: two replacements advise each other
   file: internal/roll/repair/members.go

@@ -174,7 +174,7 @@ mutants:
   old: 'a.SharedWith == "" && a.Awaited'
   new: 'a.SharedWith != "" && a.Awaited'
   tests:
-  - {package: ./pkg/source, run: '^TestArchiveAwaited$'}
+  - {package: ./internal/inspect/source, run: '^TestArchiveAwaited$'}
 - rule: 18
   description: a StatefulSet is deleted under its owner
   file: internal/safety/workload.go

@@ -44,11 +44,11 @@ mutants:
   - {package: ./internal/roll, run: '^TestErasingScript$'}
 - rule: 19
   description: advice leads to a start script that erases data
-  file: pkg/health/internal/revise/advice.go
+  file: internal/health/revise/advice.go
   old: 'if mayStartMember && '
   new: 'if mayStartMember && false && '
   tests:
-  - {package: ./pkg/health, run: '^TestStartErasesData$'}
+  - {package: ./internal/health, run: '^TestStartErasesData$'}
 - rule: 20
   description: a start script may lower the revision
   file: internal/restore/restart/came_back.go

@@ -16,10 +16,10 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapfile"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // Method says how a base was recovered from a database that cannot be used directly.

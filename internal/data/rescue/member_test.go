@@ -22,7 +22,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 )
 
 const pageSize = 4096

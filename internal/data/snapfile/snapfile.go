@@ -15,8 +15,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
 )
 
 // MaxUnpacked is twice the largest database that etcd recommends. A small archive could otherwise fill the disk.

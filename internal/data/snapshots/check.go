@@ -7,8 +7,8 @@ import (
 	"os"
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/datadir"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 )
 
 // contents is what a snapshot holds.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 )
 
 // CheckFreeSpace returns an error if a snapshot of the member cannot fit into a directory. Such a snapshot would load the member in vain, and would

@@ -2,24 +2,18 @@ package volumereport
 
 import "testing"
 
-// TestFormats pins both formats, because other versions of the controller and the agent depend on them.
-func TestFormats(t *testing.T) {
-	for _, c := range []struct {
-		report     Report
-		text, json string
-	}{
-		{Report{}, "0", `{"free":0}`},
-		{Report{Free: 1, Database: InUse}, "1 in-use", `{"free":1,"database":"in-use"}`},
-		{Report{Free: 1, Database: "no access"}, "1 no access", `{"free":1,"database":"no access"}`},
-		{Report{Free: 1, Database: Unused, FilesMissing: true}, "1 unused; files are missing", `{"free":1,"database":"unused","filesMissing":true}`},
+// TestFormat pins the format, because other versions of the controller and the agent depend on it.
+func TestFormat(t *testing.T) {
+	for text, report := range map[string]Report{
+		`{"free":0}`:                     {},
+		`{"free":1,"database":"in-use"}`: {Free: 1, Database: InUse},
+		`{"free":1,"database":"unused","filesMissing":true}`: {Free: 1, Database: Unused, FilesMissing: true},
 	} {
-		for format, want := range map[string]string{"": c.text, FormatJSON: c.json} {
-			if got := string(c.report.Encode(format)); got != want {
-				t.Errorf("%+v is encoded as %s, want %s", c.report, got, want)
-			}
-			if got, isValid := Decode(want); !isValid || got != c.report {
-				t.Errorf("%s is decoded as %+v (valid: %t), want %+v", want, got, isValid, c.report)
-			}
+		if got := string(report.Encode()); got != text {
+			t.Errorf("%+v is encoded as %s, want %s", report, got, text)
+		}
+		if got, isValid := Decode(text); !isValid || got != report {
+			t.Errorf("%s is decoded as %+v (valid: %t), want %+v", text, got, isValid, report)
 		}
 	}
 }

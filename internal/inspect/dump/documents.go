@@ -224,8 +224,8 @@ func (p *parser) document(s *scanner) error {
 	case p.end != nil:
 		return p.end
 	case d.hasNUL:
-		return faultOf(p.file, "is neither YAML nor JSON: the file contains NUL bytes. Either it is not a text file, or it mixes encodings (>> in Windows "+
-			"PowerShell appends UTF-16). Save each part in a separate file")
+		return faultOf(p.file, "is neither YAML nor JSON: the file contains NUL bytes. It is not a text file, is UTF-16 without a byte order mark, "+
+			"or mixes encodings (>> in Windows PowerShell appends UTF-16). Save each part in a separate file, as UTF-8")
 	case errors.Is(err, errPiece):
 		return faultOf(p.from(), "has more than %d MiB in one piece, which is the limit for an object: "+
 			"save it again with '%s' or '-o yaml'", p.piece>>20, advice.Kubectl("get -o json"))

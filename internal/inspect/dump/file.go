@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/etcdfiles"
-	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report"
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/textfile"
 )
 
@@ -92,7 +92,7 @@ func (r *reader) file(f file, in io.Reader) error {
 	if packed, err := r.unpack(f, magic, raw, in); packed {
 		return err
 	}
-	text := withoutPrefix(bufio.NewReaderSize(textfile.Plain(raw, magic), 64<<10))
+	text := withoutPrefix(bufio.NewReaderSize(Plain(textfile.Decode(raw)), 64<<10))
 	head, _ := text.Peek(headSize)
 	err := r.text(f, bytes.Clone(head), text)
 	if source.failure != nil {

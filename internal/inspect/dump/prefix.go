@@ -5,7 +5,7 @@ import (
 	"bytes"
 	"regexp"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 )
 
 // People copy text from tickets, chats and CI jobs, which put the same prefix before every line. This file removes that prefix, and colours, before

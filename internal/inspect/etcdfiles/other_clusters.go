@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 )
 
 // ownDomain returns the DNS domain of the Kubernetes cluster that this process runs in, or an empty string if the domain is unknown.

@@ -18,7 +18,7 @@ import (
 	"google.golang.org/grpc/metadata"
 	"k8s.io/client-go/rest"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 

@@ -1,6 +1,6 @@
 package live
 
-import "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+import "github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 
 // window is the key range from which the next page is read. Until 3.7, etcd counts all keys in the requested range regardless of the limit,
 // and writes wait meanwhile. While many keys remain, the window is therefore narrowed to the keys that share a prefix with the last page.

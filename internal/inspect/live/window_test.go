@@ -7,7 +7,7 @@ import (
 	"sort"
 	"testing"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 )
 
 // sorted is a member's index of keys. It counts how many are visited for pages, as etcd visits them.

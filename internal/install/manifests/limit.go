@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcdmember/kubectl-etcdmember/config"
-	"github.com/etcdmember/kubectl-etcdmember/internal/install/limit"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/limit"
 )
 
 // This file turns the objects of a cluster-wide installation into the objects of an installation that is limited to namespaces.

@@ -13,7 +13,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
@@ -38,9 +37,6 @@ func New(api *kubeclient.Clients, agentImage string) *Client {
 }
 
 const measuredDir = "/volume"
-
-var agentTooOld = "the agent's image is too old to look for etcd's database: run " +
-	advice.Plugin("install").Quoted() + ", or set the controller's --agent-image"
 
 // MeasureVolume creates a pod on a member's node. The pod reports the free space on the member's volume, and whether etcd uses a database
 // there. An existing pod is kept. Read returns the result.
@@ -71,6 +67,7 @@ func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v
 		corev1.EnvVar{Name: volumereport.EnvFindWAL, Value: wal},
 		corev1.EnvVar{Name: volumereport.EnvFormat, Value: volumereport.FormatJSON},
 	)
+	worker.RequireAgentVersion(pod)
 	return c.workers.Create(ctx, w, pod)
 }
 
@@ -171,7 +168,7 @@ func measurementOf(pod *corev1.Pod) model.Measurement {
 		m.State, m.Free = model.MeasurementDone, report.Free
 		m.DatabaseInUse, m.FilesMissing = report.Database == volumereport.InUse, report.FilesMissing
 		if !m.DatabaseInUse && report.Database != volumereport.Unused {
-			m.Message = cmp.Or(report.Database, agentTooOld)
+			m.Message = report.Database
 		}
 	default:
 		m.State, m.Message = model.MeasurementFailed, outcome.Message

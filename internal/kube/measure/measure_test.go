@@ -40,15 +40,14 @@ func TestMeasuringPod(t *testing.T) {
 
 func TestMeasurementOf(t *testing.T) {
 	for ended, want := range map[*corev1.ContainerStateTerminated]model.Measurement{
-		nil:                                      {State: model.MeasurementRunning},
-		{Message: "4096"}:                        {State: model.MeasurementDone, Free: 4096, Message: agentTooOld},
-		{Message: "1 unused; files are missing"}: {State: model.MeasurementDone, Free: 1, FilesMissing: true},
-		{Message: "1 in-use"}:                    {State: model.MeasurementDone, Free: 1, DatabaseInUse: true},
-		{Message: "1 no access"}:                 {State: model.MeasurementDone, Free: 1, Message: "no access"},
-		{Message: "0 unused"}:                    {State: model.MeasurementDone},
-		{Message: "-1"}:                          {State: model.MeasurementFailed, Message: "-1"},
-		{Reason: "Completed"}:                    {State: model.MeasurementFailed, Message: "Completed"},
-		{ExitCode: 1, Message: "65536"}:          {State: model.MeasurementFailed, Message: "65536"},
+		nil: {State: model.MeasurementRunning},
+		{Message: `{"free":1,"database":"unused","filesMissing":true}`}: {State: model.MeasurementDone, Free: 1, FilesMissing: true},
+		{Message: `{"free":1,"database":"in-use"}`}:                     {State: model.MeasurementDone, Free: 1, DatabaseInUse: true},
+		{Message: `{"free":1,"database":"no access"}`}:                  {State: model.MeasurementDone, Free: 1, Message: "no access"},
+		{Message: `{"free":0,"database":"unused"}`}:                     {State: model.MeasurementDone},
+		{Message: "-1"}:                      {State: model.MeasurementFailed, Message: "-1"},
+		{Reason: "Completed"}:                {State: model.MeasurementFailed, Message: "Completed"},
+		{ExitCode: 1, Message: `{"free":1}`}: {State: model.MeasurementFailed, Message: `{"free":1}`},
 	} {
 		pod := &corev1.Pod{Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{State: corev1.ContainerState{Terminated: ended}}}}}
 		if got := measurementOf(pod); got != want {

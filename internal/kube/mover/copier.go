@@ -14,11 +14,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -224,7 +224,8 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 		return pod
 	}
 	worker.PreemptNone(pod)
-	own.Args = append(own.Args, "--ready-address="+worker.AddReadinessProbe(pod, readyPort))
+	worker.AddReadinessProbe(pod)
+	own.Args = append(own.Args, "--ready-address=127.0.0.1:0") // Helper version 1 responds to the probe only with this flag.
 	if !onlyTry {
 		own.Args = append(own.Args, "--request="+worker.AddRequestVolume(pod))
 	}

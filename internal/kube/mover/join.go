@@ -178,9 +178,8 @@ func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 		worker.PreemptNone(pod)
 	}
 	if own := &pod.Spec.Containers[0]; job.MemberID == "" && job.Layout.Data != "" {
-		own.Env = append(own.Env,
-			corev1.EnvVar{Name: model.JoinRequestEnv, Value: worker.AddRequestVolume(pod)},
-			corev1.EnvVar{Name: model.JoinReadyAddressEnv, Value: worker.AddReadinessProbe(pod, readyPort)})
+		own.Env = append(own.Env, corev1.EnvVar{Name: model.JoinRequestEnv, Value: worker.AddRequestVolume(pod)})
+		worker.AddReadinessProbe(pod)
 	}
 	worker.EnsureFSGroup(pod)
 	placeLikeMember(pod, set, m.Pod)

@@ -10,8 +10,6 @@ import (
 
 // The helper pod of a copy or a join does its first part, becomes ready, and waits for a request to do the rest. See worker.SendRequest.
 
-const readyPort = 9981
-
 // canReceiveRequest reports whether a copier mounts the volumes while the member is running, and waits for the request for the last pass.
 func canReceiveRequest(copier *corev1.Pod) bool {
 	return !isJoinPod(copier) && worker.HasRequestVolume(copier)

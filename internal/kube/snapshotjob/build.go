@@ -13,10 +13,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -42,10 +42,6 @@ type Snapshots struct {
 	// Claim and Dir are the PVC and the directory for the files. Keep is the number of snapshots to keep, and 0 keeps all.
 	Claim, Dir string
 	Keep       int
-	// ClaimUID has no effect.
-	//
-	// Deprecated: The PVC does not own the CronJob.
-	ClaimUID string
 	// Bucket is an alternative to the PVC, and S3 says how to reach the bucket. Origin marks which snapshots in the bucket belong to this
 	// cluster.
 	Bucket location.Location

@@ -49,18 +49,9 @@ func wantedSize(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) *resource.Qu
 	return nil
 }
 
-// Wanted returns the StatefulSet that a task requests, based on the current StatefulSet or the stored manifest. It changes the StorageClass
+// Wanted returns the StatefulSet in the form in which the task recreates it. It changes the StorageClass
 // and VolumeAttributesClass of all templates that etcd uses, and the size of the template for the database. The update strategy becomes
 // OnDelete. If a keeper adds the members again, the pod management policy becomes Parallel.
-func Wanted(old *unstructured.Unstructured, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*unstructured.Unstructured, error) {
-	m, err := NewManifest(old, "")
-	if err != nil {
-		return nil, err
-	}
-	return m.Wanted(cluster, t)
-}
-
-// Wanted returns the StatefulSet in the form in which the task recreates it.
 func (m *Manifest) Wanted(cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*unstructured.Unstructured, error) {
 	if cluster.NoSet && cluster.Key.Kind == model.KindStatefulSet {
 		// The intent is an annotation of the deleted StatefulSet. An invalid annotation was reported while the StatefulSet existed.

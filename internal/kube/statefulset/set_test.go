@@ -25,7 +25,7 @@ import (
 func TestWanted(t *testing.T) {
 	old := kubetest.Parse(t, kubetest.EtcdSet)
 	task := kubetest.RollVolumes(v1alpha1.RollVolumes{StorageClassName: "fast", VolumeAttributesClassName: "gold", Size: kubetest.Quantity("25Gi")})
-	got, err := Wanted(old, &model.Cluster{}, task)
+	got, err := wantedFrom(old, &model.Cluster{}, task)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +60,7 @@ func TestWanted(t *testing.T) {
 
 	t.Run("what the task does not say stays", func(t *testing.T) {
 		yes := true
-		got, err := Wanted(old, &model.Cluster{}, kubetest.RollVolumes(v1alpha1.RollVolumes{Renew: &yes}))
+		got, err := wantedFrom(old, &model.Cluster{}, kubetest.RollVolumes(v1alpha1.RollVolumes{Renew: &yes}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -71,7 +71,7 @@ func TestWanted(t *testing.T) {
 	})
 	t.Run("the size is the Etcd's where the task has none", func(t *testing.T) {
 		c := &model.Cluster{Etcd: model.Known(model.Etcd{StorageCapacity: 9 << 30}, model.SourceWorkload, metav1.Now().Time)}
-		got, err := Wanted(old, c, kubetest.RollVolumes(v1alpha1.RollVolumes{StorageClassName: "fast"}))
+		got, err := wantedFrom(old, c, kubetest.RollVolumes(v1alpha1.RollVolumes{StorageClassName: "fast"}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -82,7 +82,7 @@ func TestWanted(t *testing.T) {
 	t.Run("no claim templates", func(t *testing.T) {
 		bare := kubetest.Parse(t, kubetest.EtcdSet)
 		unstructured.RemoveNestedField(bare.Object, "spec", "volumeClaimTemplates")
-		if got, err := Wanted(bare, &model.Cluster{}, task); err == nil {
+		if got, err := wantedFrom(bare, &model.Cluster{}, task); err == nil {
 			t.Errorf("%v", got.Object)
 		}
 	})
@@ -172,4 +172,12 @@ func TestExpansionUnderQuota(t *testing.T) {
 			}
 		})
 	}
+}
+
+func wantedFrom(old *unstructured.Unstructured, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) (*unstructured.Unstructured, error) {
+	m, err := NewManifest(old, "")
+	if err != nil {
+		return nil, err
+	}
+	return m.Wanted(cluster, t)
 }

@@ -50,7 +50,7 @@ func TestAdmitOffersProbes(t *testing.T) {
 	for name, hasFirstPart := range map[string]bool{"survey": false, "copy": true} {
 		pod := w.AgentPod(metav1.ObjectMeta{Namespace: "etcd", Name: name}, name, "agent")
 		if hasFirstPart {
-			AddReadinessProbe(pod, 2380)
+			AddReadinessProbe(pod)
 		}
 		if err := New(&kubeclient.Clients{Core: api.CoreV1()}).Create(t.Context(), w, pod); err != nil {
 			t.Fatal(err)

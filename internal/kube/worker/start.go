@@ -34,7 +34,7 @@ func CannotStart(pod *corev1.Pod, now time.Time) string {
 		}
 	}
 	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, []corev1.ContainerStatus{ownStatus(pod)}) {
-		if why := startFailure(s, now.Sub(since) > StartRetriedFor); why != "" {
+		if why := cmp.Or(describeOldAgent(pod, s), startFailure(s, now.Sub(since) > StartRetriedFor)); why != "" {
 			return fmt.Sprintf("pod %s can't start: %s", pod.Name, why)
 		}
 	}

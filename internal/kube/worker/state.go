@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 )
 
 // ownStatus returns the status of a worker's main container, or the zero value if there is no status yet. Pods of earlier releases do not
@@ -28,9 +28,8 @@ func ownStatus(pod *corev1.Pod) corev1.ContainerStatus {
 // State is the state of a worker's main container. The pod's phase is not used, because an injected sidecar keeps the phase at Running.
 type State struct {
 	Running bool
-	// Ready means that the worker's first part is done, or that a worker without such a part runs. Stated means that the agent itself has said
-	// so. Without that statement, only a port has accepted a connection, which a proxy can cause.
-	Ready, Stated bool
+	// Ready means that the worker's first part is done, or that a worker without such a part runs.
+	Ready bool
 	// Ended means that the container has exited and was not restarted. Succeeded means that the exit code was also 0.
 	Ended, Succeeded bool
 	// LastExit is the container's most recent exit, possibly from before a restart. It is nil if the container has never exited.
@@ -49,7 +48,7 @@ func StateOf(pod *corev1.Pod) State {
 		Running: own.State.Running != nil, Ended: own.State.Terminated != nil, Restarts: int(own.RestartCount),
 		LastExit: cmp.Or(own.State.Terminated, own.LastTerminationState.Terminated), CannotStart: CannotStart(pod, time.Now()),
 	}
-	s.Ready, s.Stated = readinessOf(pod, own)
+	s.Ready = isReady(pod, own)
 	s.Succeeded = s.Ended && s.LastExit.ExitCode == 0
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		if c.Name == installContainer {
@@ -88,12 +87,15 @@ type Outcome struct {
 // OutcomeOf returns the outcome of a pod that is never restarted. A pod that cannot start counts as failed.
 func OutcomeOf(pod *corev1.Pod) Outcome {
 	own := StateOf(pod)
+	if own.CannotStart != "" {
+		return Outcome{Ended: true, Message: own.CannotStart}
+	}
 	if own.Ended {
 		message := cmp.Or(strings.TrimSpace(own.LastExit.Message), pod.Status.Message, pod.Status.Reason, own.LastExit.Reason)
 		return Outcome{Ended: true, Succeeded: own.Succeeded, Message: message}
 	}
 	if pod.Status.Phase != corev1.PodFailed {
-		return Outcome{Ended: own.CannotStart != "", Message: own.CannotStart}
+		return Outcome{}
 	}
 	for _, s := range pod.Status.InitContainerStatuses {
 		if ended := s.State.Terminated; ended != nil && ended.ExitCode != 0 {

@@ -18,8 +18,8 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/keyhash"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // ErrPastLimit means that hashing a member's keys would exceed a safety limit. Retrying soon does not help.

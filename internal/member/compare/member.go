@@ -12,7 +12,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/keyhash"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 )
 
 // stallTimeout is how long a stream that is being read may deliver no data.

@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 )
 
 // pause is how long a stream is not read after its member has fallen behind.

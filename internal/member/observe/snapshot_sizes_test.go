@@ -7,7 +7,7 @@ import (
 
 // TestSizesInRealLog reads the lines of a real etcd-backup-restore.
 func TestSizesInRealLog(t *testing.T) {
-	text, err := os.ReadFile("../../../pkg/cli/testdata/cases/dead-node-with-controller/etcd-main-2_backup-restore.log")
+	text, err := os.ReadFile("../../cli/testdata/cases/dead-node-with-controller/etcd-main-2_backup-restore.log")
 	if err != nil {
 		t.Fatal(err)
 	}

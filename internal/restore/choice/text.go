@@ -11,7 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// A terminal shows the stored list. Pipes and older plugins show the task's message, which therefore has the commands too.
+// A result shows the stored list. Errors and 'kubectl describe' show the task's message, which therefore has the commands too.
 
 // messageRoom is how many bytes of a task's message the rows may take. The message is cut off at 2048 bytes, which must not shorten a command.
 const messageRoom = 1200

@@ -19,8 +19,10 @@ func Next(v *restore.View) decision.Decision {
 		return *workload.SuspendAgain()
 	}
 	d := decidePhase(v)
+	offer := ""
 	if d.Kind == decision.KindRefuse {
-		d.Message += choice.Offer(listChoices(v, d))
+		offer = choice.Offer(listChoices(v, d))
+		d.Message += offer
 	}
 	if d.Kind == decision.KindRefuse && v.Begun {
 		// A task cleans up before it reports a refusal.
@@ -32,6 +34,9 @@ func Next(v *restore.View) decision.Decision {
 			back.Message += ". Before that, the restore had failed, because " + d.Message
 			d = back
 		}
+	}
+	if v.Refused != nil {
+		d.Marks.Repeat(offer) // The task's status has the list.
 	}
 	if d.Kind == decision.KindRefuse || d.Kind == decision.KindDone {
 		d.Message += describeMembersLeftDown(v) + describeUncheckedStart(v)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
@@ -46,7 +45,7 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 // buildData builds the sender's new data, copies the data to the other members' new volumes, and records the volumes.
 func buildData(v *restore.View) *decision.Decision {
 	for _, m := range v.Members {
-		if needsNewMaker(v, m.Maker) {
+		if needsNewMaker(m.Maker) {
 			return restore.Act(restore.EndTrial, "", "", "delete the pods that have tried the new volumes, so that new pods can make the data")
 		}
 		if d := handleWorkerFailure(m.Name, m.Maker); d != nil {
@@ -81,15 +80,8 @@ func buildData(v *restore.View) *decision.Decision {
 	return restore.Act(restore.RecordVolumes, "", "", "record the volumes with the new data. After this step, the members do not return to their old data")
 }
 
-// requestTimeout is how long a Trial worker may stay ready after the request to build the data. The worker stops listening when it begins.
-const requestTimeout = 20 * time.Second
-
-// needsNewMaker reports whether a Trial worker has not become a working Maker. An older agent ignores the request, and a Trial worker may have fewer
-// resources than a member.
-func needsNewMaker(v *restore.View, w restore.Worker) bool {
-	hasIgnored := w.Ready && v.Now.Sub(w.Requested) > requestTimeout
-	return !w.Requested.IsZero() && !w.Done && (w.Failures > 0 || hasIgnored)
-}
+// needsNewMaker reports whether a Trial worker has failed to become a Maker. A Trial worker may have fewer resources than a member.
+func needsNewMaker(w restore.Worker) bool { return !w.Requested.IsZero() && !w.Done && w.Failures > 0 }
 
 // startSender creates the sender's worker. Workers that were copying from a previous sender are deleted first.
 // Those workers have the previous pod's IP address in their arguments, and could not reach the new sender.

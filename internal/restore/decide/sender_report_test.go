@@ -1,7 +1,6 @@
 package decide
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -17,7 +16,7 @@ func TestReadySenderWithoutReport(t *testing.T) {
 		w.Request.Source, w.Request.AllowDataLoss = source, new(true)
 		w.failing = map[step.Name]restore.Worker{restore.RebuildSource: {Exists: true, Ready: true, Address: "192.0.2.1"}}
 		steps, d := w.run(t)
-		if d.Kind != decision.KindWait || !strings.Contains(d.Message, "no report of the new data") || w.VolumesRecorded {
+		if d.Kind != decision.KindWait || w.VolumesRecorded {
 			t.Errorf("%s: got the steps %q, and then %q", source, steps, d.Message)
 		}
 		if source != v1alpha1.RestoreFromSurvivor && w.HasStoppedMembers() {

@@ -38,7 +38,7 @@ func trySenderVolume(v *restore.View) *decision.Decision {
 	return nil
 }
 
-// hasPassed reports whether the Checker has found no problem. The Checker then keeps running, so that the volume stays attached. An older agent ends.
+// hasPassed reports whether the Checker has found no problem. The Checker then keeps running until it is stopped, so that the volume stays attached.
 func hasPassed(checker restore.Worker) bool { return checker.Ready || checker.Done }
 
 // buildFromExternalSource runs the worker that receives or reads an external source, and builds the sender's new data. The worker keeps running, and
@@ -65,16 +65,11 @@ func buildFromExternalSource(v *restore.View) *decision.Decision {
 	return nil
 }
 
-// hasBuiltData reports whether the sender's worker has described the new data, and serves that data (safety.RuleVerifyFromOutside). Readiness
-// alone proves nothing, because a proxy can make the pod of an older agent ready.
+// hasBuiltData reports whether the sender's worker has described the new data, and serves that data (safety.RuleVerifyFromOutside).
 func hasBuiltData(sender restore.Worker) bool { return sender.Ready && sender.Made.Source }
 
 // awaitSender waits for the sender's worker, whose work is described by doing.
 func awaitSender(reason, doing string, sender restore.Worker) *decision.Decision {
-	if sender.Ready && !sender.Made.Source && sender.Message == "" {
-		sender.Message = "the pod accepts connections, but no report of the new data can be read yet. " +
-			"If the agent's image is older than the controller, upgrade the image"
-	}
 	return restore.Wait(safety.RuleNone, reason, "%s%s", doing, advice.Prefixed(": ", sender.Message))
 }
 

@@ -133,7 +133,7 @@ func TestTriedMeanwhile(t *testing.T) {
 // TestTrialWorkerStays checks that the pods of the trial outlive the stop and the second survey, and are replaced only if they do not build the data.
 func TestTrialWorkerStays(t *testing.T) {
 	now := oneSurvivor().Now
-	late := now.Add(-requestTimeout - time.Second)
+	late := now.Add(-time.Hour)
 	for name, c := range map[string]struct {
 		maker restore.Worker
 		want  step.Name
@@ -141,7 +141,6 @@ func TestTrialWorkerStays(t *testing.T) {
 		"the request is on its way":   {restore.Worker{Ready: true, Requested: now}, ""},
 		"a large database takes long": {restore.Worker{Requested: late}, ""},
 		"the data is built":           {restore.Worker{Done: true, Requested: late}, restore.RecordVolumes},
-		"an older agent":              {restore.Worker{Ready: true, Requested: late}, restore.EndTrial},
 		"too little memory":           {restore.Worker{Failures: 1, Requested: now}, restore.EndTrial},
 		"the replacement fails once":  {restore.Worker{Failures: 1}, ""},
 	} {

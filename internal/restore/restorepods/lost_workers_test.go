@@ -41,7 +41,7 @@ func TestEvictedReader(t *testing.T) {
 func TestNewListenerReplacesWaitingWorkers(t *testing.T) {
 	for _, hasConnected := range []bool{false, true} {
 		r, pod := newWorker(t, roleTrial)
-		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "restore", Started: &hasConnected}}
+		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "restore", Ready: hasConnected}}
 		r.workers = []corev1.Pod{*pod}
 		api := fake.NewClientset(pod)
 		if err := New(&kubeclient.Clients{Core: api.CoreV1()}, "").deleteUnconnected(t.Context(), r, "main-2"); err != nil {

@@ -290,7 +290,7 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	w.Failures, w.Message = max(own.Restarts, own.InstallRestarts), cmp.Or(w.Message, own.Waiting)
 	addReport(&w, pod)
 	// The sender reports before it becomes ready, so waiting would not bring a missing report.
-	if hasRole(pod, roleSource) && own.Stated && !w.Made.Source {
+	if hasRole(pod, roleSource) && own.Ready && !w.Made.Source {
 		w.Failures, w.Message = restore.MaxFailures, fmt.Sprintf(unreadableReport, pod.Name, pod.Spec.NodeName)
 	}
 	// Waiting cannot help such a pod, so report that its attempts are used up.

@@ -45,7 +45,7 @@ func (c *Client) TryTransfer(ctx context.Context, cluster *model.Cluster, t *v1a
 			return err
 		}
 		work := &pod.Spec.Containers[0]
-		work.Args = append(work.Args, "--address="+worker.AddReadinessProbe(pod, transferPort))
+		listenForTransfer(pod)
 		if source == "" {
 			letStay(pod)
 			work.Args = append(work.Args, "--peer="+net.JoinHostPort(address, strconv.Itoa(transferPort)))
@@ -74,7 +74,13 @@ func letStay(pod *corev1.Pod) {
 	request := worker.AddRequestVolume(pod)
 	work := &pod.Spec.Containers[0]
 	work.Env = append(work.Env, corev1.EnvVar{Name: restore.RequestVariable, Value: request})
-	worker.AddReadinessProbe(pod, transferPort)
+	worker.AddReadinessProbe(pod)
+}
+
+// listenForTransfer makes a worker accept connections from other workers. The worker is ready from then on.
+func listenForTransfer(pod *corev1.Pod) {
+	worker.AddReadinessProbe(pod)
+	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--address=:"+strconv.Itoa(transferPort))
 }
 
 // requestTarget tells a member's Trial worker to build the member's data. isSent is false if no such worker waits, or if the controller may not

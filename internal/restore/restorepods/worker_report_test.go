@@ -23,7 +23,7 @@ func newWorker(t *testing.T, role string) (*objects, *corev1.Pod) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	worker.AddReadinessProbe(pod, transferPort)
+	worker.AddReadinessProbe(pod)
 	return r, pod
 }
 
@@ -35,7 +35,7 @@ func exitedWith(message string) corev1.ContainerState {
 func TestUnreadableReport(t *testing.T) {
 	for report, fails := range map[string]bool{`{"source":true}`: false, `{"sour`: true, "": true} {
 		r, pod := newWorker(t, roleSource)
-		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: pod.Spec.InitContainers[0].Name, State: exitedWith(helperprobe.Supported)}}
+		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: pod.Spec.InitContainers[0].Name, State: exitedWith(helperprobe.Declaration)}}
 		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "restore", Ready: true, RestartCount: 1, LastTerminationState: exitedWith(report)}}
 		if w := r.worker(pod); (w.Failures == restore.MaxFailures) != fails || strings.Contains(w.Message, "its report cannot be read") != fails {
 			t.Errorf("with the report %q, the worker is %+v", report, w)

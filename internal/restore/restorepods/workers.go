@@ -123,7 +123,7 @@ func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v
 		return err
 	}
 	// The sender becomes ready when the new data can be fetched.
-	pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--address="+worker.AddReadinessProbe(pod, transferPort))
+	listenForTransfer(pod)
 	// A snapshot is read before the members stop, so the member's pod may still use the volume with the WAL.
 	if job.AddLog {
 		r.mountBesideMember(pod, dataOwner(job))

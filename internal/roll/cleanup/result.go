@@ -7,9 +7,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// HasVolumes and HaveVolumes end the result of a roll of volumes. A terminal shows the settings in their place.
-const HasVolumes, HaveVolumes = "has the requested volumes", "have the requested volumes"
-
 // DescribeResult says what a successful task has achieved. It describes a state, so that the text is also true as the expected result of a plan.
 func DescribeResult(s *state.State) string {
 	var named, changed []string
@@ -31,7 +28,7 @@ func DescribeResult(s *state.State) string {
 	case len(named) == 0:
 	case s.Task.Type == view.RollVolumes:
 		// A skipped member matched the request already, so these three types list all named members.
-		return subject(named, HasVolumes, HaveVolumes)
+		return subject(named, "has the requested volumes", "have the requested volumes")
 	case s.Task.Type == view.RollPods:
 		return subject(named, "has", "have") + " the newest pod template"
 	case s.Task.Type == view.Upgrade:

@@ -83,7 +83,7 @@ func (s *State) compareLater(reason string) ComparisonPolicy {
 	return ComparisonPolicy{HasCompared: s.hasCompared(), PossiblyOverwritten: s.listPossiblyOverwritten(), Description: "not before the work, since " + reason}
 }
 
-// hasCompared reads Image.Compared, which records the comparison for every type of task. Package roll has published the field under that name.
+// hasCompared reads Image.Compared, which records the comparison for every type of task.
 func (s *State) hasCompared() bool { return s.Task.Image.Compared }
 
 // AwaitsLargerVolume reports whether the task has yet to enlarge the member's data volume. Such a volume may be nearly full.

@@ -46,11 +46,6 @@ func (n Name) Records() bool { return n.Has(Records) }
 // Acknowledged reports whether a step is done when its call succeeds.
 func (n Name) Acknowledged() bool { return n.Has(Acknowledged) }
 
-// HasObject reports whether a step has no Argument.
-//
-// Deprecated: Step.UID always identifies an object.
-func (n Name) HasObject() bool { return !n.Has(takesArgument) }
-
 // Names returns the names of all steps, sorted.
 func Names() []Name { return slices.Sorted(maps.Keys(table)) }
 

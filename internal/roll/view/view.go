@@ -1,7 +1,7 @@
 // Package view defines the facts on which a roll decides. A View contains the cluster as it was just observed, and what the task has recorded. Package
 // builder fills a View.
 //
-// The types are public through aliases in pkg/roll, so do not add exported methods to them. Queries belong in the packages member and state.
+// Queries belong in the packages member and state.
 package view
 
 import (

@@ -5,9 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
 // AdviceLayout says how advice is printed.
@@ -36,13 +39,8 @@ func Advice(f health.Finding, l AdviceLayout) string {
 	return l.Lines(f.Advice, stepsOf(f))
 }
 
-// stepsOf returns a finding's advice as steps. It returns nil if another program has written the advice.
-func stepsOf(f health.Finding) advice.Steps {
-	if f.Steps == nil || f.Steps.String() != f.Advice {
-		return nil
-	}
-	return *f.Steps
-}
+// stepsOf returns a finding's advice as steps.
+func stepsOf(f health.Finding) advice.Steps { return ptr.Deref(f.Steps, nil) }
 
 // writeNumbered prints the numbered steps of advice. No step is omitted, because an incomplete procedure can do harm. Commands are never
 // wrapped.
@@ -111,7 +109,7 @@ const uncutLines, usualWidth = 3, 120
 
 // shortAdvice cuts long advice after the first step with commands, and refers to the finding's page for the rest. Advice without commands
 // and numbered procedures are never cut. Advice is also printed in full if the cut would hide a prohibition, an alternative or only the way back.
-func shortAdvice(steps advice.Steps, code health.Code) advice.Steps {
+func shortAdvice(steps advice.Steps, code finding.Code) advice.Steps {
 	first := slices.IndexFunc(steps, func(s advice.Step) bool { return len(s.Commands) > 0 })
 	if first < 0 || first == len(steps)-1 || steps[first+1].Effect&advice.IsWayBack != 0 {
 		return steps

@@ -5,7 +5,8 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 )
 
 // TestShortAdvice: a long procedure ends after whole steps, and never before its first command.
@@ -60,7 +61,7 @@ func TestEnding(t *testing.T) {
 		"take the steps of PodNotRunning in order, beginning with:\n  1. Save:\n       kubectl etcdmember snapshot\n": advice.Do("Save:", advice.Plugin("snapshot")).
 			Do("Replace:", replace).Numbered(),
 	} {
-		f := health.Finding{Code: health.PodNotRunning, Advice: steps.String(), Steps: &steps}
+		f := health.Finding{Code: finding.PodNotRunning, Advice: steps.String(), Steps: &steps}
 		if got := nextStep(f, AdviceLayout{Rest: "  "}); got != want {
 			t.Errorf("got\n%swant\n%s", got, want)
 		}

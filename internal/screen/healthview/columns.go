@@ -4,8 +4,10 @@ package healthview
 import (
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -13,20 +15,20 @@ import (
 // has a finding that the column explains.
 var memberColumns = []struct {
 	name     string
-	explains []health.Code
+	explains []finding.Code
 }{
-	{"IN-USE", []health.Code{health.DatabaseNearQuota, health.AlarmRaised}},
+	{"IN-USE", []finding.Code{finding.DatabaseNearQuota, finding.AlarmRaised}},
 	{"AGE", nil},
-	{"PEER-TLS", []health.Code{health.PeerTLSMixed, health.PeerTLSNotAsWanted, health.PeerTLSNotAsConfigured}},
-	{"ID", []health.Code{health.DuplicateMemberID, health.NotInMembership, health.MembershipDiffers, health.MemberUnstarted}},
-	{"STATE", []health.Code{health.MemberNotStarted, health.MemberNotVoting, health.MemberNotJoined}},
-	{"SEEN", []health.Code{health.PublisherGone, health.LeaseExpired, health.HeartbeatInFuture, health.NodeLost}},
-	{"LAG", []health.Code{health.MemberLagging}},
-	{"QUOTA%", []health.Code{health.DatabaseNearQuota, health.AlarmRaised}},
-	{"REVISION", []health.Code{health.RevisionsDiffer, health.QuorumLost, health.ClusterSplit}},
-	{"BACKUP", []health.Code{health.BackupStale, health.BackupMissing}},
-	{"DB", []health.Code{health.DatabaseNearQuota, health.AlarmRaised, health.DataVolumeFull}},
-	{"VOLUME", []health.Code{health.DataVolumeFull, health.VolumeMismatch, health.VolumeNotAsWanted}},
+	{"PEER-TLS", []finding.Code{finding.PeerTLSMixed, finding.PeerTLSNotAsWanted, finding.PeerTLSNotAsConfigured}},
+	{"ID", []finding.Code{finding.DuplicateMemberID, finding.NotInMembership, finding.MembershipDiffers, finding.MemberUnstarted}},
+	{"STATE", []finding.Code{finding.MemberNotStarted, finding.MemberNotVoting, finding.MemberNotJoined}},
+	{"SEEN", []finding.Code{finding.PublisherGone, finding.LeaseExpired, finding.HeartbeatInFuture, finding.NodeLost}},
+	{"LAG", []finding.Code{finding.MemberLagging}},
+	{"QUOTA%", []finding.Code{finding.DatabaseNearQuota, finding.AlarmRaised}},
+	{"REVISION", []finding.Code{finding.RevisionsDiffer, finding.QuorumLost, finding.ClusterSplit}},
+	{"BACKUP", []finding.Code{finding.BackupStale, finding.BackupMissing}},
+	{"DB", []finding.Code{finding.DatabaseNearQuota, finding.AlarmRaised, finding.DataVolumeFull}},
+	{"VOLUME", []finding.Code{finding.DataVolumeFull, finding.VolumeMismatch, finding.VolumeNotAsWanted}},
 }
 
 // OptionalColumns returns the columns of a cluster's members that a narrow terminal may omit, the least important first.
@@ -45,13 +47,13 @@ func OptionalColumns(r health.Report) (names []string) {
 // IsFormerLeader reports whether a member's last published role is leader, although the cluster has another leader or no quorum.
 func IsFormerLeader(r health.Report, m health.MemberReport) bool {
 	hasOtherLeader := r.Leader != "" && r.Leader != m.Name
-	isOutvoted := hasOtherLeader || slices.ContainsFunc(r.Findings, func(f health.Finding) bool { return f.Code == health.QuorumLost })
+	isOutvoted := hasOtherLeader || slices.ContainsFunc(r.Findings, func(f health.Finding) bool { return f.Code == finding.QuorumLost })
 	return m.Role == string(v1alpha1.SubStateLeader) && m.SubState.Source != model.SourceLive && isOutvoted
 }
 
 // IsLastKnown reports whether a fact about a member's process, such as its role, may date from before the member failed.
 func IsLastKnown(m health.MemberReport, fact model.Fact[string]) bool {
-	isWorking := m.Health == health.MemberHealthy || m.Health == health.MemberSyncing
-	isRunning := m.Reason == v1alpha1.ReadyReasonAlarm || m.Reason == string(health.NotProven)
+	isWorking := m.Health == state.Healthy || m.Health == state.Syncing
+	isRunning := m.Reason == v1alpha1.ReadyReasonAlarm || m.Reason == string(finding.NotProven)
 	return !isWorking && !isRunning && fact.Source != model.SourceLive
 }

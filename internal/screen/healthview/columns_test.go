@@ -4,14 +4,16 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 func TestExplainingColumnsStay(t *testing.T) {
 	r := health.Report{
 		Members:  []health.MemberReport{{Basis: model.SourceObserver}},
-		Findings: []health.Finding{{Code: health.DatabaseNearQuota}},
+		Findings: []health.Finding{{Code: finding.DatabaseNearQuota}},
 	}
 	got := OptionalColumns(r)
 	for name, isOptional := range map[string]bool{"DB": false, "IN-USE": false, "QUOTA%": false, "SEEN": false, "ID": true, "VOLUME": true} {
@@ -23,7 +25,7 @@ func TestExplainingColumnsStay(t *testing.T) {
 
 // TestFormerLeader has a frozen leader whose status is still fresh.
 func TestFormerLeader(t *testing.T) {
-	m := health.MemberReport{Member: model.Member{Name: "main-1"}, Health: health.MemberHealthy, Role: "Leader"}
+	m := health.MemberReport{Member: model.Member{Name: "main-1"}, Health: state.Healthy, Role: "Leader"}
 	if IsFormerLeader(health.Report{Leader: "main-1"}, m) || !IsFormerLeader(health.Report{Leader: "main-0"}, m) {
 		t.Error("a member is a former leader only if another member leads")
 	}

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
 // Findings returns the short form of a cluster's findings for a terminal: the causes first, and the next step last. Findings that only

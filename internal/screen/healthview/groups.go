@@ -6,9 +6,10 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
-	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/logs"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
 // Group is a finding, together with the other members that have the same finding.
@@ -21,7 +22,7 @@ type Group struct {
 
 // Title returns what precedes the message: the severity, the code and the names of the members.
 func (g Group) Title(color bool) string {
-	style := map[health.Severity]screen.Style{health.Critical: screen.Red, health.Warning: screen.Yellow}[g.Severity]
+	style := map[finding.Severity]screen.Style{finding.Critical: screen.Red, finding.Warning: screen.Yellow}[g.Severity]
 	title := style.If(color).Paint(strings.ToUpper(string(g.Severity))) + " " + string(g.Code) + ": "
 	switch {
 	case g.Subject == "":

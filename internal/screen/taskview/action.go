@@ -9,7 +9,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
@@ -40,7 +39,10 @@ var waitActivities = map[string]string{
 // Update records the current status of an action. The activity stays the same during a minor step or a short wait.
 func (a *Action) Update(s *v1alpha1.MemberActionStatus, now time.Time) {
 	a.Status, a.Wait = s, ""
-	at := advice.ProgressOf(s)
+	var at *v1alpha1.MemberActionProgress
+	if s != nil && s.State == v1alpha1.OutcomeInProgress {
+		at = s.Progress
+	}
 	if at == nil || at.Turn != "" {
 		a.Activity, a.since, a.isAtWork = describeStatus(s, at), now, false
 		return

@@ -8,13 +8,12 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // These activities are shared by several steps or waits. A member's line does not change between such steps.
@@ -103,8 +102,8 @@ func Activities(t *v1alpha1.EtcdMemberTask) (all []Activity) {
 // Remarks returns the parts of the steps' messages that the activities must not hide.
 func Remarks(t *v1alpha1.EtcdMemberTask) (all []string) {
 	for _, s := range t.Status.Steps {
-		if remark := advice.RemarkOf(s); remark != "" && !slices.Contains(all, remark) {
-			all = append(all, remark)
+		if s.Remark != "" && !slices.Contains(all, s.Remark) {
+			all = append(all, s.Remark)
 		}
 	}
 	return all
@@ -125,7 +124,7 @@ func describeStep(t *v1alpha1.EtcdMemberTask, s v1alpha1.TaskStep, before string
 		return "handing the leadership to " + s.Object
 	case name == step.RemoveMember && t.Status.RecordOf(s.Member).Join != nil:
 		return "leaving the member list, to join again"
-	case name == restore.StartMembers && advice.RemarkOf(s) != "":
+	case name == restore.StartMembers && s.Remark != "":
 		return "" // The remark says that the members stay stopped.
 	case isListed:
 		return text
@@ -150,14 +149,14 @@ func describeMember(t *v1alpha1.EtcdMemberTask, m *v1alpha1.TaskMemberStatus, no
 	}
 	switch {
 	case text == copying:
-		return describeCopy(m.Copy, t.Status.Message, withBar)
+		return describeCopy(m.Copy, withBar)
 	case text == starting && m.Join != nil:
 		return syncing
 	}
 	return text
 }
 
-func describeCopy(c *v1alpha1.TaskCopy, message string, withBar bool) string {
+func describeCopy(c *v1alpha1.TaskCopy, withBar bool) string {
 	if c == nil || c.Copied == nil || c.Total == nil || c.Total.Sign() <= 0 {
 		return preparing
 	}
@@ -172,7 +171,7 @@ func describeCopy(c *v1alpha1.TaskCopy, message string, withBar bool) string {
 		text += "[" + strings.Repeat("#", filled) + strings.Repeat("-", width-filled) + "] "
 	}
 	text += printer.Bytes(done) + " of " + printer.Bytes(total)
-	if left := advice.PassLeftOf(c, message); left > 0 {
+	if left := time.Duration(c.SecondsLeft) * time.Second; left > 0 {
 		text += ", about " + estimate.Format(left) + " left"
 	}
 	return text

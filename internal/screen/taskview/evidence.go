@@ -10,13 +10,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// evidence adds one line with what the task has observed, and a line for each thing that differs or was not verified.
+// evidence adds one line with what the task has observed, and further lines for a difference and for a gap in the observation.
 func (p *page) evidence(t *v1alpha1.EtcdMemberTask) {
 	e := ptr.Deref(t.Status.Evidence, v1alpha1.TaskEvidence{})
 	if text := strings.TrimSpace(describeEqualData(&e) + describeReads(&e)); text != "" {
@@ -25,13 +25,17 @@ func (p *page) evidence(t *v1alpha1.EtcdMemberTask) {
 	if e.Difference != "" {
 		p.line(p.paint(screen.Red, "The data differs:")+" ", "  ", e.Difference)
 	}
-	for _, text := range listUnverified(t) {
-		if !strings.Contains(t.Status.Message, text) {
-			p.paragraph(p.paint(screen.Yellow, "Not verified:")+" ", "  ", text)
-		}
-	}
 	if e.LongestUnobserved != nil {
 		p.line("Not observed: ", "  ", "the cluster's availability, for up to "+formatGap(e.LongestUnobserved.Duration)+".")
+	}
+}
+
+// unverified adds a line for each thing that was not verified.
+func (p *page) unverified(t *v1alpha1.EtcdMemberTask) {
+	for _, text := range listUnverified(t) {
+		if t.Status.StartedAt != nil && !strings.Contains(t.Status.Message, text) {
+			p.paragraph(p.paint(screen.Yellow, "Not verified:")+" ", "  ", text)
+		}
 	}
 }
 

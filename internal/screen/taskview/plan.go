@@ -8,12 +8,12 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
 // Plan returns a plan without its steps. The result of a task that would wait or be refused is the last line.
-func Plan(plan printer.TaskPlan, o Options) string {
+func Plan(plan document.TaskPlan, o Options) string {
 	p := &page{Options: o}
 	summary := ptr.Deref(plan.Summary, document.Summary{})
 	head := printer.PlanGlance(plan)

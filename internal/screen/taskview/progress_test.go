@@ -11,12 +11,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/taskview"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
@@ -106,7 +105,7 @@ func viewsOf(f frame, o taskview.Options) []string {
 		a.Update(m.Status.Action, f.Now)
 		actions = append(actions, a)
 	}
-	plan := printer.TaskPlan{Task: f.Task, Notes: []string{st.Message}, End: printer.PlanEnd{Kind: "Wait", Message: st.Message}}
+	plan := document.TaskPlan{Task: f.Task, Notes: []string{st.Message}, End: document.PlanEnd{Kind: "Wait", Message: st.Message}}
 	plan.Summary = &document.Summary{Lines: []document.SummaryLine{{Label: "Change", Text: st.Message}}, Afterwards: st.Afterwards}
 	return []string{
 		taskview.Progress(f.Task, true, o), taskview.Footer(st.Message, "Ctrl-C only stops watching.", o), taskview.Plan(plan, o),

@@ -1,17 +1,15 @@
 package taskview
 
 import (
+	"cmp"
 	"fmt"
-	"strings"
-
-	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // RestoreConfirmation describes a restore that is waiting for confirmation, in the form of a roll's plan. The task must have a summary.
@@ -32,18 +30,26 @@ func RestoreConfirmation(t *v1alpha1.EtcdMemberTask, o Options) string {
 // RestoreRefusal says why a restore was rejected, and ends with the choices if there are any.
 func RestoreRefusal(t *v1alpha1.EtcdMemberTask, o Options) string {
 	p, text := &page{Options: o}, advice.OutlineOf(&t.Status).Summary
-	if r := t.Status.Restore; r != nil && r.Refusal != nil && len(r.Choices) > 0 {
-		text = r.Refusal.Message + choice.Offer(r.Choices)
+	if len(offeredChoices(t)) > 0 {
+		text = t.Status.Restore.Refusal.Message
 	}
 	p.summary(t, text)
 	return p.String()
 }
 
-// summary adds the verdict and the text. If the text offers the choices of a restore, the choices follow as a list.
+// offeredChoices returns the choices with which a restore was refused.
+func offeredChoices(t *v1alpha1.EtcdMemberTask) []v1alpha1.RestoreChoice {
+	isRefused := t.Status.Phase == v1alpha1.TaskRejected || t.Status.Phase == v1alpha1.TaskFailed
+	if r := t.Status.Restore; isRefused && r != nil && r.Refusal != nil {
+		return r.Choices
+	}
+	return nil
+}
+
+// summary adds the verdict and the text, and then the choices of a refused restore.
 func (p *page) summary(t *v1alpha1.EtcdMemberTask, text string) {
-	rows := ptr.Deref(t.Status.Restore, v1alpha1.TaskRestore{}).Choices
-	rest := strings.Replace(text, choice.Offer(rows), "", 1)
-	if p.paragraph(p.verdict(t)+" ", "  ", rest); rest != text {
+	p.paragraph(p.verdict(t)+" ", "  ", cmp.Or(text, "the task has no message"))
+	if rows := offeredChoices(t); len(rows) > 0 {
 		p.line("", "", choice.Introduce(rows)+":")
 		p.choices(rows)
 	}

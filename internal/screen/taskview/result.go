@@ -8,33 +8,37 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/cleanup"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
-// Result returns the ending of a finished task: the verdict, the evidence, and what is left for the user. No sentence of the task's
-// message is dropped, unless another line has the same fact. details is the command that shows the whole result, and may be zero.
+// Result returns the verdict of a task, the evidence, and what is left for the user. No sentence of the task's message is dropped, unless
+// another line has the same fact. details is the command that shows the detailed result, and may be zero.
 func Result(t *v1alpha1.EtcdMemberTask, details advice.Command, o Options) string {
 	p := &page{Options: o}
-	outline, loss := advice.OutlineOf(&t.Status), restoredStatement(t)
-	if t.Status.Phase == v1alpha1.TaskSucceeded {
-		outline.Summary = shortenResult(t, outline.Summary)
+	outline := advice.OutlineOf(&t.Status)
+	p.summary(t, outline.Summary)
+	if why := task.Stalled(t); why != "" {
+		p.paragraph("Stalled: ", "  ", why)
 	}
-	p.summary(t, cmp.Or(outline.Summary, "the task has ended"))
-	if t.Status.StartedAt != nil {
-		if loss != nil {
-			p.line(p.paint(styleOfLoss(loss), "Data loss:")+" ", "  ", describeLoss(loss)+". Source: "+loss.Source+".")
-		}
+	if loss := restoredStatement(t); loss != nil {
+		p.line(p.paint(styleOfLoss(loss), "Data loss:")+" ", "  ", describeLoss(loss)+". Source: "+loss.Source+".")
+	}
+	if p.IsDetailed {
+		p.details(t)
+	} else if t.Status.StartedAt != nil {
 		p.changedMembers(t)
 		p.evidence(t)
 	}
+	if !t.Status.Phase.Finished() {
+		return p.String()
+	}
+	p.unverified(t)
 	p.paragraph("", "", outline.Notes)
-	if !details.IsZero() && t.Status.StartedAt != nil {
+	if !details.IsZero() && t.Status.StartedAt != nil && !p.IsDetailed {
 		p.line("Details: ", "  ", details.String())
 	}
 	p.leftForUser(t, outline.Instructions)
@@ -44,8 +48,13 @@ func Result(t *v1alpha1.EtcdMemberTask, details advice.Command, o Options) strin
 // verdict returns the label of the first line.
 func (p *page) verdict(t *v1alpha1.EtcdMemberTask) string {
 	st := &t.Status
-	style, word, text := screen.Red, string(st.Phase), ""
+	style, word, name, text := screen.Red, cmp.Or(string(st.Phase), "not picked up"), "", ""
+	if p.IsDetailed {
+		name = "task/" + t.Name + " on " + task.Key(t).Argument() + ": "
+	}
 	switch {
+	case !st.Phase.Finished():
+		style = ""
 	case st.Phase == v1alpha1.TaskSucceeded && len(listUnverified(t)) > 0, st.Phase == v1alpha1.TaskAborted:
 		style = screen.Yellow
 	case st.Phase == v1alpha1.TaskSucceeded:
@@ -57,10 +66,10 @@ func (p *page) verdict(t *v1alpha1.EtcdMemberTask) string {
 	if took, hasBegun := task.Took(t, p.Now); hasBegun {
 		text += " after " + duration.HumanDuration(took)
 	}
-	if st.FinishedAt != nil && p.Now.Sub(st.FinishedAt.Time) >= time.Minute {
+	if st.FinishedAt != nil && p.Now.Sub(st.FinishedAt.Time) >= time.Minute && !p.IsDetailed {
 		text += ", " + duration.ShortHumanDuration(p.Now.Sub(st.FinishedAt.Time)) + " ago"
 	}
-	return p.paint(style, word) + printer.Sanitize(text) + ":"
+	return screen.Sanitize(name) + p.paint(style, word) + screen.Sanitize(text) + ":"
 }
 
 // restoredStatement returns the source and the loss of a task that has replaced the members' data. It returns nil for other tasks.
@@ -69,17 +78,6 @@ func restoredStatement(t *v1alpha1.EtcdMemberTask) *v1alpha1.RestoreStatement {
 		return nil
 	}
 	return t.Status.Restore.Statement
-}
-
-// shortenResult counts the members in the first sentence of a success, and names the settings that the sentence refers to.
-func shortenResult(t *v1alpha1.EtcdMemberTask, result string) string {
-	if r := t.Spec.Config.RollVolumes; r != nil && describeVolumes(r) != "" {
-		result = strings.NewReplacer(cleanup.HaveVolumes, "use "+describeVolumes(r), cleanup.HasVolumes, "uses "+describeVolumes(r)).Replace(result)
-	}
-	if names := t.MemberNames(); len(names) > 2 {
-		result = strings.Replace(result, plural.Enumerate(names), plural.Of(len(names), "member")+" of "+task.Key(t).Argument(), 1)
-	}
-	return result
 }
 
 // changedMembers says how far a task has come that has not succeeded.

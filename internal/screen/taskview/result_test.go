@@ -31,8 +31,9 @@ func TestGoodRollEndsInTenRows(t *testing.T) {
 func TestFailedRestoreListsItsChoices(t *testing.T) {
 	const command = "kubectl etcdmember restore main --from member=main-0"
 	task, rows := &v1alpha1.EtcdMemberTask{}, []v1alpha1.RestoreChoice{{Source: "the data of main-0", Revision: 7, Command: command}}
-	task.Status.Phase, task.Status.Restore = v1alpha1.TaskFailed, &v1alpha1.TaskRestore{Choices: rows}
+	task.Status.Phase, task.Status.Restore = v1alpha1.TaskFailed, &v1alpha1.TaskRestore{Choices: rows, Refusal: &v1alpha1.RestoreRefusal{}}
 	task.Status.Message = "main-0 has later writes" + choice.Offer(rows) + "; do not scale the StatefulSet up"
+	task.Status.Outline = &v1alpha1.TaskOutline{Summary: "main-0 has later writes; do not scale the StatefulSet up"}
 	got := taskview.Result(task, advice.Command{}, taskview.Options{Width: 80})
 	if !strings.HasSuffix(got, "  "+command+"\n") || strings.Count(got, command) != 1 || !strings.Contains(got, "do not scale") {
 		t.Errorf("got this result, want the whole message, and the command once on the last line:\n%s", got)
@@ -46,7 +47,7 @@ func TestRemarksOnSteps(t *testing.T) {
 	}
 	unchecked := safety.Unchecked(&model.NextPod{Unchecked: []string{"Secret extra"}})
 	for i, remark := range []string{". The members rejoin, since a copy would be denied", unchecked, unchecked} {
-		roll.Status.Steps[i].Message += remark
+		roll.Status.Steps[i].Remark = advice.Unjoined(remark)
 	}
 	want := []string{"The members rejoin, since a copy would be denied", "not checked for the replacement pod: Secret extra"}
 	if got := taskview.Remarks(roll); !slices.Equal(got, want) {
@@ -103,7 +104,7 @@ func TestResultHidesNoLossAndNothingUnverified(t *testing.T) {
 	}
 }
 
-// TestResultKeepsEachSentence appends the executor's warnings and instructions to a success, in random order.
+// TestResultKeepsEachSentence appends warnings and instructions to a stored success that has no outline, in random order.
 func TestResultKeepsEachSentence(t *testing.T) {
 	r, all := seeds.Rand(t), []string{
 		"The cluster is hibernated, so no member was queried",
@@ -119,6 +120,7 @@ func TestResultKeepsEachSentence(t *testing.T) {
 		r.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 		added := all[:1+r.IntN(len(all))]
 		f.Task.Status.Message += ". " + strings.Join(added, ". ")
+		f.Task.Status.Outline = nil
 		for _, sentence := range added {
 			if got := f.result(80); strings.Count(unwrapped(got), sentence) != 1 {
 				t.Fatalf("want %q once in\n%s", sentence, got)

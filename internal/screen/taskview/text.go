@@ -1,4 +1,4 @@
-// Package taskview lays out the plans, the progress and the results of tasks and actions for a person at a terminal.
+// Package taskview lays out the plans, the progress and the results of tasks and actions for terminals and pipes.
 // The package does no I/O, and sanitises all text that comes from a cluster.
 package taskview
 
@@ -9,7 +9,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 )
 
 // Options describe the output, and the moment that a view shows.
@@ -17,6 +16,8 @@ type Options struct {
 	// Width is the number of columns. A width of 0 is unlimited.
 	Width int
 	Color bool
+	// IsDetailed adds the task's name, a table of the members and all measurements to a result.
+	IsDetailed bool
 	// Now is the current time by the API server's clock.
 	Now time.Time
 	// Route is added to each command.
@@ -31,12 +32,12 @@ type page struct {
 
 // paint sanitises a text, and gives the text a style if the output has colours.
 func (o Options) paint(style screen.Style, text string) string {
-	return style.If(o.Color).Paint(printer.Sanitize(text))
+	return style.If(o.Color).Paint(screen.Sanitize(text))
 }
 
 // line adds wrapped text. first is the prefix of the first line, and rest is the prefix of the other lines.
 func (p *page) line(first, rest, text string) {
-	text = printer.Sanitize(p.Route.Message(text))
+	text = screen.Sanitize(p.Route.Message(text))
 	if words := screen.Words(text); p.Width > 0 && len(words) > 0 && screen.Columns(first+words[0]) > p.Width {
 		// A long name or command gets more room below its label.
 		if label := strings.TrimRight(first, " "); screen.Columns(first) > screen.Columns(rest) {
@@ -55,7 +56,12 @@ func Message(text string, o Options) string {
 }
 
 // paragraph is like line, but a command that ends a sentence gets a line of its own, from which the user can copy the command.
+// In a pipe, the text stays on one line.
 func (p *page) paragraph(first, rest, text string) {
+	if p.IsDetailed && p.Width == 0 && text != "" {
+		p.line(first, rest, text)
+		return
+	}
 	var pending []string
 	flush := func() {
 		if len(pending) > 0 {
@@ -159,11 +165,11 @@ func (p *page) rows(rows []row) {
 	const indent, leastForText = 6, 30
 	width := 0
 	for _, r := range rows {
-		width = max(width, screen.Columns(printer.Sanitize(r.name)))
+		width = max(width, screen.Columns(screen.Sanitize(r.name)))
 	}
 	for _, r := range rows {
 		first := "  " + p.paint(r.style, r.mark) + spaces(indent-2-len(r.mark))
-		if name := printer.Sanitize(r.name); name != "" {
+		if name := screen.Sanitize(r.name); name != "" {
 			first += name + spaces(width-screen.Columns(name)+2)
 		}
 		rest := screen.Columns(first)

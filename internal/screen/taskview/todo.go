@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // leftForUser adds the numbered list, the most urgent item first. fromMessage has the instructions in the task's message.
@@ -26,7 +26,7 @@ func (p *page) leftForUser(t *v1alpha1.EtcdMemberTask, fromMessage []string) {
 			advice.Plugin("doctor").For(task.Key(t)).With("--live").Quoted())
 	}
 	items = append(items, fromMessage...)
-	// The annotation is for restores, and for tasks whose controller is too old to record the advice.
+	// Restores have the advice in an annotation, and so do stored rolls of schema 7.
 	afterwards := cmp.Or(t.Status.Afterwards, plan.AfterwardsAtEnd(t, t.Annotations[v1alpha1.AnnotationAfterwards]))
 	if afterwards != "" && !plan.AsksForNothing(afterwards) {
 		items = append(items, afterwards)
@@ -40,7 +40,7 @@ func (p *page) leftForUser(t *v1alpha1.EtcdMemberTask, fromMessage []string) {
 	for i, item := range items {
 		number := fmt.Sprintf("  %d. ", i+1)
 		indent := spaces(len(number))
-		if values := advice.ValuesOf(&t.Status, item); values != "" && item == afterwards {
+		if values := t.Status.AfterwardsValues; values != "" && item == afterwards && strings.HasSuffix(item, values) {
 			p.line(number, indent, capitalize(strings.TrimSuffix(item, " "+values))+":")
 			p.line(indent, indent, values) // A full stop could be copied with the value.
 		} else {

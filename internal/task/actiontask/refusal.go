@@ -8,11 +8,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// firstAgentSchema has the schema version of the first agents that leave a type of action to the controller.
-var firstAgentSchema = map[v1alpha1.MemberActionType]int32{
-	v1alpha1.MemberActionArchive: 5, v1alpha1.MemberActionDefragment: 5, v1alpha1.MemberActionRollVolume: 7,
-}
-
 const requestAgain = "request the action again with a new id."
 
 // refusal returns the result for an action that must not start. isRefused is false if the action may start.
@@ -26,9 +21,9 @@ func refusal(m *v1alpha1.EtcdMember) (result action.Result, isRefused bool) {
 	case m.Status.ActionPolicy.UncheckedAction == asked.ID:
 		return action.Failed(action.ReasonUnchecked, "The action was stored before the controller had confirmed the admission policy that "+advice.Plugin("install").Quoted()+
 			" adds, so its author's permissions may not have been checked. The policy is now in force, so "+requestAgain), true
-	case publisher != nil && publisher.Type == v1alpha1.PublisherAgent && publisher.SchemaVersion < firstAgentSchema[asked.Type]:
-		// That agent fails the action itself, and would overwrite the result of a task.
-		return action.Failed(action.ReasonNotSupported, fmt.Sprintf("The agent of %s is too old for the action %s. Upgrade the agent, and %s", m.Name, asked.Type, requestAgain)), true
+	case publisher != nil && publisher.Type == v1alpha1.PublisherAgent && publisher.SchemaVersion < v1alpha1.MinSchemaVersion:
+		return action.Failed(action.ReasonNotSupported, fmt.Sprintf("The agent of %s is too old for the action %s. Set the agent's new image in the pod template, and run %s. Then %s",
+			m.Name, asked.Type, advice.Plugin("roll-pods").For(action.ClusterOf(m)).Quoted(), requestAgain)), true
 	}
 	return action.Result{}, false
 }

@@ -9,7 +9,11 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -17,9 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // These are the reasons for a cluster's state in a campaign, in addition to the reasons of tasks.
@@ -124,8 +126,8 @@ func clusterID(r *health.Report) string {
 
 // hasHealthyMembers reports whether all desired members are healthy voters. Other findings are ignored, because the task may be the fix for them.
 func hasHealthyMembers(r *health.Report) bool {
-	return r.Verdict != health.Unhealthy && r.Verdict != health.Unknown &&
-		!slices.ContainsFunc(r.Members, func(m health.MemberReport) bool { return r.IsDesired(m.Pod) && m.Health != health.MemberHealthy })
+	return r.Verdict != verdict.Unhealthy && r.Verdict != verdict.Unknown &&
+		!slices.ContainsFunc(r.Members, func(m health.MemberReport) bool { return r.IsDesired(m.Pod) && m.Health != state.Healthy })
 }
 
 // describe adds what a task changes: members, downtime and storage.

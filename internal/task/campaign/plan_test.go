@@ -11,14 +11,16 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
@@ -84,7 +86,7 @@ func TestAssess(t *testing.T) {
 		o := Observation{
 			Report: &health.Report{
 				Cluster: model.Cluster{Key: cluster.Key(), Wanted: model.Known(1, model.SourceWorkload, now)},
-				Verdict: health.Degraded, Members: []health.MemberReport{{Member: m, Health: health.MemberHealthy}},
+				Verdict: verdict.Degraded, Members: []health.MemberReport{{Member: m, Health: state.Healthy}},
 			},
 			Plan: document.NewTaskPlan(task.New(cluster.Key(), nil, config, task.Options{}),
 				[]step.Step{{Name: step.RetainCopy, Member: "main-0"}, {Name: step.EvictPod, Member: "main-0"}}, decision.Decision{Kind: decision.KindDone}, now),
@@ -103,7 +105,7 @@ func TestAssess(t *testing.T) {
 		"None/Gone":                   func(o *Observation) { o.Report = nil },
 		"None/":                       func(o *Observation) { o.Plan.Steps = nil },
 		"Postpone/NotObserved":        func(o *Observation) { o.Report, o.Err = nil, errors.New("no answer") },
-		"Postpone/Unhealthy":          func(o *Observation) { o.Report.Members[0].Health = health.MemberUnknown },
+		"Postpone/Unhealthy":          func(o *Observation) { o.Report.Members[0].Health = state.Unknown },
 		"Postpone/OtherTask":          func(o *Observation) { o.Plan.End = document.PlanEnd{Kind: "Refuse", Reason: "OtherTask"} },
 		"Postpone/DruidBusy":          func(o *Observation) { o.Plan.End = document.PlanEnd{Kind: "Wait", Reason: "DruidBusy"} },
 		"Postpone/Replaced":           func(o *Observation) { o.Report.Members[0].ClusterID.Value = "b" },

@@ -10,13 +10,14 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
@@ -291,7 +292,7 @@ func TestDenialIsAnError(t *testing.T) {
 	if err != nil || !r.Clusters[0].LacksAccess() || r.Clusters[1].LacksAccess() {
 		t.Errorf("%+v: %v", r.Clusters, err)
 	}
-	unread := Observation{Report: &health.Report{Verdict: health.Unknown}, Denied: errors.New("no port-forward")}
+	unread := Observation{Report: &health.Report{Verdict: verdict.Unknown}, Denied: errors.New("no port-forward")}
 	unread.Plan.End.Kind = string(decision.KindWait)
 	if got := Assess(document.FleetCluster{}, task.RollPods, unread); got.Reason != document.ReasonForbidden {
 		t.Errorf("a cluster that may not be queried is postponed as %s", got.Reason)

@@ -12,14 +12,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // fate is what becomes of a cluster's task.
@@ -153,9 +154,9 @@ func (w *world) Observe(_ context.Context, key model.Key, r planner.Request) Obs
 	if c == nil {
 		return Observation{}
 	}
-	report := &health.Report{Cluster: model.Cluster{Key: key, Wanted: model.Known(3, model.SourceWorkload, w.now)}, Verdict: health.Healthy}
+	report := &health.Report{Cluster: model.Cluster{Key: key, Wanted: model.Known(3, model.SourceWorkload, w.now)}, Verdict: verdict.Healthy}
 	if c.unhealthy {
-		report.Verdict = health.Unhealthy
+		report.Verdict = verdict.Unhealthy
 	}
 	var steps []step.Step
 	if !c.done {

@@ -10,8 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/membership"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/membership"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 

@@ -10,7 +10,9 @@ import (
 
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/budgets"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/canary"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/druid"
@@ -26,8 +28,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // clusterActuator works on a real cluster. The packages below internal/kube change its objects.

@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
@@ -55,14 +54,14 @@ func (p *pass) recordFinalComparison(ctx context.Context, step step.Step, hashes
 	evidence.ComparedAtEnd = p.dataCheckOf(hashes, len(hashes.of), filled, nil)
 	hash, difference := hashes.common()
 	evidence.Hash, evidence.HashRevision, evidence.Difference = hash, hashes.revision, describeDifference(difference, filled)
-	return p.saveComparison(ctx, step, nil)
+	return p.saveComparison(ctx, step)
 }
 
 // recordSkippedComparison records why the task ends without the final comparison.
 func (p *pass) recordSkippedComparison(ctx context.Context, step step.Step, err error) error {
 	p.evidence().ComparedAtEnd = p.dataCheckOf(dataHashes{}, 0, nil, err)
 	p.setVerified(metav1.ConditionFalse, v1alpha1.TaskReasonNotVerified, "the members' data was not compared, because "+err.Error())
-	return p.saveComparison(ctx, step, func() bool { return p.evidence().ComparedAtEnd != nil })
+	return p.saveComparison(ctx, step)
 }
 
 // compareBeforeStop is for tasks in which each member keeps its own data. Such a task is not held up by a comparison that keeps failing.
@@ -78,12 +77,11 @@ func (e *rollEngine) compareBeforeStop(ctx context.Context, step step.Step, over
 	if err == nil {
 		_, difference := hashes.common()
 		evidence.Difference = describeDifference(difference, overwritten)
-		return e.saveComparison(ctx, step, nil)
+		return e.saveComparison(ctx, step)
 	}
 	step.Message = truncate("continue without a comparison: "+err.Error(), 512)
 	e.t.Status.Steps[len(e.t.Status.Steps)-1].Message = step.Message
-	// Only this record keeps the old volumes of a copy from being pruned.
-	return e.saveComparison(ctx, step, func() bool { return e.view.Task.Type != view.RollVolumes || hasSkippedComparison(&e.t.Status) })
+	return e.saveComparison(ctx, step)
 }
 
 // compareBeforeDiscard records the comparison on the step's member. Without hashes, the member is in no majority, so its old volume is not pruned.
@@ -122,9 +120,7 @@ func (e *rollEngine) compareBeforeDiscard(ctx context.Context, step step.Step, p
 			}
 		}
 	}
-	return e.saveComparison(ctx, step, func() bool {
-		return slices.ContainsFunc(e.t.Status.Members, func(m memberStatus) bool { return m.Comparison != nil })
-	})
+	return e.saveComparison(ctx, step)
 }
 
 // isFailingPersistently reports whether the current step is being retried after a failure, and is older than engine.ObstacleGrace.
@@ -202,19 +198,13 @@ func (p *pass) rejoinedMembers() (names []string) {
 	return names
 }
 
-// saveComparison saves the result together with the end of the step. An older CustomResourceDefinition drops the fields that it does not know, so
-// isKept checks afterwards that the task still has what later decisions depend on. If isKept is nil, nothing is checked.
-func (p *pass) saveComparison(ctx context.Context, step step.Step, isKept func() bool) error {
+// saveComparison saves the result together with the end of the step.
+func (p *pass) saveComparison(ctx context.Context, step step.Step) error {
 	if err := ctx.Err(); err != nil {
 		return err // A comparison that was interrupted has not failed, and must be repeated.
 	}
-	setDone := func(at *v1alpha1.MicroTime) { p.t.Status.Steps[len(p.t.Status.Steps)-1].DoneAt = at }
-	setDone(new(v1alpha1.NewMicroTime(p.now())))
-	if err := p.saveStep(ctx, step); err != nil || isKept == nil || isKept() {
-		return err
-	}
-	setDone(nil)
-	return fmt.Errorf("the API server has not kept the result of the comparison. Install this version's CustomResourceDefinitions (%s)", advice.Plugin("crd install"))
+	p.t.Status.Steps[len(p.t.Status.Steps)-1].DoneAt = new(v1alpha1.NewMicroTime(p.now()))
+	return p.saveStep(ctx, step)
 }
 
 // hasOnlyCompared reports whether a task is refused because of a comparison, before the task has changed anything in the cluster.

@@ -39,8 +39,8 @@ type simRestore struct {
 	// template is the revision of the pod template, and revisions has the revision of each member's pod.
 	template  string
 	revisions map[string]string
-	// hasOlderAgent is true if the pods of the trial ignore the request to build the data.
-	hasOlderAgent bool
+	// hasSmallTrial is true if the pods of the trial fail after the request to build the data.
+	hasSmallTrial bool
 	// hibernated: the Etcd has no replicas.
 	hibernated bool
 	// intact is true if every member still has its data, so that the task only starts the members. hash and hashErr are the result of reading
@@ -297,8 +297,8 @@ func (r *simRestore) RebuildTargets(context.Context, *model.Cluster, *v1alpha1.E
 		r.each(func(m *restore.Member) {
 			switch m.Claims[0].NewVolume = "new-" + m.Name; {
 			case m.Maker.Exists:
-			case m.Trial.Exists && r.hasOlderAgent:
-				m.Maker, m.Trial = restore.Worker{Exists: true, Ready: true, Requested: r.s.clock.Add(-time.Minute)}, restore.Worker{}
+			case m.Trial.Exists && r.hasSmallTrial:
+				m.Maker, m.Trial = restore.Worker{Exists: true, Failures: 1, Requested: r.s.clock.Add(-time.Minute)}, restore.Worker{}
 			default:
 				m.Maker, m.Trial = r.ended(restore.Found{}), restore.Worker{}
 			}

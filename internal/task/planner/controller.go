@@ -3,10 +3,10 @@ package planner
 import (
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -18,7 +18,7 @@ func checkControllerAccess(c *model.Cluster, now time.Time) (o view.Obstacle) {
 	for i := range c.Members {
 		m := &c.Members[i]
 		ready, pod := m.Ready.Value, m.PodState.Value
-		current := m.Published.Source == model.SourceObserver && now.Sub(m.Published.Value) < health.ObserverRefresh+health.StaleAfter
+		current := m.Published.Source == model.SourceObserver && now.Sub(m.Published.Value) < facts.ObserverRefresh+facts.StaleAfter
 		// The member may have been down at the controller's last query, so the status must be newer than the pod's readiness.
 		unreached := ready.Reason == v1alpha1.ReadyReasonNotAnswering && m.Live.Value.Serves && m.Published.Value.After(pod.ReadySince)
 		if current && pod.Ready == "True" && (unreached || ready.Reason == v1alpha1.ReadyReasonPermissionDenied) {

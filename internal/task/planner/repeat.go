@@ -14,7 +14,8 @@ import (
 func (p Planner) Repeats(ctx context.Context, c *model.Cluster, r Request, stored *v1alpha1.EtcdMemberTask) bool {
 	var selected []v1alpha1.TaskMember
 	for _, m := range c.Members {
-		isDesired := c.IsDesired(m.Pod) || !c.Wanted.Known() || (c.Wanted.Value == 0 && (m.Claim.Known() || m.UID != ""))
+		isHibernated := c.Wanted.Value == 0 && (m.Claim.Known() || m.UID != "")
+		isDesired := c.IsDesired(m.Pod) || !c.Wanted.Known() || isHibernated
 		if isDesired && r.selects(m) {
 			selected = append(selected, v1alpha1.TaskMember{Name: m.Name, UID: pendingUID})
 		}

@@ -15,10 +15,10 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/task"
 )
 
 // Client reads and changes tasks.
@@ -52,13 +52,14 @@ func (c Client) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstru
 		return nil, failure.Refusef("no task was created, because %s", denial)
 	case (ctx.Err() != nil || kubeapi.Unanswered(err)) && c.DryRun == kubeapi.DryRunNone:
 		return nil, fmt.Errorf("%w: %w; %s", ErrMayExist, err, SeeHistory(t))
-	case apierrors.IsBadRequest(err) && t.Spec.CompareFirst != nil:
-		return nil, fmt.Errorf("cannot create a task with --compare-first in namespace %s: %w. Omit the flag, because an older controller "+
-			"always compares first, or upgrade with '%s'", t.Namespace, err, advice.Plugin("install"))
-	case apierrors.IsBadRequest(err) && t.Spec.Config.Restore != nil && t.Spec.Config.Restore.NewCluster != nil:
+	case apierrors.IsBadRequest(err) && t.Spec.Config.Restore != nil && t.Spec.Config.Restore.ReadOlderArchives != nil:
 		t = t.DeepCopy()
-		t.Spec.Config.Restore.NewCluster = nil // An older CRD lacks the field, and an older controller does not need it.
+		t.Spec.Config.Restore.ReadOlderArchives = nil // Schema 9 lacks the field, and its controller reads all archives.
 		return c.Create(ctx, t)
+	case apierrors.IsBadRequest(err) && strings.Contains(err.Error(), "unknown field"):
+		// This finds an old installation for a user who may not read the controller's Deployment.
+		return nil, failure.Refusef("no task was created, because the CustomResourceDefinition of EtcdMemberTask is too old: %w. "+
+			"Upgrade it and the controller with %s, or upgrade the Helm chart", err, advice.Plugin("install").Quoted())
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("the CustomResourceDefinition of EtcdMemberTask is not installed, or namespace %s does not exist; "+
 			"run '%s': %w", t.Namespace, advice.Plugin("install"), err)

@@ -3,9 +3,13 @@ package textfile
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"os"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Limit bounds what is read into memory. The largest such file is the plan of a campaign over thousands of clusters.
@@ -30,9 +34,17 @@ func ReadAll(in io.Reader, name string) ([]byte, error) {
 	if len(raw) > Limit {
 		return nil, fmt.Errorf("%s has more than %d MiB: check that it is the right file", name, Limit>>20)
 	}
-	text, err := io.ReadAll(decoded(bytes.NewReader(raw), raw))
+	text, err := io.ReadAll(Decode(bytes.NewReader(raw)))
+	if err == nil && bytes.Contains(text, []byte{0}) {
+		err = errors.New("the file has NUL bytes, so it is binary, or is UTF-16 without a byte order mark")
+	}
 	if err != nil {
 		return nil, fmt.Errorf("decoding %s: %w. Save the file as UTF-8", name, err)
 	}
-	return bytes.TrimPrefix(text, []byte("\ufeff")), nil
+	return text, nil
+}
+
+// Decode converts a stream to UTF-8 by its byte order mark, and removes the mark. Windows PowerShell writes UTF-16 with such a mark.
+func Decode(in io.Reader) io.Reader {
+	return transform.NewReader(in, unicode.BOMOverride(transform.Nop))
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
-// TestEncodings: any text is read back as it was written, also with characters that Plain would replace.
+// TestEncodings: any text is read back as it was written, also with line endings and non-breaking spaces.
 func TestEncodings(t *testing.T) {
 	r, letters := seeds.Rand(t), []rune("aZ0 \r\n\u00a0ä€🔑")
 	for range 100 {
@@ -23,7 +23,6 @@ func TestEncodings(t *testing.T) {
 		}
 		for _, e := range []encoding.Encoding{
 			unicode.UTF8, unicode.UTF8BOM, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
-			unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
 		} {
 			saved, err := e.NewEncoder().Bytes([]byte(want))
 			if err != nil {
@@ -33,6 +32,12 @@ func TestEncodings(t *testing.T) {
 				t.Fatalf("%v: got %q, %v; want %q", e, got, err, want)
 			}
 		}
+	}
+}
+
+func TestUTF16WithoutMark(t *testing.T) {
+	if _, err := ReadAll(strings.NewReader("p\x00w\x00"), "file"); err == nil || !strings.Contains(err.Error(), "UTF-16 without a byte order mark") {
+		t.Errorf("got %v, want an error that names the encoding", err)
 	}
 }
 

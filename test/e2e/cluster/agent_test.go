@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+
 	authenticationv1 "k8s.io/api/authentication/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -21,7 +23,6 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/agent"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -113,7 +114,7 @@ func (a *agentPods) leader(t *testing.T, within time.Duration) string {
 			if err != nil {
 				return err
 			}
-			if err := agent.CheckTransitions(m.Status.Transitions); err != nil {
+			if err := lifecycle.Check(m.Status.Transitions); err != nil {
 				t.Fatalf("transitions of %s: %v", name, err)
 			}
 			if ready := e2e.ReadyCondition(m); ready != "True/Serving" {

@@ -17,8 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
@@ -128,7 +128,7 @@ func TestCopyFull(t *testing.T) {
 	c.StartController(t)
 	writes, before := c.Record(t), volumesOf(t, c)
 	task := printedTask(t, copyBeside(t, c, copyArgs(c, smaller), func(s v1alpha1.TaskStep) {
-		if roll.Name(s.Name) != roll.StartCopy {
+		if step.Name(s.Name) != step.StartCopy {
 			return
 		}
 		var claim string
@@ -154,7 +154,7 @@ func TestCopyBeside(t *testing.T) {
 	c.StartController(t)
 	writes, original := c.Record(t), c.Storage
 	task := printedTask(t, copyBeside(t, c, copyArgs(c, smaller, "--keep-template"), func(s v1alpha1.TaskStep) {
-		if name := roll.Name(s.Name); name == roll.StartCopy || name == roll.RetainCopy {
+		if name := step.Name(s.Name); name == step.StartCopy || name == step.RetainCopy {
 			defragment(t, c, s.Member)
 		}
 		if s.Member != "" {

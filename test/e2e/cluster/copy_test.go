@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
@@ -76,7 +76,7 @@ func wantNoCopyLeft(t *testing.T, c *shapes.Cluster) {
 func logDowntimes(t *testing.T, task *v1alpha1.EtcdMemberTask) {
 	var evicted *v1alpha1.TaskStep
 	for _, s := range task.Status.Steps {
-		if roll.Name(s.Name).Disrupts() {
+		if step.Name(s.Name).Disrupts() {
 			evicted = &s
 		} else if evicted != nil && s.Member == evicted.Member {
 			t.Logf("%s: %s %.2f s after its pod was evicted", s.Member, s.Name, s.RecordedAt.Sub(evicted.RecordedAt.Time).Seconds())
@@ -102,7 +102,7 @@ func TestCopyDruid(t *testing.T) {
 	if run := c.Plugin(t, "doctor", c.Ref); strings.Contains(run.Stdout, "VolumeNotAsWanted") {
 		t.Error("doctor reports the intended claims")
 	}
-	if run := c.Plugin(t, copyArgs(c, smaller)...); run.Code != 0 || run.Stdout != "" {
+	if run := c.Plugin(t, copyArgs(c, smaller)...); run.Code != 0 || !strings.Contains(run.Stdout, `"result": "NothingToDo"`) {
 		t.Error("a second run finds something to do")
 	}
 

@@ -28,16 +28,16 @@ func TestJourneyManifestAfterAbort(t *testing.T) {
 	abort := func(method, afterStep, advice string) {
 		j.run("roll-volumes main --soak=1s --wait=false --yes --storage-class "+lab.ClassExpandable+" --method "+method+" "+e2e.Patiently, 0)
 		j.awaitTask(".status.steps[*].name", afterStep)
-		j.run("rollout abort main --timeout=5m", 0, "Afterwards: "+advice)
+		j.run("rollout abort main --timeout=5m", 0, advice)
 		r.etcd.WaitReady(t)
 	}
 
-	abort("copy", "StartCopy", "this task requires no change to the manifest")
+	abort("copy", "StartCopy", "Aborted")
 	if err := apply(); err != nil {
 		t.Errorf("after the copy, the old manifest is refused: %v", err)
 	}
 
-	abort("rejoin", "CreateSet", "the task has already recreated the StatefulSet, so in the StatefulSet's manifest or Helm values, "+
+	abort("rejoin", "CreateSet", "The task has already recreated the StatefulSet, so in the StatefulSet's manifest or Helm values, "+
 		"set storageClassName: "+lab.ClassExpandable+" and podManagementPolicy: Parallel")
 	manifest.Spec.VolumeClaimTemplates[0].Spec.StorageClassName = new(lab.ClassExpandable)
 	if err := apply(); !apierrors.IsInvalid(err) {

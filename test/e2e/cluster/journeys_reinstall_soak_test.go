@@ -90,7 +90,7 @@ func TestJourneyPastEmptyCluster(t *testing.T) {
 	j.kubectl("patch", j.Ref, "-p", `{"spec":{"replicas":0}}`)
 	j.kubectl("wait", "pod", pods[1], pods[2], "--for=delete", "--timeout=2m")
 	j.kubectl("patch", j.Ref, "-p", `{"spec":{"ordinals":{"start":0}}}`)
-	j.run("restore "+j.Ref+" --from member="+pods[0]+" --allow-data-loss --yes --timeout=10m", 0, "Data loss: at least 5 writes", "the loss is at least 5 writes")
+	j.run("restore "+j.Ref+" --from member="+pods[0]+" --allow-data-loss --yes --timeout=10m", 0, "Data loss: at least 5 writes", "Data loss: at least 5 writes. Source")
 	j.Wake(t)
 	j.wantKey("kept")
 }

@@ -16,8 +16,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/shapes"
 )
@@ -45,7 +45,7 @@ func TestRestrictivePlatform(t *testing.T) {
 		t.Errorf("a member's PVC has kept an annotation of the temporary PVC:\n%s", claims)
 	}
 	for _, pod := range c.Pods() {
-		if starts := countSteps(task, roll.StartCopy, pod); (starts > 1) != (pod == denied) {
+		if starts := countSteps(task, step.StartCopy, pod); (starts > 1) != (pod == denied) {
 			t.Errorf("the copy of %s was started %d times", pod, starts)
 		}
 	}
@@ -58,7 +58,7 @@ func TestRestrictivePlatform(t *testing.T) {
 	c.Wake(t)
 }
 
-func countSteps(task *v1alpha1.EtcdMemberTask, name roll.Name, member string) (count int) {
+func countSteps(task *v1alpha1.EtcdMemberTask, name step.Name, member string) (count int) {
 	for _, step := range task.Status.Steps {
 		if step.Name == string(name) && step.Member == member {
 			count++

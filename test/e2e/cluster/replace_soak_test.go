@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/retry"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -94,7 +94,7 @@ func TestReplaceLost(t *testing.T) {
 		run := r.plugin(t, "replace", member, "--yes", e2e.Patiently)
 		run.Contains(t, 3, "node "+node+" is unreachable", "--fenced")
 		task := r.replace(t, member, "--fenced")
-		if d := cmp.Diff([]string{member}, steps(task, roll.ForceDeletePod)); d != "" {
+		if d := cmp.Diff([]string{member}, steps(task, step.ForceDeletePod)); d != "" {
 			t.Errorf("pods deleted by force (-want +got):\n%s", d)
 		}
 	})

@@ -65,7 +65,7 @@ func TestRestoreAgentsFromS3(t *testing.T) {
 		return isSent && confirmed(".metadata.name") != ""
 	})
 	result := job.run(restore)
-	result.Contains(t, 0, "already has the same request", "Afterwards: no snapshot CronJob was found")
+	result.Contains(t, 0, "already has the same request", "No snapshot CronJob was found")
 	again.WaitReady(t)
 	if got := allKeys(t, again.Client(t)); !maps.Equal(got, want) {
 		t.Errorf("the restored keys are %v", got)

@@ -8,8 +8,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -63,7 +63,7 @@ func (r *rollingCluster) recreateOrdered(t *testing.T) {
 func (r *rollingCluster) wantCreatedPod(t *testing.T) {
 	t.Helper()
 	steps := r.lastTask(t).Status.Steps
-	if !slices.ContainsFunc(steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(roll.CreatePod) }) {
+	if !slices.ContainsFunc(steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(step.CreatePod) }) {
 		t.Errorf("the task created no pod: %+v", steps)
 	}
 }

@@ -148,7 +148,7 @@ func TestRestoreFromS3(t *testing.T) {
 	}
 	if run := job.run(strings.Join(restore, " ")); run.Code != 0 || !strings.Contains(run.Stderr, "The snapshot's origin is") {
 		t.Fatalf("exit code %d", run.Code)
-	} else if !strings.Contains(run.Stdout, "Afterwards: no snapshot CronJob was found") {
+	} else if !strings.Contains(run.Stdout, "No snapshot CronJob was found") {
 		t.Error("the result does not mention the schedule")
 	}
 	again.WaitReady(t)

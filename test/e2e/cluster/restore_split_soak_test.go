@@ -55,7 +55,7 @@ func TestRestoreSplit(t *testing.T) {
 	c.Plugin(t, "plan", "restore", c.Ref).Contains(t, 3, "SplitCluster", "history 2 of 2", "kubectl etcdmember "+strings.Join(heal, " "))
 	c.Plugin(t, "restore", c.Name, "--from", "member="+pods[2], "--yes").Contains(t, 3, "NewerData", "would be left out")
 	c.Plugin(t, append(heal, "--yes")...).Contains(t, 0,
-		"all writes to the separate cluster of "+pods[0]+", "+pods[1]+" (revision 2, still accepting writes) would be left out", "the cluster is restored; the loss is at least 1 write")
+		"all writes to the separate cluster of "+pods[0]+", "+pods[1]+" (revision 2, still accepting writes) would be left out", "Data loss: at least 1 write. Source")
 
 	c.WaitReady(t)
 	for _, pod := range pods {

@@ -15,9 +15,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	etcdclient "github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
@@ -98,10 +98,10 @@ func in(task *v1alpha1.EtcdMemberTask, phase v1alpha1.TaskMemberPhase) []string 
 }
 
 // steps are a task's steps of these names, as the names of their members.
-func steps(task *v1alpha1.EtcdMemberTask, names ...roll.Name) []string {
+func steps(task *v1alpha1.EtcdMemberTask, names ...step.Name) []string {
 	var members []string
 	for _, s := range task.Status.Steps {
-		if slices.Contains(names, roll.Name(s.Name)) {
+		if slices.Contains(names, step.Name(s.Name)) {
 			members = append(members, s.Member)
 		}
 	}
@@ -150,7 +150,7 @@ func wantStill(t *testing.T, task *v1alpha1.EtcdMemberTask, from, to time.Time, 
 	t.Helper()
 	t.Logf("nothing may be disrupted from %s to %s", from.Format(e2e.Clock), to.Format(e2e.Clock))
 	for _, s := range task.Status.Steps {
-		if roll.Name(s.Name).Disrupts() && s.RecordedAt.After(from) && s.RecordedAt.Time.Before(to) && (but == "" || s.Member != but) {
+		if step.Name(s.Name).Disrupts() && s.RecordedAt.After(from) && s.RecordedAt.Time.Before(to) && (but == "" || s.Member != but) {
 			t.Errorf("step %d, %s %s, was taken at %s", s.Number, s.Name, s.Member, s.RecordedAt.Format(e2e.Clock))
 		}
 	}
@@ -224,7 +224,7 @@ func besideKills(t *testing.T) {
 			}
 			s := task.Status.Steps[n-1]
 			last = s.Number
-			if dice := random.IntN(3); dice == 0 || s.Name == string(roll.OrphanSet) {
+			if dice := random.IntN(3); dice == 0 || s.Name == string(step.OrphanSet) {
 				r.killController(t)
 				after = append(after, strings.TrimSpace(s.Name+" "+s.Member))
 			}
@@ -232,7 +232,7 @@ func besideKills(t *testing.T) {
 		t.Logf("SEED=%d: killed at %s", seed, strings.Join(after, ", "))
 		evidence(t, task)
 		r.wantRolled(t, task, before, besideClass, besideSize)
-		if n := len(steps(task, roll.OrphanSet)); n != 1 {
+		if n := len(steps(task, step.OrphanSet)); n != 1 {
 			t.Errorf("the StatefulSet was deleted %d times", n)
 		}
 	})
@@ -382,7 +382,7 @@ func besidePeople(t *testing.T) {
 		}
 		r.reaches(t, task.Name, "the pod is deleted again", func(task *v1alpha1.EtcdMemberTask) bool {
 			return slices.ContainsFunc(task.Status.Steps, func(s v1alpha1.TaskStep) bool {
-				return s.Name == string(roll.DeletePod) && s.Object == string(made.UID)
+				return s.Name == string(step.DeletePod) && s.Object == string(made.UID)
 			})
 		})
 		zero := int64(0)

@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -97,7 +97,7 @@ func restartsAndCopies(task *v1alpha1.EtcdMemberTask) time.Duration {
 	var sum time.Duration
 	for _, m := range task.Status.Members {
 		for _, s := range task.Status.Steps {
-			if s.Member == m.Name && (s.Name == string(roll.EvictPod) || s.Name == string(roll.DeletePod)) && m.VotingSince != nil {
+			if s.Member == m.Name && (s.Name == string(step.EvictPod) || s.Name == string(step.DeletePod)) && m.VotingSince != nil {
 				sum += m.VotingSince.Sub(s.RecordedAt.Time)
 				break
 			}

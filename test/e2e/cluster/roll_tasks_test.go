@@ -16,8 +16,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
@@ -35,9 +35,9 @@ func (r *rollingCluster) succeeds(t *testing.T, config string, change ...func(*v
 }
 
 // wantLeaderLast checks in what order members were worked on, and that the first leader had handed that over before.
-func wantLeaderLast(t *testing.T, task *v1alpha1.EtcdMemberTask, leader string, names ...roll.Name) {
+func wantLeaderLast(t *testing.T, task *v1alpha1.EtcdMemberTask, leader string, names ...step.Name) {
 	t.Helper()
-	order, moved := steps(task, names...), steps(task, roll.TransferLeader)
+	order, moved := steps(task, names...), steps(task, step.TransferLeader)
 	if len(order) != 3 || order[2] != leader || !slices.Equal(moved, []string{leader}) {
 		t.Errorf("%s led; the order was %v, and leadership was handed over by %v", leader, order, moved)
 	}
@@ -124,7 +124,7 @@ func TestRollTasks(t *testing.T) {
 			}
 		}
 		t.Logf("databases: %v, and before %v", after, before)
-		wantLeaderLast(t, task, leader, roll.DefragmentMember)
+		wantLeaderLast(t, task, leader, step.DefragmentMember)
 		writer.Want(t, "writes during the defragmentation", quorumGap)
 		r.finish(t, writer)
 		r.wantEqual(t)
@@ -151,7 +151,7 @@ func TestRollTasks(t *testing.T) {
 			t.Fatalf("a full cluster refuses a write: %v", err)
 		}
 		task := r.succeeds(t, `{"defragment":{"compactAfter":"1s","disarm":true}}`)
-		if got := steps(task, roll.DefragmentMember, roll.ProbeWrites); len(got) != 4 {
+		if got := steps(task, step.DefragmentMember, step.ProbeWrites); len(got) != 4 {
 			t.Errorf("members were defragmented, and writes tried, %d times", len(got))
 		}
 		if _, err := client.Put(t.Context(), "garbage", ""); err != nil {
@@ -175,7 +175,7 @@ func TestRollTasks(t *testing.T) {
 		e2e.NoError(t, err)
 		task := r.succeeds(t, `{"rollPods":{"soak":"1s"}}`)
 		evidence(t, task)
-		wantLeaderLast(t, task, leader, roll.EvictPod)
+		wantLeaderLast(t, task, leader, step.EvictPod)
 		r.serving(t, "all members serve")
 		for pod, now := range w.running(t) {
 			if old := pods[pod]; now.UID == old.UID || now.Revision == old.Revision || r.etcd.GetPod(t, pod).Annotations["example.com/new"] != "true" {
@@ -194,7 +194,7 @@ func TestRollTasks(t *testing.T) {
 			before[name] = r.lab.VolumeOf(t, r.namespace(), name).Size
 		}
 		task := r.succeeds(t, `{"rollVolumes":{"size":"512Mi","soak":"1s"}}`)
-		if m := task.Status.Workload.Method; m != v1alpha1.VolumesExpanded || len(task.Status.Archives) != 0 || len(steps(task, roll.DeleteClaim, roll.EvictPod, roll.DeletePod)) != 0 {
+		if m := task.Status.Workload.Method; m != v1alpha1.VolumesExpanded || len(task.Status.Archives) != 0 || len(steps(task, step.DeleteClaim, step.EvictPod, step.DeletePod)) != 0 {
 			t.Errorf("the method was %s: %+v", m, task.Status)
 		}
 		sameClaims(t)

@@ -10,8 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -45,7 +45,7 @@ func TestRollPlain(t *testing.T) {
 	if task.Status.Phase != v1alpha1.TaskSucceeded {
 		t.Fatalf("the task has ended as %s: %s", task.Status.Phase, task.Status.Message)
 	}
-	wantLeaderLast(t, task, leader, roll.EvictPod)
+	wantLeaderLast(t, task, leader, step.EvictPod)
 	r.wantVersion(t, lab.Etcd37)
 	r.wantHistory(t, recorder, 1)
 	writer.Want(t, "writes during the upgrade", quorumGap)
@@ -139,7 +139,7 @@ func TestRollUpgrade(t *testing.T) {
 		if task.Status.Phase != v1alpha1.TaskSucceeded {
 			t.Fatalf("the task has ended as %s: %s", task.Status.Phase, task.Status.Message)
 		}
-		wantLeaderLast(t, task, leader, roll.EvictPod)
+		wantLeaderLast(t, task, leader, step.EvictPod)
 		r.wantVersion(t, lab.Etcd36)
 		r.wantHistory(t, recorder, 1)
 		r.wantEqual(t)
@@ -152,7 +152,7 @@ func TestRollUpgrade(t *testing.T) {
 			if task.Status.Phase != v1alpha1.TaskSucceeded {
 				t.Fatalf("the task has ended as %s: %s", task.Status.Phase, task.Status.Message)
 			}
-			wantLeaderLast(t, task, leader, roll.EvictPod)
+			wantLeaderLast(t, task, leader, step.EvictPod)
 			r.wantVersion(t, lab.Etcd37)
 			r.wantHistory(t, recorder, 1)
 			r.wantEqual(t)

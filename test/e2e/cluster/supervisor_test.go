@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+
 	clientv3 "go.etcd.io/etcd/client/v3"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -23,9 +25,8 @@ import (
 	"k8s.io/client-go/dynamic/dynamicinformer"
 	"k8s.io/client-go/tools/cache"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/agent"
+	etcdclient "github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/history"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -422,7 +423,7 @@ func (l *life) sawMember(m *v1alpha1.EtcdMember) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	published := m.Status.Transitions
-	if err := agent.CheckTransitions(published); err != nil {
+	if err := lifecycle.Check(published); err != nil {
 		l.trouble("transitions of %s: %v: %v", m.Name, err, e2e.StagesOf(m))
 	}
 	known := l.transitions[m.Name]

@@ -7,9 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
@@ -25,9 +27,9 @@ func TestTaskCommands(t *testing.T) {
 		t.Logf("%s:\n%s%s", strings.Join(args, " "), out.Stdout, out.Stderr)
 		return out
 	}
-	plan := func(code int, args ...string) printer.TaskPlan {
+	plan := func(code int, args ...string) document.TaskPlan {
 		t.Helper()
-		var p printer.TaskPlan
+		var p document.TaskPlan
 		out := plugin(append(append([]string{"plan"}, args...), e2e.Patiently, "-o", "json")...)
 		if err := json.Unmarshal([]byte(out.Stdout), &p); err != nil || out.Code != code {
 			t.Fatalf("%v: %+v", err, out)
@@ -44,7 +46,7 @@ func TestTaskCommands(t *testing.T) {
 		return s.Leader
 	}
 	// kinds are the steps of one name, by their members.
-	kinds := func(p printer.TaskPlan, name string) string {
+	kinds := func(p document.TaskPlan, name string) string {
 		var members []string
 		for _, s := range p.Steps {
 			if s.Name == name {

@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/roll"
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -84,8 +84,8 @@ func TestThreeWays(t *testing.T) {
 		},
 		"an abort": {
 			Members: all, Settings: map[string]string{"size": "640Mi", "soak": "20s", "method": "Rejoin"}, Arrange: arrange("640Mi 640Mi 512Mi 512Mi", withAgents),
-			AbortWhen: func(task *v1alpha1.EtcdMemberTask) bool { return len(steps(task, roll.EvictPod)) > 0 },
-			Code:      1, Says: []string{"Afterwards: the task has already recreated the StatefulSet, so in the StatefulSet's manifest"},
+			AbortWhen: func(task *v1alpha1.EtcdMemberTask) bool { return len(steps(task, step.EvictPod)) > 0 },
+			Code:      1, Says: []string{"The task has already recreated the StatefulSet, so in the StatefulSet's manifest"},
 		},
 	} {
 		t.Run(name, situation.Try)
@@ -118,7 +118,7 @@ func TestTrialOnOneMember(t *testing.T) {
 
 	// The Etcd is deleted during a copy.
 	name := r.ask(t, `{"rollVolumes":{"method":"Copy","renew":true}}`, ofEtcd).Name
-	r.reaches(t, name, "the copy is retained", func(task *v1alpha1.EtcdMemberTask) bool { return len(steps(task, roll.RetainCopy)) > 0 })
+	r.reaches(t, name, "the copy is retained", func(task *v1alpha1.EtcdMemberTask) bool { return len(steps(task, step.RetainCopy)) > 0 })
 	r.lab.Kubectl(t, "delete", "etcd", "main", "-n", j.namespace, "--wait=false")
 	if task := r.follow(t, name, e2e.Settled, nil); task.Status.Reason != v1alpha1.TaskReasonClusterGone {
 		t.Errorf("the task has ended with %s: %s", task.Status.Reason, task.Status.Message)

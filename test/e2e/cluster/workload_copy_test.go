@@ -17,9 +17,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -30,7 +30,7 @@ type handMove struct {
 	*labWorkload
 	t     *testing.T
 	task  *v1alpha1.EtcdMemberTask
-	move  workload.Move
+	move  mover.Move
 	began time.Time
 }
 
@@ -54,8 +54,7 @@ func newCopyWorkload(t *testing.T, replicas int, mutate func(*appsv1.StatefulSet
 	}, metav1.CreateOptions{}))
 	cfg := l.RESTConfig()
 	cfg.Impersonate.UserName, cfg.QPS, cfg.Burst = "system:serviceaccount:"+ns+":controller", 50, 100
-	w := &labWorkload{lab: l, clients: e2e.MustGet[*workload.Clients](t)(workload.NewClients(cfg))}
-	w.clients.AgentImage = lab.AgentImage
+	w := &labWorkload{lab: l, clients: e2e.NewSteps(t, cfg, lab.AgentImage)}
 	w.etcd = l.StartEtcd(t, ns, lab.EtcdOptions{Replicas: replicas, StorageClass: lab.ClassStandard, Mutate: func(set *appsv1.StatefulSet) {
 		set.Spec.Template.Spec.Containers[0].Resources = corev1.ResourceRequirements{Requests: memory("128Mi"), Limits: memory("512Mi")}
 		set.Spec.VolumeClaimTemplates[0].Annotations = map[string]string{"example.org/backup": "daily"}
@@ -66,12 +65,12 @@ func newCopyWorkload(t *testing.T, replicas int, mutate func(*appsv1.StatefulSet
 
 func (w *labWorkload) newMove(t *testing.T, task, class, size string) *handMove {
 	h := &handMove{labWorkload: w, t: t, task: w.task(t, task, class), began: time.Now()}
-	h.move = workload.Move{Pod: w.etcd.Pod(0), Claims: []workload.ClaimMove{{Name: w.etcd.Claim(0), StorageClass: class, Size: new(resource.MustParse(size))}}}
+	h.move = mover.Move{Pod: w.etcd.Pod(0), Claims: []mover.ClaimMove{{Name: w.etcd.Claim(0), StorageClass: class, Size: new(resource.MustParse(size))}}}
 	now := h.await("the state is read", func(*model.Copy) bool { return true })
 	h.move.PodUID, h.move.Claims[0].UID, h.move.Claims[0].OldVolume = now.Pod.UID, now.Claims[0].Claim.UID, now.Claims[0].Claim.Volume
 	t.Cleanup(func() { // else the lab would keep the namespace and the volumes
 		ctx := context.Background()
-		e2e.NoError(t, w.clients.ReleaseMember(ctx, h.task, h.move, workload.AnyVolumes))
+		e2e.NoError(t, w.clients.Mover.ReleaseMember(ctx, h.task, h.move, mover.AnyVolumes))
 		if t.Failed() {
 			h.deleteVolume(h.move.Claims[0].OldVolume)
 			h.deleteVolume(h.move.Claims[0].NewVolume)
@@ -90,7 +89,7 @@ func (h *handMove) deleteVolume(name string) {
 func (h *handMove) await(what string, done func(*model.Copy) bool) (state *model.Copy) {
 	h.t.Helper()
 	err := wait.PollUntilContextTimeout(h.t.Context(), 100*time.Millisecond, 2*time.Minute, true, func(context.Context) (_ bool, err error) {
-		state, err = h.clients.ReadCopy(h.t.Context(), h.task, h.move)
+		state, err = h.clients.Mover.ReadCopy(h.t.Context(), h.task, h.move)
 		return err == nil && done(state), err
 	})
 	if err != nil {
@@ -100,7 +99,7 @@ func (h *handMove) await(what string, done func(*model.Copy) bool) (state *model
 	return state
 }
 
-func (h *handMove) twice(call func(context.Context, *v1alpha1.EtcdMemberTask, workload.Move) error) {
+func (h *handMove) twice(call func(context.Context, *v1alpha1.EtcdMemberTask, mover.Move) error) {
 	h.t.Helper()
 	for range 2 {
 		e2e.NoError(h.t, call(h.t.Context(), h.task, h.move))
@@ -110,12 +109,12 @@ func (h *handMove) twice(call func(context.Context, *v1alpha1.EtcdMemberTask, wo
 // prepare copies until the copy is in sync, and holds the member.
 func (h *handMove) prepare() *model.Copy {
 	h.t.Helper()
-	h.twice(h.clients.StartCopy)
+	h.twice(h.clients.Mover.StartCopy)
 	state := h.await("the copy is in sync", func(c *model.Copy) bool { return c.Copier.InSync })
 	h.move.Claims[0].NewVolume = state.Claims[0].StandIn.Volume
-	h.twice(h.clients.RetainCopy)
-	h.twice(func(ctx context.Context, t *v1alpha1.EtcdMemberTask, m workload.Move) (err error) {
-		h.move.PodUID, err = h.clients.HoldMember(ctx, t, m)
+	h.twice(h.clients.Mover.RetainCopy)
+	h.twice(func(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) (err error) {
+		h.move.PodUID, err = h.clients.Mover.HoldMember(ctx, t, m)
 		return err
 	})
 	h.await("the member is held", func(c *model.Copy) bool {
@@ -134,37 +133,37 @@ func (h *handMove) stop() {
 
 func (h *handMove) finish() {
 	h.t.Helper()
-	h.twice(h.clients.FinishCopy)
+	h.twice(h.clients.Mover.FinishCopy)
 	state := h.await("the last pass is complete", func(c *model.Copy) bool { return c.Copier.Completed == h.move.PodUID })
 	h.t.Logf("%+v", state.Copier.Result)
 }
 
-func (h *handMove) bind(to workload.Volumes) {
+func (h *handMove) bind(to mover.Volumes) {
 	h.t.Helper()
 	for range 2 {
 		h.await(fmt.Sprintf("the %s volume is bound", to), func(*model.Copy) bool {
-			return e2e.MustGet[bool](h.t)(h.clients.BindVolumes(h.t.Context(), h.task, h.move, to))
+			return e2e.MustGet[bool](h.t)(h.clients.Mover.BindVolumes(h.t.Context(), h.task, h.move, to))
 		})
 	}
 }
 
 func (h *handMove) refuses(words string) {
 	h.t.Helper()
-	_, err := h.clients.BindVolumes(h.t.Context(), h.task, h.move, workload.NewVolumes)
+	_, err := h.clients.Mover.BindVolumes(h.t.Context(), h.task, h.move, mover.NewVolumes)
 	e2e.WantError(h.t, err, words)
 }
 
 // release lets the member start, and ends the move.
-func (h *handMove) release(on workload.Volumes) {
+func (h *handMove) release(on mover.Volumes) {
 	h.t.Helper()
-	h.twice(func(ctx context.Context, t *v1alpha1.EtcdMemberTask, m workload.Move) error {
-		return h.clients.ReleaseMember(ctx, t, m, on)
+	h.twice(func(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) error {
+		return h.clients.Mover.ReleaseMember(ctx, t, m, on)
 	})
 	state := h.await("the member has a new pod", func(c *model.Copy) bool { return !c.Guarded && c.Pod.UID != "" && c.Pod.UID != h.move.PodUID })
 	h.await("it is ready", func(*model.Copy) bool { return lab.Ready(h.etcd.GetPod(h.t, h.move.Pod)) })
 	claim := state.Claims[0].Claim
-	e2e.NoError(h.t, h.clients.RestoreReclaimPolicy(h.t.Context(), h.etcd.Namespace, claim.Name, claim.Volume, "Delete"))
-	if on == workload.NewVolumes {
+	e2e.NoError(h.t, h.clients.Volumes.RestoreReclaimPolicy(h.t.Context(), h.etcd.Namespace, claim.Name, claim.Volume, "Delete"))
+	if on == mover.NewVolumes {
 		if old := h.volume(h.move.Claims[0].OldVolume); old.Spec.PersistentVolumeReclaimPolicy != "Retain" || claim.Volume != h.move.Claims[0].NewVolume {
 			h.t.Errorf("claim %+v; old volume %+v", claim, old.Spec)
 		}
@@ -176,7 +175,7 @@ func (h *handMove) release(on workload.Volumes) {
 func (h *handMove) discard() {
 	h.t.Helper()
 	h.await("nothing is left", func(c *model.Copy) bool {
-		e2e.MustGet[bool](h.t)(h.clients.DiscardCopy(h.t.Context(), h.task, h.move))
+		e2e.MustGet[bool](h.t)(h.clients.Mover.DiscardCopy(h.t.Context(), h.task, h.move))
 		_, err := h.lab.Client().CoreV1().PersistentVolumes().Get(h.t.Context(), h.move.Claims[0].NewVolume, metav1.GetOptions{})
 		return c.Copier.UID == "" && c.Claims[0].StandIn.UID == "" && apierrors.IsNotFound(err)
 	})
@@ -206,14 +205,14 @@ func TestWorkloadCopy(t *testing.T) {
 		if state := h.prepare(); state.Copier.Node != state.Pod.Node || state.Copier.Progress.Value.Total == 0 {
 			t.Errorf("%+v", state)
 		}
-		e2e.WantError(t, w.clients.FinishCopy(t.Context(), h.task, h.move), "has not ended yet")
+		e2e.WantError(t, w.clients.Mover.FinishCopy(t.Context(), h.task, h.move), "has not ended yet")
 		h.refuses("no last pass of the copy has completed")
-		e2e.WantError(t, w.clients.ReleaseMember(t.Context(), h.task, h.move, workload.NewVolumes), "is not bound to the new volume")
+		e2e.WantError(t, w.clients.Mover.ReleaseMember(t.Context(), h.task, h.move, mover.NewVolumes), "is not bound to the new volume")
 		writer.WriteFor(t, 0)
 		h.stop()
 		h.finish()
-		h.bind(workload.NewVolumes)
-		h.release(workload.NewVolumes)
+		h.bind(mover.NewVolumes)
+		h.release(mover.NewVolumes)
 		verify(t, writer)
 		now := w.firstClaim(t)
 		if *now.Spec.StorageClassName != lab.ClassExpandable || now.Spec.Resources.Requests.Storage().String() != "300Mi" ||
@@ -231,10 +230,10 @@ func TestWorkloadCopy(t *testing.T) {
 		h.finish()
 		h.deleteVolume(h.move.Claims[0].OldVolume) // only sets the policy, while the claim exists
 		h.refuses("is not retained")
-		h.twice(w.clients.RetainCopy)
-		h.bind(workload.NewVolumes)
-		h.bind(workload.OldVolumes)
-		h.release(workload.OldVolumes)
+		h.twice(w.clients.Mover.RetainCopy)
+		h.bind(mover.NewVolumes)
+		h.bind(mover.OldVolumes)
+		h.release(mover.OldVolumes)
 		h.discard()
 		verify(t, writer)
 	})
@@ -248,8 +247,8 @@ func TestWorkloadCopy(t *testing.T) {
 		h.prepare()
 		w.etcd.Scale(t, 1)
 		h.finish()
-		h.bind(workload.NewVolumes)
-		h.release(workload.NewVolumes)
+		h.bind(mover.NewVolumes)
+		h.release(mover.NewVolumes)
 		verify(t, writer)
 		set := w.lab.Kubectl(t, "get", "sts", w.etcd.Name, "-n", w.etcd.Namespace, "-o", "yaml", "--show-managed-fields")
 		if strings.Contains(set, "etcdmember.github.io/wake") || strings.Contains(set, "manager: "+v1alpha1.FieldManagerController) {
@@ -259,7 +258,7 @@ func TestWorkloadCopy(t *testing.T) {
 
 	e2e.Step(t, "a volume that is too small", func(t *testing.T) {
 		h := w.newMove(t, "small", lab.ClassStandard, "64Mi")
-		h.twice(w.clients.StartCopy)
+		h.twice(w.clients.Mover.StartCopy)
 		state := h.await("the copier gives up", func(c *model.Copy) bool { return c.Copier.Final })
 		if !state.Copier.Result.NoRoom || !strings.Contains(state.Copier.Failure, "has space for only") || state.Copier.InSync {
 			t.Errorf("%+v", state.Copier)
@@ -270,12 +269,12 @@ func TestWorkloadCopy(t *testing.T) {
 
 	e2e.Step(t, "a hold does not keep a deleted namespace", func(t *testing.T) {
 		h := w.newMove(t, "deleted", lab.ClassStandard, "256Mi")
-		e2e.MustGet[string](t)(w.clients.HoldMember(t.Context(), h.task, h.move))
+		e2e.MustGet[string](t)(w.clients.Mover.HoldMember(t.Context(), h.task, h.move))
 		w.lab.Kubectl(t, "delete", "pvc", w.etcd.Claim(0), "-n", w.etcd.Namespace, "--wait=false")
-		e2e.WantError(t, w.clients.ReleaseMember(t.Context(), h.task, h.move, workload.OldVolumes), "is not bound to the old volume")
+		e2e.WantError(t, w.clients.Mover.ReleaseMember(t.Context(), h.task, h.move, mover.OldVolumes), "is not bound to the old volume")
 		w.lab.Kubectl(t, "delete", "namespace", w.etcd.Namespace, "--wait=false")
 		h.await("the member is released", func(c *model.Copy) bool {
-			return w.clients.ReleaseMember(t.Context(), h.task, h.move, workload.OldVolumes) == nil && !c.Pod.Held
+			return w.clients.Mover.ReleaseMember(t.Context(), h.task, h.move, mover.OldVolumes) == nil && !c.Pod.Held
 		})
 	})
 }
@@ -298,9 +297,9 @@ func TestWorkloadCopyOrdered(t *testing.T) {
 	peer := w.etcd.GetPod(t, "main-1")
 	w.lab.Kubectl(t, "delete", "pod", peer.Name, "-n", peer.Namespace, "--grace-period=2")
 	set := string(metav1.GetControllerOf(peer).UID)
-	e2e.WantError(t, w.clients.CreateMemberPod(t.Context(), peer.Namespace, "main", set, "main-2"), "not one of the StatefulSet's replicas")
+	e2e.WantError(t, w.clients.Pods.CreateMemberPod(t.Context(), peer.Namespace, "main", set, "main-2"), "not one of the StatefulSet's replicas")
 	for range 2 {
-		e2e.NoError(t, w.clients.CreateMemberPod(t.Context(), peer.Namespace, "main", set, peer.Name))
+		e2e.NoError(t, w.clients.Pods.CreateMemberPod(t.Context(), peer.Namespace, "main", set, peer.Name))
 	}
 	created := w.etcd.GetPod(t, peer.Name)
 	// The API server names the volume of the token at random, and adds it last. It adds the zone when the pod is scheduled.
@@ -312,8 +311,8 @@ func TestWorkloadCopyOrdered(t *testing.T) {
 		t.Errorf("created by %s; -by the StatefulSet +by us:\n%s", created.ManagedFields[0].Manager, d)
 	}
 	h.finish()
-	h.bind(workload.NewVolumes)
-	h.release(workload.NewVolumes)
+	h.bind(mover.NewVolumes)
+	h.release(mover.NewVolumes)
 	writer.Finish(t, map[string]*clientv3.Client{"main-0": w.etcd.Client(t, "main-0")})
 	if now := w.etcd.GetPod(t, peer.Name); now.UID != created.UID || now.DeletionTimestamp != nil {
 		t.Error("the StatefulSet's controller has not kept the pod")

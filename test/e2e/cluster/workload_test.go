@@ -19,9 +19,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -31,7 +31,7 @@ import (
 type labWorkload struct {
 	lab     *lab.Lab
 	etcd    *lab.Etcd
-	clients *workload.Clients
+	clients *e2e.Steps
 }
 
 // cluster is what a roll has read of it before.
@@ -84,7 +84,7 @@ func (w *labWorkload) running(t *testing.T) map[string]running {
 }
 
 func (w *labWorkload) proof(ctx context.Context, t *testing.T, task *v1alpha1.EtcdMemberTask, check func(model.Proof) error) error {
-	got, err := w.clients.Read(ctx, w.cluster(t), task)
+	got, err := w.clients.Facts.Read(ctx, w.cluster(t), task)
 	if err != nil {
 		return err
 	}
@@ -96,7 +96,7 @@ func (w *labWorkload) removed(t *testing.T, task *v1alpha1.EtcdMemberTask) {
 	t.Helper()
 	ours := e2e.MustGet[*corev1.PersistentVolumeClaimList](t)(w.lab.Client().CoreV1().PersistentVolumeClaims(w.etcd.Namespace).List(t.Context(), metav1.ListOptions{LabelSelector: v1alpha1.LabelProofOf}))
 	for range 2 {
-		e2e.NoError(t, w.clients.RemoveProof(t.Context(), w.cluster(t), task))
+		e2e.NoError(t, w.clients.Canary.RemoveProof(t.Context(), w.cluster(t), task))
 	}
 	e2e.WaitFor(t, e2e.Settled, "nothing is left of the proof", func(ctx context.Context) error {
 		if err := w.proof(ctx, t, task, func(p model.Proof) error {
@@ -126,7 +126,7 @@ func TestWorkload(t *testing.T) {
 	l := lab.Get(t)
 	e2e.Install(t, l)
 	partition := int32(1)
-	w := &labWorkload{lab: l, clients: e2e.MustGet[*workload.Clients](t)(workload.NewClients(l.RESTConfig()))}
+	w := &labWorkload{lab: l, clients: e2e.NewSteps(t, l.RESTConfig(), "")}
 	w.etcd = l.StartEtcd(t, l.Namespace(t), lab.EtcdOptions{StorageClass: "lab-standard", Mutate: func(set *appsv1.StatefulSet) {
 		set.Spec.UpdateStrategy.RollingUpdate = &appsv1.RollingUpdateStatefulSetStrategy{Partition: &partition}
 	}})
@@ -141,11 +141,11 @@ func TestWorkload(t *testing.T) {
 
 	t.Run("a class that is not there proves nothing", func(t *testing.T) {
 		task := w.task(t, "missing", "missing-class")
-		got := e2e.MustGet[*model.Workload](t)(w.clients.Read(ctx, w.cluster(t), task))
+		got := e2e.MustGet[*model.Workload](t)(w.clients.Facts.Read(ctx, w.cluster(t), task))
 		if _, there := got.Classes.Value["missing-class"]; there || !got.Classes.Known() {
 			t.Errorf("classes: %+v", got.Classes)
 		}
-		e2e.NoError(t, w.clients.ProveStorage(ctx, w.cluster(t), task))
+		e2e.NoError(t, w.clients.Canary.ProveStorage(ctx, w.cluster(t), task))
 		e2e.WaitFor(t, e2e.Settled, "it says why", func(ctx context.Context) error {
 			return w.proof(ctx, t, task, func(p model.Proof) error {
 				if p.Pods != 3 || p.Mounted != 0 || p.Incomplete || !strings.Contains(p.Message, `storageclass.storage.k8s.io "missing-class" not found`) {
@@ -160,7 +160,7 @@ func TestWorkload(t *testing.T) {
 	task := w.task(t, "roll", "lab-expandable")
 	t.Run("a volume is proven in every zone", func(t *testing.T) {
 		for range 2 {
-			e2e.NoError(t, w.clients.ProveStorage(ctx, w.cluster(t), task))
+			e2e.NoError(t, w.clients.Canary.ProveStorage(ctx, w.cluster(t), task))
 		}
 		e2e.WaitFor(t, e2e.Settled, "volumes are mounted in all zones", func(ctx context.Context) error {
 			return w.proof(ctx, t, task, func(p model.Proof) error {
@@ -192,8 +192,8 @@ func TestWorkload(t *testing.T) {
 
 	old := e2e.MustGet[*appsv1.StatefulSet](t)(sets.Get(ctx, w.etcd.Name, metav1.GetOptions{}))
 	t.Run("a set is made again over its pods", func(t *testing.T) {
-		task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster(t), task, string(old.UID)))
-		e2e.NoError(t, w.clients.OrphanSet(ctx, old.Name, string(old.UID), task))
+		task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.Sets.KeepManifest(ctx, w.cluster(t), task, string(old.UID)))
+		e2e.NoError(t, w.clients.Sets.OrphanSet(ctx, old.Name, string(old.UID), task))
 		e2e.WaitFor(t, e2e.Settled, "the set is gone, and no pod belongs to anybody", func(ctx context.Context) error {
 			if _, err := sets.Get(ctx, old.Name, metav1.GetOptions{}); !apierrors.IsNotFound(err) {
 				return fmt.Errorf("the set is there (%v)", err)
@@ -207,7 +207,7 @@ func TestWorkload(t *testing.T) {
 		})
 		same(t, "orphaned")
 		for range 2 {
-			e2e.NoError(t, w.clients.CreateSet(ctx, w.cluster(t), task))
+			e2e.NoError(t, w.clients.Sets.CreateSet(ctx, w.cluster(t), task))
 		}
 		made := e2e.MustGet[*appsv1.StatefulSet](t)(sets.Get(ctx, old.Name, metav1.GetOptions{}))
 		e2e.WaitFor(t, e2e.Settled, "the new set has adopted its pods", func(ctx context.Context) error {
@@ -230,8 +230,8 @@ func TestWorkload(t *testing.T) {
 			t.Errorf("strategy %+v", made.Spec.UpdateStrategy)
 		}
 		// Once more, as after a crash: it was another set.
-		e2e.NoError(t, w.clients.OrphanSet(ctx, old.Name, string(old.UID), task))
-		e2e.NoError(t, w.clients.RestoreStrategy(ctx, ns, old.Name, string(made.UID), "RollingUpdate", task))
+		e2e.NoError(t, w.clients.Sets.OrphanSet(ctx, old.Name, string(old.UID), task))
+		e2e.NoError(t, w.clients.Sets.RestoreStrategy(ctx, ns, old.Name, string(made.UID), "RollingUpdate", task))
 		e2e.WaitFor(t, e2e.Settled, "the set's controller has seen its strategy", func(ctx context.Context) error {
 			set, err := sets.Get(ctx, old.Name, metav1.GetOptions{})
 			if err != nil {
@@ -246,13 +246,13 @@ func TestWorkload(t *testing.T) {
 			return nil
 		})
 		same(t, "strategy restored")
-		e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster(t), task))
+		e2e.NoError(t, w.clients.Sets.ForgetManifest(ctx, w.cluster(t), task))
 	})
 
 	t.Run("a member's claim is made anew as the new set has it", func(t *testing.T) {
 		claims := l.Client().CoreV1().PersistentVolumeClaims(ns)
 		pod, claim := w.etcd.GetPod(t, "main-2"), e2e.MustGet[*corev1.PersistentVolumeClaim](t)(claims.Get(ctx, w.etcd.Claim(2), metav1.GetOptions{}))
-		volume, size, err := w.clients.Retain(ctx, ns, claim.Name, string(claim.UID))
+		volume, size, err := w.clients.Volumes.Retain(ctx, ns, claim.Name, string(claim.UID))
 		e2e.NoError(t, err)
 		t.Cleanup(func() { // else the lab would keep it
 			if _, err := l.Client().CoreV1().PersistentVolumes().Patch(context.Background(), volume, types.MergePatchType, []byte(`{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`), metav1.PatchOptions{}); err != nil {
@@ -262,10 +262,10 @@ func TestWorkload(t *testing.T) {
 		if volume != claim.Spec.VolumeName || size.Cmp(claim.Status.Capacity[corev1.ResourceStorage]) != 0 {
 			t.Errorf("%s of %s", volume, &size)
 		}
-		e2e.NoError(t, w.clients.Evict(ctx, ns, pod.Name, string(pod.UID), true))
+		e2e.NoError(t, w.clients.Pods.Evict(ctx, ns, pod.Name, string(pod.UID), true))
 		same(t, "dry run")
-		e2e.NoError(t, w.clients.DeleteClaim(ctx, ns, claim.Name, string(claim.UID)))
-		e2e.NoError(t, w.clients.Evict(ctx, ns, pod.Name, string(pod.UID), false))
+		e2e.NoError(t, w.clients.Volumes.DeleteClaim(ctx, ns, claim.Name, string(claim.UID)))
+		e2e.NoError(t, w.clients.Pods.Evict(ctx, ns, pod.Name, string(pod.UID), false))
 		e2e.WaitFor(t, e2e.Settled, "there is another claim", func(ctx context.Context) error {
 			now, err := claims.Get(ctx, claim.Name, metav1.GetOptions{})
 			if err != nil {
@@ -283,7 +283,7 @@ func TestWorkload(t *testing.T) {
 		// The second member may not go now, as the real disruption controller counts.
 		other := w.etcd.GetPod(t, "main-1")
 		e2e.WaitFor(t, e2e.Settled, "a second eviction is refused", func(ctx context.Context) error {
-			if err := w.clients.Evict(ctx, ns, other.Name, string(other.UID), true); !workload.IsEvictionRefused(err) {
+			if err := w.clients.Pods.Evict(ctx, ns, other.Name, string(other.UID), true); !memberpods.IsEvictionRefused(err) {
 				return fmt.Errorf("it is not: %w", errors.Join(err, errors.New("allowed, or another error")))
 			}
 			return nil
@@ -291,7 +291,7 @@ func TestWorkload(t *testing.T) {
 		// A claim that can grow does.
 		now := e2e.MustGet[*corev1.PersistentVolumeClaim](t)(claims.Get(ctx, claim.Name, metav1.GetOptions{}))
 		larger := resource.MustParse("400Mi")
-		e2e.NoError(t, w.clients.GrowClaim(ctx, ns, now.Name, string(now.UID), &larger, ""))
+		e2e.NoError(t, w.clients.Volumes.GrowClaim(ctx, ns, now.Name, string(now.UID), &larger, ""))
 		e2e.WaitFor(t, e2e.Settled, "the claim has grown", func(ctx context.Context) error {
 			now, err := claims.Get(ctx, claim.Name, metav1.GetOptions{})
 			if err == nil && now.Status.Capacity.Storage().Cmp(larger) < 0 {

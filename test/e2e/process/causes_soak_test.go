@@ -142,13 +142,13 @@ var failures = map[string]func(*stage) *loggedEtcd{
 	},
 }
 
-// TestCauseSamples breaks each version of etcd in many ways, and has the tests of pkg/health judge what it logs. With UPDATE_GOLDEN=1 the logs replace
+// TestCauseSamples breaks each version of etcd in many ways, and has the tests of internal/health judge what it logs. With UPDATE_GOLDEN=1 the logs replace
 // the samples of these tests.
 func TestCauseSamples(t *testing.T) {
 	tier.In(t, tier.SoakMatrix)
 	samples := t.TempDir()
 	if os.Getenv("UPDATE_GOLDEN") != "" {
-		samples = e2e.RepoPath("pkg/health/testdata/causes")
+		samples = e2e.RepoPath("internal/health/testdata/causes")
 	}
 	t.Run("record", func(t *testing.T) {
 		for _, set := range []string{"etcd34", "etcd35", "etcd36", "etcd37"} {
@@ -164,7 +164,7 @@ func TestCauseSamples(t *testing.T) {
 			}
 		}
 	})
-	judge := exec.Command("go", "test", "-count=1", "-run", "^TestCausesOfSamples$", e2e.RepoPath("pkg/health"))
+	judge := exec.Command("go", "test", "-count=1", "-run", "^TestCausesOfSamples$", e2e.RepoPath("internal/health"))
 	judge.Env = append(os.Environ(), "CAUSE_SAMPLES="+samples)
 	if out, err := judge.CombinedOutput(); err != nil {
 		t.Errorf("%v\n%s", err, out)

@@ -15,7 +15,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
+	etcdclient "github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"

@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/controller"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -142,17 +142,13 @@ func TestActionsWithoutEtcd(t *testing.T) {
 	t.Run("waiting for an agent", func(t *testing.T) {
 		const ns = "agents"
 		s.publishAs(t, ns, "main-0", `{"publishedAt":"NOW","publishedBy":{"type":"Agent","schemaVersion":7}}`)
-		s.publishAs(t, ns, "main-1", `{"publishedAt":"NOW","publishedBy":{"type":"Agent","schemaVersion":6}}`)
-		// The API server rejects the same ID with another deadline, unless the action is removed first.
-		act(t, ns, `{"id":"a","type":"Hold","notAfter":"2020-01-01T00:00:00Z"}`, "main-1")
+		// An old agent does not block a Hold.
 		act(t, ns, `{"id":"b","type":"Hold","notAfter":"2020-01-01T00:00:00Z"}`, "main-0")
 		s.merge(t, ns, members, "main-2", actionPatch("null"))
 		s.wantAction(t, ns, "main-0", "b InProgress/WaitingForAgent", "")
 		e2e.Eventually(t, e2e.Settled, func() error {
-			for _, name := range []string{"main-1", "main-2"} {
-				if got := s.memberOf(t, ns, name).Status.Action; got != nil {
-					return fmt.Errorf("%s still has the answer %+v", name, got)
-				}
+			if got := s.memberOf(t, ns, "main-2").Status.Action; got != nil {
+				return fmt.Errorf("main-2 still has the answer %+v", got)
 			}
 			return nil
 		})

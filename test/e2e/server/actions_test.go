@@ -21,8 +21,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/controller"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -348,9 +348,9 @@ func TestActionQueue(t *testing.T) {
 		s.wantAction(t, ns, "main-1", "aside Failed/NotSupported", "RetainVolume or VolumeSnapshot")
 		act(t, ns, "main-1", `{"id":"store","type":"Archive","archive":{"mode":"Store","storeName":"backups"}}`)
 		s.wantAction(t, ns, "main-1", "store Failed/NotSupported", "RetainVolume or VolumeSnapshot")
-		s.publishAs(t, ns, "main-2", `{"publishedAt":"NOW","publishedBy":{"type":"Agent","schemaVersion":4}}`)
+		s.publishAs(t, ns, "main-2", `{"publishedAt":"NOW","publishedBy":{"type":"Agent","schemaVersion":8}}`)
 		act(t, ns, "main-2", defragmentAction("old-agent"))
-		s.wantAction(t, ns, "main-2", "old-agent Failed/NotSupported", "Upgrade the agent")
+		s.wantAction(t, ns, "main-2", "old-agent Failed/NotSupported", "Set the agent's new image")
 		e2e.Eventually(t, e2e.Settled, func() error {
 			if tasks := s.names(t, ns, taskResource); len(tasks) > 0 {
 				return fmt.Errorf("the tasks %v are left", tasks)

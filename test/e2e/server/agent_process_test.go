@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
+
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -23,9 +25,9 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/agent"
+	"github.com/etcdmember/kubectl-etcdmember/internal/agent"
+	etcdclient "github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	etcdclient "github.com/etcdmember/kubectl-etcdmember/pkg/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
@@ -169,7 +171,7 @@ func (p *agentProcesses) leader(t *testing.T, within time.Duration) *agentProces
 			if err != nil {
 				return err
 			}
-			if err := agent.CheckTransitions(m.Status.Transitions); err != nil {
+			if err := lifecycle.Check(m.Status.Transitions); err != nil {
 				t.Fatalf("transitions of %s: %v", m.Name, err)
 			}
 			if ready := e2e.ReadyCondition(m); ready != "True/Serving" {

@@ -51,7 +51,7 @@ func TestPastedCommands(t *testing.T) {
 	untouched := versions(production)
 	for _, c := range []struct{ command, printed, more string }{
 		{"doctor main", `(kubectl .*rollout resume .*)`, " --wait=false"},
-		{"roll-pods main --yes", `'(kubectl .*rollout resume [^']*)'`, " --wait=false"},
+		{"move-leader main --yes --timeout=1m", `'(kubectl .*rollout resume [^']*)'`, " --wait=false"},
 		{"rollout status task/" + failed, `To release the pod, run: (.*)`, ""},
 	} {
 		staging.merge(t, ns, taskResource, paused, `{"spec":{"desired":"Paused"}}`)

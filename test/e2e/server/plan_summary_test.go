@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 

@@ -46,7 +46,7 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 			{done, []string{"main-0: done in 1m5s (2 of 3 members done)", "main-1: skipped, nothing to do (2 of 3 members done)"}},
 			{end("Succeeded", v1alpha1.TaskReasonSucceeded), nil},
 		}, 0, lines(
-			"task/main-roll-pods-GEN on sts/main: Succeeded after 90s. it is as it is",
+			"task/main-roll-pods-GEN on sts/main: Succeeded after 90s: it is as it is",
 			"MEMBER   PHASE     TOOK     POD-UID",
 			"main-0   Done      65s      u1 -> u2",
 			"main-1   Skipped   <none>   <none>",
@@ -60,6 +60,8 @@ func testTaskEnds(t *testing.T, s *apiServer) {
 			"  Data:                      equal on all members: hash 1a2b at revision 4711",
 			"Archives, kept until you delete them:",
 			"  main-0  RetainVolume  pv-1  1Gi",
+			"Left for you:",
+			"  1. Delete 1 old volume (1Gi) when you no longer need a way back: kubectl etcdmember archive prune sts/main -n succeeded --older-than 0",
 		)},
 		{"failed", []told{
 			{begun, []string{evict}},

@@ -93,6 +93,12 @@ func testSecretGrant(t *testing.T, s *apiServer) {
 	if r := s.plugin(t, "doctor", "main", "-n", ns); !strings.Contains(r.Stdout, outdated) {
 		t.Errorf("with the Deployment of an earlier release: %s", r.Stdout)
 	}
+	s.plugin(t, "roll-pods", "main", "--yes", "-n", ns).Contains(t, 3, "the controller has schema version 1", "Upgrade the controller with")
+	if tasks := s.tasks(t, ns); len(tasks) > 0 {
+		t.Errorf("the old controller has got %d tasks", len(tasks))
+	}
+	oldest := fmt.Sprint(v1alpha1.AnnotationSchemaVersion, "=", v1alpha1.MinSchemaVersion)
+	s.kubectl(t, t.TempDir(), "annotate", "deployment", "-n", "ops", "etcdmember-controller", oldest).Contains(t, 0)
 	said := plan()
 	commands := regexp.MustCompile(`(?m)^  kubectl (.*)$`).FindAllStringSubmatch(said, -1)
 	if !strings.Contains(said, warning) || len(commands) != 2 {

@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -120,7 +120,7 @@ func testRollout(t *testing.T, s *apiServer) {
 		t.Error("spec.force is not set")
 	}
 	report(`{phase: Aborted, reason: Forced, message: aborted by force, left: [{name: main-1, message: main-1 is a learner, error: no quorum}]}`)
-	left := []string{"Left to do:\n  - main-1 is a learner\n    The last attempt failed: no quorum\n"}
+	left := []string{"Left for you:\n  1. main-1 is a learner. The last attempt failed: no quorum\n"}
 	s.plugin(t, "rollout", "abort", arg, "-n", ns, "--force").Contains(t, 0, left...)
 	s.plugin(t, "rollout", "status", arg, "-n", ns).Contains(t, 1, left...)
 }

@@ -7,12 +7,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
+
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/printer"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -67,7 +68,7 @@ func TestTasks(t *testing.T) {
 			t.Errorf("%+v", r)
 		}
 		r = s.plugin(t, "plan", "roll-pods", "main", "-n", ns, "-o", "json")
-		var p printer.TaskPlan
+		var p document.TaskPlan
 		if err := json.Unmarshal([]byte(r.Stdout), &p); err != nil || r.Code != 3 || p.End.Rule != 5 || p.End.Reason != v1alpha1.TaskReasonDisruptionBudgetTooTight {
 			t.Errorf("%v: %+v", err, r)
 		}

@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/controller"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/controller"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -39,7 +39,7 @@ func TestThreeWaysBeforeStart(t *testing.T) {
 				site := s.siteWithPods(t, "held-"+string(way), v1alpha1.ClusterKindStatefulSet)
 				// An action that has replaced a Hold leaves the member stopped.
 				s.merge(t, site.Namespace, v1alpha1.EtcdMemberResource, "main-2", actionPatch(`{"id":"a","type":"Verify"}`))
-				s.publishAs(t, site.Namespace, "main-2", `{"publishedAt":"NOW","publishedBy":{"type":"Agent","schemaVersion":7},"state":"New",
+				s.publishAs(t, site.Namespace, "main-2", `{"publishedAt":"NOW","publishedBy":{"type":"Agent","schemaVersion":9},"state":"New",
 					"action":{"id":"a","type":"Verify","state":"Succeeded"},"transitions":[{"state":"New","reason":"Held","transitionTime":"NOW"}]}`)
 				return site
 			},

@@ -11,11 +11,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/source"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -63,7 +63,7 @@ func testArchives(t *testing.T, w *workloads) {
 	record := v1alpha1.ArchiveRecord{Cluster: w.task.Spec.ClusterRef, Member: "main-0", MemberID: "a1", Revision: 7, Task: "roll", Time: metav1.Unix(1790000000, 0)}
 	snapshots := func() model.Fact[map[string]model.VolumeSnapshot] {
 		t.Helper()
-		return e2e.MustGet[*model.Workload](t)(w.clients.Read(ctx, w.cluster, w.task)).Snapshots
+		return e2e.MustGet[*model.Workload](t)(w.clients.Facts.Read(ctx, w.cluster, w.task)).Snapshots
 	}
 	if got := snapshots(); got.Known() {
 		t.Errorf("an API server without VolumeSnapshots: %+v", got)
@@ -76,7 +76,9 @@ func testArchives(t *testing.T, w *workloads) {
 		return err
 	})
 
-	take := func(uid string) (string, error) { return w.clients.SnapshotClaim(ctx, w.task, claim.Name, uid, record) }
+	take := func(uid string) (string, error) {
+		return w.clients.Volumes.SnapshotClaim(ctx, w.task, claim.Name, uid, record)
+	}
 	_, err := take(otherUID)
 	e2e.WantError(t, err, "there is no PVC with UID "+otherUID)
 	name := e2e.MustGet[string](t)(take(string(claim.UID)))
@@ -101,7 +103,7 @@ func testArchives(t *testing.T, w *workloads) {
 	volume := claim.Spec.VolumeName
 	label := func(namespace string) {
 		t.Helper()
-		e2e.NoError(t, w.clients.LabelArchive(ctx, namespace, volume, record))
+		e2e.NoError(t, w.clients.Volumes.LabelArchive(ctx, namespace, volume, record))
 	}
 	label(w.namespace)
 	if w.get(t, "", persistentVolumes, volume).GetLabels() != nil {
@@ -113,7 +115,7 @@ func testArchives(t *testing.T, w *workloads) {
 		t.Error("a volume of another namespace is labelled")
 	}
 	label(w.namespace)
-	e2e.NoError(t, w.clients.LabelArchive(ctx, w.namespace, "gone", record))
+	e2e.NoError(t, w.clients.Volumes.LabelArchive(ctx, w.namespace, "gone", record))
 	w.merge(t, "", persistentVolumes, volume, `{"status":{"phase":"`+string(corev1.VolumeReleased)+`"}}`, "status")
 	marker := volumes.New(e2e.MustGet[*kubeclient.Clients](t)(kubeclient.New(w.Config)))
 	for _, a := range []model.Archive{{Name: volume}, {Name: name, Snapshot: true}, {Name: "gone"}, {Name: "gone", Snapshot: true}} {

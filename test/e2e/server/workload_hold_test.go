@@ -32,29 +32,29 @@ func testHoldStrategy(t *testing.T, w *workloads) {
 	apply()
 	uid, before := string(w.set(t).GetUID()), strategy()
 	// What is not recorded could not be given back.
-	e2e.WantError(t, w.clients.HoldStrategy(ctx, w.cluster, w.task, uid), "unable to restore the current strategy", "the stored manifest of the StatefulSet is missing")
+	e2e.WantError(t, w.clients.Sets.HoldStrategy(ctx, w.cluster, w.task, uid), "unable to restore the current strategy", "the stored manifest of the StatefulSet is missing")
 	w.task.Status.Workload = &v1alpha1.TaskWorkload{OldSetUID: v1alpha1.UID(uid), UpdateStrategy: "RollingUpdate"}
 
-	e2e.WantError(t, w.clients.HoldStrategy(ctx, w.cluster, w.task, otherUID), "has another UID")
+	e2e.WantError(t, w.clients.Sets.HoldStrategy(ctx, w.cluster, w.task, otherUID), "has another UID")
 	for range 2 {
-		e2e.NoError(t, w.clients.HoldStrategy(ctx, w.cluster, w.task, uid))
+		e2e.NoError(t, w.clients.Sets.HoldStrategy(ctx, w.cluster, w.task, uid))
 		if d := cmp.Diff(map[string]any{"type": "OnDelete"}, strategy()); d != "" {
 			t.Fatalf("held (-want +got):\n%s", d)
 		}
 	}
 	for range 2 {
-		e2e.NoError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", uid, "RollingUpdate", w.task))
+		e2e.NoError(t, w.clients.Sets.RestoreStrategy(ctx, w.namespace, "main", uid, "RollingUpdate", w.task))
 		if d := cmp.Diff(before, strategy()); d != "" {
 			t.Fatalf("restored (-want +got):\n%s", d)
 		}
 	}
-	e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster, w.task))
+	e2e.NoError(t, w.clients.Sets.ForgetManifest(ctx, w.cluster, w.task))
 
 	// A task that ends with OnDelete leaves the original strategy for a later task, and owns nothing that would conflict with an apply.
 	later := statefulset.New(e2e.MustGet[*kubeclient.Clients](t)(kubeclient.New(w.Config)))
 	for _, restore := range []func(){func() { e2e.NoError(t, later.RestoreLeftStrategy(ctx, w.namespace, "main", uid)) }, apply} {
-		e2e.NoError(t, w.clients.HoldStrategy(ctx, w.cluster, w.task, uid))
-		e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster, w.task))
+		e2e.NoError(t, w.clients.Sets.HoldStrategy(ctx, w.cluster, w.task, uid))
+		e2e.NoError(t, w.clients.Sets.ForgetManifest(ctx, w.cluster, w.task))
 		if got := strategy()["type"]; got != "OnDelete" {
 			t.Fatalf("the task has left the strategy %s", got)
 		}

@@ -13,7 +13,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -29,10 +28,10 @@ func TestNextPod(t *testing.T) {
 	w.cluster.Members, w.task.Spec.Members = []model.Member{{Name: "main-1", Pod: "main-1"}}, []v1alpha1.TaskMember{{Name: "main-1"}}
 	w.task.Status.Workload = &v1alpha1.TaskWorkload{Method: v1alpha1.VolumesReplaced}
 	w.task.Status.Members = []v1alpha1.TaskMemberStatus{{Name: "main-1", Phase: v1alpha1.TaskMemberInProgress, Claims: []v1alpha1.TaskClaim{{Name: "data-main-1"}}}}
-	finds := func(as *workload.Clients, want string) {
+	finds := func(as *e2e.Steps, want string) {
 		t.Helper()
 		e2e.WaitFor(t, e2e.Settled, "the trial finds "+want, func(ctx context.Context) error { // admission reads caches
-			read, err := as.Read(ctx, w.cluster, w.task)
+			read, err := as.Facts.Read(ctx, w.cluster, w.task)
 			if err != nil {
 				return err
 			}

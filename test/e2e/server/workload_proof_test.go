@@ -35,7 +35,7 @@ func testProofObjects(t *testing.T, w *workloads) {
 	}
 	proof := func() model.Proof {
 		t.Helper()
-		return e2e.MustGet[*model.Workload](t)(w.clients.Read(ctx, w.cluster, w.task)).Proof
+		return e2e.MustGet[*model.Workload](t)(w.clients.Facts.Read(ctx, w.cluster, w.task)).Proof
 	}
 	list := func() []corev1.Pod {
 		t.Helper()
@@ -55,7 +55,7 @@ func testProofObjects(t *testing.T, w *workloads) {
 	}
 	on("n1", "n2", "n3", "n4", "gone", "")
 	for range 2 {
-		e2e.NoError(t, w.clients.ProveStorage(ctx, w.cluster, w.task))
+		e2e.NoError(t, w.clients.Canary.ProveStorage(ctx, w.cluster, w.task))
 	}
 	pods := list()
 	var places []string
@@ -93,15 +93,15 @@ func testProofObjects(t *testing.T, w *workloads) {
 	if p := proof(); p.Pods != 3 || p.Mounted != 2 || !p.Incomplete {
 		t.Errorf("without one: %+v", p)
 	}
-	e2e.NoError(t, w.clients.ProveStorage(ctx, w.cluster, w.task))
+	e2e.NoError(t, w.clients.Canary.ProveStorage(ctx, w.cluster, w.task))
 	one = w.pod(t, one.Name)
 	// A kubelet has turned it away: it is made again.
 	status(*one, corev1.PodStatus{Phase: "Failed", Reason: "OutOfpods", Message: "too many"})
 	if p := proof(); p.Mounted != 2 || !p.Incomplete || !strings.Contains(p.Message, "OutOfpods") {
 		t.Errorf("turned away: %+v", p)
 	}
-	e2e.NoError(t, w.clients.ProveStorage(ctx, w.cluster, w.task))
-	e2e.NoError(t, w.clients.ProveStorage(ctx, w.cluster, w.task))
+	e2e.NoError(t, w.clients.Canary.ProveStorage(ctx, w.cluster, w.task))
+	e2e.NoError(t, w.clients.Canary.ProveStorage(ctx, w.cluster, w.task))
 	again := w.pod(t, one.Name)
 	if again.UID == one.UID {
 		t.Error("a pod that has failed was not made again")
@@ -130,7 +130,7 @@ func testProofObjects(t *testing.T, w *workloads) {
 	member := w.boundClaim(t, "data-main-1", "slow")
 	running := w.runningPod(t, "main-1", "True", map[string]string{"app": "etcd"})
 	for range 2 {
-		e2e.NoError(t, w.clients.RemoveProof(ctx, w.cluster, w.task))
+		e2e.NoError(t, w.clients.Canary.RemoveProof(ctx, w.cluster, w.task))
 	}
 	for volume, want := range map[string]corev1.PersistentVolumeReclaimPolicy{made: "Delete", own: "Retain"} {
 		if pv := e2e.MustGet[*corev1.PersistentVolume](t)(w.client.CoreV1().PersistentVolumes().Get(ctx, volume, metav1.GetOptions{})); pv.Spec.PersistentVolumeReclaimPolicy != want {
@@ -155,7 +155,7 @@ func testProofObjects(t *testing.T, w *workloads) {
 		user := "prover"
 		w.allow(t, user, `[{"apiGroups":["","apps"],"resources":["pods","persistentvolumeclaims","statefulsets"],"verbs":["get","list","create"]}]`)
 		on("n1", "n2", "n3", "n5", "n6")
-		e2e.NoError(t, w.clientsAs(t, user).ProveStorage(ctx, w.cluster, w.task))
+		e2e.NoError(t, w.clientsAs(t, user).Canary.ProveStorage(ctx, w.cluster, w.task))
 		var nodes []string
 		for _, p := range list() {
 			if p.Labels[v1alpha1.LabelProofOf] != "" {

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -24,7 +24,7 @@ func testRecords(t *testing.T, w *workloads) {
 	key := "manifest-" + string(w.task.UID)
 
 	t.Run("none yet", func(t *testing.T) {
-		e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
+		e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, uid))
 		record := w.get(t, w.namespace, e2e.ConfigMaps, name)
 		if data := bootstrap.Data(record); data[v1alpha1.BootstrapKeyClusterID] != "1f83ed336f6c7ef5" || data[v1alpha1.BootstrapKeyMembers] != "" || data[v1alpha1.BootstrapKeyMemberUIDs] != "" {
 			t.Errorf("%v", data)
@@ -43,7 +43,7 @@ func testRecords(t *testing.T, w *workloads) {
 	t.Run("of a bootstrap", func(t *testing.T) {
 		writer := bootstrap.Writer{Client: w.Dynamic, FieldManager: "test"}
 		record := e2e.MustGet[*unstructured.Unstructured](t)(writer.Create(ctx, cluster, cluster.NewRecord("me", metav1.Now().Time)))
-		e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
+		e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, uid))
 		after := w.get(t, w.namespace, e2e.ConfigMaps, name)
 		before, got := bootstrap.Data(record), bootstrap.Data(after)
 		if got[key] == "" || after.GetUID() != record.GetUID() {
@@ -54,7 +54,7 @@ func testRecords(t *testing.T, w *workloads) {
 			t.Errorf("the bootstrap's own (-want +got):\n%s", d)
 		}
 		e2e.NoError(t, cluster.CheckRecord(after)) // it goes on
-		e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster, w.task))
+		e2e.NoError(t, w.clients.Sets.ForgetManifest(ctx, w.cluster, w.task))
 		if d := cmp.Diff(before, bootstrap.Data(w.get(t, w.namespace, e2e.ConfigMaps, name))); d != "" {
 			t.Errorf("after it was forgotten (-want +got):\n%s", d)
 		}
@@ -63,17 +63,17 @@ func testRecords(t *testing.T, w *workloads) {
 	t.Run("of somebody else", func(t *testing.T) {
 		_, err := w.client.CoreV1().ConfigMaps(w.namespace).Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name}}, metav1.CreateOptions{})
 		e2e.NoError(t, err)
-		_, err = w.clients.KeepManifest(ctx, w.cluster, w.task, uid)
+		_, err = w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, uid)
 		e2e.WantError(t, err, "not the bootstrap record of statefulset.apps/main")
 		e2e.NoError(t, w.client.CoreV1().ConfigMaps(w.namespace).Delete(ctx, name, metav1.DeleteOptions{}))
 	})
 	t.Run("not kept as it was written", func(t *testing.T) {
 		// A policy can't change what is written, but a webhook can, and so can a person right afterwards.
-		e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
+		e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, uid))
 		w.merge(t, w.namespace, e2e.ConfigMaps, name, `{"data":{"`+key+`":"{}"}}`)
-		_, err := w.clients.Read(ctx, w.cluster, w.task)
+		_, err := w.clients.Facts.Read(ctx, w.cluster, w.task)
 		e2e.WantError(t, err, "parsing the manifest", key)
-		_, err = w.clients.KeepManifest(ctx, w.cluster, w.task, uid)
+		_, err = w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, uid)
 		e2e.WantError(t, err, "already contains the manifest of another StatefulSet")
 	})
 }
@@ -106,25 +106,25 @@ func testWorkloadFacts(t *testing.T, w *workloads) {
 	}
 	plan := w.task.DeepCopy()
 	plan.UID = "" // of a task that does not exist yet
-	got, err := w.clients.Read(ctx, w.cluster, plan)
+	got, err := w.clients.Facts.Read(ctx, w.cluster, plan)
 	check("for a plan", got, err)
 
 	w.runningPod(t, "main-1", "True", map[string]string{"app": "etcd", "statefulset.kubernetes.io/pod-name": "main-1"})
 	want.Budgets.Value = append(want.Budgets.Value, model.Budget{Name: "selects-one-pod", Spare: 1})
-	got, err = w.clients.Read(ctx, w.cluster, w.task)
+	got, err = w.clients.Facts.Read(ctx, w.cluster, w.task)
 	check("with a pod", got, err)
 
-	e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, string(set.GetUID())))
+	e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, string(set.GetUID())))
 	want.Manifest = &model.Manifest{SetUID: string(set.GetUID()), UpdateStrategy: "RollingUpdate"}
-	got, err = w.clients.Read(ctx, w.cluster, w.task)
+	got, err = w.clients.Facts.Read(ctx, w.cluster, w.task)
 	check("kept", got, err)
 
-	e2e.NoError(t, w.clients.OrphanSet(ctx, "main", string(set.GetUID()), w.task))
+	e2e.NoError(t, w.clients.Sets.OrphanSet(ctx, "main", string(set.GetUID()), w.task))
 	w.collectOrphan(t)
-	_, err = w.clients.Read(ctx, w.cluster, w.task)
+	_, err = w.clients.Facts.Read(ctx, w.cluster, w.task)
 	e2e.WantError(t, err, "must be read again") // the cluster still says that it is there
 	w.cluster.Set, w.cluster.NoSet = model.Fact[model.StatefulSet]{}, true
-	got, err = w.clients.Read(ctx, w.cluster, w.task)
+	got, err = w.clients.Facts.Read(ctx, w.cluster, w.task)
 	check("orphaned", got, err)
 
 	t.Run("what may not be read is not known", func(t *testing.T) {
@@ -143,7 +143,7 @@ func testWorkloadFacts(t *testing.T, w *workloads) {
 		} {
 			user := strings.ReplaceAll(c.name, " ", "-")
 			w.allow(t, user, c.rules)
-			got, err := w.clientsAs(t, user).Read(ctx, w.cluster, w.task)
+			got, err := w.clientsAs(t, user).Facts.Read(ctx, w.cluster, w.task)
 			switch {
 			case c.err != "":
 				e2e.WantError(t, err, c.err, "forbidden")

@@ -23,7 +23,7 @@ func testKeptVolume(t *testing.T, w *workloads) {
 	w.task.Spec.Config = v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{Source: v1alpha1.RestoreFromArchive, ArchiveName: volume}}
 	want := func(words string) {
 		t.Helper()
-		o, err := w.clients.ReadRestore(t.Context(), w.cluster, w.task)
+		o, err := w.clients.Restore.ReadRestore(t.Context(), w.cluster, w.task)
 		e2e.NoError(t, err)
 		if !strings.Contains(o.Archive, words) || words == "" && o.Archive != "" {
 			t.Errorf("want %q: %q", words, o.Archive)
@@ -59,10 +59,10 @@ func testReadBeside(t *testing.T, w *workloads) {
 	for _, claim := range []string{"data-main-1", "wal-main-1", "data-main-2", "wal-main-2"} {
 		w.boundClaim(t, claim, "slow")
 	}
-	w.clients.AgentImage = "agent:1"
+	w.clients = e2e.NewSteps(t, w.Config, "agent:1")
 	w.task.Spec.Config = v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor}}
 	e2e.NoError(t, json.Unmarshal([]byte(`[{"name":"main-1"},{"name":"main-2"}]`), &w.task.Spec.Members))
-	e2e.NoError(t, w.clients.SurveyData(t.Context(), w.cluster, w.task, []string{"main-1", "main-2"}))
+	e2e.NoError(t, w.clients.Restore.SurveyData(t.Context(), w.cluster, w.task, []string{"main-1", "main-2"}))
 	readers := e2e.MustGet[*corev1.PodList](t)(w.client.CoreV1().Pods(w.namespace).List(t.Context(), metav1.ListOptions{LabelSelector: v1alpha1.LabelRestoreOf}))
 	got := map[string]bool{}
 	for _, pod := range readers.Items {
@@ -93,7 +93,7 @@ func testPlaceVolumes(t *testing.T, w *workloads) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	go w.playClaims(ctx, before)
-	e2e.NoError(t, w.clients.PlaceVolumes(t.Context(), w.cluster, w.task, "main-1"))
+	e2e.NoError(t, w.clients.Restore.PlaceVolumes(t.Context(), w.cluster, w.task, "main-1"))
 	for _, c := range status.Claims {
 		if now := w.claim(t, c.Name); now.Spec.VolumeName != c.NewVolume || now.UID == before[c.Name].UID {
 			t.Errorf("%s has volume %s, want %s", c.Name, now.Spec.VolumeName, c.NewVolume)

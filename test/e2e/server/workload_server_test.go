@@ -17,7 +17,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -32,7 +31,7 @@ type workloads struct {
 	*apiServer
 	namespace string
 	client    kubernetes.Interface
-	clients   *workload.Clients
+	clients   *e2e.Steps
 	cluster   *model.Cluster
 	task      *v1alpha1.EtcdMemberTask
 }
@@ -40,10 +39,7 @@ type workloads struct {
 func newWorkloads(t *testing.T, s *apiServer, namespace string) *workloads {
 	t.Helper()
 	s.Namespace(t, namespace)
-	clients, err := workload.NewClients(s.Config)
-	if err != nil {
-		t.Fatal(err)
-	}
+	clients := e2e.NewSteps(t, s.Config, "")
 	size := resource.MustParse("25Gi")
 	return &workloads{
 		apiServer: s, namespace: namespace, clients: clients, client: kubernetes.NewForConfigOrDie(s.Config),
@@ -205,9 +201,9 @@ func (w *workloads) allow(t *testing.T, user, rules string) {
 	})
 }
 
-func (w *workloads) clientsAs(t *testing.T, user string) *workload.Clients {
+func (w *workloads) clientsAs(t *testing.T, user string) *e2e.Steps {
 	t.Helper()
 	cfg := rest.CopyConfig(w.Config)
 	cfg.Impersonate = rest.ImpersonationConfig{UserName: user}
-	return e2e.MustGet[*workload.Clients](t)(workload.NewClients(cfg))
+	return e2e.NewSteps(t, cfg, "")
 }

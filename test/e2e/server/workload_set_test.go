@@ -10,9 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/bootstrap"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -34,9 +34,9 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	old := w.createFullSet(t)
 	uid := string(old.GetUID())
 
-	_, err := w.clients.KeepManifest(ctx, w.cluster, w.task, otherUID)
+	_, err := w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, otherUID)
 	e2e.WantError(t, err, "was deleted and created again", "expected "+otherUID)
-	e2e.WantError(t, w.clients.CreateSet(ctx, w.cluster, w.task), "the stored manifest of the StatefulSet is missing")
+	e2e.WantError(t, w.clients.Sets.CreateSet(ctx, w.cluster, w.task), "the stored manifest of the StatefulSet is missing")
 	w.wantNames(t, w.namespace, e2e.ConfigMaps)
 
 	sets := statefulset.New(e2e.MustGet[*kubeclient.Clients](t)(kubeclient.New(w.Config)))
@@ -46,13 +46,13 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	bad := w.task.DeepCopy()
 	bad.Spec.Config.RollVolumes.StorageClassName = "no class has_such_a_name"
 	e2e.WantError(t, sets.DryRunSet(ctx, w.cluster, bad), "be created as the task requests", "has_such_a_name")
-	_, err = w.clients.KeepManifest(ctx, w.cluster, bad, uid)
+	_, err = w.clients.Sets.KeepManifest(ctx, w.cluster, bad, uid)
 	e2e.WantError(t, err, "be created as the task requests")
 	w.wantNames(t, w.namespace, e2e.ConfigMaps)
 
 	var kept *v1alpha1.TaskWorkload
 	for range 2 {
-		kept = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
+		kept = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, uid))
 		want := &v1alpha1.TaskWorkload{OldSetUID: v1alpha1.UID(uid), Manifest: "etcdmember-statefulset-main/manifest-" + string(w.task.UID), UpdateStrategy: "RollingUpdate"}
 		want.ManifestHash = kept.ManifestHash // testChangedManifest checks it
 		if d := cmp.Diff(want, kept); d != "" {
@@ -62,28 +62,28 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	w.task.Status.Workload = kept
 	// It was changed meanwhile: the newest is kept.
 	w.merge(t, w.namespace, e2e.StatefulSets, "main", `{"metadata":{"annotations":{"note":"c"}}}`)
-	w.task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, w.task, uid))
+	w.task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, uid))
 	old = w.set(t)
 
-	e2e.NoError(t, w.clients.OrphanSet(ctx, "main", otherUID, w.task))
-	e2e.NoError(t, w.clients.OrphanSet(ctx, "nobody", uid, w.task))
+	e2e.NoError(t, w.clients.Sets.OrphanSet(ctx, "main", otherUID, w.task))
+	e2e.NoError(t, w.clients.Sets.OrphanSet(ctx, "nobody", uid, w.task))
 	if w.set(t).GetDeletionTimestamp() != nil {
 		t.Fatal("a set of another UID is being deleted")
 	}
 	for range 2 {
-		e2e.NoError(t, w.clients.OrphanSet(ctx, "main", uid, w.task))
+		e2e.NoError(t, w.clients.Sets.OrphanSet(ctx, "main", uid, w.task))
 		if s := w.set(t); s.GetDeletionTimestamp() == nil || !slices.Equal(s.GetFinalizers(), []string{"orphan"}) {
 			t.Fatalf("%v is not being deleted without its pods", s.Object["metadata"])
 		}
 	}
-	_, err = w.clients.KeepManifest(ctx, w.cluster, w.task, uid)
+	_, err = w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, uid)
 	e2e.WantError(t, err, "being deleted")
 	w.collectOrphan(t)
 	w.wantNames(t, w.namespace, e2e.StatefulSets)
-	e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster, w.task)) // there is nothing else of the set: it stays
+	e2e.NoError(t, w.clients.Sets.ForgetManifest(ctx, w.cluster, w.task)) // there is nothing else of the set: it stays
 
 	for range 2 {
-		e2e.NoError(t, w.clients.CreateSet(ctx, w.cluster, w.task))
+		e2e.NoError(t, w.clients.Sets.CreateSet(ctx, w.cluster, w.task))
 	}
 	made := w.set(t)
 	want := comparable(old)
@@ -101,18 +101,18 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 	}
 
 	// The deletion of the old one, once more, does not hit the new one.
-	e2e.NoError(t, w.clients.OrphanSet(ctx, "main", uid, w.task))
+	e2e.NoError(t, w.clients.Sets.OrphanSet(ctx, "main", uid, w.task))
 	if w.set(t).GetDeletionTimestamp() != nil {
 		t.Fatal("the new set is being deleted")
 	}
 	// Nor is the manifest of another set put in the place of the kept one.
-	_, err = w.clients.KeepManifest(ctx, w.cluster, w.task, string(made.GetUID()))
+	_, err = w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, string(made.GetUID()))
 	e2e.WantError(t, err, "already contains the manifest of another StatefulSet")
 
-	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", uid, "RollingUpdate", w.task), "to RollingUpdate")
-	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "OnDelete", w.task), "the stored manifest has the strategy")
+	e2e.WantError(t, w.clients.Sets.RestoreStrategy(ctx, w.namespace, "main", uid, "RollingUpdate", w.task), "to RollingUpdate")
+	e2e.WantError(t, w.clients.Sets.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "OnDelete", w.task), "the stored manifest has the strategy")
 	for range 2 {
-		e2e.NoError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "RollingUpdate", w.task))
+		e2e.NoError(t, w.clients.Sets.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "RollingUpdate", w.task))
 		strategy, _, _ := unstructured.NestedMap(w.set(t).Object, "spec", "updateStrategy")
 		wantStrategy, _, _ := unstructured.NestedMap(old.Object, "spec", "updateStrategy")
 		if d := cmp.Diff(wantStrategy, strategy); d != "" {
@@ -120,12 +120,12 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 		}
 	}
 	for range 2 {
-		e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster, w.task))
+		e2e.NoError(t, w.clients.Sets.ForgetManifest(ctx, w.cluster, w.task))
 	}
 	if data := bootstrap.Data(w.get(t, w.namespace, e2e.ConfigMaps, "etcdmember-statefulset-main")); data["manifest-"+string(w.task.UID)] != "" || data[v1alpha1.BootstrapKeyClusterRef] != "StatefulSet/main" {
 		t.Errorf("%v", data)
 	}
-	e2e.WantError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "RollingUpdate", w.task), "the stored manifest of the StatefulSet is missing")
+	e2e.WantError(t, w.clients.Sets.RestoreStrategy(ctx, w.namespace, "main", string(made.GetUID()), "RollingUpdate", w.task), "the stored manifest of the StatefulSet is missing")
 
 	// What an Etcd that is another by now has owned would be taken away by the garbage collector.
 	t.Run("its owner is another", func(t *testing.T) {
@@ -133,15 +133,15 @@ func testSetMadeAgain(t *testing.T, w *workloads) {
 		task := w.task.DeepCopy()
 		task.UID, task.Status.Workload = "8a1f6f3c-0000-4000-8000-000000000002", nil
 		now := string(w.set(t).GetUID())
-		e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, task, now))
-		e2e.NoError(t, w.clients.OrphanSet(ctx, "main", now, task))
+		e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.Sets.KeepManifest(ctx, w.cluster, task, now))
+		e2e.NoError(t, w.clients.Sets.OrphanSet(ctx, "main", now, task))
 		w.collectOrphan(t)
 		c := *w.cluster
 		c.Etcd = model.Known(model.Etcd{UID: "another"}, model.SourceWorkload, metav1.Now().Time)
-		e2e.WantError(t, w.clients.CreateSet(ctx, &c, task), "belonged to an Etcd with UID "+otherUID)
+		e2e.WantError(t, w.clients.Sets.CreateSet(ctx, &c, task), "belonged to an Etcd with UID "+otherUID)
 		w.wantNames(t, w.namespace, e2e.StatefulSets)
 		c.Etcd.Value.UID = otherUID
-		e2e.NoError(t, w.clients.CreateSet(ctx, &c, task))
+		e2e.NoError(t, w.clients.Sets.CreateSet(ctx, &c, task))
 	})
 }
 
@@ -159,8 +159,8 @@ func testManagers(t *testing.T, w *workloads) {
 	orphan := func(task *v1alpha1.EtcdMemberTask) {
 		t.Helper()
 		uid := string(w.set(t).GetUID())
-		task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.KeepManifest(ctx, w.cluster, task, uid))
-		e2e.NoError(t, w.clients.OrphanSet(ctx, "main", uid, task))
+		task.Status.Workload = e2e.MustGet[*v1alpha1.TaskWorkload](t)(w.clients.Sets.KeepManifest(ctx, w.cluster, task, uid))
+		e2e.NoError(t, w.clients.Sets.OrphanSet(ctx, "main", uid, task))
 		w.collectOrphan(t)
 	}
 	annotation := func(name string) string { return w.set(t).GetAnnotations()[name] }
@@ -184,7 +184,7 @@ func testManagers(t *testing.T, w *workloads) {
 	e2e.NoError(t, kept.UnmarshalJSON([]byte(bootstrap.Data(w.get(t, w.namespace, e2e.ConfigMaps, "etcdmember-statefulset-main"))["manifest-"+string(w.task.UID)])))
 	e2e.MustGet[*unstructured.Unstructured](t)(sets.Create(ctx, kept, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}))
 	for range 2 {
-		e2e.NoError(t, w.clients.CreateSet(ctx, w.cluster, w.task))
+		e2e.NoError(t, w.clients.Sets.CreateSet(ctx, w.cluster, w.task))
 	}
 	want := []string{"etcdmember-controller Update", "flux Apply", "test Update", "test Update scale"}
 	if d := cmp.Diff(want, managers()); d != "" {
@@ -216,10 +216,10 @@ func testManagers(t *testing.T, w *workloads) {
 	}
 
 	// Its strategy is its owner's again when it has it back.
-	e2e.NoError(t, w.clients.RestoreStrategy(ctx, w.namespace, "main", string(now.GetUID()), "RollingUpdate", w.task))
+	e2e.NoError(t, w.clients.Sets.RestoreStrategy(ctx, w.namespace, "main", string(now.GetUID()), "RollingUpdate", w.task))
 	set(t, source, map[string]any{"type": "RollingUpdate", "rollingUpdate": map[string]any{"partition": int64(1)}}, "spec", "updateStrategy")
 	e2e.NoError(t, apply())
-	e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster, w.task))
+	e2e.NoError(t, w.clients.Sets.ForgetManifest(ctx, w.cluster, w.task))
 
 	t.Run("after a crash", func(t *testing.T) {
 		task := w.task.DeepCopy()
@@ -229,7 +229,7 @@ func testManagers(t *testing.T, w *workloads) {
 		orphan(task)
 		// Who may create a set, and not patch it, gets as far as one who crashes in between.
 		w.allow(t, "crasher", `[{"apiGroups":["","apps"],"resources":["persistentvolumeclaims","configmaps","statefulsets"],"verbs":["get","list","create"]}]`)
-		e2e.WantError(t, w.clientsAs(t, "crasher").CreateSet(ctx, w.cluster, task), "to their managers", "forbidden")
+		e2e.WantError(t, w.clientsAs(t, "crasher").Sets.CreateSet(ctx, w.cluster, task), "to their managers", "forbidden")
 		if d := cmp.Diff([]string{"etcdmember-controller Update"}, managers()); d != "" {
 			t.Fatalf("managers (-want +got):\n%s", d)
 		}
@@ -240,7 +240,7 @@ func testManagers(t *testing.T, w *workloads) {
 		if annotation("crash") != "left" {
 			t.Fatal("it was not ours")
 		}
-		e2e.NoError(t, w.clients.ForgetManifest(ctx, w.cluster, task))
+		e2e.NoError(t, w.clients.Sets.ForgetManifest(ctx, w.cluster, task))
 		if d := cmp.Diff(want, managers()); d != "" {
 			t.Errorf("managers (-want +got):\n%s", d)
 		}

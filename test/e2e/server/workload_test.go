@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
@@ -36,19 +36,19 @@ func TestWorkloadObjects(t *testing.T) {
 		uid := string(claim.UID)
 
 		// Not before its volume is retained.
-		e2e.WantError(t, w.clients.DeleteClaim(ctx, w.namespace, claim.Name, uid), "is not retained", claim.Spec.VolumeName)
+		e2e.WantError(t, w.clients.Volumes.DeleteClaim(ctx, w.namespace, claim.Name, uid), "is not retained", claim.Spec.VolumeName)
 		if w.claim(t, claim.Name).DeletionTimestamp != nil {
 			t.Fatal("it is being deleted all the same")
 		}
 
 		// Not of another claim.
-		_, _, err := w.clients.Retain(ctx, w.namespace, claim.Name, otherUID)
+		_, _, err := w.clients.Volumes.Retain(ctx, w.namespace, claim.Name, otherUID)
 		e2e.WantError(t, err, "there is no PVC with UID "+otherUID)
-		_, _, err = w.clients.Retain(ctx, w.namespace, "nobody", uid)
+		_, _, err = w.clients.Volumes.Retain(ctx, w.namespace, "nobody", uid)
 		e2e.WantError(t, err, "there is no PVC")
 		// A volume that is bound to another claim, whatever this one says.
 		w.merge(t, "", persistentVolumes, claim.Spec.VolumeName, `{"spec":{"claimRef":{"uid":"`+otherUID+`"}}}`)
-		_, _, err = w.clients.Retain(ctx, w.namespace, claim.Name, uid)
+		_, _, err = w.clients.Volumes.Retain(ctx, w.namespace, claim.Name, uid)
 		e2e.WantError(t, err, claim.Spec.VolumeName, "provided that the volume belongs to PVC")
 		if p := w.policyOf(t, claim); p != "Delete" {
 			t.Errorf("another's volume was set to %s", p)
@@ -56,30 +56,30 @@ func TestWorkloadObjects(t *testing.T) {
 		w.merge(t, "", persistentVolumes, claim.Spec.VolumeName, `{"spec":{"claimRef":{"uid":"`+uid+`"}}}`)
 
 		for range 2 {
-			volume, size, err := w.clients.Retain(ctx, w.namespace, claim.Name, uid)
+			volume, size, err := w.clients.Volumes.Retain(ctx, w.namespace, claim.Name, uid)
 			if err != nil || volume != claim.Spec.VolumeName || size.String() != "2Gi" || w.policyOf(t, claim) != "Retain" {
 				t.Fatalf("%s %s %v: %s", volume, &size, err, w.policyOf(t, claim))
 			}
 		}
-		e2e.NoError(t, w.clients.DeleteClaim(ctx, w.namespace, claim.Name, otherUID))
-		e2e.NoError(t, w.clients.DeleteClaim(ctx, w.namespace, "nobody", uid))
+		e2e.NoError(t, w.clients.Volumes.DeleteClaim(ctx, w.namespace, claim.Name, otherUID))
+		e2e.NoError(t, w.clients.Volumes.DeleteClaim(ctx, w.namespace, "nobody", uid))
 		if w.claim(t, claim.Name).DeletionTimestamp != nil {
 			t.Fatal("the claim of another UID is being deleted")
 		}
 		w.merge(t, w.namespace, e2e.Claims, claim.Name, `{"metadata":{"finalizers":["example.org/in-use"]}}`)
 		for range 2 {
-			e2e.NoError(t, w.clients.DeleteClaim(ctx, w.namespace, claim.Name, uid))
+			e2e.NoError(t, w.clients.Volumes.DeleteClaim(ctx, w.namespace, claim.Name, uid))
 			if c := w.claim(t, claim.Name); c.DeletionTimestamp == nil || string(c.UID) != uid {
 				t.Fatalf("%+v is not being deleted", c.ObjectMeta)
 			}
 		}
 		size := resource.MustParse("5Gi")
-		e2e.WantError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, uid, &size, ""), "being deleted")
+		e2e.WantError(t, w.clients.Volumes.GrowClaim(ctx, w.namespace, claim.Name, uid, &size, ""), "being deleted")
 
 		unbound := e2e.MustGet[*corev1.PersistentVolumeClaim](t)(w.client.CoreV1().PersistentVolumeClaims(w.namespace).Create(ctx, &corev1.PersistentVolumeClaim{
 			ObjectMeta: metav1.ObjectMeta{Name: "unbound"}, Spec: corev1.PersistentVolumeClaimSpec{AccessModes: []corev1.PersistentVolumeAccessMode{"ReadWriteOnce"},
 				Resources: corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{"storage": resource.MustParse("1Gi")}}}}, metav1.CreateOptions{}))
-		_, _, err = w.clients.Retain(ctx, w.namespace, "unbound", string(unbound.UID))
+		_, _, err = w.clients.Volumes.Retain(ctx, w.namespace, "unbound", string(unbound.UID))
 		e2e.WantError(t, err, "not bound")
 	})
 
@@ -88,18 +88,18 @@ func TestWorkloadObjects(t *testing.T) {
 		ctx := t.Context()
 		claim, fixed := w.boundClaim(t, "data-main-0", "growing"), w.boundClaim(t, "data-main-1", "slow")
 		size, less := resource.MustParse("5Gi"), resource.MustParse("512Mi")
-		e2e.WantError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, otherUID, &size, ""), "there is no PVC with UID")
-		e2e.WantError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, string(claim.UID), &less, ""), "cannot shrink")
-		e2e.WantError(t, w.clients.GrowClaim(ctx, w.namespace, fixed.Name, string(fixed.UID), &size, ""), "only dynamically provisioned pvc can be resized")
+		e2e.WantError(t, w.clients.Volumes.GrowClaim(ctx, w.namespace, claim.Name, otherUID, &size, ""), "there is no PVC with UID")
+		e2e.WantError(t, w.clients.Volumes.GrowClaim(ctx, w.namespace, claim.Name, string(claim.UID), &less, ""), "cannot shrink")
+		e2e.WantError(t, w.clients.Volumes.GrowClaim(ctx, w.namespace, fixed.Name, string(fixed.UID), &size, ""), "only dynamically provisioned pvc can be resized")
 		for range 2 {
-			e2e.NoError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, string(claim.UID), &size, "gold"))
+			e2e.NoError(t, w.clients.Volumes.GrowClaim(ctx, w.namespace, claim.Name, string(claim.UID), &size, "gold"))
 		}
 		c := w.claim(t, claim.Name)
 		if c.Spec.Resources.Requests.Storage().String() != "5Gi" || c.Spec.VolumeAttributesClassName == nil || *c.Spec.VolumeAttributesClassName != "gold" {
 			t.Errorf("%+v", c.Spec)
 		}
 		version := c.ResourceVersion
-		e2e.NoError(t, w.clients.GrowClaim(ctx, w.namespace, claim.Name, string(claim.UID), nil, ""))
+		e2e.NoError(t, w.clients.Volumes.GrowClaim(ctx, w.namespace, claim.Name, string(claim.UID), nil, ""))
 		if v := w.claim(t, claim.Name).ResourceVersion; v != version {
 			t.Error("nothing was asked for, and it was written")
 		}
@@ -109,7 +109,9 @@ func TestWorkloadObjects(t *testing.T) {
 		w := newWorkloads(t, s, "evictions")
 		ctx, labels := t.Context(), map[string]string{"app": "etcd"}
 		pod := w.runningPod(t, "main-0", "True", labels)
-		evict := func(uid string, dryRun bool) error { return w.clients.Evict(ctx, w.namespace, pod.Name, uid, dryRun) }
+		evict := func(uid string, dryRun bool) error {
+			return w.clients.Pods.Evict(ctx, w.namespace, pod.Name, uid, dryRun)
+		}
 		serves := func(what string) {
 			t.Helper()
 			if w.pod(t, pod.Name).DeletionTimestamp != nil {
@@ -123,7 +125,7 @@ func TestWorkloadObjects(t *testing.T) {
 		w.budget(t, "one", 0, labels)
 		for _, dryRun := range []bool{true, false} {
 			err := evict(string(pod.UID), dryRun)
-			if !workload.IsEvictionRefused(err) {
+			if !memberpods.IsEvictionRefused(err) {
 				t.Fatalf("%v is not that it is refused", err)
 			}
 			e2e.WantError(t, err, "evictions/main-0", "disruption budget one needs 2 healthy pods")
@@ -131,7 +133,7 @@ func TestWorkloadObjects(t *testing.T) {
 		serves("refused")
 		// A budget that its controller has not looked at yet. Its answer has a time to wait, which is for the caller to choose.
 		w.merge(t, w.namespace, disruptionBudgets, "one", `{"status":{"observedGeneration":0}}`, "status")
-		if err := evict(string(pod.UID), true); !workload.IsEvictionRefused(err) || !strings.Contains(err.Error(), "still being processed") {
+		if err := evict(string(pod.UID), true); !memberpods.IsEvictionRefused(err) || !strings.Contains(err.Error(), "still being processed") {
 			t.Fatalf("%v", err)
 		}
 		// A budget that lets one go.
@@ -146,7 +148,7 @@ func TestWorkloadObjects(t *testing.T) {
 		for _, dryRun := range []bool{true, false} {
 			err := evict(string(pod.UID), dryRun)
 			e2e.WantError(t, err, "more than one PodDisruptionBudget")
-			if workload.IsEvictionRefused(err) {
+			if memberpods.IsEvictionRefused(err) {
 				t.Errorf("that would not pass by waiting: %v", err)
 			}
 		}
@@ -154,7 +156,7 @@ func TestWorkloadObjects(t *testing.T) {
 		e2e.NoError(t, w.client.PolicyV1().PodDisruptionBudgets(w.namespace).Delete(ctx, "two", metav1.DeleteOptions{}))
 		// Another pod by now: not it, and not counted.
 		e2e.NoError(t, evict(otherUID, false))
-		e2e.NoError(t, w.clients.Evict(ctx, w.namespace, "nobody", string(pod.UID), false))
+		e2e.NoError(t, w.clients.Pods.Evict(ctx, w.namespace, "nobody", string(pod.UID), false))
 		serves("another")
 		if b := e2e.MustGet[*policyv1.PodDisruptionBudget](t)(w.client.PolicyV1().PodDisruptionBudgets(w.namespace).Get(ctx, "one", metav1.GetOptions{})); b.Status.DisruptionsAllowed != 1 {
 			t.Errorf("an eviction of another pod was counted: %+v", b.Status)
@@ -170,16 +172,16 @@ func TestWorkloadObjects(t *testing.T) {
 		w := newWorkloads(t, s, "pods")
 		ctx := t.Context()
 		ready, unready := w.runningPod(t, "main-0", "True", nil), w.runningPod(t, "main-1", "False", nil)
-		e2e.WantError(t, w.clients.DeletePod(ctx, w.namespace, ready.Name, string(ready.UID)), "must be evicted")
-		e2e.NoError(t, w.clients.DeletePod(ctx, w.namespace, unready.Name, otherUID))
-		e2e.NoError(t, w.clients.DeletePod(ctx, w.namespace, "nobody", otherUID))
+		e2e.WantError(t, w.clients.Pods.DeletePod(ctx, w.namespace, ready.Name, string(ready.UID)), "must be evicted")
+		e2e.NoError(t, w.clients.Pods.DeletePod(ctx, w.namespace, unready.Name, otherUID))
+		e2e.NoError(t, w.clients.Pods.DeletePod(ctx, w.namespace, "nobody", otherUID))
 		for _, name := range []string{ready.Name, unready.Name} {
 			if w.pod(t, name).DeletionTimestamp != nil {
 				t.Fatalf("%s is being stopped", name)
 			}
 		}
 		for range 2 {
-			e2e.NoError(t, w.clients.DeletePod(ctx, w.namespace, unready.Name, string(unready.UID)))
+			e2e.NoError(t, w.clients.Pods.DeletePod(ctx, w.namespace, unready.Name, string(unready.UID)))
 			if p := w.pod(t, unready.Name); p.DeletionTimestamp == nil || *p.DeletionGracePeriodSeconds != 30 {
 				t.Fatalf("%+v is not being stopped in its own time", p.ObjectMeta)
 			}

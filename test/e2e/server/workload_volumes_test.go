@@ -11,10 +11,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/workload"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -22,7 +22,7 @@ import (
 type newVolumes struct {
 	*workloads
 	old  *corev1.PersistentVolumeClaim
-	move workload.Move
+	move mover.Move
 }
 
 func withChangedClaim(t *testing.T, w *workloads) newVolumes {
@@ -31,8 +31,8 @@ func withChangedClaim(t *testing.T, w *workloads) newVolumes {
 	w.runningPod(t, "main-1", corev1.ConditionTrue, nil)
 	v := newVolumes{workloads: w, old: w.boundClaim(t, "data-main-1", "growing")}
 	v.change(t, v.old.Name, `{"metadata":{"labels":{"team":"a"},"annotations":{"px/secure":"true"}},"spec":{"resources":{"requests":{"storage":"5Gi"}}}}`)
-	v.move = workload.Move{Pod: "main-1", Claims: []workload.ClaimMove{{Name: v.old.Name, UID: string(v.old.UID)}}}
-	w.clients.AgentImage, w.task.Spec.Members = "agent:1", []v1alpha1.TaskMember{{Name: "main-1"}}
+	v.move = mover.Move{Pod: "main-1", Claims: []mover.ClaimMove{{Name: v.old.Name, UID: string(v.old.UID)}}}
+	w.clients, w.task.Spec.Members = e2e.NewSteps(t, w.Config, "agent:1"), []v1alpha1.TaskMember{{Name: "main-1"}}
 	w.cluster.Members = []model.Member{{Name: "main-1", Pod: "main-1"}}
 	w.cluster.Members[0].Claim.Value.Name = v.old.Name
 	return v
@@ -93,7 +93,7 @@ func (v newVolumes) oldMount(t *testing.T) *corev1.PersistentVolumeClaimVolumeSo
 
 func (v newVolumes) readCopy(t *testing.T) *model.Copy {
 	t.Helper()
-	return e2e.MustGet[*model.Copy](t)(v.clients.ReadCopy(t.Context(), v.task, v.move))
+	return e2e.MustGet[*model.Copy](t)(v.clients.Mover.ReadCopy(t.Context(), v.task, v.move))
 }
 
 // testNewVolumes checks safety rule 16 on the objects of each task.
@@ -108,25 +108,25 @@ func testNewVolumes(t *testing.T, s *apiServer) {
 
 func testSharedStorage(t *testing.T, v newVolumes) {
 	v.task.Spec.Config.RollVolumes.VolumeAttributesClassName = "gold"
-	facts := e2e.MustGet[*model.Workload](t)(v.clients.Read(t.Context(), v.cluster, v.task))
+	facts := e2e.MustGet[*model.Workload](t)(v.clients.Facts.Read(t.Context(), v.cluster, v.task))
 	if facts.Undone[v.old.Name] != "would lose label team, annotation px/secure" || facts.NoAttributesClasses {
 		t.Errorf("the facts are %+v", facts)
 	}
 	v.move.Claims[0].Size, v.move.Claims[0].SizeImplied = new(resource.MustParse("3Gi")), true
-	e2e.NoError(t, v.clients.StartCopy(t.Context(), v.task, v.move))
+	e2e.NoError(t, v.clients.Mover.StartCopy(t.Context(), v.task, v.move))
 	stand := v.wantLikeOld(t, "data-main-1-copy", "node")
 	v.provision(t, stand, "/"+v.old.Spec.VolumeName)
 	if c := v.readCopy(t).Copier; !c.Final || !strings.Contains(c.Failure, "the same storage") {
 		t.Errorf("the copier is %+v", c)
 	}
-	e2e.MustGet[bool](t)(v.clients.DiscardCopy(t.Context(), v.task, v.move))
+	e2e.MustGet[bool](t)(v.clients.Mover.DiscardCopy(t.Context(), v.task, v.move))
 	if v.policyOf(t, stand) != corev1.PersistentVolumeReclaimRetain {
 		t.Error("the member's data is deleted with the copy")
 	}
 }
 
 func testFailedMount(t *testing.T, v newVolumes) {
-	e2e.NoError(t, v.clients.StartCopy(t.Context(), v.task, v.move))
+	e2e.NoError(t, v.clients.Mover.StartCopy(t.Context(), v.task, v.move))
 	v.provision(t, v.wantLikeOld(t, "data-main-1-copy", "node"), "/y")
 	if m := v.oldMount(t); m == nil || !m.ReadOnly {
 		t.Errorf("the first copier mounts %+v", m)
@@ -135,7 +135,7 @@ func testFailedMount(t *testing.T, v newVolumes) {
 		ObjectMeta: metav1.ObjectMeta{Name: "failed"}, Type: corev1.EventTypeWarning, Message: `MountVolume.SetUp failed for volume "pv": /dev/sdb already mounted`,
 		InvolvedObject: corev1.ObjectReference{Namespace: v.namespace, UID: types.UID(v.readCopy(t).Copier.UID)},
 	}, metav1.CreateOptions{}))
-	e2e.NoError(t, v.clients.StartCopy(t.Context(), v.task, v.move))
+	e2e.NoError(t, v.clients.Mover.StartCopy(t.Context(), v.task, v.move))
 	if state := v.readCopy(t); v.oldMount(t) != nil || state.Copier.Stale || !state.Claims[0].Claim.Exclusive {
 		t.Errorf("the second copier mounts %+v: %+v", v.oldMount(t), state)
 	}
@@ -144,30 +144,30 @@ func testFailedMount(t *testing.T, v newVolumes) {
 func testKnownDriver(t *testing.T, v newVolumes) {
 	ctx := t.Context()
 	v.change(t, v.old.Name, `{"metadata":{"annotations":{"volume.kubernetes.io/storage-provisioner":"linstor.csi.linbit.com"}}}`)
-	if e2e.NoError(t, v.clients.StartCopy(ctx, v.task, v.move)); v.oldMount(t) != nil {
+	if e2e.NoError(t, v.clients.Mover.StartCopy(ctx, v.task, v.move)); v.oldMount(t) != nil {
 		t.Error("the copier mounts the volume beside the member")
 	}
-	if !e2e.MustGet[map[string]model.Locator](t)(v.clients.ReadLocators(ctx, v.task))["main-1"].Exclusive {
+	if !e2e.MustGet[map[string]model.Locator](t)(v.clients.Mover.ReadLocators(ctx, v.task))["main-1"].Exclusive {
 		t.Error("a locator would mount the volume beside the member")
 	}
-	if e2e.NoError(t, v.clients.StartLocator(ctx, v.task, "main-1", "node")); v.oldMount(t).ReadOnly {
+	if e2e.NoError(t, v.clients.Mover.StartLocator(ctx, v.task, "main-1", "node")); v.oldMount(t).ReadOnly {
 		t.Error("the device is made read-only")
 	}
 	v.task.Spec.Config = v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{}}
-	if m := e2e.MustGet[*model.Workload](t)(v.clients.Read(ctx, v.cluster, v.task)).Measurements["main-1"]; !strings.Contains(m.Impossible, "linstor") {
+	if m := e2e.MustGet[*model.Workload](t)(v.clients.Facts.Read(ctx, v.cluster, v.task)).Measurements["main-1"]; !strings.Contains(m.Impossible, "linstor") {
 		t.Errorf("the measurement is %+v", m)
 	}
 	v.task.Spec.Config = v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{}}
-	if m := e2e.MustGet[*restore.Objects](t)(v.clients.ReadRestore(ctx, v.cluster, v.task)).Members[0]; !strings.Contains(m.Unreadable, "linstor") {
+	if m := e2e.MustGet[*restore.Objects](t)(v.clients.Restore.ReadRestore(ctx, v.cluster, v.task)).Members[0]; !strings.Contains(m.Unreadable, "linstor") {
 		t.Errorf("a restore sees %+v", m)
 	}
 }
 
 // testImmediateBinding plays the scheduler for the pod that finds a node.
 func testImmediateBinding(t *testing.T, v newVolumes) {
-	v.move.Join = &workload.Join{}
+	v.move.Join = &mover.Join{}
 	done, pods := make(chan error, 1), v.client.CoreV1().Pods(v.namespace)
-	go func() { done <- v.clients.PrepareVolumes(t.Context(), v.task, v.move, model.JoinJob{}) }()
+	go func() { done <- v.clients.Mover.PrepareVolumes(t.Context(), v.task, v.move, model.JoinJob{}) }()
 	e2e.Eventually(t, e2e.Settled, func() error {
 		list, err := pods.List(t.Context(), metav1.ListOptions{LabelSelector: v1alpha1.LabelCopyOf})
 		if err != nil || len(list.Items) == 0 {
@@ -189,7 +189,7 @@ func testRestoredClaim(t *testing.T, v newVolumes) {
 	v.task.Status.Restore = &v1alpha1.TaskRestore{Data: []v1alpha1.RestoreData{{Member: "main-1", Node: "node"}}}
 	job, status := restore.Job{}, v1alpha1.TaskMemberStatus{Name: "main-1"}
 	job.Member.Name = "main-1"
-	e2e.NoError(t, v.clients.CheckRebuild(t.Context(), v.cluster, v.task, job))
+	e2e.NoError(t, v.clients.Restore.CheckRebuild(t.Context(), v.cluster, v.task, job))
 	v.wantLikeOld(t, "data-main-1-restore", "node")
 	ofTask := metav1.ListOptions{LabelSelector: v1alpha1.LabelRestoreOf}
 	for _, c := range e2e.MustGet[*corev1.PersistentVolumeClaimList](t)(v.client.CoreV1().PersistentVolumeClaims(v.namespace).List(t.Context(), ofTask)).Items {
@@ -199,6 +199,6 @@ func testRestoredClaim(t *testing.T, v newVolumes) {
 	}
 	v.task.Status.Members = []v1alpha1.TaskMemberStatus{status}
 	go v.playClaims(t.Context(), nil)
-	e2e.NoError(t, v.clients.PlaceVolumes(t.Context(), v.cluster, v.task, "main-1"))
+	e2e.NoError(t, v.clients.Restore.PlaceVolumes(t.Context(), v.cluster, v.task, "main-1"))
 	v.wantLikeOld(t, "data-main-1", "node")
 }

@@ -4,11 +4,13 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 )
 
 // HasHold reports whether a member's spec has a Hold that is in force, or that may still take effect.
@@ -85,7 +87,7 @@ func CheckReplaceable(t Target, overwrite bool) error {
 
 // CheckHold refuses to hold members unless the cluster's other members certainly form a quorum, or the cluster has no quorum to lose.
 func CheckHold(t Target, r health.Report) error {
-	if r.Verdict == health.Hibernated || r.Quorum.State == health.QuorumIsLost {
+	if r.Verdict == verdict.Hibernated || r.Quorum.State == state.QuorumIsLost {
 		return nil
 	}
 	stopped := Names(t.Members)
@@ -96,7 +98,7 @@ func CheckHold(t Target, r health.Report) error {
 	}
 	remaining := 0
 	for _, m := range r.Members {
-		if m.Health == health.MemberHealthy && !slices.Contains(stopped, m.Name) {
+		if m.Health == state.Healthy && !slices.Contains(stopped, m.Name) {
 			remaining++
 		}
 	}

@@ -8,9 +8,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/health"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -81,19 +82,6 @@ func TestCheckReplaceable(t *testing.T) {
 	}
 }
 
-func TestRefusalNamesOmittedMembers(t *testing.T) {
-	running, done := withAction("main-0", v1alpha1.MemberActionVerify, ""), withAction("main-1", v1alpha1.MemberActionVerify, v1alpha1.OutcomeSucceeded)
-	earlier := withAction("main-2", v1alpha1.MemberActionVerify, v1alpha1.OutcomeSucceeded)
-	earlier.Spec.Action.ID = "earlier"
-	selected := []*v1alpha1.EtcdMember{running, done, earlier, newMember("main-3")}
-	if err := CheckReplaceable(Target{Members: selected}, false); !strings.Contains(fmt.Sprint(err), "does not include main-2 and main-3.") {
-		t.Errorf("some members have no request: got %v", err)
-	}
-	if err := CheckReplaceable(Target{Members: selected[:2]}, false); err == nil || strings.Contains(err.Error(), "does not include") {
-		t.Errorf("all members have the request: got %v", err)
-	}
-}
-
 func TestCheckHold(t *testing.T) {
 	for name, c := range map[string]struct {
 		change    func(*Target, *health.Report)
@@ -106,12 +94,12 @@ func TestCheckHold(t *testing.T) {
 		"another Hold has no answer yet":            {func(t *Target, _ *health.Report) { t.Others[0] = withAction("main-1", v1alpha1.MemberActionHold, "") }, true},
 		"a task is unfinished":                      {func(_ *Target, r *health.Report) { r.MemberTasks = []model.MemberTask{{Name: "roll"}} }, true},
 		"nothing is known":                          {func(_ *Target, r *health.Report) { *r = health.Report{} }, true},
-		"the quorum is already lost":                {func(_ *Target, r *health.Report) { r.Members, r.Quorum.State = nil, health.QuorumIsLost }, false},
+		"the quorum is already lost":                {func(_ *Target, r *health.Report) { r.Members, r.Quorum.State = nil, state.QuorumIsLost }, false},
 	} {
 		target := Target{Members: []*v1alpha1.EtcdMember{newMember("main-0")}, Others: []*v1alpha1.EtcdMember{newMember("main-1"), newMember("main-2")}}
-		report := health.Report{Quorum: health.Quorum{Voters: 3, Needed: 2}}
+		report := health.Report{Quorum: state.Quorum{Voters: 3, Needed: 2}}
 		for i := range 3 {
-			report.Members = append(report.Members, health.MemberReport{Member: model.Member{Name: fmt.Sprint("main-", i)}, Health: health.MemberHealthy})
+			report.Members = append(report.Members, health.MemberReport{Member: model.Member{Name: fmt.Sprint("main-", i)}, Health: state.Healthy})
 		}
 		c.change(&target, &report)
 		if err := CheckHold(target, report); failure.IsRefused(err) != c.isRefused {

@@ -27,6 +27,10 @@ const (
 	ComponentTaskLock = "etcd-member-task-lock"
 )
 
+// MinSchemaVersion is the lowest SchemaVersion of a controller for which the plugin creates tasks, and of an agent whose member takes actions
+// that run a task.
+const MinSchemaVersion = 9
+
 // SchemaVersion is the schema version of both CustomResourceDefinitions. The version increases with each release that changes the schema.
 // The CustomResourceDefinitions and the controller's Deployment record the version in AnnotationSchemaVersion.
 const (

@@ -27,6 +27,7 @@ status:
   - {kind: StatefulSet, annotation: etcdmember.github.io/ca-secret, value: etcd-client}
   gaveUpAt: "2026-12-01T10:05:00.000000Z"
   stepError: exceeded quota
+  otherTask: main-defrag-x7k2p
   refusal: {reason: DataDiffers, message: the database of etcd-1 is damaged, rule: 22}
   left:
   - {name: main-0, message: it has no pod, error: exceeded quota}

@@ -82,6 +82,7 @@ status:
       group: 1001
       guardedPods: [main-1, main-2]
     defragmentations: 0
+    refusal: {reason: NoVolume, message: main-0 has no volume, rule: 4}
     votingSince: "2026-12-01T00:00:30Z"
     startedAt: "2026-12-01T00:00:00Z"
     finishedAt: "2026-12-01T00:01:00Z"

@@ -1,0 +1,91 @@
+package agent
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
+
+	"github.com/spf13/cobra"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/rebuild"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// newJoinCommand returns the commands that run in the pods of "kubectl etcdmember replace", for members that nothing else adds again.
+func newJoinCommand() *cobra.Command {
+	root := &cobra.Command{Use: "join", Short: "Prepare new volumes so that a member can join with unchanged flags. The controller starts these pods", Hidden: true}
+	result := root.PersistentFlags().String("result", resultFile, "file for the result, or for the error")
+	run := func(do func(c *cobra.Command, args []string) ([]byte, error)) func(*cobra.Command, []string) error {
+		return func(c *cobra.Command, args []string) error {
+			text, err := do(c, args)
+			if text == nil && err != nil {
+				text = []byte(err.Error())
+			}
+			return errors.Join(err, os.WriteFile(*result, text[:min(len(text), maxResult)], 0o600))
+		}
+	}
+	root.AddCommand(&cobra.Command{
+		Use: "locate DIR", Short: "Find the directories of the member whose volumes are mounted below DIR", Args: cobra.ExactArgs(1),
+		RunE: run(func(_ *cobra.Command, args []string) ([]byte, error) {
+			layout, err := rebuild.Locate(args[0])
+			if denied := volumecopy.DeniedRead(err, args[0]); denied != "" {
+				text, failed := json.Marshal(model.CopyResult{Err: err.Error(), DeniedRead: denied})
+				return text, errors.Join(err, failed)
+			}
+			if err != nil {
+				return nil, err
+			}
+			return json.Marshal(layout)
+		}),
+	}, &cobra.Command{
+		Use: "prepare DIR JOB", Short: "Write a learner's first WAL to the volumes that are mounted below DIR", Args: cobra.ExactArgs(2),
+		RunE: run(func(c *cobra.Command, args []string) ([]byte, error) {
+			var job model.JoinJob
+			if err := json.Unmarshal([]byte(args[1]), &job); err != nil {
+				return nil, fmt.Errorf("reading the job: %w", err)
+			}
+			result, err := prepareJoin(args[0], job)
+			if request := os.Getenv(model.JoinRequestEnv); err == nil && request != "" {
+				if job.MemberID, err = awaitLearnerID(c.Context(), request); err != nil {
+					return nil, err
+				}
+				result, err = prepareJoin(args[0], job)
+			}
+			text, failed := json.Marshal(result)
+			fmt.Fprintf(c.OutOrStdout(), "%s\n", text) // The log is readable before the kubelet notices the exit.
+			return text, errors.Join(err, failed)
+		}),
+	})
+	return root
+}
+
+// awaitLearnerID makes the pod ready, which shows that the test has passed, and waits until the controller has added the learner.
+func awaitLearnerID(ctx context.Context, request string) (string, error) {
+	if err := helperprobe.Announce(ctx); err != nil {
+		return "", err
+	}
+	for sleep.For(ctx, 20*time.Millisecond) {
+		if token, _ := os.ReadFile(request); len(token) > 0 && string(token) != model.JoinTestToken {
+			return string(token), nil
+		}
+	}
+	return "", context.Cause(ctx)
+}
+
+// prepareJoin reports in the format of the copy command, because the controller follows both pods in the same way.
+func prepareJoin(root string, job model.JoinJob) (model.CopyResult, error) {
+	if job.Layout != (model.DataLayout{}) {
+		if err := rebuild.PrepareJoin(root, job); err != nil {
+			text := err.Error()
+			return model.CopyResult{Err: text[:min(len(text), maxResult/4)]}, err
+		}
+	}
+	return model.CopyResult{Token: job.Token()}, nil
+}

@@ -1,0 +1,164 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/pflag"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// followOptions holds the flags for waiting for a task.
+type followOptions struct {
+	wait    bool
+	timeout time.Duration
+	// wide is true for -o wide, which adds the steps to the plan and to the progress, and the details to a terminal's result.
+	wide bool
+	// isLocal is true if the task runs in this process. namesTask is true if the user has named the task instead of its cluster.
+	isLocal, namesTask bool
+	// onGiveUp is called after a timeout or an interrupt, before the command prints what happens to the task. The function returns the
+	// updated task. The field may be nil.
+	onGiveUp func(context.Context, *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask
+	// last is the most recently printed state of the task. A command that calls follow several times continues from this state.
+	last *v1alpha1.EtcdMemberTask
+	// warnings is nil unless the command prints the task's warnings.
+	warnings *shownWarnings
+}
+
+func (o *followOptions) addFlags(fs *pflag.FlagSet) {
+	fs.BoolVar(&o.wait, "wait", true, "Follow the task until it ends.")
+	o.addTimeoutFlag(fs)
+}
+
+func (o *followOptions) addTimeoutFlag(fs *pflag.FlagSet) {
+	fs.DurationVar(&o.timeout, "timeout", 0, "How long to follow the task. Zero means no limit.")
+}
+
+// validate checks the flags. wait is the name of the flag for o.wait, which rollout status calls watch.
+func (o *followOptions) validate(wait string) error {
+	if o.timeout < 0 {
+		return fmt.Errorf("--timeout must not be negative: %s", o.timeout)
+	}
+	if !o.wait && o.timeout > 0 {
+		return fmt.Errorf("--timeout works only with --%s", wait)
+	}
+	return nil
+}
+
+// takeWide handles -o wide, which is no format of the result.
+func (o *followOptions) takeWide(r *results) {
+	if o.wide = *r.flags.OutputFormat == "wide"; o.wide {
+		*r.flags.OutputFormat = ""
+	}
+}
+
+// wideUsage ends the description of -o for the commands that follow a task.
+const wideUsage = " With wide, every step and the whole result are shown."
+
+// followToEnd follows a task until it ends, and prints the result.
+func (o *followOptions) followToEnd(ctx context.Context, f *Factory, client dynamic.Interface, r *results, t *v1alpha1.EtcdMemberTask) error {
+	t, err := o.follow(ctx, f, client, r, t, isFinished)
+	if err != nil {
+		return err
+	}
+	return o.printEnd(f, r, t)
+}
+
+func isFinished(t *v1alpha1.EtcdMemberTask) bool { return t.Status.Phase.Finished() }
+
+// follow follows a task until the condition is true. If the timeout expires first and -o is set, the current object is printed for scripts.
+// Without -o, the printed progress is enough.
+func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.Interface, r *results, t *v1alpha1.EtcdMemberTask,
+	until func(*v1alpha1.EtcdMemberTask) bool) (*v1alpha1.EtcdMemberTask, error) {
+	limited, cancel := ctx, context.CancelFunc(func() {})
+	if o.timeout > 0 {
+		limited, cancel = context.WithTimeout(ctx, o.timeout)
+	}
+	defer cancel()
+	w := &taskFollower{Factory: f, client: client.Resource(v1alpha1.EtcdMemberTaskResource).Namespace(t.Namespace), lastAttended: f.Now()}
+	if o.last != nil && o.last.UID == t.UID {
+		w.last = o.last
+	}
+	defer func() { o.last = w.last }()
+	w.redraw, w.wide, w.warnings, w.watch.find = canRedraw(f.ErrOut), o.wide, o.warnings, f.findController
+	if w.hint = hintWatching; o.onGiveUp != nil {
+		w.hint = hintCancels
+	}
+	t, err := w.follow(limited, t, until)
+	seen := t
+	if err != nil && t != nil && limited.Err() != nil && o.onGiveUp != nil {
+		t = o.onGiveUp(ctx, t)
+	}
+	switch {
+	case err == nil:
+		w.finish()
+		return t, nil
+	case ctx.Err() != nil:
+		w.leave(seen, false)
+		f.printLines(f.ErrOut, fmt.Sprintf("interrupted; task/%s %s", t.Name, describeNextSteps(t)))
+		return t, ctx.Err()
+	case limited.Err() != nil:
+		w.leave(seen, true)
+		err = failure.Timeoutf("task/%s is %s after %s, and %s", t.Name, describeUnfinished(seen), o.timeout, describeNextSteps(t))
+		if w.watch.warned && task.Attended(t) && !t.Status.Phase.Finished() {
+			err = failure.Timeoutf("task/%s is %s after %s, and waits for a controller.\nTo follow the task:\n  %s",
+				t.Name, describeUnfinished(seen), o.timeout, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name))
+		}
+		if *r.flags.OutputFormat != "" {
+			err = errors.Join(o.printTask(f, r, t), err)
+		}
+		return t, err
+	default:
+		return t, err
+	}
+}
+
+func describeUnfinished(t *v1alpha1.EtcdMemberTask) string {
+	if !task.PickedUp(t) {
+		return "not picked up by a controller"
+	}
+	return "still " + string(t.Status.Phase)
+}
+
+// describeNextSteps describes what an unfinished task will do after this command has exited. The commands that control the task follow,
+// each on its own line.
+func describeNextSteps(t *v1alpha1.EtcdMemberTask) string {
+	becomes, verb := "continues", "pause"
+	switch {
+	case t.Status.Phase.Finished():
+		return "has ended meanwhile: " + screen.Sanitize(task.PhaseLine(t))
+	case t.Spec.Desired == v1alpha1.DesiredAborted: // An abort cannot be undone.
+		if t.Status.Phase == v1alpha1.TaskWaiting && t.Status.ObservedGeneration == t.Generation && !ptr.Deref(t.Spec.Force, false) {
+			return "is being aborted.\nTo follow the task, or to end it without waiting:" +
+				listRolloutCommands(t.Namespace, t.Name, "status", "abort --force")
+		}
+		return "is being aborted.\nTo follow the task:" + listRolloutCommands(t.Namespace, t.Name, "status")
+	case t.Spec.Desired == v1alpha1.DesiredPaused && t.Status.Phase == v1alpha1.TaskPaused:
+		becomes, verb = "waits until it is resumed", "resume"
+	case t.Spec.Desired == v1alpha1.DesiredPaused:
+		verb = "resume"
+	case t.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed && !ptr.Deref(t.Spec.Finish, false):
+		becomes, verb = "waits until it is confirmed", "finish"
+	}
+	if !task.Attended(t) {
+		becomes = "waits for a controller"
+	}
+	return becomes + ".\nTo follow, " + verb + " or abort the task:" + listRolloutCommands(t.Namespace, t.Name, "status", verb, "abort")
+}
+
+// listRolloutCommands returns subcommands of rollout for a task, each on a new line.
+func listRolloutCommands(namespace, name string, subcommands ...string) (text string) {
+	for _, words := range subcommands {
+		text += "\n  " + advice.Plugin("rollout").With(words).ForTask(namespace, name).String()
+	}
+	return text
+}

@@ -1,0 +1,169 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// singleMember is a ready cluster. The StatefulSet was created at 11:30, and the pod and the PVC at 11:40.
+const singleMember = `
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: main, namespace: ns, uid: set, creationTimestamp: "2027-01-05T11:30:00Z"}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: main}}
+  template: {spec: {containers: [{name: etcd, image: etcd, command: [etcd], volumeMounts: [{name: data, mountPath: /data}]}]}}
+  volumeClaimTemplates: [{metadata: {name: data}}]
+status: {replicas: 1, readyReplicas: 1}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: main-0, namespace: ns, labels: {app: main}, creationTimestamp: "2027-01-05T11:40:00Z"}
+spec:
+  containers:
+  - {name: etcd, image: etcd, command: [etcd], volumeMounts: [{name: data, mountPath: /data}], readinessProbe: {httpGet: {path: /readyz, port: 2379}}}
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data-main-0}}]
+status:
+  phase: Running
+  conditions: [{type: Ready, status: "True"}]
+  containerStatuses: [{name: etcd, ready: true, state: {running: {startedAt: "2027-01-05T11:40:01Z"}}}]
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-main-0, namespace: ns, uid: new, creationTimestamp: "2027-01-05T11:40:00Z"}
+spec: {volumeName: pvc-new}
+status: {phase: Bound}
+`
+
+// TestKnownFactsReachTheVerdict reads from a server, where selectors apply. status and doctor must agree.
+func TestKnownFactsReachTheVerdict(t *testing.T) {
+	const schedule = `{apiVersion: batch/v1, kind: CronJob, metadata: {name: main-snapshots, namespace: ns, annotations: {etcdmember.github.io/snapshot-of: sts/main}}}`
+	const damage = `{"damaged":[{"endpoint":"http://main-0.main:2379","memberID":"a0","at":"2027-01-05T11:45:00Z","message":"page 7"}]}`
+	job := func(minute int, directory, message string) string {
+		return fmt.Sprintf(`{apiVersion: v1, kind: Pod,
+			metadata: {name: job%d, namespace: ns, creationTimestamp: "2027-01-05T11:%[1]d:00Z", labels: {app.kubernetes.io/component: %s}},
+			spec: {containers: [{name: snapshot, args: [snapshot, --cluster=main, --to=%s]}]},
+			status: {phase: Succeeded, containerStatuses: [{name: snapshot, state: {terminated: {message: %q}}}]}}`, minute, "etcd-snapshot", directory, message)
+	}
+	creation := func(minute int, set string) string {
+		return fmt.Sprintf(`{apiVersion: v1, kind: Event, metadata: {name: e, namespace: ns}, type: Normal, reason: SuccessfulCreate,
+			involvedObject: {kind: StatefulSet, namespace: ns, name: main, uid: %s}, firstTimestamp: "2027-01-05T11:%d:00Z",
+			message: create Claim data-main-0 Pod main-0 in StatefulSet main success}`, set, minute)
+	}
+	for name, tc := range map[string]struct {
+		objects []string
+		want    string
+	}{
+		"nothing": {},
+		"Bitnami's CronJob has never succeeded": {[]string{`{apiVersion: batch/v1, kind: CronJob, spec: {schedule: "*/5 * * * *"},
+			metadata: {name: main-snapshotter, namespace: ns, creationTimestamp: "2027-01-05T11:30:00Z"}}`}, "BackupMissing"},
+		"a Job has found damage":            {[]string{schedule, job(45, "a", damage)}, "DataCorrupt"},
+		"a later Job has failed early":      {[]string{schedule, job(45, "a", damage+"\nerror: no member"), job(50, "a", "error: no bucket")}, "DataCorrupt"},
+		"a later Job has saved elsewhere":   {[]string{schedule, job(45, "a", damage), job(50, "b", "{}")}, "DataCorrupt"},
+		"a later Job has found intact data": {[]string{schedule, job(45, "a", damage), job(50, "a", "{}")}, ""},
+		"the PVC was created before":        {[]string{creation(30, "set")}, "ClaimYoung"},
+		"the PVC was created once":          {[]string{creation(40, "set")}, ""},
+		"another StatefulSet had the PVC":   {[]string{creation(20, "earlier")}, ""},
+		"an older volume is retained": {[]string{`{apiVersion: v1, kind: PersistentVolume, metadata: {name: pvc-old},
+			spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: ns, name: data-main-0}},
+			status: {phase: Released, lastPhaseTransitionTime: "2027-01-05T11:20:00Z"}}`}, "ClaimYoung"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			file := filepath.Join(t.TempDir(), "objects.yaml")
+			objects := strings.ReplaceAll(strings.Join(append([]string{singleMember}, tc.objects...), "\n---\n"), "\t", " ")
+			if err := os.WriteFile(file, []byte(objects), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			server := serveState(t, file, time.Date(2027, 1, 5, 12, 0, 0, 0, time.UTC), func(source.LogOf) string { return "" })
+			for _, command := range []string{"status", "doctor"} {
+				r := given(t, "", command, "sts/main", server, "--live=false", "-o", `jsonpath={.verdict} {.findings[?(@.severity!="Notice")].code}`)
+				if verdict, codes, _ := strings.Cut(r.stdout, " "); !strings.Contains(codes, tc.want) || (verdict == "Healthy") != (tc.want == "") {
+					t.Errorf("%s prints %q and %q, want the finding %q", command, r.stdout, r.stderr, tc.want)
+				}
+			}
+		})
+	}
+}
+
+// TestEmptyStartInLongLog has a log whose last lines no longer show the start.
+func TestEmptyStartInLongLog(t *testing.T) {
+	const start = `{"level":"info","ts":"2027-01-05T11:40:01Z","msg":"starting an etcd server","member-initialized":%t}` + "\n"
+	const later = `{"level":"info","ts":"2027-01-05T11:41:00Z","msg":"finished scheduled compaction"}` + "\n"
+	file := filepath.Join(t.TempDir(), "objects.yaml")
+	objects := strings.Replace(singleMember, `uid: new, creationTimestamp: "2027-01-05T11:40`, `uid: new, creationTimestamp: "2027-01-05T11:30`, 1)
+	if err := os.WriteFile(file, []byte(objects), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for hasData, want := range map[bool]string{true: "Healthy", false: "Degraded"} {
+		server := serveState(t, file, time.Date(2027, 1, 5, 12, 0, 0, 0, time.UTC), func(source.LogOf) string {
+			return fmt.Sprintf(start, hasData) + strings.Repeat(later, 5000)
+		})
+		if r := given(t, "", "status", "sts/main", server, "--live=false", "-o", "jsonpath={.verdict}"); r.stdout != want {
+			t.Errorf("got %+v, want %s", r, want)
+		}
+	}
+}
+
+func TestVerifyChecksTheSchedule(t *testing.T) {
+	directory := location.Location{Kind: location.Bucket, Name: "backups", Path: "prod"}
+	for name, tc := range map[string]struct {
+		age       time.Duration
+		suspended bool
+		replicas  int
+		from      location.Location
+		want      string
+	}{
+		"in time":               {time.Minute, false, 3, directory, "<nil>"},
+		"late":                  {48 * time.Hour, false, 3, directory, "the newest snapshot is 2d old"},
+		"suspended":             {time.Minute, true, 3, directory, "is suspended"},
+		"stopped":               {48 * time.Hour, false, 0, directory, "<nil>"},
+		"stopped and suspended": {48 * time.Hour, true, 0, directory, "is suspended"},
+		"a file is named":       {48 * time.Hour, true, 3, directory.Join("a.db"), "<nil>"},
+	} {
+		api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", "application/json")
+			fmt.Fprintf(w, `{"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"main"},"spec":{"replicas":%d}}`, tc.replicas)
+		}))
+		t.Cleanup(api.Close)
+		config := genericclioptions.NewConfigFlags(true)
+		config.APIServer, config.KubeConfig = &api.URL, new(os.DevNull)
+		o := &snapshotReadOptions{
+			Factory: &Factory{IOStreams: genericiooptions.IOStreams{ErrOut: io.Discard}, Config: config, Now: time.Now}, from: tc.from,
+			schedule: snapshotjob.Schedule{
+				Cluster: model.Key{Namespace: "ns", Kind: model.KindStatefulSet, Name: "main"}, To: directory, Cron: "@hourly", Suspended: tc.suspended,
+			},
+		}
+		if err := o.checkSchedule(t.Context(), snapshots.Snapshot{Time: time.Now().Add(-tc.age)}); !strings.Contains(fmt.Sprint(err), tc.want) {
+			t.Errorf("%s: got %v, want %s", name, err, tc.want)
+		}
+	}
+}
+
+func TestCampaignWithRefusedCluster(t *testing.T) {
+	err := campaignError(document.CampaignResult{
+		State: document.StateRefused, Clusters: make([]document.ClusterResult, 3),
+		Counts: map[document.CampaignState]int{document.StateRefused: 1, document.StateDone: 2},
+	})
+	if code := (*CodeError)(nil); !errors.As(err, &code) || code.Code != ExitRefused || !strings.Contains(err.Error(), "refuses 1 cluster") {
+		t.Errorf("got %v, want exit code 3 and the number of refused clusters", err)
+	}
+}

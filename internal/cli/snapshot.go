@@ -1,0 +1,281 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
+	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// snapshotOptions are the options of snapshot.
+type snapshotOptions struct {
+	readOptions
+	text, member string
+	to           location.Location
+	job          jobFlags
+	s3           s3Flags
+	timeout      time.Duration
+}
+
+func newSnapshotCommand(f *Factory) *cobra.Command {
+	o := &snapshotOptions{readOptions: newReadOptions(f)}
+	cmd := &cobra.Command{
+		Use:   "snapshot CLUSTER --to FILE|s3://BUCKET|pvc/NAME|backup",
+		Short: "Take a backup to a file, a bucket, a PVC or the backup store",
+		Long: `Save a consistent snapshot of a cluster's data, like 'etcdctl snapshot save'. ` + keptDataHelp + `
+
+The snapshot is taken from one member,
+preferably an up-to-date follower. The checksum and every page are verified. If the snapshot is written to standard output, only
+the checksum is verified. An incomplete file is never left behind. The snapshot contains all keys, including Secrets, so store the
+file securely.
+
+If the cluster has no quorum, the snapshot is still taken, but may lack the most recent writes.
+
+With --to pvc/NAME, a Job saves the snapshot on a PersistentVolumeClaim in the cluster's namespace. With --schedule, a CronJob is
+created instead. The cluster must have quorum, and you need permission to create Jobs or CronJobs. 'restore --from pvc/NAME'
+restores the newest snapshot.
+
+With --to s3://BUCKET/DIRECTORY, the snapshot is uploaded to an S3-compatible store. By default, this machine uploads the snapshot
+with the credentials in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. The upload is done by a Job if you add --s3-secret, and by a
+CronJob if you add --schedule. A path that ends in .db is used as the file name.
+
+On a PVC or in a bucket, each new snapshot is read back before older snapshots beyond --keep are deleted. An older snapshot is not
+deleted if it has a higher revision, or more than twice as many keys.
+
+With --to backup, etcd-druid's sidecar saves a full snapshot in the cluster's backup store. The command creates an EtcdOpsTask,
+and waits for that task to end.
+
+Exit codes:
+  0    The snapshot was saved, or the CronJob is up to date.
+  2    An error occurred.
+  3    The snapshot was refused, for example by etcd-druid.
+  124  --timeout expired.
+  130  The command was interrupted.`,
+		Example: `  # Save a snapshot of the StatefulSet main to a file
+  kubectl etcdmember snapshot sts/main --to main-$(date +%F).db
+
+  # Save a snapshot on the PVC named backups every 6 hours, and keep the last 28
+  kubectl etcdmember snapshot sts/main --to pvc/backups --schedule '0 */6 * * *' --keep 28
+
+  # Use the same schedule with a bucket, and the credentials in the Secret named s3
+  kubectl etcdmember snapshot sts/main --to s3://backups/prod --s3-secret s3 --schedule '0 */6 * * *' --keep 28
+
+  # Let etcd-druid take a full backup now
+  kubectl etcdmember snapshot etcd/main --to backup
+
+  # Save a snapshot on a control-plane node whose API server is down
+  kubectl etcdmember snapshot --endpoints https://127.0.0.1:2379 --to etcd.db`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.complete(args); err != nil {
+				return err
+			}
+			if o.to.Kind == location.Backup {
+				return o.runBackup(cmd.Context(), args[0])
+			}
+			return o.run(cmd.Context())
+		},
+	}
+	fs := cmd.Flags()
+	o.flags = fs
+	fs.StringVar(&o.text, "to", "", "`LOCATION` of the snapshot: a file that does not exist yet, '-' for standard output, s3://BUCKET[/PATH], "+
+		"pvc/NAME[/DIRECTORY], or 'backup' for the backup store of etcd-druid.")
+	fs.DurationVar(&o.timeout, "timeout", 20*time.Minute, "With --to backup, how long to follow the EtcdOpsTask. The task continues afterwards. "+
+		"Zero means no limit.")
+	o.job.addFlags(cmd, f)
+	o.s3.add(fs)
+	fs.StringVar(&o.member, "member", "", "Member to take the snapshot from.")
+	fs.StringSliceVar(&o.live.Endpoints, "endpoints", nil, "Query the members at these client URLs. No API server or kubeconfig is needed.")
+	o.live.addConnectionFlags(fs, "", "")
+	cmd.ValidArgsFunction = validTaskArgs(f, true)
+	return cmd
+}
+
+func (o *snapshotOptions) complete(args []string) (err error) {
+	switch {
+	case !o.flags.Changed("to"):
+		return suggest.With(errors.New("--to is required: name a file, s3://BUCKET or pvc/NAME"), func(l suggest.Line) []suggest.Hint {
+			return []suggest.Hint{l.Hint("To save the snapshot to a file:")}
+		})
+	case o.text == "":
+		return errors.New("--to is empty: name a file")
+	}
+	if o.to, err = location.Parse(o.text, location.File, location.Stream, location.Bucket, location.Claim, location.Backup); err != nil {
+		return fmt.Errorf("--to: %w", err)
+	}
+	if err := o.s3.complete(o.to); err != nil {
+		return err
+	}
+	switch {
+	case len(args) == 0 && !o.flags.Changed("endpoints"):
+		return errNoCluster
+	case len(args) > 1:
+		return suggest.Usage(fmt.Errorf("snapshot takes one cluster, not %d arguments", len(args)))
+	case o.to.Kind == location.Backup:
+		return o.completeBackup()
+	case o.flags.Changed("timeout"):
+		return errors.New("--timeout works only with --to " + toBackup)
+	case o.to.Kind == location.Bucket:
+		err = o.completeBucket()
+	}
+	if err := cmp.Or(err, o.completeJob()); err != nil {
+		return err
+	}
+	if _, err := os.Stat(o.to.Path); o.to.Kind == location.File && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("%s exists: name another file", o.to.Path)
+	}
+	o.live.Live = !o.flags.Changed("endpoints")
+	return o.readOptions.complete(args)
+}
+
+func (o *snapshotOptions) run(ctx context.Context) error {
+	c, err := o.onlyCluster(ctx)
+	if err == nil && o.live.querier != nil {
+		err = checkRoot(ctx, o.live.querier, c) // Otherwise a CronJob would fail unnoticed.
+	}
+	switch {
+	case err != nil:
+		return err
+	case o.needsJob():
+		return o.saveByJob(ctx, c)
+	case o.to.Kind == location.Bucket:
+		return o.upload(ctx, c)
+	case o.to.Kind == location.Stream:
+		_, err = o.saveSnapshot(ctx, c, o.member, "-", o.ErrOut)
+		return err
+	case o.to.Path == "-":
+		o.to.Path = "./-"
+	}
+	saved, err := o.saveSnapshot(ctx, c, o.member, o.to.Path, o.summaryWriter())
+	if err != nil {
+		return err
+	}
+	return o.printDocumentOf(saved)
+}
+
+// summaryWriter returns where the sentence about a saved snapshot goes. With -o, standard output is reserved for the document.
+func (o *snapshotOptions) summaryWriter() io.Writer {
+	if *o.job.results.flags.OutputFormat != "" {
+		return o.ErrOut
+	}
+	return o.Out
+}
+
+// printDocumentOf prints a snapshot that this machine has saved in the format of -o. It prints nothing without that flag.
+func (o *snapshotOptions) printDocumentOf(saved snapshots.Snapshot) error {
+	if *o.job.results.flags.OutputFormat == "" {
+		return nil
+	}
+	return printSnapshotsTo(o.job.results, []snapshots.Snapshot{saved})
+}
+
+// onlyCluster reads the named cluster, and fails unless exactly one cluster matches.
+func (o *readOptions) onlyCluster(ctx context.Context) (*model.Cluster, error) {
+	clusters, _, err := o.observe(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := o.checkClustersFound(); err != nil {
+		return nil, err
+	}
+	if len(clusters) != 1 {
+		return nil, fmt.Errorf("%d clusters have that name: use etcd/NAME or sts/NAME", len(clusters))
+	}
+	return &clusters[0], nil
+}
+
+var errDamaged = errors.New("the snapshot is damaged, so the member's database is probably damaged too")
+
+// checkPages reads every page and every key of a snapshot. A valid checksum is not enough, because etcd computes the checksum over whatever
+// is on disk.
+func checkPages(ctx context.Context, file string) error {
+	if _, err := source.FileUsage(ctx, file, 1, func(*model.Usage) {}); err != nil {
+		return fmt.Errorf("%w: %w", errDamaged, err)
+	}
+	return nil
+}
+
+// saveSnapshot saves a snapshot of a cluster to a file, or to standard output if to is "-". A summary is printed to result. If member is
+// empty, a member is chosen automatically.
+func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member, to string, result io.Writer) (snapshots.Snapshot, error) {
+	var size int64
+	m, err := o.saveFromIntactMember(ctx, c, member, func(_ *model.Member, client *etcd.Client) (err error) {
+		if to == "-" {
+			size, err = client.Snapshot(ctx, screen.Raw(o.Out))
+			return err
+		}
+		if err := snapshots.CheckFreeSpace(ctx, client, filepath.Dir(to)); err != nil {
+			return err
+		}
+		return disk.CreateFile(to, func(w io.Writer) error {
+			if size, err = client.Snapshot(ctx, w); err != nil {
+				return err
+			}
+			return checkPages(ctx, w.(*os.File).Name())
+		})
+	})
+	if err == nil {
+		fmt.Fprintln(result, screen.Sanitize(fmt.Sprintf("saved %d bytes of %s, revision %d or later, to %s", size, m.Name, m.Revision.Value, to)))
+		return snapshots.Snapshot{Name: filepath.Base(to), Location: to, Revision: m.Revision.Value, Size: size}, nil
+	}
+	if call := (*etcd.CallError)(nil); size > 0 && errors.As(err, &call) {
+		err = fmt.Errorf("%w. The transfer ended after %s, so the member may have restarted. Run the command again", err, printer.Bytes(size))
+	}
+	return snapshots.Snapshot{}, err
+}
+
+// saveFromIntactMember calls save for the best member, and tries the next member whenever save returns errDamaged. The result is the member
+// whose snapshot was saved.
+func (o *readOptions) saveFromIntactMember(ctx context.Context, c *model.Cluster, member string, save func(*model.Member, *etcd.Client) error) (*model.Member, error) {
+	see := advice.Plugin("doctor", c.Key.Argument()).With("--live").In(c.Key.Namespace)
+	if o.flags.Changed("endpoints") {
+		see = advice.Plugin("doctor").ToMembers(o.route())
+	}
+	m, err := snapshotsource.ChooseMember(c, member, see.String())
+	if err != nil {
+		return nil, err
+	}
+	client, err := o.memberClient(ctx, c, m)
+	if err == nil {
+		defer client.Close()
+		stop := o.reportActivity("saving the snapshot of " + m.Name)
+		err = save(m, client.Client)
+		stop()
+	}
+	if errors.Is(err, errDamaged) && ctx.Err() == nil {
+		rest := *c
+		rest.Members = slices.DeleteFunc(slices.Clone(c.Members), func(other model.Member) bool { return other.Name == m.Name })
+		// Fall back only to a serving member, because a member without quorum may have older data.
+		if next, none := snapshotsource.ChooseMember(&rest, member, see.String()); none == nil && next.Live.Value.Serves {
+			o.warn("%s: %v; trying %s", m.Name, err, next.Name)
+			return o.saveFromIntactMember(ctx, &rest, member, save)
+		}
+		err = fmt.Errorf("%w. Choose another member with --member, or save the damaged snapshot with --to -", err)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("can't save a snapshot of %s: %w", m.Name, cmp.Or(ctx.Err(), err))
+	}
+	if !m.Live.Value.Serves {
+		o.warn("%s has no quorum: the last writes may be missing in the snapshot", c.Key.Argument())
+	}
+	return m, nil
+}

@@ -1,0 +1,22 @@
+package checks
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+)
+
+// checkPeerService reports that the Service in the peer URLs is missing. The members keep their quorum over open connections, so ready pods
+// hide this fault until a pod restarts.
+func (ck *Checker) checkPeerService() {
+	name := ck.Cluster.MissingPeerService
+	if name == "" {
+		return
+	}
+	state := " does not exist"
+	if ck.Offline {
+		state = " is not among the Services in the files"
+	}
+	ck.found.Add(finding.PeerServiceMissing, finding.Warning, "", "Service "+name+state+": the peer URLs need that Service, so a member that restarts cannot find its peers",
+		advice.Do("do not restart any pod. Create Service "+name+" again, with clusterIP: None, publishNotReadyAddresses: true and a selector for the members' pods"))
+	ck.found.SetBrief("Service " + name + " is missing")
+}

@@ -1,0 +1,59 @@
+package facts
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// If the members were not queried, their logs may be the only evidence of a split or of a missing leader. These functions search for that
+// evidence.
+
+// FindClusterMismatch returns a log message about a peer of another cluster, and the member that logged it. Old messages count too, because
+// the messages end when that peer stops.
+func FindClusterMismatch(members []model.Member) (of, text string) {
+	for _, m := range members {
+		for _, log := range m.Logs {
+			for _, e := range log.Entries {
+				if strings.Contains(e.Text, "cluster ID mismatch") {
+					return m.Name, e.Text
+				}
+			}
+		}
+	}
+	return "", ""
+}
+
+// HasLogged reports whether any log of the member has an entry that meets the condition.
+func HasLogged(m model.Member, is func(model.LogEntry) bool) bool {
+	return slices.ContainsFunc(m.Logs, func(l model.Log) bool { return slices.ContainsFunc(l.Entries, is) })
+}
+
+// IsSeekingLeader reports whether the log of a running member ends without a leader.
+func IsSeekingLeader(m model.Member) bool {
+	return slices.ContainsFunc(m.Logs, func(l model.Log) bool {
+		state, _ := logs.End(l.Entries)
+		return !l.Previous && l.Container == m.PodState.Value.Etcd.Name && state == logs.Leaderless
+	})
+}
+
+// LoggedUsage returns the fraction of the quota that is in use, and the quota, by the last sizes in a member's logs. An unknown value is 0.
+func LoggedUsage(m model.Member) (float64, int64) {
+	var inUse, quota model.LogEntry
+	for _, l := range m.Logs {
+		for _, e := range l.Entries {
+			if e.InUse > 0 && !e.Time.Before(inUse.Time) {
+				inUse = e
+			}
+			if e.Quota > 0 && !e.Time.Before(quota.Time) {
+				quota = e
+			}
+		}
+	}
+	if quota.Quota == 0 {
+		return 0, 0
+	}
+	return float64(inUse.InUse) / float64(quota.Quota), quota.Quota
+}

@@ -1,0 +1,78 @@
+package quorum
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// A user who scales a StatefulSet from three replicas to one loses quorum, because etcd still expects two votes. This file recognizes that
+// mistake, so that the advice is to scale up again instead of restoring.
+
+// detectScaleDown sets ScaledDown if the remaining replicas of a StatefulSet are no quorum of the earlier members. Scaling down removes
+// pods, but leaves their members in etcd's member list.
+func (qc *Count) detectScaleDown() {
+	n := qc.Cluster.Wanted.Or(0)
+	left := slices.DeleteFunc(slices.Clone(qc.state.Members), isScaledAway)
+	setAtSize := qc.Cluster.Key.Kind == model.KindStatefulSet && n != 0 && len(left) == n
+	begins := qc.IsNew || qc.UnknownReason.Code != ""
+	if !setAtSize || qc.state.Quorum.State == state.QuorumHeld || begins || qc.state.IsSplit {
+		return
+	}
+	had := qc.countEarlierReplicas(n)
+	// The PVCs also remain after a correct scale-down. Blame the scaling only if every member has run, and is unready without another
+	// cause.
+	if n >= model.Quorum(had) || slices.ContainsFunc(left, func(m state.Member) bool {
+		d := qc.diagnoser.Diagnose(*m.Member)
+		otherCause := m.IsExplained || (d.Weight() >= diagnosis.WeightFatal && !d.Has(diagnosis.Symptom))
+		return m.IsReady() || otherCause || !facts.HasRun(m.PodState.Value.Etcd) || m.NoPod
+	}) {
+		return
+	}
+	scaleBack := advice.Do("do not delete any PVC. A cluster can shrink only if each member is removed first (etcdctl member remove). "+
+		"Scale up to bring the other members back", qc.advisor.Commands.Scale(had))
+	qc.ScaledDown = &finding.Finding{
+		Code: finding.MembersMissing, Severity: finding.Warning, Steps: scaleBack, Rank: finding.RankObserved, Brief: fmt.Sprintf("scaled down from %d members", had),
+		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, but has PVCs of %d members. "+
+			"Unless the stopped members were removed from the member list, %d are needed for a quorum", n, had, model.Quorum(had)),
+	}
+	// An unready pod proves the loss only if its probe needs a quorum.
+	if !slices.ContainsFunc(left, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
+		qc.state.Quorum.State = state.QuorumIsLost
+	}
+}
+
+// isScaledAway reports whether a member is no longer desired, and its pod is gone or terminating. The member's EtcdMember outlives the pod.
+func isScaledAway(m state.Member) bool {
+	return m.IsSurplus && (m.NoPod || m.Reason == string(finding.MemberWithoutPod) || !m.PodState.Value.Deleting.IsZero())
+}
+
+// countEarlierReplicas returns the size before a scale-down to n replicas, as far as the PVCs still exist. An unused PVC can be left from an
+// older, correct scale-down, so the known members and the member list take precedence.
+func (qc *Count) countEarlierReplicas(n int) int {
+	var claims []model.Claim
+	for _, m := range qc.state.Members {
+		if isScaledAway(m) && m.Claim.Known() {
+			claims = append(claims, m.Claim.Value)
+		}
+	}
+	if claims == nil {
+		claims = qc.Cluster.LooseClaims
+	}
+	for slices.ContainsFunc(claims, func(c model.Claim) bool {
+		return c.Deleting.IsZero() && strings.HasSuffix(c.Name, fmt.Sprintf("-%d", qc.Cluster.FirstOrdinal+n))
+	}) {
+		n++
+	}
+	if list := qc.MemberList(); len(list) > 0 {
+		return min(n, len(list))
+	}
+	return n
+}

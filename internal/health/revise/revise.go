@@ -1,0 +1,74 @@
+package revise
+
+import (
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/quorum"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+)
+
+// Each check sees only its own subject, so the collected findings can repeat or contradict each other. This file runs the revisions that
+// turn the findings into one consistent report.
+
+// reviser holds the findings of one cluster while they are revised.
+type reviser struct {
+	*facts.Facts
+	state     *state.Cluster
+	diagnoser *diagnosis.Diagnoser
+	advisor   *remedy.Advisor
+	count     *quorum.Count
+	findings  []finding.Finding
+}
+
+// Findings returns the final findings, worst first. It reuses the slice that it is given.
+func Findings(found []finding.Finding, s *state.Cluster, count *quorum.Count, dg *diagnosis.Diagnoser, adv *remedy.Advisor) []finding.Finding {
+	rv := reviser{Facts: dg.Facts, state: s, diagnoser: dg, advisor: adv, count: count, findings: found}
+	rv.supersedeFindings()
+	if rv.IsFullyHibernated() {
+		rv.dropWhileHibernated()
+	} else {
+		rv.sortFindings()
+	}
+	rv.overrideAdvice()
+	rv.markConsequences()
+	rv.silenceConsequences()
+	rv.warnOfBadRemoval()
+	rv.warnOfErasingStart()
+	rv.warnOfAutomaticRecovery()
+	rv.guardQuorum()
+	rv.chooseNext()
+	return rv.findings
+}
+
+// supersedeFindings removes or rewrites the findings for which there is a better explanation.
+func (rv *reviser) supersedeFindings() {
+	rv.dropSuperseded()
+	rv.dropIfNeverFormed()
+	rv.dropCodes(rv.count.UnknownReason.Supersedes...)
+	rv.attributeToScaleDown()
+	rv.attributeToTask()
+	rv.attributeToHolds()
+	// The finding about the quorum comes last, because its advice depends on which members are down only because a task holds them.
+	for _, f := range rv.count.Explain() {
+		rv.addFinding(f)
+	}
+}
+
+// overrideAdvice replaces advice that would fail or do harm in this cluster. A later override wins over an earlier one.
+func (rv *reviser) overrideAdvice() {
+	rv.suspendProbesFirst()
+	rv.keepFirstUndo()
+	rv.keepServingCluster()
+	rv.protectOriginalData()
+	rv.protectTerminatingClaims()
+	rv.adviseOnRoll()
+	rv.orderAlarmAndMembers()
+	rv.abortBlockingTask()
+	rv.adviseOnUpgrade()
+	rv.adviseOnRestore()
+	rv.adviseOnHolds()
+	rv.adviseOnHosts()
+	rv.adviseOnUnseenPods()
+}

@@ -1,0 +1,224 @@
+package rebuild
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
+	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// ErrFinal says that another attempt would fail in the same way.
+var ErrFinal = errors.New("the data cannot be restored")
+
+// workDir is the subdirectory of the new data directory that contains a copy or a snapshot. etcd ignores names that begin with a dot.
+const workDir = ".restore"
+
+// tokenFile is next to workDir. The file names the restore that has begun to write the data. When the data is complete, the file has
+// the exact token and the report.
+const tokenFile = ".restored"
+
+// ReportedFile is next to tokenFile. The file names the pod that has exited once to report the data.
+const ReportedFile = ".reported"
+
+// Programs has the paths of etcd and etcdutl of the member's minor version.
+type Programs struct{ Etcd, Etcdutl string }
+
+// Pod is the configuration of a restore's pod: the mount points of the old and new volumes, the certificate, and the job.
+type Pod struct {
+	Job      restore.Job
+	Programs Programs
+	// Old and New have the volumes of the source and of the new member, each below the name of its claim template.
+	Old, New string
+	// Certificate is the directory that contains the certificate for the transfer.
+	Certificate string
+	// Upload is the address at which a snapshot file is received.
+	Upload string
+}
+
+// RunSource creates the data of the source's own new member, and then sends the database to the other pods until the context ends. When the
+// data is complete, RunSource calls made with the data directory, and stops if made fails. Only then does RunSource listen at the address,
+// so an open port means that the data is ready.
+func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.Made, string) error) error {
+	config, err := transfer.Config(p.Certificate)
+	if err != nil {
+		return err
+	}
+	result, dir, err := p.buildOnce(ctx, func(work string, report *restore.Made) error {
+		if err := p.Programs.check(ctx, p.Job.Version); err != nil {
+			return err
+		}
+		from, err := p.database(ctx, work)
+		if err != nil {
+			return err
+		}
+		if err := p.Programs.checkVersion(ctx, from.File); err != nil {
+			return err
+		}
+		report.Snapshot = from.Snapshot
+		if p.Job.AddLog {
+			snapshot := from.File
+			if report.Log, err = p.addLog(ctx, &from, work); err != nil {
+				return err
+			}
+			report.LogApplied = from.File != snapshot
+		}
+		target, err := p.target(from.File)
+		if err != nil {
+			return err
+		}
+		report.Source, report.Bare = true, from.Bare
+		if report.From, err = originalOf(from.File); err != nil {
+			return err
+		}
+		if p.Job.Checkpoints {
+			if report.From.Checkpoints, err = checkpointsOf(ctx, from.File, p.Job.Ends); err != nil {
+				return err
+			}
+		}
+		if report.Keys, err = datadir.CountKeys(ctx, from.File); err != nil {
+			return err
+		}
+		if report.Alarms, err = keptAlarms(from); err != nil {
+			return err
+		}
+		return Restore(ctx, from, target)
+	})
+	if err != nil {
+		return p.markFinal(err)
+	}
+	_ = os.Remove(p.receivedFile())
+	if err := made(result, dir); err != nil {
+		return err
+	}
+	listener, err := net.Listen("tcp", address)
+	if err != nil {
+		return fmt.Errorf("listening for the other members' pods: %w", err)
+	}
+	return transfer.Serve(ctx, listener, config, databaseIn(dir))
+}
+
+// RunTarget creates the data of a new member from the database that the source's pod sends, and returns the data directory.
+func (p *Pod) RunTarget(ctx context.Context, address string) (made restore.Made, dir string, err error) {
+	config, err := transfer.Config(p.Certificate)
+	if err != nil {
+		return made, "", err
+	}
+	return p.buildOnce(ctx, func(work string, _ *restore.Made) error {
+		file := filepath.Join(work, "db")
+		if err := transfer.Fetch(ctx, address, config, file); err != nil {
+			return err
+		}
+		target, err := p.target(file)
+		if err != nil {
+			return err
+		}
+		return Replicate(ctx, file, target)
+	})
+}
+
+// buildOnce builds the member's data in an empty work directory, checks the data, and returns the data directory. Data that an earlier attempt
+// has completed is kept, because other members may already have a copy.
+func (p *Pod) buildOnce(ctx context.Context, build func(work string, report *restore.Made) error) (made restore.Made, dir string, err error) {
+	to := pathsOf(p.New, p.Job.Layout)
+	if err := p.checkUnused(to); err != nil {
+		return made, "", err
+	}
+	work := filepath.Join(to.Data, workDir)
+	defer os.RemoveAll(work)
+	if err := errors.Join(os.RemoveAll(work), os.RemoveAll(filepath.Join(to.Data, stagingDir)), os.MkdirAll(work, 0o700)); err != nil {
+		return made, "", fmt.Errorf("making a work directory on the new volume: %w", err)
+	}
+	marked, _ := os.ReadFile(filepath.Join(to.Data, tokenFile))
+	if token, report, _ := strings.Cut(string(marked), "\n"); token == p.Job.Token {
+		_ = json.Unmarshal([]byte(report), &made) // earlier releases wrote only the token
+	} else if err := mark(to.Data, p.Job.Token+" is incomplete", made); err != nil {
+		return made, "", fmt.Errorf("marking the new volume: %w", err)
+	} else if err := build(work, &made); errors.Is(err, syscall.ENOSPC) {
+		return made, "", fmt.Errorf("%w: %w: %w. %s", ErrFinal, ErrNoRoom, err, requestMore)
+	} else if err != nil {
+		return made, "", err
+	}
+	s, err := datadir.Sanity(ctx, to) // every page of the source was checked before it was used
+	if err != nil {
+		return made, "", fmt.Errorf("checking the restored data: %w", err)
+	}
+	if !slices.ContainsFunc(s.Members, func(m etcd.Member) bool { return m.ID == s.MemberID }) {
+		return made, "", fmt.Errorf("%w: the restored database does not list member %s", ErrFinal, s.MemberID)
+	}
+	made.ClusterID, made.MemberID, made.Revision = s.ClusterID.String(), s.MemberID.String(), s.Revision
+	if err := writeIDFile(p.New, model.DataLayout{IDFile: p.Job.Layout.IDFile}, made.MemberID); err != nil {
+		return made, "", err
+	}
+	if err := mark(to.Data, p.Job.Token, made); err != nil {
+		return made, "", fmt.Errorf("marking the restored data as complete: %w", err)
+	}
+	return made, to.Data, nil
+}
+
+// mark writes the token and the report so that they survive a power failure.
+func mark(dir, token string, made restore.Made) error {
+	report, err := json.Marshal(made)
+	if err != nil {
+		return err
+	}
+	part := filepath.Join(dir, workDir, tokenFile)
+	if err := errors.Join(os.WriteFile(part, fmt.Appendf(nil, "%s\n%s", token, report), 0o600), disk.Sync(part)); err != nil {
+		return err
+	}
+	return errors.Join(os.Rename(part, filepath.Join(dir, tokenFile)), disk.Sync(dir))
+}
+
+// database copies the source to the work directory.
+func (p *Pod) database(ctx context.Context, work string) (Database, error) {
+	if p.Job.Upload || p.Job.Snapshot {
+		return p.snapshot(ctx, work)
+	}
+	from := pathsOf(p.Old, cmp.Or(p.Job.From, p.Job.Layout))
+	if p.Job.Archive {
+		found := Survey(ctx, p.Old)
+		if found.Recovery.Suffices() {
+			return p.recoverDamaged(ctx, pathsOf(p.Old, found.Layout), work)
+		}
+		if !found.Sound {
+			return Database{}, fmt.Errorf("%w: the volume has no usable data: %s", ErrFinal, cmp.Or(found.Corrupt, found.Err, "the volume is empty"))
+		}
+		from = pathsOf(p.Old, found.Layout)
+	}
+	if p.Job.Damaged {
+		return p.recoverDamaged(ctx, from, work)
+	}
+	received, _ := filepath.Glob(filepath.Join(from.Data, "member", "snap", "*.snap.db"))
+	if err := p.checkFilesFit(append(received, databaseIn(from.Data))...); err != nil {
+		return Database{}, err
+	}
+	return Replay(ctx, Source{Paths: from, Etcd: p.Programs.Etcd, Work: work})
+}
+
+// target describes the member that this pod creates. If the job has no peer URLs, they are derived from the membership in the database.
+func (p *Pod) target(database string) (Target, error) {
+	if len(p.Job.Member.PeerURLs) == 0 {
+		if err := p.addURLs(database); err != nil {
+			return Target{}, err
+		}
+	}
+	t := Target{Paths: pathsOf(p.New, p.Job.Layout), Token: p.Job.Token, Etcdutl: p.Programs.Etcdutl, Published: p.Job.Published}
+	t.Member = Member{p.Job.Member.Name, p.Job.Member.PeerURLs}
+	for _, m := range p.Job.Members {
+		t.Members = append(t.Members, Member{m.Name, m.PeerURLs})
+	}
+	return t, nil
+}

@@ -1,0 +1,114 @@
+package archives
+
+import (
+	"slices"
+	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Owner describes the current state of the cluster that an archive was taken from.
+type Owner struct {
+	// Verdict is empty if the cluster was not found.
+	Verdict verdict.Verdict
+	// Busy is true if the cluster has an unfinished task.
+	Busy bool
+	// Heir describes the cluster's current data.
+	Heir safety.Heir
+	// NamespaceGone is true if the cluster's namespace is known to be deleted, and the user has agreed to discard the data of such
+	// namespaces.
+	NamespaceGone bool
+	// NamespaceCreated is zero if it is unknown.
+	NamespaceCreated time.Time
+}
+
+// Found adds the facts of a cluster that exists.
+func (o *Owner) Found(r *health.Report) {
+	o.Verdict, o.Busy = r.Verdict, len(r.MemberTasks) > 0
+	for i := range r.Members {
+		o.Heir.Add(&r.Members[i].Member)
+	}
+}
+
+// ExplainKept sets KeptBecause of each archive that pruning keeps. Archives that are newer than before are too young.
+func ExplainKept(all []model.Archive, ownerOf func(model.Archive) Owner, before time.Time) {
+	volumes, isLink := map[string]model.Archive{}, map[string]bool{}
+	for _, a := range all {
+		if !a.Snapshot {
+			volumes[a.Name] = a
+		}
+	}
+	for i, a := range all {
+		if a.State != model.ArchiveDeleting {
+			all[i].KeptBecause = Keep(a, volumes, ownerOf(a), before)
+		}
+	}
+	for i, a := range all {
+		if a.State == model.ArchiveDeleting {
+			continue
+		}
+		if a.KeptBecause == "" && a.RestoredClusterID != "" && hasOlderKeptArchive(all, a) {
+			all[i].KeptBecause = "an older archive is kept, and this source of a restore has newer data"
+		}
+		if all[i].KeptBecause != "" {
+			for _, name := range safety.ListLinks(a, volumes, ownerOf(a).Heir) {
+				isLink[name] = true
+			}
+		}
+	}
+	for i, a := range all {
+		if isLink[a.Name] && !a.Snapshot && a.KeptBecause == "" && a.State != model.ArchiveDeleting {
+			all[i].KeptBecause = "an older archive is kept, and could never be pruned without this archive"
+		}
+	}
+}
+
+// hasOlderKeptArchive reports whether pruning keeps an archive that an earlier task has taken from the same cluster. Deleting the source of
+// a restore would then leave only older data.
+func hasOlderKeptArchive(all []model.Archive, source model.Archive) bool {
+	return slices.ContainsFunc(all, func(a model.Archive) bool {
+		isSameCluster := a.Cluster.Namespace == source.Cluster.Namespace && a.Cluster.Name == source.Cluster.Name
+		return isSameCluster && a.KeptBecause != "" && a.Task != source.Task && a.Time.Before(source.Time)
+	})
+}
+
+// Keep returns a short reason why pruning keeps an archive, or an empty string if the archive may be pruned. The map volumes contains all
+// archived volumes by name.
+//
+// An archive may be the only good copy. So the cluster must be known to be healthy and to continue the archive's data, or must have been
+// deleted together with its namespace. Health alone is not enough, because a cluster that has restarted without data is healthy and has the
+// same IDs.
+func Keep(a model.Archive, volumes map[string]model.Archive, owner Owner, before time.Time) string {
+	switch {
+	case a.Time.IsZero():
+		return "the age is unknown"
+	case a.Time.After(before):
+		return "too young"
+	case a.NeededBy != "":
+		return "an unfinished task names the archive"
+	case a.IsUnread():
+		return "you may not read the volume; have an administrator run this command"
+	case Deletable(a) != nil:
+		return "the archive needs a manual step, which 'archive delete' names"
+	case owner.Verdict == "" && owner.NamespaceGone:
+		owner.Heir.Gone = true
+	case owner.Verdict == "":
+		if objection := safety.PruneArchive(a, volumes, safety.Heir{Gone: true}); objection != nil {
+			return objection.Message
+		}
+		return "the cluster is missing; --deleted-namespaces deletes the archive if its namespace is gone"
+	case owner.Verdict != verdict.Healthy:
+		return "the cluster is " + string(owner.Verdict)
+	case owner.Busy:
+		return "the cluster has an unfinished task"
+	case owner.NamespaceCreated.After(a.Time):
+		return "the namespace was created again, so the cluster may not have the data"
+	}
+	if objection := safety.PruneArchive(a, volumes, owner.Heir); objection != nil {
+		return objection.Message
+	}
+	return ""
+}

@@ -1,3 +1,0 @@
-// Package etcdproc runs etcd as a child process of the agent. Parse reads the command line that the agent was given, Command.Line adds the
-// flags for entering the cluster, and Start starts etcd. Only pkg/agent uses this package.
-package etcdproc
