@@ -57,6 +57,7 @@ func TestLastStepOfPairs(t *testing.T) {
 		missesPeer   = `{"level":"warn","msg":"prober detected unhealthy status","remote-peer-id":"a1","error":"dial tcp 10.0.0.2:2380: i/o timeout"}`
 		missesPod    = `{"level":"warn","msg":"prober detected unhealthy status","remote-peer-id":"a3",` +
 			`"error":"dial tcp: lookup main-3.main.ns.svc on 10.96.0.10:53: no such host"}`
+		byClient  = `{"level":"warn","msg":"rejected connection on client endpoint","error":"remote error: tls: bad certificate"}`
 		untrusted = `{"level":"warn","msg":"prober detected unhealthy status","remote-peer-id":"a1",` +
 			`"error":"tls: failed to verify certificate: x509: certificate signed by unknown authority"}`
 	)
@@ -121,6 +122,9 @@ func TestLastStepOfPairs(t *testing.T) {
 		"a database near its quota": {byPods(3, servingAll, nearQuota), "kubectl etcdmember defrag sts/main --compact", "--disarm"},
 		"an alarm, and a member that is cut off": {
 			byPods(3, servingAll, at(0, raisesNoSpace), leaderless(missesPeer+"\n"+refusedWrite, 2)), "reach each other", "defrag",
+		},
+		"a client that refused the certificate, and a member that is cut off": {
+			byPods(3, servingAll, leaderless(missesPeer+"\n"+byClient, 2)), "reach each other", "certificate",
 		},
 		"a scale-in": {byPods(4, servingAll, scaledIn), "remove-member sts/main main-3", "describe"},
 		"a scale-in, and a member that is cut off":    {byPods(4, servingAll, scaledIn, leaderless(missesPeer+"\n"+missesPod, 0, 1, 2)), "reach each other", "DNS"},

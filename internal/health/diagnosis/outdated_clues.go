@@ -27,6 +27,9 @@ func (dg *Diagnoser) isRefuted(m model.Member, c Clue) bool {
 		return true
 	case dg.hasCertificateErrorEnded(c):
 		return true
+	case strings.Contains(c.Text, "rejected connection on client endpoint") && cannotRead(m):
+		// The member has responded on that port. A client's certificate does not explain why the member has no leader.
+		return true
 	case strings.Contains(c.Text, "Peer URLs already exists") && dg.IsLearner(m):
 		// The entry that exists is the member's own. etcd-druid's sidecar requests the entry again if etcd restarts before the promotion.
 		return true
