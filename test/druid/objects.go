@@ -365,6 +365,9 @@ func (e *etcd) backupRestoreContainer(o Options) corev1.Container {
 	if s := e.Spec.Backup.Store; s != nil {
 		args = append(args, "--full-snapshot-lease-name="+e.fullSnapshotLease(), "--delta-snapshot-lease-name="+e.deltaSnapshotLease(), "--delta-snapshot-period="+e.deltaPeriod().String(),
 			"--storage-provider="+s.Provider, "--store-prefix="+s.Prefix, "--restoration-temp-snapshots-dir="+dataMount+"/restoration.temp")
+		if e.Spec.Backup.Compression.Enabled {
+			args = append(args, "--compress-snapshots=true")
+		}
 		env = append(env, corev1.EnvVar{Name: "STORAGE_CONTAINER", Value: s.Container})
 		mounts = append(mounts, corev1.VolumeMount{Name: storeVolume, MountPath: s.mount()})
 	}

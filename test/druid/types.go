@@ -63,6 +63,9 @@ type etcdSpec struct {
 	Backup struct {
 		Store               *store           `json:"store,omitempty"`
 		DeltaSnapshotPeriod *metav1.Duration `json:"deltaSnapshotPeriod,omitempty"`
+		Compression         struct {
+			Enabled bool `json:"enabled,omitempty"`
+		} `json:"compression,omitzero"`
 	} `json:"backup"`
 }
 

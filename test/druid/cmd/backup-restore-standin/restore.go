@@ -67,7 +67,7 @@ func (r *restorer) run(ctx context.Context) error {
 	}
 	defer os.RemoveAll(r.temp)
 	full := filepath.Join(r.temp, "full.db")
-	content, err := os.ReadFile(all[0].path)
+	content, err := readSnapshot(all[0].path)
 	if err == nil {
 		err = os.WriteFile(full, content, 0o600)
 	}

@@ -142,6 +142,10 @@ func (s *sidecar) handler(ctx context.Context) http.Handler {
 	})
 	mux.HandleFunc("/snapshot/full", func(w http.ResponseWriter, r *http.Request) { s.serveSnapshot(w, r, s.fullLease, "Full") })
 	mux.HandleFunc("/snapshot/delta", func(w http.ResponseWriter, r *http.Request) { s.serveSnapshot(w, r, s.deltaLease, "Incr") })
+	if s.store.compresses {
+		mux.HandleFunc("GET /metrics", s.serveMetrics)
+		mux.HandleFunc("GET /snapshot/latest", s.serveLatest)
+	}
 	return mux
 }
 

@@ -27,12 +27,16 @@ const (
 )
 
 // store is a directory with snapshots: the sidecar's provider Local. Names and contents of the files are the real sidecar's.
-type store struct{ provider, prefix string }
+type store struct {
+	provider, prefix string
+	compresses       bool
+}
 
 func (s *store) flags(command *cobra.Command) {
 	f := command.Flags()
 	f.StringVar(&s.provider, "storage-provider", "", "provider of the store; this program knows only Local")
 	f.StringVar(&s.prefix, "store-prefix", "", "directory in the store")
+	f.BoolVar(&s.compresses, "compress-snapshots", false, "compress snapshots with gzip, and serve the metrics and the list of snapshots")
 }
 
 // dir is below the home directory, where the volume is mounted.
@@ -46,8 +50,8 @@ func (s *store) dir() (string, error) {
 
 // snapshot is a file in the store.
 type snapshot struct {
-	path, kind  string
-	start, last int64
+	path, kind      string
+	start, last, at int64
 }
 
 // list returns the last full snapshot and the later deltas, or nil if there is no full snapshot.
@@ -66,8 +70,7 @@ func (s *store) list() ([]snapshot, error) {
 	var all []snapshot
 	for _, f := range files {
 		one := snapshot{path: filepath.Join(dir, f.Name())}
-		var at int64
-		if _, err := fmt.Sscanf(f.Name(), "%4s-%d-%d-%d", &one.kind, &one.start, &one.last, &at); err == nil {
+		if _, err := fmt.Sscanf(f.Name(), "%4s-%d-%d-%d", &one.kind, &one.start, &one.last, &one.at); err == nil {
 			all = append(all, one)
 		}
 	}
@@ -97,9 +100,13 @@ func (s *store) save(kind string, start, last int64, write func(*os.File) error)
 	if err != nil {
 		return fmt.Errorf("saving a snapshot: %w", err)
 	}
-	err = errors.Join(write(file), file.Close())
+	name := fmt.Sprintf("%s-%08d-%08d-%d", kind, start, last, time.Now().Unix())
+	if err = errors.Join(write(file), file.Close()); err == nil && s.compresses {
+		name += ".gz"
+		err = compress(file.Name(), kind, name)
+	}
 	if err == nil {
-		err = os.Rename(file.Name(), filepath.Join(dir, fmt.Sprintf("%s-%08d-%08d-%d", kind, start, last, time.Now().Unix())))
+		err = os.Rename(file.Name(), filepath.Join(dir, name))
 	}
 	if err != nil {
 		_ = os.Remove(file.Name())
@@ -199,7 +206,7 @@ func (s *sidecar) behind(ctx context.Context) error {
 
 // readDelta reads a delta snapshot, and verifies its checksum.
 func readDelta(path string) (events []event, err error) {
-	content, err := os.ReadFile(path)
+	content, err := readSnapshot(path)
 	if err != nil {
 		return nil, err
 	}
