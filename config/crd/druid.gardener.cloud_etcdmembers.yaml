@@ -227,10 +227,9 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                         x-kubernetes-int-or-string: true
                       soak:
-                        default: 30s
-                        description: soak is how long a replaced member must be a
-                          healthy voter before the next member is disrupted. The value
-                          must be between 0s and 24h.
+                        description: |-
+                          soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s for each member.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h

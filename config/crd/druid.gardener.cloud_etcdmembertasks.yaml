@@ -207,10 +207,9 @@ spec:
                           unreachable.
                         type: boolean
                       soak:
-                        default: 30s
-                        description: soak is how long the member must be a healthy
-                          voter before the task ends. The value must be between 0s
-                          and 24h.
+                        description: |-
+                          soak is how long the member must be a healthy voter before the task ends. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -387,10 +386,9 @@ spec:
                       last.
                     properties:
                       soak:
-                        default: 30s
-                        description: soak is how long a replaced member must be a
-                          healthy voter before the next member is disrupted. The value
-                          must be between 0s and 24h.
+                        description: |-
+                          soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s for each member.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -477,10 +475,9 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                         x-kubernetes-int-or-string: true
                       soak:
-                        default: 30s
-                        description: soak is how long a replaced member must be a
-                          healthy voter before the next member is disrupted. The value
-                          must be between 0s and 24h.
+                        description: |-
+                          soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s for each member.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -557,10 +554,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       soak:
-                        default: 30s
-                        description: soak is how long a replaced member must be a
-                          healthy voter before the next member is disrupted. The value
-                          must be between 0s and 24h.
+                        description: |-
+                          soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s for each member.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -1512,6 +1508,13 @@ spec:
                       required:
                       - reason
                       type: object
+                    soak:
+                      description: soak is how long the member must be a healthy voter
+                        from votingSince on.
+                      type: string
+                      x-kubernetes-validations:
+                      - message: soak must not be negative
+                        rule: duration(self) >= duration('0s')
                     startedAt:
                       description: startedAt is when the first step for this member
                         started.

@@ -53,7 +53,7 @@ rules:
 # Tasks replace pods and PVCs, and create temporary pods and PVCs to test new volumes.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, create, delete]
+  verbs: [get, list, watch, create, delete]
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]
@@ -69,7 +69,7 @@ rules:
   verbs: [get]
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
-  verbs: [get, list, create, patch, delete]
+  verbs: [get, list, watch, create, patch, delete]
 # Tasks of type archive take snapshots of volumes, where Kubernetes has them. Tasks record on a snapshot which cluster has continued its data.
 - apiGroups: [snapshot.storage.k8s.io]
   resources: [volumesnapshots]

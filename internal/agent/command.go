@@ -42,7 +42,7 @@ func NewCommand() *cobra.Command {
 	klog.InitFlags(logging)
 	root.PersistentFlags().AddGoFlag(logging.Lookup("v"))
 	root.AddCommand(newRunCommand(), newSidecarCommand(), newInstallCommand(), newRestoreCommand(), newSnapshotCommand(), newBackupCommand(), newCopyCommand(), newJoinCommand())
-	root.AddCommand(newFreeSpaceCommand())
+	root.AddCommand(newFreeSpaceCommand(), newHashCommand())
 	root.CompletionOptions.DisableDefaultCmd = true
 	return root
 }

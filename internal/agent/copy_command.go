@@ -23,7 +23,7 @@ import (
 type copyOptions struct {
 	id, request, lastPass, result string
 	mibPerSecond                  int64
-	running, crashed              bool
+	running, crashed, early       bool
 }
 
 // newCopyCommand returns the command that runs in the pods of "kubectl etcdmember roll-volumes --method copy". Package volumecopy describes its channels.
@@ -50,13 +50,14 @@ func newCopyCommand() *cobra.Command {
 	}
 	f := command.Flags()
 	f.StringVar(&o.id, "id", "", "ID of the copy. A target must be empty or have been written with the same ID")
-	f.StringVar(&o.request, "request", "", "file to watch for a token, which requests the last pass")
+	f.StringVar(&o.request, "request", "", "file to watch for a turn to read, or for a token, which requests the last pass")
 	f.StringVar(&o.lastPass, "last-pass", "", "make only the last pass, with this token")
 	f.String("ready-address", "", "has no effect. The controller sets it for helper version 1")
-	f.Int64Var(&o.mibPerSecond, "rate", 100, "write limit in MiB per second before the last pass. Reads from the source's disk are limited to half of "+
+	f.Int64Var(&o.mibPerSecond, "rate", volumecopy.DefaultRate>>20, "write limit in MiB per second before the last pass. Reads from the source's disk are limited to half of "+
 		"this rate. 0 means no limit")
 	f.BoolVar(&o.running, "running", false, "the member runs, so its etcd must have locked a database in one of the sources")
 	f.BoolVar(&o.crashed, "crashed", false, "the member's etcd is not ready, so a database in one of the sources need not be locked")
+	f.BoolVar(&o.early, "early", false, "read only what is in the page cache, until a request gives this copier its turn")
 	f.StringVar(&o.result, "result", resultFile, "file for the result, as JSON")
 	return command
 }
@@ -104,7 +105,7 @@ func (o *copyOptions) run(ctx context.Context, args []string, log io.Writer) (mo
 			cancel(announce())
 		}
 	}
-	result, err := copier.Run(ctx, volumecopy.Options{BytesPerSecond: o.mibPerSecond << 20, Request: o.token, Report: report, Finish: forgetVolume})
+	result, err := copier.Run(ctx, volumecopy.Options{BytesPerSecond: o.mibPerSecond << 20, Request: o.token, Turn: o.turn, Report: report, Finish: forgetVolume})
 	if errors.Is(err, context.Canceled) {
 		err = context.Cause(ctx)
 	}
@@ -119,6 +120,24 @@ func (o *copyOptions) token() string {
 	if o.lastPass != "" {
 		return o.lastPass
 	}
+	if request := o.readRequest(); !model.ReadTurn(request).IsValid() {
+		return request
+	}
+	return ""
+}
+
+// turn returns what the copier may read before the last pass.
+func (o *copyOptions) turn() model.ReadTurn {
+	switch turn := model.ReadTurn(o.readRequest()); {
+	case turn.IsValid():
+		return turn
+	case o.early:
+		return model.TurnCache
+	}
+	return model.TurnDisk
+}
+
+func (o *copyOptions) readRequest() string {
 	text, _ := os.ReadFile(o.request)
 	return strings.TrimSpace(string(text))
 }

@@ -31,6 +31,7 @@ func newJoinCommand() *cobra.Command {
 			return errors.Join(err, os.WriteFile(*result, text[:min(len(text), maxResult)], 0o600))
 		}
 	}
+	awaitsJobs := root.PersistentFlags().Bool("await-jobs", false, "take the jobs from the requests, because the directories are not known yet")
 	root.AddCommand(&cobra.Command{
 		Use: "locate DIR", Short: "Find the directories of the member whose volumes are mounted below DIR", Args: cobra.ExactArgs(1),
 		RunE: run(func(_ *cobra.Command, args []string) ([]byte, error) {
@@ -51,9 +52,19 @@ func newJoinCommand() *cobra.Command {
 			if err := json.Unmarshal([]byte(args[1]), &job); err != nil {
 				return nil, fmt.Errorf("reading the job: %w", err)
 			}
+			request := joinRequest{file: os.Getenv(model.JoinRequestEnv), isJob: *awaitsJobs}
+			if request.isJob {
+				if err := request.await(c.Context(), &job, func() bool { return job.Layout.Data != "" }); err != nil {
+					return nil, err
+				}
+			}
 			result, err := prepareJoin(args[0], job)
-			if request := os.Getenv(model.JoinRequestEnv); err == nil && request != "" {
-				if job.MemberID, err = awaitLearnerID(c.Context(), request); err != nil {
+			if err == nil && request.file != "" && job.MemberID == "" {
+				// The pod becomes ready to show that the test has passed.
+				if err := helperprobe.Announce(c.Context()); err != nil {
+					return nil, err
+				}
+				if err := request.await(c.Context(), &job, func() bool { return job.MemberID != "" }); err != nil {
 					return nil, err
 				}
 				result, err = prepareJoin(args[0], job)
@@ -66,17 +77,29 @@ func newJoinCommand() *cobra.Command {
 	return root
 }
 
-// awaitLearnerID makes the pod ready, which shows that the test has passed, and waits until the controller has added the learner.
-func awaitLearnerID(ctx context.Context, request string) (string, error) {
-	if err := helperprobe.Announce(ctx); err != nil {
-		return "", err
-	}
-	for sleep.For(ctx, 20*time.Millisecond) {
-		if token, _ := os.ReadFile(request); len(token) > 0 && string(token) != model.JoinTestToken {
-			return string(token), nil
+// joinRequest is the file in which the controller completes a job. The file has the learner's ID, or the whole job if isJob is true.
+type joinRequest struct {
+	file  string
+	isJob bool
+}
+
+// await updates a job from the requests until the job is complete.
+func (r joinRequest) await(ctx context.Context, job *model.JoinJob, isComplete func() bool) error {
+	for !isComplete() {
+		if !sleep.For(ctx, 20*time.Millisecond) {
+			return context.Cause(ctx)
+		}
+		switch text, _ := os.ReadFile(r.file); {
+		case len(text) == 0 || string(text) == model.JoinTestToken:
+		case !r.isJob:
+			job.MemberID = string(text)
+		default:
+			if err := json.Unmarshal(text, job); err != nil {
+				return fmt.Errorf("reading the requested job: %w", err)
+			}
 		}
 	}
-	return "", context.Cause(ctx)
+	return nil
 }
 
 // prepareJoin reports in the format of the copy command, because the controller follows both pods in the same way.

@@ -66,6 +66,8 @@ type taskFollower struct {
 func (w *taskFollower) follow(ctx context.Context, t *v1alpha1.EtcdMemberTask, until func(*v1alpha1.EtcdMemberTask) bool) (*v1alpha1.EtcdMemberTask, error) {
 	tick := time.NewTicker(followInterval)
 	defer tick.Stop()
+	changed, stop := w.watchTask(ctx, t)
+	defer stop()
 	for {
 		w.isAwaited = until(t)
 		if w.printProgress(t); w.isAwaited {
@@ -75,6 +77,7 @@ func (w *taskFollower) follow(ctx context.Context, t *v1alpha1.EtcdMemberTask, u
 		case <-ctx.Done():
 			return t, ctx.Err()
 		case <-tick.C:
+		case <-changed:
 		}
 		now, err := w.read(ctx, t)
 		if err != nil {
@@ -86,6 +89,28 @@ func (w *taskFollower) follow(ctx context.Context, t *v1alpha1.EtcdMemberTask, u
 			w.printf("warning: %s", warning)
 		}
 	}
+}
+
+// watchTask returns a channel that signals changes of the task, so that the command ends as soon as the task does. If the watch is denied or
+// ends, only the regular reads remain.
+func (w *taskFollower) watchTask(ctx context.Context, t *v1alpha1.EtcdMemberTask) (_ <-chan struct{}, stop func()) {
+	ctx, stop = context.WithCancel(ctx)
+	changed := make(chan struct{}, 1)
+	options := metav1.ListOptions{FieldSelector: "metadata.name=" + t.Name, ResourceVersion: t.ResourceVersion}
+	go func() {
+		events, err := w.client.Watch(ctx, options)
+		if err != nil {
+			return
+		}
+		defer context.AfterFunc(ctx, events.Stop)()
+		for range events.ResultChan() {
+			select {
+			case changed <- struct{}{}:
+			default:
+			}
+		}
+	}()
+	return changed, stop
 }
 
 // followLocal returns a function that prints each change of a task that runs in this process. Until stop is called, the progress is also

@@ -48,10 +48,11 @@ func taskTypes() []*taskType {
 type soakFlag struct{ soak time.Duration }
 
 func (s *soakFlag) add(fs *pflag.FlagSet) {
-	fs.DurationVar(&s.soak, "soak", v1alpha1.DefaultSoak, "How long a member must be a healthy voter before the next member is disrupted.")
+	fs.DurationVar(&s.soak, "soak", 0, "How long each member must be a healthy voter before the task continues. "+
+		"By default 5s, or up to 30s for the first member with a changed pod, for start scripts and for DNS caches.")
 }
 
-// value returns nil if the flag is not set, so that the API's default applies.
+// value returns nil if the flag is not set, so that the task chooses the soak.
 func (s *soakFlag) value(fs *pflag.FlagSet) *metav1.Duration {
 	if !fs.Changed("soak") {
 		return nil

@@ -84,8 +84,8 @@ For high availability, run several replicas with --leader-elect. Only one replic
 	f.IntVar(&o.reconciler.MaxDisruptedClusters, "max-disrupted-clusters", DefaultMaxDisruptedClusters,
 		"The maximum number of clusters that tasks may disrupt at once. Further tasks wait in a queue, except for restore and replace. Use -1 for no limit.")
 	f.StringVar(&o.kubeconfig, "kubeconfig", "", "The path of a kubeconfig file, for running outside a pod. By default, the pod's ServiceAccount is used.")
-	f.Float32Var(&o.qps, "kube-api-qps", 50, "The maximum sustained number of requests per second to the API server.")
-	f.IntVar(&o.burst, "kube-api-burst", 100, "The maximum burst of requests to the API server.")
+	f.Float32Var(&o.qps, "kube-api-qps", 200, "The maximum sustained number of requests per second to the API server.")
+	f.IntVar(&o.burst, "kube-api-burst", 400, "The maximum burst of requests to the API server.")
 	f.BoolVar(&o.onlyCheck, "check-uninstall", false, "Check that no task needs the controller, and exit. The Helm chart runs this check before uninstalling.")
 	logging := flag.NewFlagSet("klog", flag.ContinueOnError)
 	klog.InitFlags(logging)

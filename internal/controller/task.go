@@ -9,7 +9,10 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/controller/core"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
@@ -58,6 +62,7 @@ type TaskReconciler struct {
 	executor *reconciler.Reconciler
 	cache    client.Reader
 	waits    executor.Waits
+	wakes    reconciler.Wakes
 }
 
 // SetupWithManager registers the reconciler.
@@ -80,19 +85,32 @@ func (r *TaskReconciler) SetupWithManager(mgr manager.Manager) error {
 	}); err != nil {
 		return err
 	}
+	if r.wakes.Client, err = metadata.NewForConfig(cmp.Or(r.Config, mgr.GetConfig())); err != nil {
+		return fmt.Errorf("creating the client that watches the pods and PVCs of tasks: %w", err)
+	}
 	r.cache = mgr.GetCache()
 	wake := handler.EnqueueRequestsFromMapFunc(r.tasksOfWorkload)
 	c, err := ctrl.NewControllerManagedBy(mgr).
 		Named("etcdmembertask").
 		// The controller's own status updates do not need to trigger a reconciliation.
-		For(&v1alpha1.EtcdMemberTask{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, deleting(), givingUp()))).
+		For(&v1alpha1.EtcdMemberTask{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, deleting(), givingUp(), finishing()))).
 		Watches(&appsv1.StatefulSet{}, wake).
+		WatchesRawSource(source.Func(r.connectWakes)).
 		WithOptions(controller.Options{MaxConcurrentReconciles: maxConcurrentTasks}).
 		Build(r)
 	if err != nil {
 		return err
 	}
 	return core.WatchEtcdsBy(mgr, c, wake)
+}
+
+// wakeDelay lets one pass see the changes that follow each other closely.
+const wakeDelay = 20 * time.Millisecond
+
+// connectWakes lets changes of a task's pods and PVCs start a pass.
+func (r *TaskReconciler) connectWakes(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+	r.wakes.Wake = func(key types.NamespacedName) { queue.AddAfter(reconcile.Request{NamespacedName: key}, wakeDelay) }
+	return nil
 }
 
 const (
@@ -135,13 +153,23 @@ func deleting() predicate.Predicate {
 	return predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetDeletionTimestamp() != nil })
 }
 
+// reaching passes the update with which a task reaches a state.
+func reaching(isReached func(*v1alpha1.EtcdMemberTaskStatus) bool) predicate.Predicate {
+	has := func(o client.Object) bool {
+		t, ok := o.(*v1alpha1.EtcdMemberTask)
+		return ok && isReached(&t.Status)
+	}
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return has(e.ObjectNew) && !has(e.ObjectOld) }}
+}
+
 // givingUp passes the update with which a repair task ends a waiting task. Otherwise the waiting task might be reconciled only much later.
 func givingUp() predicate.Predicate {
-	hasGivenUp := func(o client.Object) bool {
-		t, ok := o.(*v1alpha1.EtcdMemberTask)
-		return ok && t.Status.GaveUpAt != nil
-	}
-	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return hasGivenUp(e.ObjectNew) && !hasGivenUp(e.ObjectOld) }}
+	return reaching(func(s *v1alpha1.EtcdMemberTaskStatus) bool { return s.GaveUpAt != nil })
+}
+
+// finishing passes the update that ends a task, so that the task's watches are stopped.
+func finishing() predicate.Predicate {
+	return reaching(func(s *v1alpha1.EtcdMemberTaskStatus) bool { return s.Phase.Finished() })
 }
 
 // Reconcile makes one pass over a task, and takes at most one step.
@@ -151,6 +179,7 @@ func (r *TaskReconciler) Reconcile(ctx context.Context, request reconcile.Reques
 	if r.cache.Get(ctx, request.NamespacedName, t) != nil {
 		t = nil
 	}
+	r.wakes.Follow(ctx, request.NamespacedName, t)
 	again = r.waits.Stretch(request.NamespacedName, t, again, time.Now())
 	if err != nil {
 		if ctx.Err() != nil {

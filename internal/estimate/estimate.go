@@ -16,8 +16,7 @@ const (
 	diskRate = 125_000_000
 	// cacheRate is for reading a file that is in the page cache.
 	cacheRate = 500 << 20
-	// backgroundRate is for work that shares the disk with a running member: the first pass of a copy, the transfer to a learner, and a
-	// defragmentation.
+	// backgroundRate is for work that shares the disk with a running member: the first pass of a copy, and a defragmentation.
 	backgroundRate = 50 << 20
 	// snapshotRate is for streaming and hashing the snapshot of a member. etcd's TLS and checksum limit that rate more often than the disk does.
 	snapshotRate = 40_000_000
@@ -46,6 +45,22 @@ func Comparison(databases ...int64) time.Duration {
 	var total time.Duration
 	for _, size := range databases {
 		total += Step + timeFor(size, snapshotRate)
+	}
+	return total
+}
+
+// LargestStreamedDatabase is the size up to which a task always streams the databases to compare them. Buffers could take in the whole snapshot
+// of such a database, which would then no longer protect its pages.
+const LargestStreamedDatabase = 128 << 20
+
+// ComparisonWithPods is Comparison for a task whose pods can read the members' files from the page cache.
+func ComparisonWithPods(databases ...int64) time.Duration {
+	total := HelperPod
+	for _, size := range databases {
+		if size <= LargestStreamedDatabase {
+			return Comparison(databases...)
+		}
+		total += timeFor(size, cacheRate)
 	}
 	return total
 }

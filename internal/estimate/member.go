@@ -137,6 +137,6 @@ func (m Member) Rejoin() time.Duration {
 	if m.Sidecar {
 		wait = sidecarLearnerWait
 	}
-	catchUp := wait + timeFor(m.Database, backgroundRate) + timeFor(m.Database, diskRate)
+	catchUp := wait + timeFor(m.Database, diskRate) + timeFor(m.Database, cacheRate) // The member writes the database, and reads it again.
 	return podRestart + max(catchUp, m.ReadyTakes)
 }

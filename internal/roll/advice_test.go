@@ -137,7 +137,7 @@ func (b *brokenWorld) follow(t *testing.T, d *decision.Decision) string {
 // replacement is the view of a new task that replaces a member, after the waiting task has ended.
 func (b *brokenWorld) replacement(member string) view.View {
 	v := b.view()
-	v.Task = view.Task{Type: view.Replace, Desired: v1alpha1.DesiredRun, Soak: soak, Proved: true}
+	v.Task = view.Task{Type: view.Replace, Desired: v1alpha1.DesiredRun, Soak: &explicitSoak, Proved: true}
 	v.Workload.Orphaned = false
 	for i := range v.Members {
 		m := &v.Members[i]

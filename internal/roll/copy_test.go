@@ -50,13 +50,18 @@ type copyWorld struct {
 	taken               step.Name
 	samePod, noPodNamed bool
 	over                bool
+	// prepared is true once the step PrepareCopies is done.
+	prepared bool
 }
 
 var copyClaims = [2]string{"data-main-1", "wal-main-1"}
 
 func (w copyWorld) view() view.View {
 	v, _ := shape("task rollVolumes copy begun\nset right\nmembers 3 wal\nmember main-1 begun")
-	v.Task.Desired, v.Task.Soak = w.desired, 0
+	v.Task.Desired, v.Task.Soak = w.desired, new(time.Duration)
+	if v.Task.CopiesPrepared = w.prepared; w.Early {
+		v.Members[2].EarlyCopy = &model.Copier{UID: "early", Started: true}
+	}
 	m := &v.Members[1]
 	m.Record.Released, m.Record.Discarded, m.Record.LastStepAt, m.Record.Volumes = w.Released, w.discarded, v.Now, map[string]view.Volumes{}
 	if w.failure {
@@ -160,6 +165,10 @@ func (w *copyWorld) execute() error {
 	switch w.taken = ""; taken {
 	case step.StartCopy:
 		w.copier, w.standIns = inSync, true
+	case step.PrepareCopies:
+		w.prepared, w.Early = true, true
+	case step.DiscardEarlyCopies:
+		w.Early = false
 	case step.RetainCopy:
 		w.Retained = true
 	case step.HoldMember:

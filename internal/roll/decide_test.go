@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/engine"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -44,16 +45,48 @@ func TestSoak(t *testing.T) {
 	}
 }
 
-// TestSoakNeedsReadyPod: Bitnami's start script runs a temporary etcd that votes, and stops it about when the pod becomes ready.
+// TestSoakNeedsReadyPod checks when the pod must be ready. Bitnami's start script runs a temporary etcd that votes, and stops it about when the
+// pod becomes ready.
 func TestSoakNeedsReadyPod(t *testing.T) {
-	for ready, want := range map[bool]string{false: v1alpha1.TaskReasonRejoining, true: "BeginSoak"} {
+	const awaitsPod = v1alpha1.TaskReasonRejoining
+	for name, c := range map[string]struct {
+		change func(v *view.View, m *view.Member)
+		want   string
+	}{
+		"at the start":          {func(_ *view.View, m *view.Member) { m.Record.VotingSince = time.Time{} }, "BeginSoak"},
+		"with a start script":   {func(_ *view.View, m *view.Member) { m.Record.VotingSince, m.ProvisionalFor = time.Time{}, time.Minute }, awaitsPod},
+		"at the end":            {func(*view.View, *view.Member) {}, awaitsPod},
+		"at the end of a pause": {func(v *view.View, _ *view.Member) { v.Task.Desired = v1alpha1.DesiredPaused }, "FinishMember"},
+		"after a quick restart": {func(_ *view.View, m *view.Member) { m.Pod.StartedAgainAt = now.Add(-time.Second) }, "RestartSoak"},
+		"with a wrong clock":    {func(_ *view.View, m *view.Member) { m.Pod.StartedAgainAt = now.Add(time.Hour) }, awaitsPod},
+	} {
 		v, err := shape("task rollPods begun\nmember main-1 begun pod=new")
 		if err != nil {
 			t.Fatal(err)
 		}
-		v.Members[1].Pod.Ready = ready
-		if d := engine.Decide(v); d.Reason != want {
-			t.Errorf("ready: %t; it is %s: %s; want %s", ready, d.Reason, d.Message, want)
+		m := &v.Members[1]
+		m.Pod.Ready, m.Record.VotingSince = false, now.Add(-soak)
+		c.change(&v, m)
+		if d := engine.Decide(v); d.Reason != c.want {
+			t.Errorf("%s: the decision is %s: %s; want %s", name, d.Reason, d.Message, c.want)
+		}
+	}
+}
+
+func TestDefaultSoakOfLastMember(t *testing.T) {
+	for want, change := range map[time.Duration]func(v *view.View){
+		0:                func(*view.View) {},
+		5 * time.Second:  func(v *view.View) { v.Workload.RollingUpdate, v.Members[0].Pod.Current = true, false },
+		30 * time.Second: func(v *view.View) { v.Members[1].ProvisionalFor = time.Minute },
+	} {
+		v, err := shape("task rollPods begun\nmember main-1 begun pod=new")
+		if err != nil {
+			t.Fatal(err)
+		}
+		v.Task.Soak, v.Workload.RollingUpdate, v.Members[0].Task, v.Members[2].Task = nil, false, false, false
+		change(&v)
+		if got := procedure.NewState(&v).SoakOf(&v.Members[1]); got != want {
+			t.Errorf("the soak is %s, want %s", got, want)
 		}
 	}
 }

@@ -42,7 +42,7 @@ func TestExpansionWaitsForRestartedMember(t *testing.T) {
 	for member, want := range map[string]string{
 		"down":            string(step.FinishMember),
 		"pod=stopping":    v1alpha1.TaskReasonRejoining,
-		"pod=new unready": v1alpha1.TaskReasonRejoining,
+		"pod=new unready": string(step.BeginSoak),
 	} {
 		if d := engine.Decide(shapeExpanded(t, member)); d.Reason != want {
 			t.Errorf("%s: got %s (%s), want %s", member, d.Reason, d.Message, want)

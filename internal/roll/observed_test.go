@@ -147,7 +147,7 @@ func facts(v view.View) map[string]any {
 		"held": v.Workload.StrategyHeld, "lost": v.Workload.StrategyLost, "capacity": v.Workload.CapacitySet, "ours": v.Workload.SuspendedByUs, "budgets": strings.Join(v.Workload.Budgets, " "),
 		"keeper": v.Workload.Keeper, "novolume": v.Storage.NoVolume, "user": v.Workload.BudgetUser,
 		"spare": v.Workload.Spare, "expand": v.Storage.Expand, "small": v.Storage.TooSmall, "backup": v.Storage.NoBackup, "missing": v.Storage.ClassMissing,
-		"immutable": v.Storage.Immutable, "unsupported": v.Storage.Unsupported, "canary": v.Storage.Canary, "proved": v.Task.Proved, "soak": v.Task.Soak,
+		"immutable": v.Storage.Immutable, "unsupported": v.Storage.Unsupported, "canary": v.Storage.Canary, "proved": v.Task.Proved, "soak": v.Task.Soak != nil,
 		"to": v.Task.MoveTo, "begun": v.Task.Begun, "compared": v.Task.Compared, "unequal": v.Task.Unequal, "free": v.Task.MinimumFree, "members": len(v.Members),
 	}
 	for _, m := range v.Members {

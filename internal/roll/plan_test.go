@@ -97,7 +97,7 @@ func TestNotesNameTheMethod(t *testing.T) {
 func shape(input string) (view.View, error) {
 	v := view.View{
 		Key: model.Key{Namespace: "ns", Kind: model.KindStatefulSet, Name: "main"},
-		Now: now, Wanted: 3, Task: view.Task{Desired: v1alpha1.DesiredRun, Soak: soak, MinimumFree: 0.1},
+		Now: now, Wanted: 3, Task: view.Task{Desired: v1alpha1.DesiredRun, Soak: &explicitSoak, MinimumFree: 0.1},
 		Workload: view.Workload{
 			Set: view.SetPresent, SetUID: "set-1", Right: true, Seen: true, Parallel: true, Keeper: "Agent", ReadinessProbe: true,
 			Budgets: []string{"main"}, Spare: 1, StatusMembers: 3,

@@ -62,7 +62,7 @@ func (w *setWorld) begun() bool {
 
 func (w *setWorld) view() view.View {
 	v := view.View{Now: now, Storage: view.Storage{Renew: !w.expand, Expand: w.expand}}
-	v.Task = view.Task{Type: view.RollVolumes, Desired: w.stop, Soak: soak, Begun: w.begun(), Proved: w.proved, Compared: true}
+	v.Task = view.Task{Type: view.RollVolumes, Desired: w.stop, Soak: &explicitSoak, Begun: w.begun(), Proved: w.proved, Compared: true}
 	addMembers(&v, 3)
 	v.Workload = view.Workload{
 		Set: w.state, SetUID: w.uid(), OldSetUID: w.oldUID(), Orphaned: w.recorded, Kept: w.kept, Right: w.right || w.state != view.SetPresent, Wrong: "x",

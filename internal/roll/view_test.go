@@ -33,7 +33,7 @@ func TestLook(t *testing.T) {
 	}{
 		"a healthy cluster": {pods, func(o *observed) {}, want{
 			"known": true, "voters": 3, "learners": 0, "leader": "main-0", "strangers": "", "split": "", "operation": "", "unread": "", "wanted": 3, "members": 3,
-			"set": view.SetPresent, "right": true, "budgets": "main", "spare": 1, "begun": false, "soak": v1alpha1.DefaultSoak,
+			"set": view.SetPresent, "right": true, "budgets": "main", "spare": 1, "begun": false, "soak": false,
 			"main-1.listed": view.Voter, "main-1.answers": true, "main-1.votes": true, "main-1.serves": true, "main-1.unknown": false, "main-1.id": "1a",
 			"main-1.wanted": true, "main-1.task": true, "main-1.phase": v1alpha1.TaskMemberPending, "main-1.current": true, "main-1.owned": true, "main-1.class": view.PodAlive,
 			"main-1.claims": 1, "main-1.claim.bound": true, "main-1.claim.retained": false, "main-1.claim.fresh": false, "main-1.free": int64(-1), "main-1.db": int64(100),

@@ -219,7 +219,7 @@ type viewer struct {
 func (r *viewer) view(w *world) view.View {
 	v := view.View{
 		Now: now, Wanted: w.n, Members: r.members[:w.n],
-		Task: view.Task{Type: w.typ, Desired: w.stop, Begun: w.begun(), Soak: soak, MinimumFree: 0.1, Proved: true, Compared: w.compared, AllowDowntime: true},
+		Task: view.Task{Type: w.typ, Desired: w.stop, Begun: w.begun(), Soak: &explicitSoak, MinimumFree: 0.1, Proved: true, Compared: w.compared, AllowDowntime: true},
 		Workload: view.Workload{
 			Set: view.SetPresent, SetUID: newUID, OldSetUID: oldUID, Orphaned: w.typ == view.RollVolumes, Kept: true, Right: !w.recreated, Seen: true,
 			Parallel: true, Keeper: "Agent", ReadinessProbe: true, Budgets: budgets, Spare: 1,
@@ -296,6 +296,8 @@ func (r *viewer) view(w *world) view.View {
 
 // equalHashes: no data differs in this world. The executor's simulation has data that does.
 var equalHashes = &v1alpha1.TaskComparison{ComparedAt: metav1.NewTime(now)}
+
+var explicitSoak = soak
 
 var budgets = []string{"pdb"}
 

@@ -59,6 +59,12 @@ type Copier struct {
 	Pending  string
 	Start    PodStart
 	Progress Fact[CopyProgress]
+	// Started is true if the copier has mounted its volumes.
+	Started bool
+	// Turn is what the copier may read before the last pass. It is empty for a copier that cannot be told to wait.
+	Turn ReadTurn
+	// NeedsLayout is true if the pod of a join has not been told the member's directories yet.
+	NeedsLayout bool
 	// InSync is true if as little work as possible is left for the last pass, so the member can be stopped.
 	InSync bool
 	// Requested is the UID of the terminated member pod for which the last pass was requested.
@@ -72,6 +78,22 @@ type Copier struct {
 	Failure  string
 	Final    bool
 }
+
+// ReadTurn says what a helper pod may read from the volume of a running member. Helper pods take turns, because reads from two members' disks
+// would slow down the quorum.
+type ReadTurn string
+
+const (
+	// TurnNone lets the pod read nothing.
+	TurnNone ReadTurn = "turn:none"
+	// TurnCache lets the pod read until it needs the disk.
+	TurnCache ReadTurn = "turn:cache"
+	// TurnDisk lets the pod read from the disk.
+	TurnDisk ReadTurn = "turn:disk"
+)
+
+// IsValid reports whether a request to a helper pod is a turn.
+func (t ReadTurn) IsValid() bool { return t == TurnNone || t == TurnCache || t == TurnDisk }
 
 // CopyProgress is the progress of a pass over the source.
 type CopyProgress struct {

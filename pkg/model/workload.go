@@ -46,6 +46,9 @@ type Workload struct {
 	Nodes Fact[map[string]Node]
 	// Copy is the state of the member whose volumes are being copied, or nil if there is no such member.
 	Copy *Copy
+	// EarlyCopies has the copiers of the members that are not in progress, by the name of the member's pod. If only the temporary PVCs of a
+	// copy exist, the copier has no UID.
+	EarlyCopies map[string]Copier
 	// Locators holds the pods that locate the members' files. The key is the name of the pod whose volumes are read.
 	Locators map[string]Locator
 	// Unmountable maps a member to its node, if the node cannot mount volumes of the requested class.

@@ -4,35 +4,39 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
-	"sigs.k8s.io/yaml"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/production"
 )
 
 // BenchmarkByHand measures tasks beside scripts of kubectl and etcdctl that do the same job on the same cluster. A task counts from the start of
-// the command until its last member is done. Neither side soaks. A client writes meanwhile, because a join by hand can hang in an idle cluster.
+// the command until its exit, with default flags. A client writes meanwhile, because a join by hand can hang in an idle cluster.
 func BenchmarkByHand(b *testing.B) {
 	cluster := production.Start(b, production.Options{
 		MiB: int(e2e.EnvNumber(b, "PRODUCTION_MIB", 1024)), StorageClass: os.Getenv("PRODUCTION_CLASS"), Checkout: os.Getenv("PRODUCTION_CHECKOUT"),
 	})
 	allowJoinByHand(&productionRun{B: b, Cluster: cluster})
+	wanted, err := regexp.Compile(os.Getenv("PRODUCTION_CASES"))
+	e2e.NoError(b, err)
 	for _, job := range []struct {
 		name, command string
 		prepare       func(*productionRun)
 		byHand        func(r *productionRun, pod string)
 	}{
-		{"roll-pods", "roll-pods main --soak=0s", changePodTemplate, restartByHand},
-		{"copy", "roll-volumes main --method=copy --renew --soak=0s", func(*productionRun) {}, rejoinByHand},
+		{"roll-pods", "roll-pods main", changePodTemplate, restartByHand},
+		{"copy", "roll-volumes main --renew", func(*productionRun) {}, rejoinByHand},
 		{"defrag", "defrag main --minimum-free=0", createFreePages, defragmentByHand},
 	} {
+		if !wanted.MatchString(job.name) {
+			continue
+		}
 		b.Run(job.name, func(b *testing.B) {
 			r := &productionRun{B: b, Cluster: cluster}
 			writer := e2e.StartWriter(b, r.Connect(b, r.Pods()...), 70*time.Millisecond)
@@ -43,36 +47,21 @@ func BenchmarkByHand(b *testing.B) {
 				job.prepare(r)
 				return time.Now()
 			}
-			began := begin()
+			begin()
 			result := r.plugin(append(strings.Fields(job.command), "--yes", "-o", "wide")...)
 			result.MustSucceed(b)
-			ours := lastMemberDoneAt(r).Sub(began)
 
-			began = begin()
+			ours, began := result.Duration, begin()
 			for _, pod := range r.Pods() {
 				job.byHand(r, pod)
 			}
 			byHand := time.Since(began)
 			writer.Finish(b, map[string]*clientv3.Client{r.Pod(1): r.Connect(b, r.Pod(1))})
-			fmt.Fprintf(b.Output(), "figures: %s by-hand=%.0fs ours=%.0fs ratio=%.2f in-all=%.0fs%s\n", job.name, byHand.Seconds(), ours.Seconds(),
-				ours.Seconds()/byHand.Seconds(), result.Duration.Seconds(), compareAnnouncements(nil, result, production.Report{}))
+			fmt.Fprintf(b.Output(), "figures: %s by-hand=%.0fs ours=%.0fs ratio=%.2f%s\n", job.name, byHand.Seconds(), ours.Seconds(),
+				ours.Seconds()/byHand.Seconds(), compareAnnouncements(nil, result, production.Report{}))
 			b.ReportMetric(ours.Seconds()/byHand.Seconds(), "ratio")
 		})
 	}
-}
-
-// lastMemberDoneAt returns when the newest task has finished its last member.
-func lastMemberDoneAt(r *productionRun) (last time.Time) {
-	var tasks v1alpha1.EtcdMemberTaskList
-	e2e.NoError(r.B, yaml.Unmarshal([]byte(r.Lab.Kubectl(r.B, "get", "-n", r.Namespace, e2e.TasksCRD, "-o", "json")), &tasks))
-	for _, t := range tasks.Items {
-		for _, m := range t.Status.Members {
-			if m.FinishedAt != nil && m.FinishedAt.After(last) {
-				last = m.FinishedAt.Time
-			}
-		}
-	}
-	return last.Add(time.Second / 2) // The stored time is rounded down to a second.
 }
 
 // allowJoinByHand sets what etcd's guide requires for adding a member again.

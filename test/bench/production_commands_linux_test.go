@@ -15,12 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/test/production"
 )
 
-const (
-	// idleFor is the shortest measurement without a command, and the duration of 'status --watch'.
-	idleFor = 30 * time.Second
-	// shortSoak saves 75 seconds in each roll. A shorter soak can only make a roll harder for clients.
-	shortSoak = "--soak=5s"
-)
+// idleFor is the shortest measurement without a command, and the duration of 'status --watch'.
+const idleFor = 30 * time.Second
 
 // productionCommand is a command that BenchmarkProduction measures.
 type productionCommand struct {
@@ -53,7 +49,7 @@ var productionCommands = []productionCommand{
 	{name: "copy", run: rollToOtherClass("copy"), check: checkPrune},
 	{name: "rejoin", onlyOn: agentCluster, run: rollToOtherClass("rejoin"), check: checkPrune},
 	{name: "replace", run: runReplace},
-	{name: "roll-pods", prepare: changePodTemplate, run: pluginWith("roll-pods", "main", shortSoak, "--yes")},
+	{name: "roll-pods", prepare: changePodTemplate, run: pluginWith("roll-pods", "main", "--yes")},
 	{name: "defrag", prepare: prepareDefragmentation, run: pluginWith("defrag", "main", "--minimum-free=0", "--yes"), pausesMembers: true},
 	{name: "upgrade", onlyOn: etcd36Cluster, prepare: skipIfUpgraded, run: runUpgrade},
 	{name: "restore", run: runRestore, startsWithoutQuorum: true},
@@ -116,7 +112,7 @@ func moveToExpandableClass(r *productionRun) {
 func runExpand(r *productionRun) production.Result {
 	size := r.FirstClaim(r.B).Spec.Resources.Requests.Storage()
 	size.Add(resource.MustParse("1Gi"))
-	return r.plugin("roll-volumes", "main", "--size="+size.String(), shortSoak, "--yes")
+	return r.plugin("roll-volumes", "main", "--size="+size.String(), "--yes")
 }
 
 func rollToOtherClass(method string) func(*productionRun) production.Result {
@@ -125,7 +121,7 @@ func rollToOtherClass(method string) func(*productionRun) production.Result {
 		if *r.FirstClaim(r.B).Spec.StorageClassName == class {
 			class = lab.ClassExpandable
 		}
-		return r.plugin("roll-volumes", "main", "--method="+method, "--storage-class="+class, shortSoak, "--yes")
+		return r.plugin("roll-volumes", "main", "--method="+method, "--storage-class="+class, "--yes")
 	}
 }
 
@@ -145,7 +141,7 @@ func runReplace(r *productionRun) production.Result {
 	if r.cluster != agentCluster {
 		r.Break(r.B, follower)
 	}
-	return r.plugin("replace", "main", follower, shortSoak, "--yes")
+	return r.plugin("replace", "main", follower, "--yes")
 }
 
 // changePodTemplate gives roll-pods something to do, and keeps the StatefulSet controller from doing that first.
@@ -192,7 +188,7 @@ func skipIfUpgraded(r *productionRun) {
 
 func runUpgrade(r *productionRun) production.Result {
 	image, _ := r.Lab.EtcdImage(r.B, lab.Etcd37)
-	return r.plugin("upgrade", "main", "--image="+image, "--finish", shortSoak, "--yes")
+	return r.plugin("upgrade", "main", "--image="+image, "--finish", "--yes")
 }
 
 // runRestore destroys both followers. The leader has every acknowledged write, so the restore must not lose any.

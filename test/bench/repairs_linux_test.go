@@ -27,7 +27,7 @@ var repairs = []repair{
 	{"restore-stopped", timeRestoreOfStopped, nil},
 }
 
-// BenchmarkRepairs measures replace until the member votes, and restore until the first write. It alternates between this checkout and
+// BenchmarkRepairs measures replace until the command exits, and restore until the first write. It alternates between this checkout and
 // PRODUCTION_CHECKOUT on one cluster. The scripts come last, because their restore sets the revision back.
 func BenchmarkRepairs(b *testing.B) {
 	cluster := production.Start(b, production.Options{
@@ -102,12 +102,11 @@ func whileWriting(r *productionRun, repair func(began time.Time) time.Duration) 
 }
 
 func timeReplace(r *productionRun) time.Duration {
-	return whileWriting(r, func(began time.Time) time.Duration {
-		r.runUntil(func() bool {
-			time.Sleep(3 * time.Second) // The task records the time, and frequent requests would slow the task down.
-			return lastMemberDoneAt(r).After(began)
-		}, "replace", "main", r.Pod(1), "--soak=0s")
-		return lastMemberDoneAt(r).Sub(began)
+	return whileWriting(r, func(time.Time) time.Duration {
+		result := r.plugin("replace", "main", r.Pod(1), "--yes", "-o", "wide")
+		result.MustSucceed(r.B)
+		fmt.Fprintf(r.Output(), "figures: replace%s\n", compareAnnouncements(nil, result, production.Report{}))
+		return result.Duration
 	})
 }
 

@@ -89,7 +89,7 @@ func TestSameBuild(t *testing.T) {
 		t.Error("Makefile: LDFLAGS does not strip the binaries")
 	}
 	for line := range strings.Lines(makefile) {
-		if strings.Contains(line, "go build") && strings.Contains(line, "./cmd/") && !strings.Contains(line, "(LDFLAGS)") {
+		if strings.Contains(line, "go build") && strings.Contains(line, "./cmd/") && !strings.Contains(line, "LDFLAGS)") {
 			t.Errorf("Makefile builds without LDFLAGS: %s", line)
 		}
 	}

@@ -17,7 +17,7 @@ type decider struct {
 var deciders = []decider{
 	{
 		dir: "internal/roll",
-		layers: `effect step etcdversion view member decision volumes state repair precondition workload restart cleanup
+		layers: `effect step etcdversion view member decision state volumes repair precondition workload restart cleanup
 			procedure/archive procedure/defragmentation procedure/expansion procedure/leader procedure/pods procedure/rejoin procedure/replacement
 			procedure/upgrade procedure/volumecopy procedure engine plan builder`,
 		shared: []string{"internal/estimate", "internal/safety/membership", "internal/util/plural", "internal/safety", "pkg/apis", "pkg/model", "internal/api/task"},

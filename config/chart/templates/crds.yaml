@@ -230,10 +230,9 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                         x-kubernetes-int-or-string: true
                       soak:
-                        default: 30s
-                        description: soak is how long a replaced member must be a
-                          healthy voter before the next member is disrupted. The value
-                          must be between 0s and 24h.
+                        description: |-
+                          soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s for each member.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -1566,10 +1565,9 @@ spec:
                           unreachable.
                         type: boolean
                       soak:
-                        default: 30s
-                        description: soak is how long the member must be a healthy
-                          voter before the task ends. The value must be between 0s
-                          and 24h.
+                        description: |-
+                          soak is how long the member must be a healthy voter before the task ends. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -1746,10 +1744,9 @@ spec:
                       last.
                     properties:
                       soak:
-                        default: 30s
-                        description: soak is how long a replaced member must be a
-                          healthy voter before the next member is disrupted. The value
-                          must be between 0s and 24h.
+                        description: |-
+                          soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s for each member.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -1836,10 +1833,9 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                         x-kubernetes-int-or-string: true
                       soak:
-                        default: 30s
-                        description: soak is how long a replaced member must be a
-                          healthy voter before the next member is disrupted. The value
-                          must be between 0s and 24h.
+                        description: |-
+                          soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s for each member.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -1916,10 +1912,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       soak:
-                        default: 30s
-                        description: soak is how long a replaced member must be a
-                          healthy voter before the next member is disrupted. The value
-                          must be between 0s and 24h.
+                        description: |-
+                          soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+                          By default, the task chooses up to 30s for each member.
                         type: string
                         x-kubernetes-validations:
                         - message: soak must be between 0s and 24h
@@ -2871,6 +2866,10 @@ spec:
                       required:
                       - reason
                       type: object
+                    soak:
+                      description: soak is how long the member must be a healthy voter
+                        from votingSince on.
+                      type: string
                     startedAt:
                       description: startedAt is when the first step for this member
                         started.

@@ -170,6 +170,7 @@ rules:
   verbs:
   - get
   - list
+  - watch
   - create
   - delete
 - apiGroups:
@@ -199,6 +200,7 @@ rules:
   verbs:
   - get
   - list
+  - watch
   - create
   - patch
   - delete
@@ -940,6 +942,7 @@ rules:
   verbs:
   - get
   - list
+  - watch
   - create
   - delete
 - apiGroups:
@@ -969,6 +972,7 @@ rules:
   verbs:
   - get
   - list
+  - watch
   - create
   - patch
   - delete

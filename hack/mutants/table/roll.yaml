@@ -622,9 +622,9 @@ mutants:
   - {package: ./internal/roll, run: '^(TestSoak|TestStuckPod)$'}
 - rule: 6
   description: a soak is no soak
-  file: internal/roll/precondition/member_done.go
-  old: 'case s.Now.Sub(m.Record.VotingSince) < s.Task.Soak:'
-  new: 'case s.Now.Sub(m.Record.VotingSince) < s.Task.Soak/100:'
+  file: internal/roll/precondition/soak.go
+  old: 'case s.Now.Sub(since) < soak:'
+  new: 'case s.Now.Sub(since) < soak/100:'
   tests:
   - {package: ./internal/roll, run: '^(TestSoak|TestStuckPod)$'}
 - rule: 6
@@ -1240,8 +1240,8 @@ mutants:
   - {package: ./internal/roll, run: '^TestStrategyLeft$'}
 - rule: 15
   description: a rolling update continues before the last pod is ready
-  file: internal/roll/precondition/member_done.go
-  old: '&& isRollingUpdatePending(s):'
+  file: internal/roll/precondition/soak.go
+  old: '&& s.IsRollingUpdatePending():'
   new: '&& false:'
   tests:
   - {package: ./internal/roll, run: '^TestLastMemberBeforeRollingUpdate$'}

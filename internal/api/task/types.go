@@ -157,11 +157,11 @@ func TypeOf(c v1alpha1.TaskConfig) (typ Type, ok bool) {
 	return typ, ok
 }
 
-// Soak returns how long a member must be a healthy voter before the next one is disrupted.
-func Soak(c v1alpha1.TaskConfig) time.Duration {
+// Soak returns how long each changed member must be a healthy voter. It returns nil if the task chooses that time.
+func Soak(c v1alpha1.TaskConfig) *time.Duration {
 	typ, _ := TypeOf(c)
 	if soak := typ.info().soak; soak != nil && soak(c) != nil {
-		return soak(c).Duration
+		return new(soak(c).Duration)
 	}
-	return v1alpha1.DefaultSoak
+	return nil
 }

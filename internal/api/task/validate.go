@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -73,7 +75,7 @@ func validateConfig(c config, bad report) {
 		bad("config", "must have exactly one operation")
 		return
 	}
-	if soak := Soak(c); soak < 0 || soak > 24*time.Hour {
+	if soak := ptr.Deref(Soak(c), 0); soak < 0 || soak > 24*time.Hour {
 		bad("config."+string(typ)+".soak", "is %s, but must be between 0s and 24h", soak)
 	}
 	if validate := typ.info().validate; validate != nil {

@@ -45,14 +45,17 @@ type Copier struct {
 	volumes []*volume
 	current atomic.Pointer[pass]
 	sample  diskSample
+	// turn is Options.Turn.
+	turn func() model.ReadTurn
 }
 
 // pass is one walk over all volumes.
 type pass struct {
 	number  int
 	workers int
-	// pace is nil in the last pass.
+	// pace and gate are nil in the last pass.
 	pace    *pacer
+	gate    *gate
 	sources []tree
 	total   int64
 	began   time.Time
@@ -68,6 +71,7 @@ func (p *pass) count(ctx context.Context, w work) error {
 	if p.pace != nil {
 		p.pace.pause(ctx, w)
 	}
+	p.gate.pass(ctx, w.disk.bytes)
 	return ctx.Err()
 }
 
@@ -98,7 +102,7 @@ func (c *Copier) Progress() model.CopyProgress {
 	p := c.current.Load()
 	progress := model.CopyProgress{Pass: p.number, Done: p.done.Load(), Total: p.total}
 	if progress.Done < progress.Total {
-		progress.ElapsedMilliseconds = time.Since(p.began).Milliseconds()
+		progress.ElapsedMilliseconds = (time.Since(p.began) - p.gate.timeWaited()).Milliseconds()
 	}
 	return progress
 }
@@ -107,8 +111,21 @@ func (c *Copier) Progress() model.CopyProgress {
 // 0, the rate is unlimited.
 func (c *Copier) Pass(ctx context.Context, bytesPerSecond int64) (written int64, err error) {
 	p := &pass{workers: 1, pace: newPacer(bytesPerSecond, nil)}
-	if c.current.Load().number > 0 {
+	isFirst := c.current.Load().number == 0
+	if !isFirst {
 		p.pace.sample = &c.sample
+	}
+	if c.turn != nil {
+		// The later passes are repeated until the member stops, so they are of no use before the member's turn.
+		p.gate = &gate{turn: c.turn}
+		if isFirst {
+			p.gate.allowance = diskAllowance
+		}
+		if p.gate.pass(ctx, 0); ctx.Err() != nil {
+			return 0, ctx.Err()
+		}
+		p.gate.waited.Store(0)
+		p.pace = newPacer(bytesPerSecond, p.pace.sample)
 	}
 	sources, err := c.listSources()
 	if err != nil {

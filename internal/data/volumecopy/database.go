@@ -40,7 +40,12 @@ func lockDatabase(path string) (*os.File, error) {
 // DatabaseInUse reports whether a running etcd has locked a database below one of the roots. Read errors are returned only if no locked
 // database is found. Each lock that the check acquires is released immediately.
 func DatabaseInUse(roots ...string) (bool, error) {
-	var unread error
+	path, err := FindDatabaseInUse(roots...)
+	return path != "", err
+}
+
+// FindDatabaseInUse is like DatabaseInUse, but returns the path of the database, or an empty string.
+func FindDatabaseInUse(roots ...string) (found string, unread error) {
 	probe := func(path string, e fs.DirEntry, err error) error {
 		if err == nil && e.IsDir() && e.Name() == "lost+found" {
 			return fs.SkipDir
@@ -52,6 +57,7 @@ func DatabaseInUse(roots ...string) (bool, error) {
 			}
 		}
 		if errors.Is(err, ErrInUse) {
+			found = path
 			return err
 		}
 		if isRoot := e == nil; isRoot || !isVanished(err) {
@@ -61,10 +67,10 @@ func DatabaseInUse(roots ...string) (bool, error) {
 	}
 	for _, root := range roots {
 		if errors.Is(filepath.WalkDir(root, probe), ErrInUse) {
-			return true, nil
+			return found, nil
 		}
 	}
-	return false, unread
+	return "", unread
 }
 
 // CheckDatabase fails unless a source has a database. Nothing more can be checked while the member's etcd is not running.

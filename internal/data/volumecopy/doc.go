@@ -10,12 +10,13 @@
 // because bbolt reuses pages without versioning them. An unchanged branch page may point to a changed leaf.
 //
 // The other passes are rate-limited, so that etcd keeps most of the disk's throughput. A copier that is in sync pauses between passes.
+// The copiers of a task take turns to read from the members' disks (model.ReadTurn).
 //
 // The copier's pod has no service account token, and the controller may be unable to reach the pod. So all communication goes through the
 // kubelet.
 //
 // The request for the last pass is an annotation of the pod, which a downward API volume turns into a file. The annotation's value is a
-// token. The pod becomes ready when the copy is in sync, which means that a last pass would be short. Each line of the log is a
+// turn until then, and then a token. The pod becomes ready when the copy is in sync, which means that a last pass would be short. Each line of the log is a
 // model.CopyProgress. When the copy is in sync, each line predicts the duration of the last pass.
 //
 // The result is a model.CopyResult with the token, in the termination message. The result is also the last line of the log, which is

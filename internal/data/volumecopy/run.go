@@ -34,6 +34,8 @@ type Options struct {
 	BytesPerSecond int64
 	// Request returns the token of the request for the last pass, or an empty string if there is no request yet.
 	Request func() string
+	// Turn returns what the passes before the last one may read. If Turn is nil, they never wait.
+	Turn func() model.ReadTurn
 	// Report gets the progress when it has changed, one call at a time.
 	Report func(model.CopyProgress)
 	// Finish may change each target after the last pass, before the target is sealed. Finish may be nil.
@@ -49,6 +51,7 @@ func (c *Copier) Run(ctx context.Context, o Options) (model.CopyResult, error) {
 		return model.CopyResult{Token: token}, nil
 	}
 	r := &reporter{copier: c, report: o.Report}
+	c.turn = o.Turn
 	ctx, cancel := context.WithCancelCause(ctx)
 	var background sync.WaitGroup
 	defer background.Wait()
@@ -120,6 +123,9 @@ func (c *Copier) follow(ctx context.Context, o Options, r *reporter) error {
 		if err != nil {
 			return err
 		}
+		if c.current.Load().gate.timeWaited() > 0 {
+			passes = 1 // A part of this pass is outdated.
+		}
 		// The first pass reads every file, so it does not show what the last one takes.
 		if passes == 1 || (written > closeEnough && passes < maxPasses) {
 			continue
@@ -127,15 +133,21 @@ func (c *Copier) follow(ctx context.Context, o Options, r *reporter) error {
 		if err := c.rest(ctx, r); err != nil || ctx.Err() != nil {
 			return err
 		}
+		if !c.hasDisk() {
+			passes = 1
+		}
 	}
 }
+
+// hasDisk reports whether the copier may read from the disk now.
+func (c *Copier) hasDisk() bool { return c.turn == nil || c.turn() == model.TurnDisk }
 
 // rest waits until another pass is worthwhile, and keeps the prediction current. The sizes and times of files decide only when a pass runs,
 // never what is copied.
 func (c *Copier) rest(ctx context.Context, r *reporter) error {
 	p := c.current.Load()
 	measured, until := p.pace.unpaced(), time.Now().Add(max(minRest, perSecond(waitingRate).timeFor(p.read.Load())))
-	for {
+	for c.hasDisk() {
 		sources, err := c.listSources()
 		if err != nil {
 			return err
@@ -155,6 +167,7 @@ func (c *Copier) rest(ctx context.Context, r *reporter) error {
 			return nil
 		}
 	}
+	return nil
 }
 
 // reporter reports changes of the progress.
@@ -170,7 +183,9 @@ func (r *reporter) update(change func(*model.CopyProgress)) {
 	defer r.mu.Unlock()
 	now := r.copier.Progress()
 	now.InSync, now.Refused, now.LastPassMilliseconds = r.last.InSync, r.last.Refused, r.last.LastPassMilliseconds
-	if change(&now); now != r.last {
+	change(&now)
+	// A copier that has to wait falls behind, and is in sync again only after another pass.
+	if now.InSync = now.InSync && r.copier.hasDisk(); now != r.last {
 		r.last = now
 		r.report(now)
 	}

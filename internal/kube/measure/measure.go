@@ -1,4 +1,5 @@
-// Package measure runs the pod that reports the free space on a member's volume, and whether etcd uses a database there.
+// Package measure runs the pod that reports the free space on a member's volume, and whether etcd uses a database there. It also
+// runs the pods that hash the members' databases.
 package measure
 
 import (
@@ -49,7 +50,7 @@ func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v
 	if err != nil {
 		return fmt.Errorf("measuring the volume of %s: %w", member, err)
 	}
-	pod, err := newMeasuringPod(w, cmp.Or(c.agentImage, w.AgentImage()), t, cluster.Member(member))
+	pod, err := newVolumePod(w, cmp.Or(c.agentImage, w.AgentImage()), t, cluster.Member(member), "measure", "free-space")
 	if err != nil {
 		return fmt.Errorf("measuring the volume of %s: %w", member, err)
 	}
@@ -71,16 +72,17 @@ func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v
 	return c.workers.Create(ctx, w, pod)
 }
 
-func newMeasuringPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, m *model.Member) (*corev1.Pod, error) {
+// newVolumePod returns a pod that runs a command of the agent on a member's volume. The purpose names the pod and its container.
+func newVolumePod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, m *model.Member, purpose, command string) (*corev1.Pod, error) {
 	switch {
 	case agent == "":
 		return nil, kubeclient.ErrNoAgentImage
 	case m == nil || m.PodState.Value.Node == "" || m.Claim.Value.Name == "":
 		return nil, errors.New("the member's node or PVC is unknown")
 	}
-	meta := kubeclient.TaskOwned(t, "measure"+m.Pod[max(0, strings.LastIndex(m.Pod, "-")):])
+	meta := kubeclient.TaskOwned(t, purpose+m.Pod[max(0, strings.LastIndex(m.Pod, "-")):])
 	meta.Labels[worker.LabelMeasures] = m.Pod
-	pod := w.AgentPod(meta, "measure", agent, "free-space", measuredDir)
+	pod := w.AgentPod(meta, purpose, agent, command, measuredDir)
 	// Bypass the scheduler, because the node may be cordoned, and because this pod must not preempt another pod.
 	pod.Spec.NodeName, pod.Spec.Affinity, pod.Spec.NodeSelector = m.PodState.Value.Node, nil, nil
 	// The kubelet changes neither owners nor SELinux labels if the PVC is read-only. Some storage drivers apply fsGroup even then.
@@ -106,7 +108,11 @@ func (c *Client) EndMeasurement(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	}
 	for i := range list.Items {
 		if p := &list.Items[i]; metav1.IsControlledBy(p, t) && (memberPod == "" || p.Labels[worker.LabelMeasures] == memberPod) {
-			err := pods.Delete(ctx, p.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}})
+			options := metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}
+			if isHasher(p) {
+				options.GracePeriodSeconds = new(int64) // The pod only reads, and the next comparison needs its name.
+			}
+			err := pods.Delete(ctx, p.Name, options)
 			if err != nil && !apierrors.IsNotFound(err) {
 				return fmt.Errorf("deleting pod %s/%s: %w", t.Namespace, p.Name, err)
 			}
@@ -132,7 +138,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 			return nil, err
 		}
 		pod := slices.IndexFunc(pods, func(p corev1.Pod) bool {
-			return p.Labels[worker.LabelMeasures] == m.Pod && metav1.IsControlledBy(&p, t)
+			return p.Labels[worker.LabelMeasures] == m.Pod && metav1.IsControlledBy(&p, t) && !isHasher(&p)
 		})
 		switch {
 		case m.Unclaimed:

@@ -22,10 +22,10 @@ func TestMeasuringPod(t *testing.T) {
 	}
 	m := &model.Member{Pod: "main-1"}
 	m.PodState.Value.Node, m.Claim.Value.Name = "node-b", "data-main-1"
-	if _, err := newMeasuringPod(w, "", &v1alpha1.EtcdMemberTask{}, m); err == nil {
+	if _, err := newVolumePod(w, "", &v1alpha1.EtcdMemberTask{}, m, "measure", "free-space"); err == nil {
 		t.Error("it needs no image")
 	}
-	pod, err := newMeasuringPod(w, "agent", &v1alpha1.EtcdMemberTask{}, m)
+	pod, err := newVolumePod(w, "agent", &v1alpha1.EtcdMemberTask{}, m, "measure", "free-space")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,8 +26,12 @@ const (
 	copyContainer = "copy"
 	// annotationCopyNode is the node on which a copier must run.
 	annotationCopyNode = "etcdmember.github.io/copy-node"
+	// annotationCopyFor names the member's pod on the copier and the temporary PVCs of an early copy. annotationStandsFor names the member's PVC.
+	annotationCopyFor, annotationStandsFor = "etcdmember.github.io/copy-for", "etcdmember.github.io/stands-for"
 	// flagRunning makes a copier wait until etcd has locked the database.
 	flagRunning = "--running"
+	// flagEarly makes a copier begin with model.TurnCache.
+	flagEarly = "--early"
 )
 
 // StartCopy creates the PVCs of the new volumes, and the copier, which is the pod that copies the data on the member's node. A stale copier
@@ -52,7 +56,11 @@ func (c *Client) StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mo
 		return err
 	}
 	for i, move := range m.Claims {
-		if err := c.volumes.CreateStandIn(ctx, volumes.NewStandIn(set, origins[i], copyMeta(t, volumes.CopyStandIn(t, move.Name))), state.Pod.Node); err != nil {
+		stand := volumes.NewStandIn(set, origins[i], copyMeta(t, volumes.CopyStandIn(t, move.Name)))
+		if m.IsEarly {
+			stand.Annotations[annotationCopyFor], stand.Annotations[annotationStandsFor] = m.Pod, move.Name
+		}
+		if err := c.volumes.CreateStandIn(ctx, stand, state.Pod.Node); err != nil {
 			return err
 		}
 	}
@@ -71,7 +79,7 @@ func (c *Client) StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mo
 	// data directory.
 	declared := strings.Contains(set.Annotations[v1alpha1.AnnotationEtcdFlags], "data-dir")
 	unlocked := member != nil && (!isEtcdReady(member) || member.Spec.RuntimeClassName != nil || declared)
-	return c.replaceCopier(ctx, t, m, copyJob{sources: sources, node: state.Pod.Node, testOnly: onlyTry, crashed: unlocked})
+	return c.replaceCopier(ctx, t, m, copyJob{sources: sources, node: state.Pod.Node, testOnly: onlyTry, crashed: unlocked, isEarly: m.IsEarly})
 }
 
 func isEtcdReady(pod *corev1.Pod) bool {
@@ -155,16 +163,16 @@ func (c *Client) detectSingleMount(ctx context.Context, namespace string, state 
 	return true, nil
 }
 
-func isAwaitingLock(copier *corev1.Pod) bool {
-	return slices.ContainsFunc(copier.Spec.Containers, func(c corev1.Container) bool { return slices.Contains(c.Args, flagRunning) })
+func hasFlag(pod *corev1.Pod, flag string) bool {
+	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool { return slices.Contains(c.Args, flag) })
 }
 
 // copyJob describes the work of a copier. If token is set, the copier runs only the last pass. If onlyTry is set, the copier mounts only
 // the new volumes.
 type copyJob struct {
-	sources     []*corev1.PersistentVolumeClaim
-	node, token string
-	testOnly    bool
+	sources           []*corev1.PersistentVolumeClaim
+	node, token       string
+	testOnly, isEarly bool
 	// crashed means that the database does not have to be locked, because the member's etcd is not ready or the lock is not visible to the
 	// copier.
 	crashed bool
@@ -205,6 +213,9 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 		worker.AddVolume(pod, fmt.Sprintf("new-%d", i), to, false, worker.ClaimSource(volumes.CopyStandIn(t, claim.Name)))
 		own.Args = append(own.Args, from+"="+to)
 	}
+	if job.isEarly {
+		pod.Annotations[annotationCopyFor] = member
+	}
 	worker.EnsureFSGroup(pod)
 	if node != "" {
 		worker.RunOn(pod, node)
@@ -228,6 +239,9 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 	own.Args = append(own.Args, "--ready-address=127.0.0.1:0") // Helper version 1 responds to the probe only with this flag.
 	if !onlyTry {
 		own.Args = append(own.Args, "--request="+worker.AddRequestVolume(pod))
+	}
+	if job.isEarly && !onlyTry {
+		own.Args = append(own.Args, flagEarly)
 	}
 	return pod
 }

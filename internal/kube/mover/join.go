@@ -24,6 +24,8 @@ import (
 
 const (
 	joinContainer = "join"
+	// flagAwaitJobs makes the pod of a join take its jobs from requests.
+	flagAwaitJobs = "--await-jobs"
 	// annotationLocates, on a locator, names the pod whose volumes the locator reads.
 	annotationLocates = "etcdmember.github.io/locates"
 )
@@ -135,23 +137,48 @@ func (c *Client) removeSomeLocators(ctx context.Context, t *v1alpha1.EtcdMemberT
 	return err
 }
 
+// ProvisionVolumes creates the PVCs of the new volumes, and a helper pod that mounts them and waits for the jobs of PrepareVolumes.
+func (c *Client) ProvisionVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move) error {
+	return c.replaceJoinPod(ctx, t, m, model.JoinJob{}, true)
+}
+
 // PrepareVolumes creates the PVCs of the new volumes, and a helper pod that runs job on them. The pod replaces any previous one, and
 // carries the job's token. A job without a member ID only tests the volumes. The pod of that test stays, and also runs the next job.
 func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, job model.JoinJob) error {
 	tester, err := c.api.FindPod(ctx, t.Namespace, copierName(t, m.Pod))
-	if err != nil {
+	if err := cmp.Or(err, c.removeLocators(ctx, t)); err != nil {
 		return err
 	}
-	if tester != nil && job.MemberID != "" && isAwaitingLearnerID(tester) {
-		if isSent, err := c.workers.SendRequest(ctx, tester, job.Token()); isSent || err != nil {
+	if request := requestFor(tester, job); request != "" {
+		if isSent, err := c.workers.SendRequest(ctx, tester, request); isSent || err != nil {
 			return err
 		}
 	}
+	return c.replaceJoinPod(ctx, t, m, job, false)
+}
+
+// requestFor returns the request that makes a waiting pod run a job. It returns an empty string if the job needs a new pod. pod may be nil.
+func requestFor(pod *corev1.Pod, job model.JoinJob) string {
+	if pod == nil || job.Layout.Data == "" || copierState(pod, model.HeldPod{}).Stale {
+		return ""
+	}
+	awaitsID := job.MemberID != "" && isAwaitingLearnerID(pod)
+	switch {
+	case hasFlag(pod, flagAwaitJobs) && (awaitsID || (job.MemberID == "" && needsLayout(pod))):
+		text, _ := json.Marshal(job) // These field types cannot fail.
+		return string(text)
+	case awaitsID:
+		return job.Token()
+	}
+	return ""
+}
+
+func (c *Client) replaceJoinPod(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Move, job model.JoinJob, awaitsJobs bool) error {
 	set, w, agent, err := c.joinWorkers(ctx, t)
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(c.volumes.MayRebind(ctx, t.Namespace), c.removeLocators(ctx, t)); err != nil {
+	if err := c.volumes.MayRebind(ctx, t.Namespace); err != nil {
 		return err
 	}
 	if gone, err := c.removeCopier(ctx, t, m, ""); !gone {
@@ -177,7 +204,10 @@ func (c *Client) PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 	if job.MemberID == "" {
 		worker.PreemptNone(pod)
 	}
-	if own := &pod.Spec.Containers[0]; job.MemberID == "" && job.Layout.Data != "" {
+	if own := &pod.Spec.Containers[0]; awaitsJobs || (job.MemberID == "" && job.Layout.Data != "") {
+		if awaitsJobs {
+			own.Args = append(own.Args, flagAwaitJobs)
+		}
 		own.Env = append(own.Env, corev1.EnvVar{Name: model.JoinRequestEnv, Value: worker.AddRequestVolume(pod)})
 		worker.AddReadinessProbe(pod)
 	}

@@ -25,6 +25,8 @@ type Move struct {
 	Pod, PodUID string
 	// Claims lists all of the member's PVCs that move. The order must be the same in every call.
 	Claims []ClaimMove
+	// IsEarly is true if the copy begins before the member's turn. The copier then waits for SteerCopier before it reads from the disk.
+	IsEarly bool
 	// Join is set if nothing is copied, and the member joins with empty volumes.
 	Join *Join
 }

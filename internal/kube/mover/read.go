@@ -74,17 +74,12 @@ func (c *Client) ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 	switch s := &state.Copier; {
 	case copier == nil:
 		s.Completed = m.copiedAfter(records)
-	case s.Pending != "":
-		s.Start = c.workers.ReadPending(ctx, copier, nil).PodStart
-	case !s.Stale && !worker.Mounted(copier):
-		warnings, err := c.api.Warnings(ctx, t.Namespace)
+	default:
+		isRefused, err := c.addPending(ctx, s, copier)
 		if err != nil {
 			return nil, err
 		}
-		pending := c.workers.ReadPending(ctx, copier, warnings)
-		s.Pending, s.Start = pending.Message, pending.PodStart
-		if canReceiveRequest(copier) && worker.RefusedMount.MatchString(s.Pending) {
-			s.Stale = true
+		if isRefused {
 			for i := range state.Claims {
 				state.Claims[i].Claim.Exclusive = true
 			}
@@ -94,6 +89,24 @@ func (c *Client) ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m Mov
 		state.Copier = model.Copier{UID: state.Copier.UID, Failures: 1, Failure: o.Message, Final: true}
 	}
 	return state, nil
+}
+
+// addPending adds why a copier has not started. isRefused is true if the storage driver refuses a second mount, which makes the copier stale.
+func (c *Client) addPending(ctx context.Context, s *model.Copier, copier *corev1.Pod) (isRefused bool, err error) {
+	switch {
+	case s.Pending != "":
+		s.Start = c.workers.ReadPending(ctx, copier, nil).PodStart
+	case !s.Stale && !worker.Mounted(copier):
+		warnings, err := c.api.Warnings(ctx, copier.Namespace)
+		if err != nil {
+			return false, err
+		}
+		pending := c.workers.ReadPending(ctx, copier, warnings)
+		s.Pending, s.Start = pending.Message, pending.PodStart
+		s.Stale = canReceiveRequest(copier) && worker.RefusedMount.MatchString(s.Pending)
+		return s.Stale, nil
+	}
+	return false, nil
 }
 
 func (c *Client) readBoundClaim(ctx context.Context, namespace, name string) (model.BoundClaim, *corev1.PersistentVolumeClaim, error) {
@@ -135,7 +148,8 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	own := worker.StateOf(pod)
 	s := model.Copier{
 		UID: string(pod.UID), Node: cmp.Or(pod.Spec.NodeName, pod.Annotations[annotationCopyNode]), InSync: own.Ready,
-		Requested: pod.Annotations[v1alpha1.AnnotationLastPass], Failures: own.Restarts, Pending: own.Waiting,
+		Requested: requestedToken(pod), Turn: turnOf(pod), NeedsLayout: needsLayout(pod), Started: own.Running || own.Ended,
+		Failures: own.Restarts, Pending: own.Waiting,
 	}
 	if ended := own.LastExit; ended != nil {
 		var result model.CopyResult
@@ -164,13 +178,13 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	forOtherPod := s.Requested != "" && s.Requested != member.UID
 	onOtherNode := member.Node != "" && s.Node != "" && s.Node != member.Node
 	// If the cluster was hibernated, no etcd will start and lock the database.
-	waitsInVain := member.UID == "" && !s.InSync && isAwaitingLock(pod)
+	waitsInVain := member.UID == "" && !s.InSync && hasFlag(pod, flagRunning)
 	outdated := forOtherPod || onOtherNode || waitsInVain
 	s.Stale = evicted || pod.DeletionTimestamp != nil || outdated
 	if s.Stale {
 		s.Lost = lossOf(pod)
 	}
-	if needsWritableClaims(pod) {
+	if needsWritableClaims(pod) || isTooOldForFlags(pod) {
 		s.Stale, s.Failures, s.Failure, s.Final = true, 0, "", false
 	}
 	s.InSync = s.InSync && !s.Stale
@@ -198,7 +212,7 @@ func (c *Client) readCopier(ctx context.Context, pod *corev1.Pod, member model.H
 	log, _ := c.api.Core.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
 	for line := range bytes.Lines(log) {
 		if p := (model.CopyProgress{}); json.Unmarshal(line, &p) == nil && (p.Pass > 0 || p.Refused != "") {
-			s.Progress, s.InSync = model.Known(p, model.SourcePod, time.Now()), s.InSync || (p.InSync && !s.Stale)
+			s.Progress, s.InSync = model.Known(p, model.SourcePod, time.Now()), p.InSync && !s.Stale
 		}
 		if r := (model.CopyResult{}); json.Unmarshal(line, &r) == nil && r.Token != "" {
 			s.Completed, s.Result = r.Token, r

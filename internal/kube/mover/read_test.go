@@ -41,7 +41,7 @@ func TestCopierState(t *testing.T) {
 	} {
 		pod := &corev1.Pod{Spec: corev1.PodSpec{NodeName: "a"}, Status: corev1.PodStatus{Phase: c.phase, ContainerStatuses: []corev1.ContainerStatus{c.own}}}
 		pod.Annotations = map[string]string{v1alpha1.AnnotationLastPass: c.requested}
-		c.want.Node, c.want.Requested = "a", c.requested
+		c.want.Node, c.want.Requested, c.want.Started = "a", c.requested, c.own.State.Terminated != nil
 		if d := cmp.Diff(c.want, copierState(pod, c.member)); d != "" {
 			t.Errorf("%s (-want +got):\n%s", name, d)
 		}

@@ -1,6 +1,8 @@
 package mover
 
 import (
+	"encoding/json"
+
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
@@ -17,10 +19,49 @@ func canReceiveRequest(copier *corev1.Pod) bool {
 
 // isAwaitingLearnerID reports whether the pod of a join has tested the volumes, and waits for the request with the learner's ID.
 func isAwaitingLearnerID(pod *corev1.Pod) bool {
-	isTest := isJoinPod(pod) && pod.Annotations[v1alpha1.AnnotationLastPass] == model.JoinTestToken
+	isTest := isJoinPod(pod) && requestedToken(pod) == model.JoinTestToken
 	return isTest && worker.HasRequestVolume(pod) && worker.StateOf(pod).Ready && pod.DeletionTimestamp == nil
 }
 
 func isJoinPod(pod *corev1.Pod) bool {
 	return pod.Annotations[worker.AnnotationOwnContainer] == joinContainer
+}
+
+// steerableVersion is the helper version that understands turns, flagEarly and flagAwaitJobs.
+const steerableVersion = 2
+
+// requestedToken returns the token with which a pod will report its result. It returns an empty string if the last pass has not been requested.
+func requestedToken(pod *corev1.Pod) string {
+	request := pod.Annotations[v1alpha1.AnnotationLastPass]
+	if job := (model.JoinJob{}); hasFlag(pod, flagAwaitJobs) && json.Unmarshal([]byte(request), &job) == nil {
+		return job.Token()
+	}
+	if model.ReadTurn(request).IsValid() {
+		return ""
+	}
+	return request
+}
+
+// turnOf returns the turn of a copier, or an empty string if the pod takes no turns.
+func turnOf(pod *corev1.Pod) model.ReadTurn {
+	switch turn := model.ReadTurn(pod.Annotations[v1alpha1.AnnotationLastPass]); {
+	case turn.IsValid():
+		return turn
+	case hasFlag(pod, flagEarly):
+		return model.TurnCache
+	case canReceiveRequest(pod) && worker.AgentVersion(pod) >= steerableVersion:
+		return model.TurnDisk
+	}
+	return ""
+}
+
+// needsLayout reports whether the pod of a join still waits for its first job.
+func needsLayout(pod *corev1.Pod) bool {
+	return hasFlag(pod, flagAwaitJobs) && pod.Annotations[v1alpha1.AnnotationLastPass] == model.JoinTestToken
+}
+
+// isTooOldForFlags reports whether a pod exits at once, because its agent lacks a flag that only saves time. The pod's replacement does without.
+func isTooOldForFlags(pod *corev1.Pod) bool {
+	version := worker.AgentVersion(pod)
+	return version > 0 && version < steerableVersion && (hasFlag(pod, flagEarly) || hasFlag(pod, flagAwaitJobs))
 }

@@ -57,6 +57,11 @@ func NewStandIn(set *appsv1.StatefulSet, o safety.ClaimOrigin, meta metav1.Objec
 	return claim
 }
 
+// SucceededVolume returns the old volume that the volume of a temporary PVC will replace, or an empty string.
+func SucceededVolume(stand *corev1.PersistentVolumeClaim) string {
+	return stand.Annotations[annotationSucceeds]
+}
+
 // CreateStandIn creates a temporary PVC for a volume that the given node can mount. It does nothing if the PVC exists.
 func (c *Client) CreateStandIn(ctx context.Context, claim *corev1.PersistentVolumeClaim, node string) error {
 	if there, err := c.api.FindClaim(ctx, claim.Namespace, claim.Name); err != nil || there != nil {

@@ -37,7 +37,7 @@ func (c *Client) SendRequest(ctx context.Context, pod *corev1.Pod, text string) 
 	patch := kubeclient.JSONPatch(kubeclient.SameUID(string(pod.UID)), kubeclient.Op("add", path, text))
 	_, err = c.api.Core.Pods(pod.Namespace).Patch(ctx, pod.Name, types.JSONPatchType, patch, kubeclient.PatchOptions())
 	if err != nil && !kubeclient.IsRefusal(err) {
-		return false, fmt.Errorf("requesting that pod %s/%s completes the new volumes: %w", pod.Namespace, pod.Name, err)
+		return false, fmt.Errorf("sending a request to pod %s/%s: %w", pod.Namespace, pod.Name, err)
 	}
 	return err == nil, nil
 }

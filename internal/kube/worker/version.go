@@ -35,3 +35,13 @@ func describeOldAgent(pod *corev1.Pod, s corev1.ContainerStatus) string {
 	return fmt.Sprintf("the agent in image %s is too old for this controller. Specify the agent's image of the controller's release with %s",
 		s.Image, advice.Plugin("install --agent-image IMAGE").Quoted())
 }
+
+// AgentVersion returns the version that a worker's image has declared. It returns 0 until then.
+func AgentVersion(pod *corev1.Pod) int {
+	for _, s := range pod.Status.InitContainerStatuses {
+		if ended := s.State.Terminated; s.Name == installContainer && ended != nil {
+			return helperprobe.VersionOf(ended.Message)
+		}
+	}
+	return 0
+}

@@ -37,6 +37,8 @@ type Options struct {
 	NeedsAll bool
 	// Space limits how far the databases may grow during the comparison.
 	Space Space
+	// Files is tried before the streams are read. It may be nil, and must be nil for databases up to estimate.LargestStreamedDatabase.
+	Files FileHasher
 	// Progress is called about twice a second with the number of bytes that have been read from all members, and their total. It may be nil.
 	Progress func(read, total int64)
 }
@@ -114,6 +116,9 @@ func hashAll(ctx context.Context, members []*member, o Options) {
 	defer closeAll(members)
 	revision := openAll(ctx, members, o.Revision)
 	defer reportProgress(ctx, members, total, o.Progress)()
+	if o.Files != nil && hashFiles(ctx, members, revision, o.Files) {
+		return
+	}
 	for _, m := range withoutFailed(members) {
 		if o.NeedsAll {
 			hashUnlessOtherFails(m, members, revision)

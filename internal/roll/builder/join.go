@@ -91,8 +91,10 @@ func readJoin(r *v1alpha1.TaskMemberStatus, steps []v1alpha1.TaskStep) view.Join
 		case step.RemoveMember, step.AddLearner:
 			// A recorded step counts even if it is not marked as done, because the request may have reached etcd before a crash.
 			j.Committed, j.Added = true, j.LastStep == step.AddLearner
+		case step.ProvisionVolumes:
+			j.ProvisionsEarly = true
 		case step.PrepareVolumes:
-			j.Learner = s.Object
+			j.Learner, j.ProvisionsEarly = s.Object, false
 		case step.SwitchVolumes:
 			j.Committed, j.Switching = true, true
 		case step.LeaveHeld:

@@ -44,6 +44,7 @@ func (b *viewBuilder) buildPod(m *model.Member) view.Pod {
 	case c.State == "Waiting", from.Phase == "Pending":
 		p.Class = view.PodStarting
 	}
+	p.StartedAgainAt = slices.MaxFunc([]time.Time{from.Created, from.Etcd.Last.Time}, time.Time.Compare)
 	// Despite its name, ReadySince is the last transition of the Ready condition in either direction.
 	if !p.Ready && !from.ReadySince.IsZero() {
 		p.UnreadyFor = b.Now.Sub(from.ReadySince)

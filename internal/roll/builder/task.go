@@ -76,6 +76,7 @@ var stepReaders = map[step.Name]func(*view.Task, v1alpha1.TaskStep){
 	},
 	step.CompactRevision: func(t *view.Task, s v1alpha1.TaskStep) { t.Compacted = s.DoneAt != nil },
 	step.DisarmAlarms:    func(t *view.Task, s v1alpha1.TaskStep) { t.DisarmBegun, t.Disarmed = true, s.DoneAt != nil },
+	step.PrepareCopies:   func(t *view.Task, s v1alpha1.TaskStep) { t.CopiesPrepared = s.DoneAt != nil },
 	step.ProbeWrites:     func(t *view.Task, s v1alpha1.TaskStep) { t.Probed = s.DoneAt != nil },
 	step.GrowLog:         func(t *view.Task, s v1alpha1.TaskStep) { t.Image.Logged = s.DoneAt != nil },
 	step.ProveVersion:    func(t *view.Task, s v1alpha1.TaskStep) { t.Image.Proven = s.DoneAt != nil },
@@ -110,6 +111,9 @@ func readRecord(s v1alpha1.TaskMemberStatus, named bool) view.Record {
 	if s.VotingSince != nil {
 		r.VotingSince = s.VotingSince.Time
 	}
+	if s.Soak != nil {
+		r.Soak = s.Soak.Duration
+	}
 	for _, c := range s.Claims {
 		if r.OldClaims == nil {
 			r.OldClaims, r.Volumes = map[string]string{}, map[string]view.Volumes{}
@@ -142,10 +146,16 @@ func (b *viewBuilder) addCopyState(m *view.Member) {
 	}
 	m.Unmountable = b.objects.Unmountable[m.Name]
 	if m.Record.Phase != v1alpha1.TaskMemberInProgress {
+		if early, exists := b.objects.EarlyCopies[b.findObserved(m.Name).Pod]; exists {
+			m.EarlyCopy = &early
+		}
 		return
 	}
 	m.Copy = ptr.Deref(b.objects.Copy, model.Copy{})
 	status, r := &b.task.Status, &m.Record
+	if began := status.RecordOf(m.Name).StartedAt; began != nil && b.Task.CopiesPrepared {
+		r.LastStepAt = began.Time // A member with an early copy has no step yet.
+	}
 	var copiedAt time.Time
 	if c := status.RecordOf(m.Name).Copy; c != nil && c.ProgressAt != nil {
 		copiedAt = c.ProgressAt.Time

@@ -4,6 +4,8 @@ package cleanup
 import (
 	"cmp"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/volumes"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
@@ -18,6 +20,9 @@ import (
 func NextStep(s *state.State) *decision.Decision {
 	if c := s.Storage.Canary; c != view.CanaryNone && c != view.CanaryLeaving {
 		return decision.Act(step.Step{Name: step.RemoveProof}, "delete the test volumes and their pods")
+	}
+	if d := volumes.DiscardEarlyCopies(s, ""); d != nil {
+		return d
 	}
 	// Whether pods are outdated is known only after the StatefulSet's controller has seen the latest template.
 	inherits := s.Workload.StrategyLeft && s.Workload.Seen && s.Workload.Gone == "" && s.HasEffect(effect.RestartsPods)

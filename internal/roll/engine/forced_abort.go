@@ -211,11 +211,14 @@ func cleanUpSet(s *state.State, cluster string) (all []Duty) {
 	return all
 }
 
-// cleanUpOwnObjects returns the cleanup items for the test volumes and for the suspension of etcd-druid.
+// cleanUpOwnObjects returns the cleanup items for the test volumes, the early copies and the suspension of etcd-druid.
 func cleanUpOwnObjects(s *state.State) (all []Duty) {
 	if c := s.Storage.Canary; c != view.CanaryNone && c != view.CanaryLeaving {
 		all = append(all, DutyOf(decision.Act(step.Step{Name: step.RemoveProof},
 			"delete the test volumes and their pods"), LeftUntilDeleted, "test volumes and their pods"))
+	}
+	if d := volumes.DiscardEarlyCopies(s, ""); d != nil {
+		all = append(all, DutyOf(d, LeftUntilDeleted, "copying pods and temporary PVCs"))
 	}
 	if s.Workload.SuspendedByUs {
 		all = append(all, DutyOf(decision.Act(step.Step{Name: step.ReleaseDruid}, "return control of the cluster to etcd-druid"), LeftSuspended))

@@ -16,6 +16,19 @@ func simulateStartCopy(_ *state.State, m *view.Member, _ step.Step) {
 	}
 }
 
+func simulateEarlyCopies(s *state.State, _ *view.Member, _ step.Step) {
+	s.Task.CopiesPrepared = true
+	for _, m := range s.Queue() {
+		m.EarlyCopy = &model.Copier{UID: view.NewUID, Started: true}
+	}
+}
+
+func simulateNoEarlyCopies(s *state.State, _ *view.Member, _ step.Step) {
+	for i := range s.Members {
+		s.Members[i].EarlyCopy = nil
+	}
+}
+
 func simulateRetainCopy(_ *state.State, m *view.Member, _ step.Step) {
 	for i := range m.Copy.Claims {
 		c := &m.Copy.Claims[i]

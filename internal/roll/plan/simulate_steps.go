@@ -79,9 +79,16 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 			m.Record.OldClaims[c.Name], m.Record.Volumes[c.Name] = c.UID, view.Volumes{Old: c.Volume}
 			m.Copy.Claims = append(m.Copy.Claims, model.CopiedClaim{Claim: model.BoundClaim{Name: c.Name, UID: c.UID, Volume: c.Volume, Bound: c.Bound}})
 		}
+		if s.WillTryChangedPod(m) {
+			m.Record.Soak = v1alpha1.DefaultSoak
+		}
 		for _, name := range m.Missing {
 			m.Record.OldClaims[name] = ""
 			m.Copy.Claims = append(m.Copy.Claims, model.CopiedClaim{Claim: model.BoundClaim{Name: name}})
+		}
+		if m.EarlyCopy != nil {
+			m.EarlyCopy = nil
+			simulateStartCopy(s, m, step.Step{})
 		}
 	},
 	step.SkipMember: func(_ *state.State, m *view.Member, _ step.Step) { m.Record.Phase = v1alpha1.TaskMemberSkipped },
@@ -124,6 +131,8 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 	step.CompareHashes: simulateComparison,
 
 	step.StartCopy:          simulateStartCopy,
+	step.PrepareCopies:      simulateEarlyCopies,
+	step.DiscardEarlyCopies: simulateNoEarlyCopies,
 	step.RetainCopy:         simulateRetainCopy,
 	step.HoldMember:         simulateHold,
 	step.CompleteCopy:       simulateCompleteCopy,
@@ -140,14 +149,15 @@ var simulations = map[step.Name]func(s *state.State, m *view.Member, st step.Ste
 	step.CheckFiles:     simulateMeasurement,
 	step.EndMeasurement: simulateEndMeasurement,
 
-	step.LocateData:     simulateLocate,
-	step.RecordLayout:   func(_ *state.State, m *view.Member, _ step.Step) { m.Join.Located = true },
-	step.PrepareVolumes: simulatePrepare,
-	step.DenyEvictions:  func(_ *state.State, m *view.Member, _ step.Step) { m.Join.EvictionsDenied = true },
-	step.RemoveMember:   simulateRemove,
-	step.AddLearner:     simulateAdd,
-	step.PromoteLearner: simulatePromote,
-	step.LeaveHeld:      func(_ *state.State, m *view.Member, _ step.Step) { m.Join.LeftHeld = true },
+	step.LocateData:       simulateLocate,
+	step.RecordLayout:     func(_ *state.State, m *view.Member, _ step.Step) { m.Join.Located = true },
+	step.ProvisionVolumes: func(_ *state.State, m *view.Member, _ step.Step) { m.Join.ProvisionsEarly = true },
+	step.PrepareVolumes:   simulatePrepare,
+	step.DenyEvictions:    func(_ *state.State, m *view.Member, _ step.Step) { m.Join.EvictionsDenied = true },
+	step.RemoveMember:     simulateRemove,
+	step.AddLearner:       simulateAdd,
+	step.PromoteLearner:   simulatePromote,
+	step.LeaveHeld:        func(_ *state.State, m *view.Member, _ step.Step) { m.Join.LeftHeld = true },
 
 	step.DefragmentMember: func(_ *state.State, m *view.Member, _ step.Step) {
 		m.Record.Defragmented++

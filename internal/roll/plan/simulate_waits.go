@@ -40,7 +40,7 @@ func simulateWait(s *state.State, d decision.Decision) bool {
 	case v1alpha1.TaskReasonRevisionAging:
 		s.Now = s.Now.Add(*s.Task.Compact)
 	case v1alpha1.TaskReasonSoaking:
-		s.Now = s.Now.Add(s.Task.Soak)
+		s.Now = s.Now.Add(s.SoakOf(s.FindCurrentOrNext()))
 	case v1alpha1.TaskReasonSettling:
 		s.Now = s.ListProvisionalVoters(s.FindCurrentOrNext())[0].ProvisionalUntil
 	default:

@@ -20,16 +20,12 @@ import (
 func estimateStep(s *state.State, st step.Step) time.Duration {
 	switch st.Name {
 	case step.CompareHashes:
-		var databases []int64
-		for i := range s.Members {
-			databases = append(databases, s.Members[i].DB)
-		}
-		return estimate.Comparison(databases...)
+		return estimateComparison(s)
 	case step.ProveStorage:
 		return estimate.Member{Attachable: s.Find(func(m *view.Member) bool { return m.Attachable }) != nil}.NewVolume()
 	case step.MeasureVolume:
 		return estimate.HelperPod / time.Duration(len(s.Members)) // The volumes are measured at the same time.
-	case step.RemoveProof, step.CheckFiles, step.LocateData:
+	case step.RemoveProof, step.CheckFiles:
 		return estimate.HelperPod
 	case step.CreateSet:
 		return estimate.RecreateSet
@@ -43,6 +39,21 @@ func estimateStep(s *state.State, st step.Step) time.Duration {
 	return estimate.Step
 }
 
+// estimateComparison assumes that the databases are in the page cache, unless a memory limit rules that out.
+func estimateComparison(s *state.State) time.Duration {
+	var databases []int64
+	isSlow := s.Local
+	for i := range s.Members {
+		m := &s.Members[i]
+		databases = append(databases, s.DatabaseSize(m))
+		isSlow = isSlow || m.SingleMount || (m.MemoryLimit > 0 && m.MemoryLimit < m.DB)
+	}
+	if isSlow {
+		return estimate.Comparison(databases...)
+	}
+	return estimate.ComparisonWithPods(databases...)
+}
+
 // estimateMemberStep estimates the time for a step of one member. It returns 0 for a step that takes no time of its own.
 func estimateMemberStep(s *state.State, st step.Name, m *view.Member) time.Duration {
 	member := s.EstimateFor(m)
@@ -52,7 +63,10 @@ func estimateMemberStep(s *state.State, st step.Name, m *view.Member) time.Durat
 	case step.CompleteCopy:
 		return member.FinalCopy()
 	case step.PrepareVolumes:
-		return member.NewVolume()
+		// The directories are looked up meanwhile. The same pod later writes the learner's ID.
+		if m.Copy.Copier.Completed == "" {
+			return member.NewVolume()
+		}
 	case step.GrowClaim:
 		return member.Expansion()
 	case step.DefragmentMember:
@@ -64,7 +78,7 @@ func estimateMemberStep(s *state.State, st step.Name, m *view.Member) time.Durat
 	case step.FinishMember:
 		// A member that was not restarted, as after a defragmentation, has no soak.
 		if !m.Record.VotingSince.IsZero() {
-			return s.Task.Soak
+			return s.SoakOf(m)
 		}
 	}
 	return 0

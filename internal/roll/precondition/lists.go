@@ -49,6 +49,8 @@ var (
 	BeforeCatchUp = List{ensureDataIsComparedBeforeStop}
 	// BeforeDiscardingData applies to each step that leads to a member giving up its data.
 	BeforeDiscardingData = List{ensureLeaderHasMajorityData}
+	// WhileCopying applies while a copier reads the volume of a serving member, which slows the member down.
+	WhileCopying = List{checkMemberIsNotNeeded}
 	// BeforeLastPass applies before a member is held for the last pass of its copy.
 	BeforeLastPass = slices.Concat(List{checkCopyFitsDowntime, checkReadyForLastPass}, BeforeEviction)
 	// BeforeResizeRestart applies in addition to BeforeEviction if a pod restarts so that its file system grows.

@@ -11,7 +11,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -125,37 +124,6 @@ func checkMemberIsAsRequested(s *state.State, m *view.Member) *decision.Decision
 			"the new pod of %s is not from the newest template, because the StatefulSet was changed during the task. Run the command again", m.Name)
 	}
 	return nil
-}
-
-// ensureMemberHasSoaked requires that the member has voted without interruption for the soak time. If another member follows, the soak starts only
-// when the new pod is ready, because the member counts for neither its Service nor its PodDisruptionBudget until then.
-func ensureMemberHasSoaked(s *state.State, m *view.Member) *decision.Decision {
-	newPod := s.HasEffect(effect.CopiesVolumes | effect.AppliesTemplate | effect.ReplacesData | effect.ExpandsVolumes)
-	// A task that is to pause or end still finishes its member, and must not wait for a pod that may never be ready.
-	anotherFollows := s.HasOtherPendingMember(m) && s.Task.Desired == v1alpha1.DesiredRun
-	// Under NOSPACE the usual probes fail for every member.
-	unready := m.Pod.Exists && !m.Pod.Ready && !s.IsFull()
-	switch {
-	case m.Record.VotingSince.After(s.Now):
-		return decision.Act(step.Step{Name: step.RestartSoak, Member: m.Name},
-			"the task's status says that %s has been healthy since a time in the future, so a clock was wrong. The soak starts again", m.Name)
-	case m.Record.VotingSince.IsZero() && newPod && unready && anotherFollows:
-		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonRejoining, "%s votes again, but its pod is not ready yet", m.Name)
-	case m.Record.VotingSince.IsZero():
-		return decision.Act(step.Step{Name: step.BeginSoak, Member: m.Name}, "%s is a healthy voter again", m.Name)
-	case s.Now.Sub(m.Record.VotingSince) < s.Task.Soak:
-		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonSoaking, "%s is a healthy voter, and must stay healthy for %s", m.Name, s.Task.Soak)
-	case newPod && unready && s.Task.Desired == v1alpha1.DesiredRun && isRollingUpdatePending(s):
-		return decision.Wait(safety.RuleNone, v1alpha1.TaskReasonRejoining, "%s votes again, but its pod must be ready before a rolling update stops another pod", m.Name)
-	}
-	return nil
-}
-
-// isRollingUpdatePending reports whether the StatefulSet's controller may replace pods as soon as the task no longer prevents that (rule 15).
-func isRollingUpdatePending(s *state.State) bool {
-	w := &s.Workload
-	replacesPods, awaitsDruid := w.RollingUpdate || w.StrategyHeld, w.Suspended && !w.DruidIdle
-	return (replacesPods && s.HasOutdatedPod()) || awaitsDruid
 }
 
 // checkMemberReachesPeers requires that the followers are connected to each other. A read only proves the connection to the leader, so members with

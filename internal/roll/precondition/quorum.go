@@ -102,6 +102,14 @@ func checkQuorumWithoutMember(s *state.State, m *view.Member) *decision.Decision
 	return nil
 }
 
+// checkMemberIsNotNeeded requires that the cluster has a quorum without m, unless m is the only member.
+func checkMemberIsNotNeeded(s *state.State, m *view.Member) *decision.Decision {
+	if s.Wanted > 1 && s.IsNeededForQuorum(m) {
+		return awaitQuorumWithout(s, m)
+	}
+	return nil
+}
+
 func awaitQuorumWithout(s *state.State, m *view.Member) *decision.Decision {
 	var reasons []string
 	for i := range s.Members {

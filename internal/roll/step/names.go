@@ -53,6 +53,9 @@ const (
 	// StartCopy creates a member's new volumes, and the pod that copies to them. RetainCopy sets old and new volumes to Retain.
 	StartCopy  Name = "StartCopy"
 	RetainCopy Name = "RetainCopy"
+	// PrepareCopies starts the copies of the members that wait for their turn. DiscardEarlyCopies deletes the pods and volumes of such copies.
+	PrepareCopies      Name = "PrepareCopies"
+	DiscardEarlyCopies Name = "DiscardEarlyCopies"
 	// HoldMember keeps the member down once its pod Step.UID has stopped. Without a UID it creates a placeholder for the pod.
 	HoldMember Name = "HoldMember"
 	// CompleteCopy requests the last pass for a stopped member. SwitchVolumes binds the member's PVCs to the new volumes, and RevertVolumes binds them
@@ -72,6 +75,8 @@ const (
 	// LocateData creates a pod that looks up etcd's directories on the volumes of the member Step.Argument. RecordLayout records its result.
 	LocateData   Name = "LocateData"
 	RecordLayout Name = "RecordLayout"
+	// ProvisionVolumes begins the step PrepareVolumes while the directories are still being looked up.
+	ProvisionVolumes Name = "ProvisionVolumes"
 	// PrepareVolumes creates a member's empty volumes, and a pod that writes the learner's ID Step.UID to them. Without an ID it tests them.
 	PrepareVolumes Name = "PrepareVolumes"
 	// DenyEvictions has an admission policy protect the other members' pods until the member votes.

@@ -69,6 +69,8 @@ type Member struct {
 	// Copy is the state of the copy while the member is in progress. Unmountable names the member's node if that node cannot mount the new volumes.
 	Copy        model.Copy
 	Unmountable string
+	// EarlyCopy is the copy that the task has started before the member's turn. It is nil if there is none, and while the member is in progress.
+	EarlyCopy *model.Copier
 	// Join is the member's progress if the task creates the PVCs. Locator is the pod that reads the member's volumes for that task.
 	Join    Join
 	Locator model.Locator
@@ -138,6 +140,8 @@ type Pod struct {
 	LacksImage, LacksConfig bool
 	// Age is the time since the pod was created.
 	Age time.Duration
+	// StartedAgainAt is when the pod was created, or when its etcd container has last exited.
+	StartedAgainAt time.Time
 	// UnreadyFor is how long the pod has not been ready. It is 0 if the pod is ready, or if the time is unknown.
 	UnreadyFor time.Duration
 	// CrashLoops is true if etcd has crashed many times, and keeps crashing.
@@ -162,6 +166,8 @@ type Record struct {
 	OldClaims     map[string]string
 	// VotingSince is the time since which the changed member has been a healthy voter without interruption.
 	VotingSince time.Time
+	// Soak is the soak that the task has recorded for the member, or 0.
+	Soak time.Duration
 	// Defragmented counts how often the member's defragmentation was started.
 	Defragmented int
 	// NotDefragmented is the error with which etcd has failed the defragmentation.
@@ -202,6 +208,8 @@ type Join struct {
 	Added bool
 	// Learner is the ID that was last written to the new volumes.
 	Learner string
+	// ProvisionsEarly is true from the step ProvisionVolumes until the step PrepareVolumes.
+	ProvisionsEarly bool
 	// LeftHeld is true if an aborted task has given up on the member.
 	LeftHeld bool
 	// LastStep is the last step that was recorded.

@@ -42,8 +42,8 @@ type Task struct {
 	CompareFirst bool
 	// MaxDowntime is how long a copy may keep a member down. It is 0 if there is no limit.
 	MaxDowntime time.Duration
-	// Soak is how long a member must be a healthy voter before the next one begins.
-	Soak time.Duration
+	// Soak is how long each changed member must be a healthy voter. If it is nil, State.SoakOf chooses the time.
+	Soak *time.Duration
 	// MoveTo is the new leader for MoveLeader. It is empty if any other member will do.
 	MoveTo string
 	// Compact is how old a revision must be before Defragment compacts to that revision, or nil for no compaction. Disarm is true if the task disarms
@@ -76,6 +76,8 @@ type Task struct {
 	Unequal  string
 	// IntentNoted is true if the step RecordIntent was taken without an error.
 	IntentNoted bool
+	// CopiesPrepared is true once the step PrepareCopies is done.
+	CopiesPrepared bool
 	// FileCheckBegun is true if the task has created, or has tried to create, the pod that looks for the files of a single member.
 	FileCheckBegun bool
 	// Baseline is what etcd reported before the first step. It is nil if the cluster had no quorum, or if an earlier release began the task.

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -62,4 +64,14 @@ func ExplainLateHelper(now time.Time, m *view.Member) string {
 		return ""
 	}
 	return fmt.Sprintf("has not started within %s: %s", start.Timeout(), c.Pending)
+}
+
+// DiscardEarlyCopies returns the step that deletes the copies of the members that are not in progress (rules 14 and 17). It returns nil if there is
+// no such copy. forMember names the member that needs their quota or capacity, and may be empty.
+func DiscardEarlyCopies(s *state.State, forMember string) *decision.Decision {
+	if s.Find(func(m *view.Member) bool { return m.EarlyCopy != nil }) == nil {
+		return nil
+	}
+	return decision.Act(step.Step{Name: step.DiscardEarlyCopies, Member: forMember},
+		"delete the copying pods and the new volumes of the members whose turn has not come")
 }

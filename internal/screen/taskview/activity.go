@@ -6,7 +6,9 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
@@ -49,6 +51,7 @@ var activities = map[step.Name]string{
 	step.StartCopy: copying, step.HoldMember: stopping, step.CompleteCopy: switching, step.SwitchVolumes: switching,
 	step.StartOnCopy: starting, step.RevertVolumes: "returning to the old volumes",
 	step.EvictPod: restarting, step.DeletePod: restarting, step.DeleteOnlyPod: restarting, step.DeleteClaim: rejoining,
+	step.PrepareCopies: "preparing the copies of the other members", step.DiscardEarlyCopies: "", step.ProvisionVolumes: preparing,
 	step.LocateData: preparing, step.PrepareVolumes: preparing, step.AddLearner: "joining as a learner",
 	step.PromoteLearner: syncing, step.GrowClaim: "enlarging the volume",
 
@@ -135,12 +138,16 @@ func describeStep(t *v1alpha1.EtcdMemberTask, s v1alpha1.TaskStep, before string
 // describeMember says what happens to a member that is in progress.
 func describeMember(t *v1alpha1.EtcdMemberTask, m *v1alpha1.TaskMemberStatus, now time.Time, withBar bool) string {
 	if m.VotingSince != nil {
-		if left := m.VotingSince.Add(task.Soak(t.Spec.Config)).Sub(now); left > 0 && t.Status.Reason == v1alpha1.TaskReasonSoaking {
+		soak := ptr.Deref(task.Soak(t.Spec.Config), ptr.Deref(m.Soak, metav1.Duration{}).Duration)
+		if left := m.VotingSince.Add(soak).Sub(now); left > 0 && t.Status.Reason == v1alpha1.TaskReasonSoaking {
 			return soaking + "; must stay healthy for " + duration.HumanDuration(left+time.Second-1) + " more"
 		}
 		return soaking
 	}
 	text := "getting ready"
+	if m.Copy != nil && m.Join == nil {
+		text = copying // A copy that has begun before the member's turn has no step of its own.
+	}
 	for _, a := range Activities(t) {
 		// A member can have a second turn, for example when an upgrade is rolled back.
 		if a.Member == m.Name && (m.StartedAt == nil || !a.Step.RecordedAt.Time.Before(m.StartedAt.Time)) {

@@ -50,7 +50,7 @@ func requestSameRoll(a, b *v1alpha1.EtcdMember) bool {
 	if x == nil || y == nil || x.RollVolume == nil {
 		return false
 	}
-	return x.ID == y.ID && equality.Semantic.DeepEqual(x.RollVolume, y.RollVolume)
+	return x.ID == y.ID && equality.Semantic.DeepEqual(withStoredSoak(x.RollVolume), withStoredSoak(y.RollVolume))
 }
 
 // requestSameArchive reports whether two members request an Archive with the same mode. The deadlines must be equal too, because the earliest

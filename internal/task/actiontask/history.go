@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/actionresult"
@@ -23,9 +24,17 @@ import (
 const maxFinishedRolls = 16
 
 func hashSettings(settings *v1alpha1.RollVolumes) string {
-	text, _ := json.Marshal(settings) // The type has no field that can fail.
+	text, _ := json.Marshal(withStoredSoak(settings)) // The type has no field that can fail.
 	sum := sha256.Sum256(text)
 	return hex.EncodeToString(sum[:8])
+}
+
+// withStoredSoak returns the settings as earlier releases have stored them, so that an action still matches its record. settings may be nil.
+func withStoredSoak(settings *v1alpha1.RollVolumes) *v1alpha1.RollVolumes {
+	if settings = settings.DeepCopy(); settings != nil && settings.Soak == nil {
+		settings.Soak = &metav1.Duration{Duration: v1alpha1.DefaultSoak}
+	}
+	return settings
 }
 
 // findRoll returns the record of a roll with this ID and these settings, or nil.

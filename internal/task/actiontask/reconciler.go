@@ -8,7 +8,9 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -330,13 +332,31 @@ func (p *pass) cancel(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alph
 	if err := p.client.Delete(ctx, t, client.Preconditions{UID: &t.UID, ResourceVersion: &t.ResourceVersion}); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("deleting task %s/%s, which action %s no longer needs: %w", t.Namespace, t.Name, asked.ID, err)
 	}
-	if err := p.answers.WriteIfDifferent(ctx, m, asked, result); err != nil {
+	if err := p.publishCancelled(ctx, m, asked, result); err != nil {
 		return err
 	}
-	others := slices.DeleteFunc(slices.Clone(p.members), func(other *v1alpha1.EtcdMember) bool {
-		return !action.AwaitsTask(other) || !isAnswered(other) || other.Status.Action.Task != t.Name
+	for _, other := range p.members {
+		if action.AwaitsTask(other) && isAnswered(other) && other.Status.Action.Task == t.Name {
+			if err := p.publishCancelled(ctx, other, other.Spec.Action, otherMemberFailed(m)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// publishCancelled writes the result of an action whose task this pass has deleted. It retries after a conflict, because a later pass could not
+// tell that the task had never started.
+func (p *pass) publishCancelled(ctx context.Context, m *v1alpha1.EtcdMember, asked *v1alpha1.MemberAction, result action.Result) error {
+	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
+		err := p.answers.WriteIfDifferent(ctx, m, asked, result)
+		fresh := &v1alpha1.EtcdMember{}
+		if apierrors.IsConflict(err) && p.live.Get(ctx, client.ObjectKeyFromObject(m), fresh) == nil && fresh.UID == m.UID &&
+			equality.Semantic.DeepEqual(fresh.Spec, m.Spec) && equality.Semantic.DeepEqual(fresh.Status.Action, m.Status.Action) {
+			*m = *fresh
+		}
+		return err
 	})
-	return p.publishAll(ctx, others, otherMemberFailed(m))
 }
 
 // publishAll writes the same result for the current action of each member.

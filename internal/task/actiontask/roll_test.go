@@ -1,6 +1,8 @@
 package actiontask
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 	"strings"
 	"testing"
@@ -104,5 +106,16 @@ func TestFinishedRolls(t *testing.T) {
 	m.Status.Action = &v1alpha1.MemberActionStatus{ID: "17", State: v1alpha1.OutcomeSucceeded, FinishedAt: &metav1.Time{Time: start.Add(time.Hour)}}
 	if !hasUnrecordedRolls(m, nil) {
 		t.Error("a roll whose task has expired is not recorded")
+	}
+}
+
+// TestRollWithStoredSoak uses the hash that an earlier release has recorded, whose API server added the soak.
+func TestRollWithStoredSoak(t *testing.T) {
+	sum := sha256.Sum256([]byte(`{"storageClassName":"fast","soak":"30s"}`))
+	m := &v1alpha1.EtcdMember{}
+	m.Status.FinishedRolls = []v1alpha1.FinishedRoll{{ID: "a", SettingsHash: hex.EncodeToString(sum[:8])}}
+	m.Spec.Action = &v1alpha1.MemberAction{ID: "a", Type: v1alpha1.MemberActionRollVolume, RollVolume: &v1alpha1.RollVolumes{StorageClassName: "fast"}}
+	if _, hasRun := earlierResult(m); !hasRun {
+		t.Error("the action would run again after it is applied without a soak")
 	}
 }

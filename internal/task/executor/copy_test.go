@@ -72,7 +72,7 @@ func (s *sim) runCopy() {
 			t.Errorf("the pod of claim %s is still held", name)
 		}
 	}
-	if c := s.copy; c.held != "" || c.guarded || c.age > 0 || c.standIn != nil || ids != fmt.Sprint(s.members) {
+	if c := s.copy; c.held != "" || c.guarded || c.age > 0 || c.standIn != nil || len(c.early) > 0 || ids != fmt.Sprint(s.members) {
 		t.Errorf("left over: %+v; members were %s and are %v", c, ids, s.members)
 	}
 	s.wantQuiet()
@@ -126,6 +126,11 @@ func TestCopyFaults(t *testing.T) {
 		"the copier is deleted": {func(s *sim) {
 			if c := &s.copy; c.age > 0 {
 				c.age, c.requested, c.completed = 0, "", ""
+			}
+		}, succeeds},
+		"the early copiers are deleted": {func(s *sim) {
+			for _, e := range s.copy.early {
+				e.age = 0
 			}
 		}, succeeds},
 		"an abort":                 {func(s *sim) { s.task.Spec.Desired, s.task.ResourceVersion = v1alpha1.DesiredAborted, s.uid("rv") }, append(succeeds, v1alpha1.TaskAborted)},

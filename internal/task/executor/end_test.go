@@ -327,7 +327,7 @@ func TestEtcdDeletedInACopy(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if s.task.Status.Reason != v1alpha1.TaskReasonClusterGone || s.copy.age > 0 || s.copy.standIn != nil || s.data[old] == nil {
+		if s.task.Status.Reason != v1alpha1.TaskReasonClusterGone || s.copy.age > 0 || s.copy.standIn != nil || len(s.copy.early) > 0 || s.data[old] == nil {
 			t.Errorf("after %s: the task has ended with %s, and has left %+v", after, s.task.Status.Reason, s.copy)
 		}
 	}

@@ -2,6 +2,7 @@ package executor
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -20,10 +21,27 @@ import (
 const comparisonProgressInterval = 5 * time.Second
 
 // hash hashes the members of a cluster. If the comparison could fill a volume, helper pods first measure the unknown free space.
+// For large databases, these pods also hash the members' files.
 func (p *pass) hash(ctx context.Context, c *model.Cluster, step step.Step, space compare.Space, mayMeasure bool) (dataHashes, error) {
 	couldFill := compare.IsLong(c) || space.Risk != ""
 	// The comparison fails at once if a member does not serve, and each retry would create the pods again.
 	allServe := !slices.ContainsFunc(c.Members, func(m model.Member) bool { return !m.NoPod && !m.Live.Value.Serves })
+	options := compare.Options{NeedsAll: true, Space: space, Progress: p.progressReporter(ctx, step)}
+	if members := listForHashers(c); mayMeasure && allServe && len(members) > 0 {
+		hashers, err := p.measurer.StartHashers(ctx, c, p.t, members)
+		if err == nil {
+			for name, free := range hashers.Free {
+				space.Add(c.Member(name), free)
+			}
+			options.Space, options.Files = space, hashers.Hash
+			hashes, err := p.comparer.hash(ctx, c, options)
+			return hashes, errors.Join(err, p.endHashers(ctx))
+		}
+		p.event(p.t, false, string(step.Name), "the members send their databases, because no pods can read the files: "+err.Error())
+		if err := p.endHashers(ctx); err != nil {
+			return dataHashes{}, err
+		}
+	}
 	if unknown := space.ListUnknown(c); mayMeasure && couldFill && allServe && len(unknown) > 0 {
 		measured, err := p.measurer.FreeSpace(ctx, c, p.t, unknown)
 		if err != nil {
@@ -33,7 +51,29 @@ func (p *pass) hash(ctx context.Context, c *model.Cluster, step step.Step, space
 			space.Add(c.Member(name), free)
 		}
 	}
-	return p.comparer.hash(ctx, c, compare.Options{NeedsAll: true, Space: space, Progress: p.progressReporter(ctx, step)})
+	options.Space = space
+	return p.comparer.hash(ctx, c, options)
+}
+
+// listForHashers returns the members that are compared, in their order. It returns nil unless all their databases are large.
+func listForHashers(c *model.Cluster) (members []string) {
+	for _, m := range c.Members {
+		switch {
+		case m.NoPod:
+		case m.DBSize.Value <= estimate.LargestStreamedDatabase:
+			return nil
+		default:
+			members = append(members, m.Name)
+		}
+	}
+	return members
+}
+
+// endHashers deletes the pods even if the task is paused or aborted, because they would block the deletion of the members' PVCs.
+func (p *pass) endHashers(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
+	defer cancel()
+	return p.measurer.EndMeasurement(ctx, p.t, "")
 }
 
 // hashMembers calls hash with what a roll knows about the volumes.

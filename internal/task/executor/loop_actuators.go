@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/measure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -86,6 +87,7 @@ type budgetSupplier interface {
 type volumeMeasurer interface {
 	MeasureVolume(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	FreeSpace(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) (map[string]int64, error)
+	StartHashers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) (*measure.Hashers, error)
 	EndMeasurement(ctx context.Context, t *v1alpha1.EtcdMemberTask, memberPod string) error
 }
 

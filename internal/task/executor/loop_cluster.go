@@ -114,14 +114,22 @@ func (h *clusterActuator) observeOnce(ctx context.Context, t *v1alpha1.EtcdMembe
 	if err != nil {
 		return nil, nil, err
 	}
+	moves := mover.New(h.api, h.agentImage)
+	if mayHaveEarlyCopies(t) {
+		if w.EarlyCopies, err = moves.ReadEarlyCopies(ctx, t, podBeingMoved(t)); err != nil {
+			return nil, nil, err
+		}
+	}
 	if m := memberBeingMoved(t); m != nil {
-		moves := mover.New(h.api, h.agentImage)
 		if w.Copy, err = moves.ReadCopy(ctx, t, moveOf(m, podOf(c, m.Name))); err != nil {
 			return nil, nil, err
 		}
 		if m.Join != nil {
 			if m.Join.DataDir == "" {
 				w.Locators, err = moves.ReadLocators(ctx, t)
+			}
+			if pod := w.Copy.Pod; isHeldDown(w.Copy) && !pod.Ended {
+				return c, w, cmp.Or(err, h.queryWithout(ctx, c, m.Name))
 			}
 			return c, w, cmp.Or(err, h.query(ctx, c)) // While the member is down, the next step depends on the member list.
 		}
@@ -147,6 +155,17 @@ func isSoakingOrLeading(c *model.Cluster, m memberStatus) bool {
 func (h *clusterActuator) query(ctx context.Context, c *model.Cluster) error {
 	err := h.live.Ask(ctx, []*model.Cluster{c})
 	h.advanceLogForSilentMember(ctx, c)
+	return err
+}
+
+// queryWithout leaves out a member that is stopping. A request to that member would only end with its timeout, and delay the next step.
+func (h *clusterActuator) queryWithout(ctx context.Context, c *model.Cluster, stopping string) error {
+	others := *c
+	others.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m model.Member) bool { return m.Name == stopping })
+	err := h.query(ctx, &others)
+	for _, m := range others.Members {
+		*c.Member(m.Name) = m
+	}
 	return err
 }
 

@@ -2,9 +2,12 @@ package executor
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/measure"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -32,6 +35,11 @@ func (s *sim) FreeSpace(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMem
 		}
 	}
 	return free, nil
+}
+
+// StartHashers fails, because the simulated comparison has no files.
+func (s *sim) StartHashers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, []string) (*measure.Hashers, error) {
+	return nil, errors.New("the storage mounts no volume twice")
 }
 
 func (s *sim) EndMeasurement(_ context.Context, _ *v1alpha1.EtcdMemberTask, pod string) error {

@@ -45,6 +45,9 @@ func (e *rollEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (de
 	e.trackCopy(t)
 	trackRestarts(&t.Status, c)
 	e.hurry = isHeldDown(w.Copy) || (e.view.Task.Type == view.Replace && !e.isServingVoter(t.Spec.Members[0].Name))
+	if t == e.t {
+		e.steerCopiers(ctx)
+	}
 	if hasGivenUp(t) {
 		return e.nextCleanupStep(engine.ListDuties(e.view, c.Key.Name)), nil
 	}

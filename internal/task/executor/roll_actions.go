@@ -59,7 +59,7 @@ func (e *rollEngine) actions() map[step.Name]action {
 		step.PostponeMember: e.recordMember(func(to *memberStatus, _ *view.Member, _ *metav1.Time) {
 			*to = memberStatus{Name: to.Name, Phase: v1alpha1.TaskMemberPending}
 		}),
-		step.BeginSoak:    e.recordMember(beginSoak),
+		step.BeginSoak:    e.recordMember(e.beginSoak),
 		step.RestartSoak:  e.recordMember(func(to *memberStatus, _ *view.Member, _ *metav1.Time) { to.VotingSince = nil }),
 		step.FinishMember: e.recordMember(finishMember),
 		step.AwaitFinish:  {}, // This step appears only in plans.
@@ -88,6 +88,8 @@ func (e *rollEngine) actions() map[step.Name]action {
 		step.CompareHashes: {execute: e.compare},
 
 		step.StartCopy:          {execute: e.onMove(copier.StartCopy)},
+		step.PrepareCopies:      {execute: e.prepareCopies},
+		step.DiscardEarlyCopies: {execute: e.discardEarlyCopies},
 		step.RetainCopy:         {record: e.recordNewVolumes, execute: e.onMove(copier.RetainCopy)},
 		step.HoldMember:         {execute: e.holdMember},
 		step.CompleteCopy:       {execute: e.onMove(copier.FinishCopy)},
@@ -104,10 +106,11 @@ func (e *rollEngine) actions() map[step.Name]action {
 		step.CheckFiles:     {execute: e.checkFiles},
 		step.EndMeasurement: {execute: func(ctx ctx, s chosen) error { return e.measurer.EndMeasurement(ctx, t, podOf(c, s.Member)) }},
 
-		step.LocateData:     {execute: e.locateData},
-		step.RecordLayout:   {record: e.recordLayout},
-		step.PrepareVolumes: {execute: e.prepareVolumes},
-		step.DenyEvictions:  {record: e.recordGuardedPods, execute: e.confirmEvictionsDenied},
+		step.LocateData:       {execute: e.locateData},
+		step.RecordLayout:     {record: e.recordLayout},
+		step.ProvisionVolumes: {execute: e.provisionVolumes},
+		step.PrepareVolumes:   {execute: e.prepareVolumes},
+		step.DenyEvictions:    {record: e.recordGuardedPods, execute: e.confirmEvictionsDenied},
 		step.RemoveMember: {execute: func(ctx ctx, s chosen) error {
 			return e.membership.removeMember(ctx, c, e.view.Membership.Leader, s.UID)
 		}},

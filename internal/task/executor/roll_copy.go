@@ -3,6 +3,7 @@ package executor
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -23,6 +24,7 @@ import (
 
 // copier moves a member to new volumes. See mover.Move for the order of the calls.
 type copier interface {
+	earlyCopier
 	ReadCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) (*model.Copy, error)
 	StartCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) error
 	RetainCopy(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) error
@@ -55,12 +57,16 @@ func moveOf(m *memberStatus, pod string) mover.Move {
 	return move
 }
 
-// move returns the Move for a step's member, with the requested classes and size. The size applies only to the first PVC, which contains
-// the database.
+// move returns the Move for a step's member.
 func (e *rollEngine) move(step step.Step) mover.Move {
-	r, intent := e.t.Spec.Config.RollVolumes, e.c.ClaimIntent
 	move := moveOf(memberBeingMoved(e.t), podOf(e.c, step.Member))
 	move.PodUID = step.UID
+	return e.withRequest(move)
+}
+
+// withRequest adds the requested classes and size to a Move. The size applies only to the first PVC, which contains the database.
+func (e *rollEngine) withRequest(move mover.Move) mover.Move {
+	r, intent := e.t.Spec.Config.RollVolumes, e.c.ClaimIntent
 	if move.Join != nil {
 		move.Join.Intent = intent
 	}
@@ -212,6 +218,7 @@ func (p *pass) cleanUpDeletedCluster(ctx context.Context) (err error) {
 	} else if p.t.Spec.Config.Restore != nil {
 		err = p.restorer.RemoveWorkers(ctx, &model.Cluster{Key: task.Key(p.t)}, p.t, true)
 	}
+	err = errors.Join(err, p.discardEarlyCopies(ctx, step.Step{}))
 	if kubeclient.IsRefusal(err) || (err != nil && hasGivenUp(p.t)) {
 		recordLeftover(p.t, string(step.DiscardCopy), fmt.Sprintf(engine.LeftUntilDeleted, "pods and temporary PVCs"), err)
 		return nil

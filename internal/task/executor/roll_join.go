@@ -3,12 +3,14 @@ package executor
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/mover"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -20,12 +22,14 @@ import (
 // joiner prepares empty volumes for a member that rejoins the cluster. The methods of copier hold the member and swap the volumes.
 type joiner interface {
 	StartLocator(ctx context.Context, t *v1alpha1.EtcdMemberTask, pod, node string) error
+	ProvisionVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move) error
 	PrepareVolumes(ctx context.Context, t *v1alpha1.EtcdMemberTask, m mover.Move, job model.JoinJob) error
 }
 
 // beginWithJoin is like beginMember, but also records how the member rejoins.
 func (e *rollEngine) beginWithJoin(to *memberStatus, from *view.Member, now *metav1.Time) {
 	beginMember(to, from, now)
+	e.recordTrialOfPod(to, from)
 	switch e.view.Storage.Join {
 	case view.JoinByTask:
 		to.Join = &v1alpha1.TaskJoin{PeerURLs: from.Join.PeerURLs}
@@ -40,7 +44,20 @@ func (e *rollEngine) locateData(ctx context.Context, step step.Step) error {
 		return err
 	}
 	pod := ptr.Deref(podState(e.c, step.Argument), model.Pod{}) // Without a pod, the locator can run on any node.
-	return e.joiner.StartLocator(ctx, e.t, podOf(e.c, step.Argument), pod.Node)
+	err := e.joiner.StartLocator(ctx, e.t, podOf(e.c, step.Argument), pod.Node)
+	if tester := e.observedCopy().Copier; kubeclient.IsRefusal(err) && tester.NeedsLayout {
+		// The pod may use the quota that the locator needs. If this fails, the next attempt tries again.
+		_ = e.copier.SteerCopier(ctx, e.t, podOf(e.c, step.Member), tester.UID, "")
+	}
+	return err
+}
+
+// provisionVolumes only saves time. The step PrepareVolumes does what is left, and reports a lasting error.
+func (e *rollEngine) provisionVolumes(ctx context.Context, chosen step.Step) error {
+	if err := e.joiner.ProvisionVolumes(ctx, e.t, e.move(chosen)); err != nil {
+		e.event(e.t, false, string(chosen.Name), fmt.Sprintf("the volumes of %s are created later: %v", chosen.Member, err))
+	}
+	return ctx.Err()
 }
 
 // recordLayout records the member's directories, and the owner of the files that were found on the volumes of the member step.Argument.

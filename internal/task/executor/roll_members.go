@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -60,13 +61,22 @@ func (e *rollEngine) recordStop(step step.Step, now time.Time) {
 	e.recordMember(func(to *memberStatus, from *view.Member, _ *metav1.Time) {
 		if from.Serves && from.Pod.UID == string(to.OldPodUID) {
 			to.OldRaftIndex = from.RaftIndex
+			e.recordTrialOfPod(to, from)
 		}
 	}).record(step, now)
 }
 
+// recordTrialOfPod gives a member the long soak if the member is the first to get a changed pod. The difference is unknown after the stop.
+func (e *rollEngine) recordTrialOfPod(to *memberStatus, from *view.Member) {
+	if e.view.Task.Soak == nil && procedure.NewState(&e.view).WillTryChangedPod(from) {
+		to.Soak = &metav1.Duration{Duration: v1alpha1.DefaultSoak}
+	}
+}
+
 // beginSoak records that a member votes again.
-func beginSoak(to *memberStatus, from *view.Member, now *metav1.Time) {
+func (e *rollEngine) beginSoak(to *memberStatus, from *view.Member, now *metav1.Time) {
 	to.VotingSince, to.NewRaftIndex = now, from.RaftIndex
+	to.Soak = &metav1.Duration{Duration: procedure.NewState(&e.view).SoakOf(from).Round(time.Second)}
 }
 
 // finishMember records a member's new identity.

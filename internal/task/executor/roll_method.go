@@ -35,7 +35,7 @@ func (e *rollEngine) settleMethod(ctx context.Context, w *model.Workload, t *v1a
 	steps, _ := plan.Simulate(e.view)
 	nodes := map[string]bool{}
 	for _, s := range steps {
-		if s.Name == step.StartCopy {
+		if s.Name == step.CompleteCopy {
 			nodes[e.c.Member(s.Member).PodState.Value.Node] = true
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// simCopy is what a copy adds to the simulated cluster. Only one member is copied at a time.
+// simCopy is what a copy adds to the simulated cluster. Only one member is in progress.
 type simCopy struct {
 	// pod is the member's pod, and standIn the claim of its new volume.
 	pod     string
@@ -28,6 +28,12 @@ type simCopy struct {
 	// volumes are the claims that each volume was created for, and written how many writes each member has acknowledged.
 	volumes map[string]simClaim
 	written map[string]int
+	// turn is what the copier may read. early has the copies of the other members, and mostEarly is how many existed at once.
+	turn      model.ReadTurn
+	early     map[string]*simEarly
+	mostEarly int
+	// quota is how many temporary PVCs may exist, or 0 if there is no limit.
+	quota int
 }
 
 // holds reports whether a pod keeps its name after it has ended.
@@ -58,7 +64,8 @@ func (s *sim) tickCopy() {
 			s.data[claim.volume].writes++
 		}
 	}
-	if c.age > 0 {
+	s.tickEarlyCopies()
+	if c.age > 0 && (c.turn == model.TurnDisk || c.requested != "") {
 		c.age++
 	}
 	if c.age > 0 && c.requested != "" && c.completed == "" && !c.full && s.heldPod(c.pod).Ended {
@@ -83,7 +90,8 @@ func (s *sim) copyState(m mover.Move) *model.Copy {
 	state.Copier.Completed = c.completed
 	if c.age > 0 {
 		stale := m.Join == nil && c.requested != "" && c.requested != state.Pod.UID
-		state.Copier = model.Copier{UID: "copier", Stale: stale, InSync: c.age > 2 && !stale, Requested: c.requested, Completed: c.completed}
+		state.Copier = model.Copier{UID: "copier", Turn: c.turn, Stale: stale, InSync: c.age > 2 && !stale, Requested: c.requested, Completed: c.completed}
+		state.Copier.NeedsLayout = s.join != nil && s.join.needsLayout
 		state.Copier.Progress = known(model.CopyProgress{Pass: 1, Done: int64(min(c.age, 3)) * mega, Total: 3 * mega})
 		if c.full && c.requested != "" {
 			state.Copier.Final, state.Copier.Failure = true, "the new volume is full"
@@ -100,23 +108,34 @@ func (s *sim) ReadCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Mo
 func (s *sim) StartCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move) error {
 	s.has(safety.MakesVolume)
 	return s.call(func() error {
-		c, old := &s.copy, s.claims[m.Claims[0].Name]
+		c := &s.copy
 		if c.volumes == nil {
 			c.volumes, c.written = map[string]simClaim{}, map[string]int{}
 		}
 		if s.druid && s.etcd.by == "" && !s.etcd.suspended {
 			s.violate("a copy begins while etcd-druid protects the claims")
 		}
+		if m.IsEarly {
+			return s.startEarlyCopy(m)
+		}
 		if c.standIn == nil {
-			size := m.Claims[0].Size.Value()
-			c.standIn = &simClaim{uid: s.uid("claim"), volume: s.uid("pv"), class: cmp.Or(m.Claims[0].StorageClass, old.class), size: size, capacity: size}
-			c.volumes[old.volume], c.volumes[c.standIn.volume], s.retained[c.standIn.volume] = *old, *c.standIn, false
+			if !c.hasQuota() {
+				return errNoQuota
+			}
+			c.standIn = s.newStandIn(m)
 		}
 		if c.age == 0 || s.copyState(m).Copier.Stale {
-			c.pod, c.age, c.requested, c.completed = m.Pod, 1, "", ""
+			c.pod, c.age, c.requested, c.completed, c.turn = m.Pod, 1, "", "", model.TurnDisk
 		}
 		return nil
 	})
+}
+
+func (s *sim) newStandIn(m mover.Move) *simClaim {
+	c, old, size := &s.copy, s.claims[m.Claims[0].Name], m.Claims[0].Size.Value()
+	claim := &simClaim{uid: s.uid("claim"), volume: s.uid("pv"), class: cmp.Or(m.Claims[0].StorageClass, old.class), size: size, capacity: size}
+	c.volumes[old.volume], c.volumes[claim.volume], s.retained[claim.volume] = *old, *claim, false
+	return claim
 }
 
 func (s *sim) RetainCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move) error {
@@ -133,6 +152,7 @@ func (s *sim) HoldMember(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.
 	return "", s.call(func() error {
 		c := &s.copy
 		c.guarded = true
+		s.checkEarlyCopiesBeforeHold()
 		if pod := s.heldPod(m.Pod); pod.UID != m.PodUID && !pod.Placeholder {
 			return errors.New("it has another pod")
 		}
@@ -145,6 +165,7 @@ func (s *sim) HoldMember(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.
 
 func (s *sim) FinishCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move) error {
 	return s.call(func() error {
+		s.checkEarlyCopiesWait()
 		if c := &s.copy; c.requested != m.PodUID {
 			c.age, c.requested, c.completed = max(c.age, 1), m.PodUID, ""
 		}
@@ -199,6 +220,7 @@ func (s *sim) ReleaseMember(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mov
 func (s *sim) DiscardCopy(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move) (bool, error) {
 	return true, s.call(func() error {
 		s.copy.age, s.copy.standIn, s.copy.requested, s.copy.completed = 0, nil, "", ""
+		delete(s.copy.early, m.Pod)
 		if move := m.Claims[0]; m.Join != nil {
 			clear(s.join.locators)
 		} else if s.claims[move.Name].volume == move.OldVolume {

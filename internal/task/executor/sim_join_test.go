@@ -25,6 +25,8 @@ type simJoin struct {
 	added     int
 	// exclusive: a second mount fails, which shows only when it is tried. declared: the settings name the directories. tested: a job has tried them.
 	exclusive, declared, tested bool
+	// needsLayout is true while the pod that prepares the volumes waits for its first job.
+	needsLayout bool
 	// noRoot: etcd denies changes of the member list. noPolicy: nothing denies evictions.
 	noRoot, noPolicy bool
 }
@@ -50,7 +52,7 @@ func (s *sim) tickJoin() {
 	if c.age > 0 {
 		c.age++
 	}
-	if c.age > 2 && c.completed == "" && !c.full {
+	if c.age > 2 && c.completed == "" && !c.full && !j.needsLayout {
 		j.tested = j.tested || j.rightLayout(c.pod)
 		if c.completed = c.requested; j.job.MemberID != "" && j.rightLayout(c.pod) {
 			s.data[cmp.Or(c.standIn, s.claims["data-"+c.pod]).volume] = &simData{id: j.job.MemberID, copying: 3}
@@ -96,8 +98,9 @@ func (s *sim) observeJoin(c *model.Cluster, w *model.Workload) {
 
 func (s *sim) StartLocator(_ context.Context, _ *v1alpha1.EtcdMemberTask, pod, _ string) error {
 	return s.call(func() error {
-		s.join.locators[pod] += 0
-		s.copy.age, s.copy.requested, s.copy.completed = 0, "", ""
+		if s.join.locators[pod] += 0; pod == s.copy.pod {
+			s.copy.age, s.copy.requested, s.copy.completed = 0, "", ""
+		}
 		return nil
 	})
 }
@@ -105,16 +108,26 @@ func (s *sim) StartLocator(_ context.Context, _ *v1alpha1.EtcdMemberTask, pod, _
 func (s *sim) PrepareVolumes(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move, job model.JoinJob) error {
 	s.has(safety.MakesVolume)
 	return s.call(func() error {
-		c := &s.copy
 		clear(s.join.locators)
-		if own := s.claims[m.Claims[0].Name]; c.standIn == nil && (own == nil || own.volume != m.Claims[0].NewVolume) {
-			size := cmp.Or(m.Join.Intent.Size, s.set.size)
-			c.standIn = &simClaim{uid: s.uid("claim"), volume: s.uid("pv"), class: cmp.Or(m.Join.Intent.StorageClass, s.set.class), size: size, capacity: size}
-			c.volumes[c.standIn.volume], s.retained[c.standIn.volume] = *c.standIn, false
-		}
-		c.pod, c.age, c.requested, c.completed, s.join.job = m.Pod, 1, job.Token(), "", job
+		s.startJoinPod(m, job, false)
 		return nil
 	})
+}
+
+func (s *sim) ProvisionVolumes(_ context.Context, _ *v1alpha1.EtcdMemberTask, m mover.Move) error {
+	s.has(safety.MakesVolume)
+	return s.call(func() error { s.startJoinPod(m, model.JoinJob{}, true); return nil })
+}
+
+func (s *sim) startJoinPod(m mover.Move, job model.JoinJob, needsLayout bool) {
+	c := &s.copy
+	s.join.needsLayout = needsLayout
+	if own := s.claims[m.Claims[0].Name]; c.standIn == nil && (own == nil || own.volume != m.Claims[0].NewVolume) {
+		size := cmp.Or(m.Join.Intent.Size, s.set.size)
+		c.standIn = &simClaim{uid: s.uid("claim"), volume: s.uid("pv"), class: cmp.Or(m.Join.Intent.StorageClass, s.set.class), size: size, capacity: size}
+		c.volumes[c.standIn.volume], s.retained[c.standIn.volume] = *c.standIn, false
+	}
+	c.pod, c.age, c.requested, c.completed, s.join.job = m.Pod, 1, job.Token(), "", job
 }
 
 func (s *sim) ConfirmEvictionsDenied(context.Context, string, string, string) error {

@@ -15,6 +15,7 @@ func (s *sim) observe(_ context.Context, t *v1alpha1.EtcdMemberTask) (c *model.C
 	}
 	err = s.count(func() error {
 		c, w = s.look()
+		w.EarlyCopies = s.observeEarlyCopies(t)
 		if m := memberBeingMoved(t); m != nil {
 			w.Copy = s.copyState(moveOf(m, m.Name))
 		}

@@ -331,11 +331,14 @@ func (s *summary) duration() string {
 		total += step.Takes
 	}
 	text := "about " + estimate.Format(total)
-	if s.has(step.BeginSoak) {
-		text += fmt.Sprintf(", with %s of --soak for each member", s.view.Task.Soak)
+	if soak := s.view.Task.Soak; soak != nil && s.has(step.BeginSoak) {
+		text += fmt.Sprintf(", with %s of --soak for each member", *soak)
 	}
 	if s.has(step.StartCopy, step.DeleteClaim, step.PrepareVolumes, step.GrowClaim) {
 		text += "; longer if volumes are slow to provision or attach"
+		if s.view.LargestDB > estimate.LargestStreamedDatabase && !s.view.Storage.Expand {
+			text += ", or if the databases are not in the page cache"
+		}
 	}
 	return text
 }

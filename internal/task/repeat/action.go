@@ -54,7 +54,7 @@ func FindAction(targets []request.Target, asked *v1alpha1.MemberAction, isOpen f
 	return found
 }
 
-// isSameAction reports whether two actions have the same type and settings.
+// isSameAction reports whether a requested action a has the type and settings of a stored action b.
 func isSameAction(a, b *v1alpha1.MemberAction) bool {
 	settings := func(action *v1alpha1.MemberAction) v1alpha1.MemberAction {
 		return v1alpha1.MemberAction{
@@ -62,5 +62,6 @@ func isSameAction(a, b *v1alpha1.MemberAction) bool {
 			RollVolume: withDefaults(v1alpha1.TaskConfig{RollVolumes: action.RollVolume}).RollVolumes,
 		}
 	}
-	return equality.Semantic.DeepEqual(settings(a), settings(b))
+	return equality.Semantic.DeepEqual(settings(a), settings(b)) &&
+		isSameSoak(v1alpha1.TaskConfig{RollVolumes: a.RollVolume}, v1alpha1.TaskConfig{RollVolumes: b.RollVolume})
 }

@@ -29,6 +29,7 @@ func TestSameTask(t *testing.T) {
 		{"config: {rollVolumes: {size: 1Gi}}", "config: {rollVolumes: {size: 2Gi}}", "", false},
 		{"config: {rollVolumes: {size: 1Gi}}", "config: {rollVolumes: {size: 1Gi, keepTemplate: false}}", "", false},
 		{"config: {rollPods: {}}", "config: {rollPods: {soak: 1s}}", "", false},
+		{"config: {rollPods: {soak: 30s}}", "config: {rollPods: {}}", "", false},
 		{"config: {rollPods: {}}", "config: {defragment: {}}", "", false},
 		{"config: {rollPods: {}}", "config: {rollPods: {}}, allowDowntime: true", "", false},
 		{"config: {rollPods: {}}", "config: {rollPods: {}}, notAfter: '2027-01-01T00:00:00Z', desired: Paused", "", true},

@@ -32,6 +32,7 @@ func IsSameTask(requested, stored *v1alpha1.EtcdMemberTask) bool {
 	switch {
 	case !typ.Has(task.WholeCluster) && !slices.Equal(sortedNames(a.Members), sortedNames(b.Members)):
 	case isTrue(a.AllowDowntime) != isTrue(b.AllowDowntime), isTrue(a.CompareFirst) != isTrue(b.CompareFirst):
+	case !isSameSoak(a.Config, b.Config):
 	case isTrue(a.Finish) != isTrue(b.Finish) && !isConfirmedLater:
 	case ptr.Deref(a.ProgressDeadline, deadline) != ptr.Deref(b.ProgressDeadline, deadline):
 	default:
@@ -43,6 +44,12 @@ func IsSameTask(requested, stored *v1alpha1.EtcdMemberTask) bool {
 		return equality.Semantic.DeepEqual(x, y)
 	}
 	return false
+}
+
+// isSameSoak also accepts a request without a soak for the default that earlier releases have stored.
+func isSameSoak(requested, stored v1alpha1.TaskConfig) bool {
+	a, b := task.Soak(requested), task.Soak(stored)
+	return ptr.Equal(a, b) || (a == nil && *b == v1alpha1.DefaultSoak)
 }
 
 func compacts(c v1alpha1.TaskConfig) bool {
@@ -59,10 +66,10 @@ func sortedNames(members []v1alpha1.TaskMember) (names []string) {
 	return names
 }
 
-// withDefaults returns a copy of a configuration in which equal requests have one spelling. It drops the fields that only depend on the
-// permissions of the task's author.
+// withDefaults returns a copy of a configuration in which equal requests have one spelling. It drops the soak, and the fields that only
+// depend on the permissions of the task's author.
 func withDefaults(config v1alpha1.TaskConfig) v1alpha1.TaskConfig {
-	c, soak := *config.DeepCopy(), &metav1.Duration{Duration: task.Soak(config)}
+	c := *config.DeepCopy()
 	dropFalse := func(flags ...**bool) {
 		for _, flag := range flags {
 			if !isTrue(*flag) {
@@ -72,16 +79,16 @@ func withDefaults(config v1alpha1.TaskConfig) v1alpha1.TaskConfig {
 	}
 	switch {
 	case c.RollPods != nil:
-		c.RollPods.Soak = soak
+		c.RollPods.Soak = nil
 	case c.RollVolumes != nil:
 		r := c.RollVolumes
-		r.Soak, r.Archive = soak, cmp.Or(r.Archive, &v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume})
+		r.Soak, r.Archive = nil, cmp.Or(r.Archive, &v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume})
 		dropFalse(&r.Renew)
 	case c.Upgrade != nil:
-		c.Upgrade.Soak, c.Upgrade.SameRepository = soak, nil
+		c.Upgrade.Soak, c.Upgrade.SameRepository = nil, nil
 		slices.Sort(c.Upgrade.RemoveFlags)
 	case c.Replace != nil:
-		c.Replace.Soak = soak
+		c.Replace.Soak = nil
 		dropFalse(&c.Replace.Fenced, &c.Replace.AllowDataLoss)
 	case c.Defragment != nil:
 		c.Defragment.MinimumFreePercent = new(ptr.Deref(c.Defragment.MinimumFreePercent, v1alpha1.DefaultMinimumFreePercent))

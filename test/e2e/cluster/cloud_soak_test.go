@@ -39,7 +39,7 @@ func TestArchiveOnCloud(t *testing.T) {
 	held := writes.acknowledged()
 	j.kubectl(slices.Concat([]string{"delete", "pvc"}, j.Claims(pods[0]), j.Claims(pods[1]), j.Claims(pods[2]))...)
 
-	j.restoreInRounds(j.advised(j.run("restore "+j.Ref+" --yes --timeout=20m", 3), "restore"), "Data loss: none.")
+	j.restoreInRounds(j.advised(j.run("restore "+j.Ref+" --yes --timeout=20m", 3), "restore"), "Data loss: none")
 	wantKeys(t, j.Cluster, held)
 }
 

@@ -20,12 +20,18 @@ func TestDeltaSizeAfterLeaderChange(t *testing.T) {
 	tier.In(t, tier.SoakRest)
 	t.Parallel()
 	r, p := startRollingDruid(t, druid.EtcdOptions{StorageClass: lab.ClassStandard, Backups: true, Mutate: func(etcd map[string]any) {
-		etcd["spec"].(map[string]any)["backup"].(map[string]any)["compression"] = map[string]any{"enabled": true}
+		backup := etcd["spec"].(map[string]any)["backup"].(map[string]any)
+		backup["compression"] = map[string]any{"enabled": true}
+		delete(backup, "tls") // The fake sidecar serves only HTTP.
 	}})
+	// The real sidecars forward a request to the leader's sidecar, and the fake ones do not.
+	save := func(kind string) {
+		r.lab.Kubectl(t, "get", "--raw", "/api/v1/namespaces/"+p.Namespace+"/pods/"+p.Leader(t)+":8080/proxy/snapshot/"+kind)
+	}
 	saveDelta := func(key string) {
 		_, err := p.Client(t).Put(t.Context(), key, strings.Repeat("v", 1000))
 		e2e.NoError(t, err)
-		p.snapshot(t, "delta")
+		save("delta")
 	}
 	wantSizeOfStore := func() {
 		t.Helper()
@@ -43,7 +49,7 @@ func TestDeltaSizeAfterLeaderChange(t *testing.T) {
 			return nil
 		})
 	}
-	p.snapshot(t, "full")
+	save("full")
 	saveDelta("counted")
 	wantSizeOfStore()
 

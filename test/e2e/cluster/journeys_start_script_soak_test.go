@@ -47,7 +47,7 @@ func TestJourneyAfterUnknownScript(t *testing.T) {
 	j.addInitScript("if [ -d /data/.old ]; then cp /data/.old/db /data/member/snap/db; cp /data/.old/*.wal /data/wal/; " +
 		"else mkdir /data/.old; cp /data/member/snap/db /data/wal/*.wal /data/.old/; fi")
 	restore := "restore " + j.Ref + " --timeout=10m"
-	j.run(restore+" --yes", 0, "Data loss: none.")
+	j.run(restore+" --yes", 0, "Data loss: none")
 	writes.grown(t)
 	j.stop()
 	held := writes.acknowledged()
@@ -163,7 +163,7 @@ func TestRestoreWithProvisionalEtcd(t *testing.T) {
 			writes, restore := startLedger(t, j.Cluster), "restore "+j.Ref+" --yes --timeout=10m"
 			writes.grown(t)
 			j.stop()
-			j.run(restore, 0, "Data loss: none.")
+			j.run(restore, 0, "Data loss: none")
 			writes.grown(t)
 			j.stop()
 			held := writes.acknowledged()

@@ -51,7 +51,7 @@ func TestJourneyPastErasingScript(t *testing.T) {
 	j.run("doctor "+j.Ref, 0, "StartErasesData", "do not start or restart any member yet")
 	restore := "restore " + j.Ref + " --yes --timeout=10m"
 	j.turnScriptOff(j.run(restore, 3, "StartErasesData", "Do not scale the cluster up"))
-	j.run(restore, 0, "No copy of the data exists", "Data loss: none.", "equal on all members")
+	j.run(restore, 0, "No copy of the data exists", "Data loss: none", "equal on all members")
 	j.WaitRestored(t)
 	wantKeys(t, j.Cluster, held)
 }

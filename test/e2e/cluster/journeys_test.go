@@ -178,7 +178,7 @@ func TestJourneyFromArchive(t *testing.T) {
 
 		j.awaitDoctor("also reads the archives")
 		command := j.advised(j.run("plan restore "+j.Ref+" --timeout=10m", 3, "is newer than the data of "+pods[0]), "restore")
-		j.run(command+" --yes --timeout=10m", 0, "Data loss: none.")
+		j.run(command+" --yes --timeout=10m", 0, "Data loss: none")
 		j.WaitRestored(t)
 		wantKeys(t, j.Cluster, held)
 	}, shapes.Odd, shapes.Plain, shapes.Druid)

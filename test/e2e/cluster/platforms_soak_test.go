@@ -6,6 +6,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -44,8 +45,13 @@ func TestRestrictivePlatform(t *testing.T) {
 	if claims := c.Lab.Kubectl(t, "get", "pvc", "-n", c.Namespace, "-o", "yaml"); strings.Contains(claims, "read-denied") {
 		t.Errorf("a member's PVC has kept an annotation of the temporary PVC:\n%s", claims)
 	}
+	first := task.Status.Steps[slices.IndexFunc(task.Status.Steps, func(s v1alpha1.TaskStep) bool { return s.Name == string(step.StartCopy) })].Member
 	for _, pod := range c.Pods() {
-		if starts := countSteps(task, step.StartCopy, pod); (starts > 1) != (pod == denied) {
+		starts := countSteps(task, step.StartCopy, pod)
+		if pod != first {
+			starts++ // The step PrepareCopies has started this copy.
+		}
+		if (starts > 1) != (pod == denied) {
 			t.Errorf("the copy of %s was started %d times", pod, starts)
 		}
 	}

@@ -108,6 +108,12 @@ var ruleCases = map[string]ruleCase{
 		accepted: []string{"{status: {phase: Failed, reason: b}}"},
 		refused:  []string{"{status: {phase: Running}}", "{status: {phase: Succeeded}}", "{status: {reason: a}}", "{status: null}"},
 	},
+	"EtcdMemberTask status.members[].soak: soak must not be negative": {
+		example: "etcdmembertask-rollvolumes", status: true,
+		old:      "{}",
+		accepted: []string{"{status: {members: [{name: main-0, phase: Done, soak: 0s}]}}"},
+		refused:  []string{"{status: {members: [{name: main-0, phase: Done, soak: -1s}]}}"},
+	},
 	"EtcdMemberTask status.evidence.longestGap: longestGap must not be negative": {
 		example: "etcdmembertask-snapshot", status: true,
 		old:      "{}",

@@ -61,7 +61,7 @@ func testRepeatedCommands(t *testing.T, s *apiServer) {
 		if tasks := s.tasks(t, ns); len(tasks) != 1 || tasks[0].Spec.Desired != v1alpha1.DesiredPaused {
 			t.Errorf("the repeated commands have left %+v", tasks)
 		}
-		endWhenFollowing(t, e2e.Invocation{}, ns, "roll-pods main --soak=30s -o json", &name, "{phase: Failed}").Contains(t, 1, `"name": "`+name+`"`)
+		endWhenFollowing(t, e2e.Invocation{}, ns, "roll-pods main -o json", &name, "{phase: Failed}").Contains(t, 1, `"name": "`+name+`"`)
 
 		name = s.ask(t, ns)
 		run(t, "rollout abort main --yes --wait=false -n "+ns).Contains(t, 0)

@@ -93,6 +93,7 @@ func testRollout(t *testing.T, s *apiServer) {
 	obey(v1alpha1.DesiredAborted, `{phase: Succeeded, reason: Succeeded, message: every member is as wanted}`)
 	s.plugin(t, "rollout", "abort", "main", "-n", ns, "--timeout=30s").Contains(t, 1, arg+" has not started, and ends as soon as a controller reads the request", "error: "+arg+" ended before it could be aborted: Succeeded: every member is as wanted")
 
+	time.Sleep(time.Second) // Creation times have whole seconds.
 	name = s.ask(t, ns)
 	if r := s.plugin(t, "rollout", "abort", "main", "-n", ns, "--wait=false"); r.Code != 0 {
 		t.Errorf("%+v", r)

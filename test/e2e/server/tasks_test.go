@@ -179,9 +179,9 @@ func TestTasks(t *testing.T) {
 			config string
 			args   []string
 		}{
-			{`{"rollPods":{"soak":"30s"}}`, []string{"roll-pods", "main"}},
+			{`{"rollPods":{}}`, []string{"roll-pods", "main"}},
 			{`{"rollVolumes":{"storageClassName":"fast","size":"25Gi","soak":"1m0s"}}`, []string{"roll-volumes", "sts/main", "--storage-class=fast", "--size=25Gi", "--soak=1m"}},
-			{`{"rollVolumes":{"renew":true,"archive":{"mode":"RetainVolume"},"soak":"30s"}}`, []string{"roll-volumes", "main", "--renew", "--archive=RetainVolume"}},
+			{`{"rollVolumes":{"renew":true,"archive":{"mode":"RetainVolume"}}}`, []string{"roll-volumes", "main", "--renew", "--archive=RetainVolume"}},
 			{`{"defragment":{"minimumFreePercent":10}}`, []string{"defrag", "main"}},
 			{`{"defragment":{"minimumFreePercent":0}}`, []string{"defrag", "main", "--minimum-free=0%"}},
 			{`{"moveLeader":{"to":"main-1"}}`, []string{"move-leader", "main", "--to=main-1"}},

@@ -29,6 +29,8 @@ type Copy struct {
 	Runs, Held, Guarded bool
 	// Retained is true if all four volumes outlive their PVCs. Copier is true if the copying pod or its PVCs exist.
 	Retained, Copier bool
+	// Early is true if the copy of another member has begun before that member's turn.
+	Early bool
 	// Released is true if the task has recorded the point of no return, after which the member may have written to the new volumes.
 	Released bool
 }
@@ -76,6 +78,8 @@ func (c Copy) JudgeEnd(succeeded bool) error {
 	switch {
 	case c.Held || c.Guarded || c.Copier:
 		return errors.New("rule 14: the task ends, and leaves its hold, guard or copy behind")
+	case c.Early && !succeeded:
+		return errors.New("rule 17: the task ends, and leaves the copy of another member behind")
 	case succeeded && (!c.Runs || c.Claims != [2]Volume{New, New}):
 		return errors.New("rule 12: the member is done, and does not run on its new volumes")
 	}

@@ -94,11 +94,25 @@ func locateIDFile(s *state.State, m *view.Member, peers []*view.Member) *decisio
 }
 
 // mustLocateAlone reports whether only one pod at a time can mount a volume. Locator.Exclusive says so, based on the PVC, its volume or a
-// locator's failure. A failure is forgotten when the locator's pod is gone, so a temporary PVC (StandIn) also counts. The other two strategies
-// record the directories before any temporary PVC is created, so such a PVC shows that an earlier pass has chosen this strategy.
+// locator's failure. A failure is forgotten when the locator's pod is gone, so a temporary PVC (StandIn) from the step PrepareVolumes also
+// counts. The other two strategies record the directories before that step, so such a PVC shows that an earlier pass has chosen this strategy.
 func mustLocateAlone(s *state.State, m *view.Member) bool {
-	return s.Find(func(o *view.Member) bool { return o.Locator.Exclusive }) != nil ||
-		slices.ContainsFunc(m.Copy.Claims, func(c model.CopiedClaim) bool { return c.StandIn.UID != "" })
+	return s.Find(func(o *view.Member) bool { return o.Locator.Exclusive }) != nil || (hasTemporaryClaim(m) && !m.Join.ProvisionsEarly)
+}
+
+func hasTemporaryClaim(m *view.Member) bool {
+	return slices.ContainsFunc(m.Copy.Claims, func(c model.CopiedClaim) bool { return c.StandIn.UID != "" })
+}
+
+// locateAndProvision is locateData, but uses the wait for a locator to provision the new volumes.
+func locateAndProvision(s *state.State, m *view.Member) *decision.Decision {
+	d := locateData(s, m)
+	isLocating := s.Find(func(o *view.Member) bool { return o.Locator.Exists && !o.Locator.Ended }) != nil
+	isWaiting := d != nil && d.Kind == decision.KindWait
+	if !isWaiting || !isLocating || m.Join.ProvisionsEarly || mustLocateAlone(s, m) {
+		return d
+	}
+	return decision.Act(step.Step{Name: step.ProvisionVolumes, Member: m.Name}, "create new volumes for %s where its pod can run", m.Name)
 }
 
 // locateAlone uses settings that nothing can override, or else reads the member's volumes after the member has stopped. The member is still listed

@@ -50,7 +50,7 @@ func (whileHeld) Advance(s *state.State, m *view.Member) *decision.Decision {
 		return AwaitVoter(s, m)
 	}
 	for _, phase := range []func(*state.State, *view.Member) *decision.Decision{
-		locateData,
+		locateAndProvision,
 		testNewVolumes,
 		retainVolumes,
 		stopAndHold,
@@ -74,7 +74,7 @@ func testNewVolumes(s *state.State, m *view.Member) *decision.Decision {
 	missing := slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return c.StandIn.UID == "" })
 	// A task that has changed the member list has passed the test earlier. The helper pod's result then concerns the learner's ID instead.
 	tested := (s.HasEffect(effect.JoinsMember) && m.Join.Committed) || c.Copier.Completed != ""
-	needsPod := c.Copier.UID == "" || c.Copier.Stale
+	needsPod := c.Copier.UID == "" || c.Copier.Stale || c.Copier.NeedsLayout
 	switch {
 	case isSwitchUnderway(m), !unbound && tested:
 		// The switch deletes the temporary PVCs (StandIn), which must not be created again.

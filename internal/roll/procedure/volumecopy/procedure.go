@@ -2,7 +2,8 @@
 //
 // Prepare turns off etcd-druid's protection, and saves the StatefulSet's manifest. Then each member goes through these steps:
 //
-//  1. StartCopy creates the new volumes under temporary PVCs, and a pod that copies while the member runs.
+//  1. StartCopy creates the new volumes under temporary PVCs, and a pod that copies while the member runs. For the first member,
+//     PrepareCopies then does the same for the other members (early.go). The copying pods take turns to read (turns.go).
 //  2. RetainCopy sets the old and the new volumes to Retain.
 //  3. HoldMember puts a finalizer on the member's pod, so that no replacement pod can start.
 //  4. EvictPod stops the member. A pod that is not ready is deleted instead.
@@ -21,6 +22,7 @@
 package volumecopy
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -104,6 +106,11 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 
 // copyWhileRunning returns the next step until the new volumes have nearly all data and are retained. It then returns nil.
 func copyWhileRunning(s *state.State, m *view.Member) *decision.Decision {
+	var needed *decision.Decision
+	if member.IsHealthyVoter(m) {
+		needed = precondition.WhileCopying.Check(s, m)
+	}
+	early := startEarlyCopies(s)
 	switch c := &m.Copy; {
 	case m.Restart.NodeLost:
 		return decision.Wait(safety.RuleMemberComesBack, v1alpha1.TaskReasonNotFenced, "%s", member.ExplainLostNode(m))
@@ -111,15 +118,22 @@ func copyWhileRunning(s *state.State, m *view.Member) *decision.Decision {
 		return restart.AwaitPod(s, m)
 	case m.Pod.Terminating:
 		return decision.AwaitTermination(m)
+	case m.Pod.Pending && m.Pod.Node == "":
+		// A copying pod would tie the volumes to a node, on which the member's pod may not run.
+		return cmp.Or(precondition.BeforeLastPass.Check(s, m), restart.AwaitPod(s, m))
+	case needed != nil:
+		return needed
 	case c.Copier.UID == "" || c.Copier.Stale:
 		// A stale copying pod must be recreated, for example because it was evicted or is not on the member's node.
 		start := decision.Act(step.Step{Name: step.StartCopy, Member: m.Name}, "create new volumes for %s, and copy its data to them%s", m.Name, mentionRunning(s))
 		return volumes.StartHelper(m, start, volumes.LossOfCopier(m), decision.AbandonCopy)
+	case early != nil:
+		return early
 	case !c.Copier.InSync || slices.ContainsFunc(c.Claims, func(c model.CopiedClaim) bool { return !c.StandIn.Bound }):
 		// Stopping the member before the copy has caught up would lengthen the downtime. StandIn is the temporary PVC of a new volume.
 		return awaitCopy(m)
 	}
-	return retainCopy(m)
+	return cmp.Or(awaitEarlyCopies(s, m), retainCopy(m))
 }
 
 // retainCopy makes the old and the new volumes outlive their PVCs (rule 4), and records the new volumes. It returns nil if that is done.
@@ -150,6 +164,9 @@ func (Procedure) Settle(s *state.State, m *view.Member) *decision.Decision {
 		return decision.AbandonCopy(m, "something else changed the member's PVCs, or the pod was released before the PVCs were bound")
 	case c.Copier.UID == "" && c.Copier.Completed != "" && !member.HasCurrentCopy(m):
 		return decision.AbandonCopy(m, "something else released the member's pod, so etcd may have written to the old volumes after the last pass")
+	}
+	if d := giveWay(s, m); d != nil {
+		return d
 	}
 	if why := explainFailure(s, m); why != "" {
 		return decision.AbandonCopy(m, why)

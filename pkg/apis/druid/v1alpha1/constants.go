@@ -126,7 +126,7 @@ func HeartbeatLeaseName(member string) string { return HeartbeatLeasePrefix + me
 
 // Defaults of an EtcdMemberTask's fields. The schema has the same values.
 const (
-	// DefaultSoak is how long a member must be a healthy voter before the next one is disrupted.
+	// DefaultSoak is the longest soak that a task chooses if its spec has none. Earlier releases stored this value in such a spec.
 	DefaultSoak = 30 * time.Second
 	// DefaultProgressDeadline is how long a task may go without progress before it gets condition Stalled.
 	DefaultProgressDeadline = 30 * time.Minute

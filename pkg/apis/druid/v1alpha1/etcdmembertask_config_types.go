@@ -46,9 +46,9 @@ type TaskConfig struct {
 
 // RollPods configures a roll of pods.
 type RollPods struct {
-	// soak is how long a replaced member must be a healthy voter before the next member is disrupted. The value must be between 0s and 24h.
+	// soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+	// By default, the task chooses up to 30s for each member.
 	// +optional
-	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="soak must be between 0s and 24h"
 	Soak *metav1.Duration `json:"soak,omitempty"`
 }
@@ -92,9 +92,9 @@ type RollVolumes struct {
 	// archive configures how the old data is kept. Default: mode RetainVolume, which keeps the old volumes.
 	// +optional
 	Archive *Archive `json:"archive,omitempty"`
-	// soak is how long a replaced member must be a healthy voter before the next member is disrupted. The value must be between 0s and 24h.
+	// soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+	// By default, the task chooses up to 30s for each member.
 	// +optional
-	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="soak must be between 0s and 24h"
 	Soak *metav1.Duration `json:"soak,omitempty"`
 }
@@ -330,9 +330,9 @@ type Upgrade struct {
 	// +kubebuilder:validation:items:Pattern=`^[a-z][a-z0-9-]*$`
 	// +kubebuilder:validation:items:MaxLength=128
 	RemoveFlags []string `json:"removeFlags,omitempty"`
-	// soak is how long a replaced member must be a healthy voter before the next member is disrupted. The value must be between 0s and 24h.
+	// soak is how long each replaced member must be a healthy voter before the task continues. The value must be between 0s and 24h.
+	// By default, the task chooses up to 30s for each member.
 	// +optional
-	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="soak must be between 0s and 24h"
 	Soak *metav1.Duration `json:"soak,omitempty"`
 }
@@ -348,8 +348,8 @@ type Replace struct {
 	// +optional
 	AllowDataLoss *bool `json:"allowDataLoss,omitempty"`
 	// soak is how long the member must be a healthy voter before the task ends. The value must be between 0s and 24h.
+	// By default, the task chooses up to 30s.
 	// +optional
-	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('24h')",message="soak must be between 0s and 24h"
 	Soak *metav1.Duration `json:"soak,omitempty"`
 }

@@ -274,6 +274,10 @@ type TaskMemberStatus struct {
 	// votingSince is the time since which the member has continuously been a healthy voter, after the task disrupted the member.
 	// +optional
 	VotingSince *metav1.Time `json:"votingSince,omitempty"`
+	// soak is how long the member must be a healthy voter from votingSince on.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s')",message="soak must not be negative"
+	Soak *metav1.Duration `json:"soak,omitempty"`
 	// startedAt is when the first step for this member started.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`

@@ -1946,6 +1946,11 @@ func (in *TaskMemberStatus) DeepCopyInto(out *TaskMemberStatus) {
 		in, out := &in.VotingSince, &out.VotingSince
 		*out = (*in).DeepCopy()
 	}
+	if in.Soak != nil {
+		in, out := &in.Soak, &out.Soak
+		*out = new(v1.Duration)
+		**out = **in
+	}
 	if in.StartedAt != nil {
 		in, out := &in.StartedAt, &out.StartedAt
 		*out = (*in).DeepCopy()

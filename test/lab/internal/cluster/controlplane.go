@@ -119,13 +119,23 @@ func (m *Manager) authentication(identity string) []string {
 	return []string{"--kubeconfig=" + path, "--authentication-kubeconfig=" + path, "--authorization-kubeconfig=" + path}
 }
 
-const corefile = `.:53 {
-    bind %s
+// The domain cached.local has the same names, behind a cache of 30 seconds. It stands for a client's own cache, or for that of its node.
+const corefile = `cached.local:53 {
+    bind %[1]s
+    errors
+    kubernetes cached.local {
+        kubeconfig %[2]s
+        ttl 30
+    }
+    cache 30
+}
+.:53 {
+    bind %[1]s
     errors
     health 127.0.0.1:8080
     ready 127.0.0.1:8181
     kubernetes cluster.local in-addr.arpa {
-        kubeconfig %s
+        kubeconfig %[2]s
         pods insecure
         ttl 5
     }

@@ -84,6 +84,7 @@ status:
     defragmentations: 0
     refusal: {reason: NoVolume, message: main-0 has no volume, rule: 4}
     votingSince: "2026-12-01T00:00:30Z"
+    soak: 5s
     startedAt: "2026-12-01T00:00:00Z"
     finishedAt: "2026-12-01T00:01:00Z"
   restartedMembers: [main-2]

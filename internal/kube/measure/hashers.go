@@ -1,0 +1,168 @@
+package measure
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/keyhash"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+const (
+	hashContainer = "hash"
+	// The pods are read every quickInterval during quickPeriod, which suffices for cached files, and then every slowInterval.
+	quickInterval, quickPeriod, slowInterval = 100 * time.Millisecond, 10 * time.Second, 2 * time.Second
+	// logTimeout limits the wait for a kubelet that the API server cannot reach.
+	logTimeout = 5 * time.Second
+	// usualMount is the time after which a pod's Events are searched for a refused mount.
+	usualMount = 5 * time.Second
+)
+
+// Hashers are pods that hash the members' own database files. EndMeasurement deletes them.
+type Hashers struct {
+	client  *Client
+	pods    []*corev1.Pod
+	created time.Time
+	// Free has the free bytes on the volume of each member, by its name.
+	Free map[string]int64
+}
+
+// StartHashers creates a pod beside each member, and waits until all pods have opened their files. Call EndMeasurement afterwards, also after an
+// error.
+func (c *Client) StartHashers(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) (*Hashers, error) {
+	ctx, cancel := context.WithTimeout(ctx, freeSpaceTimeout)
+	defer cancel()
+	known, err := c.Read(ctx, cluster, t, nil)
+	if err := cmp.Or(err, c.EndMeasurement(ctx, t, "")); err != nil {
+		return nil, err
+	}
+	if i := slices.IndexFunc(members, func(member string) bool { return known[member].Impossible != "" }); i >= 0 {
+		return nil, fmt.Errorf("mounting the volume of %s: %s", members[i], known[members[i]].Impossible)
+	}
+	w, err := c.workers.BuilderFor(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	h := &Hashers{client: c, created: time.Now(), Free: map[string]int64{}}
+	for _, member := range members {
+		pod, err := newVolumePod(w, cmp.Or(c.agentImage, w.AgentImage()), t, cluster.Member(member), hashContainer, "hash-database")
+		if err == nil {
+			request := worker.AddRequestVolume(pod)
+			pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, request)
+			// An existing pod is an error, because it could answer an earlier request.
+			pod, err = c.workers.Admit(ctx, w, pod, kubeclient.CreateOptions())
+		}
+		if err != nil {
+			return nil, fmt.Errorf("creating a pod beside %s: %w", member, err)
+		}
+		h.pods = append(h.pods, pod)
+	}
+	for i, member := range members {
+		report, err := h.await(ctx, i, func(volumereport.HashReport) bool { return true })
+		if err != nil {
+			return nil, err
+		}
+		h.Free[member] = report.Free
+	}
+	return h, nil
+}
+
+// Hash is a compare.FileHasher. All pods read from the page cache at once, but only one pod at a time reads from a disk (safety rule 25).
+func (h *Hashers) Hash(ctx context.Context, revision int64, heads [][]byte, progress func(member int, read int64)) ([]keyhash.Result, error) {
+	request := func(i int, turn model.ReadTurn) error {
+		text, _ := json.Marshal(volumereport.HashRequest{Revision: revision, Head: heads[i], Turn: turn}) // These field types cannot fail.
+		isSent, err := h.client.workers.SendRequest(ctx, h.pods[i], string(text))
+		if err == nil && !isSent {
+			err = fmt.Errorf("the request to pod %s was refused", h.pods[i].Name)
+		}
+		return err
+	}
+	for i := 1; i < len(h.pods); i++ {
+		if err := request(i, model.TurnCache); err != nil {
+			return nil, err
+		}
+	}
+	var results []keyhash.Result
+	for i := range h.pods {
+		if err := request(i, model.TurnDisk); err != nil {
+			return nil, err
+		}
+		report, err := h.await(ctx, i, func(r volumereport.HashReport) bool {
+			progress(i, r.Read)
+			return r.Result != nil
+		})
+		if err != nil {
+			return nil, err
+		}
+		results = append(results, *report.Result)
+	}
+	return results, nil
+}
+
+// await reads the log of a pod until its last line is the awaited one. It fails if the pod has failed or was replaced.
+func (h *Hashers) await(ctx context.Context, i int, isAwaited func(volumereport.HashReport) bool) (volumereport.HashReport, error) {
+	for began := time.Now(); ; {
+		report, outcome, err := h.read(ctx, h.pods[i])
+		switch {
+		case err != nil:
+		case report != nil && report.Err != "":
+			err = errors.New(report.Err)
+		case report != nil && isAwaited(*report):
+			return *report, nil
+		case outcome.Ended:
+			err = fmt.Errorf("the pod has ended without a result: %s", worker.LastWords(outcome.Message))
+		}
+		interval := quickInterval
+		if time.Since(began) > quickPeriod {
+			interval = slowInterval
+		}
+		if err != nil || !sleep.For(ctx, interval) {
+			return volumereport.HashReport{}, fmt.Errorf("hashing in pod %s: %w", h.pods[i].Name, cmp.Or(err, ctx.Err()))
+		}
+	}
+}
+
+// read returns the last report of a pod, or nil if there is none yet. The outcome is from before the report.
+func (h *Hashers) read(ctx context.Context, created *corev1.Pod) (*volumereport.HashReport, worker.Outcome, error) {
+	pods := h.client.api.Core.Pods(created.Namespace)
+	pod, err := pods.Get(ctx, created.Name, metav1.GetOptions{})
+	if err != nil || pod.UID != created.UID {
+		return nil, worker.Outcome{}, cmp.Or(err, errors.New("the pod was replaced"))
+	}
+	outcome := worker.OutcomeOf(pod)
+	if !worker.Mounted(pod) && time.Since(h.created) > usualMount {
+		warnings, err := h.client.api.Warnings(ctx, pod.Namespace)
+		if warning := warnings[pod.UID]; err == nil && worker.RefusedMount.MatchString(warning) {
+			return nil, outcome, errors.New("the storage driver cannot mount the volume twice: " + warning)
+		}
+	}
+	if !worker.StateOf(pod).Running && !outcome.Succeeded {
+		return nil, outcome, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, logTimeout)
+	defer cancel()
+	log, err := pods.GetLogs(pod.Name, &corev1.PodLogOptions{Container: hashContainer, TailLines: new(int64(1)), LimitBytes: new(int64(8 << 10))}).DoRaw(ctx)
+	var report *volumereport.HashReport
+	if err == nil && json.Unmarshal(bytes.TrimSpace(log), &report) != nil {
+		report = nil
+	}
+	return report, outcome, err
+}
+
+func isHasher(pod *corev1.Pod) bool {
+	return pod.Annotations[worker.AnnotationOwnContainer] == hashContainer
+}
