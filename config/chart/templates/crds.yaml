@@ -2870,6 +2870,9 @@ spec:
                       description: soak is how long the member must be a healthy voter
                         from votingSince on.
                       type: string
+                      x-kubernetes-validations:
+                      - message: soak must not be negative
+                        rule: duration(self) >= duration('0s')
                     startedAt:
                       description: startedAt is when the first step for this member
                         started.

@@ -399,7 +399,7 @@ func (s *apiServer) tryRule(t *testing.T, namespace, rule string, c ruleCase) {
 		}
 		hit := false
 		for _, cause := range causesOf(t, err) {
-			if cause.Field == field && strings.HasSuffix(cause.Message, ": "+message) {
+			if cause.Field == strings.ReplaceAll(field, "[]", "[0]") && strings.HasSuffix(cause.Message, ": "+message) {
 				hit = true
 			} else {
 				t.Errorf("%s is refused for another reason, too: %s: %s", change, cause.Field, cause.Message)
