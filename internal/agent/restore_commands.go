@@ -1,21 +1,18 @@
 package agent
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/rebuild"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // resultFile is where Kubernetes reads a container's termination message.
@@ -28,7 +25,8 @@ const maxResult = 4096
 type restorer struct {
 	pod         rebuild.Pod
 	job, result string
-	address     string
+	port        string
+	within      time.Duration
 	keys        bool
 }
 
@@ -48,20 +46,26 @@ func newRestoreCommand() *cobra.Command {
 	f.StringVar(&r.pod.Programs.Etcdutl, "etcdutl", "etcdutl", "etcdutl program")
 	f.StringVar(&r.job, "job", "", "description of the job, as JSON")
 	f.StringVar(&r.result, "result", resultFile, "file for the result, as JSON")
-	f.StringVar(&r.address, "address", ":2380", "address for serving or fetching the snapshot")
+	f.StringVar(&r.port, "port", "2380", "port on which the source serves the database")
 	survey := &cobra.Command{Use: "survey", Short: "Check a member's data", Args: cobra.NoArgs, RunE: r.survey}
 	survey.Flags().BoolVar(&r.keys, "keys", false, "count the keys, too")
+	target := &cobra.Command{Use: "target", Short: "Create a member's data from the database that another pod sends", Args: cobra.NoArgs, RunE: r.target}
+	target.Flags().DurationVar(&r.within, "within", 20*time.Second, "how long to try to connect to the sending pod")
 	root.AddCommand(
-		survey, r.trialCommand(),
-		&cobra.Command{Use: "check", Short: "Check etcd's programs and the free space on a new volume", Args: cobra.NoArgs, RunE: r.check},
+		survey, target,
 		&cobra.Command{Use: "fetch DIR", Short: "Copy a snapshot from a PVC to DIR, so that another user can read the snapshot", Args: cobra.ExactArgs(1), RunE: r.fetch},
 		&cobra.Command{Use: "source", Short: "Restore a member's data or a snapshot, and send the database to other pods", Args: cobra.NoArgs, RunE: r.source},
-		&cobra.Command{Use: "target", Short: "Create a member's data from the database that another pod sends", Args: cobra.NoArgs, RunE: r.target},
 	)
 	return root
 }
 
 func (r *restorer) survey(c *cobra.Command, _ []string) error {
+	// A pod that starts before the members stop must not read until the controller has seen the stop.
+	if os.Getenv(restore.RequestVariable) != "" {
+		if _, ok := awaitRequest(c.Context(), func(request restore.Request) bool { return request.Work == restore.Survey }); !ok {
+			return context.Cause(c.Context())
+		}
+	}
 	found := rebuild.Survey(c.Context(), r.pod.Old)
 	if r.keys && found.Sound {
 		var err error
@@ -75,85 +79,11 @@ func (r *restorer) survey(c *cobra.Command, _ []string) error {
 	return r.write(found)
 }
 
-func (r *restorer) check(c *cobra.Command, _ []string) error {
-	if err := r.read(); err != nil {
-		return err
-	}
-	if err := r.pod.Check(c.Context()); err != nil || os.Getenv(restore.RequestVariable) == "" {
-		return r.fail(err)
-	}
-	// A running pod keeps the volume attached. Its readiness tells the controller that the check has passed.
-	if err := helperprobe.Announce(c.Context()); err != nil {
-		return r.fail(err)
-	}
-	<-c.Context().Done()
-	return nil
-}
-
 func (r *restorer) fetch(c *cobra.Command, args []string) error {
 	if err := r.read(); err != nil {
 		return err
 	}
 	return r.fail(r.pod.Fetch(c.Context(), args[0]))
-}
-
-// errReported makes the source's container exit with an error, so that the kubelet restarts the container.
-var errReported = errors.New("this exit is expected. The container exits once to report the restored data, and sends the data after restarting")
-
-// report ends every second run of the source with the result, because Kubernetes shows a message only for a terminated container. While the
-// next run sends the data, the report is visible as the last termination message.
-func (r *restorer) report(made restore.Made, dir string) error {
-	reported, pod := filepath.Join(dir, rebuild.ReportedFile), os.Getenv(restore.PodUIDVariable)
-	if by, err := os.ReadFile(reported); err == nil && string(by) == pod {
-		return os.Remove(reported)
-	}
-	return cmp.Or(r.write(made), os.WriteFile(reported, []byte(pod), 0o600), errReported)
-}
-
-func (r *restorer) source(c *cobra.Command, _ []string) error {
-	if err := r.read(); err != nil {
-		return err
-	}
-	err := r.pod.RunSource(c.Context(), r.address, func(m restore.Made, dir string) error {
-		fmt.Fprintf(c.OutOrStdout(), "restored revision %d as member %s of cluster %s. Sending the data to the other members' pods\n", m.Revision, m.MemberID, m.ClusterID)
-		if err := r.mark(dir); err != nil {
-			return err
-		}
-		if err := r.report(m, dir); err != nil {
-			return err
-		}
-		return helperprobe.Announce(c.Context())
-	})
-	if errors.Is(err, errReported) {
-		return err
-	}
-	// The source must send until the pod is deleted. After exit code 0, the kubelet would not restart the container.
-	return r.fail(cmp.Or(err, context.Cause(c.Context())))
-}
-
-func (r *restorer) target(c *cobra.Command, _ []string) error {
-	if err := r.read(); err != nil {
-		return err
-	}
-	return r.buildTarget(c.Context(), r.address)
-}
-
-// buildTarget builds a member's data from the database at the sender's address.
-func (r *restorer) buildTarget(ctx context.Context, sender string) error {
-	made, dir, err := r.pod.RunTarget(ctx, sender)
-	if err == nil {
-		err = r.mark(dir)
-	}
-	if err != nil {
-		return r.fail(err)
-	}
-	return r.write(made)
-}
-
-// mark records which cluster the data came from. Otherwise an agent in run mode would reject the new volume as another cluster's while the
-// EtcdMember still has the old cluster ID.
-func (r *restorer) mark(dir string) error {
-	return newRecordFile(dir).write(&record{Marker: &marker{FormerClusterID: v1alpha1.EtcdID(r.pod.Job.Former)}})
 }
 
 // read parses the job.
@@ -184,7 +114,8 @@ func (r *restorer) fail(err error) error {
 		return nil
 	}
 	text := err.Error()
-	made := restore.Made{Err: text[:min(len(text), maxResult/2)], Final: errors.Is(err, rebuild.ErrFinal), NoRoom: errors.Is(err, rebuild.ErrNoRoom)}
+	isFinal := errors.Is(err, rebuild.ErrFinal) || errors.Is(err, errBlocked)
+	made := restore.Made{Err: text[:min(len(text), maxResult/2)], Final: isFinal, NoRoom: errors.Is(err, rebuild.ErrNoRoom)}
 	if denied := (*rebuild.OwnerError)(nil); errors.As(err, &denied) {
 		made.Owner = denied.Owner
 	}

@@ -32,6 +32,8 @@ type liveOptions struct {
 	isWatched bool
 	// details is true if the members' metrics and peer certificates are also read.
 	details bool
+	// noElection is true if a member without a leader gets no time for an election, because a task queries the members again.
+	noElection bool
 	// members lists the names of the members to show. If the list is nil, all members are shown.
 	members []string
 	querier *live.Querier
@@ -140,6 +142,7 @@ func (o *readOptions) completeLive() error {
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", Suggest: o.live.isRequested(), Unrequested: !o.live.isRequested(),
 		TLS: given, IsUserFor: o.isNamedByUser, Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
 		Details: o.live.details, InCluster: o.live.InCluster, NodeTLS: o.PKI.read, ForReport: o.live.isDefault,
+		NoElection: o.live.noElection,
 	}
 	switch {
 	case o.live.isRequested():

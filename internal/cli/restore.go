@@ -188,7 +188,7 @@ Exit codes:
 	fs.Lookup("output").Usage += wideUsage
 	fs.StringVar(&o.fieldManager, "field-manager", v1alpha1.FieldManagerCLI, "Name of the manager used to track field ownership.")
 	o.followOptions.addTimeoutFlag(fs)
-	o.wait = true
+	o.wait, o.live.noElection = true, true
 	if planOnly {
 		cmd.Short = "Read the members' data with a temporary task, and show what a restore would do"
 		cmd.Long = `Read the data of a cluster's members, and show what a restore would do and which data would be lost. Nothing is stopped or
@@ -242,6 +242,9 @@ func (o *restoreOptions) start(ctx context.Context) (*v1alpha1.EtcdMemberTask, e
 	t := task.New(c.Key, members, o.config, task.Options{ProgressDeadline: o.progressDeadline})
 	if o.restore.file != "" {
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationSnapshotLocation, o.restore.from)
+	}
+	if o.planOnly {
+		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationPlan, "true")
 	}
 	if o.afterwards != "" {
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, v1alpha1.AnnotationAfterwards, o.afterwards)
@@ -317,7 +320,7 @@ func (o *restoreOptions) run(ctx context.Context) error {
 		return err
 	}
 	if t.Status.Phase.Finished() {
-		return o.printUnconfirmedEnd(t)
+		return o.printRestoreEnd(t)
 	}
 	o.printConfirmation(t)
 	if o.planOnly {
@@ -343,13 +346,19 @@ func (o *restoreOptions) run(ctx context.Context) error {
 	recordDigest(ctx, t)
 	stopAttending()
 	confirmed, err := o.tasks().Finish(ctx, t)
+	if ended := (*taskclient.EndedError)(nil); errors.As(err, &ended) { // A trial has failed while the user was reading.
+		return o.printRestoreEnd(ended.Task)
+	}
 	if err != nil {
 		if ctx.Err() != nil {
 			o.results.Printf("interrupted; task/%s may have been confirmed: see '%s'", t.Name, advice.Plugin("rollout status").ForTask(t.Namespace, t.Name))
 		}
 		return err
 	}
-	return o.followToEnd(ctx, o.Factory, o.client, o.results, confirmed)
+	if t, err = o.follow(ctx, o.Factory, o.client, o.results, confirmed, isFinished); err != nil {
+		return err
+	}
+	return o.printRestoreEnd(t)
 }
 
 // followToQuestion provides what a new task needs from the user's machine, until the task waits for the confirmation or has ended.

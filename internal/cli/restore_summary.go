@@ -64,8 +64,8 @@ func hasSummary(t *v1alpha1.EtcdMemberTask) bool {
 	return t.Status.Restore != nil && t.Status.Restore.Statement != nil && len(t.Status.Restore.Summary) > 0
 }
 
-// printUnconfirmedEnd prints the result of a task that has ended before its confirmation, and returns the error for the exit code.
-func (o *restoreOptions) printUnconfirmedEnd(t *v1alpha1.EtcdMemberTask) error {
+// printRestoreEnd prints the result of a task, and returns the error for the exit code.
+func (o *restoreOptions) printRestoreEnd(t *v1alpha1.EtcdMemberTask) error {
 	if t = o.withBucketSettings(t); !isRejectedRestore(t) {
 		return o.printEnd(o.Factory, o.results, t)
 	}

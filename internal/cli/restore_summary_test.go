@@ -179,7 +179,7 @@ func TestRefusedRestoreFromBucketOffersCompleteCommand(t *testing.T) {
 		rows := []v1alpha1.RestoreChoice{{Source: "the file", Requested: new(true), AllowDataLoss: new(true), Command: "incomplete"}}
 		refused.Status.Phase, refused.Status.Restore.Choices = v1alpha1.TaskRejected, rows
 		refused.Status.Message, refused.Status.Restore.Refusal = "newer data exists"+choice.Offer(rows), &v1alpha1.RestoreRefusal{Message: "newer data exists"}
-		err := o.printUnconfirmedEnd(refused)
+		err := o.printRestoreEnd(refused)
 		if got := fmt.Sprint(stdout, err); strings.Contains(got, "incomplete") || !strings.Contains(got, "--s3-secret=keys") {
 			t.Errorf("format %q: got %s", format, got)
 		}

@@ -77,10 +77,10 @@ func Defragmentation(inUse, memoryLimit int64) time.Duration {
 // ColdDefragmentation is Defragmentation for a database that is not in the page cache.
 func ColdDefragmentation(inUse int64) time.Duration { return timeFor(inUse, pageFaultRate) }
 
-// Restore returns the time from the confirmation of a restore until the members serve. The data is read, copied, rebuilt and sent to the other
-// members. The sidecars of etcd-druid wait before they start etcd.
-func Restore(database int64, hasSidecar bool) time.Duration {
-	total := 6*HelperPod + timeFor(database, backgroundRate)
+// Restore returns the time from the confirmation of a restore until clients can use the members. The data is read again, and is copied to all new
+// volumes at once. A Service sends no request to a pod before the pod is ready. The sidecars of etcd-druid wait before they start etcd.
+func Restore(database int64, readyTakes time.Duration, hasSidecar bool) time.Duration {
+	total := 3*HelperPod + timeFor(database, diskRate) + Member{Database: database, ReadyTakes: readyTakes}.Restart()
 	if hasSidecar {
 		total += 80 * time.Second
 	}

@@ -10,10 +10,11 @@
 //   - The source is the data that is restored: one member's data, or an external source (a snapshot, a backup or an archived volume).
 //   - The survey reads the data on each member's volumes, and records the result in the task's status.
 //   - A worker is a short-lived pod of the task. The sender is the member whose worker builds the new data and sends it to the other workers.
-//   - Reader, Checker, Trial and Maker are the workers of a member. The Reader surveys the old data, and reports the result as Found.
-//   - The Checker tries the sender's new volume and etcd's programs before any member stops. Trial workers try the other new volumes and the network.
-//   - The Maker builds a member's new data. The sender's Maker has the role source. The other members' Trial workers stay and become their Makers,
-//     so that the new volumes stay attached. If that fails, new workers with the role target take over.
+//   - Reader and Maker are the workers of a member. The Reader surveys the old data, and reports the result as Found.
+//   - A Standby starts before the members stop, and waits for the request to become the Reader of the second survey.
+//   - The Maker runs on the new volumes, and takes a Request at a time. It tries the volumes and the network before any member stops, and later
+//     builds the member's new data. The sender's Maker has the role source, and the others have the role target.
+//   - A draft is a copy of the source's database from before the stop. The build corrects the blocks that differ.
 //   - Made is a Maker's report, which describes the new data or a failure. View.Made is the part of the sender's report that the task has recorded.
 //   - The gate is a scheduling gate in the pod template. The gate keeps the members stopped, even if someone scales the StatefulSet up.
 //   - A member on an unreachable node is fenced if the node is out of service, or if the user has declared that the member does not run.

@@ -34,18 +34,6 @@ const FetchedFile = ".fetched"
 // pod.
 const PodUIDVariable = "POD_UID"
 
-// RequestVariable is the environment variable with the file in which a worker finds a TargetRequest. A worker with this variable keeps running after
-// its first part.
-const RequestVariable = "ETCDMEMBER_REQUEST"
-
-// TargetRequest tells the worker that has tried a member's new volume to build the member's data.
-type TargetRequest struct {
-	Job Job `json:"job"`
-	// Address is where the sender serves the database.
-	Address string    `json:"address"`
-	SentAt  time.Time `json:"sentAt"`
-}
-
 // Layout says where a member's data is on its volumes. Each path begins with the name of a PVC template.
 type Layout struct {
 	// Data is etcd's --data-dir.
@@ -167,6 +155,8 @@ type Job struct {
 	// is known.
 	Upload  bool `json:"upload,omitempty"`
 	Archive bool `json:"archive,omitempty"`
+	// Uploaded takes the place of Upload once the members are stopped, because nobody sends the snapshot again.
+	Uploaded bool `json:"uploaded,omitempty"`
 	// Snapshot is true if the source is the file at Path on a volume. If Path is a directory, the newest snapshot of Cluster is used.
 	Snapshot bool   `json:"snapshot,omitempty"`
 	Path     string `json:"path,omitempty"`
@@ -205,6 +195,8 @@ type Made struct {
 	ClusterID string `json:"clusterID,omitempty"`
 	MemberID  string `json:"memberID,omitempty"`
 	Revision  int64  `json:"revision,omitempty"`
+	// Digest is a checksum of the new database, which is equal for all members.
+	Digest string `json:"digest,omitempty"`
 	// Source is true for the sender's worker. Only that worker sets Keys, and lists the remaining alarms in Alarms, separated by commas.
 	Source bool   `json:"source,omitempty"`
 	Keys   int64  `json:"keys,omitempty"`

@@ -49,3 +49,10 @@ func (m *Member) IsFoundBlank() bool {
 	var found Found
 	return m.Reader.Done && json.Unmarshal([]byte(m.Reader.Result), &found) == nil && found.Blank
 }
+
+// CanShareVolumesOn reports whether a worker on a node can keep the member's volumes mounted without keeping another pod from them.
+func (m *Member) CanShareVolumesOn(node string) bool {
+	isExclusive := slices.ContainsFunc(m.Claims, func(c Claim) bool { return c.IsExclusive })
+	isElsewhere := m.Pod.Lost || (m.Pod.Exists && m.Pod.Node != node)
+	return m.HasVolume() && m.Unreadable == "" && !isExclusive && !isElsewhere
+}

@@ -66,6 +66,8 @@ type Set struct {
 	// the data of members that start together.
 	Scripted, ErasesData bool
 	Owner                model.Owner
+	// ReadyTakes is how long a pod needs to become ready, because of its probes and init containers.
+	ReadyTakes time.Duration
 }
 
 // Member describes the pod, the PVCs and the workers of one member.
@@ -88,10 +90,10 @@ type Member struct {
 	Unreadable string
 	// Restart has the facts that determine whether the member could start on its new volumes.
 	Restart model.Restart
-	// Reader surveys the old data. Checker tries the new volume and etcd's programs. Maker builds the new data.
-	Reader, Checker, Maker Worker
-	// Trial tries the volumes and the connection that Maker will need, before the members are stopped. The same pod becomes the Maker on request.
-	Trial Worker
+	// Reader surveys the old data. Maker tries the new volumes before the members are stopped, and builds the new data.
+	Reader, Maker Worker
+	// Standby keeps the old volumes attached until the members have stopped, and then becomes the Reader of the second survey.
+	Standby Worker
 }
 
 // Pod is a member's pod.
@@ -123,6 +125,8 @@ type Claim struct {
 	New safety.Volume
 	// Holder names another pod or a finalizer that would block the deletion of the PVC, and is otherwise empty.
 	Holder string
+	// IsExclusive is true if only one pod can mount the volume. It is set only until the members are stopped.
+	IsExclusive bool
 	// Terminating is true if the PVC is being deleted. No new pod can mount the PVC, and the PVC disappears when the member's pod ends.
 	Terminating bool
 }
@@ -137,10 +141,9 @@ type LostWorker struct{ Pod, UID, Cause string }
 type Worker struct {
 	// Ending is true if the pod is being deleted or was lost. The results of such a pod do not count.
 	Exists, Ending bool
-	// Done is true if the pod has succeeded, and Result is then its report. Ready is true if the pod is ready. For the sender, that means
-	// that the new data can be fetched at Address.
-	Done, Ready     bool
-	Result, Address string
+	// Done is true if the pod has succeeded, and Result is then its report. Ready is true if a Maker has completed its first request.
+	Running, Done, Ready bool
+	Result, Address      string
 	// Message says what the pod is waiting for, or why the pod last failed.
 	Message string
 	// Made is the report of a worker that builds new data.
@@ -155,8 +158,25 @@ type Worker struct {
 	NoRoom  bool
 	Node    string
 	Created time.Time
-	// Requested is when a Trial worker was told to become the Maker. It is zero for any other worker.
-	Requested time.Time
+	// IsPlaced is true if the scheduler has chosen a node, even if the pod still waits for its volumes.
+	IsPlaced bool
+	// IsMountRefused is true if a volume cannot be mounted, because another pod uses the volume.
+	IsMountRefused bool
+
+	// The following fields are set only for a Maker.
+
+	// Work, Sender and Draft come from the latest request. Work is empty for a pod of an earlier release.
+	Work   Work
+	Sender string
+	Draft  bool
+	// IsSender is true if the pod serves the database. OldVolumesOf names the member whose old volumes the pod mounts, if there is one.
+	IsSender     bool
+	OldVolumesOf string
+	// IsSmall is true if the pod was created for a trial, and may have fewer resources than a member.
+	IsSmall bool
+	// IsMute is true if the pod would answer in its log, and the log cannot be read.
+	IsMute bool
+
 	// Announced is the last snapshot in the sidecar's Leases at the time when the pod was created. It is set only for the worker that reads
 	// the backup.
 	Announced model.Snapshot

@@ -26,22 +26,27 @@ const (
 	// ReadAsOwner deletes the worker that lacks permission to read the snapshot on a PVC. The next worker reads the snapshot as the user in the step's
 	// argument.
 	ReadAsOwner step.Name = "ReadAsOwner"
-	// CheckRebuild creates the PVCs for the new data, and a worker that tries the sender's new volume and etcd's programs.
+	// CheckRebuild creates the PVCs for the new data, and the sender's Maker, which tries its new volume and etcd's programs.
 	CheckRebuild step.Name = "CheckRebuild"
-	// TryTransfer creates workers on the new volumes that connect to the address in the step's argument. Without an argument, the step creates the worker
-	// that listens, for the step's member.
+	// TryTransfer creates the other Makers. With an argument, the step tells those Makers to connect to that address.
 	TryTransfer step.Name = "TryTransfer"
-	// RecordTrial records that the workers of TryTransfer have succeeded. The workers keep running.
+	// RecordTrial records that all Makers have connected to the sender. The Makers keep running.
 	RecordTrial step.Name = "RecordTrial"
-	// EndTrial deletes the workers of CheckRebuild and TryTransfer. In a task of an earlier release, this step stands for RecordTrial.
-	EndTrial step.Name = "EndTrial"
+	// PrepareSurvey creates the Standby workers of the members in the step's argument.
+	PrepareSurvey step.Name = "PrepareSurvey"
+	// RemoveMakers deletes the Makers of the members in the step's argument, so that other pods can take their place.
+	RemoveMakers step.Name = "RemoveMakers"
+	// ReleaseOldVolumes deletes the workers that keep old volumes mounted before the stop. The sender's replacement does without those volumes.
+	ReleaseOldVolumes step.Name = "ReleaseOldVolumes"
+	// RequestReport tells the sender's Maker to report without its log.
+	RequestReport step.Name = "RequestReport"
 	// StopMembers adds the scheduling gate, and scales the StatefulSet to zero.
 	StopMembers step.Name = "StopMembers"
 	// ForgetPod deletes a pod whose node is out of service, or that can never start because of the scheduling gate.
 	ForgetPod step.Name = "ForgetPod"
-	// RebuildSource creates the worker that builds the sender's new data.
+	// RebuildSource tells the sender's Maker to build the new data, or creates that Maker.
 	RebuildSource step.Name = "RebuildSource"
-	// RebuildTargets tells the Trial workers to build the new data of the other members, or creates workers that do so.
+	// RebuildTargets does the same for the other Makers. The step's argument is the sender's address, or is empty if a Maker is missing.
 	RebuildTargets step.Name = "RebuildTargets"
 	// CheckEmptyVolumes creates workers that read the old volumes which seem to be empty.
 	CheckEmptyVolumes step.Name = "CheckEmptyVolumes"
@@ -51,7 +56,7 @@ const (
 	RemoveWorkers step.Name = "RemoveWorkers"
 	// RemoveLostWorker records why the worker in the step's argument was lost, and deletes that worker.
 	RemoveLostWorker step.Name = "RemoveLostWorker"
-	// PlaceVolumes binds a member's PVCs to the new volumes, and keeps the old volumes.
+	// PlaceVolumes binds the PVCs of the step's member, or else of all members, to the new volumes. The old volumes are kept.
 	PlaceVolumes step.Name = "PlaceVolumes"
 	// StartMembers removes the scheduling gate, and sets the StatefulSet's replicas.
 	StartMembers step.Name = "StartMembers"
@@ -85,7 +90,11 @@ var Steps = map[step.Name]safety.Effect{
 	CheckRebuild:   safety.MakesVolume,
 	TryTransfer:    safety.MakesVolume,
 	RecordTrial:    noEffect,
-	EndTrial:       noEffect,
+	RemoveMakers:   noEffect,
+	PrepareSurvey:  noEffect,
+	RequestReport:  safety.MakesVolume,
+
+	ReleaseOldVolumes: noEffect,
 
 	step.SuspendDruid: noEffect,
 	StopMembers:       safety.StopsMember,

@@ -28,6 +28,8 @@ type View struct {
 	Desired v1alpha1.TaskDesired
 	// Confirmed is true if the user has confirmed the statement.
 	Confirmed bool
+	// IsPlan is true if the user only wants to see what the task would do.
+	IsPlan bool
 	// Adopted is true if the task names EtcdMembers, and false if the task names PVCs. For a fresh cluster, only EtcdMembers prove the intended size.
 	Adopted bool
 	// Script describes a start script that erases data.
@@ -69,6 +71,12 @@ type View struct {
 	FromBackup bool
 	// Tried is true if workers have tried the new volumes and the connection between the workers.
 	Tried bool
+	// HasReleasedOldVolumes is true if no worker may keep an old volume mounted until the members are stopped.
+	HasReleasedOldVolumes bool
+	// HasPreparedSurvey is true if the task has recorded step PrepareSurvey.
+	HasPreparedSurvey bool
+	// NeedsExitToReport is true if the sender's log could not be read.
+	NeedsExitToReport bool
 	// Statement is the recorded statement, or nil.
 	Statement *v1alpha1.RestoreStatement
 	// Asked is true if the task has asked the user to confirm the statement.
@@ -239,8 +247,7 @@ func (v *View) HasServed(member string) bool {
 	return v.Live[member].Serves || (d != nil && IsTrue(d.Served))
 }
 
-// ReportedData returns the sender's description of the new data. It returns nil if the sender's worker has not reported yet, or if the worker's agent
-// is too old to report.
+// ReportedData returns the sender's description of the new data. It returns nil if the sender's worker has not reported yet.
 func (v *View) ReportedData() *v1alpha1.RestoreMade {
 	i := slices.IndexFunc(v.Members, func(m Member) bool { return m.Maker.Made.Source })
 	if i < 0 {

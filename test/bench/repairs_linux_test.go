@@ -25,6 +25,7 @@ var repairs = []repair{
 	{"replace", timeReplace, timeReplaceByHand},
 	{"restore-running", timeRestoreOfRunning, timeRestoreByHand},
 	{"restore-stopped", timeRestoreOfStopped, nil},
+	{"restore-snapshot", timeRestoreOfSnapshot, nil},
 }
 
 // BenchmarkRepairs measures replace until the command exits, and restore until the first write. It alternates between this checkout and
@@ -132,13 +133,20 @@ func timeRestoreOfStopped(r *productionRun) time.Duration {
 	return timeRestore(r)
 }
 
-func timeRestore(r *productionRun) (took time.Duration) {
+// timeRestoreOfSnapshot is like timeRestoreOfRunning, but uploads a snapshot file.
+func timeRestoreOfSnapshot(r *productionRun) time.Duration {
+	file := r.SeedSnapshot(r.B)
+	loseTwo(r.B, r.Lab, r.Etcd)
+	return timeRestore(r, "--from", "file="+file)
+}
+
+func timeRestore(r *productionRun, flags ...string) (took time.Duration) {
 	began := time.Now()
 	r.runUntil(func() bool {
 		isServing := writesWithin(r.B, r.Etcd, time.Second)
 		took = time.Since(began)
 		return isServing
-	}, "restore", "main", "--allow-data-loss")
+	}, append([]string{"restore", "main", "--allow-data-loss"}, flags...)...)
 	ctx, cancel := context.WithTimeout(r.Context(), time.Minute)
 	defer cancel()
 	if got, err := r.Connect(r.B, r.Pods()...).Get(ctx, production.MarkerKey); err != nil || got.Count != 1 {

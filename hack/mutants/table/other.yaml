@@ -408,7 +408,7 @@ mutants:
   - {package: ./internal/podspec, run: '^TestRead$'}
 - rule: 11
   description: restored data goes to the same directory for all members
-  file: internal/task/executor/restore_actions.go
+  file: internal/task/executor/restore_requests.go
   old: 'newcluster.LayoutOf(&e.view, job.Member.Name)'
   new: 'newcluster.LayoutOf(&e.view, job.Members[0].Name)'
   tests:

@@ -17,7 +17,7 @@ mutants:
 - rule: 4
   description: members are stopped before a new volume was tried
   file: internal/restore/decide/step_try_sender.go
-  old: 'case !hasPassed(w):'
+  old: 'case !w.Ready:'
   new: 'case false:'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
@@ -345,9 +345,9 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestReadySenderWithoutReport$'}
 - rule: 12
   description: a restore waits for a helper pod's report that cannot be read
-  file: internal/restore/restorepods/read.go
-  old: 'own.Ready && !w.Made.Source'
-  new: 'own.Ready && false'
+  file: internal/restore/restorepods/worker_report.go
+  old: 'w.Failures > 0 && !w.Made.Source'
+  new: 'w.Failures > 0 && false'
   tests:
   - {package: ./internal/restore/restorepods, run: '^TestUnreadableReport$'}
 - rule: 12
@@ -632,11 +632,11 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithArchives$'}
 - rule: 14
   description: a restore waits without end for a pod that fails after its request
-  file: internal/restore/decide/phase_rebuilding.go
-  old: '!w.Done && w.Failures > 0'
-  new: '!w.Done && w.Failures > 99'
+  file: internal/restore/decide/step_replace_makers.go
+  old: 'restore.Build && w.Failures > 0'
+  new: 'restore.Build && w.Failures > 99'
   tests:
-  - {package: ./internal/restore/decide, run: '^TestTrialWorkerStays$'}
+  - {package: ./internal/restore/decide, run: '^TestMakersStay$'}
 - rule: 21
   description: a survey is reused although the StatefulSet has changed
   file: internal/restore/idle.go
@@ -682,8 +682,8 @@ mutants:
 - rule: 17
   description: a refused restore leaves its work volumes
   file: internal/restore/restorepods/clean_up.go
-  old: '== roleVolume && !isPastReturn:'
-  new: '== roleVolume && !isPastReturn && false:'
+  old: '== roleVolume && !r.isPastReturn():'
+  new: '== roleVolume && !r.isPastReturn() && false:'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 17

@@ -23,11 +23,15 @@ func Write(ctx context.Context, path string, from io.Reader) error {
 	if err != nil {
 		return err
 	}
-	buffer := bufio.NewWriterSize(&writer{ctx: ctx, file: f}, blockSize)
-	if _, err = buffer.ReadFrom(from); err == nil {
-		err = buffer.Flush()
+	return errors.Join(copyInBlocks(&writer{ctx: ctx, file: f}, from), f.Close())
+}
+
+func copyInBlocks(to io.Writer, from io.Reader) error {
+	buffer := bufio.NewWriterSize(to, blockSize)
+	if _, err := buffer.ReadFrom(from); err != nil {
+		return err
 	}
-	return errors.Join(err, f.Close())
+	return buffer.Flush()
 }
 
 type writer struct {

@@ -39,3 +39,21 @@ func TestWriteFails(t *testing.T) {
 		t.Errorf("a context that has ended: %v", err)
 	}
 }
+
+func TestUpdate(t *testing.T) {
+	random := rand.NewChaCha8([32]byte{})
+	draw := func(size int) []byte { b := make([]byte, size); _, _ = random.Read(b); return b }
+	path, want := filepath.Join(t.TempDir(), "db"), []byte{}
+	for range 20 {
+		offset := rand.New(random).IntN(len(want) + 1)
+		// The part repeats some of the file, and continues with other bytes.
+		part := append(bytes.Clone(want[offset:min(len(want), offset+2*blockSize)]), draw(rand.New(random).IntN(blockSize))...)
+		want = append(append(bytes.Clone(want[:offset]), part...), want[min(len(want), offset+len(part)):]...)
+		if err := Update(t.Context(), path, int64(offset), iotest.HalfReader(bytes.NewReader(part))); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := os.ReadFile(path); err != nil || !bytes.Equal(got, want) {
+			t.Fatalf("after %d bytes at offset %d, the file has other contents: %v", len(part), offset, err)
+		}
+	}
+}

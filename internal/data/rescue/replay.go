@@ -39,6 +39,8 @@ type Replay struct {
 	After    uint64
 	// Move says that the database is a copy already, on the volume of Work.
 	Move bool
+	// Draft is an earlier copy of the database on the volume of Work, which is moved and corrected. It may be empty.
+	Draft string
 	// Log contains all entries after After, up to Last.
 	Log  *raftlog.Log
 	Last uint64
@@ -119,21 +121,27 @@ func (r *Replay) copyDatabase(ctx context.Context, to string) error {
 	if r.Move {
 		return os.Rename(r.Database, to)
 	}
-	var size int64
+	if r.Draft != "" {
+		_ = os.Rename(r.Draft, to) // Without a draft, every block is written.
+	}
+	// The transaction holds the database's lock, so no etcd can change the file during the copy.
 	err := backend.View(r.Database, func(tx *bbolt.Tx) error {
-		if size = tx.Size(); applied(tx) != r.After {
+		if applied(tx) != r.After {
 			return errors.New("the database has changed since it was checked. Stop etcd")
 		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	from, err := os.Open(r.Database)
-	if err == nil {
+		from, err := os.Open(r.Database)
+		if err != nil {
+			return err
+		}
 		defer from.Close()
-		err = errors.Join(disk.Write(ctx, to, io.LimitReader(from, size)), os.Truncate(to, size))
-	}
+		info, err := from.Stat()
+		if err != nil {
+			return err
+		}
+		// The first truncation drops the draft's blocks beyond the end of a file that is shorter than its last page.
+		size := min(info.Size(), tx.Size())
+		return errors.Join(disk.Update(ctx, to, 0, io.LimitReader(from, size)), os.Truncate(to, size), os.Truncate(to, tx.Size()))
+	})
 	if err != nil {
 		return fmt.Errorf("copying %s: %w", r.Database, err)
 	}

@@ -96,17 +96,20 @@ func TestTransfer(t *testing.T) {
 		t.Fatal(err)
 	}
 	ctx, stop := context.WithCancel(t.Context())
-	done := make(chan error, 1)
+	done, server := make(chan error, 1), &Server{}
+	if _, err := server.Offer(ctx, file); err != nil {
+		t.Fatal(err)
+	}
 	go func() {
 		// The proxy of a service mesh accepts and closes connections until the server listens.
 		if early, err := listener.Accept(); err == nil {
 			_ = early.Close()
 		}
-		done <- Serve(ctx, listener, config, file)
+		done <- server.Serve(ctx, listener, config)
 	}()
 	address, to := listener.Addr().String(), filepath.Join(t.TempDir(), "copy.db")
 
-	if err := Fetch(t.Context(), address, config, to); err != nil {
+	if _, err := Fetch(t.Context(), address, config, to); err != nil {
 		t.Fatal(err)
 	}
 	if got, err := os.ReadFile(to); err != nil || string(got) != content {
@@ -117,12 +120,12 @@ func TestTransfer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := Fetch(t.Context(), address, other, to); err == nil {
+	if _, err := Fetch(t.Context(), address, other, to); err == nil {
 		t.Error("another certificate was accepted by the client")
 	}
 	// Not even if the client trusts the server.
 	other.RootCAs = config.RootCAs
-	if err := Fetch(t.Context(), address, other, to); err == nil {
+	if _, err := Fetch(t.Context(), address, other, to); err == nil {
 		t.Error("another certificate was accepted by the server")
 	}
 	stop()

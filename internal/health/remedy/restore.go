@@ -83,7 +83,7 @@ func (rs *Restoration) RestoreSurvivors() advice.Steps {
 	if !rs.canRestore() {
 		return rs.Restore("")
 	}
-	return advice.Lead(". The command shows any loss, and asks you to confirm", rs.Restore(""))
+	return advice.Lead(". The command shows any loss before it changes anything", rs.Restore(""))
 }
 
 // PreferRebuild returns the advice of RebuildCluster if too much ephemeral data is lost, and otherwise the given advice.

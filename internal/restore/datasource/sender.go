@@ -28,8 +28,8 @@ func ExternalSender(v *restore.View) restore.Member {
 	return v.Members[max(0, slices.IndexFunc(v.Members, func(m restore.Member) bool { return log != nil && m.Name == log.Member }))]
 }
 
-// ExternalContents returns what the sender's worker has found in an external source. It returns the zero value if the source is not external, if the
-// worker has not reported yet, or if the worker's agent is too old to report.
+// ExternalContents returns what the sender's worker has found in an external source. It returns the zero value if the source is not external, or if
+// the worker has not reported yet.
 func ExternalContents(v *restore.View) restore.Original {
 	if !IsExternal(v) {
 		return restore.Original{}

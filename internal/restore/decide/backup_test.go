@@ -26,7 +26,7 @@ var (
 	readBack = []string{"ReadBackup", "RecordBackup", "RemoveWorkers"}
 	// elsewhere are the steps when no member's data is restored.
 	elsewhere = []string{
-		"StopMembers", "RebuildTargets", "CheckEmptyVolumes", "RecordVolumes", "RemoveWorkers", "PlaceVolumes main-0", "PlaceVolumes main-1", "PlaceVolumes main-2", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
+		"StopMembers", "RebuildTargets", "CheckEmptyVolumes", "RecordVolumes", "RemoveWorkers", "PlaceVolumes", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
 	}
 )
 

@@ -107,16 +107,28 @@ func (w *world) take(s step.Step) {
 		w.Backup = &w.inStore
 	case restore.RemoveWorkers, restore.CleanUp:
 		each(func(m *restore.Member) {
-			m.Reader, m.Checker, m.Maker = restore.Worker{}, restore.Worker{}, restore.Worker{}
+			if m.Reader = (restore.Worker{}); s.Argument != restore.OnlyReaders {
+				m.Maker = restore.Worker{}
+			}
 		})
 		w.BackupReader, w.Left = restore.Worker{}, w.Left && s.Name != restore.CleanUp
 	case restore.CheckRebuild:
 		each(func(m *restore.Member) {
 			if m.Name == s.Member {
-				m.Checker = cmp.Or(w.failing[s.Name], restore.Worker{Exists: true, Done: true})
+				m.Maker = w.newSender(s, restore.Try, restore.Made{})
 			}
 		})
 		w.Left = true
+	case restore.RemoveMakers, restore.ReleaseOldVolumes:
+		each(func(m *restore.Member) {
+			if s.Name == restore.ReleaseOldVolumes {
+				m.Standby = restore.Worker{}
+			}
+			if (s.Name == restore.ReleaseOldVolumes && m.Maker.OldVolumesOf != "") || strings.Contains(s.Argument, m.Name) {
+				m.Maker = restore.Worker{}
+			}
+		})
+		w.HasReleasedOldVolumes = w.HasReleasedOldVolumes || s.Name == restore.ReleaseOldVolumes
 	case restore.StopMembers:
 		if w.StoppedReplicas == 0 && !datasource.IsExternal(&w.View) {
 			w.ConfirmedMember, w.ConfirmedRevision = datasource.MemberData(&w.View).Member, datasource.MemberData(&w.View).Revision
@@ -146,14 +158,14 @@ func (w *world) take(s step.Step) {
 		w.FromBackup, w.NewestAtRebuild = datasource.IsBackup(&w.View), cmp.Or(w.NewestAtRebuild, datasource.HighestKnownRevision(&w.View))
 		each(func(m *restore.Member) {
 			if m.Name == s.Member {
-				m.Maker = cmp.Or(w.failing[s.Name], restore.Worker{Exists: true, Ready: true, Address: "10.0.0.1", Made: restore.Made{Source: true}})
+				m.Maker = w.newSender(s, restore.Build, restore.Made{Source: true})
 			}
 		})
 		w.Left = true
 	case restore.RebuildTargets:
 		each(func(m *restore.Member) {
-			if !m.Maker.Exists {
-				m.Maker = restore.Worker{Exists: true, Done: true}
+			if !m.Maker.IsSender {
+				m.Maker = restore.Worker{Exists: true, Done: true, Work: restore.Build}
 			}
 		})
 	case restore.CheckEmptyVolumes:
@@ -163,7 +175,7 @@ func (w *world) take(s step.Step) {
 		w.VolumesRecorded = true
 	case restore.PlaceVolumes:
 		each(func(m *restore.Member) {
-			if m.Name == s.Member {
+			if m.Name == cmp.Or(s.Member, m.Name) {
 				m.Claims[0].Volume = m.Claims[0].NewVolume
 			}
 		})
@@ -182,6 +194,20 @@ func (w *world) take(s step.Step) {
 			}
 		})
 	}
+}
+
+// newSender returns the sender's Maker after a step has given it work.
+func (w *world) newSender(s step.Step, work restore.Work, made restore.Made) restore.Worker {
+	sender := cmp.Or(w.failing[s.Name], restore.Worker{Exists: true, Ready: true, Address: "10.0.0.1", Made: made})
+	sender.Draft = len(w.Data) > 0
+	sender.Work, sender.IsSender, sender.Running, sender.Created = work, true, sender.Ready, w.Now
+	if sender.IsPlaced = sender.Ready || sender.Node != ""; !datasource.IsExternal(&w.View) {
+		sender.OldVolumesOf = datasource.MemberData(WithLikelySource(&w.View)).Member
+	}
+	if work == restore.Try && w.HasReleasedOldVolumes {
+		sender.OldVolumesOf = ""
+	}
+	return sender
 }
 
 // run takes steps until the task ends or waits.
@@ -211,7 +237,7 @@ func want(t *testing.T, steps []string, d decision.Decision, kind decision.Kind,
 
 var restored = []string{
 	"StopMembers", "SurveyData", "RecordSurvey", "RemoveWorkers", "RebuildSource main-2", "RebuildTargets", "RecordVolumes", "RemoveWorkers",
-	"PlaceVolumes main-0", "PlaceVolumes main-1", "PlaceVolumes main-2", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
+	"PlaceVolumes", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
 }
 
 func TestRestoreNewest(t *testing.T) {
@@ -359,7 +385,7 @@ func TestRestoreFails(t *testing.T) {
 	for d := Next(&w.View); d.Kind == decision.KindAct; d = Next(&w.View) {
 		w.take(d.Step)
 		if d.Step.Name == restore.RebuildSource {
-			w.Members[2].Maker = restore.Worker{Exists: true, Failures: 5, Message: "no room"}
+			w.Members[2].Maker.Failures, w.Members[2].Maker.Message = 5, "no room"
 		}
 	}
 	if _, d := w.run(t); d.Kind != decision.KindRefuse || d.Reason != v1alpha1.TaskReasonStepFailed || !strings.Contains(d.Message, "no room") || w.Set.Gated || w.Left {

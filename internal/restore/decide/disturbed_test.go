@@ -48,9 +48,9 @@ func TestDisturbed(t *testing.T) {
 		{"a node is cut off, and its pod is deleted by force", restore.StopMembers, func(w *world) { w.Members[0].UnfencedDisk = "node" }, "", v1alpha1.TaskReasonNotFenced, decision.KindWait},
 		{"a pod was not deleted", restore.StopMembers, func(w *world) { w.Members[0].Pod = restore.Pod{Exists: true, Node: "node"} }, "StopMembers", v1alpha1.TaskReasonSucceeded, decision.KindDone},
 		{"the gate is removed after the data was read", restore.RebuildTargets, func(w *world) { w.Set.Gated = false }, "CleanUp", v1alpha1.TaskReasonNewerData, decision.KindRefuse},
-		{"the source still works", restore.RebuildSource, func(w *world) { w.Members[2].Maker.Ready = false }, "RebuildTargets", v1alpha1.TaskReasonRebuilding, decision.KindWait},
+		{"the source still works", restore.RebuildSource, func(w *world) { w.Members[2].Maker.Made = restore.Made{} }, "RebuildTargets", v1alpha1.TaskReasonRebuilding, decision.KindWait},
 		{"the pod that sends the data is deleted", restore.RebuildTargets, func(w *world) { w.Members[2].Maker = restore.Worker{} },
-			"RemoveWorkers, RebuildSource main-2, RebuildTargets", v1alpha1.TaskReasonSucceeded, decision.KindDone},
+			"RebuildSource main-2, RecordVolumes", v1alpha1.TaskReasonSucceeded, decision.KindDone},
 		{"the StatefulSet is deleted while volumes are placed", restore.PlaceVolumes, func(w *world) { w.Set = restore.Set{} }, "", v1alpha1.TaskReasonNoStatefulSet, decision.KindWait},
 		{"a restored member gets another volume", restore.StartMembers, func(w *world) { w.Members[1].Claims[0].Volume = "fresh" }, "CompareHashes", v1alpha1.TaskReasonSucceeded, decision.KindDone},
 	} {

@@ -80,7 +80,7 @@ func placeOrHoldMembers(v *restore.View) (all []engine.Duty, mayStart bool) {
 		all = append(all, engine.DutyOf(stopAgain(v.Set.UID), "members might be running with their old data. Scale the StatefulSet to zero"))
 	}
 	// The workers use the temporary PVCs, and would block their deletion.
-	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Maker.Exists }) {
+	if slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Maker.Exists || m.Standby.Exists }) {
 		all = append(all, engine.DutyOf(restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have made the new data"), ""))
 	}
 	mayStart = true

@@ -113,7 +113,7 @@ func TestAlarmsAreNamed(t *testing.T) {
 func TestPodsMakeTwoClusters(t *testing.T) {
 	w := fromFile(restore.Worker{Exists: true, Ready: true, Address: "10.0.0.1", Made: restore.Made{Source: true, ClusterID: "c2", Revision: 9}})
 	w.run(t)
-	w.Confirmed, w.Members[1].Maker = true, restore.Worker{Exists: true, Done: true, Made: restore.Made{ClusterID: "c3", Revision: 9}}
+	w.Confirmed, w.Members[1].Maker = true, restore.Worker{Exists: true, Done: true, Work: restore.Build, Made: restore.Made{ClusterID: "c3", Revision: 9}}
 	if _, d := w.run(t); d.Reason != v1alpha1.TaskReasonDataDiffers || w.VolumesRecorded {
 		t.Errorf("%s: %s", d.Reason, d.Message)
 	}

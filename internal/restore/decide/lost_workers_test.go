@@ -12,13 +12,13 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// TestLostListenerIsNotTheNetwork removes the listening worker of the trial, so that the other workers fail to connect.
-func TestLostListenerIsNotTheNetwork(t *testing.T) {
+// TestLostSenderIsNotTheNetwork has a Maker that has failed to connect to a previous sender.
+func TestLostSenderIsNotTheNetwork(t *testing.T) {
 	w := oneSurvivor()
 	w.until(t, restore.CheckRebuild)
-	w.Tried, w.Members[0].Trial = false, restore.Worker{Exists: true, Failures: restore.MaxFailures, Message: "connection refused"}
-	if d := Next(&w.View); d.Step.String() != "TryTransfer main-2" {
-		t.Errorf("got %s: %s, want another listening worker", d.Reason, d.Message)
+	w.Tried, w.Members[0].Maker = false, restore.Worker{Exists: true, Work: restore.Try, Sender: "192.0.2.9", Failures: restore.MaxFailures}
+	if d := Next(&w.View); d.Step.Name != restore.RemoveMakers || d.Step.Argument != "main-0" {
+		t.Errorf("got %s: %s, want another pod for main-0", d.Reason, d.Message)
 	}
 }
 

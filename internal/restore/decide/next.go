@@ -92,16 +92,21 @@ func NextWithoutQuery(v *restore.View) *decision.Decision {
 	}
 	harmless := []string{
 		string(restore.RemoveWorkers), string(restore.CheckRebuild), string(restore.TryTransfer), string(restore.RecordTrial), string(restore.RecordMembers),
-		string(restore.RemoveLostWorker), v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,
+		string(restore.RemoveLostWorker), string(restore.RemoveMakers), string(restore.ReleaseOldVolumes), string(restore.RequestReport),
+		string(restore.PrepareSurvey), v1alpha1.TaskReasonProvingStorage, v1alpha1.TaskReasonTryingTransfer, v1alpha1.TaskReasonFinishNotConfirmed,
 	}
 	d := decidePhase(v)
 	// A member that responds may not need a survey worker. Without the responses, only wait for existing workers, and do not create any.
 	if d.Step.Name == restore.SurveyData || d.Reason == v1alpha1.TaskReasonSurveying {
+		if mayTryEarly(v) && lacksMaker(v) {
+			return nil // The responses show the likely source.
+		}
 		return awaitReaders(v)
 	}
 	// The first step always needs the responses, so that a cluster with a quorum is refused before the task creates anything. The step that first stops
 	// the members needs the responses too. Once the gate is in place, that decision has been made, and a query would only delay the stop.
-	needsNoAnswers := v.Begun && !v.HasStoppedMembers() && slices.Contains(harmless, d.Reason)
+	isEarlyTrial := len(v.Data) == 0 && d.Step.Name != restore.RemoveLostWorker
+	needsNoAnswers := v.Begun && !v.HasStoppedMembers() && slices.Contains(harmless, d.Reason) && !isEarlyTrial
 	stopsTheRest := v.Set.Gated && (d.Step.Name == restore.StopMembers || d.Reason == v1alpha1.TaskReasonStopping)
 	if needsNoAnswers || stopsTheRest {
 		return d

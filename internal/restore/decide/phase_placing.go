@@ -11,7 +11,7 @@ import (
 // The new data is complete, but the members' PVCs are still bound to the old volumes. No member starts before all PVCs are switched, because
 // members with old data and members with new data would be two clusters behind one Service.
 
-// decidePlacing binds the PVCs of one member after another to the new volumes, and then starts all members.
+// decidePlacing binds the PVCs of all members to the new volumes, and then starts all members.
 func decidePlacing(v *restore.View) *decision.Decision {
 	// The gate is lost if a tool replaces the StatefulSet. Members could then start on their old volumes.
 	if !v.Set.Gated {
@@ -26,14 +26,12 @@ func decidePlacing(v *restore.View) *decision.Decision {
 	}
 	// The workers use the temporary PVCs, which must be deleted before the new volumes can be bound again.
 	for _, m := range v.Members {
-		if m.Maker.Exists {
+		if m.Maker.Exists || m.Standby.Exists {
 			return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that have made the new data")
 		}
 	}
-	for _, m := range v.Members {
-		if !m.HasNewVolumes() {
-			return restore.Act(restore.PlaceVolumes, m.Name, "", "give %s its new volume, and keep the old one", m.Name)
-		}
+	if !v.AreVolumesPlaced() {
+		return restore.Act(restore.PlaceVolumes, "", "", "give the members their new volumes, and keep the old ones")
 	}
 	if v.Hibernated {
 		return decision.WithRemark(restore.Act(restore.StartMembers, "", v.Set.UID, "remove the scheduling gate"),

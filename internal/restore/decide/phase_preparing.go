@@ -22,6 +22,9 @@ import (
 
 // decidePreparing decides while the members are unchanged. A refusal in this phase lists every precondition that is known to fail.
 func decidePreparing(v *restore.View) *decision.Decision {
+	if d := cmp.Or(releaseOldVolumes(v), requestReport(v)); d != nil {
+		return d
+	}
 	next := prepareStop(v)
 	return precondition.AddOtherRefusals(v, cmp.Or(precondition.CheckEffects(v, next.Step), next))
 }
@@ -31,7 +34,9 @@ func prepareStop(v *restore.View) *decision.Decision {
 	if d := precondition.BeforeSurvey.Check(v); d != nil {
 		return d
 	}
-	if d := surveyData(v, beforeStop); d != nil {
+	if d := surveyData(v, beforeStop); d != nil && d.Kind == decision.KindWait {
+		return cmp.Or(tryEarly(v), d)
+	} else if d != nil {
 		return d
 	}
 	if d := surveyArchives(v); d != nil {
@@ -56,13 +61,34 @@ func prepareStop(v *restore.View) *decision.Decision {
 	if d := precondition.AfterChoosing.Check(v); d != nil {
 		return d
 	}
+	trial := tryMakers(v)
+	if trial != nil && trial.Kind != decision.KindWait {
+		return trial
+	}
+	if d := prepareSurvey(v); d != nil {
+		return d
+	}
+	if trial != nil && !mayAskDuringTrials(v) {
+		return trial
+	}
+	return confirmAndStop(v)
+}
+
+// tryMakers returns nil when the Makers have passed their trials.
+func tryMakers(v *restore.View) *decision.Decision {
+	if d := replaceUnfitMakers(v); d != nil {
+		return d
+	}
 	if d := trySender(v); d != nil {
 		return tryTransferMeanwhile(v, d)
 	}
-	if d := tryTransfer(v); d != nil {
-		return d
-	}
-	return confirmAndStop(v)
+	return tryTransfer(v)
+}
+
+// mayAskDuringTrials reports whether the user can already read the question. The statement needs the contents of an external source. A plan
+// waits for the trials, because a plan must show every refusal.
+func mayAskDuringTrials(v *restore.View) bool {
+	return !v.Confirmed && !v.IsPlan && (!datasource.IsExternal(v) || hasBuiltData(datasource.Sender(v).Maker))
 }
 
 // recordMembers returns the step that records the members of the restored cluster.

@@ -25,7 +25,7 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	if d := precondition.WhileRebuilding.Check(v); d != nil {
 		return d
 	}
-	if d := stopPods(v); d != nil {
+	if d := cmp.Or(stopPods(v), yieldToReader(v), requestReport(v)); d != nil {
 		return d
 	}
 	// An external source does not change when the members stop, so a second survey would only prolong the outage.
@@ -44,10 +44,10 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 
 // buildData builds the sender's new data, copies the data to the other members' new volumes, and records the volumes.
 func buildData(v *restore.View) *decision.Decision {
+	if d := replaceUnfitMakers(v); d != nil {
+		return d
+	}
 	for _, m := range v.Members {
-		if needsNewMaker(m.Maker) {
-			return restore.Act(restore.EndTrial, "", "", "delete the pods that have tried the new volumes, so that new pods can make the data")
-		}
 		if d := handleWorkerFailure(m.Name, m.Maker); d != nil {
 			return d
 		}
@@ -56,23 +56,28 @@ func buildData(v *restore.View) *decision.Decision {
 		return d
 	}
 	sender := datasource.Sender(v)
-	if !sender.Maker.Exists {
-		return startSender(v, sender.Name)
+	if w := sender.Maker; !w.Ending && w.Work != restore.Build {
+		return startSender(v, sender)
 	}
-	var missing, waiting []string
+	var missing, idle, waiting []string
 	for _, m := range v.Members {
-		switch {
-		case m.Name == sender.Name || m.Maker.Done:
-		case !m.Maker.Exists:
+		switch w := m.Maker; {
+		case m.Name == sender.Name || w.Done:
+		case !w.Exists:
 			missing = append(missing, m.Name)
+		case !w.Ending && (w.Work != restore.Build || w.Sender != sender.Maker.Address):
+			idle = append(idle, m.Name)
 		default:
-			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+m.Maker.Message, ": "))
+			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+w.Message, ": "))
 		}
 	}
-	switch {
-	case len(missing) > 0 && sender.Maker.Address != "": // The other volumes are provisioned while the sender works.
-		return restore.ActWithArgument(restore.RebuildTargets, sender.Maker.Address, "make the new data of %s", strings.Join(missing, ", "))
-	case !hasBuiltData(sender.Maker) || len(missing) > 0:
+	// The other Makers start while the sender works.
+	switch address := sender.Maker.Address; {
+	case len(missing) > 0 && address != "":
+		return restore.Act(restore.RebuildTargets, "", "", "make the new data of %s", strings.Join(slices.Concat(missing, idle), ", "))
+	case len(idle) > 0 && address != "":
+		return restore.ActWithArgument(restore.RebuildTargets, address, "make the new data of %s", strings.Join(idle, ", "))
+	case !hasBuiltData(sender.Maker) || len(missing)+len(idle) > 0:
 		return awaitSender(v1alpha1.TaskReasonRebuilding, "making the new data of "+sender.Name, sender.Maker)
 	case len(waiting) > 0:
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonRebuilding, "copying the new data to the members' new volumes: %s", strings.Join(waiting, "; "))
@@ -80,18 +85,12 @@ func buildData(v *restore.View) *decision.Decision {
 	return restore.Act(restore.RecordVolumes, "", "", "record the volumes with the new data. After this step, the members do not return to their old data")
 }
 
-// needsNewMaker reports whether a Trial worker has failed to become a Maker. A Trial worker may have fewer resources than a member.
-func needsNewMaker(w restore.Worker) bool { return !w.Requested.IsZero() && !w.Done && w.Failures > 0 }
-
-// startSender creates the sender's worker. Workers that were copying from a previous sender are deleted first.
-// Those workers have the previous pod's IP address in their arguments, and could not reach the new sender.
-func startSender(v *restore.View, sender string) *decision.Decision {
-	switch {
-	case slices.ContainsFunc(v.Members, func(m restore.Member) bool { return m.Maker.Exists }):
-		return restore.Act(restore.RemoveWorkers, "", "", "delete the pods that copy the new data, because the sending pod is gone")
-	case datasource.IsExternal(v):
-		return buildFromExternalSource(v)
-	default:
-		return restore.Act(restore.RebuildSource, sender, "", "make a new cluster from %s, with every write of its WAL", datasource.Name(v))
+// startSender tells the sender's Maker to build the data, or creates that Maker.
+func startSender(v *restore.View, sender restore.Member) *decision.Decision {
+	if datasource.IsExternal(v) {
+		return restore.Act(restore.RebuildSource, sender.Name, "", "create another pod that sends the data of %s", datasource.Name(v))
 	}
+	d := restore.Act(restore.RebuildSource, sender.Name, "", "make a new cluster from %s, with every write of its WAL", datasource.Name(v))
+	d.Step.Argument = sender.Maker.Address // A request to an existing pod does not count as the creation of a pod.
+	return d
 }

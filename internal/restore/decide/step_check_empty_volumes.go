@@ -1,7 +1,6 @@
 package decide
 
 import (
-	"slices"
 	"strings"
 	"time"
 
@@ -22,9 +21,8 @@ const emptyCheckTimeout = 10 * time.Second
 // checkEmptyVolumesMeanwhile returns the next step of the check, or else next, which is the decision of buildData.
 func checkEmptyVolumesMeanwhile(v *restore.View, next *decision.Decision) *decision.Decision {
 	// The workers that build the data start first, so that the check does not use up their quota.
-	allStarted := !slices.ContainsFunc(v.Members, func(m restore.Member) bool { return !m.Maker.Exists })
 	isMade := next.Step.Name == restore.RecordVolumes
-	if !allStarted || (next.Kind != decision.KindWait && !isMade) {
+	if lacksMaker(v) || (next.Kind != decision.KindWait && !isMade) {
 		return next
 	}
 	var candidates []string

@@ -23,23 +23,24 @@ func trySender(v *restore.View) *decision.Decision {
 	return cmp.Or(precondition.BeforeTryingSender.Check(v), trySenderVolume(v))
 }
 
-// trySenderVolume runs a worker that mounts a new volume beside the old volume, checks the free space, and tries etcd's programs.
+// trySenderVolume runs the sender's Maker, which mounts a new volume on the node of the old volume, checks the free space, and tries etcd's programs.
 func trySenderVolume(v *restore.View) *decision.Decision {
-	sender, w := datasource.Sender(v).Name, datasource.Sender(v).Checker
+	sender, w := datasource.Sender(v).Name, datasource.Sender(v).Maker
 	if d := handleWorkerFailure(sender, w); d != nil {
 		return d
 	}
 	switch {
 	case !w.Exists:
 		return restore.Act(restore.CheckRebuild, sender, "", "try a new volume for %s, and check that the etcd binaries run", sender)
-	case !hasPassed(w):
+	case w.OldVolumesOf != "" && !w.Draft && MayMountOldVolumes(v):
+		d := restore.Act(restore.CheckRebuild, sender, "", "begin to copy %s to the new volumes", datasource.Name(v))
+		d.Step.Argument = w.OldVolumesOf
+		return d
+	case !w.Ready:
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonProvingStorage, "%s", strings.TrimSuffix("trying a new volume for "+sender+": "+w.Message, ": "))
 	}
 	return nil
 }
-
-// hasPassed reports whether the Checker has found no problem. The Checker then keeps running until it is stopped, so that the volume stays attached.
-func hasPassed(checker restore.Worker) bool { return checker.Ready || checker.Done }
 
 // buildFromExternalSource runs the worker that receives or reads an external source, and builds the sender's new data. The worker keeps running, and
 // later sends the data to the other workers.
@@ -66,7 +67,7 @@ func buildFromExternalSource(v *restore.View) *decision.Decision {
 }
 
 // hasBuiltData reports whether the sender's worker has described the new data, and serves that data (safety.RuleVerifyFromOutside).
-func hasBuiltData(sender restore.Worker) bool { return sender.Ready && sender.Made.Source }
+func hasBuiltData(sender restore.Worker) bool { return sender.Running && sender.Made.Source }
 
 // awaitSender waits for the sender's worker, whose work is described by doing.
 func awaitSender(reason, doing string, sender restore.Worker) *decision.Decision {

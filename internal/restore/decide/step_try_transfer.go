@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
@@ -24,13 +25,10 @@ func tryTransfer(v *restore.View) *decision.Decision {
 		return nil
 	}
 	sender := datasource.Sender(v)
-	// Without a listening worker, the failures of the other workers say nothing about the network. The step replaces those workers too.
-	if !sender.Trial.Exists {
-		return restore.Act(restore.TryTransfer, sender.Name, "", "create a pod that accepts connections in place of %s", sender.Name)
-	}
-	var missing, waiting []string
+	var missing, unaddressed, waiting []string
 	for _, m := range v.Members {
-		switch w := m.Trial; {
+		switch w := m.Maker; {
+		case m.Name == sender.Name:
 		case w.Failures > 1 && w.Made.Final: // The worker's message has the advice.
 			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonNoTransfer, "the new data could not be sent to %s: %s", m.Name, w.Message)
 		// A worker retries the connection before it fails, so a second failure is enough evidence.
@@ -45,21 +43,27 @@ func tryTransfer(v *restore.View) *decision.Decision {
 					"of the pod template. Then run the command again", m.Name, w.Message)
 		case !w.Exists:
 			missing = append(missing, m.Name)
+		case !w.Ending && w.Sender != sender.Maker.Address:
+			unaddressed = append(unaddressed, m.Name)
 		case !w.Ready:
 			waiting = append(waiting, strings.TrimSuffix(m.Name+": "+w.Message, ": "))
 		}
 	}
-	// The other workers retry only for a while. After the checker has run on the sender's node, no image pull can delay the sender.
-	listensSoon := sender.Trial.Ready || (sender.Trial.Address != "" && hasPassed(sender.Checker))
 	switch {
-	case len(missing) > 0 && listensSoon:
-		return restore.ActWithArgument(restore.TryTransfer, sender.Trial.Address, "try new volumes for %s, and the connection between their pods", strings.Join(missing, ", "))
-	case len(waiting) > 0 || len(missing) > 0:
+	case len(missing) > 0:
+		return restore.Act(restore.TryTransfer, "", "", "try new volumes for %s", strings.Join(missing, ", "))
+	// The other Makers retry only for a while, so they get the address when the sender listens.
+	case len(unaddressed) > 0 && isListening(sender.Maker):
+		return restore.ActWithArgument(restore.TryTransfer, sender.Maker.Address, "try the connection from the pods of %s", strings.Join(unaddressed, ", "))
+	case len(waiting) > 0 || len(unaddressed) > 0:
 		return restore.Wait(safety.RuleNone, v1alpha1.TaskReasonTryingTransfer,
-			"trying the new volumes, and the connection between their pods: %s", strings.Join(waiting, "; "))
+			"trying the new volumes, and the connection between their pods%s", advice.Prefixed(": ", strings.Join(waiting, "; ")))
 	}
 	return restore.Act(restore.RecordTrial, "", "", "record that the new volumes and the connection between their pods work")
 }
+
+// isListening reports whether the other Makers can connect to the sender.
+func isListening(sender restore.Worker) bool { return sender.Running && sender.Address != "" }
 
 // tryTransferMeanwhile saves time by taking the steps of tryTransfer while trySender waits. The argument d is the decision of trySender. The trial
 // needs only the sender's node. A refusal by the trial is postponed, because the findings of the sender's worker come first.
@@ -68,17 +72,12 @@ func tryTransferMeanwhile(v *restore.View, d *decision.Decision) *decision.Decis
 	if d.Kind != decision.KindWait || !slices.Contains(waits, d.Reason) {
 		return d
 	}
-	// The listening worker of the trial must run on the sender's node, so the trial cannot begin before that node is known.
-	if m := datasource.Sender(v); m.Checker.Node == "" && m.Maker.Node == "" && !isSourceOnKnownNode(v, m.Name) {
+	// Another Maker could take the only node on which the sender can run.
+	if !datasource.Sender(v).Maker.IsPlaced {
 		return d
 	}
 	if next := tryTransfer(v); next != nil && next.Kind == decision.KindAct {
 		return next
 	}
 	return d
-}
-
-// isSourceOnKnownNode reports whether a member is the source, and the survey has found the node on which the member's checker will run.
-func isSourceOnKnownNode(v *restore.View, member string) bool {
-	return !datasource.IsExternal(v) && datasource.MemberData(v).Member == member && datasource.MemberData(v).Node != ""
 }

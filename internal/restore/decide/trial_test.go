@@ -22,10 +22,11 @@ func (w *world) tryTransfer(pod restore.Worker) (steps []string, d decision.Deci
 			switch m := &w.Members[i]; {
 			case d.Step.Name == restore.RecordTrial:
 				w.Tried = true
-			case d.Step.Name == restore.TryTransfer && d.Step.Member == "" && i == 0:
-				m.Trial = pod
-			case d.Step.Name == restore.TryTransfer && (d.Step.Member == "" || d.Step.Member == m.Name):
-				m.Trial = restore.Worker{Exists: true, Ready: true, Address: "192.0.2.1"}
+			case d.Step.Name == restore.TryTransfer && !m.Maker.IsSender:
+				if m.Maker = (restore.Worker{Exists: true, Ready: true}); i == 0 && d.Step.Argument != "" {
+					m.Maker = pod
+				}
+				m.Maker.Work, m.Maker.Sender = restore.Try, d.Step.Argument
 			}
 		}
 	}
@@ -69,7 +70,7 @@ func TestTriedBeforeTheStop(t *testing.T) {
 			if d.Reason != c.reason || !strings.Contains(d.Message, c.words) || (w.StoppedReplicas > 0) != (d.Kind == decision.KindDone) {
 				t.Errorf("%s, %s: %s; %d members were stopped", d.Kind, d.Reason, d.Message, w.StoppedReplicas)
 			}
-			if i := slices.Index(steps, string(restore.StopMembers)); i >= 0 && !slices.Equal(steps[i-3:i], []string{"TryTransfer main-2", "TryTransfer", "RecordTrial"}) {
+			if i := slices.Index(steps, string(restore.StopMembers)); i >= 0 && !slices.Equal(steps[i-3:i], []string{"TryTransfer", "TryTransfer", "RecordTrial"}) {
 				t.Errorf("steps: %q", steps)
 			}
 		})
@@ -122,41 +123,11 @@ func TestTriedMeanwhile(t *testing.T) {
 			w := oneSurvivor()
 			w.Tried, w.Request.Source, w.Request.AllowDataLoss = false, source, new(true)
 			w.failing = map[step.Name]restore.Worker{chosen: {Exists: true, Node: node}}
+			w.Members[2].Pod.Node = node
 			steps, d := w.tryTransfer(restore.Worker{Exists: true, Ready: true})
-			if d.Kind != decision.KindWait || w.StoppedReplicas > 0 || w.Tried != (node != "") {
+			if d.Kind != decision.KindWait || w.StoppedReplicas > 0 || slices.Contains(steps, "TryTransfer") != (node != "") {
 				t.Errorf("while the pod of %s runs on %q: %q, then %s", chosen, node, steps, d.Message)
 			}
-		}
-	}
-}
-
-// TestTrialWorkerStays checks that the pods of the trial outlive the stop and the second survey, and are replaced only if they do not build the data.
-func TestTrialWorkerStays(t *testing.T) {
-	now := oneSurvivor().Now
-	late := now.Add(-time.Hour)
-	for name, c := range map[string]struct {
-		maker restore.Worker
-		want  step.Name
-	}{
-		"the request is on its way":   {restore.Worker{Ready: true, Requested: now}, ""},
-		"a large database takes long": {restore.Worker{Requested: late}, ""},
-		"the data is built":           {restore.Worker{Done: true, Requested: late}, restore.RecordVolumes},
-		"too little memory":           {restore.Worker{Failures: 1, Requested: now}, restore.EndTrial},
-		"the replacement fails once":  {restore.Worker{Failures: 1}, ""},
-	} {
-		w := oneSurvivor()
-		w.Members[0].Trial = restore.Worker{Exists: true, Ready: true}
-		for d := Next(&w.View); d.Step.Name != restore.RecordVolumes; d = Next(&w.View) {
-			removesAll := d.Step.Name == restore.RemoveWorkers && d.Step.Argument != restore.OnlyReaders
-			if d.Kind != decision.KindAct || d.Step.Name == restore.EndTrial || removesAll {
-				t.Fatalf("got %s: %s, want a step that keeps the pods of the trial", d.Reason, d.Message)
-			}
-			w.take(d.Step)
-		}
-		c.maker.Exists = true
-		w.Members[0].Maker = c.maker
-		if d := Next(&w.View); d.Step.Name != c.want || d.Kind == decision.KindRefuse {
-			t.Errorf("%s: got %s: %s, want step %q", name, d.Reason, d.Message, c.want)
 		}
 	}
 }

@@ -55,10 +55,8 @@ func isCutOff(v *restore.View, l restore.Live) bool {
 // --allow-data-loss accepts.
 func checkWorkersCanStart(v *restore.View) *decision.Decision {
 	for _, m := range v.All() {
-		for _, w := range []restore.Worker{m.Checker, m.Trial, m.Maker} {
-			if w.CannotStart {
-				return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonDenied, "%s", w.Message)
-			}
+		if m.Maker.CannotStart {
+			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonDenied, "%s", m.Maker.Message)
 		}
 		if m.Reader.CannotStart && !restore.IsTrue(v.Request.AllowDataLoss) {
 			return restore.Refuse(safety.RuleTryFirst, v1alpha1.TaskReasonDenied, "the data of %s can't be read: %s", m.Name, m.Reader.Message)

@@ -70,3 +70,15 @@ func checkNewDataAgrees(v *restore.View) *decision.Decision {
 	}
 	return nil
 }
+
+// checkDigestsAgree requires that every finished Maker has the same database as the sender.
+func checkDigestsAgree(v *restore.View) *decision.Decision {
+	sender := datasource.Sender(v)
+	for _, m := range v.Members {
+		if want := sender.Maker.Made; want.Source && m.Maker.Done && m.Maker.Made.Digest != want.Digest {
+			return restore.Refuse(safety.RuleOneHistory, v1alpha1.TaskReasonDataDiffers,
+				"the new database of %s differs from the new database of %s. The members keep their old data. Run the command again", m.Name, sender.Name)
+		}
+	}
+	return nil
+}

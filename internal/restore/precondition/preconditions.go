@@ -31,6 +31,8 @@ var (
 var (
 	// BeforeSurvey establishes that the cluster needs a restore, and that no member can run unnoticed.
 	BeforeSurvey = List{checkQuorumLost, checkStartKeepsData, checkAccess, checkFenced, checkFencedMembersSilent, checkWorkersCanStart}
+	// BeforeTryingEarly applies to the Makers that start during the survey. A failed check only postpones those Makers.
+	BeforeTryingEarly = List{checkDirectoriesKnown, checkNewVolumes, checkLimits}
 	// BeforeChoosing applies when the data of the members and of the archives is known.
 	BeforeChoosing = List{checkSideNamed, checkSize}
 	// BeforeRestart replaces the following lists if a quorum has usable data.
@@ -81,7 +83,7 @@ var (
 		checkLossAccepted,
 	}
 	// WhileBuildingData is the last list before the point of no return.
-	WhileBuildingData = List{checkDirectoriesKnown, checkNewDataAgrees, checkSnapshotFileExists}
+	WhileBuildingData = List{checkDirectoriesKnown, checkNewDataAgrees, checkDigestsAgree}
 )
 
 // WhilePlacing applies in phase Placing. The task cannot go back, so a failed check makes the task wait.

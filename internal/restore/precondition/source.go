@@ -72,12 +72,3 @@ func checkSameCluster(v *restore.View) *decision.Decision {
 	}
 	return nil
 }
-
-// checkSnapshotFileExists requires the worker that has received an uploaded snapshot. That worker has the only copy of the file in the Kubernetes
-// cluster.
-func checkSnapshotFileExists(v *restore.View) *decision.Decision {
-	if v.Request.Source != v1alpha1.RestoreFromFile || datasource.Sender(v).Maker.Exists {
-		return nil
-	}
-	return restore.Refuse(safety.RuleRecordSteps, v1alpha1.TaskReasonNoSource, "the pod with the snapshot is gone. Run the command again to upload the snapshot file again")
-}

@@ -28,7 +28,14 @@ func (p *Pod) Check(ctx context.Context) error {
 	if err := p.Programs.check(ctx, p.Job.Version); err != nil {
 		return err
 	}
-	return cmp.Or(p.CheckNewVolumes(), p.checkFreeSpace(restore.Room(p.Job.Size)))
+	size := p.Job.Size
+	// A pod that starts during the survey gets no size, but has the old volumes.
+	if old, err := Find(p.Old); err == nil && size == 0 {
+		if info, err := os.Stat(databaseIn(old.Data)); err == nil {
+			size = info.Size()
+		}
+	}
+	return cmp.Or(p.CheckNewVolumes(), p.checkFreeSpace(restore.Room(size)))
 }
 
 // CheckNewVolumes fails if the new volumes have a member's data that this task has not written.
@@ -129,6 +136,9 @@ func (p *Pod) checkFreeSpace(needed int64) error {
 	free, err := disk.FreeSpace(dir)
 	if err != nil {
 		return fmt.Errorf("reading the free space of the new volume: %w", err)
+	}
+	if info, err := os.Stat(p.draft()); err == nil {
+		free += info.Size() // The draft becomes the database.
 	}
 	if free < needed {
 		return fmt.Errorf("%w: %w. The new volume has %d MiB free, and the restore needs %d MiB. %s", ErrFinal, ErrNoRoom, free>>20, needed>>20, requestMore)

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -49,15 +48,10 @@ type Pod struct {
 	Upload string
 }
 
-// RunSource creates the data of the source's own new member, and then sends the database to the other pods until the context ends. When the
-// data is complete, RunSource calls made with the data directory, and stops if made fails. Only then does RunSource listen at the address,
-// so an open port means that the data is ready.
-func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.Made, string) error) error {
-	config, err := transfer.Config(p.Certificate)
-	if err != nil {
-		return err
-	}
-	result, dir, err := p.buildOnce(ctx, func(work string, report *restore.Made) error {
+// BuildSource creates the data of the sender's member, and offers the database on the server. prepare is called with the data directory before
+// other pods can fetch the database.
+func (p *Pod) BuildSource(ctx context.Context, server *transfer.Server, prepare func(dir string) error) (made restore.Made, err error) {
+	made, dir, err := p.buildOnce(ctx, func(work string, report *restore.Made) error {
 		if err := p.Programs.check(ctx, p.Job.Version); err != nil {
 			return err
 		}
@@ -98,28 +92,26 @@ func (p *Pod) RunSource(ctx context.Context, address string, made func(restore.M
 		return Restore(ctx, from, target)
 	})
 	if err != nil {
-		return p.markFinal(err)
+		return made, p.markFinal(err)
 	}
 	_ = os.Remove(p.receivedFile())
-	if err := made(result, dir); err != nil {
-		return err
+	if err := prepare(dir); err != nil {
+		return made, err
 	}
-	listener, err := net.Listen("tcp", address)
-	if err != nil {
-		return fmt.Errorf("listening for the other members' pods: %w", err)
-	}
-	return transfer.Serve(ctx, listener, config, databaseIn(dir))
+	made.Digest, err = server.Offer(ctx, databaseIn(dir))
+	return made, err
 }
 
-// RunTarget creates the data of a new member from the database that the source's pod sends, and returns the data directory.
-func (p *Pod) RunTarget(ctx context.Context, address string) (made restore.Made, dir string, err error) {
+// BuildTarget creates the data of a new member from the database at the sender's address, and returns the data directory.
+func (p *Pod) BuildTarget(ctx context.Context, address string) (made restore.Made, dir string, err error) {
 	config, err := transfer.Config(p.Certificate)
 	if err != nil {
 		return made, "", err
 	}
-	return p.buildOnce(ctx, func(work string, _ *restore.Made) error {
+	made, dir, err = p.buildOnce(ctx, func(work string, report *restore.Made) (err error) {
 		file := filepath.Join(work, "db")
-		if err := transfer.Fetch(ctx, address, config, file); err != nil {
+		_ = os.Rename(p.draft(), file) // Without a draft, every block is fetched.
+		if report.Digest, err = transfer.Fetch(ctx, address, config, file); err != nil {
 			return err
 		}
 		target, err := p.target(file)
@@ -128,6 +120,10 @@ func (p *Pod) RunTarget(ctx context.Context, address string) (made restore.Made,
 		}
 		return Replicate(ctx, file, target)
 	})
+	if err == nil && made.Digest == "" { // This pod has not fetched the data.
+		made.Digest, err = transfer.Digest(ctx, databaseIn(dir))
+	}
+	return made, dir, err
 }
 
 // buildOnce builds the member's data in an empty work directory, checks the data, and returns the data directory. Data that an earlier attempt
@@ -139,6 +135,7 @@ func (p *Pod) buildOnce(ctx context.Context, build func(work string, report *res
 	}
 	work := filepath.Join(to.Data, workDir)
 	defer os.RemoveAll(work)
+	defer p.RemoveDraft()
 	if err := errors.Join(os.RemoveAll(work), os.RemoveAll(filepath.Join(to.Data, stagingDir)), os.MkdirAll(work, 0o700)); err != nil {
 		return made, "", fmt.Errorf("making a work directory on the new volume: %w", err)
 	}
@@ -184,7 +181,7 @@ func mark(dir, token string, made restore.Made) error {
 
 // database copies the source to the work directory.
 func (p *Pod) database(ctx context.Context, work string) (Database, error) {
-	if p.Job.Upload || p.Job.Snapshot {
+	if p.Job.Upload || p.Job.Uploaded || p.Job.Snapshot {
 		return p.snapshot(ctx, work)
 	}
 	from := pathsOf(p.Old, cmp.Or(p.Job.From, p.Job.Layout))
@@ -199,13 +196,14 @@ func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 		from = pathsOf(p.Old, found.Layout)
 	}
 	if p.Job.Damaged {
+		p.RemoveDraft()
 		return p.recoverDamaged(ctx, from, work)
 	}
 	received, _ := filepath.Glob(filepath.Join(from.Data, "member", "snap", "*.snap.db"))
 	if err := p.checkFilesFit(append(received, databaseIn(from.Data))...); err != nil {
 		return Database{}, err
 	}
-	return Replay(ctx, Source{Paths: from, Etcd: p.Programs.Etcd, Work: work})
+	return Replay(ctx, Source{Paths: from, Etcd: p.Programs.Etcd, Work: work, Draft: p.draft()})
 }
 
 // target describes the member that this pod creates. If the job has no peer URLs, they are derived from the membership in the database.

@@ -20,6 +20,8 @@ type Source struct {
 	Etcd string
 	// Work is a directory for a copy of the data. Existing contents are deleted.
 	Work string
+	// Draft is an earlier copy of the database on the volume of Work. It may be empty, or name a file that does not exist.
+	Draft string
 }
 
 // Replay builds a database in the work directory from intact data. The database has every write in the WAL, including writes that the
@@ -33,7 +35,7 @@ func Replay(ctx context.Context, s Source) (Database, error) {
 	if err := errors.Join(os.RemoveAll(s.Work), os.MkdirAll(s.Work, 0o700)); err != nil {
 		return Database{}, fmt.Errorf("emptying the directory for the copy: %w", err)
 	}
-	r := &rescue.Replay{Database: databaseIn(s.Data), After: found.ConsistentIndex, Etcd: s.Etcd, Work: s.Work}
+	r := &rescue.Replay{Database: databaseIn(s.Data), After: found.ConsistentIndex, Etcd: s.Etcd, Work: s.Work, Draft: s.Draft}
 	if found.Received {
 		r.Database = filepath.Join(filepath.Dir(r.Database), fmt.Sprintf("%016x.snap.db", found.SnapshotIndex))
 	}

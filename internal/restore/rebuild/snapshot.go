@@ -39,6 +39,8 @@ func (p *Pod) snapshot(ctx context.Context, work string) (d Database, err error)
 	d.File = filepath.Join(work, "snapshot.db")
 	if p.Job.Snapshot {
 		err = p.copySnapshot(ctx, &d)
+	} else if !p.Job.Upload {
+		err = fmt.Errorf("%w: the new volume no longer has the snapshot. Run the command again to upload the snapshot file again", ErrFinal)
 	} else {
 		d.Unalarmed, err = p.receive(ctx, d.File)
 	}

@@ -25,7 +25,7 @@ func (c *Client) SurveyArchive(ctx context.Context, cluster *model.Cluster, t *v
 	if err != nil {
 		return err
 	}
-	pod, err := r.newPod(r.members[0], roleSurvey, nil)
+	pod, err := r.newPod(r.members[0], roleSurvey)
 	if err != nil {
 		return err
 	}

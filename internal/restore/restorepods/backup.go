@@ -135,7 +135,7 @@ func (c *Client) ReadBackup(ctx context.Context, cluster *model.Cluster, t *v1al
 	if len(r.templates()) == 0 {
 		return fmt.Errorf("reading the backup for %s: StatefulSet %s/%s has no backup sidecar with a store, or no PVCs", cluster.Key.Resource(), t.Namespace, cmp.Or(t.Spec.Config.Restore.BackupOf, cluster.Key.Name))
 	}
-	pod, err := r.newPod("", roleSurvey, nil)
+	pod, err := r.newPod("", roleSurvey)
 	if err != nil {
 		return err
 	}

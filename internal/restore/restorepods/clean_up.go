@@ -35,7 +35,6 @@ func (c *Client) RemoveWorkers(ctx context.Context, cluster *model.Cluster, t *v
 }
 
 func (c *Client) removeClaims(ctx context.Context, r *objects) error {
-	isPastReturn := slices.ContainsFunc(r.t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return len(m.Claims) > 0 })
 	for i := range r.claims {
 		p := &r.claims[i]
 		var err error
@@ -43,7 +42,7 @@ func (c *Client) removeClaims(ctx context.Context, r *objects) error {
 		case p.Labels[v1alpha1.LabelRestoreOf] != string(r.t.UID):
 		case p.Spec.DataSource != nil: // The volume is a copy of a VolumeSnapshot, which a StorageClass must not retain.
 			err = c.volumes.RemoveUnusedClaim(ctx, p)
-		case p.Labels[v1alpha1.LabelRestoreRole] == roleVolume && !isPastReturn:
+		case p.Labels[v1alpha1.LabelRestoreRole] == roleVolume && !r.isPastReturn():
 			err = c.volumes.RemoveWorkVolume(ctx, p)
 		default:
 			err = c.volumes.RemoveTemporaryClaim(ctx, p)
@@ -53,6 +52,11 @@ func (c *Client) removeClaims(ctx context.Context, r *objects) error {
 		}
 	}
 	return nil
+}
+
+// isPastReturn reports whether the task has recorded the new volumes.
+func (r *objects) isPastReturn() bool {
+	return slices.ContainsFunc(r.t.Status.Members, func(m v1alpha1.TaskMemberStatus) bool { return len(m.Claims) > 0 })
 }
 
 // RemoveReaders deletes the workers that have read the members' data.
@@ -71,8 +75,8 @@ func (c *Client) deleteWorkers(ctx context.Context, r *objects, isSelected func(
 			continue
 		}
 		options := metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}
-		if hasRole(p, roleSurvey) && r.worker(p).Done {
-			options.GracePeriodSeconds = new(int64) // The pod has only read and has ended, so do not wait for its kubelet.
+		if w := r.worker(p); w.Done || (r.isPastReturn() && w.Ready) {
+			options.GracePeriodSeconds = new(int64) // The pod no longer writes, so do not wait for its kubelet.
 		}
 		if err := c.api.Core.Pods(p.Namespace).Delete(ctx, p.Name, options); err != nil && !apierrors.IsNotFound(err) {
 			return fmt.Errorf("deleting pod %s/%s: %w", p.Namespace, p.Name, err)
@@ -82,10 +86,6 @@ func (c *Client) deleteWorkers(ctx context.Context, r *objects, isSelected func(
 }
 
 func hasRole(pod *corev1.Pod, role string) bool { return pod.Labels[v1alpha1.LabelRestoreRole] == role }
-
-func isTrialOf(pod *corev1.Pod, member string) bool {
-	return hasRole(pod, roleTrial) && pod.Labels[v1alpha1.LabelRestoreMember] == member
-}
 
 // ReleaseVolumes resets the reclaim policy of the new volumes to the policy of their StorageClass. Other volumes are not changed.
 func (c *Client) ReleaseVolumes(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask) error {

@@ -6,9 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/kubernetes/fake"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -34,21 +32,5 @@ func TestEvictedReader(t *testing.T) {
 	pod.DeletionTimestamp = new(metav1.Now())
 	if lost := losses(); len(lost) > 0 {
 		t.Errorf("after the pod is deleted, the losses are %+v", lost)
-	}
-}
-
-// TestNewListenerReplacesWaitingWorkers checks that only a worker which has already connected outlives the listening worker.
-func TestNewListenerReplacesWaitingWorkers(t *testing.T) {
-	for _, hasConnected := range []bool{false, true} {
-		r, pod := newWorker(t, roleTrial)
-		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "restore", Ready: hasConnected}}
-		r.workers = []corev1.Pod{*pod}
-		api := fake.NewClientset(pod)
-		if err := New(&kubeclient.Clients{Core: api.CoreV1()}, "").deleteUnconnected(t.Context(), r, "main-2"); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := api.CoreV1().Pods("ns").Get(t.Context(), pod.Name, metav1.GetOptions{}); (err == nil) != hasConnected {
-			t.Errorf("the worker has connected: %t. Reading its pod returns %v", hasConnected, err)
-		}
 	}
 }

@@ -47,7 +47,7 @@ func TestTransferPodLeavesMeshIfAllowed(t *testing.T) {
 		})
 		r := &objects{set: aManifest(t, kubetest.EtcdSet), cluster: &model.Cluster{Key: model.Key{Name: "main"}}, t: &v1alpha1.EtcdMemberTask{}, agentImage: "agent"}
 		r.t.Namespace, r.t.Spec.Config.Restore = "etcd", &v1alpha1.Restore{}
-		pod, err := r.newPod("main-0", roleTarget, nil)
+		pod, err := r.newPod("main-0", roleTarget)
 		if err == nil {
 			err = New(clients, "agent").createMaker(t.Context(), r, pod, "main-0")
 		}

@@ -31,7 +31,7 @@ func (c *Client) allowTransfer(ctx context.Context, r *objects) error {
 		return nil
 	}
 	// This pod is not created. Only its labels are needed, to find the policies that select the workers.
-	pod, err := r.newPod(r.members[0], roleSource, nil)
+	pod, err := r.newPod(r.members[0], roleSource)
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func transferPolicy(t *v1alpha1.EtcdMemberTask, pod labels.Set, others []network
 	pods := metav1.LabelSelector{
 		MatchLabels: map[string]string{v1alpha1.LabelRestoreOf: string(t.UID)},
 		MatchExpressions: []metav1.LabelSelectorRequirement{
-			{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: []string{roleTrial, roleSource, roleTarget}},
+			{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: []string{roleSource, roleTarget}},
 		},
 	}
 	isolated := func(direction networkingv1.PolicyType) bool {

@@ -8,6 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -19,16 +20,11 @@ import (
 // decide where the members can later run. This file applies the members' scheduling rules to the workers, and finds old volumes that are tied to a
 // lost node.
 
-// selectPeerWorkers returns a selector for the workers that run together with a worker of the given role. In scheduling rules, these workers
-// take the place of the members.
-func (r *objects) selectPeerWorkers(role string) *metav1.LabelSelector {
-	roles := []string{roleSource, roleTarget}
-	if role == roleTrial {
-		roles = []string{roleTrial}
-	}
+// selectMakers returns a selector for the task's Makers. In scheduling rules, these workers take the place of the members.
+func (r *objects) selectMakers() *metav1.LabelSelector {
 	return &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
 		{Key: v1alpha1.LabelRestoreOf, Operator: metav1.LabelSelectorOpIn, Values: []string{string(r.t.UID)}},
-		{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: roles},
+		{Key: v1alpha1.LabelRestoreRole, Operator: metav1.LabelSelectorOpIn, Values: []string{roleSource, roleTarget}},
 	}}
 }
 
@@ -39,11 +35,15 @@ func (r *objects) affinity(role string) *corev1.Affinity {
 		return nil
 	}
 	from.PodAffinity = nil
+	if apart := from.PodAntiAffinity; apart != nil && role == roleSurvey { // A worker that only reads must be able to run beside a Maker.
+		avoidsMembers := func(term corev1.PodAffinityTerm) bool { return worker.SelectsMembers(&r.set.Set, term.LabelSelector) }
+		apart.RequiredDuringSchedulingIgnoredDuringExecution = slices.DeleteFunc(apart.RequiredDuringSchedulingIgnoredDuringExecution, avoidsMembers)
+	}
 	for _, term := range worker.Terms(from.PodAntiAffinity) {
 		// Workers must avoid each other instead of the members. Otherwise, no worker could run on a node that still has a member's pod.
 		if worker.SelectsMembers(&r.set.Set, term.LabelSelector) {
 			// The label keys are erased with the old selector, because they refine that selector by labels of the members' pods.
-			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.selectPeerWorkers(role), nil, nil
+			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.selectMakers(), nil, nil
 		}
 	}
 	return from
@@ -51,11 +51,11 @@ func (r *objects) affinity(role string) *corev1.Affinity {
 
 // spreadConstraints returns constraints that spread the new volumes as the members must be spread. A member whose volume is in the wrong zone could
 // never start.
-func (r *objects) spreadConstraints(role string) []corev1.TopologySpreadConstraint {
+func (r *objects) spreadConstraints() []corev1.TopologySpreadConstraint {
 	all := slices.Clone(r.set.Set.Spec.Template.Spec.TopologySpreadConstraints)
 	for i := range all {
 		if worker.SelectsMembers(&r.set.Set, all[i].LabelSelector) {
-			all[i].LabelSelector, all[i].MatchLabelKeys = r.selectPeerWorkers(role), nil
+			all[i].LabelSelector, all[i].MatchLabelKeys = r.selectMakers(), nil
 		}
 	}
 	return all
@@ -87,20 +87,20 @@ func (r *objects) preferSeparateNodes(pod *corev1.Pod, member string) {
 	apart := cmp.Or(affinity.PodAntiAffinity, &corev1.PodAntiAffinity{})
 	affinity.PodAntiAffinity = apart
 	apart.PreferredDuringSchedulingIgnoredDuringExecution = append(apart.PreferredDuringSchedulingIgnoredDuringExecution,
-		byNode(separateNodeWeight, r.selectPeerWorkers(pod.Labels[v1alpha1.LabelRestoreRole])))
+		byNode(separateNodeWeight, r.selectMakers()))
 }
 
 // requirePodAffinity gives the members' required pod affinity to a worker of the trial, because that worker decides where a new volume is created.
 // If no node fits, the restore is refused before the stop. Later workers follow their volumes, and must not wait for other pods while the members
 // are down.
 func (r *objects) requirePodAffinity(pod *corev1.Pod) {
-	if pod.Labels[v1alpha1.LabelRestoreRole] != roleTrial || !r.mustRunBesideOtherPods() {
+	if !r.mustRunBesideOtherPods() {
 		return
 	}
 	terms := slices.Clone(r.set.Set.Spec.Template.Spec.Affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution)
 	for i := range terms {
 		if term := &terms[i]; worker.SelectsMembers(&r.set.Set, term.LabelSelector) {
-			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.selectPeerWorkers(roleTrial), nil, nil
+			term.LabelSelector, term.MatchLabelKeys, term.MismatchLabelKeys = r.selectMakers(), nil, nil
 		}
 	}
 	pod.Spec.Affinity.PodAffinity = &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: terms}
@@ -112,12 +112,14 @@ func (r *objects) mustRunBesideOtherPods() bool {
 	return affinity != nil && affinity.PodAffinity != nil && len(affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0
 }
 
-// dataNode returns the node on which a member's data was surveyed, or an empty string.
+// dataNode returns the node on which a member's data was surveyed, or is being surveyed. It returns an empty string if that node is unknown.
 func (r *objects) dataNode(member string) string {
-	if st := r.t.Status.Restore; st != nil {
-		if d := restore.DataOf(st.Data, member); d != nil {
-			return d.Node
-		}
+	surveyed := ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Data
+	if d := restore.DataOf(surveyed, member); d != nil {
+		return d.Node
+	}
+	if m := r.member(member); len(surveyed) == 0 && !m.Pod.Lost {
+		return cmp.Or(m.Reader.Node, m.Pod.Node)
 	}
 	return ""
 }

@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/kubetest"
@@ -30,16 +31,19 @@ func TestInPlaceOfMembers(t *testing.T) {
 	template.Spec.Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{
 		RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{LabelSelector: app("etcd")}, {LabelSelector: app("web")}},
 	}}
-	terms, spread := r.affinity(roleTrial).PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution, r.spreadConstraints(roleTrial)
-	trials := r.selectPeerWorkers(roleTrial)
+	terms, spread := r.affinity(roleTarget).PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution, r.spreadConstraints()
+	trials := r.selectMakers()
 	got := []*metav1.LabelSelector{terms[0].LabelSelector, terms[1].LabelSelector, spread[0].LabelSelector, spread[1].LabelSelector}
 	if d := cmp.Diff([]*metav1.LabelSelector{trials, app("web"), trials, app("web")}, got); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
 	}
+	if avoided := r.affinity(roleSurvey).PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution; len(avoided) != 1 {
+		t.Errorf("a pod that reads old volumes has the anti-affinity %v, want only the other application", avoided)
+	}
 }
 
 // createdPods returns the pods that the API server accepts when the task creates a pod for each member's new volume.
-func createdPods(t *testing.T, role string, affinity *corev1.Affinity, deniesAffinity bool) (pods []*corev1.Pod) {
+func createdPods(t *testing.T, work restore.Work, affinity *corev1.Affinity, deniesAffinity bool) (pods []*corev1.Pod) {
 	t.Helper()
 	clients := kubetest.Answering(t, func(r *http.Request) any {
 		body, _ := io.ReadAll(r.Body)
@@ -60,11 +64,8 @@ func createdPods(t *testing.T, role string, affinity *corev1.Affinity, deniesAff
 	r.t.Namespace, r.t.UID, r.t.Spec.Config.Restore = "etcd", "task", &v1alpha1.Restore{}
 	r.set.Set.Spec.Template.Spec.Affinity = affinity
 	for _, member := range []string{"main-0", "main-1", "main-2"} {
-		pod, err := r.newPod(member, role, nil)
-		if err == nil {
-			err = New(clients, "agent").createMaker(t.Context(), r, pod, member)
-		}
-		if err != nil {
+		request := restore.Request{Work: work, Job: restore.Job{Member: restore.Peer{Name: member}}}
+		if err := New(clients, "agent").createTarget(t.Context(), r, request); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -123,9 +124,9 @@ func TestNewVolumesStayOnSeparateNodes(t *testing.T) {
 		"the members must run beside pods": {memberNodes: map[string]int{"main-0": 1, "main-1": 1, "main-2": 1}, affinity: besideApp, want: "[1 1 1]"},
 		"a policy denies affinities":       {deniesAffinity: true, want: "[0 0 0]"},
 	} {
-		for _, role := range []string{roleTrial, roleTarget} {
-			if got := fmt.Sprint(schedule(createdPods(t, role, c.affinity, c.deniesAffinity), c.memberNodes)); got != c.want {
-				t.Errorf("%s: the %s pods run on the nodes %s, want %s", name, role, got, c.want)
+		for _, work := range []restore.Work{restore.Try, restore.Build} {
+			if got := fmt.Sprint(schedule(createdPods(t, work, c.affinity, c.deniesAffinity), c.memberNodes)); got != c.want {
+				t.Errorf("%s: the %s pods run on the nodes %s, want %s", name, work, got, c.want)
 			}
 		}
 	}
@@ -137,13 +138,13 @@ func TestNewVolumesFollowPodAffinity(t *testing.T) {
 		{LabelSelector: metav1.SetAsLabelSelector(labels.Set{"app": "etcd"})}, {LabelSelector: metav1.SetAsLabelSelector(labels.Set{"app": "web"})},
 	}}}
 	r := &objects{t: &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{UID: "task"}}}
-	for role, want := range map[string][]string{roleTrial: {metav1.FormatLabelSelector(r.selectPeerWorkers(roleTrial)), "app=web"}, roleTarget: nil} {
+	for work, want := range map[restore.Work][]string{restore.Try: {metav1.FormatLabelSelector(r.selectMakers()), "app=web"}, restore.Build: nil} {
 		var got []string
-		for _, term := range createdPods(t, role, affinity, false)[1].Spec.Affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution {
+		for _, term := range createdPods(t, work, affinity, false)[1].Spec.Affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution {
 			got = append(got, metav1.FormatLabelSelector(term.LabelSelector))
 		}
 		if d := cmp.Diff(want, got); d != "" {
-			t.Errorf("%s (-want +got):\n%s", role, d)
+			t.Errorf("%s (-want +got):\n%s", work, d)
 		}
 	}
 }

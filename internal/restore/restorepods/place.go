@@ -38,48 +38,54 @@ func (c *Client) RetainRestored(ctx context.Context, cluster *model.Cluster, t *
 	return nil
 }
 
-// PlaceVolumes binds the PVCs of a stopped member to the volumes with the restored data. The old volumes are retained.
-func (c *Client) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error {
+// PlaceVolumes binds the PVCs of stopped members to the volumes with the restored data. The old volumes are retained.
+func (c *Client) PlaceVolumes(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, members ...string) error {
 	r := &objects{cluster: cluster, t: t}
 	var err error
 	if r.set, err = c.sets.ReadSet(ctx, t.Namespace, cluster.Key.Name); err != nil {
 		return err
 	}
 	if r.set == nil {
-		return fmt.Errorf("placing the restored data of %s: there is no StatefulSet %s/%s", member, t.Namespace, cluster.Key.Name)
+		return fmt.Errorf("placing the restored data: there is no StatefulSet %s/%s", t.Namespace, cluster.Key.Name)
 	}
-	// Kubernetes deletes and binds PVCs asynchronously. If the swap is not complete in time, the task repeats this step.
+	// Kubernetes deletes and binds PVCs asynchronously. If the swaps are not complete in time, the task repeats this step.
 	_, err = kubeclient.Settle(ctx, func() (bool, error) {
 		all := true
-		for _, template := range r.templates() {
-			name := model.ClaimName(template.Name, r.podName(member))
-			if err := errors.Join(c.readClaim(ctx, r, name), c.readClaim(ctx, r, volumes.RestoreStandIn(t, name))); err != nil {
-				return false, err
+		for _, member := range members {
+			for _, template := range r.templates() {
+				placed, err := c.advanceSwap(ctx, r, member, model.ClaimName(template.Name, r.podName(member)))
+				if err != nil {
+					return false, err
+				}
+				all = all && placed
 			}
-			record, err := c.recordRestoredClaim(ctx, r, member, name)
-			if err != nil {
-				return false, err
-			}
-			s := volumes.Swap{
-				Namespace: t.Namespace, Name: name, Volume: r.newVolume(member, name), StandIn: volumes.RestoreStandIn(t, name),
-				Now: r.claim(name), Stand: r.claim(volumes.RestoreStandIn(t, name)),
-				Vacate: func(claim *corev1.PersistentVolumeClaim) error { return c.volumes.Vacate(ctx, claim) },
-				Claim: func(pv *corev1.PersistentVolume) (*corev1.PersistentVolumeClaim, error) {
-					return record.ClaimFor(pv), nil
-				},
-			}
-			if s.Volume == "" {
-				return false, fmt.Errorf("placing the restored data of %s: the new volume for PVC %s/%s is unknown", member, t.Namespace, name)
-			}
-			placed, err := c.volumes.AdvanceSwap(ctx, s)
-			if err != nil {
-				return false, err
-			}
-			all = all && placed
 		}
 		return all, nil
 	})
 	return err
+}
+
+// advanceSwap takes the next step that binds one PVC of a member to its new volume.
+func (c *Client) advanceSwap(ctx context.Context, r *objects, member, name string) (placed bool, err error) {
+	standIn := volumes.RestoreStandIn(r.t, name)
+	if err := errors.Join(c.readClaim(ctx, r, name), c.readClaim(ctx, r, standIn)); err != nil {
+		return false, err
+	}
+	record, err := c.recordRestoredClaim(ctx, r, member, name)
+	if err != nil {
+		return false, err
+	}
+	s := volumes.Swap{
+		Namespace: r.t.Namespace, Name: name, Volume: r.newVolume(member, name), StandIn: standIn, Now: r.claim(name), Stand: r.claim(standIn),
+		Vacate: func(claim *corev1.PersistentVolumeClaim) error { return c.volumes.Vacate(ctx, claim) },
+		Claim: func(pv *corev1.PersistentVolume) (*corev1.PersistentVolumeClaim, error) {
+			return record.ClaimFor(pv), nil
+		},
+	}
+	if s.Volume == "" {
+		return false, fmt.Errorf("placing the restored data of %s: the new volume for PVC %s/%s is unknown", member, r.t.Namespace, name)
+	}
+	return c.volumes.AdvanceSwap(ctx, s)
 }
 
 // HoldUnplaced keeps a member stopped while the other members start. That is needed only if the task gives up after the point of no return, and the

@@ -60,8 +60,8 @@ func (r *objects) newClaims(members []string) (all []safety.ClaimChange) {
 	return all
 }
 
-// remainingNeed returns the most that the restore can add to the present usage. The trial has one worker for each member and one more. A worker
-// needs at most as much as a member. An archive is read through PVCs of its own.
+// remainingNeed returns the most that the restore can add to the present usage. The task has one Maker for each member, and one more worker. A
+// worker needs at most as much as a member. An archive is read through PVCs of its own.
 func (r *objects) remainingNeed(limits safety.Limits) corev1.ResourceList {
 	need, claims := corev1.ResourceList{}, r.newClaims(r.members)
 	if len(r.archives()) > 0 {

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/memberpods"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/nextpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/placement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
@@ -27,13 +28,10 @@ import (
 // Package decide does no I/O, so this file reads the StatefulSet, pods, PVCs and nodes, and converts them to restore.Objects. The objects are read
 // again for each decision, because nodes can fail and other tools can change the StatefulSet during a restore.
 
-// These roles label the workers and the temporary PVCs. A survey worker reads old data. A check worker tries the sender's new volume, and trial
-// workers try the network. The source worker builds the new data, which the target workers fetch. The role volume marks the temporary PVC of a new
-// volume.
+// These roles label the workers and the temporary PVCs. A survey worker reads old data. The source worker builds the new data, which the target
+// workers fetch. The role volume marks the temporary PVC of a new volume.
 const (
 	roleSurvey = "survey"
-	roleCheck  = "check"
-	roleTrial  = "trial"
 	roleSource = restore.RoleSource
 	roleTarget = "target"
 	roleVolume = "volume"
@@ -77,6 +75,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 		if s.Spec.Ordinals != nil {
 			o.Set.FirstOrdinal = int(s.Spec.Ordinals.Start)
 		}
+		o.Set.ReadyTakes = nextpod.ReadyTakes(s, &corev1.Pod{})
 		o.Set.Ordered = s.Spec.PodManagementPolicy == appsv1.OrderedReadyPodManagement
 		o.Set.Agent = slices.ContainsFunc(s.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return statefulset.RunsAgent(&c) })
 		if p := s.Spec.PersistentVolumeClaimRetentionPolicy; p != nil {
@@ -99,6 +98,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 	}
 	o.Members, o.Surplus = slices.Clip(all[:len(r.members)]), all[len(r.members):]
 	r.addHolders(o.Members)
+	c.addAnswer(ctx, r, o.Members)
 	for i := range r.claims {
 		o.Left = o.Left || r.claims[i].Labels[v1alpha1.LabelRestoreOf] == string(t.UID)
 	}
@@ -228,17 +228,13 @@ func (r *objects) member(name string) restore.Member {
 		if w.Labels[v1alpha1.LabelRestoreMember] != name {
 			continue
 		}
-		switch role := w.Labels[v1alpha1.LabelRestoreRole]; {
-		case role == roleSurvey:
+		switch {
+		case isStandby(w):
+			m.Standby = r.worker(w)
+		case hasRole(w, roleSurvey):
 			m.Reader = r.worker(w)
-		case role == roleCheck:
-			m.Checker = r.worker(w)
-		case role == roleTrial && requestedAt(w).IsZero():
-			if !isEnding(w) {
-				m.Trial = r.worker(w)
-			}
 		default:
-			m.Maker = r.worker(w)
+			m.Maker = r.maker(w)
 		}
 	}
 	if node, fenced := r.findLostDiskNode(name); !fenced {
@@ -280,7 +276,7 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	}
 	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Node: pod.Spec.NodeName}
 	own := worker.StateOf(pod)
-	w.Ready = own.Ready
+	w.Running, w.Ready, w.IsPlaced = own.Running, own.Ready, w.Node != "" || pod.Status.NominatedNodeName != ""
 	switch {
 	case own.Succeeded:
 		w.Done, w.Result = true, own.LastExit.Message
@@ -289,19 +285,16 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	}
 	w.Failures, w.Message = max(own.Restarts, own.InstallRestarts), cmp.Or(w.Message, own.Waiting)
 	addReport(&w, pod)
-	// The sender reports before it becomes ready, so waiting would not bring a missing report.
-	if hasRole(pod, roleSource) && own.Ready && !w.Made.Source {
-		w.Failures, w.Message = restore.MaxFailures, fmt.Sprintf(unreadableReport, pod.Name, pod.Spec.NodeName)
-	}
 	// Waiting cannot help such a pod, so report that its attempts are used up.
 	if own.CannotStart != "" {
 		w.CannotStart, w.Failures, w.Message = true, restore.MaxFailures, own.CannotStart
 	}
-	w.Start, w.Requested = r.pending[pod.UID].PodStart, requestedAt(pod)
+	w.Start = r.pending[pod.UID].PodStart
 	// A pod whose containers have not started has no message of its own.
 	if w.Message == "" && !w.Done && !w.Ready && !worker.Mounted(pod) {
 		w.Message = r.pending[pod.UID].Message
 	}
+	w.IsMountRefused = worker.RefusedMount.MatchString(w.Message)
 	return w
 }
 

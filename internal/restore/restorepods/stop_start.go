@@ -69,7 +69,27 @@ func (c *Client) StopMembers(ctx context.Context, cluster *model.Cluster, t *v1a
 	if err := c.patchSet(ctx, r.set, patch, "stopping the members"); err != nil {
 		return err
 	}
-	return c.stopPods(ctx, r, func(member string) bool { return !empty(member) && !slices.Contains(later, r.podName(member)) }, nil)
+	stopsNow := func(member string) bool { return !empty(member) && !slices.Contains(later, r.podName(member)) }
+	if err := c.stopPods(ctx, r, func(member string) bool { return stopsNow(member) && r.isIdle(member) }, new(int64(idleGraceSeconds))); err != nil {
+		return err
+	}
+	return c.stopPods(ctx, r, func(member string) bool { return stopsNow(member) && !r.isIdle(member) }, nil)
+}
+
+// idleGraceSeconds is the grace period of a member without a leader. etcd would wait up to 7 seconds for requests that cannot succeed. Acknowledged
+// writes are in the synced WAL.
+const idleGraceSeconds = 2
+
+// isIdle reports whether a member's pod has nothing to finish: the member has not served, and the pod has neither a sidecar nor a stop hook.
+func (r *objects) isIdle(member string) bool {
+	pod, surveyed := r.pod(r.podName(member)), restore.DataOf(ptr.Deref(r.t.Status.Restore, v1alpha1.TaskRestore{}).Data, member)
+	m := r.cluster.Member(member)
+	serves := m != nil && m.Live.Value.Serves
+	if pod == nil || surveyed == nil || restore.IsTrue(surveyed.Served) || serves {
+		return false
+	}
+	hasSidecar := len(pod.Spec.Containers) != 1 || slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.RestartPolicy != nil })
+	return !hasSidecar && ptr.Deref(pod.Spec.Containers[0].Lifecycle, corev1.Lifecycle{}).PreStop == nil
 }
 
 // stopPods deletes the chosen members' pods. Under podManagementPolicy OrderedReady, the StatefulSet controller would wait until the other

@@ -48,3 +48,29 @@ func TestStopRetainsSurplusVolumes(t *testing.T) {
 		t.Errorf("patched %v, want %v: %v", patched, want, err)
 	}
 }
+
+func TestOnlyIdleMembersStopEarly(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*objects, *corev1.PodSpec)
+		want   bool
+	}{
+		"no leader":        {func(*objects, *corev1.PodSpec) {}, true},
+		"served earlier":   {func(r *objects, _ *corev1.PodSpec) { r.t.Status.Restore.Data[0].Served = new(true) }, false},
+		"serves now":       {func(r *objects, _ *corev1.PodSpec) { r.cluster.Members[0].Live.Value.Serves = true }, false},
+		"a backup sidecar": {func(_ *objects, p *corev1.PodSpec) { p.Containers = append(p.Containers, corev1.Container{}) }, false},
+		"a native sidecar": {func(_ *objects, p *corev1.PodSpec) {
+			p.InitContainers = []corev1.Container{{RestartPolicy: new(corev1.ContainerRestartPolicyAlways)}}
+		}, false},
+		"a stop hook": {func(_ *objects, p *corev1.PodSpec) {
+			p.Containers[0].Lifecycle = &corev1.Lifecycle{PreStop: &corev1.LifecycleHandler{}}
+		}, false},
+	} {
+		r, _ := newWorker(t, roleSource)
+		r.cluster.Members = []model.Member{{Name: "main-0", Pod: "main-0"}}
+		r.t.Status.Restore = &v1alpha1.TaskRestore{Data: []v1alpha1.RestoreData{{Member: "main-0"}}}
+		r.pods = []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: corev1.PodSpec{Containers: []corev1.Container{{}}}}}
+		if c.change(r, &r.pods[0].Spec); r.isIdle("main-0") != c.want {
+			t.Errorf("%s: the short grace period applies: %t", name, !c.want)
+		}
+	}
+}

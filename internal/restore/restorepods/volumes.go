@@ -9,7 +9,6 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -110,10 +109,10 @@ func (c *Client) addVolumes(ctx context.Context, r *objects, o *restore.Objects)
 			if err != nil {
 				return err
 			}
-			if why == "" && worker.RefusedMount.MatchString(m.Reader.Message) {
+			if why == "" && m.Reader.IsMountRefused {
 				why = "the volume cannot be mounted twice"
 			}
-			if why != "" && m.Pod.Node != "" {
+			if claim.IsExclusive = why != ""; claim.IsExclusive && m.Pod.Node != "" {
 				m.Unreadable = cmp.Or(m.Unreadable, why+", and the member's pod is using the volume. To let the task read the data first, scale the StatefulSet to zero")
 			}
 			if claim.New, err = c.readNewVolumeFacts(ctx, r, m.Name, claim.Name); err != nil {

@@ -1,17 +1,29 @@
 package restorepods
 
 import (
+	"bytes"
 	"cmp"
+	"context"
 	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
-// A worker reports to the controller through its container's termination message. Kubernetes shows that message only after the container has
-// exited. The sender must keep running to serve the data, so its container exits once with the report, and is restarted. This file distinguishes
-// reports from failures.
+// A worker that ends reports through its container's termination message. The sender must keep running to serve the data, so it answers in its
+// log. If that log cannot be read, the sender's container exits once with the report, and is restarted. This file distinguishes reports from
+// failures.
+
+// requestVersion is the helper version that understands restore.Request.
+const requestVersion = 2
+
+// logTimeout limits the read of the sender's log, because the API server may be unable to reach the kubelet.
+const logTimeout = 3 * time.Second
 
 // These constants name the init container that copies a snapshot as its owner, and the destination of the copy.
 const (
@@ -23,8 +35,7 @@ const (
 const unreadableReport = "pod %s has built the data, but its report cannot be read. " +
 	"Check that node %s keeps the termination message of a restarted container"
 
-// addReport adds a worker's report to the worker's state. The sender's container exits once in order to report, which does not count as a
-// failure.
+// addReport adds a worker's report to the worker's state. An exit in order to report does not count as a failure.
 func addReport(w *restore.Worker, pod *corev1.Pod) {
 	text := cmp.Or(w.Result, w.Message)
 	// If the snapshot could not be copied, the main container never runs, and only the init container has the reason.
@@ -44,4 +55,54 @@ func addReport(w *restore.Worker, pod *corev1.Pod) {
 	case made.Err != "":
 		w.Message = made.Err
 	}
+}
+
+// maker returns the state of a Maker, without the answer in its log.
+func (r *objects) maker(pod *corev1.Pod) restore.Worker {
+	w, request := r.worker(pod), requestOf(pod)
+	switch {
+	case w.Ending:
+		return w
+	case request.Number == 0: // The results of an earlier release's pod do not count.
+		return restore.Worker{Exists: true}
+	}
+	w.Work, w.Sender, w.Draft, w.IsSender = request.Work, request.Sender, request.Draft, hasRole(pod, roleSource)
+	w.OldVolumesOf, w.IsSmall = pod.Annotations[annotationOldVolumesOf], pod.Annotations[annotationSmall] != ""
+	// After its restart, the sender becomes ready only if it has reported, so waiting would not bring a missing report.
+	if request.ExitsToReport && w.Ready && w.Failures > 0 && !w.Made.Source {
+		w.Failures, w.Message = restore.MaxFailures, fmt.Sprintf(unreadableReport, pod.Name, pod.Spec.NodeName)
+	}
+	if why := worker.DescribeAgentBefore(pod, requestVersion); why != "" {
+		w.CannotStart, w.Failures, w.Message = true, restore.MaxFailures, why
+	}
+	return w
+}
+
+// addAnswer adds the report from the sender's log. An answer counts only if it comes from the present pod, and belongs to the latest request.
+func (c *Client) addAnswer(ctx context.Context, r *objects, members []restore.Member) {
+	for i := range members {
+		w := &members[i].Maker
+		if !w.IsSender || !w.Running || w.Work != restore.Build {
+			continue
+		}
+		pod := &r.workers[slices.IndexFunc(r.workers, func(p corev1.Pod) bool { return makerFor(&p) == members[i].Name && hasRole(&p, roleSource) })]
+		request := requestOf(pod)
+		if request.ExitsToReport {
+			continue
+		}
+		log, err := c.readLog(ctx, pod)
+		w.IsMute = err != nil
+		for line := range bytes.Lines(log) {
+			if a := (restore.Answer{}); json.Unmarshal(line, &a) == nil && a.Pod == string(pod.UID) && a.Number == request.Number {
+				w.Made, w.Message = a.Made, ""
+			}
+		}
+	}
+}
+
+func (c *Client) readLog(ctx context.Context, pod *corev1.Pod) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, logTimeout)
+	defer cancel()
+	options := &corev1.PodLogOptions{Container: pod.Annotations[worker.AnnotationOwnContainer], LimitBytes: new(int64(1 << 20))}
+	return c.api.Core.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
 }

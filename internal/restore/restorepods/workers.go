@@ -3,10 +3,7 @@ package restorepods
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
-	"net"
-	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -23,7 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// The controller cannot mount volumes, so workers read the old data and build the new data. This file creates those pods. Workers are derived from
+// The controller cannot mount volumes, so workers read the old data and build the new data. This file has what those pods share. Workers are derived from
 // the members' pod template, so that they can read the members' files, and write files that the members can use.
 
 const (
@@ -45,164 +42,23 @@ func restoreMeta(t *v1alpha1.EtcdMemberTask, name, role, member string) metav1.O
 	}
 }
 
-// SurveyData creates a worker for each member that reads the member's data. Existing workers are kept.
-func (c *Client) SurveyData(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error {
-	r, err := c.readObjects(ctx, cluster, t)
-	if err != nil {
-		return err
-	}
-	for _, member := range members {
-		pod, err := r.newPod(member, roleSurvey, nil)
-		if err != nil {
-			return err
-		}
-		r.mountBesideMember(pod, member)
-		if err := c.workers.Create(ctx, r.builder, pod); err != nil {
-			return c.withTotalNeed(ctx, r, err)
-		}
-	}
-	return nil
-}
-
 // mountBesideMember mounts a member's old volumes in a worker while the member's own pod may still use the volumes.
 func (r *objects) mountBesideMember(pod *corev1.Pod, member string) {
 	r.mountOld(pod, member)
 	own := r.member(member).Pod
 	if protectSELinuxLabels(pod, own); !own.Lost {
-		worker.RunOn(pod, own.Node) // Most volumes cannot be attached to a second node.
+		worker.RunOn(pod, cmp.Or(own.Node, r.nodeOfOldMount(member))) // Most volumes cannot be attached to a second node.
 	}
 }
 
-// CheckRebuild creates the objects that building the new data requires, and a worker that tries the sender's new volume and etcd's
-// programs.
-func (c *Client) CheckRebuild(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
-	r, err := c.prepareRebuild(ctx, cluster, t, job)
-	if err != nil {
-		return err
-	}
-	pod, err := r.newPod(job.Member.Name, roleCheck, &job)
-	if err != nil {
-		return err
-	}
-	r.mountNew(pod, job.Member.Name)
-	// Run on the node of the source's data, because the sender's worker must later mount the old and the new volume together.
-	worker.RunOn(pod, r.dataNode(dataOwner(job)))
-	letStay(pod)
-	return c.createTransferPod(ctx, r, pod)
-}
-
-// prepareRebuild reads the objects of a restore, and creates any missing temporary PVCs, certificate and NetworkPolicy. The sender's job, if
-// given, determines the node of the sender's new volume.
-func (c *Client) prepareRebuild(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, source restore.Job) (*objects, error) {
-	r, err := c.readObjects(ctx, cluster, t)
-	if err != nil {
-		return nil, err
-	}
-	if err := c.createCertificate(ctx, t); err != nil {
-		return nil, err
-	}
-	if err := c.createClaims(ctx, r, source); err != nil {
-		return nil, err
-	}
-	return r, c.allowTransfer(ctx, r)
-}
-
-// RebuildSource creates the worker that builds the sender's new data.
-func (c *Client) RebuildSource(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error {
-	r, err := c.prepareRebuild(ctx, cluster, t, job)
-	if err != nil {
-		return err
-	}
-	asked, owner := job, ptr.Deref(t.Status.Restore, v1alpha1.TaskRestore{}).SnapshotOwner
-	// An init container copies the requested snapshot as the file's owner, and the worker reads that copy.
-	if owner > 0 {
-		job.Path = restore.FetchedFile
-	}
-	pod, err := r.newPod(job.Member.Name, roleSource, &job)
-	if err != nil {
-		return err
-	}
-	// The sender becomes ready when the new data can be fetched.
-	listenForTransfer(pod)
-	// A snapshot is read before the members stop, so the member's pod may still use the volume with the WAL.
-	if job.AddLog {
-		r.mountBesideMember(pod, dataOwner(job))
-	}
-	switch {
-	case owner > 0:
-		if err := mountAsOwner(pod, t.Spec.Config.Restore.ClaimName, owner, asked); err != nil {
-			return err
-		}
-	case t.Spec.Config.Restore.Source == v1alpha1.RestoreFromArchive:
-		if err := c.mountArchive(ctx, r, pod, r.requestedArchive()); err != nil {
-			return err
-		}
-	case job.Archive || job.Snapshot:
-		worker.MountClaim(pod, restore.ArchiveDir, cmp.Or(t.Spec.Config.Restore.ClaimName, backupClaimName(cluster, t)), worker.OldDir)
-	case !job.Upload:
-		r.mountOld(pod, dataOwner(job))
-	}
-	pod.Spec.Containers[0].Env = append(pod.Spec.Containers[0].Env, corev1.EnvVar{
-		Name: restore.PodUIDVariable, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.uid"}},
-	})
-	if err := c.createMaker(ctx, r, pod, job.Member.Name); err != nil {
-		return err
-	}
-	// The earlier workers have kept the new volume attached until now.
-	isStopped := r.t.Status.Restore != nil && r.t.Status.Restore.Replicas != nil
-	return c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool {
-		return hasRole(p, roleCheck) || (isStopped && isTrialOf(p, job.Member.Name))
-	})
-}
-
-// RebuildTargets has workers build the other members' new data from the database at the sender's address. It creates a worker only for a member whose
-// Trial worker cannot take the job.
-func (c *Client) RebuildTargets(ctx context.Context, cluster *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error {
-	r, err := c.prepareRebuild(ctx, cluster, t, restore.Job{})
-	if err != nil {
-		return err
-	}
-	builder, err := r.newBuilder()
-	if err != nil {
-		return err
-	}
-	address = net.JoinHostPort(address, strconv.Itoa(transferPort))
-	for _, job := range jobs {
-		isSent, err := c.requestTarget(ctx, r, restore.TargetRequest{Job: r.completeJob(job, builder), Address: address, SentAt: time.Now()})
-		if err != nil {
-			return err
-		}
-		if isSent {
-			continue
-		}
-		pod, err := r.newPod(job.Member.Name, roleTarget, &job)
-		if err != nil {
-			return err
-		}
-		pod.Spec.Containers[0].Args = append(pod.Spec.Containers[0].Args, "--address="+address)
-		if err := c.deleteWorkers(ctx, r, func(p *corev1.Pod) bool { return isTrialOf(p, job.Member.Name) }); err != nil {
-			return err
-		}
-		if err := c.createMaker(ctx, r, pod, job.Member.Name); err != nil {
-			return err
+// nodeOfOldMount returns the node on which a Maker has mounted a member's old volumes, or an empty string.
+func (r *objects) nodeOfOldMount(member string) string {
+	for i := range r.workers {
+		if pod := &r.workers[i]; pod.Annotations[annotationOldVolumesOf] == member && !isEnding(pod) {
+			return pod.Spec.NodeName
 		}
 	}
-	return nil
-}
-
-// createMaker creates a worker on a member's new volumes.
-func (c *Client) createMaker(ctx context.Context, r *objects, pod *corev1.Pod, member string) error {
-	pod.Spec.TopologySpreadConstraints = r.spreadConstraints(pod.Labels[v1alpha1.LabelRestoreRole])
-	r.mountNew(pod, member)
-	r.mountCertificate(pod)
-	r.requirePodAffinity(pod)
-	preferred := pod.DeepCopy()
-	r.preferSeparateNodes(preferred, member)
-	if err := c.createTransferPod(ctx, r, preferred); !kubeclient.IsDenied(err) {
-		return err
-	}
-	// A policy may restrict pod affinities. That must not prevent the restore.
-	return c.createTransferPod(ctx, r, pod)
+	return ""
 }
 
 func (r *objects) mountCertificate(pod *corev1.Pod) {
@@ -278,8 +134,8 @@ func (r *objects) completeJob(job restore.Job, builder worker.Builder) restore.J
 	return job
 }
 
-// newPod returns a worker that contains the agent and etcd's programs, and that runs with the same identity as etcd. The job may be nil.
-func (r *objects) newPod(member, role string, job *restore.Job) (*corev1.Pod, error) {
+// newPod returns a worker that contains the agent and etcd's programs, and that runs with the same identity as etcd.
+func (r *objects) newPod(member, role string) (*corev1.Pod, error) {
 	var err error
 	if r.builder, err = r.newBuilder(); err != nil {
 		return nil, err
@@ -293,19 +149,8 @@ func (r *objects) newPod(member, role string, job *restore.Job) (*corev1.Pod, er
 	pod.Spec.RestartPolicy, pod.Spec.Affinity = corev1.RestartPolicyOnFailure, r.affinity(role)
 	work := &pod.Spec.Containers[0]
 	work.Image = cmp.Or(r.t.Spec.Config.Restore.Image, runs.Image)
-	// Workers that build data run etcd's programs on the whole database, so these workers need a member's resources.
-	if role != roleSurvey && role != roleCheck && role != roleTrial {
-		work.Resources = *runs.Resources.DeepCopy()
-	}
 	if role != roleSurvey {
 		work.Image = r.rebuildImage(r.builder)
-	}
-	if job != nil {
-		text, err := json.Marshal(r.completeJob(*job, r.builder))
-		if err != nil {
-			return nil, fmt.Errorf("encoding the job of pod %s: %w", member, err)
-		}
-		work.Args = append(work.Args, "--job="+string(text))
 	}
 	return pod, nil
 }

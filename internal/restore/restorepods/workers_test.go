@@ -19,7 +19,7 @@ func TestRestoreHasActualLimits(t *testing.T) {
 	noted := metav1.ObjectMeta{Name: volumes.RestoreStandIn(r.t, "db-main-0"), Annotations: map[string]string{annotationResources: `{"limits":{"memory":"4Gi"}}`}}
 	r.claims = []corev1.PersistentVolumeClaim{{ObjectMeta: noted}}
 	for member, want := range map[string]string{"main-0": "4Gi", "main-1": "8Mi"} {
-		if pod, err := r.newPod(member, roleSource, nil); err != nil || pod.Spec.Containers[0].Resources.Limits.Memory().String() != want {
+		if pod, err := r.newPod(member, roleSource); err != nil || pod.Spec.Containers[0].Resources.Limits.Memory().String() != want {
 			t.Errorf("%s: %+v, %v", member, pod, err)
 		}
 	}

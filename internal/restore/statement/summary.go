@@ -116,9 +116,9 @@ func describeDowntime(v *restore.View, s *v1alpha1.RestoreStatement) string {
 	if d := datasource.AsCopy(v); d.DBSize != nil {
 		size = d.DBSize.Value()
 	}
-	duration := "about " + estimate.Format(estimate.Restore(size, v.Druid))
+	duration := "about " + estimate.Format(estimate.Restore(size, v.Set.ReadyTakes, v.Druid))
 	if size == 0 {
-		duration = "at least " + estimate.Format(estimate.Restore(0, v.Druid))
+		duration = "at least " + estimate.Format(estimate.Restore(0, v.Set.ReadyTakes, v.Druid))
 	}
 	return fmt.Sprintf("%s; longer if volumes are slow to attach. All members stop, and %s", duration, describeVoters(s))
 }

@@ -67,7 +67,9 @@ var activities = map[step.Name]string{
 	restore.StartMembers: "starting the members", restore.CompareWithSurvey: verifying, restore.CleanUp: cleaningUp,
 
 	restore.RecordSurvey: "", restore.RecordArchives: "", restore.RecordBackup: "", restore.RecordMembers: "",
-	restore.RecordTrial: "", restore.EndTrial: "", restore.RecordVolumes: "", restore.RemoveWorkers: "", restore.ReadAsOwner: "",
+	restore.RecordTrial: "", restore.RecordVolumes: "", restore.RemoveWorkers: "", restore.ReadAsOwner: "",
+	restore.RemoveMakers: "", restore.ReleaseOldVolumes: "", restore.RequestReport: "", restore.PrepareSurvey: "",
+	"EndTrial": "", // Tasks of earlier releases have this step.
 }
 
 // Activity is something that a task does for a while.

@@ -351,8 +351,10 @@ func (p *pass) publishCancelled(ctx context.Context, m *v1alpha1.EtcdMember, ask
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		err := p.answers.WriteIfDifferent(ctx, m, asked, result)
 		fresh := &v1alpha1.EtcdMember{}
-		if apierrors.IsConflict(err) && p.live.Get(ctx, client.ObjectKeyFromObject(m), fresh) == nil && fresh.UID == m.UID &&
-			equality.Semantic.DeepEqual(fresh.Spec, m.Spec) && equality.Semantic.DeepEqual(fresh.Status.Action, m.Status.Action) {
+		if !apierrors.IsConflict(err) || p.live.Get(ctx, client.ObjectKeyFromObject(m), fresh) != nil {
+			return err
+		}
+		if fresh.UID == m.UID && equality.Semantic.DeepEqual(fresh.Spec, m.Spec) && equality.Semantic.DeepEqual(fresh.Status.Action, m.Status.Action) {
 			*m = *fresh
 		}
 		return err

@@ -194,7 +194,11 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 			status.Backup = &v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: d.base() + backupAt}
 		case step.Name == restore.CheckRebuild:
 			out.hasNewVolumes = true
-			each(step.Member, func(m *restore.Member) { m.Checker = restore.Worker{Exists: true, Done: true} })
+			each(step.Member, func(m *restore.Member) {
+				m.Maker = restore.Worker{Exists: true, Ready: true, IsSender: true, Work: restore.Try}
+			})
+		case step.Name == restore.RemoveMakers:
+			each(step.Argument, func(m *restore.Member) { m.Maker = restore.Worker{} })
 		case step.Name == restore.StartMembers:
 			out.started, out.startFaults = true, d.judgeStart(e.view)
 			return out
@@ -216,7 +220,7 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 				out.revision, out.statements = d.gives(ordinalOf(job.FromMember)), append(out.statements, *statement.Build(&e.view))
 				return out
 			}
-			maker := restore.Worker{Exists: true, Ready: true}
+			maker := restore.Worker{Exists: true, Running: true, IsSender: true, Work: restore.Build}
 			maker.Made, out.revision = d.made(from, job)
 			each(step.Member, func(m *restore.Member) { m.Maker = maker })
 		default:

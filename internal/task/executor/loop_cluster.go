@@ -42,6 +42,7 @@ type clusterActuator struct {
 	quick *live.Querier
 	// byAddress queries members at their IP addresses, which may be missing from their certificates.
 	byAddress *live.Querier
+	elections elections
 }
 
 func newActuator(o Options) (*clusterActuator, error) {

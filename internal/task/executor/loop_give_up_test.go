@@ -85,9 +85,9 @@ func walkedTasks() map[string]func(testing.TB) *sim {
 	}
 	all["restore"], all["ordered restore"], all["start with the old data"] = newRestoreSim, newOrderedRestoreSim, newStartSim
 	all["restore of stopped members"] = newIdleSim
-	all["restore from a backup, with too little memory in the trial"] = func(t testing.TB) *sim {
+	all["restore from a backup, with small pods and without logs"] = func(t testing.TB) *sim {
 		s := newRestoreSim(t)
-		s.restore.hasSmallTrial = true
+		s.restore.hasSmallTrial, s.restore.hasNoLogs = true, true
 		s.task.Spec.Config.Restore.Source, s.task.Spec.Config.Restore.AllowDataLoss = v1alpha1.RestoreFromBackup, new(true)
 		s.restore.archives = []model.Archive{{Name: "old", State: model.ArchiveKept, Cluster: task.Key(s.task), Member: "main-0"}}
 		return s
@@ -211,7 +211,7 @@ func TestEveryTaskEnds(t *testing.T) {
 	// These make no call, or the same as a step that is walked.
 	unwalked := []step.Name{
 		step.LeaveHeld, step.NoteRevision, step.AwaitFinish, step.GiveUp, restore.RecordSurvey, restore.RecordBackup, restore.RecordMembers, restore.RecordTrial,
-		restore.ReadAsOwner, restore.ForgetPod, restore.SurveyArchives, restore.RemoveLostWorker,
+		restore.ReadAsOwner, restore.ForgetPod, restore.SurveyArchives, restore.RemoveLostWorker, restore.ReleaseOldVolumes,
 	}
 	for _, step := range slices.Concat(step.Names(), slices.Collect(maps.Keys((&restoreEngine{pass: &pass{Executor: &Executor{}}}).actions()))) {
 		if !walked[step] && !step.Records() && !slices.Contains(unwalked, step) {
@@ -302,13 +302,14 @@ func TestForcedRestoreReleases(t *testing.T) {
 // TestForcedRestoreCannotHold: if a member with its old volume can't be held, none is started, and etcd-druid stays suspended.
 func TestForcedRestoreCannotHold(t *testing.T) {
 	s := newRestoreSim(t)
-	s.until("one is placed", func() bool { return s.restore.member("main-0").Claims[0].Placed() })
+	isOnePlaced := func() bool { return s.restore.member("main-0").Claims[0].Placed() }
 	s.change = func(method string, effect func() error) error {
-		if method == "PlaceVolumes" || method == "HoldUnplaced" {
+		if isOnePlaced() && (method == "PlaceVolumes" || method == "HoldUnplaced") {
 			return errForGood
 		}
 		return effect()
 	}
+	s.waitsFor(s.executor(), 40, v1alpha1.TaskReasonStepFailed)
 	s.force()
 	if s.finish(s.executor(), v1alpha1.TaskAborted); !s.restore.Set.Gated || len(s.violations) > 0 || !strings.Contains(s.left(), "only after every PVC is bound to its new volume") {
 		t.Errorf("%s\nviolations: %q", s.left(), s.violations)

@@ -26,19 +26,18 @@ import (
 type restorer interface {
 	ReadRestore(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) (*restore.Objects, error)
 	SurveyData(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
+	PrepareSurvey(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
 	ReadBackup(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, announced model.Snapshot) error
-	CheckRebuild(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error
 	StopMembers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, setUID string) error
 	StartMembers(ctx context.Context, c *model.Cluster, setUID string, replicas int) error
-	RebuildSource(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, job restore.Job) error
-	RebuildTargets(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, address string, jobs []restore.Job) error
+	RequestSender(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, request restore.Request) error
+	RequestTargets(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, requests []restore.Request) error
+	RemoveMakers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members []string) error
 	RetainRestored(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
-	PlaceVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
+	PlaceVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, members ...string) error
 	RemoveWorkers(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, all bool) error
 	RemoveReaders(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	ReleaseVolumes(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
-	TryTransfer(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, source, address string) error
-	EndTrial(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask) error
 	HoldUnplaced(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	ReleasePlaced(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, member string) error
 	SurveyArchive(ctx context.Context, c *model.Cluster, t *v1alpha1.EtcdMemberTask, a *v1alpha1.RestoreArchive) error
@@ -59,6 +58,10 @@ type restorer interface {
 	query(ctx context.Context, c *model.Cluster) error
 	// queryQuickly is like query, but does not wait for a leader election.
 	queryQuickly(ctx context.Context, c *model.Cluster) error
+	// awaitElection begins a query in the background, unless one is running. hasSeenNoElection reports whether such a query has just ended,
+	// and no member has served.
+	awaitElection(ctx context.Context, key model.Key)
+	hasSeenNoElection(key model.Key) bool
 	// unfenced returns the members whose etcd still responds at the fenced address.
 	unfenced(ctx context.Context, c *model.Cluster, data []v1alpha1.RestoreData) ([]string, error)
 }
@@ -75,10 +78,14 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		return e.giveUp(ctx, t)
 	}
 	if d := e.decideWithoutQuery(ctx, t); d != nil {
+		if d.Reason != v1alpha1.TaskReasonFinishNotConfirmed && !e.view.HasStoppedMembers() {
+			e.restorer.awaitElection(ctx, task.Key(t))
+		}
 		return e.withStatement(*d), nil
 	}
 	query := e.restorer.query
-	if !ptr.Deref(t.Spec.Finish, false) { // The members are queried again before anything is stopped.
+	// Before anything is stopped, the members get the time for an election.
+	if !ptr.Deref(t.Spec.Finish, false) || e.restorer.hasSeenNoElection(task.Key(t)) {
 		query = e.restorer.queryQuickly
 	}
 	c, err := e.restorer.cluster(ctx, task.Key(t))
@@ -259,6 +266,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		Live: map[string]restore.Live{}, LastProgress: lastProgressAt(t),
 		LargestDB: estimate.LargestDatabase(c, t), SnapshotLocation: t.Annotations[v1alpha1.AnnotationSnapshotLocation],
 		Access: c.Access, Script: safety.FindErasingScript(c), EarlierClaims: c.EarlierClaims,
+		IsPlan: metav1.HasAnnotation(t.ObjectMeta, v1alpha1.AnnotationPlan),
 	}
 	for _, a := range st.Archives {
 		v.OldVolumes = append(v.OldVolumes, a.Name)
@@ -301,7 +309,10 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	for _, s := range st.Steps {
 		name := step.Name(s.Name)
 		v.Started, v.Starting = v.Started || name == restore.StartMembers, name == restore.StartMembers && s.DoneAt == nil
-		v.Tried = name == restore.RecordTrial || name == restore.EndTrial || (v.Tried && name != restore.RecordMembers)
+		v.Tried = name == restore.RecordTrial || (v.Tried && name != restore.RecordMembers)
+		v.HasReleasedOldVolumes = v.HasReleasedOldVolumes || name == restore.ReleaseOldVolumes
+		v.HasPreparedSurvey = v.HasPreparedSurvey || name == restore.PrepareSurvey
+		v.NeedsExitToReport = v.NeedsExitToReport || name == restore.RequestReport
 		v.Written = v.Written || (name == step.ProbeWrites && s.DoneAt != nil)
 		if name == restore.StartMembers {
 			v.StartedAt = s.RecordedAt.Time

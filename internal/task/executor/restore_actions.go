@@ -2,19 +2,16 @@ package executor
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -36,11 +33,14 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		step.ReleaseMember: func(ctx ctx, s chosen) error { return r.ReleasePlaced(ctx, c, t, s.Member) },
 		step.HoldMember:    func(ctx ctx, s chosen) error { return r.HoldUnplaced(ctx, c, t, s.Member) },
 
-		restore.TryTransfer: func(ctx ctx, s chosen) error { return r.TryTransfer(ctx, c, t, s.Member, s.Argument) },
-		restore.RecordTrial: func(ctx, chosen) error { return nil }, // The record of the step is its only effect.
-		restore.EndTrial:    func(ctx ctx, _ chosen) error { return r.EndTrial(ctx, c, t) },
+		restore.TryTransfer:   e.tryTransfer,
+		restore.RecordTrial:   func(ctx, chosen) error { return nil }, // The record of the step is its only effect.
+		restore.RemoveMakers:  func(ctx ctx, s chosen) error { return r.RemoveMakers(ctx, c, t, strings.Split(s.Argument, ",")) },
+		restore.RequestReport: e.rebuildSource,
 
-		restore.RemoveLostWorker: func(ctx ctx, s chosen) error { return e.pods.DeletePod(ctx, t.Namespace, s.Argument, s.UID) },
+		restore.ReleaseOldVolumes: e.releaseOldVolumes,
+		restore.PrepareSurvey:     e.prepareSurvey,
+		restore.RemoveLostWorker:  func(ctx ctx, s chosen) error { return e.pods.DeletePod(ctx, t.Namespace, s.Argument, s.UID) },
 
 		restore.SurveyData:        e.surveyData,
 		restore.RecordSurvey:      e.finishSurvey,
@@ -65,7 +65,7 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 		restore.RecordVolumes:  e.recordVolumes,
 		restore.RemoveWorkers:  e.removeWorkers,
 		restore.CleanUp:        func(ctx ctx, _ chosen) error { return r.RemoveWorkers(ctx, c, t, true) },
-		restore.PlaceVolumes:   func(ctx ctx, s chosen) error { return r.PlaceVolumes(ctx, c, t, s.Member) },
+		restore.PlaceVolumes:   e.placeVolumes,
 	}
 }
 
@@ -76,25 +76,26 @@ func (e *restoreEngine) removeWorkers(ctx context.Context, step step.Step) error
 	return e.restorer.RemoveWorkers(ctx, e.c, e.t, false)
 }
 
-func (e *restoreEngine) checkRebuild(ctx context.Context, step step.Step) error {
-	source := datasource.MemberData(&e.view)
-	layout, err := newcluster.LayoutOf(&e.view, step.Member)
-	if err != nil {
-		return err
-	}
-	job := restore.Job{Layout: layout, Member: restore.Peer{Name: step.Member}, FromMember: source.Member}
-	if source.DBSize != nil {
-		job.Size = source.DBSize.Value()
-	}
-	return e.restorer.CheckRebuild(ctx, e.c, e.t, job)
-}
-
 func (e *restoreEngine) startMembers(ctx context.Context, step step.Step) error {
 	e.t.Status.Workload.GuardedPods = nil
 	if err := e.saveStep(ctx, step); err != nil {
 		return err
 	}
+	// A worker could keep an old volume from its member. The start must not depend on the deletion, which the cleanup repeats.
+	if slices.ContainsFunc(e.view.All(), func(m restore.Member) bool { return m.Reader.Exists || m.Standby.Exists || m.Maker.OldVolumesOf != "" }) {
+		_ = e.restorer.RemoveWorkers(ctx, e.c, e.t, false)
+	}
 	return e.restorer.StartMembers(ctx, e.c, step.UID, decide.ReplicasToStart(&e.view))
+}
+
+func (e *restoreEngine) placeVolumes(ctx context.Context, step step.Step) error {
+	var members []string
+	for _, m := range e.view.Members {
+		if !m.HasNewVolumes() && (step.Member == "" || step.Member == m.Name) {
+			members = append(members, m.Name)
+		}
+	}
+	return e.restorer.PlaceVolumes(ctx, e.c, e.t, members...)
 }
 
 // recordMembers records a changed set of members. It first deletes the helper pods, because the data that they have built contains the
@@ -113,37 +114,6 @@ func (e *restoreEngine) forgetPod(ctx context.Context, step step.Step) error {
 		return err
 	}
 	return e.pods.ForceDeletePod(ctx, e.t.Namespace, podOf(e.c, step.Member), step.UID)
-}
-
-func (e *restoreEngine) rebuildSource(ctx context.Context, step step.Step) error {
-	r := e.t.Status.Restore
-	if r.PublishedRevision == 0 { // Every member's data must be built with the same revision.
-		r.PublishedRevision = datasource.HighestKnownRevision(&e.view)
-	}
-	jobs, err := e.jobs()
-	if err != nil {
-		return err
-	}
-	if r.Source = ""; !datasource.IsExternal(&e.view) {
-		r.Source = datasource.MemberData(&e.view).Member
-	}
-	if datasource.IsBackup(&e.view) {
-		r.FromBackup = new(true)
-	}
-	if err := e.saveStep(ctx, step); err != nil {
-		return err
-	}
-	return e.restorer.RebuildSource(ctx, e.c, e.t, jobs[slices.IndexFunc(jobs, func(j restore.Job) bool { return j.Member.Name == step.Member })])
-}
-
-func (e *restoreEngine) rebuildTargets(ctx context.Context, step step.Step) error {
-	jobs, err := e.jobs()
-	if err != nil {
-		return err
-	}
-	return e.restorer.RebuildTargets(ctx, e.c, e.t, step.Argument, slices.DeleteFunc(jobs, func(j restore.Job) bool {
-		return slices.ContainsFunc(e.view.Members, func(m restore.Member) bool { return m.Name == j.Member.Name && m.Maker.Exists })
-	}))
 }
 
 // stopMembers records the number of replicas, and then stops the members.
@@ -176,67 +146,6 @@ func (e *restoreEngine) readAsOwner(ctx context.Context, step step.Step) (err er
 		return err
 	}
 	return e.restorer.RemoveWorkers(ctx, e.c, e.t, false)
-}
-
-// jobs returns the job for each member's helper pod.
-func (e *restoreEngine) jobs() ([]restore.Job, error) {
-	job, err := e.commonJob()
-	if err != nil {
-		return nil, err
-	}
-	var jobs []restore.Job
-	for _, job.Member = range job.Members {
-		if job.Layout, err = newcluster.LayoutOf(&e.view, job.Member.Name); err != nil {
-			return nil, fmt.Errorf("the directories of %s are unknown: %w", job.Member.Name, err)
-		}
-		jobs = append(jobs, job)
-	}
-	return jobs, nil
-}
-
-// commonJob returns the settings that the jobs of all members share. The member list in a snapshot, a backup or an archived volume is known
-// only to the helper pods.
-func (e *restoreEngine) commonJob() (restore.Job, error) {
-	job := restore.Job{Token: string(e.t.UID), Published: e.t.Status.Restore.PublishedRevision}
-	if members := len(e.view.Members); members != len(e.t.Spec.Members) {
-		job.Token += fmt.Sprint("-", members) // Change the token, so that no pod reuses data built for the previous members.
-	}
-	job.AllowLoss = ptr.Deref(e.view.Request.AllowDataLoss, false)
-	if !datasource.IsExternal(&e.view) {
-		source, ok := datasource.MemberData(&e.view), false
-		if source == nil {
-			return job, errors.New("no member has data that can be restored")
-		}
-		if job.Members, ok = newcluster.Peers(&e.view, source); !ok {
-			return job, fmt.Errorf("the peer URLs of the members cannot be derived from the data of %s", source.Member)
-		}
-		job.From, job.Former = restore.Layout{Data: source.DataPath, WAL: source.WALPath}, string(source.ClusterID)
-		job.FromMember, job.Damaged = source.Member, source.Recovery.Suffices()
-		return job, nil
-	}
-	switch from := e.view.Request; from.Source {
-	case v1alpha1.RestoreFromFile:
-		job.Upload = true
-	case v1alpha1.RestoreFromClaim:
-		job.Snapshot, job.Path, job.Cluster = true, from.Path, e.c.Key.Name
-	default:
-		job.Archive = true
-	}
-	for _, a := range datasource.OtherArchives(&e.view) {
-		if !job.Archive && datasource.IsArchiveRestorable(a) {
-			job.Checkpoints, job.Ends = true, append(job.Ends, a.Data.Revision)
-		}
-	}
-	if log := datasource.WALForSnapshot(&e.view); log != nil {
-		job.AddLog, job.FromMember, job.From = true, log.Member, restore.Layout{Data: log.DataPath, WAL: log.WALPath}
-	}
-	for _, d := range e.view.Data {
-		if d.DataPath != "" && d.Superseded == nil {
-			job.Former = string(d.ClusterID)
-		}
-	}
-	job.Members = newcluster.PeersForExternalSource(&e.view)
-	return job, nil
 }
 
 // recordVolumes records the members' old and new volumes. This is the restore's point of no return.

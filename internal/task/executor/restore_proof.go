@@ -62,10 +62,8 @@ func liveStateOf(m *model.Member, objects *restore.Objects, now time.Time) resto
 func (e *restoreEngine) refusingIfDenied(execute func(context.Context, step.Step) error) func(context.Context, step.Step) error {
 	return func(ctx context.Context, chosen step.Step) error {
 		err := execute(ctx, chosen)
-		// The workers that wait on the new volumes only save time, and may use the quota that this step needs.
-		isWaiting := func(m restore.Member) bool { return m.Trial.Exists || m.Checker.Ready }
-		if kubeclient.IsRefusal(err) && e.view.HasStoppedMembers() && slices.ContainsFunc(e.view.Members, isWaiting) {
-			err = errors.Join(err, e.restorer.EndTrial(ctx, e.c, e.t))
+		if kubeclient.IsRefusal(err) {
+			err = errors.Join(err, e.freeQuota(ctx))
 		}
 		preparing := !e.view.VolumesRecorded && e.view.Refused == nil && e.view.Desired != v1alpha1.DesiredAborted
 		// Without the task, nothing would create a blocked pod after the user has removed the cause of the denial.

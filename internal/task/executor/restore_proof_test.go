@@ -105,7 +105,7 @@ func TestRestoreHibernated(t *testing.T) {
 func TestRestoreDenied(t *testing.T) {
 	s := newRestoreSim(t)
 	s.change = func(method string, effect func() error) error {
-		if method == "TryTransfer" {
+		if method == "RequestTargets" {
 			return apierrors.NewForbidden(schema.GroupResource{Resource: "pods"}, "trial", errForGood)
 		}
 		return effect()

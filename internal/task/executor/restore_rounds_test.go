@@ -41,18 +41,18 @@ func TestArchivesAreReadWithMembers(t *testing.T) {
 	}
 }
 
-// TestWaitingWorkersFreeQuota checks that the pods which keep the new volumes attached never make a restore fail.
+// TestWaitingWorkersFreeQuota checks that the pods which keep volumes attached never make a restore fail.
 func TestWaitingWorkersFreeQuota(t *testing.T) {
 	s := newRestoreSim(t)
 	denials := 0
 	s.change = func(method string, effect func() error) error {
-		if method == "SurveyData" && s.restore.Set.Gated && s.restore.Members[0].Trial.Exists {
+		if method == "SurveyData" && s.restore.Set.Gated && s.restore.Members[0].Maker.Exists {
 			denials++
 			return apierrors.NewForbidden(corev1.Resource("pods"), "survey", errForGood)
 		}
 		return effect()
 	}
-	if !s.passes(s.executor(), 60) || s.task.Status.Phase != v1alpha1.TaskSucceeded || denials != 1 {
+	if !s.passes(s.executor(), 60) || s.task.Status.Phase != v1alpha1.TaskSucceeded || denials != 2 {
 		t.Errorf("after %d denials: %s: %s", denials, s.task.Status.Reason, s.task.Status.Message)
 	}
 }

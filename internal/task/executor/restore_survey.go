@@ -248,3 +248,19 @@ func (e *restoreEngine) recordVersion(version string) {
 		r.Version = minor
 	}
 }
+
+// prepareSurvey starts the Standby workers. They only save time, so a failure must not hold up the restore.
+func (e *restoreEngine) prepareSurvey(ctx context.Context, step step.Step) error {
+	_ = e.restorer.PrepareSurvey(ctx, e.c, e.t, strings.Split(step.Argument, ",")) // The second survey creates the missing pods.
+	return nil
+}
+
+// releaseOldVolumes deletes the workers that keep old volumes mounted before the stop.
+func (e *restoreEngine) releaseOldVolumes(ctx context.Context, _ step.Step) error {
+	if slices.ContainsFunc(e.view.All(), func(m restore.Member) bool { return m.Standby.Exists }) {
+		if err := e.restorer.RemoveReaders(ctx, e.c, e.t); err != nil {
+			return err
+		}
+	}
+	return e.removeMakers(ctx, func(w restore.Worker) bool { return w.OldVolumesOf != "" })
+}

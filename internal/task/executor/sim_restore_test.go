@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -41,6 +40,10 @@ type simRestore struct {
 	revisions map[string]string
 	// hasSmallTrial is true if the pods of the trial fail after the request to build the data.
 	hasSmallTrial bool
+	// built is true for each member whose new volume has the restored data.
+	built map[string]bool
+	// hasNoLogs is true if the logs of pods cannot be read.
+	hasNoLogs bool
 	// hibernated: the Etcd has no replicas.
 	hibernated bool
 	// intact is true if every member still has its data, so that the task only starts the members. hash and hashErr are the result of reading
@@ -60,6 +63,7 @@ func newRestoreSim(t testing.TB) *sim {
 	}})
 	s.druid, s.task.Spec.Finish, s.task.Spec.ClusterRef.Kind = true, new(true), "Etcd"
 	r := &simRestore{s: s, keys: restoredKeys, answer: func(*model.Member) {}, template: goodTemplate, revisions: map[string]string{}}
+	r.built = map[string]bool{}
 	r.Set, r.Store = restore.Set{Exists: true, UID: "set", Replicas: 3}, true
 	for _, named := range s.task.Spec.Members {
 		s.objects[named.Name].Spec.ClusterRef.Kind = "Etcd"
@@ -222,6 +226,7 @@ func (r *simRestore) SurveyData(_ context.Context, _ *model.Cluster, _ *v1alpha1
 		sound.Hashes = []v1alpha1.RestoreHash{{Revision: simRevision, Hash: "surveyed"}}
 		for _, name := range members {
 			r.member(name).Reader = r.ended(map[bool]restore.Found{true: sound, false: {Empty: true, Blank: true}}[name == "main-2" || r.intact])
+			r.member(name).Reader.Node, r.member(name).Standby = "node-"+name, restore.Worker{}
 			if r.Set.Gated && r.onStoppedRead != nil {
 				r.onStoppedRead(r.member(name))
 			}
@@ -230,36 +235,17 @@ func (r *simRestore) SurveyData(_ context.Context, _ *model.Cluster, _ *v1alpha1
 	})
 }
 
+func (r *simRestore) PrepareSurvey(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, members []string) error {
+	return r.s.call(func() error {
+		for _, name := range members {
+			r.member(name).Standby = restore.Worker{Exists: true, Running: true, Node: "node-" + name, Created: r.s.clock}
+		}
+		return nil
+	})
+}
+
 func (r *simRestore) ReadBackup(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, model.Snapshot) error {
 	return r.s.call(func() error { r.BackupReader = r.ended(restore.Found{Sound: true, Revision: 1}); return nil })
-}
-
-func (r *simRestore) CheckRebuild(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, job restore.Job) error {
-	r.s.has(safety.MakesVolume)
-	return r.s.call(func() error { r.member(job.Member.Name).Checker = r.ended(restore.Found{}); return nil })
-}
-
-func (r *simRestore) TryTransfer(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, source, _ string) error {
-	r.s.has(safety.MakesVolume)
-	return r.s.call(func() error {
-		r.each(func(m *restore.Member) {
-			if source == "" || m.Name == source {
-				m.Trial = restore.Worker{Exists: true, Ready: true, Address: "192.0.2.2"}
-			}
-		})
-		return nil
-	})
-}
-
-func (r *simRestore) EndTrial(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
-	return r.s.call(func() error {
-		r.each(func(m *restore.Member) {
-			if m.Trial, m.Checker = (restore.Worker{}), (restore.Worker{}); !m.Maker.Requested.IsZero() {
-				m.Maker = restore.Worker{}
-			}
-		})
-		return nil
-	})
 }
 
 func (r *simRestore) StopMembers(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string) error {
@@ -282,37 +268,89 @@ func (r *simRestore) StartMembers(_ context.Context, _ *model.Cluster, _ string,
 	return r.s.call(func() error { r.Set.Replicas, r.Set.Gated = replicas, false; return nil })
 }
 
-func (r *simRestore) RebuildSource(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, job restore.Job) error {
+// work gives a request to a member's Maker, which does the work at once. A small pod may fail instead.
+func (r *simRestore) work(request restore.Request) *restore.Worker {
+	m := r.member(request.Job.Member.Name)
+	w := &m.Maker
+	if !w.Exists {
+		*w = restore.Worker{Exists: true, Running: true, IsPlaced: true, IsSmall: request.Work == restore.Try, Created: r.s.clock}
+		w.Node, w.Address = "node-"+m.Name, r.s.uid("address")
+	}
+	r.Left, w.Work, w.Sender, w.Draft, w.Ready = true, request.Work, request.Sender, request.Draft, true
+	if request.Work == restore.Build && w.IsSmall && r.hasSmallTrial {
+		w.Failures = 1
+	} else if request.Work == restore.Build {
+		m.Claims[0].NewVolume, w.Made = "new-"+m.Name, restore.Made{ClusterID: "c2", Revision: restoredRevision, Digest: "digest"}
+	}
+	return w
+}
+
+func (r *simRestore) RequestSender(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, request restore.Request) error {
 	r.s.has(safety.MakesVolume)
 	return r.s.call(func() error {
-		made := restore.Made{Source: true, ClusterID: "c2", Revision: restoredRevision, Keys: restoredKeys}
-		r.member(job.Member.Name).Maker = restore.Worker{Exists: true, Ready: true, Address: "192.0.2.2", Made: made}
+		isFromMember := request.Job.FromMember != "" && !request.Job.AddLog
+		if data := restore.DataOf(r.s.task.Status.Restore.Data, request.Job.FromMember); request.Work == restore.Build && isFromMember &&
+			(!r.Set.Gated || !restore.IsTrue(data.Stopped)) {
+			r.s.violate("the data is built from a member that was not read after the stop")
+		}
+		isNew := !r.member(request.Job.Member.Name).Maker.Exists
+		w := r.work(request)
+		if w.IsSender = true; isNew && (request.MountsSource || request.Work == restore.Build) {
+			w.OldVolumesOf = request.Job.FromMember
+		}
+		if w.IsMute = r.hasNoLogs && w.Work == restore.Build && !request.ExitsToReport; w.Made.Digest != "" && !w.IsMute {
+			w.Made.Source, w.Made.Keys, r.built[request.Job.Member.Name] = true, restoredKeys, true
+		}
 		return nil
 	})
 }
 
-func (r *simRestore) RebuildTargets(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask, string, []restore.Job) error {
+func (r *simRestore) RequestTargets(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, requests []restore.Request) error {
 	r.s.has(safety.MakesVolume)
 	return r.s.call(func() error {
-		r.each(func(m *restore.Member) {
-			switch m.Claims[0].NewVolume = "new-" + m.Name; {
-			case m.Maker.Exists:
-			case m.Trial.Exists && r.hasSmallTrial:
-				m.Maker, m.Trial = restore.Worker{Exists: true, Failures: 1, Requested: r.s.clock.Add(-time.Minute)}, restore.Worker{}
-			default:
-				m.Maker, m.Trial = r.ended(restore.Found{}), restore.Worker{}
+		for _, request := range requests {
+			isSender := func(m restore.Member) bool { return m.Maker.IsSender && m.Maker.Address == request.Sender }
+			if w := r.work(request); slices.ContainsFunc(r.Members, isSender) {
+				w.Done = w.Made.Digest != ""
+				r.built[request.Job.Member.Name] = w.Done
+			} else if !w.Done {
+				w.Ready, w.Made = false, restore.Made{}
 			}
-		})
+		}
 		return nil
 	})
 }
+
+func (r *simRestore) RemoveMakers(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, members []string) error {
+	return r.s.call(func() error {
+		for _, name := range members {
+			r.member(name).Maker = restore.Worker{}
+		}
+		return nil
+	})
+}
+
+func (*simRestore) awaitElection(context.Context, model.Key) {}
+
+func (*simRestore) hasSeenNoElection(model.Key) bool { return false }
 
 func (r *simRestore) RetainRestored(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
+	r.each(func(m *restore.Member) {
+		if !r.built[m.Name] {
+			r.s.violate("the task passes its point of no return, although %s has no new data", m.Name)
+		}
+	})
 	return r.s.call(func() error { return nil })
 }
 
-func (r *simRestore) PlaceVolumes(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
-	return r.s.call(func() error { c := &r.member(member).Claims[0]; c.Volume = c.NewVolume; return nil })
+func (r *simRestore) PlaceVolumes(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, members ...string) error {
+	// The controller can crash between two members.
+	for _, member := range members {
+		if err := r.s.call(func() error { c := &r.member(member).Claims[0]; c.Volume = c.NewVolume; return nil }); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (r *simRestore) HoldUnplaced(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, member string) error {
@@ -330,14 +368,17 @@ func (r *simRestore) ReleasePlaced(_ context.Context, _ *model.Cluster, _ *v1alp
 func (r *simRestore) RemoveWorkers(_ context.Context, _ *model.Cluster, _ *v1alpha1.EtcdMemberTask, all bool) error {
 	return r.s.call(func() error {
 		var none restore.Worker
-		r.each(func(m *restore.Member) { m.Reader, m.Checker, m.Maker, m.Trial = none, none, none, none })
+		r.each(func(m *restore.Member) { m.Reader, m.Standby, m.Maker = none, none, none })
 		r.BackupReader, r.Left = none, r.Left && !all
 		return nil
 	})
 }
 
 func (r *simRestore) RemoveReaders(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {
-	return r.s.call(func() error { r.each(func(m *restore.Member) { m.Reader = restore.Worker{} }); return nil })
+	return r.s.call(func() error {
+		r.each(func(m *restore.Member) { m.Reader, m.Standby = restore.Worker{}, restore.Worker{} })
+		return nil
+	})
 }
 
 func (r *simRestore) ReleaseVolumes(context.Context, *model.Cluster, *v1alpha1.EtcdMemberTask) error {

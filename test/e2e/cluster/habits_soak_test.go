@@ -81,12 +81,12 @@ func TestEvictedListener(t *testing.T) {
 
 func (j *journey) restoreWithEvictedListener() {
 	pods := j.Lab.Client().CoreV1().Pods(j.Namespace)
-	trials, err := pods.Watch(j.t.Context(), metav1.ListOptions{LabelSelector: v1alpha1.LabelRestoreRole + "=trial"})
+	trials, err := pods.Watch(j.t.Context(), metav1.ListOptions{LabelSelector: v1alpha1.LabelRestoreRole + " in (source, target)"})
 	e2e.NoError(j.t, err)
 	evicted := make(chan error, 1)
 	go func() {
 		defer trials.Stop()
-		// The listener is created first. The next pod has the listener's address, and has not connected yet.
+		// The listener is created first. The next pod has not connected yet.
 		var listener string
 		for event := range trials.ResultChan() {
 			if pod, ok := event.Object.(*corev1.Pod); ok {
@@ -127,9 +127,9 @@ spec:
   config: {restore: {source: Survivor, allowDataLoss: true, archive: {mode: RetainVolume}}}
   members:
   %s`, j.Name, members))
-	const checker = v1alpha1.LabelRestoreRole + "=check"
-	j.kubectl("wait", "--for=create", "--for=condition=Ready", "pod", "-l", checker, "--timeout=3m")
-	name := j.kubectl("get", "pod", "-l", checker, "-o", "jsonpath={.items[0].metadata.name}")
+	const sender = v1alpha1.LabelRestoreRole + "=source"
+	j.kubectl("wait", "--for=create", "--for=condition=Ready", "pod", "-l", sender, "--timeout=3m")
+	name := j.kubectl("get", "pod", "-l", sender, "-o", "jsonpath={.items[0].metadata.name}")
 	pod, err := j.Lab.Client().CoreV1().Pods(j.Namespace).Get(j.t.Context(), name, metav1.GetOptions{})
 	e2e.NoError(j.t, err)
 	var used int64

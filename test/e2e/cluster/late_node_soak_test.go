@@ -113,7 +113,7 @@ func TestRestoreWithLateNode(t *testing.T) {
 			writes.grown(t)
 			j.stop()
 			j.kubectl("delete", "pvc", j.Claims(j.Pods()[1])[0], j.Claims(j.Pods()[2])[0])
-			j.withholdNodes(v1alpha1.LabelRestoreRole+"=trial,"+v1alpha1.LabelRestoreMember+"="+j.Pods()[2], reason)
+			j.withholdNodes(v1alpha1.LabelRestoreRole+"=target,"+v1alpha1.LabelRestoreMember+"="+j.Pods()[2], reason)
 			restore := "restore " + j.Ref + " --allow-data-loss --yes --timeout=10m"
 			if reason == "NotTriggerScaleUp" {
 				j.run(restore, 3, "could not run with a new volume", "can't be scheduled")

@@ -27,28 +27,29 @@ func TestReleasedHelperPods(t *testing.T) {
 		j.Lab.Kubectl(t, "scale", "-n", namespace, "deploy/etcdmember-controller", "--replicas=1")
 		j.Lab.Kubectl(t, "rollout", "status", "-n", namespace, "deploy/etcdmember-controller")
 	}
-	upgradeDuring := func(command, helperLabel string) {
+	upgradeDuring := func(command, helperLabel string, code int, words ...string) {
 		ended := make(chan e2e.Result, 1)
 		go func() { ended <- j.Plugin(t, strings.Fields(command)...) }()
 		j.kubectl("wait", "--for=create", "pod", "-l", helperLabel, "--timeout=3m")
 		stop()
 		t.Logf("the pods at the upgrade:\n%s", j.kubectl("get", "pods"))
 		start("etcdmember.local/controller:dev")
-		if r := <-ended; r.Code != 0 {
-			t.Fatalf("%s: got exit code %d, want 0", command, r.Code)
-		}
+		(<-ended).Contains(t, code, words...)
 		stop()
 		start(released)
 	}
 	const copier = "etcdmember.github.io/copy-of"
 	writes := j.Record(t)
-	upgradeDuring("roll-volumes "+j.Ref+" --renew --method=copy --soak=1s"+taskFlags, copier)
-	upgradeDuring("replace "+j.Ref+" "+j.Member(j.Pods()[1])+" --soak=1s"+taskFlags, copier)
+	upgradeDuring("roll-volumes "+j.Ref+" --renew --method=copy --soak=1s"+taskFlags, copier, 0)
+	upgradeDuring("replace "+j.Ref+" "+j.Member(j.Pods()[1])+" --soak=1s"+taskFlags, copier, 0)
 	writes.Check(t)
 	j.put("kept", j.Pods()[0])
 	j.Hibernate(t)
 	j.kubectl("delete", "pvc", j.Claims(j.Pods()[1])[0], j.Claims(j.Pods()[2])[0])
-	upgradeDuring("restore "+j.Ref+" --allow-data-loss --yes --timeout=10m", v1alpha1.LabelRestoreRole+"=trial")
+	// The pods of a restore need a newer agent, so the task is refused before the stop.
+	restore := "restore " + j.Ref + " --allow-data-loss --yes --timeout=10m"
+	upgradeDuring(restore, v1alpha1.LabelRestoreRole+"=trial", 3, "is too old for this controller")
+	j.run(restore, 0)
 	j.Wake(t)
 	j.wantKey("kept")
 }

@@ -6,6 +6,9 @@ import (
 	"path/filepath"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -43,6 +46,14 @@ func TestRestoreDamaged(t *testing.T) {
 		restore(t, "all data can be recovered from its WAL")
 	})
 	e2e.Step(t, "a log continues the snapshot", func(t *testing.T) {
+		// Nothing proves that a snapshot contains the archives of the first restore, and accepting that loss would also leave out the WAL.
+		volumes, err := r.lab.Client().CoreV1().PersistentVolumes().List(t.Context(), metav1.ListOptions{})
+		e2e.NoError(t, err)
+		for _, volume := range volumes.Items {
+			if volume.Status.Phase == corev1.VolumeReleased && volume.Spec.ClaimRef.Namespace == r.namespace() {
+				r.lab.Kubectl(t, "delete", "pv", volume.Name)
+			}
+		}
 		file := filepath.Join(t.TempDir(), "main.db")
 		put(t, "in the snapshot")
 		r.plugin(t, "snapshot", "main", "--to", file, e2e.Patiently).Contains(t, 0)

@@ -48,7 +48,7 @@ func TestRestoreRemoved(t *testing.T) {
 	r.finish(t, w)
 
 	r.plugin(t, "archive", "show", old).Contains(t, 0, survivor, id.cluster)
-	r.plugin(t, "archive", "main", "--yes", e2e.Patiently).Contains(t, 3, "snapshot main", "act archive main")
+	r.plugin(t, "archive", "main", "--yes", e2e.Patiently).Contains(t, 3, "snapshot sts/main", "act archive sts/main")
 	r.etcd.Scale(t, 0)
 	r.etcd.Replicas = 3
 	r.plugin(t, "archive", "main", "--yes").Contains(t, 0)

@@ -119,8 +119,9 @@ func TestRestoreHalfClaims(t *testing.T) {
 	s.Hibernate(t)
 	s.kubectl(t, "delete", "pvc", s.Claims(pods[1])[1], s.Claims(pods[2])[0])
 	s.Plugin(t, "restore", s.Ref, "--yes").Contains(t, 3, "NewerData", "loses at least", "--from member="+pods[2])
-	if got := s.stated(t, "--from", "member="+pods[2]); got.Voters != 3 || got.Loss != v1alpha1.LossNone {
-		t.Errorf("got %+v, want 3 voters and no loss", got)
+	// The database that has lost its WAL cannot be compared with the source, so the task cannot prove that nothing is lost.
+	if got := s.stated(t, "--from", "member="+pods[2]); got.Voters != 3 || got.Loss != v1alpha1.LossUnknown {
+		t.Errorf("got %+v, want 3 voters and an unknown loss", got)
 	}
 	s.Wake(t)
 	wantKeys(t, s.Cluster, held)

@@ -59,12 +59,7 @@ func newRestoredMember(t *testing.T, set string, job restore.Job) restoredMember
 func (r restoredMember) make() (made restore.Made, err error) {
 	ctx, cancel := context.WithTimeout(r.t.Context(), e2e.Settled)
 	defer cancel()
-	done := errors.New("made")
-	err = r.pod.RunSource(ctx, "", func(m restore.Made, _ string) error { made = m; return done })
-	if errors.Is(err, done) {
-		err = nil
-	}
-	return made, err
+	return r.pod.BuildSource(ctx, &transfer.Server{}, func(string) error { return nil })
 }
 
 // want makes the data and starts the member, which must serve what the pod has reported, and these keys.

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"math/rand/v2"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -287,25 +289,32 @@ func TestRebuildRemoved(t *testing.T) {
 	must(t, os.MkdirAll(source.New, 0o700))
 	source.Job.Layout = found.Layout
 	ctx, stop := context.WithCancel(t.Context())
-	made, ended := make(chan restore.Made, 1), make(chan error, 1)
-	go func() {
-		ended <- source.RunSource(ctx, address, func(m restore.Made, dir string) error {
-			survivor.paths.Data = dir
-			made <- m
-			return nil
-		})
-	}()
-	var first restore.Made
-	select {
-	case first = <-made:
-	case err := <-ended:
-		t.Fatal(err)
+	config, err := transfer.Config(certificate)
+	must(t, err)
+	listener, err := net.Listen("tcp", address)
+	must(t, err)
+	server, ended := &transfer.Server{}, make(chan error, 1)
+	go func() { ended <- server.Serve(ctx, listener, config) }()
+	// The drafts are from a time at which the database had other pages and another size. Only the second member starts without a draft.
+	database := filepath.Join(old, found.Layout.Data, "member", "snap", "db")
+	final, err := os.ReadFile(database)
+	must(t, err)
+	must(t, os.WriteFile(database, append([]byte("torn"), final...), 0o600))
+	must(t, errors.Join(os.MkdirAll(filepath.Join(source.New, "data"), 0o700), os.MkdirAll(filepath.Join(pod(0).New, "data"), 0o700)))
+	source.CopyDraft(ctx, server)
+	pod(0).FetchDraft(ctx, address)
+	drafts := filepath.Join(c.dir, "new", "*", "data", ".etcdmember-draft")
+	if all, _ := filepath.Glob(drafts); len(all) != 2 {
+		t.Fatalf("got the drafts %q, want two", all)
 	}
+	must(t, os.WriteFile(database, final, 0o600))
+	first, err := source.BuildSource(ctx, server, func(dir string) error { survivor.paths.Data = dir; return nil })
+	must(t, err)
 	for i, m := range c.members[:2] {
 		e2e.Eventually(t, e2e.Settled, func() error {
-			made, dir, err := pod(i).RunTarget(t.Context(), address)
-			if err == nil && made.ClusterID != first.ClusterID {
-				t.Errorf("%s is in cluster %s, and the source in %s", m.name, made.ClusterID, first.ClusterID)
+			made, dir, err := pod(i).BuildTarget(t.Context(), address)
+			if err == nil && (made.ClusterID != first.ClusterID || made.Digest != first.Digest) {
+				t.Errorf("%s has the data %+v, and the source has %+v", m.name, made, first)
 			}
 			m.paths.Data = dir
 			return err
@@ -313,6 +322,9 @@ func TestRebuildRemoved(t *testing.T) {
 	}
 	stop()
 	must(t, <-ended)
+	if all, _ := filepath.Glob(drafts); len(all) > 0 {
+		t.Errorf("the drafts %q are left", all)
+	}
 	for _, m := range c.members {
 		m.command = nil
 		c.start(m)

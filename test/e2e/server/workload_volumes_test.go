@@ -189,7 +189,7 @@ func testRestoredClaim(t *testing.T, v newVolumes) {
 	v.task.Status.Restore = &v1alpha1.TaskRestore{Data: []v1alpha1.RestoreData{{Member: "main-1", Node: "node"}}}
 	job, status := restore.Job{}, v1alpha1.TaskMemberStatus{Name: "main-1"}
 	job.Member.Name = "main-1"
-	e2e.NoError(t, v.clients.Restore.CheckRebuild(t.Context(), v.cluster, v.task, job))
+	e2e.NoError(t, v.clients.Restore.RequestSender(t.Context(), v.cluster, v.task, restore.Request{Work: restore.Try, Job: job}))
 	v.wantLikeOld(t, "data-main-1-restore", "node")
 	ofTask := metav1.ListOptions{LabelSelector: v1alpha1.LabelRestoreOf}
 	for _, c := range e2e.MustGet[*corev1.PersistentVolumeClaimList](t)(v.client.CoreV1().PersistentVolumeClaims(v.namespace).List(t.Context(), ofTask)).Items {

@@ -141,6 +141,10 @@ type TaskMember struct {
 // The plugin prints the text with the result.
 const AnnotationAfterwards = "etcdmember.github.io/afterwards"
 
+// AnnotationPlan, on a restore, says that the task will not be confirmed. The task then copies no data in advance, and completes its trials
+// before it asks for the confirmation.
+const AnnotationPlan = "etcdmember.github.io/plan"
+
 // AnnotationAttendedAt, on a restore, is the time in RFC 3339 at which the command that has created the task was last running. The command
 // renews the time until the restore is confirmed.
 const AnnotationAttendedAt = "etcdmember.github.io/attended-at"

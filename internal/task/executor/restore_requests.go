@@ -1,0 +1,194 @@
+package executor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// This file turns the steps of a restore into requests to the Makers.
+
+func (e *restoreEngine) checkRebuild(ctx context.Context, step step.Step) error {
+	v := decide.WithLikelySource(&e.view)
+	request, err := e.trialOf(v, step.Member)
+	if err != nil {
+		return err
+	}
+	source := datasource.MemberData(v)
+	request.Job.FromMember, request.MountsSource = source.Member, decide.MayMountOldVolumes(v)
+	// A copy during the survey would delay the question.
+	request.Draft = (request.MountsSource || datasource.Sender(v).Maker.OldVolumesOf != "") && len(e.view.Data) > 0
+	if source.DBSize != nil {
+		request.Job.Size = source.DBSize.Value()
+	}
+	return e.ignoreIfEarly(e.restorer.RequestSender(ctx, e.c, e.t, request))
+}
+
+func (e *restoreEngine) tryTransfer(ctx context.Context, step step.Step) error {
+	v := decide.WithLikelySource(&e.view)
+	sender := datasource.Sender(v)
+	hasDraft := sender.Maker.Draft || datasource.IsExternal(v)
+	var requests []restore.Request
+	for _, m := range v.Members {
+		// Without an address, the step only creates the missing pods.
+		if m.Name == sender.Name || (step.Argument == "" && m.Maker.Exists) {
+			continue
+		}
+		request, err := e.trialOf(v, m.Name)
+		if err != nil {
+			return err
+		}
+		request.Sender, request.Draft = step.Argument, hasDraft && decide.WantsDrafts(v)
+		requests = append(requests, request)
+	}
+	return e.ignoreIfEarly(e.restorer.RequestTargets(ctx, e.c, e.t, requests))
+}
+
+// ignoreIfEarly ignores a denial during the survey, whose pods may use the quota. The task repeats the step afterwards.
+func (e *restoreEngine) ignoreIfEarly(err error) error {
+	if len(e.view.Data) == 0 && kubeclient.IsRefusal(err) {
+		return nil
+	}
+	return err
+}
+
+// trialOf returns the request that tries a member's new volumes.
+func (e *restoreEngine) trialOf(v *restore.View, member string) (restore.Request, error) {
+	layout, err := newcluster.LayoutOf(v, member)
+	return restore.Request{Work: restore.Try, Job: restore.Job{Token: string(e.t.UID), Layout: layout, Member: restore.Peer{Name: member}}}, err
+}
+
+// removeMakers deletes the chosen Makers, if there are any.
+func (e *restoreEngine) removeMakers(ctx context.Context, isChosen func(restore.Worker) bool) error {
+	var members []string
+	for _, m := range e.view.Members {
+		if isChosen(m.Maker) {
+			members = append(members, m.Name)
+		}
+	}
+	if len(members) == 0 {
+		return nil
+	}
+	return e.restorer.RemoveMakers(ctx, e.c, e.t, members)
+}
+
+// freeQuota deletes the workers that only save time, because they may use the quota that a denied step needs. Before the stop, the task cannot
+// do without the Makers once the survey has ended.
+func (e *restoreEngine) freeQuota(ctx context.Context) error {
+	if slices.ContainsFunc(e.view.All(), func(m restore.Member) bool { return m.Standby.Exists }) {
+		return e.restorer.RemoveReaders(ctx, e.c, e.t)
+	}
+	areNeeded := !e.view.HasStoppedMembers() && e.view.IsSurveyed()
+	return e.removeMakers(ctx, func(w restore.Worker) bool { return w.Work == restore.Try && !areNeeded })
+}
+
+func (e *restoreEngine) rebuildSource(ctx context.Context, step step.Step) error {
+	r := e.t.Status.Restore
+	if r.PublishedRevision == 0 && step.Name == restore.RebuildSource { // Every member's data must be built with the same revision.
+		r.PublishedRevision = datasource.HighestKnownRevision(&e.view)
+	}
+	jobs, err := e.jobs()
+	if err != nil {
+		return err
+	}
+	if r.Source = ""; !datasource.IsExternal(&e.view) {
+		r.Source = datasource.MemberData(&e.view).Member
+	}
+	if datasource.IsBackup(&e.view) {
+		r.FromBackup = new(true)
+	}
+	if err := e.saveStep(ctx, step); err != nil {
+		return err
+	}
+	return e.restorer.RequestSender(ctx, e.c, e.t, restore.Request{
+		Work: restore.Build, Job: jobs[slices.IndexFunc(jobs, func(j restore.Job) bool { return j.Member.Name == step.Member })],
+		ExitsToReport: e.view.NeedsExitToReport || step.Name == restore.RequestReport,
+	})
+}
+
+func (e *restoreEngine) rebuildTargets(ctx context.Context, _ step.Step) error {
+	jobs, err := e.jobs()
+	if err != nil {
+		return err
+	}
+	sender := datasource.Sender(&e.view)
+	var requests []restore.Request
+	for _, job := range jobs {
+		if job.Member.Name != sender.Name {
+			requests = append(requests, restore.Request{Work: restore.Build, Job: job, Sender: sender.Maker.Address})
+		}
+	}
+	return e.restorer.RequestTargets(ctx, e.c, e.t, requests)
+}
+
+// jobs returns the job for each member's helper pod.
+func (e *restoreEngine) jobs() ([]restore.Job, error) {
+	job, err := e.commonJob()
+	if err != nil {
+		return nil, err
+	}
+	var jobs []restore.Job
+	for _, job.Member = range job.Members {
+		if job.Layout, err = newcluster.LayoutOf(&e.view, job.Member.Name); err != nil {
+			return nil, fmt.Errorf("the directories of %s are unknown: %w", job.Member.Name, err)
+		}
+		jobs = append(jobs, job)
+	}
+	return jobs, nil
+}
+
+// commonJob returns the settings that the jobs of all members share. The member list in a snapshot, a backup or an archived volume is known
+// only to the helper pods.
+func (e *restoreEngine) commonJob() (restore.Job, error) {
+	job := restore.Job{Token: string(e.t.UID), Published: e.t.Status.Restore.PublishedRevision}
+	if members := len(e.view.Members); members != len(e.t.Spec.Members) {
+		job.Token += fmt.Sprint("-", members) // Change the token, so that no pod reuses data built for the previous members.
+	}
+	job.AllowLoss = ptr.Deref(e.view.Request.AllowDataLoss, false)
+	if !datasource.IsExternal(&e.view) {
+		source, ok := datasource.MemberData(&e.view), false
+		if source == nil {
+			return job, errors.New("no member has data that can be restored")
+		}
+		if job.Members, ok = newcluster.Peers(&e.view, source); !ok {
+			return job, fmt.Errorf("the peer URLs of the members cannot be derived from the data of %s", source.Member)
+		}
+		job.From, job.Former = restore.Layout{Data: source.DataPath, WAL: source.WALPath}, string(source.ClusterID)
+		job.FromMember, job.Damaged = source.Member, source.Recovery.Suffices()
+		return job, nil
+	}
+	switch from := e.view.Request; from.Source {
+	case v1alpha1.RestoreFromFile:
+		job.Upload, job.Uploaded = !e.view.HasStoppedMembers(), e.view.HasStoppedMembers()
+	case v1alpha1.RestoreFromClaim:
+		job.Snapshot, job.Path, job.Cluster = true, from.Path, e.c.Key.Name
+	default:
+		job.Archive = true
+	}
+	for _, a := range datasource.OtherArchives(&e.view) {
+		if !job.Archive && datasource.IsArchiveRestorable(a) {
+			job.Checkpoints, job.Ends = true, append(job.Ends, a.Data.Revision)
+		}
+	}
+	if log := datasource.WALForSnapshot(&e.view); log != nil {
+		job.AddLog, job.FromMember, job.From = true, log.Member, restore.Layout{Data: log.DataPath, WAL: log.WALPath}
+	}
+	for _, d := range e.view.Data {
+		if d.DataPath != "" && d.Superseded == nil {
+			job.Former = string(d.ClusterID)
+		}
+	}
+	job.Members = newcluster.PeersForExternalSource(&e.view)
+	return job, nil
+}
