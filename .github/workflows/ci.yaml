@@ -21,7 +21,7 @@ jobs:
     - uses: actions/checkout@v6.0.2
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@v6.4.0
-      with: {go-version: "1.26", check-latest: true}
+      with: {go-version: "1.27", check-latest: true}
     - run: make test
 
   check:
@@ -36,7 +36,7 @@ jobs:
     - uses: actions/checkout@v6.0.2
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@v6.4.0
-      with: {go-version: "1.26", check-latest: true}
+      with: {go-version: "1.27", check-latest: true}
     - run: make ${{ matrix.target }}
 
   test:
@@ -57,8 +57,8 @@ jobs:
         persist-credentials: false
     - uses: actions/setup-go@v6.4.0
       with:
-        # The newest patch release: tools under hack/tools need a later one than go.mod names, and setup-go forbids switching toolchains.
-        go-version: "1.26"
+        # The newest patch release has the security fixes of the standard library.
+        go-version: "1.27"
         check-latest: true
         cache-dependency-path: "**/go.sum"
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -27,7 +27,7 @@ jobs:
         persist-credentials: false
     - uses: actions/setup-go@v6.4.0
       with:
-        go-version: "1.26"
+        go-version: "1.27"
         check-latest: true
         cache-dependency-path: "**/go.sum"
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -30,8 +30,8 @@ jobs:
         fetch-depth: 0
     - uses: actions/setup-go@v6.4.0
       with:
-        # The newest patch release: tools under hack/tools need a later one than go.mod names, and setup-go forbids switching toolchains.
-        go-version: "1.26"
+        # The newest patch release has the security fixes of the standard library.
+        go-version: "1.27"
         check-latest: true
         cache: false # what is published is built from its sources alone
     - run: make release VERSION="$TAG"

@@ -16,5 +16,5 @@ jobs:
     - uses: actions/checkout@v6.0.2
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@v6.4.0
-      with: {go-version: "1.26", check-latest: true}
+      with: {go-version: "1.27", check-latest: true}
     - run: make verify-vulnerabilities

@@ -36,7 +36,7 @@ jobs:
     - uses: actions/checkout@v6.0.2
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@v6.4.0
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
     - uses: mamba-org/setup-micromamba@v2.0.5 # for SeaweedFS
       with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
@@ -49,7 +49,7 @@ jobs:
     - uses: actions/checkout@v6.0.2
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@v6.4.0
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - run: go install sigs.k8s.io/kind@v0.30.0
     - run: kind create cluster --wait 5m
     - run: make test-tutorial
@@ -64,7 +64,7 @@ jobs:
     - uses: actions/checkout@v6.0.2
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@v6.4.0
-      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+      with: {go-version: "1.27", check-latest: true, cache-dependency-path: "**/go.sum"}
     - run: minikube start --driver=docker --wait=all
     - run: make test-tutorial
       env:

@@ -12,7 +12,7 @@ verify-darwin: ## Check that all code and tests compile for macOS
 
 .PHONY: verify-vulnerabilities
 verify-vulnerabilities: ## Look for known vulnerabilities in what the programs call; needs the network
-	$(call step,govulncheck,go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./cmd/...)
+	$(call step,govulncheck,go run golang.org/x/vuln/cmd/govulncheck@v1.11.0 ./cmd/...)
 
 .PHONY: verify-lint
 verify-lint: bin/tools/golangci-lint

@@ -29,7 +29,7 @@ func TestNodes(t *testing.T) {
 	zones := map[string]bool{}
 	for _, n := range nodes.Items {
 		zones[n.Labels[corev1.LabelTopologyZone]] = true
-		if n.Status.NodeInfo.KubeletVersion != "v1.37.2" {
+		if n.Status.NodeInfo.KubeletVersion != "v1.37.3" {
 			t.Errorf("%s has kubelet %s", n.Name, n.Status.NodeInfo.KubeletVersion)
 		}
 	}

@@ -1,6 +1,6 @@
 module github.com/etcdmember/kubectl-etcdmember/hack/tools/release/goreleaser
 
-go 1.26.4
+go 1.27.0
 
 tool github.com/goreleaser/goreleaser/v2
 

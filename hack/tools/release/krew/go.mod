@@ -1,6 +1,6 @@
 module github.com/etcdmember/kubectl-etcdmember/hack/tools/release/krew
 
-go 1.26.0
+go 1.27.0
 
 tool sigs.k8s.io/krew/cmd/krew
 
