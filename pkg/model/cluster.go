@@ -90,7 +90,7 @@ type Cluster struct {
 	// Etcd is the Etcd resource. NoEtcd is true if the cluster belongs to etcd-druid but the Etcd resource does not exist.
 	Etcd   Fact[Etcd]
 	NoEtcd bool
-	// External lists the addresses of members that etcd-druid does not run (spec.externallyManagedMemberAddresses). These members have no
+	// External lists the addresses of members that etcd-druid does not run. These members have no
 	// pods, StatefulSet, PVCs or PodDisruptionBudgets. The list is empty if etcd-druid runs the members.
 	External []string
 	// Set is the StatefulSet that runs the pods. NoSet is true if the StatefulSet does not exist. Neither field is set if the StatefulSet

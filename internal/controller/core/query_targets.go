@@ -8,7 +8,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
@@ -36,7 +35,7 @@ func clusterToQuery(spec *ClusterSpec, members []v1alpha1.EtcdMember, leases []*
 			addLeaseIDs(m, lease)
 		}
 	}
-	c.External, _, _ = unstructured.NestedStringSlice(spec.Etcd.Object, "spec", "externallyManagedMemberAddresses")
+	c.External = access.ExternalAddresses(spec.Etcd)
 	if len(c.External) > 0 {
 		addAddresses(c)
 	}

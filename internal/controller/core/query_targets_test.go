@@ -49,6 +49,9 @@ func TestClusterToQuery(t *testing.T) {
 		"an external member": {
 			etcd: `etcd: {}, externallyManagedMemberAddresses: [192.0.2.1]`, wantAccess: plain, wantMember: "pod , address 192.0.2.1, IDs / from ",
 		},
+		"an external member of etcd-druid 0.40": {
+			etcd: `etcd: {externallyManagedMembers: {addresses: [192.0.2.1]}}`, wantAccess: plain, wantMember: "pod , address 192.0.2.1, IDs / from ",
+		},
 		"a StatefulSet whose etcd is known only by its probe": {
 			containers: `{name: log}, {name: db, ports: [{name: client, containerPort: 4001}, {name: m, containerPort: 2381}], livenessProbe: {httpGet: {path: /livez, port: m}}}`,
 			wantAccess: model.Access{Port: 4001, Service: "peers"}, wantMember: "pod main-0, address , IDs / from ",

@@ -48,7 +48,7 @@ func isName(field, s string) bool {
 var nameLike = pattern(`^[\w\[][\w.:/@+~\[\]-]{0,511}$`)
 
 // addresses are the fields that can have URLs.
-var addresses = map[string]bool{"urls": true, "external": true, "peerurls": true, "clienturls": true, "endpoint": true, "externallymanagedmemberaddresses": true, "imageid": true, "containerid": true}
+var addresses = map[string]bool{"urls": true, "external": true, "peerurls": true, "clienturls": true, "endpoint": true, "externallymanagedmemberaddresses": true, "addresses": true, "imageid": true, "containerid": true}
 
 // walk calls do for each string, and passes the field name. The Value of a model.Fact is passed with the name of the fact.
 func walk(field string, v any, do func(field, s string)) {

@@ -55,8 +55,7 @@ func (b *builder) etcd(o *etcdObject) {
 			Since: time.Time(l.Value.LastTransitionTime.Value),
 		}, model.SourceEtcdStatus, b.readAt)
 	}
-	reportMalformed(&r, "spec.externallyManagedMemberAddresses", o.Spec.Value.External)
-	c.external(o.Spec.Value.External.Value)
+	c.external(&r, o)
 	c.advertised(&r, o)
 	c.sourceCluster(&r, o)
 	c.Problems = append(c.Problems, r.problems...)

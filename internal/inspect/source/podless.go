@@ -10,8 +10,17 @@ import (
 // This file handles the members of an Etcd that have no pod in this Kubernetes cluster, and URLs that do not refer to a pod. See
 // etcd-druid's api/core/v1alpha1/etcd.go.
 
-// external gives the externally managed members their addresses.
-func (c *cluster) external(addresses []string) {
+// externalMembers is the format of etcd-druid 0.40 and later.
+type externalMembers struct {
+	Addresses []string `json:"addresses"`
+}
+
+// external gives the externally managed members their addresses. An Etcd has them in one of two fields.
+func (c *cluster) external(r *reader, o *etcdObject) {
+	current, deprecated := o.Spec.Value.Etcd.Value.External, o.Spec.Value.External
+	reportMalformed(r, "spec.etcd.externallyManagedMembers", current)
+	reportMalformed(r, "spec.externallyManagedMemberAddresses", deprecated)
+	addresses := slices.Concat(current.Value.Addresses, deprecated.Value)
 	c.External = addresses
 	for i, name := range access.ExternalNames(c.Key.Name, addresses, func(name string) bool { return c.byPod[name] != nil }) {
 		c.member(name).Address = addresses[i]

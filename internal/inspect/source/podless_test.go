@@ -46,6 +46,10 @@ func TestMembersWithoutPods(t *testing.T) {
 			[]any{anEtcd(object{"replicas": 1, "memberNamePrefix": "east", "externallyManagedMemberAddresses": []string{"10.1.0.2"}}, nil)},
 			[]model.Member{{Name: "east-main-10.1.0.2", Address: "10.1.0.2"}},
 		},
+		"in the field of etcd-druid 0.40": {
+			[]any{anEtcd(object{"replicas": 1, "etcd": object{"externallyManagedMembers": object{"addresses": []string{"10.1.0.2"}}}}, nil)},
+			[]model.Member{{Name: "main-10.1.0.2", Address: "10.1.0.2"}},
+		},
 		"numbered": {
 			[]any{anEtcd(object{"replicas": 2, "externallyManagedMemberAddresses": []string{"10.1.0.2", "10.1.0.1"}}, nil), aMemberLease("main-0"), aMemberLease("main-1")},
 			[]model.Member{{Name: "main-0", Address: "10.1.0.2"}, {Name: "main-1", Address: "10.1.0.1"}},
@@ -99,14 +103,14 @@ func TestMembersWithoutPods(t *testing.T) {
 // TestBadMembersWithoutPods: what can't be understood is a problem, and hides nothing else.
 func TestBadMembersWithoutPods(t *testing.T) {
 	c := setOf(t, anEtcd(object{"replicas": 1, "externallyManagedMemberAddresses": "10.1.0.1", "etcd": object{
-		"additionalAdvertisedURLs": 7, "additionalAdvertisePeerURLs": object{}, "bootstrapWithExistingCluster": []any{"old"},
+		"externallyManagedMembers": object{"addresses": 7}, "additionalAdvertisedURLs": 7, "additionalAdvertisePeerURLs": object{}, "bootstrapWithExistingCluster": []any{"old"},
 	}}, object{"bootstrapWithExistingCluster": object{"members": []any{7, object{"name": object{}}}}}), aMemberLease("main-0")).Clusters()[0]
 	var told []string
 	for _, p := range c.Problems {
 		field, _, _ := strings.Cut(p.Err.Error(), " is ")
 		told = append(told, field)
 	}
-	want := []string{"spec.externallyManagedMemberAddresses", "spec.etcd.additionalAdvertisedURLs", "spec.etcd.additionalAdvertisePeerURLs", "spec.etcd.bootstrapWithExistingCluster"}
+	want := []string{"spec.etcd.externallyManagedMembers", "spec.externallyManagedMemberAddresses", "spec.etcd.additionalAdvertisedURLs", "spec.etcd.additionalAdvertisePeerURLs", "spec.etcd.bootstrapWithExistingCluster"}
 	if d := cmp.Diff(want, told); d != "" || len(c.Members) != 1 || c.Members[0].Pod != "main-0" {
 		t.Errorf("%s%+v", d, c.Members)
 	}

@@ -31,7 +31,8 @@ type etcdObject struct {
 			}] `json:"clientUrlTls"`
 			PeerURLTLS lax[json.RawMessage] `json:"peerUrlTls"`
 			advertised
-			Source lax[sourceCluster] `json:"bootstrapWithExistingCluster"`
+			Source   lax[sourceCluster]   `json:"bootstrapWithExistingCluster"`
+			External lax[externalMembers] `json:"externallyManagedMembers"`
 		}] `json:"etcd"`
 		Backup lax[struct {
 			Store        lax[json.RawMessage] `json:"store"`

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -66,11 +67,7 @@ func (c *Cluster) String() string { return c.Key.Resource() }
 
 // ExternallyManaged reports whether the cluster is an Etcd whose members have no pods.
 func (c *Cluster) ExternallyManaged() bool {
-	if c.Etcd == nil {
-		return false
-	}
-	addresses, _, _ := unstructured.NestedSlice(c.Etcd.Object, "spec", "externallyManagedMemberAddresses")
-	return len(addresses) > 0
+	return c.Etcd != nil && len(access.ExternalAddresses(c.Etcd)) > 0
 }
 
 // Member is the name of a member and of its pod.

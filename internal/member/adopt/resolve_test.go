@@ -23,6 +23,10 @@ func TestEtcdsThatCantBeAdopted(t *testing.T) {
 		"no replicas":        {map[string]any{}, "the Etcd has no spec.replicas"},
 		"replicas in words":  {map[string]any{"replicas": "three"}, "three is of the type string, expected int64"},
 		"externally managed": {map[string]any{"replicas": int64(1), "externallyManagedMemberAddresses": []any{"10.1.0.1"}}, "the members are externally managed and have no pods"},
+		"externally managed under etcd-druid 0.40": {
+			map[string]any{"replicas": int64(1), "etcd": map[string]any{"externallyManagedMembers": map[string]any{"addresses": []any{"10.1.0.1"}}}},
+			"the members are externally managed and have no pods",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := &unstructured.Unstructured{Object: map[string]any{"spec": c.spec}}
