@@ -199,7 +199,7 @@ func TestChart(t *testing.T) {
 					t.Errorf("%s is in the chart: %v", name, ok)
 				}
 			}
-			for _, text := range strings.Split(c.has, "|") {
+			for text := range strings.SplitSeq(c.has, "|") {
 				if text != "" && !slices.Contains(leaves("", got), text) {
 					t.Errorf("%q is nowhere in the chart", text)
 				}

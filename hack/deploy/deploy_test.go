@@ -78,11 +78,11 @@ func TestPush(t *testing.T) {
 			t.Errorf("the cluster was changed: %v", a)
 		}
 	}
-	must(t, api.Tracker().Add(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "etcdmember-registry"}}))
+	must(t, api.Tracker().Add(&corev1.Secret{Namespace: "system", Name: "etcdmember-registry"}))
 	if uses, err := c.findPullSecret(t.Context(), "system", r); !uses || err != nil {
 		t.Errorf("the user's Secret is not used: %v", err)
 	}
-	must(t, api.Tracker().Add(&rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: "etcdmember-controller-volumes", UID: "binding"}}))
+	must(t, api.Tracker().Add(&rbacv1.ClusterRoleBinding{Name: "etcdmember-controller-volumes", UID: "binding"}))
 	must(t, c.adoptPullSecret(t.Context(), "system"))
 	secret, err := api.CoreV1().Secrets("system").Get(t.Context(), "etcdmember-registry", metav1.GetOptions{})
 	must(t, err)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
@@ -33,8 +32,8 @@ func write(dir string) error {
 		return err
 	}
 	root := cli.NewRootCommand(&cli.Factory{
-		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard},
-		Config:    genericclioptions.NewConfigFlags(true),
+		In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard,
+		Config: genericclioptions.NewConfigFlags(true),
 	})
 	if err := os.RemoveAll(dir); err != nil {
 		return err

@@ -84,7 +84,7 @@ func TestStoredCommandsAreAsValues(t *testing.T) {
 
 func TestFieldsOutrankWords(t *testing.T) {
 	lost := func(message string, field *bool) bool {
-		return WritesLost(&model.Restoration{Progress: model.Progress{Message: message}, WritesLost: field})
+		return WritesLost(&model.Restoration{Message: message, WritesLost: field})
 	}
 	for name, holds := range map[string]bool{
 		"a reworded loss is proven":         lost("writes were lost", new(true)),

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -21,7 +20,7 @@ func TestPermitted(t *testing.T) {
 		"given to a former EtcdMember":    {"p", map[string]string{v1alpha1.BootstrapKeyMemberUIDs: "main-0=x"}, false},
 		"the record has a cluster by now": {"p", map[string]string{v1alpha1.BootstrapKeyMemberUIDs: "main-0=u", v1alpha1.BootstrapKeyClusterID: "c1"}, false},
 	} {
-		record := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{UID: "p"}, Data: test.data}
+		record := &corev1.ConfigMap{UID: "p", Data: test.data}
 		if err := validatePermit(test.permit, edm(nil), "record", record); (err == nil) != test.good || err != nil && !errors.Is(err, errInvalidPermit) {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -25,7 +25,7 @@ type conditionsServer struct {
 
 func (s *conditionsServer) GetLease(_ context.Context, namespace, name string) (*coordinationv1.Lease, error) {
 	s.reads++
-	return &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, ResourceVersion: strconv.Itoa(s.version)}}, s.err
+	return &coordinationv1.Lease{Namespace: namespace, Name: name, ResourceVersion: strconv.Itoa(s.version)}, s.err
 }
 
 func (s *conditionsServer) ReplaceConditions(_ context.Context, _ *v1alpha1.EtcdMember, conditions []metav1.Condition) error {

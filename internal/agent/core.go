@@ -48,7 +48,7 @@ type memberFacts struct {
 // newCore returns a core whose last observation time is now. identifies is true if the agent looks up the data volume. changed is signalled
 // when the member's transitions change.
 func newCore(identifies bool, changed chan<- struct{}) *core {
-	return &core{version: version.Version, memberFacts: memberFacts{observedAt: time.Now(), changed: changed}, volumeFacts: volumeFacts{identifying: identifies}}
+	return &core{version: version.Version, observedAt: time.Now(), changed: changed, identifying: identifies}
 }
 
 // facts returns a copy of the values that will be published next.

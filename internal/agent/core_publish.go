@@ -106,9 +106,9 @@ func (c *core) draft(now time.Time) (*v1alpha1.EtcdMember, bool) {
 		return nil, false
 	}
 	m := &v1alpha1.EtcdMember{
-		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberKind.Kind},
-		ObjectMeta: metav1.ObjectMeta{Name: c.object.Name, Namespace: c.object.Namespace, UID: c.object.UID},
-		Status:     *c.status(now),
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberKind.Kind,
+		Name: c.object.Name, Namespace: c.object.Namespace, UID: c.object.UID,
+		Status: *c.status(now),
 	}
 	return m, true
 }

@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -87,7 +85,7 @@ func runningCore(at time.Time) *core {
 }
 
 func edm(change func(*v1alpha1.EtcdMember)) *v1alpha1.EtcdMember {
-	m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Name: "main-0", Namespace: "ns", UID: "u", ResourceVersion: "1", Generation: 1}}
+	m := &v1alpha1.EtcdMember{Name: "main-0", Namespace: "ns", UID: "u", ResourceVersion: "1", Generation: 1}
 	if change != nil {
 		change(m)
 	}

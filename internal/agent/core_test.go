@@ -184,7 +184,7 @@ func TestVolume(t *testing.T) {
 	o = publish(t, c, o, t0)
 	wantPlan(t, c, t0, "")
 
-	restarted := &core{version: "v1", volumeFacts: volumeFacts{identifying: true}}
+	restarted := &core{version: "v1", identifying: true}
 	restarted.observe(answers(t0, lifecycle.Follower))
 	restarted.setObject(o, t0)
 	wantPlan(t, restarted, t0, "")

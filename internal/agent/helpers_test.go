@@ -10,7 +10,6 @@ import (
 	"github.com/go-logr/logr/testr"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
@@ -31,7 +30,7 @@ const ownID etcd.ID = 0xa1
 // answers are looks at a member that answers.
 func answers(at time.Time, role stage) *observation {
 	s := &etcd.Status{
-		Header:  etcd.Header{ClusterID: 0xc1, MemberID: ownID, Revision: 7, RaftTerm: 3},
+		ClusterID: 0xc1, MemberID: ownID, Revision: 7, RaftTerm: 3,
 		Version: "3.7.3", Leader: 0xb2, DBSize: 20 << 10, DBSizeInUse: 16 << 10, DBSizeQuota: 2 << 30, RaftIndex: 11, RaftAppliedIndex: 11,
 	}
 	switch role {
@@ -59,7 +58,7 @@ func frozen(at time.Time) *observation { return &observation{at: at, statusErr: 
 // object is an EtcdMember without a published status.
 func object(uid string) *v1alpha1.EtcdMember {
 	return &v1alpha1.EtcdMember{
-		ObjectMeta: metav1.ObjectMeta{Name: "main-0", Namespace: "ns", UID: types.UID(uid), Generation: 1, ResourceVersion: "10"},
-		Spec:       v1alpha1.EtcdMemberSpec{PodName: "main-0"},
+		Name: "main-0", Namespace: "ns", UID: types.UID(uid), Generation: 1, ResourceVersion: "10",
+		Spec: v1alpha1.EtcdMemberSpec{PodName: "main-0"},
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/go-logr/logr/funcr"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -62,7 +61,7 @@ func etcdPod() *corev1.Pod {
 		return corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name}}
 	}
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "main-0"},
+		Name: "main-0",
 		Spec: corev1.PodSpec{
 			Containers: []corev1.Container{{
 				VolumeMounts: []corev1.VolumeMount{{Name: "scratch", MountPath: "/var"}, {Name: "data", MountPath: "/var/lib/etcd/"}, {Name: "other", MountPath: "/var/lib/etcd2"}},
@@ -71,10 +70,10 @@ func etcdPod() *corev1.Pod {
 			}},
 			Volumes: []corev1.Volume{
 				{Name: "config"},
-				{Name: "scratch", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}},
+				{Name: "scratch", EmptyDir: &corev1.EmptyDirVolumeSource{}},
 				{Name: "data", VolumeSource: claim("data-main-0")},
 				{Name: "other", VolumeSource: claim("other-main-0")},
-				{Name: "inline", VolumeSource: corev1.VolumeSource{Ephemeral: &corev1.EphemeralVolumeSource{}}},
+				{Name: "inline", Ephemeral: &corev1.EphemeralVolumeSource{}},
 			},
 		},
 	}
@@ -103,13 +102,13 @@ func TestIdentify(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		api := &mounts{
 			pod:    etcdPod(),
-			claim:  &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{UID: "claim-uid"}, Spec: corev1.PersistentVolumeClaimSpec{StorageClassName: &class, VolumeName: "pv-1"}},
+			claim:  &corev1.PersistentVolumeClaim{UID: "claim-uid", Spec: corev1.PersistentVolumeClaimSpec{StorageClassName: &class, VolumeName: "pv-1"}},
 			volume: &corev1.PersistentVolume{Spec: corev1.PersistentVolumeSpec{PersistentVolumeSource: corev1.PersistentVolumeSource{CSI: &corev1.CSIPersistentVolumeSource{VolumeHandle: "vol-0abc"}}}},
 			podErr: errors.New("the API is away"),
 		}
 		logged := make(chan string, 100)
 		log := funcr.New(func(_, args string) { logged <- args }, funcr.Options{})
-		c := &core{volumeFacts: volumeFacts{identifying: true}}
+		c := &core{identifying: true}
 		i := &identifier{core: c, api: api, log: log, pod: "main-0", dataDir: "/var/lib/etcd/data", wake: make(chan struct{}, 1)}
 		ended := make(chan struct{})
 		go func() { i.run(t.Context()); close(ended) }()
@@ -141,7 +140,7 @@ func TestIdentify(t *testing.T) {
 }
 
 func TestIdentifyWithoutClaim(t *testing.T) {
-	api, c := &mounts{pod: etcdPod()}, &core{volumeFacts: volumeFacts{identifying: true}}
+	api, c := &mounts{pod: etcdPod()}, &core{identifying: true}
 	(&identifier{core: c, api: api, log: testLog(t), pod: "main-0", dataDir: "/scratch", wake: make(chan struct{}, 1)}).run(t.Context())
 	if c.volume() != nil || c.identifying || api.podReads != 1 || api.claimReads != 0 {
 		t.Errorf("is %+v after %d and %d reads", c.volume(), api.podReads, api.claimReads)

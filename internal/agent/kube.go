@@ -119,7 +119,7 @@ func (k *kube) ListMembers(ctx context.Context) ([]v1alpha1.EtcdMember, error) {
 	err := pages.EachListItem(ctx, metav1.ListOptions{}, func(o runtime.Object) error {
 		if m, ok := o.(*v1alpha1.EtcdMember); ok { // Only the fields that identify members are kept.
 			all = append(all, v1alpha1.EtcdMember{
-				ObjectMeta: metav1.ObjectMeta{Name: m.Name}, Spec: v1alpha1.EtcdMemberSpec{PodName: m.Spec.PodName, ClusterRef: m.Spec.ClusterRef},
+				Name: m.Name, Spec: v1alpha1.EtcdMemberSpec{PodName: m.Spec.PodName, ClusterRef: m.Spec.ClusterRef},
 			})
 		}
 		return nil

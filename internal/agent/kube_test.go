@@ -111,7 +111,7 @@ func TestAPIErrors(t *testing.T) {
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(code)
 		reason := map[int]metav1.StatusReason{403: metav1.StatusReasonForbidden, 404: metav1.StatusReasonNotFound, 409: metav1.StatusReasonConflict, 422: metav1.StatusReasonInvalid}[code]
-		_ = json.NewEncoder(w).Encode(metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: "Failure", Reason: reason, Code: int32(code)})
+		_ = json.NewEncoder(w).Encode(metav1.Status{APIVersion: "v1", Kind: "Status", Status: "Failure", Reason: reason, Code: int32(code)})
 	}))
 	defer server.Close()
 	k, err := newKube(&rest.Config{Host: server.URL}, "ns")
@@ -150,7 +150,7 @@ func TestBackoff(t *testing.T) {
 }
 
 func TestHealth(t *testing.T) {
-	c, m := &core{memberFacts: memberFacts{observedAt: time.Now()}}, newMetrics()
+	c, m := &core{observedAt: time.Now()}, newMetrics()
 	get := func(path string) (int, string) {
 		recorder := httptest.NewRecorder()
 		newHandler(c, m, false).ServeHTTP(recorder, httptest.NewRequest(http.MethodGet, path, nil))

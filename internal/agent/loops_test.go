@@ -215,7 +215,7 @@ func role(s stage) func(time.Time) *observation {
 // run runs all loops against a world, in virtual time, while the script plays.
 func run(t *testing.T, memberName string, script func(w *world)) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{t: t, promoted: make(chan struct{}, 1), look: role(lifecycle.Follower), core: &core{version: "v1", memberFacts: memberFacts{observedAt: time.Now()}}}
+		w := &world{t: t, promoted: make(chan struct{}, 1), look: role(lifecycle.Follower), core: &core{version: "v1", observedAt: time.Now()}}
 		wake, lost, m, log := make(chan struct{}, 1), make(chan struct{}, 1), newMetrics(), testLog(t)
 		loops := []func(context.Context){
 			(&observer{core: w.core, etcd: w, metrics: m, log: log, interval: 2 * time.Second, wake: wake, promoted: w.promoted}).run,

@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent/etcdproc"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
@@ -17,8 +15,6 @@ import (
 )
 
 const ownURL, otherURL, thirdURL = "http://main-0.main-peer:2380", "http://main-1.main-peer:2380", "http://main-2.main-peer:2380"
-
-func contents(c datadir.Contents) *datadir.Contents { return &c }
 
 // confirmedBy is a membership that a quorum has confirmed.
 func confirmedBy(members ...etcd.Member) *cluster {
@@ -55,92 +51,92 @@ func TestNextStep(t *testing.T) {
 		uncompared bool
 	}{
 		{name: "nothing is known", s: startupState{}, do: doInspect},
-		{name: "held", s: startupState{heldBy: "h", contents: contents(datadir.Present)}, do: doWait, at: lifecycle.New, reason: "Held", message: "action h"},
+		{name: "held", s: startupState{heldBy: "h", contents: new(datadir.Present)}, do: doWait, at: lifecycle.New, reason: "Held", message: "action h"},
 		{name: "another's volume", s: startupState{mismatch: "member main-1, not main-0"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "main-1, not main-0"},
 
-		{name: "data after a clean end", s: startupState{contents: contents(datadir.Present), record: record{Clean: ended}}, do: doValidate, at: lifecycle.Sanity, reason: "DetectedPreviousCleanExit"},
-		{name: "data after a crash", s: startupState{contents: contents(datadir.Present)}, do: doValidate, at: lifecycle.Full, reason: "DetectedPreviousUncleanExit", check: func(s step) bool { return s.full }},
-		{name: "data that was changed", s: startupState{contents: contents(datadir.Present), record: record{Clean: ended}, changed: "db"}, do: doValidate, at: lifecycle.Full, reason: "DetectedPreviousUncleanExit", message: "db has changed", check: func(s step) bool { return s.full }},
-		{name: "data that can't be read", s: startupState{contents: contents(datadir.Present), check: &check{err: fmt.Errorf("permission denied")}}, do: doWait, message: "permission denied"},
-		{name: "sound data, others not asked", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}}, do: doFindCluster},
-		{name: "sound data, others silent", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: silent}, do: doStart},
-		{name: "sound data that etcd 3.7 can't read", s: startupState{version: etcdproc.Version{Major: 3, Minor: 7, Patch: 3}, contents: contents(datadir.Present), check: &check{survey: written35}, cluster: confirmedBy(self, other, third)}, do: doWait, message: "etcd 3.7.3 panics at log entry 7, which etcd 3.5 has written. Run etcd 3.6 first"},
-		{name: "sound data that etcd 3.7 can't read, alone", s: startupState{version: etcdproc.Version{Major: 3, Minor: 7}, contents: contents(datadir.Present), check: &check{survey: written35}, alone: true}, do: doWait, message: "Run etcd 3.6 first"},
-		{name: "the same with etcd 3.6", s: startupState{version: etcdproc.Version{Major: 3, Minor: 6, Patch: 16}, contents: contents(datadir.Present), check: &check{survey: written35}, alone: true}, do: doStart},
-		{name: "sound data, alone", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, alone: true}, do: doStart},
-		{name: "sound data, no API, no member known", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: noMembers}, do: doStart},
-		{name: "sound data, a member", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart},
-		{name: "sound data, peer URLs have changed", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(etcd.Member{ID: 0xa0, Name: "main-0", PeerURLs: []string{"https://x:2380"}}, other)}, do: doUpdate, check: func(s step) bool { return s.id == 0xa0 }},
-		{name: "sound after a crash, keys not compared", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doCompare, uncompared: true},
-		{name: "intact after a crash, too large to compare", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound},
+		{name: "data after a clean end", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}}, do: doValidate, at: lifecycle.Sanity, reason: "DetectedPreviousCleanExit"},
+		{name: "data after a crash", s: startupState{contents: new(datadir.Present)}, do: doValidate, at: lifecycle.Full, reason: "DetectedPreviousUncleanExit", check: func(s step) bool { return s.full }},
+		{name: "data that was changed", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, changed: "db"}, do: doValidate, at: lifecycle.Full, reason: "DetectedPreviousUncleanExit", message: "db has changed", check: func(s step) bool { return s.full }},
+		{name: "data that can't be read", s: startupState{contents: new(datadir.Present), check: &check{err: fmt.Errorf("permission denied")}}, do: doWait, message: "permission denied"},
+		{name: "sound data, others not asked", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}}, do: doFindCluster},
+		{name: "sound data, others silent", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: silent}, do: doStart},
+		{name: "sound data that etcd 3.7 can't read", s: startupState{version: etcdproc.Version{Major: 3, Minor: 7, Patch: 3}, contents: new(datadir.Present), check: &check{survey: written35}, cluster: confirmedBy(self, other, third)}, do: doWait, message: "etcd 3.7.3 panics at log entry 7, which etcd 3.5 has written. Run etcd 3.6 first"},
+		{name: "sound data that etcd 3.7 can't read, alone", s: startupState{version: etcdproc.Version{Major: 3, Minor: 7}, contents: new(datadir.Present), check: &check{survey: written35}, alone: true}, do: doWait, message: "Run etcd 3.6 first"},
+		{name: "the same with etcd 3.6", s: startupState{version: etcdproc.Version{Major: 3, Minor: 6, Patch: 16}, contents: new(datadir.Present), check: &check{survey: written35}, alone: true}, do: doStart},
+		{name: "sound data, alone", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, alone: true}, do: doStart},
+		{name: "sound data, no API, no member known", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: noMembers}, do: doStart},
+		{name: "sound data, a member", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart},
+		{name: "sound data, peer URLs have changed", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(etcd.Member{ID: 0xa0, Name: "main-0", PeerURLs: []string{"https://x:2380"}}, other)}, do: doUpdate, check: func(s step) bool { return s.id == 0xa0 }},
+		{name: "sound after a crash, keys not compared", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doCompare, uncompared: true},
+		{name: "intact after a crash, too large to compare", s: startupState{contents: new(datadir.Present), check: &check{survey: sound},
 			cluster: func() *cluster { c := confirmedBy(self, other, third); c.dbSize = 1 << 30; return c }()}, do: doStart, uncompared: true},
-		{name: "sound after a clean end, keys not compared", s: startupState{contents: contents(datadir.Present), record: record{Clean: ended}, check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart, uncompared: true},
-		{name: "sound after a crash, no member to compare with", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: silent}, do: doStart, uncompared: true},
-		{name: "a majority has other keys", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third), compared: &comparison{against: "other keys"}}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", message: "other keys"},
-		{name: "a volume that was rolled back", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 8}}, publishedIndex: 10, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "entry 9", check: func(s step) bool { return s.kept == "RolledBack" }},
-		{name: "a volume that was rolled back, no quorum elsewhere", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a0", cluster: silent}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "published entry 10"},
-		{name: "the only member's volume was rolled back", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a0", alone: true, volume: "vol-1"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "accept-volume=vol-1"},
-		{name: "the only member's volume was rolled back, and a person has accepted it", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a0", alone: true, accepted: true}, do: doStart},
-		{name: "what another self was published with", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a9", cluster: confirmedBy(self, other, third)}, do: doStart},
-		{name: "applied further than its log", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 10}}, publishedIndex: 9, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doStart},
-		{name: "applied further than its log, which has lost its end", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 10}}, publishedIndex: 10, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "entry 9", check: func(s step) bool { return s.kept == "RolledBack" }},
-		{name: "sound data of another member", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa1}}, cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "belongs to member a1 (main-1)"},
-		{name: "sound data of another member that has given way", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa1}}, cluster: confirmedBy(etcd.Member{ID: 0xa1, Name: "main-1", PeerURLs: []string{ownURL}, ClientURLs: served}, third)}, do: doStart},
-		{name: "sound data, a learner's peer URLs have changed", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(etcd.Member{ID: 0xa0, Learner: true, PeerURLs: []string{"https://x:2380"}}, other)}, do: doStart},
-		{name: "sound data, removed", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "removed", check: func(s step) bool { return s.kept == "Removed" }},
-		{name: "sound data of another cluster", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc2, MemberID: 0xa0}}, cluster: confirmedBy(self, other)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "c2"},
-		{name: "sound data, read-only", s: startupState{contents: contents(datadir.Present), check: &check{survey: sound}, alone: true, readOnly: true}, do: doWait, message: "read-only"},
+		{name: "sound after a clean end, keys not compared", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, check: &check{survey: sound}, cluster: confirmedBy(self, other, third)}, do: doStart, uncompared: true},
+		{name: "sound after a crash, no member to compare with", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: silent}, do: doStart, uncompared: true},
+		{name: "a majority has other keys", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(self, other, third), compared: &comparison{against: "other keys"}}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", message: "other keys"},
+		{name: "a volume that was rolled back", s: startupState{contents: new(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 8}}, publishedIndex: 10, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "entry 9", check: func(s step) bool { return s.kept == "RolledBack" }},
+		{name: "a volume that was rolled back, no quorum elsewhere", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a0", cluster: silent}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "published entry 10"},
+		{name: "the only member's volume was rolled back", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a0", alone: true, volume: "vol-1"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "accept-volume=vol-1"},
+		{name: "the only member's volume was rolled back, and a person has accepted it", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a0", alone: true, accepted: true}, do: doStart},
+		{name: "what another self was published with", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, publishedIndex: 10, publishedID: "a9", cluster: confirmedBy(self, other, third)}, do: doStart},
+		{name: "applied further than its log", s: startupState{contents: new(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 10}}, publishedIndex: 9, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doStart},
+		{name: "applied further than its log, which has lost its end", s: startupState{contents: new(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9, ConsistentIndex: 10}}, publishedIndex: 10, publishedID: "a0", cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "entry 9", check: func(s step) bool { return s.kept == "RolledBack" }},
+		{name: "sound data of another member", s: startupState{contents: new(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa1}}, cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "belongs to member a1 (main-1)"},
+		{name: "sound data of another member that has given way", s: startupState{contents: new(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa1}}, cluster: confirmedBy(etcd.Member{ID: 0xa1, Name: "main-1", PeerURLs: []string{ownURL}, ClientURLs: served}, third)}, do: doStart},
+		{name: "sound data, a learner's peer URLs have changed", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(etcd.Member{ID: 0xa0, Learner: true, PeerURLs: []string{"https://x:2380"}}, other)}, do: doStart},
+		{name: "sound data, removed", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, cluster: confirmedBy(other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBValidationFailed", message: "removed", check: func(s step) bool { return s.kept == "Removed" }},
+		{name: "sound data of another cluster", s: startupState{contents: new(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc2, MemberID: 0xa0}}, cluster: confirmedBy(self, other)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "c2"},
+		{name: "sound data, read-only", s: startupState{contents: new(datadir.Present), check: &check{survey: sound}, alone: true, readOnly: true}, do: doWait, message: "read-only"},
 
-		{name: "corrupt, others not asked", s: startupState{contents: contents(datadir.Present), check: corrupt}, do: doFindCluster},
-		{name: "corrupt, and the only member", s: startupState{contents: contents(datadir.Present), check: corrupt, alone: true}, do: doWait, at: lifecycle.New, reason: "DBCorruptionDetected", message: "Restore a backup", check: func(s step) bool { return s.corrupt == "page 7 is gone" }},
-		{name: "corrupt, no quorum elsewhere", s: startupState{contents: contents(datadir.Present), check: corrupt, cluster: silent}, do: doWait, at: lifecycle.New, reason: "DBCorruptionDetected", message: "none of main-1, main-2 has a leader"},
-		{name: "corrupt, a quorum elsewhere", s: startupState{contents: contents(datadir.Present), check: corrupt, cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", check: func(s step) bool { return s.kept == "Corrupt" }},
-		{name: "corrupt, of another cluster by its marker", s: startupState{contents: contents(datadir.Present), check: &check{corrupt: "x"}, record: record{Marker: &marker{ClusterID: "c9"}}, cluster: confirmedBy(self, other)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch"},
-		{name: "corrupt, read-only", s: startupState{contents: contents(datadir.Present), check: corrupt, cluster: confirmedBy(self, other), readOnly: true}, do: doWait, message: "read-only"},
-		{name: "a torn log after a crash", s: startupState{contents: contents(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, TornTail: true}}, cluster: confirmedBy(self, other)}, do: doStart},
-		{name: "the only member's torn log after a clean end", s: startupState{contents: contents(datadir.Present), record: record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{TornTail: true}}, alone: true, volume: "vol-1"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "accept-volume=vol-1"},
-		{name: "the only member's torn log after a clean end, and a person has accepted it", s: startupState{contents: contents(datadir.Present), record: record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{TornTail: true}}, alone: true, accepted: true}, do: doStart},
-		{name: "a torn log after a clean end", s: startupState{contents: contents(datadir.Present), record: record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, TornTail: true}}, cluster: confirmedBy(self, other)}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", message: "the WAL's end is missing"},
+		{name: "corrupt, others not asked", s: startupState{contents: new(datadir.Present), check: corrupt}, do: doFindCluster},
+		{name: "corrupt, and the only member", s: startupState{contents: new(datadir.Present), check: corrupt, alone: true}, do: doWait, at: lifecycle.New, reason: "DBCorruptionDetected", message: "Restore a backup", check: func(s step) bool { return s.corrupt == "page 7 is gone" }},
+		{name: "corrupt, no quorum elsewhere", s: startupState{contents: new(datadir.Present), check: corrupt, cluster: silent}, do: doWait, at: lifecycle.New, reason: "DBCorruptionDetected", message: "none of main-1, main-2 has a leader"},
+		{name: "corrupt, a quorum elsewhere", s: startupState{contents: new(datadir.Present), check: corrupt, cluster: confirmedBy(self, other, third)}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", check: func(s step) bool { return s.kept == "Corrupt" }},
+		{name: "corrupt, of another cluster by its marker", s: startupState{contents: new(datadir.Present), check: &check{corrupt: "x"}, record: record{Marker: &marker{ClusterID: "c9"}}, cluster: confirmedBy(self, other)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch"},
+		{name: "corrupt, read-only", s: startupState{contents: new(datadir.Present), check: corrupt, cluster: confirmedBy(self, other), readOnly: true}, do: doWait, message: "read-only"},
+		{name: "a torn log after a crash", s: startupState{contents: new(datadir.Present), check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, TornTail: true}}, cluster: confirmedBy(self, other)}, do: doStart},
+		{name: "the only member's torn log after a clean end", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{TornTail: true}}, alone: true, volume: "vol-1"}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "accept-volume=vol-1"},
+		{name: "the only member's torn log after a clean end, and a person has accepted it", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{TornTail: true}}, alone: true, accepted: true}, do: doStart},
+		{name: "a torn log after a clean end", s: startupState{contents: new(datadir.Present), record: record{Clean: ended}, changed: "wal", check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, TornTail: true}}, cluster: confirmedBy(self, other)}, do: doSetAside, at: lifecycle.New, reason: "DBCorruptionDetected", message: "the WAL's end is missing"},
 
-		{name: "empty, others not asked", s: startupState{contents: contents(datadir.Empty)}, do: doFindCluster},
-		{name: "empty, no API", s: startupState{contents: contents(datadir.Empty), cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "can't be reached"},
-		{name: "empty, no EtcdMember", s: startupState{contents: contents(datadir.Empty), api: apiNone, cluster: noMembers}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "adopt"},
-		{name: "empty, no permit", s: startupState{contents: contents(datadir.Empty), api: apiKnown, alone: true}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "no permit"},
-		{name: "empty, a permit", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, cluster: silent}, do: doUsePermit, check: func(s step) bool { return s.permit == "p" && len(s.members) == 3 }},
-		{name: "empty, the permit is used", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "has been used"},
-		{name: "empty, a second permit after a first cluster", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "o", clusterID: "c1", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "never bootstrapped"},
-		{name: "empty, a permit, and a volume that has seen a cluster", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, record: record{Marker: &marker{ClusterID: "c1"}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "never bootstrapped"},
-		{name: "empty, a permit for others", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: &v1alpha1.BootstrapPermit{Permit: "p", InitialCluster: []string{"main-1"}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "this member is main-0"},
-		{name: "empty, read-only", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, cluster: silent, readOnly: true}, do: doWait, message: "read-only"},
-		{name: "the permit is recorded", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: silent}, do: doBootstrap},
-		{name: "the first start was interrupted", s: startupState{contents: contents(datadir.Fresh), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}, Marker: &marker{Member: "main-0"}}, cluster: silent}, do: doSetAside, message: "interrupted"},
-		{name: "the first start was interrupted before it wrote a file", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}, Marker: &marker{Member: "main-0"}}, cluster: silent}, do: doBootstrap},
-		{name: "an interrupted bootstrap, and the API is away", s: startupState{contents: contents(datadir.Empty), record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "bootstrap"},
-		{name: "a late initial member", s: startupState{initialID: 0xa0, contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, cluster: confirmedBy(late, other, third)}, do: doUsePermit},
-		{name: "a late initial member whose permit is recorded", s: startupState{initialID: 0xa0, contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: confirmedBy(late, other, third)}, do: doBootstrap},
-		{name: "a late initial member of a cluster that was bootstrapped with another token", s: startupState{initialID: 0xaf, contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "likewise, and its permit is recorded", s: startupState{initialID: 0xaf, contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "a permit, and a cluster that does not wait for it", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "empty, others not asked", s: startupState{contents: new(datadir.Empty)}, do: doFindCluster},
+		{name: "empty, no API", s: startupState{contents: new(datadir.Empty), cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "can't be reached"},
+		{name: "empty, no EtcdMember", s: startupState{contents: new(datadir.Empty), api: apiNone, cluster: noMembers}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "adopt"},
+		{name: "empty, no permit", s: startupState{contents: new(datadir.Empty), api: apiKnown, alone: true}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "no permit"},
+		{name: "empty, a permit", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: silent}, do: doUsePermit, check: func(s step) bool { return s.permit == "p" && len(s.members) == 3 }},
+		{name: "empty, the permit is used", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "has been used"},
+		{name: "empty, a second permit after a first cluster", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "o", clusterID: "c1", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "never bootstrapped"},
+		{name: "empty, a permit, and a volume that has seen a cluster", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, record: record{Marker: &marker{ClusterID: "c1"}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "never bootstrapped"},
+		{name: "empty, a permit for others", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: &v1alpha1.BootstrapPermit{Permit: "p", InitialCluster: []string{"main-1"}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "this member is main-0"},
+		{name: "empty, read-only", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: silent, readOnly: true}, do: doWait, message: "read-only"},
+		{name: "the permit is recorded", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: silent}, do: doBootstrap},
+		{name: "the first start was interrupted", s: startupState{contents: new(datadir.Fresh), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}, Marker: &marker{Member: "main-0"}}, cluster: silent}, do: doSetAside, message: "interrupted"},
+		{name: "the first start was interrupted before it wrote a file", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}, Marker: &marker{Member: "main-0"}}, cluster: silent}, do: doBootstrap},
+		{name: "an interrupted bootstrap, and the API is away", s: startupState{contents: new(datadir.Empty), record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "bootstrap"},
+		{name: "a late initial member", s: startupState{initialID: 0xa0, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: confirmedBy(late, other, third)}, do: doUsePermit},
+		{name: "a late initial member whose permit is recorded", s: startupState{initialID: 0xa0, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: confirmedBy(late, other, third)}, do: doBootstrap},
+		{name: "a late initial member of a cluster that was bootstrapped with another token", s: startupState{initialID: 0xaf, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "likewise, and its permit is recorded", s: startupState{initialID: 0xaf, contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", record: record{Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}}, cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "a permit, and a cluster that does not wait for it", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
 
-		{name: "joins", s: startupState{contents: contents(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "no room for a copy", s: startupState{contents: contents(datadir.Empty), api: apiKnown, available: 100 << 20, cluster: confirmedBy(other, third)}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "has 100Mi left, and a copy of the cluster's data needs 128Mi"},
-		{name: "joins without the API", s: startupState{contents: contents(datadir.Empty), cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "another cluster answers", check: func(s step) bool { return strings.Contains(s.message, ", delete this member's EtcdMember") }, s: startupState{contents: contents(datadir.Empty), api: apiKnown, clusterID: "c9", cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
+		{name: "joins", s: startupState{contents: new(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "no room for a copy", s: startupState{contents: new(datadir.Empty), api: apiKnown, available: 100 << 20, cluster: confirmedBy(other, third)}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "has 100Mi left, and a copy of the cluster's data needs 128Mi"},
+		{name: "joins without the API", s: startupState{contents: new(datadir.Empty), cluster: confirmedBy(other, third)}, do: doAdd, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "another cluster answers", check: func(s step) bool { return strings.Contains(s.message, ", delete this member's EtcdMember") }, s: startupState{contents: new(datadir.Empty), api: apiKnown, clusterID: "c9", cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
 		{name: "another cluster answers, by the volume's marker", check: func(s step) bool {
 			return strings.Contains(s.message, ", delete this member's PVC, pod and EtcdMember")
-		}, s: startupState{contents: contents(datadir.Empty), record: record{Marker: &marker{ClusterID: "c9"}}, cluster: confirmedBy(other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
-		{name: "a permit that is void", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, invalidPermit: "p", whyPermitInvalid: "no bootstrap record", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "no bootstrap record"},
-		{name: "a late initial member whose permit is void", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, invalidPermit: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "has lost its volume", s: startupState{contents: contents(datadir.Empty), api: apiKnown, clusterID: "c1", cluster: confirmedBy(self, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", check: func(s step) bool { return s.id == 0xa0 }},
-		{name: "has lost its volume after a permit that is used", s: startupState{contents: contents(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "no room, and a former self", s: startupState{contents: contents(datadir.Empty), api: apiKnown, available: 1 << 20, cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "has 1Mi left"},
-		{name: "was added by another client", s: startupState{contents: contents(datadir.Empty), api: apiKnown, cluster: confirmedBy(unjoined, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "was added by itself", s: startupState{contents: contents(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(unjoined, other, third)}, do: doStart, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "was added, started, and has lost its data", s: startupState{contents: contents(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(etcd.Member{ID: 0xb0, Name: "main-0", Learner: true, PeerURLs: []string{ownURL}, ClientURLs: served}, other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "was added, and promoted by another client before it lost its data", s: startupState{contents: contents(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(etcd.Member{ID: 0xb0, PeerURLs: []string{ownURL}}, other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "was added, and removed by another client", s: startupState{contents: contents(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
-		{name: "another learner", s: startupState{contents: contents(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, etcd.Member{ID: 0xb2, Name: "main-2", PeerURLs: []string{thirdURL}, ClientURLs: served, Learner: true})}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "b2 (main-2)"},
-		{name: "another learner that has not started", s: startupState{contents: contents(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, etcd.Member{ID: 0xb2, PeerURLs: []string{thirdURL}, Learner: true})}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: thirdURL},
+		}, s: startupState{contents: new(datadir.Empty), record: record{Marker: &marker{ClusterID: "c9"}}, cluster: confirmedBy(other, third)}, do: doWait, at: lifecycle.New, reason: "VolumeMismatch", message: "does not join another cluster"},
+		{name: "a permit that is void", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, invalidPermit: "p", whyPermitInvalid: "no bootstrap record", cluster: silent}, do: doWait, at: lifecycle.New, reason: "NoPermit", message: "no bootstrap record"},
+		{name: "a late initial member whose permit is void", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, invalidPermit: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "has lost its volume", s: startupState{contents: new(datadir.Empty), api: apiKnown, clusterID: "c1", cluster: confirmedBy(self, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", check: func(s step) bool { return s.id == 0xa0 }},
+		{name: "has lost its volume after a permit that is used", s: startupState{contents: new(datadir.Empty), api: apiKnown, permit: aPermit, permitUsed: "p", cluster: confirmedBy(late, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "no room, and a former self", s: startupState{contents: new(datadir.Empty), api: apiKnown, available: 1 << 20, cluster: confirmedBy(self, other, third)}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "has 1Mi left"},
+		{name: "was added by another client", s: startupState{contents: new(datadir.Empty), api: apiKnown, cluster: confirmedBy(unjoined, other, third)}, do: doRemove, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "was added by itself", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(unjoined, other, third)}, do: doStart, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "was added, started, and has lost its data", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(etcd.Member{ID: 0xb0, Name: "main-0", Learner: true, PeerURLs: []string{ownURL}, ClientURLs: served}, other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "was added, and promoted by another client before it lost its data", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(etcd.Member{ID: 0xb0, PeerURLs: []string{ownURL}}, other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "was added, and removed by another client", s: startupState{contents: new(datadir.Empty), api: apiKnown, record: record{Joining: "b0"}, cluster: confirmedBy(other)}, do: doForgetJoining, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner"},
+		{name: "another learner", s: startupState{contents: new(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, etcd.Member{ID: 0xb2, Name: "main-2", PeerURLs: []string{thirdURL}, ClientURLs: served, Learner: true})}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: "b2 (main-2)"},
+		{name: "another learner that has not started", s: startupState{contents: new(datadir.Empty), api: apiKnown, cluster: confirmedBy(other, etcd.Member{ID: 0xb2, PeerURLs: []string{thirdURL}, Learner: true})}, do: doWait, at: lifecycle.Pending, reason: "WaitingToJoinAsLearner", message: thirdURL},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			test.s.name, test.s.peerURLs = "main-0", []string{ownURL}
@@ -170,7 +166,7 @@ func TestNextStepNever(t *testing.T) {
 	records := []record{{}, {Clean: &fingerprint{}}, {Marker: &marker{ClusterID: "c1"}}, {Marker: &marker{Member: "main-0"}, Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}},
 		{Joining: "b0"}, {Joining: "b0", Marker: &marker{ClusterID: "c1"}}, {Bootstrap: &bootstrapRecord{"p", aPermit.InitialCluster}, Marker: &marker{ClusterID: "c1"}}}
 	all, done := 0, map[verb]int{}
-	for _, c := range []*datadir.Contents{nil, contents(datadir.Empty), contents(datadir.Fresh), contents(datadir.Present)} {
+	for _, c := range []*datadir.Contents{nil, new(datadir.Empty), new(datadir.Fresh), new(datadir.Present)} {
 		for _, check := range checks {
 			for _, rec := range records {
 				for _, cl := range clusters {
@@ -287,7 +283,7 @@ func forbidden(s *startupState, got step) string {
 // TestOnesDataOnAll: a person has put one restored directory, a cluster of main-0 alone, on all three volumes. Started together, none finds a
 // leader, and each becomes one.
 func TestOnesDataOnAll(t *testing.T) {
-	got := nextStep(&startupState{name: "main-1", peerURLs: []string{otherURL}, available: -1, api: apiKnown, contents: contents(datadir.Present),
+	got := nextStep(&startupState{name: "main-1", peerURLs: []string{otherURL}, available: -1, api: apiKnown, contents: new(datadir.Present),
 		check:   &check{survey: &datadir.Survey{ClusterID: 0xc2, MemberID: 0xa0, Members: []etcd.Member{{ID: 0xa0, Name: "main-0", PeerURLs: []string{ownURL}}}}},
 		cluster: &cluster{asked: []string{"main-0", "main-2"}, whyUnconfirmed: "none of main-0, main-2 has a leader"}})
 	if got.do != doWait {
@@ -299,7 +295,7 @@ func TestOnesDataOnAll(t *testing.T) {
 func TestUnnamedDataOnAll(t *testing.T) {
 	start := func(name, data, url string, spent string) step {
 		all := []string{"main-0", "main-1", "main-2"}
-		return nextStep(&startupState{name: name, peerURLs: []string{"http://" + name + ".main-peer:2380"}, available: -1, api: apiKnown, contents: contents(datadir.Present), volume: "vol-1", record: record{Spent: spent},
+		return nextStep(&startupState{name: name, peerURLs: []string{"http://" + name + ".main-peer:2380"}, available: -1, api: apiKnown, contents: new(datadir.Present), volume: "vol-1", record: record{Spent: spent},
 			check:   &check{survey: &datadir.Survey{ClusterID: 0xc2, MemberID: 0xa0, Members: []etcd.Member{{ID: 0xa0, Name: data, PeerURLs: []string{url}}}}},
 			cluster: &cluster{asked: slices.DeleteFunc(all, func(n string) bool { return n == name }), whyUnconfirmed: "none has a leader"}})
 	}
@@ -326,7 +322,7 @@ func TestUnnamedDataOnAll(t *testing.T) {
 // TestWholeClusterBroughtBack: a person has restored all three members from one snapshot, with the token of the manifest. Each waits for a quorum of the others.
 func TestWholeClusterBroughtBack(t *testing.T) {
 	for _, accepted := range []bool{false, true} {
-		got := nextStep(&startupState{name: "main-0", peerURLs: []string{ownURL}, available: -1, api: apiKnown, contents: contents(datadir.Present), compared: &comparison{},
+		got := nextStep(&startupState{name: "main-0", peerURLs: []string{ownURL}, available: -1, api: apiKnown, contents: new(datadir.Present), compared: &comparison{},
 			check: &check{survey: &datadir.Survey{ClusterID: 0xc1, MemberID: 0xa0, LastIndex: 9}}, publishedIndex: 1000, publishedID: "a0", cluster: silent, accepted: accepted, volume: "vol-1"})
 		if got.do == doWait && !strings.Contains(got.message, "delete") && !strings.Contains(got.message, "annotate") {
 			t.Errorf("accepted=%v: it waits for ever, and says no way out: %s", accepted, got.message)
@@ -349,7 +345,7 @@ func TestWholeClusterBroughtBack(t *testing.T) {
 // TestNotEmpty: a permit is used only after all other initial members have published that they have no data.
 func TestNotEmpty(t *testing.T) {
 	member := func(reasons ...string) *v1alpha1.EtcdMember {
-		m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Generation: 2}, Spec: v1alpha1.EtcdMemberSpec{Bootstrap: aPermit}, Status: v1alpha1.EtcdMemberStatus{ObservedGeneration: 2}}
+		m := &v1alpha1.EtcdMember{Generation: 2, Spec: v1alpha1.EtcdMemberSpec{Bootstrap: aPermit}, Status: v1alpha1.EtcdMemberStatus{ObservedGeneration: 2}}
 		for _, r := range reasons {
 			state := v1alpha1.StateNew
 			switch r {

@@ -44,7 +44,7 @@ func newBackupVerifyCommand(f *Factory) *cobra.Command {
 			}}, nil
 		},
 	}
-	o := &restoreOptions{restore: &restoreFlags{}, taskCommand: taskCommand{taskOptions: newTaskOptions(f, kind), results: f.newResults()}}
+	o := &restoreOptions{restore: &restoreFlags{}, taskOptions: newTaskOptions(f, kind), results: f.newResults()}
 	saved := &snapshotReadOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:   "verify CLUSTER",

@@ -152,7 +152,7 @@ func (o *campaignPlanner) selectClusters(ctx context.Context, args []string) (*d
 		}
 		key := row.Report.Key
 		p.Clusters = append(p.Clusters, document.PlannedCluster{
-			FleetCluster: document.FleetCluster{Context: row.Context, Namespace: key.Namespace, Kind: key.Kind, Name: key.Name}, Action: document.ActionPostpone,
+			Context: row.Context, Namespace: key.Namespace, Kind: key.Kind, Name: key.Name, Action: document.ActionPostpone,
 		})
 	}
 	o.warnAll(warnings)

@@ -120,7 +120,7 @@ func (o *campaignRunOptions) run(ctx context.Context) error {
 		limited, cancel = context.WithTimeout(ctx, o.timeout)
 	}
 	defer cancel()
-	progress := &campaignProgress{statusLine: statusLine{out: o.ErrOut}}
+	progress := &campaignProgress{out: o.ErrOut}
 	o.Show, o.Warn = func(r document.CampaignResult) { progress.update(o.routedResult(r)) }, progress.warn
 	stopHeartbeat := o.startHeartbeat(progress.totals)
 	r, err := c.Run(limited, o.RunOptions)

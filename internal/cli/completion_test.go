@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
@@ -22,7 +21,7 @@ func testFactory(kubeconfig string) (f *Factory, stdout, stderr *bytes.Buffer) {
 	stdout, stderr = &bytes.Buffer{}, &bytes.Buffer{}
 	flags := genericclioptions.NewConfigFlags(true)
 	*flags.KubeConfig = kubeconfig
-	return &Factory{IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: stdout, ErrOut: stderr}, Config: flags, Now: time.Now}, stdout, stderr
+	return &Factory{In: strings.NewReader(""), Out: stdout, ErrOut: stderr, Config: flags, Now: time.Now}, stdout, stderr
 }
 
 func TestCompletionOfShells(t *testing.T) {

@@ -23,7 +23,7 @@ type doctorOptions struct {
 }
 
 func newDoctorCommand(f *Factory) *cobra.Command {
-	o := &doctorOptions{statusOptions: statusOptions{readOptions: newVerdictOptions(f)}}
+	o := &doctorOptions{readOptions: newVerdictOptions(f)}
 	cmd := &cobra.Command{
 		Use:   "doctor [CLUSTER...]",
 		Short: "Show what is wrong with clusters and what to do next",

@@ -13,7 +13,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
@@ -52,8 +51,8 @@ func here(t *testing.T, args ...string) ran {
 	*flags.KubeConfig = filepath.Join(t.TempDir(), "none")
 	var stdout, stderr bytes.Buffer
 	f := &Factory{
-		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr},
-		Config:    flags,
+		In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr,
+		Config: flags,
 		Now: func() time.Time {
 			t.Errorf("%q asks what time it is now, and not when the files were written", args)
 			return time.Time{}

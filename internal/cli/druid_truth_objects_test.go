@@ -71,7 +71,7 @@ func readCaptured(t *testing.T, state string) captured {
 		t.Fatal(err)
 	}
 	c := captured{}
-	for _, text := range strings.Split(string(data), "\n---\n") {
+	for text := range strings.SplitSeq(string(data), "\n---\n") {
 		var o map[string]any
 		if err := yaml.Unmarshal([]byte(text), &o); err != nil {
 			t.Fatal(err)

@@ -13,7 +13,6 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 )
@@ -57,8 +56,8 @@ func withoutKubernetes(t *testing.T, pki NodePKI, args ...string) (code int, std
 	t.Helper()
 	var out, errOut buffer
 	f := &Factory{
-		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
-		Config:    genericclioptions.NewConfigFlags(true), Now: time.Now, PKI: pki,
+		In: strings.NewReader(""), Out: &out, ErrOut: &errOut,
+		Config: genericclioptions.NewConfigFlags(true), Now: time.Now, PKI: pki,
 	}
 	return Main(t.Context(), f, append([]string{"--kubeconfig", "/nonexistent"}, args...)), out.String(), errOut.String()
 }

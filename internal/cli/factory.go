@@ -83,8 +83,8 @@ func (f *Factory) Namespace() (string, error) {
 // NewFactory returns the Factory of a process that runs on standard streams.
 func NewFactory() *Factory {
 	return &Factory{
-		IOStreams: genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
-		Config:    genericclioptions.NewConfigFlags(true).WithDiscoveryBurst(300).WithDiscoveryQPS(50),
-		Now:       time.Now,
+		In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr,
+		Config: genericclioptions.NewConfigFlags(true).WithDiscoveryBurst(300).WithDiscoveryQPS(50),
+		Now:    time.Now,
 	}
 }

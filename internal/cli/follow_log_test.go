@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -114,7 +113,7 @@ func TestHeartbeatDuringLocalStep(t *testing.T) {
 func TestReportActivity(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var out bytes.Buffer
-		f := &Factory{IOStreams: genericiooptions.IOStreams{ErrOut: &out}}
+		f := &Factory{ErrOut: &out}
 		stop := f.reportActivity("saving the snapshot of main-0")
 		time.Sleep(40 * time.Second)
 		stop()
@@ -128,7 +127,7 @@ func TestReportActivity(t *testing.T) {
 func TestUsageHasHeartbeat(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var out bytes.Buffer
-		f := &Factory{IOStreams: genericiooptions.IOStreams{ErrOut: &out}}
+		f := &Factory{ErrOut: &out}
 		progress := f.startUsageProgress()
 		time.Sleep(20 * time.Second)
 		progress.show(&model.Usage{Keys: 3, Total: 9, Bytes: 2048})

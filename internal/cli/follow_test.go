@@ -15,7 +15,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/client-go/dynamic"
 	dynamicfake "k8s.io/client-go/dynamic/fake"
 	"k8s.io/client-go/rest"
@@ -33,7 +32,7 @@ func followed() *v1alpha1.EtcdMemberTask {
 	at := func(minute int) *metav1.Time {
 		return &metav1.Time{Time: followedAt.Add(time.Duration(minute-2) * time.Minute)}
 	}
-	t := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "roll"}}
+	t := &v1alpha1.EtcdMemberTask{Namespace: "ns", Name: "roll"}
 	t.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"}
 	t.Spec.Config.RollPods = &v1alpha1.RollPods{}
 	t.Spec.Members = []v1alpha1.TaskMember{{Name: "main-0"}, {Name: "main-1"}}
@@ -49,7 +48,7 @@ func followed() *v1alpha1.EtcdMemberTask {
 }
 
 func newFollower(out *bytes.Buffer) *taskFollower {
-	return &taskFollower{redraw: true, Factory: &Factory{IOStreams: genericiooptions.IOStreams{ErrOut: out}, Now: func() time.Time { return followedAt }}, lastAttended: followedAt}
+	return &taskFollower{redraw: true, Factory: &Factory{ErrOut: out, Now: func() time.Time { return followedAt }}, lastAttended: followedAt}
 }
 
 // TestFollowPage checks that a page is drawn over the previous page, and only if the page has changed.
@@ -293,7 +292,7 @@ func TestGivingUpBeforeConfirmation(t *testing.T) {
 			client.PrependReactor("patch", "*", func(clienttesting.Action) (bool, runtime.Object, error) { return true, nil, errors.New("forbidden") })
 		}
 		f, _, stderr := testFactory("")
-		o := &restoreOptions{taskCommand: taskCommand{taskOptions: newTaskOptions(f, nil), client: client, results: newResults(f.Out, f.ErrOut)}}
+		o := &restoreOptions{taskOptions: newTaskOptions(f, nil), client: client, results: newResults(f.Out, f.ErrOut)}
 		o.timeout = time.Millisecond
 		ctx, cancel := context.WithCancel(t.Context())
 		if tc.interrupted {
@@ -324,7 +323,7 @@ func TestWhatFollowsUnconfirmed(t *testing.T) {
 func TestFollowTimeout(t *testing.T) {
 	for format, want := range map[string]string{"": "", "name": "etcdmembertask.druid.gardener.cloud/roll\n", "jsonpath={.metadata.name} is {.status.phase}": "roll is Waiting"} {
 		var out bytes.Buffer
-		f := &Factory{IOStreams: genericiooptions.IOStreams{Out: &out, ErrOut: &bytes.Buffer{}}, Now: func() time.Time { return followedAt }}
+		f := &Factory{Out: &out, ErrOut: &bytes.Buffer{}, Now: func() time.Time { return followedAt }}
 		r := newResults(&out, &out)
 		*r.flags.OutputFormat = format
 		task := followed()

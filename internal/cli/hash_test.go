@@ -10,7 +10,6 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/fakedb"
@@ -46,8 +45,8 @@ func TestVerdictFollowsLongComparison(t *testing.T) {
 	t.Cleanup(g.Stop)
 	var out, errOut buffer
 	f := &Factory{
-		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
-		Config:    genericclioptions.NewConfigFlags(true), PKI: NodePKI{Dir: t.TempDir()},
+		In: strings.NewReader(""), Out: &out, ErrOut: &errOut,
+		Config: genericclioptions.NewConfigFlags(true), PKI: NodePKI{Dir: t.TempDir()},
 		Now: func() time.Time { return time.Now().Add(time.Duration(s.snapshots.Load()) * 10 * time.Minute) },
 	}
 	Main(t.Context(), f, []string{"doctor", "--hash", "--member-timeout=1m", "--endpoints=http://" + at.Addr().String()})

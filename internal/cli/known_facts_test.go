@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
@@ -147,7 +146,7 @@ func TestVerifyChecksTheSchedule(t *testing.T) {
 		config := genericclioptions.NewConfigFlags(true)
 		config.APIServer, config.KubeConfig = &api.URL, new(os.DevNull)
 		o := &snapshotReadOptions{
-			Factory: &Factory{IOStreams: genericiooptions.IOStreams{ErrOut: io.Discard}, Config: config, Now: time.Now}, from: tc.from,
+			Factory: &Factory{ErrOut: io.Discard, Config: config, Now: time.Now}, from: tc.from,
 			schedule: snapshotjob.Schedule{
 				Cluster: model.Key{Namespace: "ns", Kind: model.KindStatefulSet, Name: "main"}, To: directory, Cron: "@hourly", Suspended: tc.suspended,
 			},

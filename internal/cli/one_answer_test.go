@@ -19,7 +19,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/collect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
@@ -32,8 +31,8 @@ func given(t *testing.T, stdin string, args ...string) ran {
 	t.Helper()
 	var out, errOut buffer
 	f := &Factory{
-		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(stdin), Out: &out, ErrOut: &errOut},
-		Config:    genericclioptions.NewConfigFlags(true), Now: time.Now,
+		In: strings.NewReader(stdin), Out: &out, ErrOut: &errOut,
+		Config: genericclioptions.NewConfigFlags(true), Now: time.Now,
 	}
 	code := Main(t.Context(), f, args)
 	return ran{out.String(), errOut.String(), code}

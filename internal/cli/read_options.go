@@ -71,7 +71,7 @@ type readNeeds struct {
 }
 
 func newReadOptions(f *Factory) readOptions {
-	return readOptions{Factory: f, readFlags: readFlags{ChunkSize: 500}, clusterSelector: labels.Everything()}
+	return readOptions{Factory: f, ChunkSize: 500, clusterSelector: labels.Everything()}
 }
 
 // newVerdictOptions returns the options of a command that prints a verdict, and therefore queries etcd by default.

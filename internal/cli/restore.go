@@ -155,7 +155,7 @@ func newRestoreCommand(f *Factory, planOnly bool) *cobra.Command {
 	kind := newRestoreType(flags)
 	o := &restoreOptions{
 		restore: flags, planOnly: planOnly,
-		taskCommand: taskCommand{taskOptions: newTaskOptions(f, kind), results: f.newResults()},
+		taskOptions: newTaskOptions(f, kind), results: f.newResults(),
 	}
 	cmd := &cobra.Command{
 		Use:   o.use(kind.typ.Command()),

@@ -168,7 +168,7 @@ func TestRepeatedRestoreDoesNotAdviseStart(t *testing.T) {
 func TestRefusedRestoreFromBucketOffersCompleteCommand(t *testing.T) {
 	for _, format := range []string{"", "json"} {
 		f, stdout, _ := testFactory("")
-		o, cmd := &restoreOptions{restore: &restoreFlags{}, taskCommand: taskCommand{results: f.newResults()}}, &cobra.Command{}
+		o, cmd := &restoreOptions{restore: &restoreFlags{}, results: f.newResults()}, &cobra.Command{}
 		o.taskOptions = newTaskOptions(f, newRestoreType(o.restore))
 		o.taskOptions.addFlags(cmd)
 		if err := cmd.ParseFlags([]string{"--from=s3://backups/x", "--s3-secret=keys"}); err != nil {

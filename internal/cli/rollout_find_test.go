@@ -13,8 +13,8 @@ func TestLastRelevant(t *testing.T) {
 	type task = v1alpha1.EtcdMemberTask
 	finished := func(name string, created, ended int64, phase v1alpha1.TaskPhase, reason string) task {
 		return task{
-			ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: metav1.NewTime(time.Unix(created, 0))},
-			Status:     v1alpha1.EtcdMemberTaskStatus{Phase: phase, Reason: reason, FinishedAt: new(metav1.NewTime(time.Unix(ended, 0)))},
+			Name: name, CreationTimestamp: metav1.NewTime(time.Unix(created, 0)),
+			Status: v1alpha1.EtcdMemberTaskStatus{Phase: phase, Reason: reason, FinishedAt: new(metav1.NewTime(time.Unix(ended, 0)))},
 		}
 	}
 	worker := finished("worker", 10, 50, v1alpha1.TaskSucceeded, "")

@@ -14,7 +14,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 	dynamicfake "k8s.io/client-go/dynamic/fake"
 	clienttesting "k8s.io/client-go/testing"
 
@@ -186,8 +185,8 @@ func TestDesireOfTheFinished(t *testing.T) {
 		client := dynamicfake.NewSimpleDynamicClient(runtime.NewScheme())
 		client.PrependReactor("get", "etcdmembertasks", func(clienttesting.Action) (bool, runtime.Object, error) { return true, obj, nil })
 		var out bytes.Buffer
-		f := &Factory{IOStreams: genericiooptions.IOStreams{Out: &out, ErrOut: &out}, Now: time.Now}
-		o := &desiredOptions{taskChange: taskChange{rolloutOptions: newRolloutOptions(f), dryRun: kubeapi.DryRunNone}, desired: tc.desired, verb: "done"}
+		f := &Factory{Out: &out, ErrOut: &out, Now: time.Now}
+		o := &desiredOptions{rolloutOptions: newRolloutOptions(f), dryRun: kubeapi.DryRunNone, desired: tc.desired, verb: "done"}
 		o.client, o.namespace, o.wait = client, "ns", true
 		if code := exitCode(o.run(t.Context(), taskArg{task: "roll"})); code != tc.code {
 			t.Errorf("%s, and %s is desired: exit code %d, want %d: %s", tc.phase, tc.desired, code, tc.code, &out)

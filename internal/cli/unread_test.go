@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
@@ -62,8 +61,8 @@ func (b *buffer) await(t *testing.T, text string) {
 // plugin runs the plugin against a server.
 func plugin(ctx context.Context, kubeconfig string, stdout, stderr *buffer, args ...string) int {
 	f := &Factory{
-		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: stdout, ErrOut: stderr},
-		Config:    genericclioptions.NewConfigFlags(true), Now: time.Now,
+		In: strings.NewReader(""), Out: stdout, ErrOut: stderr,
+		Config: genericclioptions.NewConfigFlags(true), Now: time.Now,
 	}
 	*f.Config.KubeConfig = kubeconfig
 	return Main(ctx, f, args)
@@ -243,8 +242,8 @@ func TestPageHasItsWarnings(t *testing.T) {
 	s.Refuse("pods", http.StatusForbidden)
 	var stdout, stderr buffer
 	f := &Factory{
-		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr},
-		Config:    genericclioptions.NewConfigFlags(true), Now: time.Now,
+		In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr,
+		Config: genericclioptions.NewConfigFlags(true), Now: time.Now,
 	}
 	config := s.Kubeconfig(t)
 	f.Config.KubeConfig = &config

@@ -71,7 +71,7 @@ func TestUsage(t *testing.T) {
 		members = append(members, &pb.Member{ID: 0xa0 + uint64(i), Name: fmt.Sprintf("cp-%d", i), ClientURLs: []string{"http://" + l.Addr().String()}})
 	}
 	for i, l := range listeners {
-		s := &withKeys{serving: serving{members: members}, id: 0xa0 + uint64(i)}
+		s := &withKeys{members: members, id: 0xa0 + uint64(i)}
 		if i == 1 {
 			s.keys = []string{"\x00\x1b[2J/x/1", "/registry/pods/ns/a", "/registry/pods/ns/b", "plain"}
 		}

@@ -47,7 +47,7 @@ func (p period) scrape(t *testing.T) string {
 	}
 	r.cache = withMembers{oneSet{set: keptStatefulSet(replicas)}, members}
 	if p.task != "" {
-		task := v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "roll"}}
+		task := v1alpha1.EtcdMemberTask{Namespace: "n", Name: "roll"}
 		task.Spec.ClusterRef, task.Spec.Config.RollPods, task.Status.Phase = members[0].Spec.ClusterRef, &v1alpha1.RollPods{}, p.task
 		if p.isStalled {
 			task.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue}}

@@ -112,7 +112,7 @@ func stripStatefulSet(in any) (any, error) {
 	}
 	s.Spec.Template = corev1.PodTemplateSpec{Spec: kept}
 	for i, t := range s.Spec.VolumeClaimTemplates {
-		s.Spec.VolumeClaimTemplates[i] = corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: t.Name}}
+		s.Spec.VolumeClaimTemplates[i] = corev1.PersistentVolumeClaim{Name: t.Name}
 	}
 	s.Status.Conditions = nil
 	return s, nil

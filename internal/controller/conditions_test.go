@@ -4,15 +4,13 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/controller/core"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // TestConditionsOfMissingSet: a roll of volumes creates the StatefulSet again, which must not change the conditions.
 func TestConditionsOfMissingSet(t *testing.T) {
-	m := v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
+	m := v1alpha1.EtcdMember{Namespace: "n", Name: "main-0"}
 	m.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: "main"}
 	key, writes := core.KeyOf(m.Namespace, m.Spec.ClusterRef), &countsStatus{}
 	r := &ConditionsReconciler{cache: withMembers{members: []v1alpha1.EtcdMember{m}}, client: writes}
@@ -35,7 +33,7 @@ func TestConditionsOfMissingSet(t *testing.T) {
 
 // TestConditionsLookAgain: a heartbeat that returns causes no event, so a cluster with a lost heartbeat is evaluated again.
 func TestConditionsLookAgain(t *testing.T) {
-	m := v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
+	m := v1alpha1.EtcdMember{Namespace: "n", Name: "main-0"}
 	m.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: "main"}
 	m.Status.PublishedBy = &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent}
 	r := &ConditionsReconciler{Heartbeats: &core.Heartbeats{LostAfter: time.Minute}, livenessOf: always(core.Lost)}

@@ -8,7 +8,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -36,8 +35,8 @@ func (r oneSet) List(context.Context, client.ObjectList, ...client.ListOption) e
 
 func keptStatefulSet(replicas int32) *appsv1.StatefulSet {
 	return &appsv1.StatefulSet{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main", UID: "set", Labels: map[string]string{v1alpha1.LabelCluster: v1alpha1.LabelClusterTrue}},
-		Spec:       appsv1.StatefulSetSpec{Replicas: &replicas},
+		Namespace: "n", Name: "main", UID: "set", Labels: map[string]string{v1alpha1.LabelCluster: v1alpha1.LabelClusterTrue},
+		Spec: appsv1.StatefulSetSpec{Replicas: &replicas},
 	}
 }
 

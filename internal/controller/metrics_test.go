@@ -83,8 +83,8 @@ func votingMember(cluster v1alpha1.ClusterReference, i int, role v1alpha1.Member
 	quota, used := resource.MustParse("8Gi"), resource.MustParse("10Mi")
 	name := fmt.Sprintf("%s-%d", cluster.Name, i)
 	return v1alpha1.EtcdMember{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name, UID: types.UID(name)},
-		Spec:       v1alpha1.EtcdMemberSpec{ClusterRef: cluster, PodName: name},
+		Namespace: "n", Name: name, UID: types.UID(name),
+		Spec: v1alpha1.EtcdMemberSpec{ClusterRef: cluster, PodName: name},
 		Status: v1alpha1.EtcdMemberStatus{
 			ID: v1alpha1.EtcdID(fmt.Sprintf("a%d", i)), ClusterID: "c1", State: v1alpha1.StateStarted, SubState: role, Version: "3.7.3",
 			DBSize: &size, DBSizeInUse: &used, DBSizeQuota: &quota, PublishedAt: &at, PublishedBy: &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent},
@@ -190,7 +190,7 @@ func TestMetricsGo(t *testing.T) {
 	r, _ := watched(t)
 	reconcileConditions(t, r)
 	set := keptStatefulSet(0)
-	r.cache = withMembers{oneSet: oneSet{set: set}}
+	r.cache = withMembers{set: set}
 	if text := reconcileConditions(t, r); !strings.Contains(text, `verdict="Hibernated"} 1`) || strings.Contains(text, "etcdmember_member") {
 		t.Errorf("scaled to 0:\n%s", text)
 	}
@@ -286,7 +286,7 @@ func TestMetricsOfAnyText(t *testing.T) {
 func TestMetricsOfTasks(t *testing.T) {
 	begun := time.Unix(1_800_000_000, 0)
 	one := func(name string, phase v1alpha1.TaskPhase, finished int) v1alpha1.EtcdMemberTask {
-		x := v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name, CreationTimestamp: metav1.NewTime(begun)}}
+		x := v1alpha1.EtcdMemberTask{Namespace: "n", Name: name, CreationTimestamp: metav1.NewTime(begun)}
 		x.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindEtcd, Name: "main"}
 		x.Spec.Config.RollPods = &v1alpha1.RollPods{}
 		x.Status.Phase = phase

@@ -68,7 +68,7 @@ func hasNewResult(e event.UpdateEvent) bool {
 // onlyComparisons returns a task without anything but its comparisons that have member IDs. The comparisons of earlier releases are not published,
 // because they do not say whether the majority started empty.
 func onlyComparisons(t *v1alpha1.EtcdMemberTask) *v1alpha1.EtcdMemberTask {
-	only := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: t.Namespace, Name: t.Name}, Spec: v1alpha1.EtcdMemberTaskSpec{ClusterRef: t.Spec.ClusterRef}}
+	only := &v1alpha1.EtcdMemberTask{Namespace: t.Namespace, Name: t.Name, Spec: v1alpha1.EtcdMemberTaskSpec{ClusterRef: t.Spec.ClusterRef}}
 	if e := t.Status.Evidence; e != nil && (e.ComparedBefore != nil || e.ComparedAtEnd != nil) {
 		only.Status.Evidence = &v1alpha1.TaskEvidence{ComparedBefore: e.ComparedBefore, ComparedAtEnd: e.ComparedAtEnd}
 	}

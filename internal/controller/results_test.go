@@ -15,7 +15,7 @@ import (
 func TestDifferenceOutlivesItsTask(t *testing.T) {
 	_, members := watched(t)
 	m, key := &members[2], model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}
-	task := v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "replace-1"}}
+	task := v1alpha1.EtcdMemberTask{Namespace: "n", Name: "replace-1"}
 	task.Spec.ClusterRef = m.Spec.ClusterRef
 	task.Status.Evidence = &v1alpha1.TaskEvidence{ComparedBefore: &v1alpha1.TaskDataCheck{
 		ComparedAt: new(metav1.Now()), Revision: 9, Results: []v1alpha1.TaskComparedMember{{Name: m.Name, ID: m.Status.ID, Result: v1alpha1.ComparisonDiffers}},
@@ -44,7 +44,7 @@ func TestDifferenceOutlivesItsTask(t *testing.T) {
 func TestOnlyEqualHashesEndADifference(t *testing.T) {
 	members := []model.Member{{Name: "main-0", ID: model.Fact[string]{Value: "a"}}, {Name: "main-1", ID: model.Fact[string]{Value: "b"}}}
 	hashed := func(id etcd.ID, hash uint32) compare.Result {
-		return compare.Result{Hash: &etcd.Hash{Header: etcd.Header{MemberID: id}, Hash: hash}}
+		return compare.Result{Hash: &etcd.Hash{MemberID: id, Hash: hash}}
 	}
 	for name, c := range map[string]struct {
 		second compare.Result

@@ -76,7 +76,7 @@ func TestFrozenMemberIsNotCutOff(t *testing.T) {
 
 func TestAdvisedStopKeepsVolumes(t *testing.T) {
 	c := byPods(1, func(c *model.Cluster) {
-		c.Members[0].Restoration = &model.Restoration{Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Hour)}, WritesMayBeLost: true}
+		c.Members[0].Restoration = &model.Restoration{Status: "Succeeded", Start: now.Add(-time.Hour), WritesMayBeLost: true}
 	}, hasSnapshots)
 	wantAdvice(t, Judge(c, Options{Now: now}), "ClaimTerminating", "whenScaled policy is not Delete, and set replicas to 0")
 	c.Members[0].Claim.Value.Deleting, c.Members[0].Claim.Value.Volume = now, "pv-0"

@@ -238,7 +238,7 @@ func TestCommandsAreAccepted(t *testing.T) {
 
 func TestEmptyStartLeadsToRestore(t *testing.T) {
 	empty := at(0, func(m *model.Member) {
-		m.Restoration = &model.Restoration{Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Hour)}, WritesMayBeLost: true}
+		m.Restoration = &model.Restoration{Status: "Succeeded", Start: now.Add(-time.Hour), WritesMayBeLost: true}
 	})
 	wantAdvice(t, Judge(byPods(1, empty, hasSnapshots), Options{Now: now}), "backup-restore", "kubectl etcdmember restore sts/main --from pvc/backups")
 	// Without a known copy, an outage would bring nothing back.

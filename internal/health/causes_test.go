@@ -194,7 +194,7 @@ func TestEvidence(t *testing.T) {
 		"many slow writes":              {byPods(3, logging(0, false, slow+slow+slow)), verdict.Degraded, "faster disk", "restore"},
 		"the new cluster has published its loss": {
 			byPods(3, hangs(0, mismatch), claim(1, young), claim(2, young), at(1, func(m *model.Member) {
-				m.Restoration = &model.Restoration{Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Minute)}, WritesMayBeLost: true}
+				m.Restoration = &model.Restoration{Status: "Succeeded", Start: now.Add(-time.Minute), WritesMayBeLost: true}
 			})), verdict.Unhealthy, "main-0 has the real data", "--from file=",
 		},
 		"an empty member could elect one that lags": {

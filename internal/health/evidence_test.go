@@ -91,7 +91,7 @@ func TestLostWritesAreSoughtOnMemberThatIsDown(t *testing.T) {
 	c := foundedAgo(48*time.Hour, hangs(1, ""), recreated(5*time.Minute, 2), func(c *model.Cluster) {
 		c.Members[1].PodState.Value.ReadySince = now.Add(-time.Minute)
 		c.Members[1].HighestRevision, c.Members[0].Revision = by(model.SourceObserver, int64(21)), by(model.SourceObserver, int64(11))
-		c.Members[0].Restoration = &model.Restoration{Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Minute)}, WritesMayBeLost: true}
+		c.Members[0].Restoration = &model.Restoration{Status: "Succeeded", Start: now.Add(-time.Minute), WritesMayBeLost: true}
 	})
 	if got := firstStep(Judge(c, Options{Now: now})); !strings.Contains(got, "plan restore sts/main --from member=main-1") {
 		t.Errorf("the first step is %q, want a look at the data of main-1", got)

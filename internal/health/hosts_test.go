@@ -144,7 +144,7 @@ func TestNoReplaceThatFails(t *testing.T) {
 
 func TestNoRestoreOfFailedBackup(t *testing.T) {
 	failed := at(0, func(m *model.Member) {
-		m.Restoration = &model.Restoration{Progress: model.Progress{Status: "Failed", Message: "unexpected EOF"}}
+		m.Restoration = &model.Restoration{Status: "Failed", Message: "unexpected EOF"}
 		m.DataCorrupt = known(model.Condition{Status: "True"})
 	})
 	wantAdvice(t, Judge(druid(1, failed), Options{Now: now}), "--from backup", "unexpected EOF", "backup verify etcd/etcd-main")

@@ -71,7 +71,7 @@ func TestLineOfLongNames(t *testing.T) {
 		for _, members := range [][]string{nil, {"-0"}, {"-0", "-1", "-2"}, {"-0", "-1", "-2", "-3", "-4"}} {
 			for _, lead := range []string{"", name + "-2"} {
 				r := Report{
-					Cluster: model.Cluster{Key: model.Key{Kind: model.KindEtcd, Name: name}}, Leader: lead,
+					Key: model.Key{Kind: model.KindEtcd, Name: name}, Leader: lead,
 					headline: verdict.Headline{Voters: "2 of 3 voters healthy", ShortVoters: "2 of 3 healthy", Quorum: "no quorum for 10h22m", Notes: []string{"druid is scaling in to 1 member"}},
 				}
 				if lead == "" {

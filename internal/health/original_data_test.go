@@ -102,7 +102,7 @@ func TestEmptyMajorityIsNoEvidence(t *testing.T) {
 			}
 			// The controller has noticed the lower revision. A snapshot is older than the data of main-0.
 			c.Members[1].Restoration = &model.Restoration{
-				Progress: model.Progress{Status: "Succeeded", Start: now.Add(-time.Minute)}, WritesMayBeLost: true,
+				Status: "Succeeded", Start: now.Add(-time.Minute), WritesMayBeLost: true,
 			}
 			if got := findingsOf(c, finding.DataRestored); !strings.Contains(got, "main-0 has the real data") || strings.Contains(got, "--from file=") {
 				t.Errorf("got %q, want DataRestored to keep the data of main-0", got)

@@ -80,8 +80,8 @@ func shifted[T any](v T, d time.Duration) T {
 				v.Set(reflect.ValueOf(at.Add(d)))
 			}
 		case v.Kind() == reflect.Struct:
-			for i := range v.NumField() {
-				walk(v.Field(i))
+			for _, field := range v.Fields() {
+				walk(field)
 			}
 		case v.Kind() == reflect.Slice && !v.IsNil():
 			v.Set(reflect.AppendSlice(reflect.MakeSlice(v.Type(), 0, v.Len()), v))

@@ -46,7 +46,7 @@ func TestWhatCounts(t *testing.T) {
 	}
 	restoration := func(status, message string) func(*model.Cluster) {
 		return at(0, func(m *model.Member) {
-			m.Restoration = &model.Restoration{Progress: model.Progress{Status: status, Message: message, Start: now.Add(-time.Hour)}, WritesMayBeLost: true}
+			m.Restoration = &model.Restoration{Status: status, Message: message, Start: now.Add(-time.Hour), WritesMayBeLost: true}
 		})
 	}
 	raised, stranger := warn("alarm raised (alarm=NOSPACE)"), warn(`rejected connection: tls: "10.0.0.9" does not match any of DNSNames`)

@@ -31,7 +31,7 @@ func TestRecordedFacts(t *testing.T) {
 	}
 	restored := func(kind string) func(*model.Member) {
 		return func(m *model.Member) {
-			m.Restoration = &model.Restoration{Progress: model.Progress{Type: kind, Status: "Succeeded", Start: later, End: later}}
+			m.Restoration = &model.Restoration{Type: kind, Status: "Succeeded", Start: later, End: later}
 		}
 	}
 	scaledIn := func(c *model.Cluster) {

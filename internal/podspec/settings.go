@@ -212,7 +212,7 @@ func (p Pod) layout(f Flags, env variables, certain bool) model.DeclaredLayout {
 	if dirs[1] == path.Join(dirs[0], "member", "wal") {
 		dirs[1] = ""
 	}
-	return model.DeclaredLayout{DataLayout: model.DataLayout{Data: dirs[0], WAL: dirs[1]}, Certain: certain}
+	return model.DeclaredLayout{Data: dirs[0], WAL: dirs[1], Certain: certain}
 }
 
 func peerURLs(text string) []string {

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -53,7 +52,7 @@ func observe(config v1alpha1.TaskConfig) *observed {
 			Budgets: told([]model.Budget{{Name: "main", Spare: 1}}),
 			Classes: told(map[string]model.StorageClass{"slow": {Name: "slow"}, "fast": {Name: "fast"}, "elastic": {Name: "elastic", Expandable: true}}),
 		},
-		t: &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{UID: "task-1"}, Spec: v1alpha1.EtcdMemberTaskSpec{Config: config, Desired: v1alpha1.DesiredRun}},
+		t: &v1alpha1.EtcdMemberTask{UID: "task-1", Spec: v1alpha1.EtcdMemberTaskSpec{Config: config, Desired: v1alpha1.DesiredRun}},
 	}
 	for i := range 3 {
 		name := fmt.Sprintf("main-%d", i)

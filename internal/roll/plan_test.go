@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
@@ -244,7 +243,7 @@ func shapeTask(v *view.View, key, value string) error {
 	case "allow-downtime":
 		task.AllowDowntime = true
 	case "compact":
-		task.Compact, v.Revision = ptr.To(5*time.Minute), 1000
+		task.Compact, v.Revision = new(5*time.Minute), 1000
 	case "disarm":
 		task.Disarm = true
 	case "noted":

@@ -9,7 +9,7 @@ import (
 func Phrases() (phrases []string) {
 	for _, m := range meanings {
 		var words []string
-		for _, alternatives := range strings.Fields(strings.Split(m.phrases, ",")[0]) {
+		for alternatives := range strings.FieldsSeq(strings.Split(m.phrases, ",")[0]) {
 			words = append(words, strings.Split(alternatives, "|")[0])
 		}
 		phrases = append(phrases, strings.Join(words, " "))

@@ -36,10 +36,10 @@ func TestLastComparison(t *testing.T) {
 		}, ComparisonDiffers},
 		"the member has a new ID": {func(m *Member) { m.ID.Value = "b" }, ""},
 		"the member was restored": {func(m *Member) {
-			m.Restoration = &Restoration{Progress: Progress{Status: "Succeeded", Start: at.Add(time.Hour)}}
+			m.Restoration = &Restoration{Status: "Succeeded", Start: at.Add(time.Hour)}
 		}, ""},
 		"a restoration has failed": {func(m *Member) {
-			m.Restoration = &Restoration{Progress: Progress{Status: "Failed", Start: at.Add(time.Hour)}}
+			m.Restoration = &Restoration{Status: "Failed", Start: at.Add(time.Hour)}
 		}, ComparisonDiffers},
 		"the cluster has woken": {func(m *Member) {
 			m.Created, m.TaskComparison, m.PublishedComparison = at.Add(time.Hour), m.PublishedComparison, nil

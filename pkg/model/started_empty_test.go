@@ -37,7 +37,7 @@ func TestEmptyMajority(t *testing.T) {
 		}
 	}
 	together, apart := []time.Duration{0, 20 * time.Second, 20 * time.Second}, []time.Duration{0, time.Minute, 2 * time.Minute}
-	rejoined := &Restoration{Progress: Progress{Type: "FromLeader", Status: "Succeeded", End: began.Add(time.Hour)}}
+	rejoined := &Restoration{Type: "FromLeader", Status: "Succeeded", End: began.Add(time.Hour)}
 	for name, tc := range map[string]struct {
 		created []time.Duration
 		changes []change

@@ -91,7 +91,7 @@ func (d *demo) startLab(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("can't read the lab's environment: %w", err)
 	}
-	for _, line := range strings.Split(string(env), "\n") {
+	for line := range strings.SplitSeq(string(env), "\n") {
 		name, value, ok := strings.Cut(strings.TrimPrefix(line, "export "), "=")
 		if !ok {
 			continue

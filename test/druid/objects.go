@@ -209,7 +209,7 @@ func (e *etcd) statefulSet(o Options, set *appsv1.StatefulSet, replicas int32) c
 			Selector:            &metav1.LabelSelector{MatchLabels: e.selector()},
 			Template:            e.podTemplate(o),
 			VolumeClaimTemplates: []corev1.PersistentVolumeClaim{{
-				ObjectMeta: metav1.ObjectMeta{Name: e.claimTemplate()},
+				Name: e.claimTemplate(),
 				Spec: corev1.PersistentVolumeClaimSpec{
 					AccessModes:      []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 					Resources:        corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: e.capacity()}},
@@ -261,11 +261,11 @@ func (e *etcd) podTemplate(o Options) corev1.PodTemplateSpec {
 		}},
 		Containers: []corev1.Container{e.etcdContainer(o), e.backupRestoreContainer(o)},
 		Volumes: []corev1.Volume{
-			{Name: programVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}},
-			{Name: "etcd-config-file", VolumeSource: corev1.VolumeSource{ConfigMap: &corev1.ConfigMapVolumeSource{
-				LocalObjectReference: corev1.LocalObjectReference{Name: e.Name + "-config"},
-				Items:                []corev1.KeyToPath{{Key: configFile, Path: configFile}},
-			}}},
+			{Name: programVolume, EmptyDir: &corev1.EmptyDirVolumeSource{}},
+			{Name: "etcd-config-file", ConfigMap: &corev1.ConfigMapVolumeSource{
+				Name:  e.Name + "-config",
+				Items: []corev1.KeyToPath{{Key: configFile, Path: configFile}},
+			}},
 		},
 	}
 	if o.Restricted {
@@ -275,19 +275,19 @@ func (e *etcd) podTemplate(o Options) corev1.PodTemplateSpec {
 		}
 	}
 	for _, v := range e.secretVolumes() {
-		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: v.name, VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: v.secret}}})
+		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: v.name, Secret: &corev1.SecretVolumeSource{SecretName: v.secret}})
 	}
 	if s := e.Spec.Backup.Store; s != nil {
 		create, root, no := corev1.HostPathDirectoryOrCreate, int64(0), false
-		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: storeVolume, VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{
-			Path: StoreDir(e.Namespace) + "/" + s.Container, Type: &create}}})
+		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: storeVolume, HostPath: &corev1.HostPathVolumeSource{
+			Path: StoreDir(e.Namespace) + "/" + s.Container, Type: &create}})
 		pod.InitContainers = append(pod.InitContainers, corev1.Container{
 			Name: "change-backup-bucket-permissions", Image: o.BackupRestoreImage, Args: []string{"own", s.mount()},
 			SecurityContext: &corev1.SecurityContext{RunAsUser: &root, RunAsGroup: &root, RunAsNonRoot: &no},
 			VolumeMounts:    []corev1.VolumeMount{{Name: storeVolume, MountPath: s.mount()}},
 		})
 	}
-	return corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels, Annotations: annotations}, Spec: pod}
+	return corev1.PodTemplateSpec{Labels: labels, Annotations: annotations, Spec: pod}
 }
 
 const storeVolume = "local-backup"
@@ -347,7 +347,7 @@ func (e *etcd) etcdContainer(o Options) corev1.Container {
 			e.clientFlags()...),
 		Ports: []corev1.ContainerPort{{Name: "server", ContainerPort: peerPort}, {Name: "client", ContainerPort: clientPort}},
 		ReadinessProbe: &corev1.Probe{
-			ProbeHandler:        corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: "/readyz", Port: intstr.FromInt32(wrapperPort)}},
+			HTTPGet:             &corev1.HTTPGetAction{Path: "/readyz", Port: intstr.FromInt32(wrapperPort)},
 			InitialDelaySeconds: o.Timing.ProbeInitialDelaySeconds, PeriodSeconds: o.Timing.ProbePeriodSeconds, TimeoutSeconds: 1, FailureThreshold: 5,
 		},
 		SecurityContext: unprivileged(),

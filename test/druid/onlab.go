@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
@@ -141,10 +140,10 @@ const caKey = "bundle.crt"
 func (d *Lab) createSecrets(t testing.TB, name string) *tls.Config {
 	t.Helper()
 	// Include more pod names than there are replicas, so that the cluster can grow.
-	e := &etcd{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: d.Namespace}, Spec: etcdSpec{Replicas: lab.MaxReplicas}}
+	e := &etcd{Name: name, Namespace: d.Namespace, Spec: etcdSpec{Replicas: lab.MaxReplicas}}
 	names := slices.Concat(pki.PodNames(e.pods(), e.peerService(), d.Namespace), pki.LocalNames(), []string{e.local()})
 	create := func(use string, data map[string][]byte) {
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name + "-" + use, Namespace: d.Namespace}, Data: data}
+		secret := &corev1.Secret{Name: name + "-" + use, Namespace: d.Namespace, Data: data}
 		if err := d.client.Create(t.Context(), secret); err != nil {
 			t.Fatalf("making the Secret of the %s of Etcd %s/%s: %v", use, d.Namespace, name, err)
 		}

@@ -244,8 +244,7 @@ func (op *Operator) reconcileEtcd(ctx context.Context, r reconcile.Request) (rec
 	if err := op.reconcileStatus(ctx, e.Name); err != nil {
 		return reconcile.Result{}, err
 	}
-	var retry retryError
-	if errors.As(specErr, &retry) {
+	if _, ok := errors.AsType[retryError](specErr); ok {
 		return reconcile.Result{RequeueAfter: op.Options.Timing.Retry}, nil
 	}
 	if specErr != nil {
@@ -456,7 +455,7 @@ func (op *Operator) delete(ctx context.Context, e *etcd) error {
 	}
 	// Services can't be deleted as a collection everywhere.
 	for _, name := range []string{e.Name + "-client", e.peerService()} {
-		if err := op.client.Delete(ctx, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: name}}); client.IgnoreNotFound(err) != nil {
+		if err := op.client.Delete(ctx, &corev1.Service{Namespace: e.Namespace, Name: name}); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("deleting Service %s/%s: %w", e.Namespace, name, err)
 		}
 	}

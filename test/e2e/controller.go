@@ -178,7 +178,7 @@ func cleanUpTasks(t testing.TB, l *lab.Lab, o ControllerOptions) {
 		}
 		for _, kind := range []string{"etcdmembertasks", "etcdmembers", "pods"} {
 			names, err := l.TryKubectl(ctx, "get", kind, "-n", o.Watches, "-o", "jsonpath={.items[?(@.metadata.finalizers)].metadata.name}")
-			for _, name := range strings.Fields(names) {
+			for name := range strings.FieldsSeq(names) {
 				_, err = l.TryKubectl(ctx, "patch", kind, name, "-n", o.Watches, "--type=merge", "-p", `{"metadata":{"finalizers":null}}`)
 			}
 			if err != nil {

@@ -88,7 +88,7 @@ func documents(t *testing.T, file string) []*unstructured.Unstructured {
 		t.Fatal(err)
 	}
 	var objects []*unstructured.Unstructured
-	for _, text := range strings.Split(string(data), "\n---\n") {
+	for text := range strings.SplitSeq(string(data), "\n---\n") {
 		objects = append(objects, ParseObject(t, text))
 	}
 	return objects

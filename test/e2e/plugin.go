@@ -16,7 +16,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/client-go/rest"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
@@ -115,9 +114,9 @@ func (i Invocation) RunTo(ctx context.Context, stdout, stderr io.Writer, args ..
 		i.In = strings.NewReader("")
 	}
 	f := &cli.Factory{
-		IOStreams: genericiooptions.IOStreams{In: i.In, Out: stdout, ErrOut: io.MultiWriter(stderr, i)},
-		Config:    flags,
-		Now:       time.Now,
+		In: i.In, Out: stdout, ErrOut: io.MultiWriter(stderr, i),
+		Config: flags,
+		Now:    time.Now,
 	}
 	return cli.Main(ctx, f, args)
 }

@@ -75,7 +75,7 @@ type Writer struct {
 func StartWriter(t testing.TB, client *clientv3.Client, interval time.Duration) *Writer {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
-	w := &Writer{Gaps: Gaps{Witness: history.StartWitness(t)}, client: client, cancel: cancel, done: make(chan struct{}), acked: map[string]string{}}
+	w := &Writer{Witness: history.StartWitness(t), client: client, cancel: cancel, done: make(chan struct{}), acked: map[string]string{}}
 	go func() {
 		defer close(w.done)
 		for i := 0; ctx.Err() == nil; i++ {

@@ -105,8 +105,8 @@ func TestHostInOneNamespace(t *testing.T) {
 	})
 	h.wantWorking(`in the namespace \"default\"`)
 	s.must(s.admin.Create(t.Context(), &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "members"},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: s.sampleRole("members-only")}, Subjects: hostAccount,
+		Namespace: "default", Name: "members",
+		RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: s.sampleRole("members-only")}, Subjects: hostAccount,
 	}))
 	s.wantObserved("main")
 }
@@ -122,8 +122,8 @@ func TestHostNamesItsNamespaces(t *testing.T) {
 	s := newSeed(t)
 	s.plugin(0, "crd install etcdmembers")
 	s.must(s.admin.Create(t.Context(), &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "members"},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: s.sampleRole("members-only")}, Subjects: hostAccount,
+		Namespace: "default", Name: "members",
+		RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: s.sampleRole("members-only")}, Subjects: hostAccount,
 	}))
 	o := s.managerOptions()
 	o.Cache.DefaultNamespaces = map[string]cache.Config{"default": {}}
@@ -195,7 +195,7 @@ func (s *seed) setRules(rules []rbacv1.PolicyRule, denied string) {
 	s.Helper()
 	// The permission for a Service of this name shows that the API server has the new rules.
 	marker := fmt.Sprint("marker-", time.Now().UnixNano())
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "guest"}, Rules: []rbacv1.PolicyRule{
+	role := &rbacv1.ClusterRole{Name: "guest", Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{""}, Resources: []string{"services"}, Verbs: []string{"get"}, ResourceNames: []string{marker}},
 	}}
 	for _, rule := range rules {
@@ -272,7 +272,7 @@ func (h *host) wantLog(text string) {
 func (h *host) wantWorking(cause string) {
 	h.Helper()
 	h.wantLog(cause)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: "work-"}}
+	secret := &corev1.Secret{Namespace: "default", GenerateName: "work-"}
 	h.must(h.admin.Create(h.Context(), secret))
 	until(h.T, func(ctx context.Context) error {
 		h.mu.Lock()

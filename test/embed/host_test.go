@@ -97,7 +97,7 @@ func TestHost(t *testing.T) {
 	stop()
 
 	// The way out that the refusals name. An operator of an earlier release has no record either.
-	record := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: embedded.Namespace, Name: embedded.Name}}
+	record := &corev1.ConfigMap{Namespace: embedded.Namespace, Name: embedded.Name}
 	s.must(s.admin.Delete(t.Context(), record))
 	s.plugin(0, "uninstall --all --dry-run=client", "warning: ServiceAccount etcd-druid in namespace garden has the controller's role")
 	s.plugin(0, installAll+" -n default")
@@ -113,7 +113,7 @@ func TestHost(t *testing.T) {
 	s.must(err)
 	s.must(s.admin.Update(t.Context(), record))
 	s.plugin(3, installAll, insideDruid+" was last seen")
-	s.must(s.admin.Status().Patch(t.Context(), &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "second-0"}},
+	s.must(s.admin.Status().Patch(t.Context(), &v1alpha1.EtcdMember{Namespace: "default", Name: "second-0"},
 		client.RawPatch(types.MergePatchType, []byte(`{"status":{"publishedAt":"2020-01-01T00:00:00.000000Z"}}`))))
 	s.plugin(anyCode, "doctor second -o wide", "get pods -n garden --field-selector spec.serviceAccountName=etcd-druid")
 	s.plugin(0, "uninstall --all --yes")
@@ -207,7 +207,7 @@ func (s *seed) sampleRole(file string) string {
 // bind waits until the role is in effect.
 func (s *seed) bind(account, role string) {
 	s.must(s.admin.Create(s.Context(), &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: account}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: role},
+		Name: account, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: role},
 		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: "garden", Name: account}},
 	}))
 	until(s.T, func(ctx context.Context) error {
@@ -242,7 +242,7 @@ func (s *seed) waitForRecord(account string) (c *installer.Controller) {
 // wantObserved creates an Etcd, and waits until its member has a status.
 func (s *seed) wantObserved(name string) {
 	s.Helper()
-	etcd := &druidapi.Etcd{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+	etcd := &druidapi.Etcd{Namespace: "default", Name: name}
 	etcd.Spec.Replicas, etcd.Spec.Labels = 1, map[string]string{"app": "etcd"}
 	s.must(s.admin.Create(s.Context(), etcd))
 	until(s.T, func(ctx context.Context) error {
@@ -257,7 +257,7 @@ func (s *seed) wantObserved(name string) {
 // wantDeleted deletes an Etcd, and waits until its member is gone. This API server has no garbage collector.
 func (s *seed) wantDeleted(name string) {
 	s.Helper()
-	s.must(s.admin.Delete(s.Context(), &druidapi.Etcd{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}))
+	s.must(s.admin.Delete(s.Context(), &druidapi.Etcd{Namespace: "default", Name: name}))
 	until(s.T, func(ctx context.Context) error {
 		err := s.admin.Get(ctx, client.ObjectKey{Namespace: "default", Name: name + "-0"}, &v1alpha1.EtcdMember{})
 		if err == nil {

@@ -29,10 +29,10 @@ func newOperator(t *testing.T, config v1alpha1.TaskConfig, more ...client.Object
 			t.Fatal(err)
 		}
 	}
-	ops := &OpsTask{ObjectMeta: metav1.ObjectMeta{Namespace: "etcd", Name: "new-config", UID: "ops"}, Spec: OpsTaskSpec{EtcdName: "main", Config: config}}
+	ops := &OpsTask{Namespace: "etcd", Name: "new-config", UID: "ops", Spec: OpsTaskSpec{EtcdName: "main", Config: config}}
 	objects := append(more, ops)
 	for _, name := range []string{"main-0", "main-1", "main-2", "other-0"} {
-		m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "etcd", Name: name, UID: types.UID("uid-" + name), Labels: map[string]string{v1alpha1.LabelPartOf: "main"}}}
+		m := &v1alpha1.EtcdMember{Namespace: "etcd", Name: name, UID: types.UID("uid-" + name), Labels: map[string]string{v1alpha1.LabelPartOf: "main"}}
 		m.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindEtcd, Name: name[:len(name)-2]}
 		objects = append(objects, m)
 	}
@@ -146,7 +146,7 @@ func TestOpsTaskEnds(t *testing.T) {
 }
 
 func TestOpsTaskRejected(t *testing.T) {
-	taken := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "etcd", Name: "new-config"}}
+	taken := &v1alpha1.EtcdMemberTask{Namespace: "etcd", Name: "new-config"}
 	for name, o := range map[string]*operator{
 		"Invalid":   newOperator(t, v1alpha1.TaskConfig{}),
 		"NameTaken": newOperator(t, rollPods, taken),

@@ -76,7 +76,7 @@ func TestOperatorWithoutPods(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	etcd := &druidapi.Etcd{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "main"}}
+	etcd := &druidapi.Etcd{Namespace: "default", Name: "main"}
 	etcd.Spec.Replicas, etcd.Spec.Labels = 3, map[string]string{"app": "etcd"}
 	create(etcd)
 	members := &v1alpha1.EtcdMemberList{}
@@ -87,7 +87,7 @@ func TestOperatorWithoutPods(t *testing.T) {
 		return fmt.Errorf("there are %d EtcdMembers", len(members.Items))
 	})
 
-	ops := &OpsTask{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "new-config"}, Spec: OpsTaskSpec{EtcdName: "main", Config: rollPods}}
+	ops := &OpsTask{Namespace: "default", Name: "new-config", Spec: OpsTaskSpec{EtcdName: "main", Config: rollPods}}
 	create(ops)
 	until(t, func(ctx context.Context) error {
 		if err := c.Get(ctx, client.ObjectKeyFromObject(ops), ops); err != nil {

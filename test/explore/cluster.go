@@ -67,7 +67,7 @@ func (r *run) classes() []string { return []string{r.ns + "-a", r.ns + "-b"} }
 
 // start creates the cluster, the objects around the cluster, and the writer.
 func (r *run) start() {
-	ns, err := r.core.Namespaces().Create(r.ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "explore-"}}, create)
+	ns, err := r.core.Namespaces().Create(r.ctx, &corev1.Namespace{GenerateName: "explore-"}, create)
 	r.must(ns, err)
 	r.ns = ns.Name
 	r.t.Cleanup(r.cleanUp)
@@ -141,7 +141,7 @@ func (r *run) recreateOrdered() {
 // createBudget creates a PDB that requires a quorum, as Helm charts do. With one or two members, the PDB never allows an eviction.
 func (r *run) createBudget() {
 	r.must(r.lab.Client().PolicyV1().PodDisruptionBudgets(r.ns).Create(r.ctx, &policyv1.PodDisruptionBudget{
-		ObjectMeta: metav1.ObjectMeta{Name: setName},
+		Name: setName,
 		Spec: policyv1.PodDisruptionBudgetSpec{
 			MinAvailable: new(intstr.FromInt(r.quorum())), Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": setName}},
 		},
@@ -156,7 +156,7 @@ func (r *run) fillVolumes() {
 }
 
 func (r *run) createService(name string) {
-	r.must(r.core.Services(r.ns).Create(r.ctx, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.ServiceSpec{
+	r.must(r.core.Services(r.ns).Create(r.ctx, &corev1.Service{Name: name, Spec: corev1.ServiceSpec{
 		ClusterIP: corev1.ClusterIPNone, PublishNotReadyAddresses: true, Selector: map[string]string{"app": name},
 		Ports: []corev1.ServicePort{{Name: "client", Port: 2379}, {Name: "peer", Port: 2380}},
 	}}, create))

@@ -84,7 +84,7 @@ var traitNames, actionNames, eventNames = names(traits), names(actions), names(e
 
 // random returns a valid scenario with two to four steps, and at most one event.
 func random(r *rand.Rand) Scenario {
-	s := Scenario{Cluster: Cluster{Members: pick(r, []int{1, 1, 1, 2, 3, 3, 3, 3, 4, 5})}, Steps: []Step{{Do: "prune"}}}
+	s := Scenario{Members: pick(r, []int{1, 1, 1, 2, 3, 3, 3, 3, 4, 5}), Steps: []Step{{Do: "prune"}}}
 	for range 2 + r.IntN(6) {
 		// Several actions need on-delete, and most traits exclude druid.
 		name := pick(r, append([]string{"on-delete", "on-delete", "druid"}, traitNames...))

@@ -125,7 +125,7 @@ func exceedQuota(r *run, _ *corev1.Pod) func() {
 // fillZone prevents all pods except members from being scheduled in the victim's zone.
 func fillZone(r *run, victim *corev1.Pod) func() {
 	const name = "occupant"
-	r.must(r.core.Pods(r.ns).Create(r.ctx, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PodSpec{
+	r.must(r.core.Pods(r.ns).Create(r.ctx, &corev1.Pod{Name: name, Spec: corev1.PodSpec{
 		NodeName: victim.Spec.NodeName, Containers: []corev1.Container{{Name: name, Image: "etcdmember.local/pause:1"}},
 		Affinity: &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
 			TopologyKey: corev1.LabelTopologyZone,
@@ -157,7 +157,7 @@ func (r *run) podsBeside(victim *corev1.Pod) []*corev1.Pod {
 func drain(r *run, victim *corev1.Pod) func() {
 	undo := cordon(r, victim)
 	for _, pod := range r.podsBeside(victim) {
-		eviction := &policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Namespace: r.ns, Name: pod.Name}}
+		eviction := &policyv1.Eviction{Namespace: r.ns, Name: pod.Name}
 		err := r.core.RESTClient().Post().Namespace(r.ns).Resource("pods").Name(pod.Name).SubResource("eviction").Body(eviction).MaxRetries(0).Do(r.ctx).Error()
 		if err != nil {
 			r.logf("the eviction of %s is refused: %v", pod.Name, err)

@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 )
@@ -66,7 +65,7 @@ func tightenPodSecurity(r *run, _ *corev1.Pod) func() {
 const variablesSecret = "variables"
 
 func (r *run) createVariables() {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: variablesSecret}, StringData: map[string]string{"TEAM": "a"}}
+	secret := &corev1.Secret{Name: variablesSecret, StringData: map[string]string{"TEAM": "a"}}
 	r.must(r.core.Secrets(r.ns).Create(r.ctx, secret, create))
 }
 
@@ -78,7 +77,7 @@ func deleteSecret(r *run, _ *corev1.Pod) func() {
 // limitPods permits one pod less than there are members.
 func limitPods(r *run, _ *corev1.Pod) func() {
 	quotas, hard := r.core.ResourceQuotas(r.ns), corev1.ResourceList{corev1.ResourcePods: resource.MustParse(fmt.Sprint(r.Members - 1))}
-	r.must(quotas.Create(r.ctx, &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Name: setName}, Spec: corev1.ResourceQuotaSpec{Hard: hard}}, create))
+	r.must(quotas.Create(r.ctx, &corev1.ResourceQuota{Name: setName, Spec: corev1.ResourceQuotaSpec{Hard: hard}}, create))
 	r.await("the quota counts", func(ctx context.Context) error {
 		quota, err := quotas.Get(ctx, setName, get)
 		if err == nil && len(quota.Status.Used) == 0 {

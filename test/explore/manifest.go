@@ -10,7 +10,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 )
@@ -123,7 +122,7 @@ func (m manifest) Settings(pod string) map[string]any {
 }
 
 func (m manifest) configMap() *corev1.ConfigMap {
-	c := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: setName}, Data: map[string]string{}}
+	c := &corev1.ConfigMap{Name: setName, Data: map[string]string{}}
 	for i := range m.Members {
 		text, _ := yaml.Marshal(m.Settings(podName(i))) // strings and numbers can't fail
 		c.Data[podName(i)+".yaml"] = string(text)

@@ -20,7 +20,7 @@ func (r *run) createCertificates() {
 	for _, name := range []string{"server", "client", "client-rotated"} {
 		pair := r.issue(ca, name)
 		r.must(r.core.Secrets(r.ns).Create(r.ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Name: name}, Data: map[string][]byte{"ca.crt": ca.Cert, "tls.crt": pair.Cert, "tls.key": pair.Key},
+			Name: name, Data: map[string][]byte{"ca.crt": ca.Cert, "tls.crt": pair.Cert, "tls.key": pair.Key},
 		}, create))
 		certificate, err := pair.TLS()
 		r.must(certificate, err)

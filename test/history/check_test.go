@@ -3,6 +3,7 @@ package history
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -75,9 +76,7 @@ func simulate(seed uint64) *History {
 	end := Operation{Client: "the recorder", Kind: Put, Key: "end", Value: "end", Call: time.Second, Return: time.Second + time.Millisecond, Outcome: Acknowledged}
 	store(&end)
 	h.Operations = append(h.Operations, end)
-	for key, v := range keys {
-		h.Final[key] = v
-	}
+	maps.Copy(h.Final, keys)
 	other := watch
 	other.Name, other.Events = "watcher-1", slices.Clone(watch.Events)
 	h.Watches = []Watch{watch, other}
@@ -418,7 +417,7 @@ func TestCompareHashes(t *testing.T) {
 func TestSampled(t *testing.T) {
 	const ms = time.Millisecond
 	says := func(at time.Duration, member, term, leader uint64) sample {
-		return sample{at: at, endpoint: fmt.Sprint("http://m", member), status: &etcd.Status{Header: etcd.Header{ClusterID: 9, MemberID: etcd.ID(member), RaftTerm: term}, Leader: etcd.ID(leader)}}
+		return sample{at: at, endpoint: fmt.Sprint("http://m", member), status: &etcd.Status{ClusterID: 9, MemberID: etcd.ID(member), RaftTerm: term, Leader: etcd.ID(leader)}}
 	}
 	list := func(s sample, voters, learners int) sample {
 		for i := range voters + learners {
@@ -440,7 +439,7 @@ func TestSampled(t *testing.T) {
 		"nobody leads":                                             {[]sample{says(1*ms, 1, 5, 0)}, 0, "no leader was seen in 1 answers"},
 		"a learner at a time":                                      {[]sample{list(says(1*ms, 1, 5, 1), 3, 0), list(says(2*ms, 1, 5, 1), 2, 1), list(says(3*ms, 1, 5, 1), 3, 0)}, 0, ""},
 		"two learners":                                             {[]sample{list(says(1*ms, 1, 5, 1), 2, 2)}, 0, "there were 2 learners at once"},
-		"two clusters":                                             {[]sample{says(1*ms, 1, 5, 1), {at: 2 * ms, endpoint: "http://m2", status: &etcd.Status{Header: etcd.Header{ClusterID: 8, MemberID: 2, RaftTerm: 5}, Leader: 1}}}, 0, "http://m2"},
+		"two clusters":                                             {[]sample{says(1*ms, 1, 5, 1), {at: 2 * ms, endpoint: "http://m2", status: &etcd.Status{ClusterID: 8, MemberID: 2, RaftTerm: 5, Leader: 1}}}, 0, "http://m2"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

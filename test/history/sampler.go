@@ -3,6 +3,7 @@ package history
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"testing"
@@ -173,9 +174,7 @@ func (s *Sampler) Seen() Sampled {
 	seen := s.sampled
 	seen.Leaders = slices.Clone(seen.Leaders)
 	clusters := make(map[etcd.ID]string, len(seen.Clusters))
-	for id, endpoint := range seen.Clusters {
-		clusters[id] = endpoint
-	}
+	maps.Copy(clusters, seen.Clusters)
 	seen.Clusters = clusters
 	return seen
 }

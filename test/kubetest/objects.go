@@ -99,7 +99,7 @@ func ParseSet(t *testing.T, text string) *appsv1.StatefulSet {
 // RollVolumes is a task for EtcdSet.
 func RollVolumes(r v1alpha1.RollVolumes) *v1alpha1.EtcdMemberTask {
 	return &v1alpha1.EtcdMemberTask{
-		ObjectMeta: metav1.ObjectMeta{Name: "roll", Namespace: "ns", UID: "task-uid"},
+		Name: "roll", Namespace: "ns", UID: "task-uid",
 		Spec: v1alpha1.EtcdMemberTaskSpec{
 			ClusterRef: v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"},
 			Config:     v1alpha1.TaskConfig{RollVolumes: &r},
@@ -115,7 +115,7 @@ func Quantity(s string) *resource.Quantity {
 
 // WaitingFor returns a worker pod whose init container waits for the given reason.
 func WaitingFor(reason string, age time.Duration) *corev1.Pod {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "worker", CreationTimestamp: metav1.NewTime(time.Now().Add(-age))}}
+	pod := &corev1.Pod{Name: "worker", CreationTimestamp: metav1.NewTime(time.Now().Add(-age))}
 	pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{
 		Name: "install-agent", Image: "agent:typo", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason}},
 	}}
@@ -124,7 +124,7 @@ func WaitingFor(reason string, age time.Duration) *corev1.Pod {
 
 // RetainedVolume is a provisioned volume with the policy Retain.
 func RetainedVolume(name, claim string, uid types.UID) *corev1.PersistentVolume {
-	pv := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{"pv.kubernetes.io/provisioned-by": "test"}}}
+	pv := &corev1.PersistentVolume{Name: name, Annotations: map[string]string{"pv.kubernetes.io/provisioned-by": "test"}}
 	pv.Spec.ClaimRef = &corev1.ObjectReference{Namespace: "ns", Name: claim, UID: uid}
 	pv.Spec.PersistentVolumeReclaimPolicy, pv.Spec.HostPath = corev1.PersistentVolumeReclaimRetain, &corev1.HostPathVolumeSource{Path: "/" + name}
 	return pv
@@ -132,14 +132,14 @@ func RetainedVolume(name, claim string, uid types.UID) *corev1.PersistentVolume 
 
 // ClaimOfVolume returns the PVC that a volume's claimRef names.
 func ClaimOfVolume(pv *corev1.PersistentVolume) *corev1.PersistentVolumeClaim {
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: pv.Spec.ClaimRef.Name, UID: pv.Spec.ClaimRef.UID}}
+	claim := &corev1.PersistentVolumeClaim{Namespace: "ns", Name: pv.Spec.ClaimRef.Name, UID: pv.Spec.ClaimRef.UID}
 	claim.Spec.VolumeName, claim.Status.Phase = pv.Name, corev1.ClaimBound
 	return claim
 }
 
 // InterruptedCopy is a task that has begun to copy a member.
 func InterruptedCopy() *v1alpha1.EtcdMemberTask {
-	task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "roll", UID: "t"}}
+	task := &v1alpha1.EtcdMemberTask{Namespace: "ns", Name: "roll", UID: "t"}
 	task.Spec.ClusterRef.Name, task.Spec.Members = "main", []v1alpha1.TaskMember{{Name: "main-0"}}
 	task.Status.Members = []v1alpha1.TaskMemberStatus{{Name: "main-0", Phase: v1alpha1.TaskMemberInProgress, Claims: []v1alpha1.TaskClaim{
 		{Name: "data-main-0", OldVolume: "old", NewVolume: "new", OldReclaimPolicy: "Delete", NewReclaimPolicy: "Delete"},

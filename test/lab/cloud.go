@@ -107,7 +107,7 @@ func (l *Lab) announceScaleUp(ctx context.Context, namespace string) (isNeeded b
 		isNeeded = true
 		// The Event exists from the second attempt on.
 		_, _ = l.client.CoreV1().Events(namespace).Create(ctx, &corev1.Event{
-			ObjectMeta: metav1.ObjectMeta{Name: string(pod.UID)}, Type: corev1.EventTypeNormal, Reason: "TriggeredScaleUp", LastTimestamp: metav1.Now(),
+			Name: string(pod.UID), Type: corev1.EventTypeNormal, Reason: "TriggeredScaleUp", LastTimestamp: metav1.Now(),
 			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: namespace, Name: pod.Name, UID: pod.UID},
 		}, metav1.CreateOptions{})
 	}

@@ -76,14 +76,13 @@ func TestAdmissionPolicies(t *testing.T) {
 	ns := l.Namespace(t)
 	policies := l.Client().AdmissionregistrationV1()
 	policy := &admissionv1.ValidatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: ns},
+		Name: ns,
 		Spec: admissionv1.ValidatingAdmissionPolicySpec{
 			MatchConstraints: &admissionv1.MatchResources{
 				NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: ns}},
-				ResourceRules: []admissionv1.NamedRuleWithOperations{{RuleWithOperations: admissionv1.RuleWithOperations{
+				ResourceRules: []admissionv1.NamedRuleWithOperations{{
 					Operations: []admissionv1.OperationType{admissionv1.Create},
-					Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"}},
-				}}},
+					APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"}}},
 			},
 			Validations: []admissionv1.Validation{{Expression: "object.metadata.name != 'forbidden'", Message: "not this one"}},
 		},
@@ -98,21 +97,21 @@ func TestAdmissionPolicies(t *testing.T) {
 		}
 	})
 	binding := &admissionv1.ValidatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: ns},
-		Spec:       admissionv1.ValidatingAdmissionPolicyBindingSpec{PolicyName: ns, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny}},
+		Name: ns,
+		Spec: admissionv1.ValidatingAdmissionPolicyBindingSpec{PolicyName: ns, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny}},
 	}
 	if _, err := policies.ValidatingAdmissionPolicyBindings().Create(t.Context(), binding, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	configMaps := l.Client().CoreV1().ConfigMaps(ns)
 	eventually(t, settled, "the policy denies", func() error {
-		_, err := configMaps.Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "forbidden"}}, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
+		_, err := configMaps.Create(t.Context(), &corev1.ConfigMap{Name: "forbidden"}, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 		if err == nil || !strings.Contains(err.Error(), "not this one") {
 			return fmt.Errorf("creating what is forbidden: %v", err)
 		}
 		return nil
 	})
-	if _, err := configMaps.Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "allowed"}}, metav1.CreateOptions{}); err != nil {
+	if _, err := configMaps.Create(t.Context(), &corev1.ConfigMap{Name: "allowed"}, metav1.CreateOptions{}); err != nil {
 		t.Errorf("creating what is allowed: %v", err)
 	}
 }

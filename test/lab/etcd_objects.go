@@ -144,8 +144,8 @@ func (e *Etcd) statefulSet() *appsv1.StatefulSet {
 	}
 	if e.opts.TLS {
 		for _, use := range []string{"server", "peer", "client"} {
-			pod.Volumes = append(pod.Volumes, corev1.Volume{Name: use + "-tls", VolumeSource: corev1.VolumeSource{
-				Secret: &corev1.SecretVolumeSource{SecretName: e.secret(use)}}})
+			pod.Volumes = append(pod.Volumes, corev1.Volume{Name: use + "-tls",
+				Secret: &corev1.SecretVolumeSource{SecretName: e.secret(use)}})
 		}
 	}
 	if e.opts.Agent {
@@ -153,13 +153,13 @@ func (e *Etcd) statefulSet() *appsv1.StatefulSet {
 	}
 	if e.opts.Supervisor {
 		pod.InitContainers = append(pod.InitContainers, e.installContainer())
-		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: binaryVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
+		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: binaryVolume, EmptyDir: &corev1.EmptyDirVolumeSource{}})
 	}
 	if e.opts.Agent || e.opts.Supervisor {
 		pod.Volumes = append(pod.Volumes, tokenVolume())
 	}
 	claim := corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Name: dataVolume},
+		Name: dataVolume,
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 			Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(e.opts.Size)}},
@@ -225,7 +225,7 @@ func (e *Etcd) etcdContainer() corev1.Container {
 			{Name: "client", ContainerPort: 2379}, {Name: "peer", ContainerPort: 2380}, {Name: "metrics", ContainerPort: 2381},
 		},
 		ReadinessProbe: &corev1.Probe{
-			ProbeHandler:  corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: e.readyPath(), Port: intstr.FromString("metrics")}},
+			HTTPGet:       &corev1.HTTPGetAction{Path: e.readyPath(), Port: intstr.FromString("metrics")},
 			PeriodSeconds: 1, TimeoutSeconds: 3, FailureThreshold: 2,
 		},
 		SecurityContext: restricted(),
@@ -287,7 +287,7 @@ const agentPort = "agent"
 
 func agentLiveness() *corev1.Probe {
 	return &corev1.Probe{
-		ProbeHandler:  corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: "/healthz", Port: intstr.FromString(agentPort)}},
+		HTTPGet:       &corev1.HTTPGetAction{Path: "/healthz", Port: intstr.FromString(agentPort)},
 		PeriodSeconds: 20, TimeoutSeconds: 5,
 	}
 }
@@ -329,11 +329,11 @@ const (
 // tokenVolume returns a ServiceAccount token volume like the automatic one, so that only the agent's container needs to mount the token.
 func tokenVolume() corev1.Volume {
 	expiry := int64(3607)
-	return corev1.Volume{Name: tokenVolumeName, VolumeSource: corev1.VolumeSource{Projected: &corev1.ProjectedVolumeSource{Sources: []corev1.VolumeProjection{
+	return corev1.Volume{Name: tokenVolumeName, Projected: &corev1.ProjectedVolumeSource{Sources: []corev1.VolumeProjection{
 		{ServiceAccountToken: &corev1.ServiceAccountTokenProjection{Path: "token", ExpirationSeconds: &expiry}},
-		{ConfigMap: &corev1.ConfigMapProjection{LocalObjectReference: corev1.LocalObjectReference{Name: "kube-root-ca.crt"}, Items: []corev1.KeyToPath{{Key: "ca.crt", Path: "ca.crt"}}}},
+		{ConfigMap: &corev1.ConfigMapProjection{Name: "kube-root-ca.crt", Items: []corev1.KeyToPath{{Key: "ca.crt", Path: "ca.crt"}}}},
 		{DownwardAPI: &corev1.DownwardAPIProjection{Items: []corev1.DownwardAPIVolumeFile{{Path: "namespace", FieldRef: &corev1.ObjectFieldSelector{APIVersion: "v1", FieldPath: "metadata.namespace"}}}}},
-	}}}}
+	}}}
 }
 
 func podEnv() []corev1.EnvVar {

@@ -73,12 +73,12 @@ func (l *Lab) showsHabit(ctx context.Context, namespace string, habit Habit) (bo
 		SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 	}
 	if habit != RequiredProbes { // The namespace may already require probes.
-		probe := &corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"true"}}}}
+		probe := &corev1.Probe{Exec: &corev1.ExecAction{Command: []string{"true"}}}
 		helper.LivenessProbe, helper.ReadinessProbe = probe, probe
 	}
 	pod, err := pods.Create(ctx, &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "habit", Labels: map[string]string{helperLabel: helperName}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{helper}},
+		Name: "habit", Labels: map[string]string{helperLabel: helperName},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{helper}},
 	}, metav1.CreateOptions{DryRun: dry})
 	switch {
 	case err != nil:
@@ -101,5 +101,5 @@ func (l *Lab) EvictHelperPod(ctx context.Context, namespace string) (string, err
 		return "", nil
 	}
 	newest := slices.MaxFunc(running, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	return newest.Name, pods.EvictV1(ctx, &policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: newest.Name}})
+	return newest.Name, pods.EvictV1(ctx, &policyv1.Eviction{Namespace: namespace, Name: newest.Name})
 }

@@ -24,7 +24,7 @@ func (l *Lab) Namespace(t testing.TB) string {
 	prefix := strings.Trim(notInNames.ReplaceAllString(strings.ToLower(t.Name()), "-"), "-")
 	prefix = strings.TrimRight(prefix[:min(len(prefix), 40)], "-")
 	ns, err := l.client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: prefix + "-", Labels: map[string]string{"etcdmember.local/test": "true"}},
+		GenerateName: prefix + "-", Labels: map[string]string{"etcdmember.local/test": "true"},
 	}, metav1.CreateOptions{})
 	if err != nil {
 		t.Fatalf("making a namespace: %v", err)

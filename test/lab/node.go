@@ -24,8 +24,7 @@ func (l *Lab) Exec(t testing.TB, command ...string) string {
 	args := append([]string{"exec", "--"}, command...)
 	out, err := exec.CommandContext(context.WithoutCancel(t.Context()), filepath.Join(l.launcher.Layout.Bin(), "lab"), args...).Output()
 	if err != nil {
-		var exit *exec.ExitError
-		if errors.As(err, &exit) {
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 			err = fmt.Errorf("%w: %s", err, strings.TrimSpace(string(exit.Stderr)))
 		}
 		t.Fatalf("on a node: %s: %v", strings.Join(command, " "), err)

@@ -55,7 +55,7 @@ func (s *Server) Set(t testing.TB, objects string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	clear(s.objects)
-	for _, document := range strings.Split(objects, "\n---\n") {
+	for document := range strings.SplitSeq(objects, "\n---\n") {
 		var o map[string]any
 		if err := yaml.Unmarshal([]byte(document), &o); err != nil {
 			t.Fatalf("%v: %s", err, document)

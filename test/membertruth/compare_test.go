@@ -34,7 +34,7 @@ func TestCompareFindsLies(t *testing.T) {
 		seen.record(identity{id: "b", cluster: "d", revision: 1e9}, restoredAt.Time)
 		task := &v1alpha1.EtcdMemberTask{}
 		task.Status.StartedAt, task.Status.Restore = &restoredAt, &v1alpha1.TaskRestore{Statement: &v1alpha1.RestoreStatement{Loss: v1alpha1.LossAtLeast}}
-		m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(wokenAt)}, Status: v1alpha1.EtcdMemberStatus{
+		m := &v1alpha1.EtcdMember{CreationTimestamp: metav1.NewTime(wokenAt), Status: v1alpha1.EtcdMemberStatus{
 			ID: "b", ClusterID: "d", State: v1alpha1.StateStarted, SubState: v1alpha1.SubStateFollower, Volume: &v1alpha1.Volume{Claim: "data"},
 			LastRestoration: &v1alpha1.Restoration{
 				Status: v1alpha1.OutcomeSucceeded, Reason: v1alpha1.ReasonRestoredByTask, StartTime: &restoredAt, WritesMayBeLost: new(true), WritesLost: new(true),
@@ -42,7 +42,7 @@ func TestCompareFindsLies(t *testing.T) {
 			Transitions: []v1alpha1.Transition{{State: v1alpha1.StateStarted, SubState: v1alpha1.SubStateFollower, TransitionTime: v1alpha1.NewMicroTime(wokenAt.Add(time.Second))}},
 		}}
 		lie(&m.Status, seen)
-		f := facts{identity: seen.last, changes: seen.changes, began: began, lastRestore: task, claim: &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: "data"}}}
+		f := facts{identity: seen.last, changes: seen.changes, began: began, lastRestore: task, claim: &corev1.PersistentVolumeClaim{Name: "data"}}
 		if err := f.compare(m); (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
 			t.Errorf("got %v, want an error with %q", err, want)
 		}

@@ -100,7 +100,7 @@ func (o Options) adaptStatefulSet(set *appsv1.StatefulSet) {
 	}
 	probe := func(path string, period, failures int32) *corev1.Probe {
 		return &corev1.Probe{
-			ProbeHandler:  corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: path, Port: intstr.FromString("metrics")}},
+			HTTPGet:       &corev1.HTTPGetAction{Path: path, Port: intstr.FromString("metrics")},
 			PeriodSeconds: period, TimeoutSeconds: 15, FailureThreshold: failures,
 		}
 	}

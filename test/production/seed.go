@@ -167,10 +167,8 @@ func (c *Cluster) seedVolumes(t testing.TB, seed string) {
 	for i, pod := range c.Pods() {
 		peers = append(peers, pod+"="+peerURL(pod))
 		_, err := c.Lab.Client().CoreV1().PersistentVolumeClaims(c.Namespace).Create(t.Context(), &corev1.PersistentVolumeClaim{
-			ObjectMeta: metav1.ObjectMeta{
-				Name: c.Claim(i), Labels: c.Labels(),
-				Annotations: map[string]string{"volume.kubernetes.io/selected-node": nodes.Items[i%len(nodes.Items)].Name},
-			},
+			Name: c.Claim(i), Labels: c.Labels(),
+			Annotations: map[string]string{"volume.kubernetes.io/selected-node": nodes.Items[i%len(nodes.Items)].Name},
 			Spec: corev1.PersistentVolumeClaimSpec{
 				StorageClassName: &c.options.StorageClass,
 				AccessModes:      []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},

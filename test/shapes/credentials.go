@@ -45,7 +45,7 @@ func (c *Cluster) startWithCertificates(t *testing.T) {
 			"etcd-peer-tls":   {"peer.crt": peer.Cert, "peer.key": peer.Key},
 			"etcd-client-tls": {"etcd-client.crt": client.Cert, "etcd-client.key": client.Key},
 		}
-		bundle := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "etcd-ca"}, Data: map[string]string{"ca.crt": string(ca.Cert)}}
+		bundle := &corev1.ConfigMap{Name: "etcd-ca", Data: map[string]string{"ca.crt": string(ca.Cert)}}
 		e2e.MustGet[*corev1.ConfigMap](t)(c.Lab.Client().CoreV1().ConfigMaps(c.Namespace).Create(t.Context(), bundle, metav1.CreateOptions{}))
 	default:
 	}

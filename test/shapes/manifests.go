@@ -122,7 +122,7 @@ func (c *Cluster) install(t *testing.T, o owner) {
 
 func (c *Cluster) createSecret(t *testing.T, name string, kind corev1.SecretType, data map[string][]byte) {
 	t.Helper()
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}, Type: kind, Data: data}
+	secret := &corev1.Secret{Name: name, Type: kind, Data: data}
 	_, err := c.Lab.Client().CoreV1().Secrets(c.Namespace).Create(t.Context(), secret, metav1.CreateOptions{})
 	e2e.NoError(t, err)
 }

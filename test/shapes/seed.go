@@ -120,7 +120,7 @@ func (c *Cluster) RotateSecrets(t *testing.T) {
 	for i, name := range old {
 		c.Secrets[i] = name + "-4f2a"
 		data := e2e.MustGet[*corev1.Secret](t)(secrets.Get(t.Context(), name, metav1.GetOptions{})).Data
-		_, err := secrets.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: c.Secrets[i]}, Data: data}, metav1.CreateOptions{})
+		_, err := secrets.Create(t.Context(), &corev1.Secret{Name: c.Secrets[i], Data: data}, metav1.CreateOptions{})
 		e2e.NoError(t, err)
 		text = strings.ReplaceAll(text, `"`+name+`"`, `"`+c.Secrets[i]+`"`)
 	}

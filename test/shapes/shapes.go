@@ -123,7 +123,7 @@ func Start(t *testing.T, o Options) *Cluster {
 		t.Fatalf("there is no shape of kind %q", o.Kind)
 	}
 	l := lab.Get(t)
-	c := &Cluster{Options: o, Lab: l, Namespace: l.Namespace(t), Container: lab.EtcdContainer, layout: layout{domain: "svc"}}
+	c := &Cluster{Options: o, Lab: l, Namespace: l.Namespace(t), Container: lab.EtcdContainer, domain: "svc"}
 	e2e.NoError(t, c.apply(t, render(t, "namespace.yaml", c), "--server-side"))
 	start(c, t)
 	if c.Ref == "" {

@@ -151,7 +151,7 @@ func runScript(t *testing.T, script string, kubectlCode int) (ran [][]string, co
 	if cmd.ProcessState == nil {
 		t.Fatalf("can't run a script: %v: %s", err, out)
 	}
-	for _, args := range strings.Split(strings.TrimSuffix(read(t, log), "\n\n"), "\n\n") {
+	for args := range strings.SplitSeq(strings.TrimSuffix(read(t, log), "\n\n"), "\n\n") {
 		ran = append(ran, strings.Split(args, "\n"))
 	}
 	return ran, cmd.ProcessState.ExitCode()

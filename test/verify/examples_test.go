@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
 )
@@ -85,9 +84,9 @@ func run(t *testing.T, args []string) string {
 	*flags.KubeConfig = filepath.Join(t.TempDir(), "none")
 	var out, errOut bytes.Buffer
 	cli.Main(t.Context(), &cli.Factory{
-		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: &out, ErrOut: &errOut},
-		Config:    flags,
-		Now:       time.Now,
+		In: strings.NewReader(""), Out: &out, ErrOut: &errOut,
+		Config: flags,
+		Now:    time.Now,
 	}, args)
 	return out.String() + errOut.String()
 }

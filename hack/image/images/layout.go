@@ -22,9 +22,8 @@ func Index(specs ...Spec) (v1.ImageIndex, error) {
 		if err != nil {
 			return nil, err
 		}
-		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: img, Descriptor: v1.Descriptor{
-			Platform: &v1.Platform{OS: "linux", Architecture: s.Architecture},
-		}})
+		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: img,
+			Platform: &v1.Platform{OS: "linux", Architecture: s.Architecture}})
 	}
 	return index, nil
 }

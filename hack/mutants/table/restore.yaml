@@ -318,8 +318,8 @@ mutants:
 - rule: 12
   description: an open port counts as a helper pod's result
   file: internal/kube/worker/probes.go
-  old: 'corev1.ProbeHandler{HTTPGet: get}'
-  new: 'connectTo(get.Port.IntVal)'
+  old: 'Probe{HTTPGet: get,'
+  new: 'Probe{ProbeHandler: connectTo(get.Port.IntVal),'
   tests:
   - {package: ./internal/kube/worker, run: '^TestOnlyTheAgentStatesReadiness$'}
 - rule: 13

@@ -30,12 +30,10 @@ type Options struct {
 func New(cluster model.Key, members []v1alpha1.TaskMember, config v1alpha1.TaskConfig, o Options) *v1alpha1.EtcdMemberTask {
 	typ, _ := TypeOf(config)
 	t := &v1alpha1.EtcdMemberTask{
-		TypeMeta: metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberTaskKind.Kind},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:    cluster.Namespace,
-			GenerateName: cluster.Name + "-" + typ.Command() + "-",
-			Labels:       map[string]string{v1alpha1.LabelPartOf: cluster.Name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
-		},
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberTaskKind.Kind,
+		Namespace:    cluster.Namespace,
+		GenerateName: cluster.Name + "-" + typ.Command() + "-",
+		Labels:       map[string]string{v1alpha1.LabelPartOf: cluster.Name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
 		Spec: v1alpha1.EtcdMemberTaskSpec{
 			ClusterRef: v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKind(cluster.Kind), Name: cluster.Name},
 			Members:    members,

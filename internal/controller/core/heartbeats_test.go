@@ -19,9 +19,9 @@ func TestHeartbeats(t *testing.T) {
 	pass := func(d time.Duration) { now = now.Add(d) }
 	h := &Heartbeats{now: func() time.Time { return now }}
 	h.init()
-	m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
+	m := &v1alpha1.EtcdMember{Namespace: "n", Name: "main-0"}
 	m.Status.PublishedBy = &v1alpha1.Publisher{Type: v1alpha1.PublisherAgent}
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "etcdmember-main-0"}}
+	lease := &coordinationv1.Lease{Namespace: "n", Name: "etcdmember-main-0"}
 	renew := func(at time.Time) {
 		renewed := metav1.NewMicroTime(at)
 		lease.Spec.RenewTime = &renewed
@@ -89,12 +89,12 @@ func TestHeartbeatsBegin(t *testing.T) {
 	h := &Heartbeats{now: func() time.Time { return now }}
 	h.init()
 	h.recordProbe(now, true)
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "etcdmember-main-0"}}
+	lease := &coordinationv1.Lease{Namespace: "n", Name: "etcdmember-main-0"}
 	h.recordLease(lease.DeepCopy())
 	observed := lease.DeepCopy()
 	observed.Name = "etcdmember-main-1"
 	h.recordLease(observed)
-	m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
+	m := &v1alpha1.EtcdMember{Namespace: "n", Name: "main-0"}
 	publish := func(by v1alpha1.PublisherType) {
 		at := v1alpha1.NewMicroTime(now)
 		m.Status.PublishedAt, m.Status.PublishedBy = &at, &v1alpha1.Publisher{Type: by}

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -56,7 +55,7 @@ func TestEachMemberHasItsOwnEvents(t *testing.T) {
 		}
 		for _, manager := range []string{v1alpha1.ManagedBy, "other"} {
 			labels := map[string]string{v1alpha1.LabelManagedBy: manager}
-			m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}}
+			m := &v1alpha1.EtcdMember{Name: name, Labels: labels}
 			if err := r.delete(t.Context(), spec.Object, m, nil, "scaled in"); err != nil {
 				t.Fatal(err)
 			}

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	dynamicfake "k8s.io/client-go/dynamic/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -29,8 +28,8 @@ func (c *countsDeletions) Delete(context.Context, client.Object, ...client.Delet
 // TestPruneLooksAgain: the cache may be behind, and a deleted EtcdMember has lost its bootstrap permit.
 func TestPruneLooksAgain(t *testing.T) {
 	surplus := []v1alpha1.EtcdMember{{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0", UID: "m", Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}},
-		Spec:       v1alpha1.EtcdMemberSpec{PodName: "main-0"},
+		Namespace: "n", Name: "main-0", UID: "m", Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
+		Spec: v1alpha1.EtcdMemberSpec{PodName: "main-0"},
 	}}
 	cached := readSet(t, keptStatefulSet(0))
 	for _, test := range []struct {
@@ -56,9 +55,9 @@ func TestPruneLooksAgain(t *testing.T) {
 func TestHibernatedBeforeBootstrap(t *testing.T) {
 	member := func(id v1alpha1.EtcdID) []v1alpha1.EtcdMember {
 		return []v1alpha1.EtcdMember{{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0", UID: "m", Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}},
-			Spec:       v1alpha1.EtcdMemberSpec{PodName: "main-0", Bootstrap: &v1alpha1.BootstrapPermit{Permit: "p", InitialCluster: []string{"main-0"}}},
-			Status:     v1alpha1.EtcdMemberStatus{ClusterID: id},
+			Namespace: "n", Name: "main-0", UID: "m", Labels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
+			Spec:   v1alpha1.EtcdMemberSpec{PodName: "main-0", Bootstrap: &v1alpha1.BootstrapPermit{Permit: "p", InitialCluster: []string{"main-0"}}},
+			Status: v1alpha1.EtcdMemberStatus{ClusterID: id},
 		}}
 	}
 	spec := readSet(t, keptStatefulSet(0))
@@ -89,7 +88,7 @@ func TestAdoptedMembersEnd(t *testing.T) {
 // TestKeepRecord: a bootstrap that was begun where there is a cluster does not continue when its EtcdMembers are gone.
 func TestKeepRecord(t *testing.T) {
 	c := bootstrap.Cluster{Key: model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}, Members: []string{"main-0"}}
-	member := v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}, Status: v1alpha1.EtcdMemberStatus{ID: "a", ClusterID: "c"}}
+	member := v1alpha1.EtcdMember{Namespace: "n", Name: "main-0", Status: v1alpha1.EtcdMemberStatus{ID: "a", ClusterID: "c"}}
 	for _, test := range []struct {
 		name  string
 		begun bool

@@ -40,7 +40,7 @@ func TestRevisionsArePublishedTogether(t *testing.T) {
 				State: model.Known("Started", model.SourceLive, at), SubState: model.Known(role, model.SourceLive, at),
 			})
 		}
-		members := []*v1alpha1.EtcdMember{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}}, {ObjectMeta: metav1.ObjectMeta{Name: "main-1"}}}
+		members := []*v1alpha1.EtcdMember{{Name: "main-0"}, {Name: "main-1"}}
 		for _, m := range members {
 			first := sampled(m, "Follower", 6)
 			status := observedStatus(m, first.facts, first.ready, r.Interval, first.sample.At)
@@ -60,8 +60,8 @@ func TestRevisionsArePublishedTogether(t *testing.T) {
 func TestReadCrash(t *testing.T) {
 	etcd := NewEtcd()
 	etcd.SetName("main")
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}}
-	pod.Spec.Volumes = []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "main-main-0"}}}}
+	pod := &corev1.Pod{Name: "main-0"}
+	pod.Spec.Volumes = []corev1.Volume{{Name: "data", PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "main-main-0"}}}
 	pod.Spec.Containers = []corev1.Container{{Name: "proxy"}, {Name: "etcd", VolumeMounts: []corev1.VolumeMount{{Name: "data", MountPath: "/var/etcd/data"}}}}
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "proxy"}, {Name: "etcd", RestartCount: 1, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
 	r := &ObserverReconciler{pods: fake.NewClientset(pod).CoreV1()}
@@ -95,8 +95,8 @@ func TestStoppedPodNeedsOneSample(t *testing.T) {
 		"is gone":   {"other", v1alpha1.ReadyReasonNotAnswering, since(-time.Hour), true, 1},
 	} {
 		api := fake.NewClientset(&corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Name: tc.pod},
-			Status:     corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{State: tc.state}}},
+			Name:   tc.pod,
+			Status: corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{State: tc.state}}},
 		})
 		m := &reading{facts: &model.Member{}, ready: metav1.Condition{Reason: tc.reason}, object: &v1alpha1.EtcdMember{
 			Spec: v1alpha1.EtcdMemberSpec{PodName: "main-0"},

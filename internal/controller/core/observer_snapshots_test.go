@@ -116,7 +116,7 @@ func (s *snapshotter) want(sizes string, reads int) {
 	s.Helper()
 	m := s.leader
 	s.reads, s.now = 0, s.now.Add(snapshotsEvery)
-	m.sample = observe.Sample{Answer: observe.Answer{At: s.now, Stage: lifecycle.Leader}, HasSidecar: true, Others: m.sample.Others}
+	m.sample = observe.Sample{At: s.now, Stage: lifecycle.Leader, HasSidecar: true, Others: m.sample.Others}
 	addFormerLeaders(s.members)
 	s.observer.readMetrics(s.Context(), &ClusterSpec{Object: &unstructured.Unstructured{}}, nil, m)
 	m.finish()

@@ -65,11 +65,11 @@ func TestObserverRequests(t *testing.T) {
 		r := &ObserverReconciler{Asker: from, live: from, pods: api.CoreV1()}
 		spec := &ClusterSpec{Object: &unstructured.Unstructured{Object: map[string]any{"metadata": map[string]any{"name": "main"}}}}
 		m := &reading{
-			object: &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: v1alpha1.EtcdMemberSpec{PodName: "main-0"}},
+			object: &v1alpha1.EtcdMember{Name: "main-0", Spec: v1alpha1.EtcdMemberSpec{PodName: "main-0"}},
 			facts:  &model.Member{Live: model.Known(model.Live{Reached: true}, model.SourceLive, start)},
 		}
 		for at := start; at.Sub(start) < time.Hour; at = at.Add(DefaultSamplingInterval) {
-			m.sample = observe.Sample{Answer: observe.Answer{At: at}, HasSidecar: true}
+			m.sample = observe.Sample{At: at, HasSidecar: true}
 			if c.stage != lifecycle.Unknown || at.Equal(start) {
 				m.sample.Stage, m.sample.ID = cmp.Or(c.stage, lifecycle.Follower), "a"
 			}
@@ -97,7 +97,7 @@ func TestSnapshotsAreListedAfterTask(t *testing.T) {
 			task.Status.FinishedAt = new(metav1.NewTime(at))
 		}
 		at = at.Add(DefaultSamplingInterval)
-		m.sample = observe.Sample{Answer: observe.Answer{At: at, Stage: lifecycle.Leader}, HasSidecar: true, Tasks: []v1alpha1.EtcdMemberTask{task}}
+		m.sample = observe.Sample{At: at, Stage: lifecycle.Leader, HasSidecar: true, Tasks: []v1alpha1.EtcdMemberTask{task}}
 		r.readMetrics(t.Context(), spec, nil, m)
 		if m.finish(); from.requests["store"] != want {
 			t.Errorf("sample %d: %d listings, want %d", i, from.requests["store"], want)

@@ -156,7 +156,7 @@ func TestObservedIsBelieved(t *testing.T) {
 	published := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	const pods = 3
 	key := model.Key{Namespace: "default", Kind: model.KindStatefulSet, Name: "main"}
-	set := &appsv1.StatefulSet{TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "StatefulSet"}, ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "main"}}
+	set := &appsv1.StatefulSet{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: "default", Name: "main"}
 	set.Spec.Replicas = new(int32(pods))
 	objects := []runtime.Object{set}
 	for i := range pods {
@@ -170,11 +170,11 @@ func TestObservedIsBelieved(t *testing.T) {
 			State: model.Known(string(v1alpha1.StateStarted), model.SourceLive, published), SubState: model.Known(string(role), model.SourceLive, published),
 		}
 		ready, _ := readyOf(f)
-		m := &v1alpha1.EtcdMember{TypeMeta: metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdMember"}, ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: fmt.Sprintf("main-%d", i)}}
+		m := &v1alpha1.EtcdMember{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdMember", Namespace: "default", Name: fmt.Sprintf("main-%d", i)}
 		m.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKind(key.Kind), Name: key.Name}
 		m.Status = *observedStatus(m, f, ready, DefaultSamplingInterval, published)
 		// as adopt creates it, never renewed by an agent
-		beat := &coordinationv1.Lease{TypeMeta: metav1.TypeMeta{APIVersion: "coordination.k8s.io/v1", Kind: "Lease"}, ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: v1alpha1.HeartbeatLeaseName(m.Name)}}
+		beat := &coordinationv1.Lease{APIVersion: "coordination.k8s.io/v1", Kind: "Lease", Namespace: "default", Name: v1alpha1.HeartbeatLeaseName(m.Name)}
 		objects = append(objects, m, beat)
 	}
 	for _, c := range []struct {
@@ -205,7 +205,7 @@ func TestObservedIsBelieved(t *testing.T) {
 func TestObserverOfNobody(t *testing.T) {
 	for name, set := range map[string]*appsv1.StatefulSet{"gone": nil, "scaled to 0": keptStatefulSet(0)} {
 		at := v1alpha1.NewMicroTime(time.Now())
-		m := v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
+		m := v1alpha1.EtcdMember{Namespace: "n", Name: "main-0"}
 		m.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: "main"}
 		m.Status = v1alpha1.EtcdMemberStatus{ID: "a", ClusterID: "c", State: v1alpha1.StateStarted, SubState: v1alpha1.SubStateLeader, PublishedAt: &at,
 			PublishedBy: &v1alpha1.Publisher{Type: v1alpha1.PublisherObserver, SamplingInterval: &metav1.Duration{}},
@@ -251,7 +251,7 @@ func (k statusRecorder) Apply(_ context.Context, applied runtime.ApplyConfigurat
 // TestObserverRaftIndex: the commit index can be ahead of the disk, so it is published only if a later read has succeeded. It is never behind
 // the applied index.
 func TestObserverRaftIndex(t *testing.T) {
-	m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
+	m := &v1alpha1.EtcdMember{Namespace: "n", Name: "main-0"}
 	r := &ObserverReconciler{Heartbeats: &Heartbeats{}, client: recordsStatus{member: m}, events: events.NewFakeRecorder(9), samples: map[types.NamespacedName]memberSample{}}
 	r.Heartbeats.init()
 	for _, c := range []struct {

@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
+	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/holder"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -35,7 +36,7 @@ func clusterToQuery(spec *ClusterSpec, members []v1alpha1.EtcdMember, leases []*
 			addLeaseIDs(m, lease)
 		}
 	}
-	c.External = access.ExternalAddresses(spec.Etcd)
+	c.External = adopt.ExternalAddresses(spec.Etcd)
 	if len(c.External) > 0 {
 		addAddresses(c)
 	}

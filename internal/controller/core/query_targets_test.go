@@ -59,7 +59,7 @@ func TestClusterToQuery(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			spec := specOf(t, test.etcd, test.containers)
-			m := v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "main-0"}}
+			m := v1alpha1.EtcdMember{Namespace: "n", Name: "main-0"}
 			m.Spec.ClusterRef, m.Spec.PodName = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKind(spec.Key.Kind), Name: "main"}, "main-0"
 			if test.publishedAgo != 0 {
 				m.Status = v1alpha1.EtcdMemberStatus{

@@ -8,19 +8,17 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/live"
-	"github.com/etcdmember/kubectl-etcdmember/internal/member/adopt"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // scaledIn is a cluster of members 0 to wanted-1, all of which serve, in a membership of members 0 to listed-1.
 func scaledIn(wanted, listed int) (*model.Cluster, *ClusterSpec, []v1alpha1.EtcdMember) {
-	spec := &ClusterSpec{Cluster: adopt.Cluster{Key: model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}, Replicas: wanted}, Kept: true}
+	spec := &ClusterSpec{Key: model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}, Replicas: wanted, Kept: true}
 	c := &model.Cluster{Key: spec.Key}
 	var list []model.Listed
 	for i := range listed {
@@ -38,7 +36,7 @@ func scaledIn(wanted, listed int) (*model.Cluster, *ClusterSpec, []v1alpha1.Etcd
 	for i := wanted; i < max(listed, wanted+1); i++ {
 		name := fmt.Sprintf("main-%d", i)
 		surplus = append(surplus, v1alpha1.EtcdMember{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name}, Spec: v1alpha1.EtcdMemberSpec{PodName: name},
+			Namespace: "n", Name: name, Spec: v1alpha1.EtcdMemberSpec{PodName: name},
 			Status: v1alpha1.EtcdMemberStatus{ID: v1alpha1.EtcdID(fmt.Sprintf("a%d", i))},
 		})
 	}
@@ -75,7 +73,7 @@ func TestScaleInPassesFinalizer(t *testing.T) {
 	spec := readSet(t, set)
 	members := surplus
 	for _, name := range spec.Members() {
-		members = append(members, v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name.Name}, Spec: v1alpha1.EtcdMemberSpec{PodName: name.Pod}})
+		members = append(members, v1alpha1.EtcdMember{Namespace: "n", Name: name.Name, Spec: v1alpha1.EtcdMemberSpec{PodName: name.Pod}})
 	}
 	for i := range members {
 		members[i].Spec.ClusterRef = v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: "main"}
@@ -200,12 +198,12 @@ func TestRemovalLooksAgain(t *testing.T) {
 	ref := v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: "main"}
 	members := append([]v1alpha1.EtcdMember{}, surplus...)
 	for _, name := range spec.Members() {
-		members = append(members, v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name.Name}, Spec: v1alpha1.EtcdMemberSpec{PodName: name.Pod}})
+		members = append(members, v1alpha1.EtcdMember{Namespace: "n", Name: name.Name, Spec: v1alpha1.EtcdMemberSpec{PodName: name.Pod}})
 	}
 	for i := range members {
 		members[i].Spec.ClusterRef = ref
 	}
-	task := v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "n"}, Spec: v1alpha1.EtcdMemberTaskSpec{ClusterRef: ref}}
+	task := v1alpha1.EtcdMemberTask{Namespace: "n", Spec: v1alpha1.EtcdMemberTaskSpec{ClusterRef: ref}}
 	for _, test := range []struct {
 		name string
 		live client.Reader

@@ -69,9 +69,9 @@ func newMember(t testing.TB, p Paths, voters int) *member {
 	for i := range voters {
 		m.log(1)
 		members.MustSaveMemberToBackend(&membership.Member{
-			ID:             types.ID(selfID + i),
-			RaftAttributes: membership.RaftAttributes{PeerURLs: []string{fmt.Sprintf("https://m%d:2380", i)}},
-			Attributes:     membership.Attributes{Name: fmt.Sprintf("m%d", i)},
+			ID:       types.ID(selfID + i),
+			PeerURLs: []string{fmt.Sprintf("https://m%d:2380", i)},
+			Name:     fmt.Sprintf("m%d", i),
 		})
 	}
 	m.applied()
@@ -89,7 +89,7 @@ func (m *member) log(n int) {
 	m.t.Helper()
 	for range n {
 		m.index++
-		entry := &raftpb.Entry{Index: proto.Uint64(m.index), Term: proto.Uint64(m.term), Data: make([]byte, m.valueSize)}
+		entry := &raftpb.Entry{Index: new(m.index), Term: new(m.term), Data: make([]byte, m.valueSize)}
 		for i := range entry.Data {
 			entry.Data[i] = byte(m.index + uint64(i)*7 + 1)
 		}
@@ -100,7 +100,7 @@ func (m *member) log(n int) {
 }
 
 func (m *member) state(commit uint64) *raftpb.HardState {
-	return &raftpb.HardState{Term: proto.Uint64(m.term), Vote: proto.Uint64(selfID), Commit: proto.Uint64(commit)}
+	return &raftpb.HardState{Term: new(m.term), Vote: proto.Uint64(selfID), Commit: new(commit)}
 }
 
 // apply writes entries to the log and to the database.
@@ -149,7 +149,7 @@ func (m *member) saveSnapshot() {
 	m.t.Helper()
 	conf := &raftpb.ConfState{Voters: []uint64{selfID}}
 	must(m.t, m.snaps.SaveSnap(&raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{Index: &m.index, Term: &m.term, ConfState: conf}}))
-	must(m.t, m.wal.SaveSnapshot(&walpb.Snapshot{Index: proto.Uint64(m.index), Term: proto.Uint64(m.term), ConfState: conf}))
+	must(m.t, m.wal.SaveSnapshot(&walpb.Snapshot{Index: new(m.index), Term: new(m.term), ConfState: conf}))
 }
 
 // receive is what etcd does with a snapshot from the leader, until the database would be replaced: distance entries are skipped.

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"go.etcd.io/raft/v3/raftpb"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 )
@@ -19,7 +18,7 @@ func TestV2Request(t *testing.T) {
 		m := newMember(t, Paths{Data: filepath.Join(t.TempDir(), "data")}, 3)
 		m.apply(10)
 		m.index++
-		must(t, m.wal.Save(m.state(m.index-1), []*raftpb.Entry{{Index: proto.Uint64(m.index), Term: proto.Uint64(m.term), Data: []byte(versionOf35)}}))
+		must(t, m.wal.Save(m.state(m.index-1), []*raftpb.Entry{{Index: new(m.index), Term: new(m.term), Data: []byte(versionOf35)}}))
 		return m
 	}
 	want := func(t *testing.T, m *member, want uint64) {

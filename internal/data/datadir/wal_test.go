@@ -67,7 +67,7 @@ func TestLostBatch(t *testing.T) {
 	at, size := m.index, 0
 	var batch []*raftpb.Entry
 	for i := range uint64(20000) {
-		batch = append(batch, &raftpb.Entry{Index: proto.Uint64(at + 1 + i), Term: proto.Uint64(2), Data: []byte("entry")})
+		batch = append(batch, &raftpb.Entry{Index: new(at + 1 + i), Term: proto.Uint64(2), Data: []byte("entry")})
 	}
 	must(t, m.wal.Save(&raftpb.HardState{}, batch))
 	p := m.close()
@@ -154,7 +154,7 @@ func TestOverwritten(t *testing.T) {
 	m.apply(10)
 	at := m.index
 	for i := range uint64(5) {
-		must(t, m.wal.Save(&raftpb.HardState{}, []*raftpb.Entry{{Index: proto.Uint64(at + 1 + i), Term: proto.Uint64(2), Data: []byte("lost")}}))
+		must(t, m.wal.Save(&raftpb.HardState{}, []*raftpb.Entry{{Index: new(at + 1 + i), Term: proto.Uint64(2), Data: []byte("lost")}}))
 	}
 	m.term = 3
 	m.apply(2)

@@ -15,7 +15,7 @@ func Update(ctx context.Context, path string, offset int64, from io.Reader) erro
 		return err
 	}
 	if _, err = f.Seek(offset, io.SeekStart); err == nil {
-		err = copyInBlocks(&updater{writer: writer{ctx: ctx, file: f}, offset: offset, present: make([]byte, blockSize)}, from)
+		err = copyInBlocks(&updater{ctx: ctx, file: f, offset: offset, present: make([]byte, blockSize)}, from)
 	}
 	return errors.Join(err, f.Close())
 }

@@ -176,7 +176,7 @@ func (d *Data) examine(ctx context.Context, s Source) (err error) {
 	}
 	d.checkStartable(ctx)
 	if d.hasCompleteHistory() {
-		d.Bases = append(d.Bases, &Base{Kind: Nothing, State: Sound, Contents: &backend.Contents{Facts: backend.Facts{Revision: 1}}, fit: fit{proven: true}})
+		d.Bases = append(d.Bases, &Base{Kind: Nothing, State: Sound, Contents: &backend.Contents{Revision: 1}, fit: fit{proven: true}})
 	}
 	for _, b := range slices.Backward(d.Bases) { // the snapshot first
 		if b.Kind == Nothing {

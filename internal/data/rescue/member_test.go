@@ -22,7 +22,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
-	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 )
 
 const pageSize = 4096
@@ -187,7 +186,7 @@ func (m *fakeMember) stop(path ...int) {
 }
 
 func (m *fakeMember) examine(scan bool) *Data {
-	d, err := Examine(m.t.Context(), Source{Paths: datadir.Paths{Data: m.dir}, Scan: scan})
+	d, err := Examine(m.t.Context(), Source{Data: m.dir, Scan: scan})
 	must(m.t, err)
 	m.t.Cleanup(d.Close)
 	return d

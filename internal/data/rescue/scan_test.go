@@ -29,7 +29,7 @@ func TestAdviseOffersBothPlans(t *testing.T) {
 
 func TestScannedRecords(t *testing.T) {
 	record := func(revision int64, key string) *backend.Record {
-		return &backend.Record{Revision: backend.Revision{Main: revision}, Key: key}
+		return &backend.Record{Main: revision, Key: key}
 	}
 	keys := func(records []*backend.Record) (all []string) {
 		for _, r := range records {
@@ -39,7 +39,7 @@ func TestScannedRecords(t *testing.T) {
 	}
 	const compacted = 20
 	first, last := record(2, "first"), record(30, "last")
-	commit := &Base{Contents: &backend.Contents{Facts: backend.Facts{ConsistentIndex: 40}, Records: []*backend.Record{first, last}, Holes: []backend.Span{{First: 10, Last: 29}}}}
+	commit := &Base{Contents: &backend.Contents{ConsistentIndex: 40, Records: []*backend.Record{first, last}, Holes: []backend.Span{{First: 10, Last: 29}}}}
 	runs := scannedRuns{
 		{first}, {last},
 		{record(5, "outside of the hole")},

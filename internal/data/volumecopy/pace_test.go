@@ -74,7 +74,7 @@ func TestRest(t *testing.T) {
 }
 
 func TestGrowth(t *testing.T) {
-	file := func(inode uint64, size int64) entry { return entry{stamp: stamp{inode: inode, size: size}} }
+	file := func(inode uint64, size int64) entry { return entry{inode: inode, size: size} }
 	before := tree{"defragmented": file(1, 5000), "grown": file(2, 100), "shrunk": file(3, 100), "gone": file(4, 7)}
 	now := tree{"defragmented": file(5, 1000), "grown": file(2, 300), "shrunk": file(3, 1), "1.wal": file(6, 30), "0.tmp": file(7, 4)}
 	if got := now.growthSince(before); got != 1230 {

@@ -83,7 +83,7 @@ func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
 	c := d.Container
 	var all []Clue
 	add := func(from string, level model.LogLevel, text string) {
-		all = append(all, Clue{LogEntry: model.LogEntry{Level: level, Text: logs.Quote(text)}, From: from, isFromKubelet: !strings.Contains(text, " probe failed")})
+		all = append(all, Clue{Level: level, Text: logs.Quote(text), From: from, isFromKubelet: !strings.Contains(text, " probe failed")})
 	}
 	// The last run counts, unless the container has been running for a long time since. A container that keeps restarting can be ready
 	// between its failures, so its last run counts for an hour.

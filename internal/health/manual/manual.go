@@ -140,7 +140,7 @@ func (c Cluster) servingPeer(m Member) Member {
 			return o
 		}
 	}
-	return Member{Host: model.Host{Name: "a member that serves", ClientURLs: "URL_OF_ANOTHER_MEMBER"}}
+	return Member{Name: "a member that serves", ClientURLs: "URL_OF_ANOTHER_MEMBER"}
 }
 
 func (c Cluster) dataDir(m Member) string {
@@ -175,7 +175,7 @@ func (c Cluster) AskOthers(text string) advice.Step {
 	if c.Distribution == distribution.Talos {
 		return shell("Query the other members, and add their logs to the files"+text+":", "talosctl -n OTHER_ADDRESS etcd status", "talosctl -n OTHER_ADDRESS logs etcd > OTHER.log")
 	}
-	all := Member{Host: model.Host{ClientURLs: "URLS_OF_ALL_MEMBERS"}}
+	all := Member{ClientURLs: "URLS_OF_ALL_MEMBERS"}
 	return Do("Query the other members, and evaluate their responses together with this log"+text+":", c.plugin(all, "doctor -f LOG"))
 }
 

@@ -78,7 +78,7 @@ func (hs *Hosts) DescribeHosts() manual.Cluster {
 	}
 	for _, e := range hs.MemberList() {
 		if !slices.ContainsFunc(c.Members, func(m manual.Member) bool { return m.ID == e.ID }) {
-			c.Members = append(c.Members, manual.Member{ID: e.ID, Host: model.Host{Name: e.Name, PeerURLs: strings.Join(e.PeerURLs, ",")}})
+			c.Members = append(c.Members, manual.Member{ID: e.ID, Name: e.Name, PeerURLs: strings.Join(e.PeerURLs, ",")})
 		}
 	}
 	return c

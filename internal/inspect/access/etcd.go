@@ -47,13 +47,6 @@ func OfEtcd(e Etcd) model.Access {
 	return a
 }
 
-// ExternalAddresses returns the addresses of an Etcd's externally managed members. etcd-druid 0.40 accepts them in either of two fields.
-func ExternalAddresses(u *unstructured.Unstructured) []string {
-	current, _, _ := unstructured.NestedStringSlice(u.Object, "spec", "etcd", "externallyManagedMembers", "addresses")
-	deprecated, _, _ := unstructured.NestedStringSlice(u.Object, "spec", "externallyManagedMemberAddresses")
-	return append(current, deprecated...)
-}
-
 // ExternalNames returns a name for each address of an Etcd's externally managed members. etcd-druid names such a member, and its Lease, after
 // the address. Numbered members are in the order of the addresses. exists reports whether a member of a name is known.
 func ExternalNames(etcd string, addresses []string, exists func(name string) bool) []string {

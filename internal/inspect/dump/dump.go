@@ -179,8 +179,7 @@ func foreign(subject, format string, a ...any) *fault {
 }
 
 func unreadable(name string, err error) *fault {
-	var path *os.PathError
-	if errors.As(err, &path) {
+	if path, ok := errors.AsType[*os.PathError](err); ok {
 		err = path.Err
 	}
 	return faultOf(name, "can't be read: %w", explainUnpacking(err))

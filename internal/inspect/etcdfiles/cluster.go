@@ -23,7 +23,7 @@ type builder struct {
 // Cluster builds a cluster from etcdctl output and logs, which are all assumed to describe the same cluster. The result has no members if
 // the files show none.
 func Cluster(o Output, all []Log) model.Cluster {
-	b := &builder{Cluster: model.Cluster{Key: model.Key{Name: "etcd"}, Unmanaged: model.ByEndpoints}, Output: o, byHost: map[string]int{}}
+	b := &builder{Key: model.Key{Name: "etcd"}, Unmanaged: model.ByEndpoints, Output: o, byHost: map[string]int{}}
 	b.Problems, b.PartlyRead = o.problems, o.isPartial
 	b.statuses, b.checks = slices.Clone(o.statuses), slices.Clone(o.checks)
 	if o.isFromTalos {

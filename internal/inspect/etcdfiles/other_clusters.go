@@ -15,7 +15,7 @@ import (
 func skipOtherClusters(c *model.Cluster, all []writer) (kept []writer) {
 	var own []writer
 	for _, m := range c.Members {
-		own = append(own, writer{Origin: logs.Origin{ID: m.ID.Value, ClusterID: m.ClusterID.Value, Host: model.Host{Name: m.Name}}})
+		own = append(own, writer{ID: m.ID.Value, ClusterID: m.ClusterID.Value, Name: m.Name})
 	}
 	if len(own) == 0 && len(all) > 0 {
 		own = []writer{all[max(0, slices.IndexFunc(all, writer.fails))]}

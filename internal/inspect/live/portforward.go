@@ -118,8 +118,7 @@ func upgrade(ctx context.Context, config *rest.Config, at *url.URL) (httpstream.
 
 // cause returns the cause of an UpgradeFailureError, which does not implement Unwrap.
 func cause(err error) error {
-	var failure *httpstream.UpgradeFailureError
-	if errors.As(err, &failure) {
+	if failure, ok := errors.AsType[*httpstream.UpgradeFailureError](err); ok {
 		return failure.Cause
 	}
 	return err

@@ -72,8 +72,7 @@ func (r *forwardRoute) Failure() (bool, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, c := range slices.Backward(r.conns) {
-		var failure *ForwardError
-		if errors.As(c.Failure(), &failure) {
+		if failure, ok := errors.AsType[*ForwardError](c.Failure()); ok {
 			return !failure.Refused() && !c.answered.Load(), failure
 		}
 	}
@@ -142,8 +141,7 @@ func (r *directRoute) Failure() (bool, error) {
 		return true, fmt.Errorf("%w: externally managed members are queried at their own addresses. "+
 			"Run the command where these addresses can be reached, for example in a pod, or with --live=false", why)
 	}
-	var unresolved *net.DNSError
-	if errors.As(r.err, &unresolved) {
+	if _, ok := errors.AsType[*net.DNSError](r.err); ok {
 		if r.unresolved == "" {
 			return true, r.err
 		}

@@ -10,7 +10,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
 
@@ -42,7 +41,7 @@ func TestSuggestHidden(t *testing.T) {
 		t.Fatal(err)
 	}
 	secret := func(name string, pair pki.Pair) corev1.Secret {
-		return corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}, Data: map[string][]byte{"tls.crt": pair.Cert, "tls.key": pair.Key}}
+		return corev1.Secret{Name: name, Data: map[string][]byte{"tls.crt": pair.Cert, "tls.key": pair.Key}}
 	}
 	variables := map[string]string{
 		"ETCD_ADVERTISE_CLIENT_URLS": "https://main:2379", "ETCD_TRUSTED_CA_FILE": "/trust/bundle.pem", "ETCD_CERT_FILE": "/tls/tls.crt", "ETCD_KEY_FILE": "/tls/tls.key",

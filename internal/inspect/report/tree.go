@@ -11,7 +11,7 @@ import (
 // names are the fields, in lower case, that name an object, a member, an address or an image. They are kept exactly, in objects and in facts.
 var names = func() map[string]bool {
 	all := map[string]bool{}
-	for _, field := range strings.Fields(`
+	for field := range strings.FieldsSeq(`
 		name namespace uid generatename kind apiversion resourceversion nodename podname claimname volumename storageclassname serviceaccountname servicename
 		secretname image imageid containerid hostip podip ip volumehandle driver holderidentity etcdname volumeclaimtemplate membernameprefix storageclass
 		pod listedas address urls external owneruid claimuid id clusterid memberid leader peerurls clienturls endpoint node zone claim volume handle

@@ -16,7 +16,7 @@ var wordList string
 // project.
 var vocabulary = sync.OnceValue(func() map[string]bool {
 	words := map[string]bool{}
-	for _, word := range strings.Fields(wordList) {
+	for word := range strings.FieldsSeq(wordList) {
 		words[word] = true
 	}
 	return words

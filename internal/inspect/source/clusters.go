@@ -107,7 +107,7 @@ type cluster struct {
 func (b *builder) cluster(key model.Key) *cluster {
 	c := b.clusters[key]
 	if c == nil {
-		c = &cluster{Cluster: model.Cluster{Key: key}, byPod: map[string]*model.Member{}}
+		c = &cluster{Key: key, byPod: map[string]*model.Member{}}
 		if key.Kind == model.KindEtcd {
 			c.etcd = b.etcdsByName[key.Namespace+"/"+key.Name]
 		}

@@ -46,7 +46,7 @@ func (a *podAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	status := func(code int, reason metav1.StatusReason) {
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(code)
-		_ = json.NewEncoder(w).Encode(metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: "Failure", Message: resource + " is refused", Reason: reason, Code: int32(code)})
+		_ = json.NewEncoder(w).Encode(metav1.Status{APIVersion: "v1", Kind: "Status", Status: "Failure", Message: resource + " is refused", Reason: reason, Code: int32(code)})
 	}
 	switch {
 	case err != nil:
@@ -97,9 +97,9 @@ func etcdPod(namespace, name string, labels map[string]string, owner metav1.Owne
 	yes := true
 	owner.Controller = &yes
 	return corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: labels, OwnerReferences: []metav1.OwnerReference{owner}},
-		Spec:       corev1.PodSpec{NodeName: "cp-1", Containers: []corev1.Container{{Name: "etcd", Command: []string{"etcd", "--advertise-client-urls=https://10.0.0.1:2379"}}}},
-		Status:     corev1.PodStatus{Phase: corev1.PodRunning},
+		Namespace: namespace, Name: name, Labels: labels, OwnerReferences: []metav1.OwnerReference{owner},
+		Spec:   corev1.PodSpec{NodeName: "cp-1", Containers: []corev1.Container{{Name: "etcd", Command: []string{"etcd", "--advertise-client-urls=https://10.0.0.1:2379"}}}},
+		Status: corev1.PodStatus{Phase: corev1.PodRunning},
 	}
 }
 
@@ -114,12 +114,12 @@ func anyEtcd(foreign int) *podAPI {
 			etcdPod("kube-system", "etcd-cp-1", map[string]string{"component": "etcd", "tier": "control-plane"}, metav1.OwnerReference{Kind: "Node", Name: "cp-1"}),
 		},
 		sets: []appsv1.StatefulSet{{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "app", Name: "main"},
-			Spec:       appsv1.StatefulSetSpec{Selector: &metav1.LabelSelector{MatchLabels: name}, Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "etcd", Command: []string{"etcd"}}}}}},
-		}, {ObjectMeta: metav1.ObjectMeta{Namespace: "app", Name: "web"}}},
+			Namespace: "app", Name: "main",
+			Spec: appsv1.StatefulSetSpec{Selector: &metav1.LabelSelector{MatchLabels: name}, Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "etcd", Command: []string{"etcd"}}}}}},
+		}, {Namespace: "app", Name: "web"}},
 	}
 	for i := range foreign {
-		a.pods = append(a.pods, corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "web", Name: fmt.Sprint("web-", i), Labels: map[string]string{"app": "web"}}})
+		a.pods = append(a.pods, corev1.Pod{Namespace: "web", Name: fmt.Sprint("web-", i), Labels: map[string]string{"app": "web"}})
 	}
 	return a
 }

@@ -45,7 +45,7 @@ func FuzzReadFiles(f *testing.F) {
 	seen := map[string]bool{}
 	states := captured(f)
 	for _, state := range slices.Sorted(maps.Keys(states)) {
-		for _, document := range bytes.Split(states[state], []byte("\n---\n")) {
+		for document := range bytes.SplitSeq(states[state], []byte("\n---\n")) {
 			// One of each kind: a fuzzer gets farther with small files.
 			kind := string(document[bytes.Index(document, []byte("kind: ")):][:16])
 			if !seen[kind] {
@@ -75,7 +75,7 @@ func FuzzClusters(f *testing.F) {
 	var objects [][]any
 	for i, name := range names {
 		var list []any
-		for _, document := range strings.Split(string(states[name]), "\n---\n") {
+		for document := range strings.SplitSeq(string(states[name]), "\n---\n") {
 			var o any
 			if err := yaml.Unmarshal([]byte(document), &o); err != nil {
 				f.Fatal(err)

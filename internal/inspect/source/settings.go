@@ -62,7 +62,7 @@ func (p probe) typed() *corev1.Probe {
 	if len(p.Exec.Value.Command.Value) == 0 {
 		return nil
 	}
-	return &corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: p.Exec.Value.Command.Value}}}
+	return &corev1.Probe{Exec: &corev1.ExecAction{Command: p.Exec.Value.Command.Value}}
 }
 
 // isEtcd reports whether the container's command is etcd itself.

@@ -57,8 +57,8 @@ func fillFields(v reflect.Value, counter *int32) {
 	}
 	switch v.Kind() {
 	case reflect.Struct:
-		for i := range v.NumField() {
-			fillFields(v.Field(i), counter)
+		for _, field := range v.Fields() {
+			fillFields(field, counter)
 		}
 	case reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))

@@ -22,8 +22,8 @@ import (
 func procedure(objects ...runtime.Object) *Procedure {
 	kinds := map[schema.GroupVersionResource]string{v1alpha1.EtcdMemberResource: "EtcdMemberList"}
 	return &Procedure{
-		Cluster: Cluster{Key: model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}, Members: []string{"main-0"}},
-		Writer:  Writer{Client: dynamicfake.NewSimpleDynamicClientWithCustomListKinds(runtime.NewScheme(), kinds, objects...), FieldManager: "test"},
+		Key: model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}, Members: []string{"main-0"},
+		Writer: Writer{Client: dynamicfake.NewSimpleDynamicClientWithCustomListKinds(runtime.NewScheme(), kinds, objects...), FieldManager: "test"},
 	}
 }
 
@@ -109,7 +109,7 @@ func TestReadyPods(t *testing.T) {
 		{"without a probe that says nothing", 3, nil, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: "main"}, Status: appsv1.StatefulSetStatus{ReadyReplicas: test.ready}}
+			set := &appsv1.StatefulSet{Name: "main", Status: appsv1.StatefulSetStatus{ReadyReplicas: test.ready}}
 			set.Spec.Template.Spec.Containers = []corev1.Container{{Name: "etcd", ReadinessProbe: test.probe}}
 			for _, unattended := range []bool{false, true} {
 				p := procedure()
@@ -125,8 +125,8 @@ func TestReadyPods(t *testing.T) {
 
 // TestLeftClaim: the claim of a member that was scaled in may hold the data of a cluster.
 func TestLeftClaim(t *testing.T) {
-	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: "main"}}
-	set.Spec.VolumeClaimTemplates = []corev1.PersistentVolumeClaim{{ObjectMeta: metav1.ObjectMeta{Name: "data"}}}
+	set := &appsv1.StatefulSet{Name: "main"}
+	set.Spec.VolumeClaimTemplates = []corev1.PersistentVolumeClaim{{Name: "data"}}
 	for claim, refused := range map[string]bool{"none": false, "data-main-1": true, "data-main-4": true, "data-other-1": false, "log-main-1": false} {
 		p := procedure(object(corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim"), claim, time.Now(), map[string]any{}))
 		if err := p.Check(t.Context(), set); IsRefused(err) != refused || !refused && err != nil {
@@ -138,8 +138,8 @@ func TestLeftClaim(t *testing.T) {
 // TestOlder: what is older than the StatefulSet may be of a former cluster. Only where nobody confirms the bootstrap is it refused.
 func TestOlder(t *testing.T) {
 	made := time.Now().Add(-time.Hour)
-	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: "main", CreationTimestamp: metav1.NewTime(made)}}
-	set.Spec.VolumeClaimTemplates = []corev1.PersistentVolumeClaim{{ObjectMeta: metav1.ObjectMeta{Name: "data"}}}
+	set := &appsv1.StatefulSet{Name: "main", CreationTimestamp: metav1.NewTime(made)}
+	set.Spec.VolumeClaimTemplates = []corev1.PersistentVolumeClaim{{Name: "data"}}
 	for _, kind := range []string{"Pod", "PersistentVolumeClaim"} {
 		name := map[string]string{"Pod": "main-0", "PersistentVolumeClaim": "data-main-0"}[kind]
 		for _, older := range []bool{true, false} {

@@ -17,7 +17,7 @@ import (
 
 // TestOfSet: a pod with the cluster's labels is the StatefulSet's only if no Job owns it.
 func TestOfSet(t *testing.T) {
-	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: "main"}}
+	set := &appsv1.StatefulSet{Name: "main"}
 	selector := labels.SelectorFromSet(labels.Set{"app": "etcd"})
 	yes := true
 	for name, c := range map[string]struct {
@@ -31,7 +31,7 @@ func TestOfSet(t *testing.T) {
 		"a compaction Job's":    {&metav1.OwnerReference{Kind: "Job", Name: "main-compactor", Controller: &yes}, "etcd", false},
 		"another StatefulSet's": {&metav1.OwnerReference{Kind: "StatefulSet", Name: "main-events", Controller: &yes}, "etcd", false},
 	} {
-		p := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": c.label}}}
+		p := &corev1.Pod{Labels: map[string]string{"app": c.label}}
 		if c.owner != nil {
 			p.OwnerReferences = []metav1.OwnerReference{*c.owner}
 		}
@@ -66,8 +66,8 @@ func TestBudgetWithJob(t *testing.T) {
 			})
 			job := []metav1.OwnerReference{{Kind: "Job", Name: "main-compactor", Controller: new(true)}}
 			pods := model.Known([]corev1.Pod{
-				{ObjectMeta: metav1.ObjectMeta{Name: "compact", Labels: map[string]string{"app": c.label}, OwnerReferences: job}, Status: corev1.PodStatus{Phase: c.phase}},
-				{ObjectMeta: metav1.ObjectMeta{Name: "main-1", Labels: set.Spec.Template.Labels}, Status: corev1.PodStatus{Phase: corev1.PodRunning}},
+				{Name: "compact", Labels: map[string]string{"app": c.label}, OwnerReferences: job, Status: corev1.PodStatus{Phase: c.phase}},
+				{Name: "main-1", Labels: set.Spec.Template.Labels, Status: corev1.PodStatus{Phase: corev1.PodRunning}},
 			}, model.SourceWorkload, metav1.Now().Time)
 			if name == "never ends" {
 				pods.Value[0].Spec.RestartPolicy = corev1.RestartPolicyAlways

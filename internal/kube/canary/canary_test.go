@@ -46,8 +46,8 @@ func TestCanaryPod(t *testing.T) {
 			{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: "b", Operator: "Exists"}, inZone}},
 		}}}},
 		Volumes: []corev1.Volume{
-			{Name: "db", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "c1"}}},
-			{Name: "wal", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "c2"}}},
+			{Name: "db", PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "c1"}},
+			{Name: "wal", PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "c2"}},
 		},
 		Containers: []corev1.Container{{
 			Name: "db", Image: "etcd:1", Command: []string{worker.IdleCommand}, SecurityContext: &corev1.SecurityContext{ReadOnlyRootFilesystem: &yes},
@@ -115,15 +115,15 @@ func withoutVolumes(t *testing.T) (*kubeclient.Clients, func() string) {
 	var mu sync.Mutex
 	var asked []string
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		answer, code := any(metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: metav1.StatusSuccess}), http.StatusOK
+		answer, code := any(metav1.Status{APIVersion: "v1", Kind: "Status", Status: metav1.StatusSuccess}), http.StatusOK
 		switch {
 		case strings.Contains(r.URL.Path, "/persistentvolumes/"):
 			answer, code = apierrors.NewForbidden(schema.GroupResource{Resource: "persistentvolumes"}, "pv", nil).ErrStatus, http.StatusForbidden
 		case r.Method == http.MethodGet && strings.HasSuffix(r.URL.Path, "/persistentvolumeclaims"):
-			answer = corev1.PersistentVolumeClaimList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaimList"}, Items: []corev1.PersistentVolumeClaim{
-				{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "canary", UID: "u"}, Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}}}}
+			answer = corev1.PersistentVolumeClaimList{APIVersion: "v1", Kind: "PersistentVolumeClaimList", Items: []corev1.PersistentVolumeClaim{
+				{Namespace: "ns", Name: "canary", UID: "u", Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}}}}
 		case r.Method == http.MethodGet:
-			answer = corev1.PodList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PodList"}}
+			answer = corev1.PodList{APIVersion: "v1", Kind: "PodList"}
 		default:
 			mu.Lock()
 			defer mu.Unlock()
@@ -136,7 +136,7 @@ func withoutVolumes(t *testing.T) (*kubeclient.Clients, func() string) {
 		}
 	}))
 	t.Cleanup(server.Close)
-	c, err := kubeclient.New(&rest.Config{Host: server.URL, ContentConfig: rest.ContentConfig{ContentType: "application/json"}})
+	c, err := kubeclient.New(&rest.Config{Host: server.URL, ContentType: "application/json"})
 	if err != nil {
 		t.Fatal(err)
 	}

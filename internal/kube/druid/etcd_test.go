@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -35,7 +34,7 @@ func TestChangedByTask(t *testing.T) {
 			"metadata": map[string]any{"generation": c.generation}, "spec": map[string]any{"storageCapacity": c.capacity}, "status": map[string]any{"observedGeneration": c.observed},
 		}}
 		task := &v1alpha1.EtcdMemberTask{}
-		task.Spec.Config.RollVolumes = &v1alpha1.RollVolumes{Size: ptr.To(resource.MustParse("20Gi"))}
+		task.Spec.Config.RollVolumes = &v1alpha1.RollVolumes{Size: new(resource.MustParse("20Gi"))}
 		if got := isChangedOnlyByTask(etcd, task); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}

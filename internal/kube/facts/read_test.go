@@ -94,7 +94,7 @@ func TestSameSet(t *testing.T) {
 // Probes that a learner passes.
 func TestLearnerProbes(t *testing.T) {
 	for path, passes := range map[string]bool{"/health": true, "/livez": true, "/version": true, "/metrics": true, "/readyz": false, "/healthz": false} {
-		p := &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: path, Port: intstr.FromInt32(2381)}}}
+		p := &corev1.Probe{HTTPGet: &corev1.HTTPGetAction{Path: path, Port: intstr.FromInt32(2381)}}
 		if got := canLearnerPass(p); got != passes {
 			t.Errorf("%s passes: %v", path, got)
 		}
@@ -104,8 +104,8 @@ func TestLearnerProbes(t *testing.T) {
 // TestClaimUsers: whatever was scheduled with a member's claim keeps it in use, but for the member's own pod.
 func TestClaimUsers(t *testing.T) {
 	uses := func(name, node, claim string, phase corev1.PodPhase) corev1.Pod {
-		return corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.PodStatus{Phase: phase}, Spec: corev1.PodSpec{
-			NodeName: node, Volumes: []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim}}}},
+		return corev1.Pod{Name: name, Status: corev1.PodStatus{Phase: phase}, Spec: corev1.PodSpec{
+			NodeName: node, Volumes: []corev1.Volume{{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim}}},
 		}}
 	}
 	c := &model.Cluster{Members: []model.Member{

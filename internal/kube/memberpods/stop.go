@@ -62,7 +62,7 @@ func (c *Client) Evict(ctx context.Context, namespace, name, uid string, dryRun 
 		return err
 	}
 	eviction := &policyv1.Eviction{
-		ObjectMeta:    metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		DeleteOptions: &metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &pod.UID}},
 	}
 	options := metav1.CreateOptions{}

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -16,7 +15,7 @@ import (
 func lastPassPod(t *testing.T, security corev1.PodSecurityContext, writableClaims bool) *corev1.Pod {
 	t.Helper()
 	w := workersOf(t, &corev1.PodSpec{SecurityContext: &security, Containers: []corev1.Container{{Name: "etcd"}}})
-	sources := []*corev1.PersistentVolumeClaim{{ObjectMeta: metav1.ObjectMeta{Name: "data-main-0"}}}
+	sources := []*corev1.PersistentVolumeClaim{{Name: "data-main-0"}}
 	return copierPod(w, "agent", &v1alpha1.EtcdMemberTask{}, "main-0", copyJob{sources: sources, token: "held", writableClaims: writableClaims})
 }
 
@@ -62,7 +61,7 @@ func TestStopRelabelling(t *testing.T) {
 			deleted = deleted || r.Method == http.MethodDelete
 			return *lastPassPod(t, corev1.PodSecurityContext{}, writable)
 		})
-		task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "etcd", Name: "roll"}}
+		task := &v1alpha1.EtcdMemberTask{Namespace: "etcd", Name: "roll"}
 		if err := New(clients, "agent").stopRelabelling(t.Context(), task, Move{Pod: "main-0"}); err != nil || deleted != writable {
 			t.Errorf("with writable PVCs %t: deleted is %t, error %v", writable, deleted, err)
 		}

@@ -84,7 +84,7 @@ func (c *Client) DiscardEarlyCopies(ctx context.Context, t *v1alpha1.EtcdMemberT
 
 // SteerCopier gives the copier with that UID a turn. Without a turn, or if the request is refused, the copier is deleted.
 func (c *Client) SteerCopier(ctx context.Context, t *v1alpha1.EtcdMemberTask, member, uid string, turn model.ReadTurn) error {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: t.Namespace, Name: copierName(t, member), UID: types.UID(uid)}}
+	pod := &corev1.Pod{Namespace: t.Namespace, Name: copierName(t, member), UID: types.UID(uid)}
 	if turn != "" {
 		if isSent, err := c.workers.SendRequest(ctx, pod, string(turn)); isSent || err != nil {
 			return err

@@ -85,7 +85,7 @@ func (c *Client) newClaimRecord(ctx context.Context, t *v1alpha1.EtcdMemberTask,
 // tryEmptyClaim creates a PVC without a volume name as a dry run, and returns the API server's response. This also works for an existing
 // PVC, because admission runs before the check for existence.
 func (c *Client) tryEmptyClaim(ctx context.Context, namespace, name string, next *volumes.ClaimRecord) error {
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PersistentVolumeClaimSpec{
+	claim := &corev1.PersistentVolumeClaim{Name: name, Spec: corev1.PersistentVolumeClaimSpec{
 		AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 	}}
 	// Use the real size where known, so that a LimitRange does not reject the request first.

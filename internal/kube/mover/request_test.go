@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
@@ -13,7 +12,7 @@ import (
 )
 
 func waitingPod(container, request, declaration string, args ...string) *corev1.Pod {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{worker.AnnotationOwnContainer: container, v1alpha1.AnnotationLastPass: request}}}
+	pod := &corev1.Pod{Annotations: map[string]string{worker.AnnotationOwnContainer: container, v1alpha1.AnnotationLastPass: request}}
 	pod.Spec.Containers = []corev1.Container{{Name: container, Args: args}}
 	worker.AddRequestVolume(pod)
 	pod.Status.InitContainerStatuses = []corev1.ContainerStatus{

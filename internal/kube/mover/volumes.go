@@ -247,7 +247,7 @@ func (c *Client) discardVolume(ctx context.Context, t *v1alpha1.EtcdMemberTask, 
 	if !ofMove {
 		return nil // Someone has given the volume to another PVC.
 	}
-	former := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: ref.Namespace, Name: ref.Name, UID: ref.UID}}
+	former := &corev1.PersistentVolumeClaim{Namespace: ref.Namespace, Name: ref.Name, UID: ref.UID}
 	former.Spec.VolumeName = pv.Name
 	if shared, err := c.volumes.RetainShared(ctx, former); shared || err != nil {
 		return err

@@ -50,7 +50,7 @@ func TestSettings(t *testing.T) {
 		"if [ -f /x ]; then " + etcd + "--force-new-cluster; fi; " + etcd: undecided,
 		"F=; [ -f /x ] && F=--force-new-cluster; " + etcd + "$F":          undecided,
 	} {
-		trial := Trial{Set: &statefulset.Manifest{}, Pods: []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: spec(etcd)}}}
+		trial := Trial{Set: &statefulset.Manifest{}, Pods: []corev1.Pod{{Name: "main-0", Spec: spec(etcd)}}}
 		trial.Set.Set.Spec.Template.Spec, trial.Set.Set.Status.UpdateRevision = spec(script), "newer"
 		next, err := trial.Settings(t.Context(), "main-0")
 		got := fmt.Sprintf("forces %t, unchecked %d, name %v, changes %v, ports %v, closed [%s], quota %d, invalid [%s]",
@@ -75,7 +75,7 @@ func TestChangedResources(t *testing.T) {
 		{"1Gi", "1073741824", ""},
 		{"1Gi", "", ""},
 	} {
-		trial := Trial{Set: &statefulset.Manifest{}, Pods: []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: spec(c.from)}}}
+		trial := Trial{Set: &statefulset.Manifest{}, Pods: []corev1.Pod{{Name: "main-0", Spec: spec(c.from)}}}
 		trial.Set.Set.Spec.Template.Spec, trial.Set.Set.Status.UpdateRevision = spec(c.to), "newer"
 		next, err := trial.Settings(t.Context(), "main-0")
 		if got := strings.Join(next.Changes, "; "); err != nil || got != c.want {

@@ -106,7 +106,7 @@ func (r *Reader) pod(name string) *corev1.Pod {
 	if i := slices.IndexFunc(r.Pods, func(p corev1.Pod) bool { return p.Name == name }); i >= 0 {
 		return &r.Pods[i]
 	}
-	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	return &corev1.Pod{Name: name}
 }
 
 // node reads a node. It returns nil if the node does not exist.
@@ -141,7 +141,7 @@ func (r *Reader) choose(ctx context.Context, pod *corev1.Pod, own *corev1.Node, 
 	}
 	fit, why, err := r.fittingNodes(ctx, next, own)
 	if err != nil || len(fit) == 0 {
-		return choice{requestCheck: requestCheck{failure: why}}, err
+		return choice{failure: why}, err
 	}
 	requests, err := r.checkRequests(ctx, next, pod, own, fit)
 	return choice{fit, requests}, err

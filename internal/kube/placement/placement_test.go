@@ -20,7 +20,7 @@ func TestNeighbours(t *testing.T) {
 		"a free node fits":         {[]bool{true, false, false, false}, 0},
 		"a free node does not fit": {[]bool{true, false, false, true}, 1},
 	} {
-		r := Reader{Set: &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{UID: "set"}}}
+		r := Reader{Set: &appsv1.StatefulSet{UID: "set"}}
 		owners := []metav1.OwnerReference{{UID: "set", Controller: new(true)}}
 		for i, cordoned := range c.cordoned {
 			meta := metav1.ObjectMeta{Name: fmt.Sprint(i), OwnerReferences: owners}
@@ -47,9 +47,9 @@ func TestNodeInClass(t *testing.T) {
 			RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{apart},
 		}}
 		for _, name := range []string{"used", "free"} {
-			r.nodes = append(r.nodes, corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"zone": name}}})
+			r.nodes = append(r.nodes, corev1.Node{Name: name, Labels: map[string]string{"zone": name}})
 		}
-		r.Pods = []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-1", Labels: labels}, Spec: corev1.PodSpec{NodeName: "used"}}}
+		r.Pods = []corev1.Pod{{Name: "main-1", Labels: labels, Spec: corev1.PodSpec{NodeName: "used"}}}
 		if got, err := r.Read(t.Context(), "main-0", nil, nil); err != nil || got.NoNodeInClass != want || got.NoNodeForNew != "" {
 			t.Errorf("a class in zone %s gives %+v, %v", zone, got, err)
 		}

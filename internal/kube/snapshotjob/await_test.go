@@ -16,10 +16,10 @@ import (
 
 // TestJobIsNotAwaitedForEver: a Job whose pod is not created or does not start says why.
 func TestJobIsNotAwaitedForEver(t *testing.T) {
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "main-snapshot", UID: "job", CreationTimestamp: metav1.Now()}}
+	job := &batchv1.Job{Name: "main-snapshot", UID: "job", CreationTimestamp: metav1.Now()}
 	failed := job.DeepCopy()
 	failed.Status.Conditions = []batchv1.JobCondition{{Type: batchv1.JobFailed, Status: corev1.ConditionTrue, Message: "past its deadline"}}
-	unscheduled := corev1.Pod{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: job.CreationTimestamp}}
+	unscheduled := corev1.Pod{CreationTimestamp: job.CreationTimestamp}
 	unscheduled.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Message: "no node"}}
 	c := &kubeclient.Clients{Core: fake.NewClientset(&corev1.Event{InvolvedObject: corev1.ObjectReference{UID: "job"}, Message: "exceeded quota"}).CoreV1()}
 	for name, test := range map[string]struct {

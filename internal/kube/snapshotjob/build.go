@@ -69,7 +69,7 @@ func (s *Snapshots) Job() *batchv1.Job {
 	meta.GenerateName = kubeclient.Shorten(s.Cluster.Name, "-"+cmp.Or(string(s.Reading), "snapshot")+"-")
 	spec := s.jobSpec()
 	spec.TTLSecondsAfterFinished, spec.BackoffLimit = new(int32(jobTTLSeconds)), new(int32(0))
-	return &batchv1.Job{TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"}, ObjectMeta: meta, Spec: spec}
+	return &batchv1.Job{APIVersion: "batch/v1", Kind: "Job", ObjectMeta: meta, Spec: spec}
 }
 
 // CronJob returns a CronJob that takes snapshots on a schedule, one at a time. The CronJob has no owner. Tasks recreate the
@@ -78,7 +78,7 @@ func (s *Snapshots) CronJob(schedule string) *batchv1.CronJob {
 	meta := s.meta()
 	meta.Name = CronJobName(s.Cluster)
 	return &batchv1.CronJob{
-		TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"}, ObjectMeta: meta,
+		APIVersion: "batch/v1", Kind: "CronJob", ObjectMeta: meta,
 		Spec: batchv1.CronJobSpec{
 			Schedule: schedule, TimeZone: new("UTC"), // Unlike Etc/UTC, this name needs no time zone database.
 			ConcurrencyPolicy: batchv1.ForbidConcurrent, StartingDeadlineSeconds: new(int64(startingDeadlineSeconds)),
@@ -209,7 +209,7 @@ func (s *Snapshots) newPodWithGroup(w worker.Builder) *corev1.Pod {
 // nil if the members do not use TLS or no CA is known.
 func (s *Snapshots) credentials() (*corev1.Volume, []string) {
 	from := func(secret string, items ...corev1.KeyToPath) corev1.VolumeProjection {
-		return corev1.VolumeProjection{Secret: &corev1.SecretProjection{LocalObjectReference: corev1.LocalObjectReference{Name: secret}, Items: items}}
+		return corev1.VolumeProjection{Secret: &corev1.SecretProjection{Name: secret, Items: items}}
 	}
 	if !s.Access.TLS || s.Access.CASecret+s.Access.CAConfigMap == "" {
 		return nil, nil
@@ -217,7 +217,7 @@ func (s *Snapshots) credentials() (*corev1.Volume, []string) {
 	key := cmp.Or(s.Access.CAKey, "ca.crt")
 	sources, flags := []corev1.VolumeProjection{from(s.Access.CASecret, corev1.KeyToPath{Key: key, Path: "ca.crt"})}, []string{"--cacert=" + credentialDir + "/ca.crt"}
 	if name := s.Access.CAConfigMap; name != "" {
-		sources[0] = corev1.VolumeProjection{ConfigMap: &corev1.ConfigMapProjection{LocalObjectReference: corev1.LocalObjectReference{Name: name}, Items: sources[0].Secret.Items}}
+		sources[0] = corev1.VolumeProjection{ConfigMap: &corev1.ConfigMapProjection{Name: name, Items: sources[0].Secret.Items}}
 	}
 	if client := s.Access.ClientSecret; client != "" {
 		cert, key := s.Access.ClientKeys()
@@ -225,7 +225,7 @@ func (s *Snapshots) credentials() (*corev1.Volume, []string) {
 		flags = append(flags, "--cert="+credentialDir+"/"+corev1.TLSCertKey, "--key="+credentialDir+"/"+corev1.TLSPrivateKeyKey)
 	}
 	projected := &corev1.ProjectedVolumeSource{Sources: sources, DefaultMode: new(int32(0o444))}
-	return &corev1.Volume{Name: credentialVolume, VolumeSource: corev1.VolumeSource{Projected: projected}}, flags
+	return &corev1.Volume{Name: credentialVolume, Projected: projected}, flags
 }
 
 // loginEnv returns the environment variables with etcd's user and password, which the kubelet reads from their Secret. It returns nil if the
@@ -243,7 +243,7 @@ func (s *Snapshots) loginEnv() []corev1.EnvVar {
 // fromSecret returns a variable that refers to a key of a Secret. The reference is optional, so that the pod fails with a message instead
 // of waiting for a missing Secret.
 func fromSecret(name, secret, key string) corev1.EnvVar {
-	ref := &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: secret}, Key: key, Optional: new(true)}
+	ref := &corev1.SecretKeySelector{Name: secret, Key: key, Optional: new(true)}
 	return corev1.EnvVar{Name: name, ValueFrom: &corev1.EnvVarSource{SecretKeyRef: ref}}
 }
 

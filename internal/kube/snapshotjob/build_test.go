@@ -135,7 +135,7 @@ func TestFitSnapshots(t *testing.T) {
 func TestSnapshotOnSeed(t *testing.T) {
 	s := &Snapshots{Cluster: model.Key{Kind: model.KindEtcd, Name: "etcd-main"}, Access: model.Access{Port: 2379}}
 	for label, seed := range map[string]bool{"networking.gardener.cloud/to-public-networks": true, "app": false} {
-		pod := s.newPod(worker.Builder{Members: &corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{label: "allowed"}}}, Etcd: &corev1.Container{}})
+		pod := s.newPod(worker.Builder{Members: &corev1.PodTemplateSpec{Labels: map[string]string{label: "allowed"}}, Etcd: &corev1.Container{}})
 		for _, want := range []string{"networking.gardener.cloud/to-dns", "networking.resources.gardener.cloud/to-etcd-main-client-tcp-2379"} {
 			if (pod.Labels[want] == "allowed") != seed {
 				t.Errorf("members with %s: the pod has %v", label, pod.Labels)

@@ -8,7 +8,7 @@ import (
 
 func TestOriginsDiffer(t *testing.T) {
 	unread := func(ca string) string {
-		return "etcd@" + fingerprint(&rest.Config{Host: "https://api.example", TLSClientConfig: rest.TLSClientConfig{CAData: []byte(ca)}})
+		return "etcd@" + fingerprint(&rest.Config{Host: "https://api.example", CAData: []byte(ca)})
 	}
 	for pair, want := range map[[2]string]bool{
 		{"etcd/1", "etcd/1"}: false, {"etcd/1", "etcd/2"}: true, {"etcd", "etcd/2"}: false, {"staging", "etcd/2"}: true,

@@ -166,7 +166,7 @@ func (c *Client) dryRun(ctx context.Context, m *Manifest, cluster *model.Cluster
 		return fmt.Errorf("StatefulSet %s/%s can't be created as the task requests: %w", namespace, name, err)
 	}
 	for i, template := range claims {
-		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: kubeclient.Shorten(name, "-dry-run-"+template.Name)}, Spec: template.Spec}
+		claim := &corev1.PersistentVolumeClaim{Name: kubeclient.Shorten(name, "-dry-run-"+template.Name), Spec: template.Spec}
 		made, err := c.api.Core.PersistentVolumeClaims(namespace).Create(ctx, claim, options)
 		quota, exceeded := kubeclient.ExceededQuota(err)
 		if exceeded && m.isRecreatedLast(t) && t.Status.StartedAt != nil {

@@ -109,7 +109,7 @@ func TestDroppedAttributesClass(t *testing.T) {
 				}
 			}))
 			defer server.Close()
-			c, err := kubeclient.New(&rest.Config{Host: server.URL, ContentConfig: rest.ContentConfig{ContentType: "application/json"}})
+			c, err := kubeclient.New(&rest.Config{Host: server.URL, ContentType: "application/json"})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -150,7 +150,7 @@ func TestExpansionUnderQuota(t *testing.T) {
 				}
 			}))
 			defer server.Close()
-			api, err := kubeclient.New(&rest.Config{Host: server.URL, ContentConfig: rest.ContentConfig{ContentType: "application/json"}})
+			api, err := kubeclient.New(&rest.Config{Host: server.URL, ContentType: "application/json"})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -59,9 +59,9 @@ func withConfiguration(t *testing.T, text, changed string) *kubeclient.Clients {
 
 func TestReadDataPlaces(t *testing.T) {
 	set := kubetest.ParseSet(t, configuredSet)
-	pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: *set.Spec.Template.Spec.DeepCopy()}
+	pod := corev1.Pod{Name: "main-0", Spec: *set.Spec.Template.Spec.DeepCopy()}
 	pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{
-		Name: "b", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "b-main-0"}},
+		Name: "b", PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "b-main-0"},
 	})
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{
 		Name: "etcd", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.Date(2025, 6, 1, 0, 0, 0, 0, time.UTC)}},

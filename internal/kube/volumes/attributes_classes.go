@@ -45,7 +45,7 @@ func (c *Client) readAttributesClass(ctx context.Context, name string) (model.At
 // example for lack of permission, API discovery is used instead.
 func (c *Client) isAttributesClassDropped(ctx context.Context, set *appsv1.StatefulSet, name string) bool {
 	if templates := statefulset.ClaimTemplates(set); len(templates) > 0 {
-		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: kubeclient.Shorten(set.Name, "-dry-run")}, Spec: templates[0].Spec}
+		claim := &corev1.PersistentVolumeClaim{Name: kubeclient.Shorten(set.Name, "-dry-run"), Spec: templates[0].Spec}
 		claim.Spec.VolumeAttributesClassName = &name
 		if made, err := c.api.Core.PersistentVolumeClaims(set.Namespace).Create(ctx, claim, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}); err == nil {
 			return made.Spec.VolumeAttributesClassName == nil

@@ -90,11 +90,11 @@ func TestCanaryOnOldVolume(t *testing.T) {
 		patched := false
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", "application/json")
-			var answer any = metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: metav1.StatusSuccess}
+			var answer any = metav1.Status{APIVersion: "v1", Kind: "Status", Status: metav1.StatusSuccess}
 			if strings.Contains(r.URL.Path, "/persistentvolumes/") {
-				pv := corev1.PersistentVolume{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolume"},
-					ObjectMeta: metav1.ObjectMeta{Name: "pv", CreationTimestamp: metav1.NewTime(c.made), Annotations: map[string]string{annotationProvisioned: "csi"}},
-					Spec:       corev1.PersistentVolumeSpec{PersistentVolumeReclaimPolicy: corev1.PersistentVolumeReclaimRetain, ClaimRef: &corev1.ObjectReference{UID: "u"}}}
+				pv := corev1.PersistentVolume{APIVersion: "v1", Kind: "PersistentVolume",
+					Name: "pv", CreationTimestamp: metav1.NewTime(c.made), Annotations: map[string]string{annotationProvisioned: "csi"},
+					Spec: corev1.PersistentVolumeSpec{PersistentVolumeReclaimPolicy: corev1.PersistentVolumeReclaimRetain, ClaimRef: &corev1.ObjectReference{UID: "u"}}}
 				if r.Method == http.MethodPatch {
 					patched = true
 					pv.Spec.PersistentVolumeReclaimPolicy = corev1.PersistentVolumeReclaimDelete
@@ -105,11 +105,11 @@ func TestCanaryOnOldVolume(t *testing.T) {
 				t.Error(err)
 			}
 		}))
-		clients, err := kubeclient.New(&rest.Config{Host: server.URL, ContentConfig: rest.ContentConfig{ContentType: "application/json"}})
+		clients, err := kubeclient.New(&rest.Config{Host: server.URL, ContentType: "application/json"})
 		if err != nil {
 			t.Fatal(err)
 		}
-		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "canary", UID: "u", CreationTimestamp: metav1.NewTime(now)},
+		claim := &corev1.PersistentVolumeClaim{Namespace: "ns", Name: "canary", UID: "u", CreationTimestamp: metav1.NewTime(now),
 			Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}}
 		if err := New(clients).RemoveUnusedClaim(t.Context(), claim); err != nil || patched != c.patched {
 			t.Errorf("%s: the volume will be deleted: %v (%v)", name, patched, err)

@@ -80,8 +80,8 @@ func (r ClaimRecord) ClaimFor(pv *corev1.PersistentVolume) *corev1.PersistentVol
 	// A PVC that requests more than the volume's capacity is never bound. The old PVC may have had a pending expansion.
 	requests := kubeclient.AtMost(corev1.ResourceList{corev1.ResourceStorage: r.Size}, pv.Spec.Capacity)
 	return &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Labels: r.Labels, Annotations: r.Annotations, OwnerReferences: r.Owners},
-		Spec:       corev1.PersistentVolumeClaimSpec{AccessModes: r.AccessModes, Selector: r.Selector, Resources: corev1.VolumeResourceRequirements{Requests: requests}},
+		Labels: r.Labels, Annotations: r.Annotations, OwnerReferences: r.Owners,
+		Spec: corev1.PersistentVolumeClaimSpec{AccessModes: r.AccessModes, Selector: r.Selector, Resources: corev1.VolumeResourceRequirements{Requests: requests}},
 	}
 }
 

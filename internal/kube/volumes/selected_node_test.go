@@ -26,7 +26,7 @@ func TestSelectedNode(t *testing.T) {
 		"it may not read a node": {"example.org/nfs", corev1.Event{Reason: "ProvisioningFailed", Message: forbidden}, true, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "etcd", Name: "new"}}
+			claim := &corev1.PersistentVolumeClaim{Namespace: "etcd", Name: "new"}
 			claim.Spec.StorageClassName = new("standard")
 			patched := false
 			clients := kubetest.Answering(t, func(r *http.Request) any {

@@ -60,15 +60,15 @@ func (c *Client) ReadPending(ctx context.Context, pod *corev1.Pod, warnings map[
 		}
 		warning := warnings[claim.UID]
 		return Pending{
-			PodStart: model.PodStart{Stage: model.StartStageVolume, Since: since, Slow: warning == "" || stillProvisioning.MatchString(warning)},
-			Message:  fmt.Sprintf("PVC %s has no volume yet%s", claim.Name, advice.Prefixed(": ", warning)),
+			Stage: model.StartStageVolume, Since: since, Slow: warning == "" || stillProvisioning.MatchString(warning),
+			Message: fmt.Sprintf("PVC %s has no volume yet%s", claim.Name, advice.Prefixed(": ", warning)),
 		}
 	}
 	if !fitsNoNode {
 		why := cmp.Or(scheduled.Message, warnings[pod.UID])
-		return Pending{PodStart: model.PodStart{Since: since}, Message: fmt.Sprintf("pod %s is not scheduled yet%s", pod.Name, advice.Prefixed(": ", why))}
+		return Pending{Since: since, Message: fmt.Sprintf("pod %s is not scheduled yet%s", pod.Name, advice.Prefixed(": ", why))}
 	}
-	p := Pending{PodStart: model.PodStart{Stage: model.StartStageNode, Since: since}}
+	p := Pending{Stage: model.StartStageNode, Since: since}
 	var refusals string
 	if !isPinned(pod, bound) {
 		p.Slow, refusals = c.mayGetNode(ctx, pod)
@@ -104,7 +104,7 @@ func pendingOnNode(pod *corev1.Pod, warning string) Pending {
 	if strings.Contains(warning, " nodes are available") || strings.HasPrefix(warning, karpenterRefuses) {
 		warning = "" // The warning is from before the pod got its node.
 	}
-	p := Pending{PodStart: model.PodStart{Stage: model.StartStageAttachment, Since: since, Slow: true}}
+	p := Pending{Stage: model.StartStageAttachment, Since: since, Slow: true}
 	if hasContainer || sandbox.Status == corev1.ConditionTrue {
 		p.PodStart = model.PodStart{Stage: model.StartStageImage, Since: mounted}
 	}

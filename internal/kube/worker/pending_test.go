@@ -39,19 +39,19 @@ func newStartingPod() *startingPod {
 type startChange func(*startingPod)
 
 func onCloud(s *startingPod) {
-	s.others = append(s.others, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "old"}, Spec: corev1.NodeSpec{ProviderID: "aws:///i-1"}})
+	s.others = append(s.others, &corev1.Node{Name: "old", Spec: corev1.NodeSpec{ProviderID: "aws:///i-1"}})
 }
 
 func withEvent(reason string, at int) startChange {
 	return func(s *startingPod) {
-		s.others = append(s.others, &corev1.Event{ObjectMeta: metav1.ObjectMeta{Name: reason, Namespace: "ns"}, Reason: reason, LastTimestamp: minute(at)})
+		s.others = append(s.others, &corev1.Event{Name: reason, Namespace: "ns", Reason: reason, LastTimestamp: minute(at)})
 	}
 }
 
 func failedScheduling(component, message string, at int) startChange {
 	return func(s *startingPod) {
 		s.others = append(s.others, &corev1.Event{
-			ObjectMeta: metav1.ObjectMeta{Name: component, Namespace: "ns"}, Source: corev1.EventSource{Component: component},
+			Name: component, Namespace: "ns", Source: corev1.EventSource{Component: component},
 			Reason: "FailedScheduling", Message: message, LastTimestamp: minute(at),
 		})
 	}
@@ -66,15 +66,15 @@ func withVolume(key string, created int) startChange {
 		s.claim.Spec.VolumeName, s.claim.Status.Phase = "pv", corev1.ClaimBound
 		term := corev1.NodeSelectorTerm{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: key, Operator: corev1.NodeSelectorOpIn, Values: []string{"a"}}}}
 		s.others = append(s.others, &corev1.PersistentVolume{
-			ObjectMeta: metav1.ObjectMeta{Name: "pv", CreationTimestamp: minute(created)},
-			Spec:       corev1.PersistentVolumeSpec{NodeAffinity: &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{term}}}},
+			Name: "pv", CreationTimestamp: minute(created),
+			Spec: corev1.PersistentVolumeSpec{NodeAffinity: &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{term}}}},
 		})
 	}
 }
 
 func nodeSelectedAt4(s *startingPod) {
 	s.claim.Annotations = map[string]string{volumes.AnnotationSelectedNode: "new"}
-	s.others = append(s.others, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "new", CreationTimestamp: minute(4)}})
+	s.others = append(s.others, &corev1.Node{Name: "new", CreationTimestamp: minute(4)})
 }
 
 func scheduledAt5(s *startingPod) {

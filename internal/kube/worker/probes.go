@@ -29,7 +29,7 @@ func AddReadinessProbe(pod *corev1.Pod) {
 	RequireAgentVersion(pod)
 	own.Env = append(own.Env, corev1.EnvVar{Name: helperprobe.EnvAddress, Value: fmt.Sprintf(":%d", probePort)})
 	get := &corev1.HTTPGetAction{Path: helperprobe.Path, Port: intstr.FromInt32(probePort)}
-	own.ReadinessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: get}, PeriodSeconds: 1}
+	own.ReadinessProbe = &corev1.Probe{HTTPGet: get, PeriodSeconds: 1}
 	pod.Annotations[annotationRewriteProbes] = "true"
 }
 

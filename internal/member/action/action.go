@@ -145,7 +145,7 @@ func StepDown(ctx context.Context, member *etcd.Client, asked *v1alpha1.MemberAc
 		to = asked.StepDown.To
 	}
 	var err error
-	for failures := 0; failures < 5; failures++ {
+	for failures := range 5 {
 		if failures > 0 && !pause(ctx) {
 			break
 		}

@@ -43,7 +43,7 @@ func (a *Adopter) planBootstrap(ctx context.Context, c *Cluster) (*bootstrap.Pro
 			c, a.Namespace, c.Replicas, v1alpha1.MaxInitialMembers)
 	}
 	p := &bootstrap.Procedure{
-		Cluster:  bootstrap.Cluster{Key: c.Key},
+		Key:      c.Key,
 		Writer:   a.bootstrapWriter(),
 		Simulate: a.DryRun == kubeapi.DryRunClient,
 	}

@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/access"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -67,7 +66,14 @@ func (c *Cluster) String() string { return c.Key.Resource() }
 
 // ExternallyManaged reports whether the cluster is an Etcd whose members have no pods.
 func (c *Cluster) ExternallyManaged() bool {
-	return c.Etcd != nil && len(access.ExternalAddresses(c.Etcd)) > 0
+	return c.Etcd != nil && len(ExternalAddresses(c.Etcd)) > 0
+}
+
+// ExternalAddresses returns the addresses of an Etcd's externally managed members. etcd-druid 0.40 accepts them in either of two fields.
+func ExternalAddresses(u *unstructured.Unstructured) []string {
+	current, _, _ := unstructured.NestedStringSlice(u.Object, "spec", "etcd", "externallyManagedMembers", "addresses")
+	deprecated, _, _ := unstructured.NestedStringSlice(u.Object, "spec", "externallyManagedMemberAddresses")
+	return append(current, deprecated...)
 }
 
 // Member is the name of a member and of its pod.

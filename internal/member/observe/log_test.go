@@ -36,7 +36,7 @@ func timeOf(line string) time.Time {
 func (m *member) silent(lines []string) {
 	m.Helper()
 	m.take(Sample{
-		Answer: Answer{At: m.now.At}, Log: new(strings.Join(lines, "")), Replicas: m.now.Replicas, ClusterCreated: m.now.ClusterCreated, HasSidecar: true,
+		At: m.now.At, Log: new(strings.Join(lines, "")), Replicas: m.now.Replicas, ClusterCreated: m.now.ClusterCreated, HasSidecar: true,
 	})
 }
 

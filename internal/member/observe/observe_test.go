@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -95,7 +94,7 @@ func (m *member) data() string {
 func restart(s *Sample) { s.Etcd = &Etcd{Started: s.At.Add(-10 * time.Second)} }
 
 func restoreTask(s *Sample) {
-	t := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Name: "restore-1"}}
+	t := &v1alpha1.EtcdMemberTask{Name: "restore-1"}
 	t.Status.StartedAt = stamp(s.At.Add(-12 * time.Second))
 	t.Status.Restore = &v1alpha1.TaskRestore{Source: "main-2", Made: &v1alpha1.RestoreMade{ClusterID: "d", Revision: 1000}}
 	t.Spec.Config.Restore, t.Status.Members = &v1alpha1.Restore{}, []v1alpha1.TaskMemberStatus{{Name: "main-0", StartedAt: t.Status.StartedAt}}

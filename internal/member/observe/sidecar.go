@@ -109,7 +109,7 @@ func ParseSnapshots(text []byte) (*SnapshotList, error) {
 		}
 		return &v1alpha1.Snapshot{Name: lifecycle.Clip(l.Name), Timestamp: stamp(l.Created), StartRevision: &l.Start, EndRevision: l.End}
 	}
-	all := &SnapshotList{Snapshots: v1alpha1.Snapshots{LastFull: convert(list.Full)}}
+	all := &SnapshotList{LastFull: convert(list.Full)}
 	for _, l := range list.Deltas {
 		if delta := convert(l); delta != nil {
 			all.deltas = append(all.deltas, delta)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
@@ -73,7 +72,7 @@ func TestLossIsTheTasksStatement(t *testing.T) {
 func TestStoredLossIsCorrected(t *testing.T) {
 	members, _ := captured(t, "lossy-restore.yaml")
 	stored := &members[0]
-	task := v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Name: "etcd-main-restore-v4mmz"}}
+	task := v1alpha1.EtcdMemberTask{Name: "etcd-main-restore-v4mmz"}
 	task.Spec.Members, task.Status.StartedAt = []v1alpha1.TaskMember{{Name: stored.Name}}, stored.Status.LastRestoration.StartTime
 	task.Status.Restore = &v1alpha1.TaskRestore{
 		Made: &v1alpha1.RestoreMade{ClusterID: stored.Status.ClusterID, Revision: 1}, Statement: &v1alpha1.RestoreStatement{Loss: v1alpha1.LossAtLeast, LostWrites: 75},
@@ -108,7 +107,7 @@ func TestWakingAddsNoEvent(t *testing.T) {
 }
 
 func replaceTask(member string, began time.Time) v1alpha1.EtcdMemberTask {
-	t := v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Name: "replace-1"}}
+	t := v1alpha1.EtcdMemberTask{Name: "replace-1"}
 	t.Spec.Config.Replace, t.Status.StartedAt = &v1alpha1.Replace{}, stamp(began)
 	t.Status.Members = []v1alpha1.TaskMemberStatus{{Name: member, OldID: "a", StartedAt: stamp(began)}}
 	return t
@@ -209,9 +208,9 @@ func TestReadOnlyVolume(t *testing.T) {
 		`{"level":"fatal","msg":"discovery failed","error":"cannot access data directory: open /data/main-0/.touch: read-only file system"}`: true,
 		`{"level":"fatal","msg":"failed to save Raft hard state and entries","error":"write /data/wal/0.wal: read-only file system"}`:        true,
 		`{"level":"fatal","msg":"failed to commit tx","error":"read-only file system"}`:                                                      true,
-		`mkdir /database/tmp: read-only file system`:                                                                                         false,
-		`open /tmp/etcd.conf: read-only file system`:                                                                                         false,
-		`write /data/wal/0.wal: no space left on device`:                                                                                     false,
+		`mkdir /database/tmp: read-only file system`:     false,
+		`open /tmp/etcd.conf: read-only file system`:     false,
+		`write /data/wal/0.wal: no space left on device`: false,
 	} {
 		m := running(t, 3, false)
 		isReadOnly := func() bool {

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	dynamicfake "k8s.io/client-go/dynamic/fake"
@@ -21,7 +20,7 @@ import (
 
 // TestReadArchive: the kept volume is only read, and nothing is left, also of a command that was killed.
 func TestReadArchive(t *testing.T) {
-	kept := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: "pv", UID: "u"}, Status: corev1.PersistentVolumeStatus{Phase: corev1.VolumeReleased}}
+	kept := &corev1.PersistentVolume{Name: "pv", UID: "u", Status: corev1.PersistentVolumeStatus{Phase: corev1.VolumeReleased}}
 	kept.Spec.ClaimRef = &corev1.ObjectReference{Namespace: "ns", Name: "data-main-0", UID: "old"}
 	kept.Spec.HostPath = &corev1.HostPathVolumeSource{Path: "/disk"}
 	left := &corev1.Pod{ObjectMeta: temporaryMeta(model.Archive{Name: "pv"})}

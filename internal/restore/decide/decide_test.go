@@ -54,7 +54,7 @@ func newWorld(data ...v1alpha1.RestoreData) *world {
 	w.View = restore.View{
 		Cluster: model.Key{Name: "main"}, Now: time.Unix(1e9, 0), LastProgress: time.Unix(1e9, 0), Desired: v1alpha1.DesiredRun, Live: map[string]restore.Live{}, Tried: true,
 		Request: v1alpha1.Restore{Source: v1alpha1.RestoreFromSurvivor, Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}},
-		Objects: restore.Objects{Set: restore.Set{Exists: true, UID: "set", Replicas: len(data)}},
+		Set:     restore.Set{Exists: true, UID: "set", Replicas: len(data)},
 	}
 	for _, d := range data {
 		w.on[d.Member] = withLog(d)
@@ -85,7 +85,7 @@ func (w *world) take(s step.Step) {
 	}
 	switch s.Name {
 	case restore.SurveyData:
-		for _, name := range strings.Split(s.Argument, ",") {
+		for name := range strings.SplitSeq(s.Argument, ",") {
 			each(func(m *restore.Member) {
 				if m.Name == name {
 					m.Reader = restore.Worker{Exists: true, Done: true, Created: w.Now}

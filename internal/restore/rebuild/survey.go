@@ -132,7 +132,7 @@ func addMembers(found *restore.Found, members []etcd.Member, self etcd.ID) {
 	for _, m := range members {
 		found.Learner = found.Learner || (m.Learner && m.ID == self)
 		if !m.Learner {
-			found.Voters = append(found.Voters, restore.Voter{ID: m.ID.String(), Peer: restore.Peer{Name: m.Name, PeerURLs: m.PeerURLs}})
+			found.Voters = append(found.Voters, restore.Voter{ID: m.ID.String(), Name: m.Name, PeerURLs: m.PeerURLs})
 		}
 	}
 }

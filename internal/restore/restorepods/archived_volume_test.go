@@ -22,7 +22,7 @@ func TestRetainedVolumeOfOtherCluster(t *testing.T) {
 	pv.Status.Phase = corev1.VolumeReleased
 	pv.Annotations = map[string]string{v1alpha1.AnnotationFormerClaim: safety.FormerClaim{Name: "data-main-0", Cluster: "main", Temporary: "reader"}.String()}
 	c := New(&kubeclient.Clients{Core: fake.NewClientset(pv, namespaceCreatedAt(time.Time{})).CoreV1()}, "")
-	task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "ns"}}
+	task := &v1alpha1.EtcdMemberTask{Namespace: "ns"}
 	task.Spec.Config.Restore = &v1alpha1.Restore{ArchiveName: "old"}
 	for key, want := range map[model.Key]string{
 		{Namespace: "ns", Name: "main"}:    "",
@@ -36,7 +36,7 @@ func TestRetainedVolumeOfOtherCluster(t *testing.T) {
 }
 
 func namespaceCreatedAt(t time.Time) *corev1.Namespace {
-	return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "ns", CreationTimestamp: metav1.NewTime(t)}}
+	return &corev1.Namespace{Name: "ns", CreationTimestamp: metav1.NewTime(t)}
 }
 
 // A volume of an earlier namespace of the same name is neither accepted as the source, nor bound to a PVC.

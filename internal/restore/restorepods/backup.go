@@ -261,7 +261,7 @@ func parseFirstPeer(config string, set *appsv1.StatefulSet) (first restore.Peer)
 	if known.InitialCluster == "" {
 		return deriveFirstPeer(known.ListenPeerURLs, set)
 	}
-	for _, entry := range strings.Split(known.InitialCluster, ",") {
+	for entry := range strings.SplitSeq(known.InitialCluster, ",") {
 		name, peerURL, ok := strings.Cut(strings.TrimSpace(entry), "=")
 		// A member with several peer URLs has one entry for each URL.
 		if ok && peerURL != "" && (first.Name == "" || first.Name == name) {

@@ -60,8 +60,8 @@ func TestFirstPeer(t *testing.T) {
 
 // TestBackupReader: the sidecar is an init container. If it fails, its log says why.
 func TestBackupReader(t *testing.T) {
-	pod := corev1.Pod{}
-	pod.Labels = map[string]string{v1alpha1.LabelRestoreRole: roleBackup}
+	pod := corev1.Pod{
+		Labels: map[string]string{v1alpha1.LabelRestoreRole: roleBackup}}
 	ended := func(code int32, message string) corev1.ContainerState {
 		return corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: code, Message: message, Reason: "Error"}}
 	}

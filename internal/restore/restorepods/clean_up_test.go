@@ -28,7 +28,7 @@ func TestWorkVolumeOfRetainingClass(t *testing.T) {
 		"volumes cannot be listed":      {role: roleVolume, isUnlisted: true},
 		"an archive that was read":      {role: roleArchive},
 	} {
-		task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "restore", UID: "task"}}
+		task := &v1alpha1.EtcdMemberTask{Namespace: "ns", Name: "restore", UID: "task"}
 		if c.isPastReturn {
 			task.Status.Members = []v1alpha1.TaskMemberStatus{{Name: "main-0", Claims: []v1alpha1.TaskClaim{{Name: "data-main-0"}}}}
 		}

@@ -38,7 +38,7 @@ func TestTransferPodLeavesMeshIfAllowed(t *testing.T) {
 				return metav1.Status{Code: http.StatusNotFound}
 			case excludes && !allowed:
 				return metav1.Status{
-					TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: metav1.StatusFailure, Code: http.StatusBadRequest,
+					APIVersion: "v1", Kind: "Status", Status: metav1.StatusFailure, Code: http.StatusBadRequest,
 					Message: `admission webhook "mesh.example.org" denied the request: exclusions are not allowed`,
 				}
 			}

@@ -53,7 +53,7 @@ func createdPods(t *testing.T, work restore.Work, affinity *corev1.Affinity, den
 		}
 		if deniesAffinity && pod.Spec.Affinity != nil {
 			return metav1.Status{
-				TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: metav1.StatusFailure, Code: http.StatusBadRequest,
+				APIVersion: "v1", Kind: "Status", Status: metav1.StatusFailure, Code: http.StatusBadRequest,
 				Message: `admission webhook "placement.example.org" denied the request: affinities are not allowed`,
 			}
 		}
@@ -137,7 +137,7 @@ func TestNewVolumesFollowPodAffinity(t *testing.T) {
 	affinity := &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{
 		{LabelSelector: metav1.SetAsLabelSelector(labels.Set{"app": "etcd"})}, {LabelSelector: metav1.SetAsLabelSelector(labels.Set{"app": "web"})},
 	}}}
-	r := &objects{t: &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{UID: "task"}}}
+	r := &objects{t: &v1alpha1.EtcdMemberTask{UID: "task"}}
 	for work, want := range map[restore.Work][]string{restore.Try: {metav1.FormatLabelSelector(r.selectMakers()), "app=web"}, restore.Build: nil} {
 		var got []string
 		for _, term := range createdPods(t, work, affinity, false)[1].Spec.Affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution {

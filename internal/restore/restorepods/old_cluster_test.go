@@ -8,7 +8,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/test/kubetest"
@@ -24,7 +23,7 @@ func TestFindOldClaims(t *testing.T) {
 	elsewhere := kubetest.RetainedVolume("elsewhere", "other-main-0", "uid")
 	elsewhere.Spec.ClaimRef.Namespace = "other"
 	lists := map[string]any{
-		"statefulsets":           &appsv1.StatefulSetList{TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "StatefulSetList"}, Items: []appsv1.StatefulSet{*other}},
+		"statefulsets":           &appsv1.StatefulSetList{APIVersion: "apps/v1", Kind: "StatefulSetList", Items: []appsv1.StatefulSet{*other}},
 		"persistentvolumeclaims": &claims,
 		"persistentvolumes":      &corev1.PersistentVolumeList{Items: []corev1.PersistentVolume{*kubetest.RetainedVolume("retained", "wal-main-2", "uid"), *elsewhere}},
 	}

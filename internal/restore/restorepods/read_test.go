@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
@@ -50,8 +49,8 @@ func TestSourceReports(t *testing.T) {
 // TestLostClaim: what a claim names that no longer exists is no data of the member.
 func TestLostClaim(t *testing.T) {
 	for phase, volume := range map[corev1.PersistentVolumeClaimPhase]string{corev1.ClaimBound: "pv", corev1.ClaimLost: ""} {
-		claim := corev1.PersistentVolumeClaim{Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}, Status: corev1.PersistentVolumeClaimStatus{Phase: phase}}
-		claim.Name = "data-main-0"
+		claim := corev1.PersistentVolumeClaim{Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}, Status: corev1.PersistentVolumeClaimStatus{Phase: phase},
+			Name: "data-main-0"}
 		if got := (&objects{claims: []corev1.PersistentVolumeClaim{claim}}).claim(claim.Name).Spec.VolumeName; got != volume {
 			t.Errorf("%s: volume %q, want %q", phase, got, volume)
 		}
@@ -72,7 +71,7 @@ func TestWorkerBesideSidecar(t *testing.T) {
 		{ended(1, "why"), running, worker.Outcome{Ended: true, Message: "why"}},
 		{running, ended(0, "bye"), worker.Outcome{}},
 	} {
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{worker.AnnotationOwnContainer: "own"}}}
+		pod := &corev1.Pod{Annotations: map[string]string{worker.AnnotationOwnContainer: "own"}}
 		pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{
 			{Name: "a-proxy", State: c.sidecar, RestartCount: 9}, {Name: "own", State: c.own}, {Name: "z-proxy", State: c.sidecar},
 		}}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -19,7 +18,7 @@ func TestStopRetainsSurplusVolumes(t *testing.T) {
 	var claims corev1.PersistentVolumeClaimList
 	for _, member := range []string{"main-1", "main-2"} {
 		claims.Items = append(claims.Items, corev1.PersistentVolumeClaim{
-			ObjectMeta: metav1.ObjectMeta{Name: "db-" + member}, Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv-" + member},
+			Name: "db-" + member, Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "pv-" + member},
 		})
 	}
 	set := kubetest.Parse(t, kubetest.EtcdSet)
@@ -68,7 +67,7 @@ func TestOnlyIdleMembersStopEarly(t *testing.T) {
 		r, _ := newWorker(t, roleSource)
 		r.cluster.Members = []model.Member{{Name: "main-0", Pod: "main-0"}}
 		r.t.Status.Restore = &v1alpha1.TaskRestore{Data: []v1alpha1.RestoreData{{Member: "main-0"}}}
-		r.pods = []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}, Spec: corev1.PodSpec{Containers: []corev1.Container{{}}}}}
+		r.pods = []corev1.Pod{{Name: "main-0", Spec: corev1.PodSpec{Containers: []corev1.Container{{}}}}}
 		if c.change(r, &r.pods[0].Spec); r.isIdle("main-0") != c.want {
 			t.Errorf("%s: the short grace period applies: %t", name, !c.want)
 		}

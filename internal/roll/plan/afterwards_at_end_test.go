@@ -42,7 +42,7 @@ func TestAfterwardsAtEnd(t *testing.T) {
 		roll := &v1alpha1.EtcdMemberTask{}
 		roll.Annotations, roll.Spec.Config.RollVolumes = map[string]string{v1alpha1.AnnotationAfterwards: planned}, &v1alpha1.RollVolumes{}
 		roll.Status.Phase, roll.Status.StartedAt = c.phase, &metav1.Time{}
-		for _, name := range strings.Fields(c.steps) {
+		for name := range strings.FieldsSeq(c.steps) {
 			roll.Status.Steps = append(roll.Status.Steps, v1alpha1.TaskStep{Name: name})
 		}
 		if c.change != nil {

@@ -21,7 +21,7 @@ func TestComparisonLine(t *testing.T) {
 	} {
 		var r health.Report
 		for i, live := range members {
-			r.Members = append(r.Members, health.MemberReport{Member: model.Member{Name: fmt.Sprint("m", i), Live: model.Fact[model.Live]{Value: live}}})
+			r.Members = append(r.Members, health.MemberReport{Name: fmt.Sprint("m", i), Live: model.Fact[model.Live]{Value: live}})
 			r.HashesCompared = r.HashesCompared || live.Hash != nil
 		}
 		if got := comparisonLine(r); got != want {

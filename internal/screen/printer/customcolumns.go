@@ -26,7 +26,7 @@ func NewCustomColumns(spec string, noHeaders bool) (*CustomColumns, error) {
 	if strings.TrimSpace(spec) == "" {
 		return nil, fmt.Errorf("custom-columns requires columns, for example NAME:.metadata.name,VERDICT:.verdict")
 	}
-	for _, column := range strings.Split(spec, ",") {
+	for column := range strings.SplitSeq(spec, ",") {
 		header, path, ok := strings.Cut(column, ":")
 		if !ok || header == "" || path == "" {
 			return nil, fmt.Errorf("invalid column %q: use HEADER:PATH, for example NAME:.metadata.name", column)

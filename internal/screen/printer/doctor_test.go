@@ -26,7 +26,7 @@ func TestAddresses(t *testing.T) {
 }
 
 func TestTimelineHasFailedRestoration(t *testing.T) {
-	m := model.Member{Restoration: &model.Restoration{Progress: model.Progress{Status: "Failed", Message: "unexpected EOF"}}}
+	m := model.Member{Restoration: &model.Restoration{Status: "Failed", Message: "unexpected EOF"}}
 	got := Timeline([]health.Report{{Members: []health.MemberReport{{Member: m}}}})
 	if len(got) != 1 || got[0].Reason != "RestorationFailed" || got[0].Message != "unexpected EOF" {
 		t.Errorf("the timeline is %+v", got)

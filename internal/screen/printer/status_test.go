@@ -15,7 +15,7 @@ import (
 func TestColumns(t *testing.T) {
 	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	member := func(name, role string, fill ...func(*health.MemberReport)) health.MemberReport {
-		m := health.MemberReport{Member: model.Member{Name: name}, Health: state.Healthy, Role: role}
+		m := health.MemberReport{Name: name, Health: state.Healthy, Role: role}
 		for _, f := range fill {
 			f(&m)
 		}

@@ -24,7 +24,7 @@ func TestFirstToExpire(t *testing.T) {
 		"expired peer":  {Certificates: []model.Certificate{until("peer", 0)}},
 		"106752d other": {Certificates: []model.Certificate{{Use: "other", NotAfter: time.Date(9999, 12, 31, 0, 0, 0, 0, time.UTC)}}},
 	} {
-		m := health.MemberReport{Member: model.Member{Live: model.Known(live, model.SourceLive, at)}}
+		m := health.MemberReport{Live: model.Known(live, model.SourceLive, at)}
 		if got := firstToExpire(m, at); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

@@ -21,7 +21,7 @@ func TestOvertaken(t *testing.T) {
 		"after the start of the members":       {90 * time.Second, true, false},
 		"before a restore that changes no PVC": {-time.Hour, false, false},
 	} {
-		m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Name: "main-0"}}
+		m := &v1alpha1.EtcdMember{Name: "main-0"}
 		m.Spec.Action = &v1alpha1.MemberAction{ID: "a", Type: v1alpha1.MemberActionArchive, Archive: &v1alpha1.MemberArchive{}}
 		m.Status.Action = &v1alpha1.MemberActionStatus{ID: "a", StartedAt: &metav1.Time{Time: begin.Add(c.requested)}}
 		var restore v1alpha1.EtcdMemberTask

@@ -17,7 +17,7 @@ import (
 func TestGroups(t *testing.T) {
 	now := time.Now()
 	rolling := func(name, id, class string, age time.Duration) *v1alpha1.EtcdMember {
-		m := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		m := &v1alpha1.EtcdMember{Name: name}
 		m.Spec.Action = &v1alpha1.MemberAction{ID: id, Type: v1alpha1.MemberActionRollVolume, RollVolume: &v1alpha1.RollVolumes{StorageClassName: class}}
 		m.Status.Action = &v1alpha1.MemberActionStatus{ID: id, State: v1alpha1.OutcomeInProgress, StartedAt: &metav1.Time{Time: now.Add(-age)}}
 		return m
@@ -79,7 +79,7 @@ func TestRollResults(t *testing.T) {
 
 // TestFinishedRolls checks that the record keeps the newest rolls, and does not change once it is written.
 func TestFinishedRolls(t *testing.T) {
-	m, start := &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Name: "main-0", UID: "uid"}}, time.Now()
+	m, start := &v1alpha1.EtcdMember{Name: "main-0", UID: "uid"}, time.Now()
 	var tasks []v1alpha1.EtcdMemberTask
 	for i := range maxFinishedRolls + 3 {
 		m.Spec.Action = &v1alpha1.MemberAction{ID: fmt.Sprint(i), Type: v1alpha1.MemberActionRollVolume, RollVolume: &v1alpha1.RollVolumes{}}

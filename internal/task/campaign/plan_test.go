@@ -85,7 +85,7 @@ func TestAssess(t *testing.T) {
 		config := v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("25Gi")), Method: v1alpha1.RollByCopy}}
 		o := Observation{
 			Report: &health.Report{
-				Cluster: model.Cluster{Key: cluster.Key(), Wanted: model.Known(1, model.SourceWorkload, now)},
+				Key: cluster.Key(), Wanted: model.Known(1, model.SourceWorkload, now),
 				Verdict: verdict.Degraded, Members: []health.MemberReport{{Member: m, Health: state.Healthy}},
 			},
 			Plan: document.NewTaskPlan(task.New(cluster.Key(), nil, config, task.Options{}),

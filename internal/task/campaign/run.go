@@ -68,7 +68,7 @@ func New(plan *document.CampaignPlan, sites map[string]Site) *Campaign {
 		sleep.For(ctx, d)
 		return ctx.Err()
 	}
-	return &Campaign{progress: progress{plan: plan, window: window, turns: map[document.FleetCluster]turn{}}, sites: sites, sleep: wait}
+	return &Campaign{plan: plan, window: window, turns: map[document.FleetCluster]turn{}, sites: sites, sleep: wait}
 }
 
 // now returns the time in the first cluster's context. The lock instead uses the clock of the context that stores the lock.

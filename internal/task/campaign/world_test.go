@@ -154,7 +154,7 @@ func (w *world) Observe(_ context.Context, key model.Key, r planner.Request) Obs
 	if c == nil {
 		return Observation{}
 	}
-	report := &health.Report{Cluster: model.Cluster{Key: key, Wanted: model.Known(3, model.SourceWorkload, w.now)}, Verdict: verdict.Healthy}
+	report := &health.Report{Key: key, Wanted: model.Known(3, model.SourceWorkload, w.now), Verdict: verdict.Healthy}
 	if c.unhealthy {
 		report.Verdict = verdict.Unhealthy
 	}

@@ -88,7 +88,7 @@ func newDisasterAPI(t *testing.T) *disasterAPI {
 }
 
 func (a *disasterAPI) answer(r *http.Request) any {
-	failure := metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Status: metav1.StatusFailure, Code: http.StatusNotFound}
+	failure := metav1.Status{APIVersion: "v1", Kind: "Status", Status: metav1.StatusFailure, Code: http.StatusNotFound}
 	name := path.Base(r.URL.Path)
 	switch i := slices.IndexFunc(a.claims, func(c corev1.PersistentVolumeClaim) bool { return c.Name == name }); {
 	case path.Base(path.Dir(r.URL.Path)) == "persistentvolumes":
@@ -98,7 +98,7 @@ func (a *disasterAPI) answer(r *http.Request) any {
 		return metav1.Status{TypeMeta: failure.TypeMeta, Status: metav1.StatusSuccess, Code: http.StatusOK}
 	case r.Method == http.MethodDelete:
 	case r.Method != http.MethodGet:
-		return corev1.Pod{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"}, Spec: a.set.Spec.Template.Spec} // a dry run
+		return corev1.Pod{APIVersion: "v1", Kind: "Pod", Spec: a.set.Spec.Template.Spec} // a dry run
 	case i >= 0:
 		return a.claims[i]
 	case name == "ns":
@@ -135,7 +135,7 @@ func (a *disasterAPI) show(d *disaster) {
 			a.claims, a.shape = append(a.claims, claim), a.shape+" "+name
 		}
 		if d.adopted && i < len(d.voters) {
-			m := v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Name: memberNamed(i), Namespace: "ns", UID: types.UID(memberNamed(i))}}
+			m := v1alpha1.EtcdMember{Name: memberNamed(i), Namespace: "ns", UID: types.UID(memberNamed(i))}
 			m.Spec.ClusterRef.Kind, m.Spec.ClusterRef.Name, m.Spec.PodName = v1alpha1.ClusterKindStatefulSet, "main", m.Name
 			a.members, a.shape = append(a.members, m), a.shape+" "+m.Name
 		}

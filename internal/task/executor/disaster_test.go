@@ -151,7 +151,7 @@ func ordinalOf(member string) int { return int(member[len(member)-1] - '0') }
 func listed(letter string, n int) (voters []restore.Voter, ids []string) {
 	for i := range n {
 		ids = append(ids, fmt.Sprint(letter, i))
-		voters = append(voters, restore.Voter{ID: ids[i], Peer: restore.Peer{Name: memberNamed(i), PeerURLs: []string{"http://" + memberNamed(i) + ".main:2380"}}})
+		voters = append(voters, restore.Voter{ID: ids[i], Name: memberNamed(i), PeerURLs: []string{"http://" + memberNamed(i) + ".main:2380"}})
 	}
 	return voters, ids
 }

@@ -33,7 +33,7 @@ func (calm) close()                {}
 // TestHashesAreRecorded: an observer's samples are saved from time to time, but the result of comparing hashes at once.
 // Otherwise they would be compared again and again.
 func TestHashesAreRecorded(t *testing.T) {
-	s := newSim(t, 3, v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Renew: ptr.To(true), Soak: soak(1)}})
+	s := newSim(t, 3, v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Renew: new(true), Soak: soak(1)}})
 	e := s.executor()
 	e.observers = &observers{open: func(*model.Cluster) sampler { return calm{} }, now: time.Now}
 	t.Cleanup(func() { e.observers.stop(s.task.Namespace + "/" + s.task.Name) })

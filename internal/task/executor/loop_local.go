@@ -44,7 +44,7 @@ func RunLocal(ctx context.Context, namespace, name string, o Local) error {
 		return o.Connect(ctx, c, m)
 	}
 	e := &Executor{
-		store: o.Store, now: o.Now, actuators: actuators{databases: calls, membership: calls, comparer: calls},
+		store: o.Store, now: o.Now, databases: calls, membership: calls, comparer: calls,
 		event:       func(*v1alpha1.EtcdMemberTask, bool, string, string) {},
 		observers:   &observers{now: o.Now, open: func(c *model.Cluster) sampler { return newSampler(c, lasting) }},
 		fixedEngine: &engineType{serves: true, create: func(p *pass) taskEngine { return &localEngine{rollEngine{pass: p}, o.Observe} }},

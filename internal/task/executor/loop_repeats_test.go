@@ -24,7 +24,7 @@ func TestRepeating(t *testing.T) {
 		"retries for each one": {strings.Repeat(" CompareHashes", 6) + " EvictPod/main-0" + strings.Repeat(" CompareHashes", 6), 0, ""},
 	} {
 		task, now := &v1alpha1.EtcdMemberTask{}, time.Unix(1e9, 0)
-		for _, step := range strings.Fields(c.steps) {
+		for step := range strings.FieldsSeq(c.steps) {
 			name, member, _ := strings.Cut(step, "/")
 			task.Status.Reason = name
 			task.Status.Steps = append(task.Status.Steps, v1alpha1.TaskStep{Name: name, Member: member, RecordedAt: v1alpha1.NewMicroTime(now.Add(-c.age))})

@@ -58,7 +58,7 @@ func TestRefreshBeforeEnd(t *testing.T) {
 func TestResultStatesLostQuorum(t *testing.T) {
 	const lost = ". The cluster was without a quorum during the task. No member served clients for up to "
 	const lookUp = ". To look for the cause, run 'kubectl etcdmember timeline sts/main -n ns'"
-	task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "ns"}}
+	task := &v1alpha1.EtcdMemberTask{Namespace: "ns"}
 	task.Spec.ClusterRef = v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"}
 	for name, c := range map[string]struct {
 		voters, quorum int32

@@ -26,7 +26,7 @@ func TestStalled(t *testing.T) {
 		"has ended":           {v1alpha1.TaskFailed, v1alpha1.TaskReasonStepFailed, time.Hour, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(created)},
+			task := &v1alpha1.EtcdMemberTask{CreationTimestamp: metav1.NewTime(created),
 				Status: v1alpha1.EtcdMemberTaskStatus{Phase: tc.phase, Reason: tc.reason}}
 			p := &pass{Executor: &Executor{now: func() time.Time { return created.Add(tc.after) }}, t: task}
 			p.setConditions()

@@ -7,7 +7,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -26,7 +25,7 @@ var simCases = map[string]struct {
 	"roll volumes": {
 		replicas: 3,
 		config: func() v1alpha1.TaskConfig {
-			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{StorageClassName: "fast", Size: ptr.To(resource.MustParse("1Gi")), Soak: soak(3)}}
+			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{StorageClassName: "fast", Size: new(resource.MustParse("1Gi")), Soak: soak(3)}}
 		},
 		end: func(s *sim, before map[string]*simClaim) {
 			s.wantEnd(before, "fast", 1024*mega)
@@ -38,7 +37,7 @@ var simCases = map[string]struct {
 	"renew volumes": {
 		replicas: 3,
 		config: func() v1alpha1.TaskConfig {
-			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Renew: ptr.To(true), Soak: soak(2)}}
+			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Renew: new(true), Soak: soak(2)}}
 		},
 		end: func(s *sim, before map[string]*simClaim) {
 			s.wantEnd(before, "slow", 512*mega)
@@ -50,7 +49,7 @@ var simCases = map[string]struct {
 	"roll volumes of druid's": {
 		replicas: 3,
 		config: func() v1alpha1.TaskConfig {
-			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: ptr.To(resource.MustParse("256Mi")), Soak: soak(0)}}
+			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("256Mi")), Soak: soak(0)}}
 		},
 		arrange: func(s *sim) {
 			s.druid = true
@@ -69,7 +68,7 @@ var simCases = map[string]struct {
 	"grow volumes in place": {
 		replicas: 3,
 		config: func() v1alpha1.TaskConfig {
-			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: ptr.To(resource.MustParse("1Gi")), Soak: soak(1)}}
+			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("1Gi")), Soak: soak(1)}}
 		},
 		arrange: func(s *sim) { s.expand = true },
 		end: func(s *sim, before map[string]*simClaim) {
@@ -92,7 +91,7 @@ var simCases = map[string]struct {
 	"grow volumes whose file systems ask for a restart": {
 		replicas: 3,
 		config: func() v1alpha1.TaskConfig {
-			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: ptr.To(resource.MustParse("1Gi")), Soak: soak(1)}}
+			return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("1Gi")), Soak: soak(1)}}
 		},
 		arrange: func(s *sim) { s.expand, s.fsResize = true, true },
 		end: func(s *sim, before map[string]*simClaim) {
@@ -138,7 +137,7 @@ var simCases = map[string]struct {
 		},
 		arrange: func(s *sim) {
 			s.set.strategy, s.revision = "OnDelete", "r2"
-			s.task.Spec.AllowDowntime = ptr.To(true)
+			s.task.Spec.AllowDowntime = new(true)
 			withoutAgents(s) // so that a pod looks for its files
 		},
 		end: func(s *sim, _ map[string]*simClaim) { s.wantQuiet() },
@@ -160,7 +159,7 @@ var simCases = map[string]struct {
 	"free a full cluster": {
 		replicas: 3,
 		config: func() v1alpha1.TaskConfig {
-			return v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{CompactAfter: soak(5), Disarm: ptr.To(true)}}
+			return v1alpha1.TaskConfig{Defragment: &v1alpha1.Defragment{CompactAfter: soak(5), Disarm: new(true)}}
 		},
 		arrange: func(s *sim) {
 			s.full = true

@@ -193,7 +193,7 @@ func (p *past) write(n int, ordinals ...int) {
 
 // newTask returns a task that has begun, and whose members have not.
 func (p *past) newTask(config v1alpha1.TaskConfig) *v1alpha1.EtcdMemberTask {
-	t := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: p.api.newName("task")}}
+	t := &v1alpha1.EtcdMemberTask{Namespace: "ns", Name: p.api.newName("task")}
 	t.Spec.Config, t.Spec.ClusterRef.Name, t.Status.ClusterID = config, "main", v1alpha1.EtcdID(p.current.clusterID)
 	t.Status.Members, t.Status.Workload = pendingMembers([]string{"main-0", "main-1", "main-2"}), &v1alpha1.TaskWorkload{}
 	return t

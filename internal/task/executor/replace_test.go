@@ -1,8 +1,6 @@
 package executor
 
 import (
-	"k8s.io/utils/ptr"
-
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -26,7 +24,7 @@ func corrupt(s *sim, p *simPod) {
 // onDeadNode: Kubernetes has deleted the pod, and its kubelet never ends it.
 func onDeadNode(s *sim, p *simPod) {
 	p.lost, p.stopping = true, 1
-	s.task.Spec.Config.Replace.Fenced = ptr.To(true)
+	s.task.Spec.Config.Replace.Fenced = new(true)
 }
 
 func withoutClaim(s *sim, p *simPod) {

@@ -49,7 +49,7 @@ func (a *ableToCopy) executor() *Executor {
 
 func newAbleToCopy(t *testing.T) *ableToCopy {
 	config := v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("1Gi")), Renew: new(true), Soak: soak(0)}}
-	return &ableToCopy{hindered: hindered{sim: newSim(t, 3, config)}}
+	return &ableToCopy{sim: newSim(t, 3, config)}
 }
 
 // storageQuota has that much storage left.

@@ -221,7 +221,7 @@ func (r *simRestore) SurveyData(_ context.Context, _ *model.Cluster, _ *v1alpha1
 	return r.s.call(func() error {
 		sound := restore.Found{Sound: true, ClusterID: "c1", Term: 2, Index: 9, Revision: simRevision, Layout: restore.Layout{Data: "data/etcd"}}
 		r.each(func(m *restore.Member) {
-			sound.Voters = append(sound.Voters, restore.Voter{Peer: restore.Peer{Name: m.Name, PeerURLs: []string{"https://" + m.Name + ".peer:2380"}}})
+			sound.Voters = append(sound.Voters, restore.Voter{Name: m.Name, PeerURLs: []string{"https://" + m.Name + ".peer:2380"}})
 		})
 		sound.Hashes = []v1alpha1.RestoreHash{{Revision: simRevision, Hash: "surveyed"}}
 		for _, name := range members {

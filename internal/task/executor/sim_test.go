@@ -175,7 +175,7 @@ func newSim(t testing.TB, replicas int, config v1alpha1.TaskConfig) *sim {
 	s.revision = "r1"
 	s.etcd.capacity = 512 * mega
 	task := &v1alpha1.EtcdMemberTask{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "main-task", UID: "task-uid", Generation: 1, CreationTimestamp: metav1.NewTime(s.clock)},
+		Namespace: "ns", Name: "main-task", UID: "task-uid", Generation: 1, CreationTimestamp: metav1.NewTime(s.clock),
 		Spec: v1alpha1.EtcdMemberTaskSpec{
 			ClusterRef: v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"}, Config: config, Desired: v1alpha1.DesiredRun,
 		},
@@ -188,7 +188,7 @@ func newSim(t testing.TB, replicas int, config v1alpha1.TaskConfig) *sim {
 		s.members[pod], s.data[s.claims["data-"+pod].volume] = simMember{id: id}, &simData{id: id}
 		s.db[pod], s.used[pod] = 10*mega, 5*mega
 		uid := s.uid("member")
-		s.objects[pod] = &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: pod, UID: types.UID(uid)},
+		s.objects[pod] = &v1alpha1.EtcdMember{Namespace: "ns", Name: pod, UID: types.UID(uid),
 			Spec: v1alpha1.EtcdMemberSpec{ClusterRef: task.Spec.ClusterRef, PodName: pod}}
 		task.Spec.Members = append(task.Spec.Members, v1alpha1.TaskMember{Name: pod, UID: v1alpha1.UID(uid)})
 	}

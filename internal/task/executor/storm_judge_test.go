@@ -18,7 +18,7 @@ func (x *storm) afterwards(config v1alpha1.TaskConfig) []string {
 	for i := range next.Spec.Members {
 		m := &next.Spec.Members[i]
 		if x.objects[m.Name] == nil {
-			x.objects[m.Name] = &v1alpha1.EtcdMember{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: m.Name, UID: types.UID(x.sim.uid("member"))}}
+			x.objects[m.Name] = &v1alpha1.EtcdMember{Namespace: "ns", Name: m.Name, UID: types.UID(x.sim.uid("member"))}
 		}
 		x.objects[m.Name].Spec.ClusterRef = x.kind
 		m.UID = v1alpha1.UID(x.objects[m.Name].UID)

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -199,25 +198,25 @@ type stormy struct {
 
 var stormyTasks = []stormy{
 	{"roll volumes", func() v1alpha1.TaskConfig {
-		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{StorageClassName: "fast", Size: ptr.To(resource.MustParse("1Gi")), Soak: soak(3)}}
+		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{StorageClassName: "fast", Size: new(resource.MustParse("1Gi")), Soak: soak(3)}}
 	}, nil},
 	{"renew", func() v1alpha1.TaskConfig {
-		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Renew: ptr.To(true), Soak: soak(2)}}
+		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Renew: new(true), Soak: soak(2)}}
 	}, nil},
 	{"druid's volumes", func() v1alpha1.TaskConfig {
-		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: ptr.To(resource.MustParse("256Mi")), Soak: soak(1)}}
+		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("256Mi")), Soak: soak(1)}}
 	}, func(x *storm) { x.ofDruid() }},
 	{"renew druid's", func() v1alpha1.TaskConfig {
-		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Renew: ptr.To(true), Soak: soak(2)}}
+		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Renew: new(true), Soak: soak(2)}}
 	}, func(x *storm) { x.ofDruid() }},
 	{"grow", func() v1alpha1.TaskConfig {
-		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: ptr.To(resource.MustParse("1Gi")), Soak: soak(1)}}
+		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("1Gi")), Soak: soak(1)}}
 	}, func(x *storm) { x.expand = true }},
 	{"grow with restarts", func() v1alpha1.TaskConfig {
-		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: ptr.To(resource.MustParse("1Gi")), Soak: soak(1)}}
+		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("1Gi")), Soak: soak(1)}}
 	}, func(x *storm) { x.expand, x.fsResize = true, true }},
 	{"grow druid's", func() v1alpha1.TaskConfig {
-		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: ptr.To(resource.MustParse("1Gi")), Soak: soak(1)}}
+		return v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{Size: new(resource.MustParse("1Gi")), Soak: soak(1)}}
 	}, func(x *storm) { x.expand = true; x.ofDruid() }},
 	{"roll pods", func() v1alpha1.TaskConfig {
 		return v1alpha1.TaskConfig{RollPods: &v1alpha1.RollPods{Soak: soak(2)}}
@@ -269,7 +268,7 @@ func blow(t testing.TB, c stormy, replicas int, weather []gust, trace func(forma
 	if c.arrange != nil {
 		c.arrange(x)
 	}
-	x.task.Spec.AllowDowntime = ptr.To(replicas == 1)
+	x.task.Spec.AllowDowntime = new(replicas == 1)
 	x.original, x.strategy, x.kind = *x.set, x.set.strategy, x.task.Spec.ClusterRef
 	x.downtime = x.task.Spec.AllowDowntime
 	before := copyClaims(x.claims)

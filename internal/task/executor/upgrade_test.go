@@ -3,8 +3,6 @@ package executor
 import (
 	"testing"
 
-	"k8s.io/utils/ptr"
-
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -15,7 +13,7 @@ func upgradeTo37() v1alpha1.TaskConfig {
 // startsUpgrade prepares a cluster to upgrade. finish says that a person has agreed to upgrade the last member.
 func startsUpgrade(s *sim, finish bool) {
 	s.version = oldVersion
-	s.task.Spec.Finish = ptr.To(finish)
+	s.task.Spec.Finish = new(finish)
 }
 
 // agreesLater has a person agree when the task asks for it.
@@ -23,7 +21,7 @@ func agreesLater(s *sim) {
 	startsUpgrade(s, false)
 	s.onObserve = func(int) {
 		if s.task.Status.Reason == v1alpha1.TaskReasonFinishNotConfirmed {
-			s.task.Spec.Finish = ptr.To(true)
+			s.task.Spec.Finish = new(true)
 		}
 	}
 }

@@ -62,8 +62,8 @@ func (j CronJob) Object() (*unstructured.Unstructured, error) {
 	}
 	pod.Containers = []corev1.Container{container}
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&batchv1.CronJob{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "batch/v1", Kind: "CronJob"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "etcdmember-defrag"},
+		APIVersion: "batch/v1", Kind: "CronJob",
+		Namespace: metav1.NamespaceSystem, Name: "etcdmember-defrag",
 		Spec: batchv1.CronJobSpec{
 			Schedule: j.Schedule, TimeZone: new("UTC"), ConcurrencyPolicy: batchv1.ForbidConcurrent, StartingDeadlineSeconds: new(int64(600)),
 			JobTemplate: batchv1.JobTemplateSpec{Spec: batchv1.JobSpec{

@@ -86,7 +86,7 @@ func (r *Runner) tryLock(ctx context.Context, c *model.Cluster, t *v1alpha1.Etcd
 	key := types.NamespacedName{Namespace: t.Namespace, Name: v1alpha1.TaskLockName(t.Spec.ClusterRef)}
 	lease, err := api.Lease(ctx, key)
 	if apierrors.IsNotFound(err) {
-		lease, err = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}, nil
+		lease, err = &coordinationv1.Lease{Namespace: key.Namespace, Name: key.Name}, nil
 	}
 	if err == nil {
 		err = api.SaveLease(ctx, lease)

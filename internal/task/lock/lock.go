@@ -68,9 +68,9 @@ func (l *Locker) Lock(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*Task, e
 	lease, err := l.Objects.Lease(ctx, key)
 	if apierrors.IsNotFound(err) {
 		l.setTaken(key, true)
-		lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, Labels: map[string]string{
+		lease = &coordinationv1.Lease{Namespace: key.Namespace, Name: key.Name, Labels: map[string]string{
 			v1alpha1.LabelPartOf: t.Spec.ClusterRef.Name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelComponent: v1alpha1.ComponentTaskLock,
-		}}}
+		}}
 		l.setHolder(lease, t)
 		err = l.Objects.SaveLease(ctx, lease)
 		if apierrors.IsAlreadyExists(err) {
@@ -124,8 +124,8 @@ func (l *Locker) setHolder(lease *coordinationv1.Lease, t *v1alpha1.EtcdMemberTa
 	}
 	now := metav1.NowMicro()
 	lease.Annotations[v1alpha1.AnnotationTask] = t.Name + "/" + string(t.UID)
-	lease.Spec.HolderIdentity = ptr.To(l.Identity)
-	lease.Spec.LeaseDurationSeconds = ptr.To(int32(Duration / time.Second))
+	lease.Spec.HolderIdentity = new(l.Identity)
+	lease.Spec.LeaseDurationSeconds = new(int32(Duration / time.Second))
 	lease.Spec.RenewTime = &now
 	if lease.Spec.AcquireTime == nil {
 		lease.Spec.AcquireTime = &now

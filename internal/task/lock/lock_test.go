@@ -7,7 +7,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -39,7 +38,7 @@ func (f *fakeObjects) Task(_ context.Context, _, name string) (*v1alpha1.EtcdMem
 }
 
 func newTask(name string) *v1alpha1.EtcdMemberTask {
-	return &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)}}
+	return &v1alpha1.EtcdMemberTask{Name: name, UID: types.UID(name)}
 }
 
 func TestHandOver(t *testing.T) {

@@ -87,8 +87,7 @@ func Build(c *model.Cluster, r Request) (*v1alpha1.EtcdMemberTask, error) {
 	if hibernated {
 		members = task.HibernatedMembers(c, r.selects)
 	}
-	var missing *task.NoEtcdMemberError
-	if errors.As(err, &missing) {
+	if _, ok := errors.AsType[*task.NoEtcdMemberError](err); ok {
 		return nil, failure.Refusef("%w", err)
 	}
 	if err != nil {

@@ -122,7 +122,7 @@ func TestSummaryCountsServingMembers(t *testing.T) {
 			v.Members[i].Serves = false
 		}
 		var steps []step.Step
-		for _, ordinal := range strings.Fields(c.stopped) {
+		for ordinal := range strings.FieldsSeq(c.stopped) {
 			steps = append(steps, step.Step{Name: step.EvictPod, Member: "main-" + ordinal})
 		}
 		p := document.NewTaskPlan(&v1alpha1.EtcdMemberTask{}, steps, decision.Decision{Kind: decision.KindDone}, time.Time{})

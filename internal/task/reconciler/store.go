@@ -43,7 +43,7 @@ func (s *serverStore) Task(ctx context.Context, namespace, name string) (*v1alph
 func (s *serverStore) SaveStatus(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
 	saved := t.DeepCopy()
 	if err := s.client.Status().Update(ctx, saved, &client.SubResourceUpdateOptions{
-		UpdateOptions: client.UpdateOptions{FieldManager: v1alpha1.FieldManagerController},
+		FieldManager: v1alpha1.FieldManagerController,
 	}); err != nil {
 		return nil, err
 	}

@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/lock"
@@ -21,8 +20,8 @@ import (
 func TestTaskLock(t *testing.T) {
 	task := func(name string) *v1alpha1.EtcdMemberTask {
 		return &v1alpha1.EtcdMemberTask{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: name, UID: types.UID("uid-" + name), Finalizers: []string{v1alpha1.FinalizerTask}},
-			Spec:       v1alpha1.EtcdMemberTaskSpec{ClusterRef: v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"}},
+			Namespace: "ns", Name: name, UID: types.UID("uid-" + name), Finalizers: []string{v1alpha1.FinalizerTask},
+			Spec: v1alpha1.EtcdMemberTaskSpec{ClusterRef: v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"}},
 		}
 	}
 	first, second := task("first"), task("second")
@@ -48,7 +47,7 @@ func TestTaskLock(t *testing.T) {
 	if renewed := api.lease.Spec.RenewTime.Time; time.Until(renewed) > time.Minute {
 		t.Errorf("it is renewed at %s only, and others would take it", renewed)
 	}
-	api.lease.Spec.HolderIdentity = ptr.To("another")
+	api.lease.Spec.HolderIdentity = new("another")
 	take("another executor has it", second, "", lock.ErrBusy)
 }
 

@@ -19,11 +19,11 @@ func TestWakes(t *testing.T) {
 		client.PrependWatchReactor("pods", clienttesting.DefaultWatchReactor(pods, nil))
 		woken := make(chan types.NamespacedName, 1)
 		w := &Wakes{Client: client, Wake: func(key types.NamespacedName) { woken <- key }}
-		task := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{UID: "task"}}
+		task := &v1alpha1.EtcdMemberTask{UID: "task"}
 		task.Spec.ClusterRef.Name, task.Status.StartedAt = "main", &metav1.Time{}
 		w.Follow(t.Context(), key, task)
 		for name, want := range map[string]bool{"main-0": true, "data-main-12": true, "helper": true, "domain-0": false, "main-other-0": false} {
-			o := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: name}}
+			o := &metav1.PartialObjectMetadata{Name: name}
 			if name == "helper" {
 				o.OwnerReferences = []metav1.OwnerReference{{UID: task.UID, Controller: new(true)}}
 			}

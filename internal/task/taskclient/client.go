@@ -72,7 +72,7 @@ func (c Client) Create(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*unstru
 // Other errors are left to the request that creates the real task.
 func (c Client) CheckNamespace(ctx context.Context, namespace string, config v1alpha1.TaskConfig) error {
 	const name = "namespace-check"
-	probe := &v1alpha1.EtcdMemberTask{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1alpha1.EtcdMemberTaskSpec{
+	probe := &v1alpha1.EtcdMemberTask{Namespace: namespace, Name: name, Spec: v1alpha1.EtcdMemberTaskSpec{
 		ClusterRef: v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: name},
 		Members:    []v1alpha1.TaskMember{{Name: name, UID: name}},
 		Config:     config,

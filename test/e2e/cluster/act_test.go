@@ -34,11 +34,11 @@ func (r *rollingCluster) startJob(t *testing.T, roles ...string) job {
 	t.Helper()
 	ns, core := r.namespace(), r.lab.Client().CoreV1()
 	account := e2e.MustGet[*corev1.ServiceAccount](t)(core.ServiceAccounts(ns).Create(t.Context(),
-		&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{GenerateName: "job-"}}, metav1.CreateOptions{})).Name
+		&corev1.ServiceAccount{GenerateName: "job-"}, metav1.CreateOptions{})).Name
 	for _, role := range roles {
 		r.lab.Kubectl(t, "create", "rolebinding", "-n", ns, account+"-"+role, "--clusterrole="+role, "--serviceaccount="+ns+":"+account)
 	}
-	pod := e2e.MustGet[*corev1.Pod](t)(core.Pods(ns).Create(t.Context(), &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: account}, Spec: corev1.PodSpec{
+	pod := e2e.MustGet[*corev1.Pod](t)(core.Pods(ns).Create(t.Context(), &corev1.Pod{Name: account, Spec: corev1.PodSpec{
 		ServiceAccountName: account, SchedulingGates: []corev1.PodSchedulingGate{{Name: "example.com/only-for-the-token"}},
 		Containers: []corev1.Container{{Name: "job", Image: "registry.example/job"}},
 	}}, metav1.CreateOptions{}))

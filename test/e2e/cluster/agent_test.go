@@ -54,9 +54,9 @@ func (a *agentPods) bindVolumes(t *testing.T) {
 	t.Helper()
 	bindings := a.lab.Client().RbacV1().ClusterRoleBindings()
 	binding, err := bindings.Create(t.Context(), &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: a.namespace + "-main-agent-volumes"},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "etcdmember-agent-volumes"},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Name: "main-agent", Namespace: a.namespace}},
+		Name:     a.namespace + "-main-agent-volumes",
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "etcdmember-agent-volumes"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Name: "main-agent", Namespace: a.namespace}},
 	}, metav1.CreateOptions{})
 	if err != nil {
 		t.Fatal(err)

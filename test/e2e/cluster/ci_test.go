@@ -172,7 +172,7 @@ func jobRules(t *testing.T) []rbacv1.PolicyRule {
 
 // newAccountWithout returns an account with a role of its own, which has the job's rules except for one resource.
 func (c *ciCluster) newAccountWithout(t *testing.T, resource string) *account {
-	role := &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{GenerateName: "no-" + strings.ReplaceAll(resource, "/", "-") + "-"}}
+	role := &rbacv1.Role{GenerateName: "no-" + strings.ReplaceAll(resource, "/", "-") + "-"}
 	for _, rule := range jobRules(t) {
 		if rule.Resources = slices.DeleteFunc(rule.Resources, func(r string) bool { return r == resource }); len(rule.Resources) > 0 {
 			role.Rules = append(role.Rules, rule)

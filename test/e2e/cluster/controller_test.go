@@ -38,7 +38,7 @@ func deployController(t testing.TB, l *lab.Lab, namespace string) {
 		for _, obj := range e2e.YAMLObjects(t, "../../../config/controller/"+file) {
 			switch obj.GetKind() {
 			case "ServiceAccount":
-				must(client.CoreV1().ServiceAccounts(namespace).Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: obj.GetName()}}, create))
+				must(client.CoreV1().ServiceAccounts(namespace).Create(ctx, &corev1.ServiceAccount{Name: obj.GetName()}, create))
 			case "ClusterRoleBinding":
 				if strings.HasSuffix(obj.GetName(), "-volumes") {
 					continue
@@ -46,7 +46,7 @@ func deployController(t testing.TB, l *lab.Lab, namespace string) {
 				b := &rbacv1.ClusterRoleBinding{}
 				e2e.Convert(t, obj, b)
 				must(client.RbacV1().RoleBindings(namespace).Create(ctx, &rbacv1.RoleBinding{
-					ObjectMeta: metav1.ObjectMeta{Name: b.Name}, RoleRef: b.RoleRef, Subjects: []rbacv1.Subject{account},
+					Name: b.Name, RoleRef: b.RoleRef, Subjects: []rbacv1.Subject{account},
 				}, create))
 			case "Role":
 				r := &rbacv1.Role{}
@@ -66,12 +66,12 @@ func deployController(t testing.TB, l *lab.Lab, namespace string) {
 			}
 		}
 	}
-	must(client.RbacV1().Roles(namespace).Create(ctx, &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Name: "etcdmember-controller-secrets"}, Rules: []rbacv1.PolicyRule{
+	must(client.RbacV1().Roles(namespace).Create(ctx, &rbacv1.Role{Name: "etcdmember-controller-secrets", Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{""}, Resources: []string{"secrets"}, ResourceNames: []string{"main-client-tls"}, Verbs: []string{"get"}},
 	}}, create))
 	must(client.RbacV1().RoleBindings(namespace).Create(ctx, &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: "etcdmember-controller-secrets"},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "etcdmember-controller-secrets"}, Subjects: []rbacv1.Subject{account},
+		Name:    "etcdmember-controller-secrets",
+		RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "etcdmember-controller-secrets"}, Subjects: []rbacv1.Subject{account},
 	}, create))
 }
 

@@ -127,7 +127,7 @@ func (c credentialsRun) restoreAfterLoss(t *testing.T) {
 
 func (c credentialsRun) createSnapshotClaim(t *testing.T) {
 	t.Helper()
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: snapshotClaim}}
+	claim := &corev1.PersistentVolumeClaim{Name: snapshotClaim}
 	claim.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
 	claim.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("256Mi")}
 	_, err := c.Lab.Client().CoreV1().PersistentVolumeClaims(c.Namespace).Create(t.Context(), claim, metav1.CreateOptions{})

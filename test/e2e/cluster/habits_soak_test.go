@@ -56,7 +56,7 @@ func (j *journey) evictAtEachStep() {
 			out, _ := j.Lab.TryKubectl(ctx, "get", "-n", j.Namespace, e2e.TasksCRD, "-o", steps) // The next round tries again.
 			for line := range strings.Lines(out) {
 				task, names, _ := strings.Cut(line, " ")
-				for _, name := range strings.Fields(names) {
+				for name := range strings.FieldsSeq(names) {
 					if !seen[task+name] && !strings.HasPrefix(name, "RemoveLostWorker") {
 						seen[task+name], due = true, name
 					}
@@ -92,7 +92,7 @@ func (j *journey) restoreWithEvictedListener() {
 			if pod, ok := event.Object.(*corev1.Pod); ok {
 				if listener = cmp.Or(listener, pod.Name); pod.Name != listener {
 					evicted <- pods.EvictV1(j.t.Context(), &policyv1.Eviction{
-						ObjectMeta: metav1.ObjectMeta{Namespace: j.Namespace, Name: listener}, DeleteOptions: metav1.NewDeleteOptions(0),
+						Namespace: j.Namespace, Name: listener, DeleteOptions: metav1.NewDeleteOptions(0),
 					})
 					return
 				}

@@ -30,7 +30,7 @@ const newestEtcd = "etcd:" + lab.Etcd37
 // beginSampleJourney applies a manifest, and writes a key.
 func beginSampleJourney(t *testing.T, members int, manifest string, secrets ...string) *journey {
 	l := lab.Get(t)
-	j := beginJourney(t, &shapes.Cluster{Options: shapes.Options{Members: members}, Lab: l, Namespace: l.Namespace(t), Name: "main", Ref: "sts/main", Secrets: secrets})
+	j := beginJourney(t, &shapes.Cluster{Members: members, Lab: l, Namespace: l.Namespace(t), Name: "main", Ref: "sts/main", Secrets: secrets})
 	j.apply(manifest)
 	j.kubectl("wait", "sts/main", fmt.Sprint("--for=jsonpath={.status.readyReplicas}=", members), "--timeout=3m")
 	j.kubectl("exec", "main-0", "--", "etcdctl", "put", "kept", "value")
@@ -106,7 +106,7 @@ func TestJourneyUnconfirmedRestore(t *testing.T) {
 func (r *rollingCluster) beginJourney(t *testing.T) *journey {
 	t.Helper()
 	r.lab.LoadImages(t, "agent")
-	return &journey{Cluster: &shapes.Cluster{Options: shapes.Options{Members: 3}, Lab: r.lab, Namespace: r.namespace(), Name: "main", Ref: "sts/main"}, t: t}
+	return &journey{Cluster: &shapes.Cluster{Members: 3, Lab: r.lab, Namespace: r.namespace(), Name: "main", Ref: "sts/main"}, t: t}
 }
 
 // TestJourneyWithAgents moves members that have a keeper, with PVCs from the claim templates and then with PVCs that differ from them.

@@ -31,7 +31,7 @@ func (j *journey) withholdNodes(helpers, reason string) {
 	selector := e2e.MustGet[*metav1.LabelSelector](t)(metav1.ParseToLabelSelector(helpers + ",!fits"))
 	for _, node := range e2e.MustGet[*corev1.NodeList](t)(core.Nodes().List(t.Context(), metav1.ListOptions{})).Items {
 		_, err := pods.Create(t.Context(), &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Name: "occupies-" + node.Name, Labels: map[string]string{"occupies": "node"}},
+			Name: "occupies-" + node.Name, Labels: map[string]string{"occupies": "node"},
 			Spec: corev1.PodSpec{
 				NodeName: node.Name, Containers: []corev1.Container{{Name: "none", Image: "none", ImagePullPolicy: corev1.PullNever, SecurityContext: &corev1.SecurityContext{
 					AllowPrivilegeEscalation: new(false), RunAsNonRoot: new(true), Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
@@ -61,7 +61,7 @@ func (j *journey) withholdNodes(helpers, reason string) {
 				}
 				// The Event exists from the second attempt on.
 				_, _ = core.Events(j.Namespace).Create(ctx, &corev1.Event{
-					ObjectMeta: metav1.ObjectMeta{Name: string(pod.UID)}, Type: corev1.EventTypeNormal, Reason: reason, LastTimestamp: metav1.Now(),
+					Name: string(pod.UID), Type: corev1.EventTypeNormal, Reason: reason, LastTimestamp: metav1.Now(),
 					InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: pod.Namespace, Name: pod.Name, UID: pod.UID},
 				}, metav1.CreateOptions{})
 			}
@@ -77,7 +77,7 @@ func createImmediateClass(t *testing.T) string {
 	standard := e2e.MustGet[*storagev1.StorageClass](t)(classes.Get(t.Context(), lab.ClassStandard, metav1.GetOptions{}))
 	standard.Parameters["node"], standard.Parameters["reach"] = "node1", "all"
 	class := e2e.MustGet[*storagev1.StorageClass](t)(classes.Create(t.Context(), &storagev1.StorageClass{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: "immediate-"}, Provisioner: standard.Provisioner, Parameters: standard.Parameters,
+		GenerateName: "immediate-", Provisioner: standard.Provisioner, Parameters: standard.Parameters,
 	}, metav1.CreateOptions{}))
 	t.Cleanup(func() { e2e.NoError(t, classes.Delete(context.Background(), class.Name, metav1.DeleteOptions{})) })
 	return class.Name

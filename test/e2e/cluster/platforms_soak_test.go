@@ -104,7 +104,7 @@ func startProvisionerWithoutNodes(t *testing.T, c *shapes.Cluster) (class string
 	t.Helper()
 	class = c.Namespace
 	root := filepath.Join(filepath.Dir(volumeOfMember(t, c, c.Pods()[0]).Spec.Local.Path), class) // The nodes' own file system is too small.
-	object := &storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: class}, Provisioner: "example.org/" + class}
+	object := &storagev1.StorageClass{Name: class, Provisioner: "example.org/" + class}
 	e2e.MustGet[*storagev1.StorageClass](t)(c.Lab.Client().StorageV1().StorageClasses().Create(t.Context(), object, metav1.CreateOptions{}))
 	c.Lab.Kubectl(t, "create", "clusterrolebinding", class, "--clusterrole=system:persistent-volume-provisioner", "--user="+class)
 	deleteAfterTest(t, c, "storageclass,clusterrolebinding", class)
@@ -121,7 +121,7 @@ func startProvisionerWithoutNodes(t *testing.T, c *shapes.Cluster) (class string
 		if node := claim.Annotations["volume.kubernetes.io/selected-node"]; node != "" {
 			if _, err := core.Nodes().Get(ctx, node, metav1.GetOptions{}); err != nil {
 				_, _ = core.Events(claim.Namespace).Create(ctx, &corev1.Event{
-					ObjectMeta: metav1.ObjectMeta{Name: name}, InvolvedObject: ref,
+					Name: name, InvolvedObject: ref,
 					Type: corev1.EventTypeWarning, Reason: "ProvisioningFailed", Message: "failed to get target node: " + err.Error(),
 				}, metav1.CreateOptions{})
 				return
@@ -129,9 +129,7 @@ func startProvisionerWithoutNodes(t *testing.T, c *shapes.Cluster) (class string
 		}
 		c.Lab.Exec(t, "mkdir", "-p", "-m", "777", root+"/"+name)
 		_, _ = core.PersistentVolumes().Create(ctx, &corev1.PersistentVolume{
-			ObjectMeta: metav1.ObjectMeta{
-				Name: name, Labels: map[string]string{"provisioner": class}, Annotations: map[string]string{"pv.kubernetes.io/provisioned-by": object.Provisioner},
-			},
+			Name: name, Labels: map[string]string{"provisioner": class}, Annotations: map[string]string{"pv.kubernetes.io/provisioned-by": object.Provisioner},
 			Spec: corev1.PersistentVolumeSpec{
 				StorageClassName: class, ClaimRef: &ref, AccessModes: claim.Spec.AccessModes, Capacity: claim.Spec.Resources.Requests,
 				PersistentVolumeReclaimPolicy: corev1.PersistentVolumeReclaimDelete,

@@ -144,7 +144,7 @@ func TestProofLaterPolicies(t *testing.T) {
 	enforce("privileged")
 
 	// The old claim is below this minimum, and the new one is not.
-	limits := &corev1.LimitRange{ObjectMeta: metav1.ObjectMeta{Name: "later"}, Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{
+	limits := &corev1.LimitRange{Name: "later", Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{
 		{Type: corev1.LimitTypePersistentVolumeClaim, Min: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("300Mi")}},
 	}}}
 	e2e.MustGet[*corev1.LimitRange](t)(r.lab.Client().CoreV1().LimitRanges(r.namespace()).Create(t.Context(), limits, metav1.CreateOptions{}))

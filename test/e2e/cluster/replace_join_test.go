@@ -106,7 +106,7 @@ func TestReplaceByJoin(t *testing.T) {
 // watchForDeniedEviction tries to evict a pod by dry runs, until the policy denies that or the returned function is called, which says whether it did.
 func watchForDeniedEviction(t *testing.T, s *shapes.Cluster, pod string) func() bool {
 	ctx, cancel := context.WithCancel(t.Context())
-	eviction := &policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: pod},
+	eviction := &policyv1.Eviction{Namespace: s.Namespace, Name: pod,
 		DeleteOptions: &metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}}}
 	var wg sync.WaitGroup
 	denied := false

@@ -28,7 +28,7 @@ func (r *rollingCluster) loseVolume(t *testing.T, member string) {
 	lost, err := volumes.Get(t.Context(), r.claims(t)[r.etcd.Claim(r.ordinal(member))].Spec.VolumeName, metav1.GetOptions{})
 	e2e.NoError(t, err)
 	t.Cleanup(func() { // the lab deletes what belongs to a volume
-		again := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: lost.Name, Annotations: lost.Annotations}, Spec: lost.Spec}
+		again := &corev1.PersistentVolume{Name: lost.Name, Annotations: lost.Annotations, Spec: lost.Spec}
 		if _, err := volumes.Create(context.Background(), again, metav1.CreateOptions{}); err != nil {
 			t.Error(err)
 		}
@@ -54,9 +54,9 @@ func (r *rollingCluster) toDeadNode(t *testing.T, pod string) (node string) {
 	t.Helper()
 	nodes := r.lab.Client().CoreV1().Nodes()
 	dead := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: "dead-" + r.namespace()},
-		Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: "example.com/dead", Effect: corev1.TaintEffectNoSchedule}}},
-		Status:     corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, Reason: "NodeStatusUnknown"}}},
+		Name:   "dead-" + r.namespace(),
+		Spec:   corev1.NodeSpec{Taints: []corev1.Taint{{Key: "example.com/dead", Effect: corev1.TaintEffectNoSchedule}}},
+		Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, Reason: "NodeStatusUnknown"}}},
 	}
 	dead, err := nodes.Create(t.Context(), dead, metav1.CreateOptions{})
 	e2e.NoError(t, err)
@@ -67,7 +67,7 @@ func (r *rollingCluster) toDeadNode(t *testing.T, pod string) (node string) {
 	})
 	e2e.NoError(t, retry.RetryOnConflict(retry.DefaultBackoff, func() error { // the scheduler changes the pod, too
 		return r.lab.Client().CoreV1().Pods(r.namespace()).Bind(t.Context(), &corev1.Binding{
-			ObjectMeta: metav1.ObjectMeta{Name: pod, Namespace: r.namespace()}, Target: corev1.ObjectReference{Kind: "Node", Name: dead.Name},
+			Name: pod, Namespace: r.namespace(), Target: corev1.ObjectReference{Kind: "Node", Name: dead.Name},
 		}, metav1.CreateOptions{})
 	}))
 	return dead.Name

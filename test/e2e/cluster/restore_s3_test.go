@@ -44,7 +44,7 @@ func startS3(t *testing.T, l *lab.Lab) string {
 		server.Image = l.ProgramImage(t, program, "test")
 	}
 	_, err := l.Client().CoreV1().Pods(namespace).Create(t.Context(), &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "s3", Labels: map[string]string{"app": "s3"}},
+		Name: "s3", Labels: map[string]string{"app": "s3"},
 		Spec: corev1.PodSpec{
 			Containers: []corev1.Container{server}, Volumes: []corev1.Volume{{Name: "data"}}, TerminationGracePeriodSeconds: new(int64(1)),
 			EnableServiceLinks: new(false), // SeaweedFS would take S3_PORT for its flag

@@ -95,7 +95,7 @@ func TestRestoreMounts(t *testing.T) {
 	provisionOn := func(node string) {
 		standard.Parameters["node"] = node
 		_, err := classes.Create(t.Context(), &storagev1.StorageClass{
-			ObjectMeta: metav1.ObjectMeta{Name: name}, Provisioner: standard.Provisioner, Parameters: standard.Parameters,
+			Name: name, Provisioner: standard.Provisioner, Parameters: standard.Parameters,
 		}, metav1.CreateOptions{})
 		e2e.NoError(t, err)
 	}

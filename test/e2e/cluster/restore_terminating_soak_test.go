@@ -71,7 +71,7 @@ func (r *rollingCluster) rebindTerminatingClaims(t *testing.T, running string) {
 		}
 		r.lab.Kubectl(t, "wait", "pv", old.Spec.VolumeName, "--for=jsonpath={.status.phase}=Released", "--timeout=2m")
 		r.lab.Kubectl(t, "patch", "pv", old.Spec.VolumeName, "-p", `{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}`)
-		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: old.Labels}, Spec: old.Spec}
+		claim := &corev1.PersistentVolumeClaim{Name: name, Labels: old.Labels, Spec: old.Spec}
 		_, err := r.lab.Client().CoreV1().PersistentVolumeClaims(r.namespace()).Create(t.Context(), claim, metav1.CreateOptions{})
 		e2e.NoError(t, err)
 		r.lab.Kubectl(t, "wait", "pvc", name, "-n", r.namespace(), "--for=jsonpath={.status.phase}=Bound", "--timeout=2m")

@@ -34,9 +34,9 @@ func TestRestoreTried(t *testing.T) {
 	t.Run("claims and images", func(t *testing.T) {
 		r, survivor := lost(t)
 		claim := r.etcd.Claim(r.ordinal(survivor.Name))
-		job := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "job"}, Spec: corev1.PodSpec{
+		job := &corev1.Pod{Name: "job", Spec: corev1.PodSpec{
 			NodeName: survivor.Spec.NodeName, RestartPolicy: corev1.RestartPolicyNever, SecurityContext: survivor.Spec.SecurityContext,
-			Volumes: []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim}}}},
+			Volumes: []corev1.Volume{{Name: "data", PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim}}},
 			Containers: []corev1.Container{{
 				Name: "job", Image: r.image(t), Command: []string{"/usr/local/bin/etcd", "--version"}, SecurityContext: survivor.Spec.Containers[0].SecurityContext,
 			}},

@@ -332,7 +332,7 @@ func besidePeople(t *testing.T) {
 					continue
 				}
 				err := r.lab.Client().PolicyV1().Evictions(r.namespace()).Evict(t.Context(), &policyv1.Eviction{
-					ObjectMeta: metav1.ObjectMeta{Name: other, Namespace: r.namespace()}, DeleteOptions: &metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}},
+					Name: other, Namespace: r.namespace(), DeleteOptions: &metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}},
 				})
 				switch {
 				case apierrors.IsTooManyRequests(err):
@@ -372,7 +372,7 @@ func besidePeople(t *testing.T) {
 			return nil
 		})
 		// Without the node it would not be scheduled: that is what keeps a set's own controller from this by now.
-		again := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: victim, Labels: old.Labels, OwnerReferences: old.OwnerReferences}, Spec: *old.Spec.DeepCopy()}
+		again := &corev1.Pod{Name: victim, Labels: old.Labels, OwnerReferences: old.OwnerReferences, Spec: *old.Spec.DeepCopy()}
 		made, err := pods.Create(ctx, again, metav1.CreateOptions{})
 		if err != nil {
 			t.Fatalf("making pod %s by hand: %v", victim, err)
@@ -484,9 +484,9 @@ func (r *rollingCluster) holdClaim(t *testing.T, pod *corev1.Pod, claim string) 
 	t.Helper()
 	pods := r.lab.Client().CoreV1().Pods(r.namespace())
 	const scratch = "scratch"
-	h := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "holder"}, Spec: corev1.PodSpec{
+	h := &corev1.Pod{Name: "holder", Spec: corev1.PodSpec{
 		NodeName: pod.Spec.NodeName, RestartPolicy: corev1.RestartPolicyNever, SecurityContext: pod.Spec.SecurityContext,
-		Volumes: []corev1.Volume{{Name: scratch, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}},
+		Volumes: []corev1.Volume{{Name: scratch, EmptyDir: &corev1.EmptyDirVolumeSource{}}},
 	}}
 	for _, v := range pod.Spec.Volumes {
 		if v.PersistentVolumeClaim != nil {

@@ -77,8 +77,8 @@ func createClass(t *testing.T, l *lab.Lab, change func(*storagev1.StorageClass))
 func (r *rollingCluster) createStaticVolume(t *testing.T, class, node string) {
 	t.Helper()
 	claim := &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Name: "static", Annotations: map[string]string{"volume.kubernetes.io/selected-node": node}},
-		Spec:       corev1.PersistentVolumeClaimSpec{AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}},
+		Name: "static", Annotations: map[string]string{"volume.kubernetes.io/selected-node": node},
+		Spec: corev1.PersistentVolumeClaimSpec{AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}},
 	}
 	claims := r.lab.Client().CoreV1().PersistentVolumeClaims(r.namespace())
 	claim.Spec.Resources = e2e.MustGet[*corev1.PersistentVolumeClaim](t)(claims.Get(t.Context(), r.etcd.Claim(0), metav1.GetOptions{})).Spec.Resources

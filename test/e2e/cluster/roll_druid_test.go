@@ -29,7 +29,7 @@ func startRollingDruid(t *testing.T, e druid.EtcdOptions) (*rollingCluster, *dru
 		t.Fatal(err)
 	}
 	r := &rollingCluster{supervisedPods: &supervisedPods{
-		Members:   e2e.Members{Client: p.dynamic, Namespace: p.Namespace},
+		Client: p.dynamic, Namespace: p.Namespace,
 		agentPods: &agentPods{lab: l, namespace: p.Namespace, pods: p.Pods(), dynamic: p.dynamic},
 		etcd:      p.Etcd,
 	}}

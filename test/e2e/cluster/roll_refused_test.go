@@ -42,7 +42,7 @@ func (r *rollingCluster) wantRejected(t *testing.T, config, reason, words string
 
 // manifestOf is what a person has of a StatefulSet.
 func manifestOf(set *appsv1.StatefulSet) *appsv1.StatefulSet {
-	m := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: set.Name, Labels: set.Labels, Annotations: set.Annotations}, Spec: *set.Spec.DeepCopy()}
+	m := &appsv1.StatefulSet{Name: set.Name, Labels: set.Labels, Annotations: set.Annotations, Spec: *set.Spec.DeepCopy()}
 	return m
 }
 
@@ -82,7 +82,7 @@ func TestRollRefused(t *testing.T) {
 	t.Run("two budgets", func(t *testing.T) {
 		budgets := client.PolicyV1().PodDisruptionBudgets(ns)
 		budget := e2e.MustGet[*policyv1.PodDisruptionBudget](t)(budgets.Get(ctx, "main", metav1.GetOptions{}))
-		_, err := budgets.Create(ctx, &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Name: "second"}, Spec: budget.Spec}, metav1.CreateOptions{})
+		_, err := budgets.Create(ctx, &policyv1.PodDisruptionBudget{Name: "second", Spec: budget.Spec}, metav1.CreateOptions{})
 		e2e.NoError(t, err)
 		r.wantRejected(t, renew(1), v1alpha1.TaskReasonTwoDisruptionBudgets, "PodDisruptionBudgets main and second select the same pods")
 		e2e.NoError(t, budgets.Delete(ctx, "second", metav1.DeleteOptions{}))
@@ -90,7 +90,7 @@ func TestRollRefused(t *testing.T) {
 	t.Run("a volume that is never made, and a second task", func(t *testing.T) {
 		waits := storagev1.VolumeBindingWaitForFirstConsumer
 		nothing := e2e.MustGet[*storagev1.StorageClass](t)(client.StorageV1().StorageClasses().Create(ctx, &storagev1.StorageClass{
-			ObjectMeta: metav1.ObjectMeta{Name: ns + "-nothing"}, Provisioner: "example.com/nothing", VolumeBindingMode: &waits,
+			Name: ns + "-nothing", Provisioner: "example.com/nothing", VolumeBindingMode: &waits,
 		}, metav1.CreateOptions{}))
 		t.Cleanup(func() {
 			if err := client.StorageV1().StorageClasses().Delete(context.Background(), nothing.Name, metav1.DeleteOptions{}); err != nil {
@@ -197,7 +197,7 @@ func TestRollRefused(t *testing.T) {
 func (r *rollingCluster) limit(t *testing.T) {
 	t.Helper()
 	_, err := r.lab.Client().CoreV1().LimitRanges(r.namespace()).Create(t.Context(), &corev1.LimitRange{
-		ObjectMeta: metav1.ObjectMeta{Name: "least"},
+		Name: "least",
 		Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{{
 			Type: corev1.LimitTypeContainer, Min: lab.MemberResources().Requests,
 		}}},

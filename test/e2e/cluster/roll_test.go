@@ -93,9 +93,9 @@ func (r *rollingCluster) killController(t *testing.T) {
 func (r *rollingCluster) ask(t *testing.T, config string, change ...func(*v1alpha1.EtcdMemberTask)) *v1alpha1.EtcdMemberTask {
 	t.Helper()
 	task := &v1alpha1.EtcdMemberTask{
-		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdMemberTask"},
-		ObjectMeta: metav1.ObjectMeta{GenerateName: "main-", Namespace: r.namespace()},
-		Spec:       v1alpha1.EtcdMemberTaskSpec{ClusterRef: v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"}},
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdMemberTask",
+		GenerateName: "main-", Namespace: r.namespace(),
+		Spec: v1alpha1.EtcdMemberTaskSpec{ClusterRef: v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"}},
 	}
 	if err := json.Unmarshal([]byte(config), &task.Spec.Config); err != nil {
 		t.Fatal(err)

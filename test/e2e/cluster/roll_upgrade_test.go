@@ -22,7 +22,7 @@ func startRollingPlain(t *testing.T, version string, changes ...func(*appsv1.Sta
 	t.Helper()
 	a := newAgentPods(t)
 	r := &rollingCluster{secrets: []string{"main-client-tls"}, supervisedPods: &supervisedPods{
-		Members: e2e.Members{Client: a.dynamic, Namespace: a.namespace}, agentPods: a,
+		Client: a.dynamic, Namespace: a.namespace, agentPods: a,
 		etcd: a.lab.StartEtcd(t, a.namespace, lab.EtcdOptions{Version: version, TLS: true, Mutate: func(set *appsv1.StatefulSet) {
 			set.Annotations = map[string]string{v1alpha1.AnnotationClientTLSSecret: "main-client-tls"}
 			for _, change := range changes {

@@ -15,7 +15,7 @@ func TestRunbookGuide(t *testing.T) {
 	t.Parallel()
 	a := newAgentPods(t)
 	r := &rollingCluster{supervisedPods: &supervisedPods{
-		Members:   e2e.Members{Client: a.dynamic, Namespace: a.namespace},
+		Client: a.dynamic, Namespace: a.namespace,
 		agentPods: a,
 		etcd:      a.lab.StartEtcd(t, a.namespace, lab.EtcdOptions{}),
 	}}

@@ -90,7 +90,7 @@ func TestRunbookUndo(t *testing.T) {
 	e2e.NoError(t, os.Symlink(apiserver.Binary(t, "etcd36", "etcd"), filepath.Join(bin, "etcd")))
 	a := newAgentPods(t)
 	r := &rollingCluster{supervisedPods: &supervisedPods{
-		Members: e2e.Members{Client: a.dynamic, Namespace: a.namespace}, agentPods: a, etcd: a.lab.StartEtcd(t, a.namespace, lab.EtcdOptions{Version: lab.Etcd36, Replicas: 1}),
+		Client: a.dynamic, Namespace: a.namespace, agentPods: a, etcd: a.lab.StartEtcd(t, a.namespace, lab.EtcdOptions{Version: lab.Etcd36, Replicas: 1}),
 	}}
 	r.startController(t)
 	r.lab.LoadImages(t, "agent", "scripted-etcd") // the second has busybox

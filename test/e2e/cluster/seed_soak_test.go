@@ -126,7 +126,7 @@ func testSeedTasks(t *testing.T) {
 func testSeedSingle(t *testing.T) {
 	s := startShoot(t, shapes.Options{Members: 1})
 	keys := startLedger(t, s.Cluster).grown(t)
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: snapshotClaim}, Spec: corev1.PersistentVolumeClaimSpec{
+	claim := &corev1.PersistentVolumeClaim{Name: snapshotClaim, Spec: corev1.PersistentVolumeClaimSpec{
 		AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 		Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("256Mi")}},
 	}}

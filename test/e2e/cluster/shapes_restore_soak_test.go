@@ -131,7 +131,7 @@ func TestRestoreSharedClaim(t *testing.T) {
 	s.Lab.Exec(t, "mkdir", "-m", "777", dir)
 	shared, size := []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}, corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("128Mi")}
 	e2e.MustGet[*corev1.PersistentVolume](t)(core.PersistentVolumes().Create(t.Context(), &corev1.PersistentVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: s.Namespace},
+		Name: s.Namespace,
 		Spec: corev1.PersistentVolumeSpec{
 			AccessModes: shared, Capacity: size, PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: dir}},
 		},
@@ -140,7 +140,7 @@ func TestRestoreSharedClaim(t *testing.T) {
 		_ = core.PersistentVolumes().Delete(context.WithoutCancel(t.Context()), s.Namespace, metav1.DeleteOptions{})
 	})
 	e2e.MustGet[*corev1.PersistentVolumeClaim](t)(core.PersistentVolumeClaims(s.Namespace).Create(t.Context(), &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Name: "shared"},
+		Name: "shared",
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes: shared, Resources: corev1.VolumeResourceRequirements{Requests: size}, StorageClassName: new(""), VolumeName: s.Namespace,
 		},

@@ -20,7 +20,7 @@ func (r *rollingCluster) snapshotsOnClaim(t *testing.T) {
 	t.Helper()
 	r.lab.LoadImages(t, "agent")
 	claim := &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Name: snapshotClaim},
+		Name: snapshotClaim,
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 			Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("256Mi")}},

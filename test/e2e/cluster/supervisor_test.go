@@ -45,7 +45,7 @@ type supervisedPods struct {
 func startSupervisedPods(t *testing.T, o lab.EtcdOptions) *supervisedPods {
 	t.Helper()
 	a := newAgentPods(t)
-	k := &supervisedPods{Members: e2e.Members{Client: a.dynamic, Namespace: a.namespace}, agentPods: a}
+	k := &supervisedPods{Client: a.dynamic, Namespace: a.namespace, agentPods: a}
 	o.Supervisor, o.TLS = true, true
 	if o.Adopt == nil {
 		o.Adopt = func(testing.TB, *lab.Etcd) { a.adopt(t, "--bootstrap") }

@@ -128,15 +128,15 @@ func TestSupervisorTokens(t *testing.T) {
 	// Whatever RBAC grants by mistake, the policies don't.
 	rights := k.lab.Client().RbacV1()
 	if _, err := rights.Roles(k.namespace()).Create(t.Context(), &rbacv1.Role{
-		ObjectMeta: metav1.ObjectMeta{Name: "by-mistake"},
-		Rules:      []rbacv1.PolicyRule{{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"etcdmembers"}, Verbs: []string{"*"}}},
+		Name:  "by-mistake",
+		Rules: []rbacv1.PolicyRule{{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"etcdmembers"}, Verbs: []string{"*"}}},
 	}, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := rights.RoleBindings(k.namespace()).Create(t.Context(), &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: "by-mistake"},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "by-mistake"},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Name: k.etcd.ServiceAccount(), Namespace: k.namespace()}},
+		Name:     "by-mistake",
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "by-mistake"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Name: k.etcd.ServiceAccount(), Namespace: k.namespace()}},
 	}, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}

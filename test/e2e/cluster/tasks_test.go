@@ -106,7 +106,7 @@ func TestTaskWithoutAdopt(t *testing.T) {
 	t.Parallel()
 	a := newAgentPods(t)
 	r := &rollingCluster{supervisedPods: &supervisedPods{
-		Members: e2e.Members{Client: a.dynamic, Namespace: a.namespace}, agentPods: a, etcd: a.lab.StartEtcd(t, a.namespace, lab.EtcdOptions{}),
+		Client: a.dynamic, Namespace: a.namespace, agentPods: a, etcd: a.lab.StartEtcd(t, a.namespace, lab.EtcdOptions{}),
 	}}
 	r.startController(t)
 	before := r.etcd.Leader(t)

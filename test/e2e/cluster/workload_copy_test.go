@@ -49,8 +49,8 @@ func newCopyWorkload(t *testing.T, replicas int, mutate func(*appsv1.StatefulSet
 		return corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(amount)}
 	}
 	e2e.MustGet[*corev1.LimitRange](t)(l.Client().CoreV1().LimitRanges(ns).Create(t.Context(), &corev1.LimitRange{
-		ObjectMeta: metav1.ObjectMeta{Name: "strict"},
-		Spec:       corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{{Type: corev1.LimitTypeContainer, Min: memory("32Mi"), MaxLimitRequestRatio: memory("8")}}},
+		Name: "strict",
+		Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{{Type: corev1.LimitTypeContainer, Min: memory("32Mi"), MaxLimitRequestRatio: memory("8")}}},
 	}, metav1.CreateOptions{}))
 	cfg := l.RESTConfig()
 	cfg.Impersonate.UserName, cfg.QPS, cfg.Burst = "system:serviceaccount:"+ns+":controller", 50, 100

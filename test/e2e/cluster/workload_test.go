@@ -50,8 +50,8 @@ func (w *labWorkload) task(t *testing.T, name, class string) *v1alpha1.EtcdMembe
 	t.Helper()
 	size := resource.MustParse("300Mi")
 	task := &v1alpha1.EtcdMemberTask{
-		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberTaskKind.Kind},
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.EtcdMemberTaskKind.Kind,
+		Name: name,
 		Spec: v1alpha1.EtcdMemberTaskSpec{
 			ClusterRef: v1alpha1.ClusterReference{Kind: "StatefulSet", Name: w.etcd.Name}, Members: []v1alpha1.TaskMember{{Name: "main-0", UID: "u"}},
 			Config: v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{StorageClassName: class, Size: &size}}, Desired: v1alpha1.DesiredPaused,

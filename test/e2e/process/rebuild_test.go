@@ -197,7 +197,7 @@ func TestRebuildAsEtcdutl(t *testing.T) {
 		must(t, exec.Command(etcdutl, "snapshot", "restore", database.File, "--skip-hash-check", "--data-dir="+whole, "--bump-revision=1000000000", "--mark-compacted").Run())
 		member := rebuild.Member{Name: "default", PeerURLs: []string{"http://localhost:2380"}} // etcdutl's defaults
 		must(t, rebuild.Restore(t.Context(), database, rebuild.Target{
-			Paths: datadir.Paths{Data: ours}, Member: member, Members: []rebuild.Member{member}, Token: "etcd-cluster", Etcdutl: etcdutl,
+			Data: ours, Member: member, Members: []rebuild.Member{member}, Token: "etcd-cluster", Etcdutl: etcdutl,
 		}))
 		if got, want := entriesOf(t, ours), entriesOf(t, whole); !slices.Equal(got, want) || len(got) < 8 {
 			t.Errorf("%s:\n%q, want\n%q", set, got, want)

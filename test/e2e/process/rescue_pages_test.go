@@ -160,7 +160,7 @@ func TestRescueKubernetes(t *testing.T) {
 		api := serve(t)
 		k.fillSegment()
 		for i := range 150 {
-			o := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("map-", i)}, Data: map[string]string{"text": strings.Repeat("x", 10*i)}}
+			o := &corev1.ConfigMap{Name: fmt.Sprint("map-", i), Data: map[string]string{"text": strings.Repeat("x", 10*i)}}
 			o = e2e.MustGet[*corev1.ConfigMap](t)(api.Create(t.Context(), o, metav1.CreateOptions{}))
 			o.Data["changed"] = "yes"
 			e2e.MustGet[*corev1.ConfigMap](t)(api.Update(t.Context(), o, metav1.UpdateOptions{}))

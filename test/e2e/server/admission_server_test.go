@@ -335,7 +335,7 @@ func (s *apiServer) bind(t *testing.T, namespace, who string, roles ...string) {
 func (s *apiServer) role(t *testing.T, name string, rules ...rbacv1.PolicyRule) {
 	t.Helper()
 	if _, err := kubernetes.NewForConfigOrDie(s.Config).RbacV1().ClusterRoles().Create(t.Context(),
-		&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: name}, Rules: rules}, metav1.CreateOptions{}); err != nil {
+		&rbacv1.ClusterRole{Name: name, Rules: rules}, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -421,9 +421,9 @@ func TestAdoptBootstrap(t *testing.T) {
 			t.Helper()
 			for _, role := range roles {
 				if _, err := clients.RbacV1().RoleBindings(ns).Create(t.Context(), &rbacv1.RoleBinding{
-					ObjectMeta: metav1.ObjectMeta{Name: user + "-" + role},
-					RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
-					Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: user}},
+					Name:     user + "-" + role,
+					RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
+					Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: user}},
 				}, metav1.CreateOptions{}); err != nil {
 					t.Fatal(err)
 				}

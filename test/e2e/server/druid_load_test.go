@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"maps"
 	"path/filepath"
 	"testing"
 
@@ -82,9 +83,7 @@ func (s *apiServer) load(t *testing.T, d e2e.Dump) {
 				if merged == nil {
 					merged = map[string]any{}
 				}
-				for k, v := range status {
-					merged[k] = v
-				}
+				maps.Copy(merged, status)
 				created.Object["status"] = merged
 				var err error
 				if created, err = client.UpdateStatus(t.Context(), created, metav1.UpdateOptions{FieldManager: "test"}); err != nil {

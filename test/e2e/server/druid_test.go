@@ -251,13 +251,12 @@ func (s *apiServer) renew(t *testing.T, namespace string) {
 func (s *apiServer) druidRubbish(t *testing.T) {
 	ns := s.Namespace(t, "druid-rubbish")
 	s.load(t, e2e.ReadDump(t, "07-0-before", ns, time.Now()))
-	ask := func(t *testing.T, code int, what, want string) e2e.Result {
+	ask := func(t *testing.T, code int, what, want string) {
 		t.Helper()
 		r := s.plugin(t, "status", withoutQuery, "-n", ns, "etcd-main", "--exit-code", "-o", "jsonpath="+what)
 		if r.Code != code || r.Stdout != want {
 			t.Errorf("%s: got %+v, want code %d and %q", what, r, code, want)
 		}
-		return r
 	}
 	change := func(t *testing.T, r schema.GroupVersionResource, name, patch string, subresources ...string) {
 		t.Helper()

@@ -58,7 +58,7 @@ func testKubectl(t *testing.T, s *apiServer) {
 			t.Fatalf("kubectl get %s: %s", strings.Join(args, " "), r.Stderr)
 		}
 		var rows []string
-		for _, row := range strings.Split(strings.TrimSpace(r.Stdout), "\n") {
+		for row := range strings.SplitSeq(strings.TrimSpace(r.Stdout), "\n") {
 			rows = append(rows, strings.Join(strings.Fields(row), " "))
 		}
 		return rows

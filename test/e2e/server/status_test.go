@@ -227,7 +227,7 @@ func TestStatus(t *testing.T) {
 // withoutTime masks what differs between two runs.
 func withoutTime(text string) string {
 	var kept []string
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		if !strings.Contains(line, "judgedAt") {
 			kept = append(kept, line)
 		}

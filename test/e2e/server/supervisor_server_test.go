@@ -67,7 +67,7 @@ type supervisedMember struct {
 func newSupervisedCluster(t *testing.T, p *processes, namespace string) *supervisedCluster {
 	t.Helper()
 	p.server.Namespace(t, namespace)
-	c := &supervisedCluster{Members: e2e.Members{Client: p.server.Dynamic, Namespace: namespace}, server: p.server, dir: t.TempDir(), binary: p.agent, etcd: p.etcd}
+	c := &supervisedCluster{Client: p.server.Dynamic, Namespace: namespace, server: p.server, dir: t.TempDir(), binary: p.agent, etcd: p.etcd}
 	c.gate = startGate(t, strings.TrimPrefix(c.server.Config.Host, "https://"))
 	_, clientPort, err := net.SplitHostPort(apiserver.FreePort(t))
 	if err != nil {

@@ -46,7 +46,7 @@ func TestNextPod(t *testing.T) {
 	finds(w.clients, nothing)
 
 	done(core.ResourceQuotas(w.namespace).Create(ctx, &corev1.ResourceQuota{
-		ObjectMeta: metav1.ObjectMeta{Name: "q"}, Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"pods": resource.MustParse("3")}},
+		Name: "q", Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"pods": resource.MustParse("3")}},
 	}, create))
 	limit := func(pods, storage string) { // as the quota's controller would
 		status := fmt.Appendf(nil, `{"status":{"hard":{"pods":%q,"requests.storage":%q},"used":{"pods":"3","requests.storage":"3Gi"}}}`, pods, storage)
@@ -59,8 +59,8 @@ func TestNextPod(t *testing.T) {
 	limit("3", "5Gi") // the pod is replaced, and a claim of 1Gi by one of 3Gi
 	finds(w.clients, nothing)
 
-	done(core.Secrets(w.namespace).Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "tls"}, StringData: map[string]string{"a": "1"}}, create))
-	done(core.ConfigMaps(w.namespace).Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "there"}}, create))
+	done(core.Secrets(w.namespace).Create(ctx, &corev1.Secret{Name: "tls", StringData: map[string]string{"a": "1"}}, create))
+	done(core.ConfigMaps(w.namespace).Create(ctx, &corev1.ConfigMap{Name: "there"}, create))
 	w.merge(t, w.namespace, e2e.StatefulSets, "main", `{"spec":{"template":{"spec":{
 		"initContainers":[{"name":"i","image":"i","volumeMounts":[{"name":"tls","mountPath":"/tls"}],
 			"envFrom":[{"secretRef":{"name":"gone"}},{"secretRef":{"name":"spare","optional":true}},{"configMapRef":{"name":"there"}}]}],

@@ -23,7 +23,7 @@ func testDeniedPlacements(t *testing.T, w *workloads) {
 	ctx := t.Context()
 	w.createFullSet(t)
 	w.account(t, w.namespace, "main")
-	labelled := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node, Labels: map[string]string{corev1.LabelHostname: node}}}
+	labelled := &corev1.Node{Name: node, Labels: map[string]string{corev1.LabelHostname: node}}
 	e2e.MustGet[*corev1.Node](t)(w.client.CoreV1().Nodes().Create(ctx, labelled, metav1.CreateOptions{}))
 	defer func() { e2e.NoError(t, w.client.CoreV1().Nodes().Delete(ctx, node, metav1.DeleteOptions{})) }()
 	w.cluster.Members = []model.Member{{Name: "main-1"}}

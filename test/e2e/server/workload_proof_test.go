@@ -24,7 +24,7 @@ func testProofObjects(t *testing.T, w *workloads) {
 		if zone != "" {
 			labels[corev1.LabelTopologyZone] = zone
 		}
-		_, err := w.client.CoreV1().Nodes().Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}}, metav1.CreateOptions{})
+		_, err := w.client.CoreV1().Nodes().Create(ctx, &corev1.Node{Name: name, Labels: labels}, metav1.CreateOptions{})
 		e2e.NoError(t, err)
 	}
 	on := func(nodes ...string) {
@@ -116,7 +116,7 @@ func testProofObjects(t *testing.T, w *workloads) {
 		t.Helper()
 		volume := "canary-" + claim.Name
 		_, err := w.client.CoreV1().PersistentVolumes().Create(ctx, &corev1.PersistentVolume{
-			ObjectMeta: metav1.ObjectMeta{Name: volume, Annotations: annotations, Finalizers: []string{"example.org/seen"}},
+			Name: volume, Annotations: annotations, Finalizers: []string{"example.org/seen"},
 			Spec: corev1.PersistentVolumeSpec{AccessModes: claim.Spec.AccessModes, StorageClassName: "fast", Capacity: corev1.ResourceList{"storage": resource.MustParse("25Gi")},
 				PersistentVolumeReclaimPolicy: "Retain", PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/" + volume}},
 				ClaimRef: &corev1.ObjectReference{Kind: "PersistentVolumeClaim", Namespace: w.namespace, Name: claim.Name, UID: claim.UID}},

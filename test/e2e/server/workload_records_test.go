@@ -61,7 +61,7 @@ func testRecords(t *testing.T, w *workloads) {
 		e2e.NoError(t, w.client.CoreV1().ConfigMaps(w.namespace).Delete(ctx, name, metav1.DeleteOptions{}))
 	})
 	t.Run("of somebody else", func(t *testing.T) {
-		_, err := w.client.CoreV1().ConfigMaps(w.namespace).Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name}}, metav1.CreateOptions{})
+		_, err := w.client.CoreV1().ConfigMaps(w.namespace).Create(ctx, &corev1.ConfigMap{Name: name}, metav1.CreateOptions{})
 		e2e.NoError(t, err)
 		_, err = w.clients.Sets.KeepManifest(ctx, w.cluster, w.task, uid)
 		e2e.WantError(t, err, "not the bootstrap record of statefulset.apps/main")

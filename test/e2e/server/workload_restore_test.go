@@ -51,7 +51,7 @@ func testKeptVolume(t *testing.T, w *workloads) {
 // testReadBeside: the kubelet relabels a volume for SELinux unless it is read-only at its claim, which would lock out a member that has a pod.
 func testReadBeside(t *testing.T, w *workloads) {
 	w.createFullSet(t)
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: w.runningPod(t, "main-1", corev1.ConditionFalse, nil).Spec.NodeName}}
+	node := &corev1.Node{Name: w.runningPod(t, "main-1", corev1.ConditionFalse, nil).Spec.NodeName}
 	e2e.MustGet[*corev1.Node](t)(w.client.CoreV1().Nodes().Create(t.Context(), node, metav1.CreateOptions{}))
 	defer func() {
 		e2e.NoError(t, w.client.CoreV1().Nodes().Delete(t.Context(), node.Name, metav1.DeleteOptions{}))
@@ -117,7 +117,7 @@ func (w *workloads) playClaims(ctx context.Context, first map[string]*corev1.Per
 			case c.DeletionTimestamp != nil:
 				_, _ = claims.Patch(ctx, c.Name, types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`), metav1.PatchOptions{})
 				if old := first[c.Name]; old != nil && old.UID == c.UID {
-					empty := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: c.Name}, Spec: *old.Spec.DeepCopy()}
+					empty := &corev1.PersistentVolumeClaim{Name: c.Name, Spec: *old.Spec.DeepCopy()}
 					empty.Spec.VolumeName = ""
 					_, _ = claims.Create(ctx, empty, metav1.CreateOptions{})
 				}

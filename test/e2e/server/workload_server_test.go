@@ -45,7 +45,7 @@ func newWorkloads(t *testing.T, s *apiServer, namespace string) *workloads {
 		apiServer: s, namespace: namespace, clients: clients, client: kubernetes.NewForConfigOrDie(s.Config),
 		cluster: &model.Cluster{Key: model.Key{Namespace: namespace, Kind: model.KindStatefulSet, Name: "main"}},
 		task: &v1alpha1.EtcdMemberTask{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "roll", UID: "8a1f6f3c-0000-4000-8000-000000000001"},
+			Namespace: namespace, Name: "roll", UID: "8a1f6f3c-0000-4000-8000-000000000001",
 			Spec: v1alpha1.EtcdMemberTaskSpec{
 				ClusterRef: v1alpha1.ClusterReference{Kind: "StatefulSet", Name: "main"},
 				Config:     v1alpha1.TaskConfig{RollVolumes: &v1alpha1.RollVolumes{StorageClassName: "fast", Size: &size}},
@@ -120,9 +120,9 @@ func (w *workloads) boundClaim(t *testing.T, name, class string) *corev1.Persist
 		Resources: corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{"storage": resource.MustParse("1Gi")}},
 	}
 	claims := w.client.CoreV1().PersistentVolumeClaims(w.namespace)
-	claim := e2e.MustGet[*corev1.PersistentVolumeClaim](t)(claims.Create(ctx, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: spec}, metav1.CreateOptions{}))
+	claim := e2e.MustGet[*corev1.PersistentVolumeClaim](t)(claims.Create(ctx, &corev1.PersistentVolumeClaim{Name: name, Spec: spec}, metav1.CreateOptions{}))
 	_, err := w.client.CoreV1().PersistentVolumes().Create(ctx, &corev1.PersistentVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: spec.VolumeName, Annotations: map[string]string{"pv.kubernetes.io/provisioned-by": "test"}},
+		Name: spec.VolumeName, Annotations: map[string]string{"pv.kubernetes.io/provisioned-by": "test"},
 		Spec: corev1.PersistentVolumeSpec{
 			AccessModes: spec.AccessModes, StorageClassName: class, Capacity: corev1.ResourceList{"storage": resource.MustParse("2Gi")},
 			PersistentVolumeReclaimPolicy: "Delete", PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/" + spec.VolumeName}},
@@ -149,8 +149,8 @@ func (w *workloads) runningPod(t *testing.T, name string, ready corev1.Condition
 	t.Helper()
 	pods := w.client.CoreV1().Pods(w.namespace)
 	pod := e2e.MustGet[*corev1.Pod](t)(pods.Create(t.Context(), &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels},
-		Spec:       corev1.PodSpec{NodeName: "node", Containers: []corev1.Container{{Name: "etcd", Image: "x"}}},
+		Name: name, Labels: labels,
+		Spec: corev1.PodSpec{NodeName: "node", Containers: []corev1.Container{{Name: "etcd", Image: "x"}}},
 	}, metav1.CreateOptions{}))
 	pod.Status = corev1.PodStatus{Phase: "Running", Conditions: []corev1.PodCondition{{Type: "Ready", Status: ready}}}
 	return e2e.MustGet[*corev1.Pod](t)(pods.UpdateStatus(t.Context(), pod, metav1.UpdateOptions{}))
@@ -168,8 +168,8 @@ func (w *workloads) budget(t *testing.T, name string, allowed int32, labels map[
 	one := intstr.FromInt32(1)
 	budgets := w.client.PolicyV1().PodDisruptionBudgets(w.namespace)
 	b := e2e.MustGet[*policyv1.PodDisruptionBudget](t)(budgets.Create(t.Context(), &policyv1.PodDisruptionBudget{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec:       policyv1.PodDisruptionBudgetSpec{MaxUnavailable: &one, Selector: &metav1.LabelSelector{MatchLabels: labels}},
+		Name: name,
+		Spec: policyv1.PodDisruptionBudgetSpec{MaxUnavailable: &one, Selector: &metav1.LabelSelector{MatchLabels: labels}},
 	}, metav1.CreateOptions{}))
 	b.Status = policyv1.PodDisruptionBudgetStatus{ObservedGeneration: b.Generation, DisruptionsAllowed: allowed, CurrentHealthy: 2 + allowed, DesiredHealthy: 2, ExpectedPods: 3}
 	_, err := budgets.UpdateStatus(t.Context(), b, metav1.UpdateOptions{})

@@ -22,8 +22,8 @@ func TestWorkloadObjects(t *testing.T) {
 	yes := true
 	client := kubernetes.NewForConfigOrDie(s.Config)
 	for _, class := range []*storagev1.StorageClass{
-		{ObjectMeta: metav1.ObjectMeta{Name: "slow", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}}, Provisioner: "test"},
-		{ObjectMeta: metav1.ObjectMeta{Name: "growing"}, Provisioner: "test", AllowVolumeExpansion: &yes},
+		{Name: "slow", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}, Provisioner: "test"},
+		{Name: "growing", Provisioner: "test", AllowVolumeExpansion: &yes},
 	} {
 		_, err := client.StorageV1().StorageClasses().Create(t.Context(), class, metav1.CreateOptions{})
 		e2e.NoError(t, err)
@@ -77,7 +77,7 @@ func TestWorkloadObjects(t *testing.T) {
 		e2e.WantError(t, w.clients.Volumes.GrowClaim(ctx, w.namespace, claim.Name, uid, &size, ""), "being deleted")
 
 		unbound := e2e.MustGet[*corev1.PersistentVolumeClaim](t)(w.client.CoreV1().PersistentVolumeClaims(w.namespace).Create(ctx, &corev1.PersistentVolumeClaim{
-			ObjectMeta: metav1.ObjectMeta{Name: "unbound"}, Spec: corev1.PersistentVolumeClaimSpec{AccessModes: []corev1.PersistentVolumeAccessMode{"ReadWriteOnce"},
+			Name: "unbound", Spec: corev1.PersistentVolumeClaimSpec{AccessModes: []corev1.PersistentVolumeAccessMode{"ReadWriteOnce"},
 				Resources: corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{"storage": resource.MustParse("1Gi")}}}}, metav1.CreateOptions{}))
 		_, _, err = w.clients.Volumes.Retain(ctx, w.namespace, "unbound", string(unbound.UID))
 		e2e.WantError(t, err, "not bound")

@@ -65,7 +65,7 @@ func (v newVolumes) provision(t *testing.T, c *corev1.PersistentVolumeClaim, dir
 	t.Helper()
 	c.Spec.VolumeName = "pv-" + string(c.UID)
 	e2e.MustGet[*corev1.PersistentVolume](t)(v.client.CoreV1().PersistentVolumes().Create(t.Context(), &corev1.PersistentVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: c.Spec.VolumeName, Annotations: map[string]string{"pv.kubernetes.io/provisioned-by": "test"}},
+		Name: c.Spec.VolumeName, Annotations: map[string]string{"pv.kubernetes.io/provisioned-by": "test"},
 		Spec: corev1.PersistentVolumeSpec{
 			AccessModes: c.Spec.AccessModes, StorageClassName: *c.Spec.StorageClassName, Capacity: c.Spec.Resources.Requests,
 			PersistentVolumeReclaimPolicy: "Delete", PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: dir}},
@@ -132,7 +132,7 @@ func testFailedMount(t *testing.T, v newVolumes) {
 		t.Errorf("the first copier mounts %+v", m)
 	}
 	e2e.MustGet[*corev1.Event](t)(v.client.CoreV1().Events(v.namespace).Create(t.Context(), &corev1.Event{
-		ObjectMeta: metav1.ObjectMeta{Name: "failed"}, Type: corev1.EventTypeWarning, Message: `MountVolume.SetUp failed for volume "pv": /dev/sdb already mounted`,
+		Name: "failed", Type: corev1.EventTypeWarning, Message: `MountVolume.SetUp failed for volume "pv": /dev/sdb already mounted`,
 		InvolvedObject: corev1.ObjectReference{Namespace: v.namespace, UID: types.UID(v.readCopy(t).Copier.UID)},
 	}, metav1.CreateOptions{}))
 	e2e.NoError(t, v.clients.Mover.StartCopy(t.Context(), v.task, v.move))
@@ -173,7 +173,7 @@ func testImmediateBinding(t *testing.T, v newVolumes) {
 		if err != nil || len(list.Items) == 0 {
 			return errors.Join(err, errors.New("the task has no pod"))
 		}
-		to := &corev1.Binding{ObjectMeta: metav1.ObjectMeta{Name: list.Items[0].Name}, Target: corev1.ObjectReference{Name: "chosen"}}
+		to := &corev1.Binding{Name: list.Items[0].Name, Target: corev1.ObjectReference{Name: "chosen"}}
 		return pods.Bind(t.Context(), to, metav1.CreateOptions{})
 	})
 	e2e.NoError(t, <-done)

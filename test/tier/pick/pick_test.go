@@ -47,9 +47,9 @@ func TestGroups(t *testing.T) {
 
 func TestDeclarationsCannotHideTests(t *testing.T) {
 	for body, want := range map[string]string{
-		"tier.In(t)":                              "must name a group",
-		"tier.In(t, group)":                       "is not a group",
-		"tier.In(t, tier.Lab)":                    "build tag soak",
+		"tier.In(t)":           "must name a group",
+		"tier.In(t, group)":    "is not a group",
+		"tier.In(t, tier.Lab)": "build tag soak",
 		"t.Parallel(); tier.In(t, tier.SoakRest)": "first statement",
 	} {
 		if _, err := readTests(moduleWith("pkg/new", soakTag, body)); err == nil || !strings.Contains(err.Error(), want) {

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
@@ -18,8 +17,8 @@ import (
 func newMember(name string) *v1alpha1.EtcdMember {
 	cluster, ordinal, _ := strings.Cut(name, "-")
 	return &v1alpha1.EtcdMember{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "etcd", Name: name, Labels: map[string]string{"ordinal": ordinal}},
-		Spec:       v1alpha1.EtcdMemberSpec{ClusterRef: v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: cluster}},
+		Namespace: "etcd", Name: name, Labels: map[string]string{"ordinal": ordinal},
+		Spec: v1alpha1.EtcdMemberSpec{ClusterRef: v1alpha1.ClusterReference{Kind: v1alpha1.ClusterKindStatefulSet, Name: cluster}},
 	}
 }
 
@@ -99,7 +98,7 @@ func TestCheckHold(t *testing.T) {
 		target := Target{Members: []*v1alpha1.EtcdMember{newMember("main-0")}, Others: []*v1alpha1.EtcdMember{newMember("main-1"), newMember("main-2")}}
 		report := health.Report{Quorum: state.Quorum{Voters: 3, Needed: 2}}
 		for i := range 3 {
-			report.Members = append(report.Members, health.MemberReport{Member: model.Member{Name: fmt.Sprint("main-", i)}, Health: state.Healthy})
+			report.Members = append(report.Members, health.MemberReport{Name: fmt.Sprint("main-", i), Health: state.Healthy})
 		}
 		c.change(&target, &report)
 		if err := CheckHold(target, report); failure.IsRefused(err) != c.isRefused {

@@ -182,7 +182,7 @@ func removeGroup(group string) error {
 		return err
 	}
 	var failed error
-	for attempt := 0; attempt < 50; attempt++ {
+	for range 50 {
 		failed = nil
 		for _, h := range hierarchies {
 			failed = errors.Join(failed, removeTree(filepath.Join(h, group)))

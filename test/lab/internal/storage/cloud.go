@@ -43,7 +43,7 @@ var (
 // CloudClass returns a StorageClass with zonal volumes of the cloud driver.
 func CloudClass(name string, d Delays) storagev1.StorageClass {
 	return storagev1.StorageClass{
-		ObjectMeta: metav1.ObjectMeta{Name: name}, Provisioner: CloudDriver,
+		Name: name, Provisioner: CloudDriver,
 		VolumeBindingMode: new(storagev1.VolumeBindingWaitForFirstConsumer), ReclaimPolicy: new(corev1.PersistentVolumeReclaimDelete),
 		Parameters: map[string]string{
 			fsParameter: ext4, reachParameter: "zone", provisionDelay: d.Provision.String(), attachDelay: d.Attach.String(),
@@ -55,8 +55,8 @@ func CloudClass(name string, d Delays) storagev1.StorageClass {
 // CloudDriverObject tells Kubernetes that the driver's volumes need an attachment, and that the kubelet applies the fsGroup.
 func CloudDriverObject() *storagev1.CSIDriver {
 	return &storagev1.CSIDriver{
-		ObjectMeta: metav1.ObjectMeta{Name: CloudDriver},
-		Spec:       storagev1.CSIDriverSpec{AttachRequired: new(true), FSGroupPolicy: new(storagev1.FileFSGroupPolicy)},
+		Name: CloudDriver,
+		Spec: storagev1.CSIDriverSpec{AttachRequired: new(true), FSGroupPolicy: new(storagev1.FileFSGroupPolicy)},
 	}
 }
 

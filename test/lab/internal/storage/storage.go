@@ -56,7 +56,7 @@ func Classes() []storagev1.StorageClass {
 	wait, reclaim, yes, no := storagev1.VolumeBindingWaitForFirstConsumer, corev1.PersistentVolumeReclaimDelete, true, false
 	class := func(name, fs string, expandable *bool) storagev1.StorageClass {
 		return storagev1.StorageClass{
-			ObjectMeta:           metav1.ObjectMeta{Name: name},
+			Name:                 name,
 			Provisioner:          Provisioner,
 			Parameters:           map[string]string{fsParameter: fs},
 			VolumeBindingMode:    &wait,
@@ -151,7 +151,7 @@ func (v loopVolumes) Provision(ctx context.Context, o controller.ProvisionOption
 	}
 	filesystem := corev1.PersistentVolumeFilesystem
 	return &corev1.PersistentVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: o.PVName},
+		Name: o.PVName,
 		Spec: corev1.PersistentVolumeSpec{
 			PersistentVolumeReclaimPolicy: *o.StorageClass.ReclaimPolicy,
 			AccessModes:                   o.PVC.Spec.AccessModes,
