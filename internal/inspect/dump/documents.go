@@ -3,7 +3,7 @@ package dump
 import (
 	"bufio"
 	"bytes"
-	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io"
@@ -230,7 +230,7 @@ func (p *parser) document(s *scanner) error {
 		return faultOf(p.from(), "has more than %d MiB in one piece, which is the limit for an object: "+
 			"save it again with '%s' or '-o yaml'", p.piece>>20, advice.Kubectl("get -o json"))
 	case errors.Is(err, io.ErrUnexpectedEOF):
-		err = fmt.Errorf("%w: the file is cut off", err)
+		err = fmt.Errorf("%w: the file is cut off", io.ErrUnexpectedEOF)
 	case !errors.As(err, &bad) && small && p.n == first:
 		if err = p.yamlWhole(text, line); err == nil {
 			return nil
@@ -244,9 +244,8 @@ func (p *parser) document(s *scanner) error {
 	if errors.As(err, &bad) {
 		return bad
 	}
-	var syntax *json.SyntaxError
-	if errors.As(err, &syntax) && !small {
-		err = fmt.Errorf("%w, in or before line %d", err, s.number)
+	if syntax, ok := errors.AsType[*jsontext.SyntacticError](err); ok {
+		err = fmt.Errorf("%w, in or before line %d", syntax.Err, s.number)
 	}
 	return faultOf(p.from(), "is neither YAML nor JSON: %w", err)
 }

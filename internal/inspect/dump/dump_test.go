@@ -210,3 +210,13 @@ func TestLimits(t *testing.T) {
 		}
 	}
 }
+
+// TestTruncatedJSON checks that the error names the cause, wherever a JSON file is cut off.
+func TestTruncatedJSON(t *testing.T) {
+	const whole = `{"kind": "List", "items": [{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}}, {"n": [1.5, true, null]}], "apiVersion": "v1"}`
+	for n := 1; n < len(whole); n++ {
+		if _, err := readText(whole[:n]); err == nil || !strings.HasSuffix(err.Error(), "the file is cut off") {
+			t.Errorf("%s: %v", whole[:n], err)
+		}
+	}
+}

@@ -3,13 +3,14 @@ package dump
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"io"
 )
 
 // jsonStream reads JSON piece by piece.
 type jsonStream struct {
-	*json.Decoder
+	*jsontext.Decoder
 	from io.Reader
 	// left is how much more may be read for the current piece.
 	left, piece int64
@@ -19,8 +20,7 @@ type jsonStream struct {
 
 func (p *parser) jsonStream(in io.Reader) *jsonStream {
 	j := &jsonStream{from: in, left: p.piece, piece: p.piece}
-	j.Decoder = json.NewDecoder(j)
-	j.UseNumber()
+	j.Decoder = jsontext.NewDecoder(j, jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 	return j
 }
 
@@ -33,26 +33,23 @@ func (j *jsonStream) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// next decodes the next value into raw, and reuses that buffer.
-func (j *jsonStream) next(raw *json.RawMessage) error {
+// next returns the next value, which is valid until the next read.
+func (j *jsonStream) next() ([]byte, error) {
 	j.left = j.piece
-	return j.Decode(raw)
+	return j.ReadValue()
 }
 
 // jsonValues reads values until the text ends.
 func (p *parser) jsonValues(in io.Reader) error {
 	for j := p.jsonStream(in); ; p.checkpoint() {
-		first, err := j.Token()
+		first, err := j.ReadToken()
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
-		if err == nil && first != nil {
+		if err == nil && first.Kind() != 'n' {
 			if err = p.jsonValue(j, first, p.from(), 0); err == nil {
 				p.n++
 			}
-		}
-		if errors.Is(err, io.EOF) {
-			return io.ErrUnexpectedEOF
 		}
 		if err != nil {
 			return err
@@ -64,7 +61,7 @@ func (p *parser) jsonValues(in io.Reader) error {
 func (p *parser) converted(raw []byte, yaml bool, from string, depth int) error {
 	j := p.jsonStream(bytes.NewReader(raw))
 	j.yaml = yaml
-	first, err := j.Token()
+	first, err := j.ReadToken()
 	if err != nil {
 		return err
 	}
@@ -73,46 +70,53 @@ func (p *parser) converted(raw []byte, yaml bool, from string, depth int) error 
 
 // jsonValue reads an object, a list or an array of objects, whose first token has already been read. depth is the number of enclosing
 // lists.
-func (p *parser) jsonValue(j *jsonStream, first json.Token, from string, depth int) error {
+func (p *parser) jsonValue(j *jsonStream, first jsontext.Token, from string, depth int) error {
 	l := p.list(from, depth)
 	l.yaml = j.yaml
-	switch first {
-	case json.Delim('['):
+	switch first.Kind() {
+	case '[':
 		if err := l.jsonItems(j); err != nil {
 			return err
 		}
 		return l.endArray()
-	case json.Delim('{'):
+	case '{':
+	case '"':
+		return foreign(from, "is not a Kubernetes object: found %.40s", quoted(first.String()))
 	default:
-		text, _ := json.Marshal(first) // a JSON token can always be encoded
-		return foreign(from, "is not a Kubernetes object: found %.40s", text)
+		return foreign(from, "is not a Kubernetes object: found %.40s", first)
 	}
 	// head has all fields but the items.
 	head := []byte("{")
-	var raw json.RawMessage
-	for j.More() {
-		name, err := j.Token()
+	for j.PeekKind() != '}' {
+		token, err := j.ReadToken()
 		if err != nil {
 			return err
 		}
+		name := token.String()
 		if name == "items" {
 			if err := l.jsonField(j, head); err != nil {
 				return err
 			}
 			continue
 		}
-		if err := j.next(&raw); err != nil {
+		raw, err := j.next()
+		if err != nil {
 			return err
 		}
-		key, _ := json.Marshal(name) // a string can always be encoded
-		if head = append(append(append(append(head, key...), ':'), raw...), ','); int64(len(head)) > p.piece {
+		if head = append(append(append(append(head, quoted(name)...), ':'), raw...), ','); int64(len(head)) > p.piece {
 			return errPiece
 		}
 	}
-	if _, err := j.Token(); err != nil {
+	if _, err := j.ReadToken(); err != nil {
 		return err
 	}
 	return l.end(p.toValidUTF8(closed(head)))
+}
+
+// quoted returns text as a JSON string.
+func quoted(text string) []byte {
+	encoded, _ := json.Marshal(text) // a string can always be encoded
+	return encoded
 }
 
 // closed returns an object of the fields that were read so far.
@@ -122,10 +126,10 @@ func closed(head []byte) []byte {
 
 // jsonField reads the value of the field "items". head holds the preceding fields.
 func (l *list) jsonField(j *jsonStream, head []byte) error {
-	switch first, err := j.Token(); {
-	case err != nil, first == nil:
+	switch first, err := j.ReadToken(); {
+	case err != nil, first.Kind() == 'n':
 		return err
-	case first != json.Delim('['):
+	case first.Kind() != '[':
 		return foreign(l.from, "is not a Kubernetes object: its items are not a list")
 	}
 	l.begin(closed(head))
@@ -133,9 +137,9 @@ func (l *list) jsonField(j *jsonStream, head []byte) error {
 }
 
 func (l *list) jsonItems(j *jsonStream) error {
-	var raw json.RawMessage
-	for j.More() {
-		if err := j.next(&raw); err != nil {
+	for j.PeekKind() != ']' {
+		raw, err := j.next()
+		if err != nil {
 			return err
 		}
 		if l.skips(raw) {
@@ -145,6 +149,6 @@ func (l *list) jsonItems(j *jsonStream) error {
 			return err
 		}
 	}
-	_, err := j.Token()
+	_, err := j.ReadToken()
 	return err
 }
