@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"testing"
@@ -135,7 +136,8 @@ func timeRestoreOfStopped(r *productionRun) time.Duration {
 
 // timeRestoreOfSnapshot is like timeRestoreOfRunning, but uploads a snapshot file.
 func timeRestoreOfSnapshot(r *productionRun) time.Duration {
-	file := r.SeedSnapshot(r.B)
+	file := filepath.Join(r.TempDir(), "main.db")
+	r.plugin("snapshot", "main", "--to", file).MustSucceed(r.B)
 	loseTwo(r.B, r.Lab, r.Etcd)
 	return timeRestore(r, "--from", "file="+file)
 }
