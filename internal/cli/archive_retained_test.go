@@ -68,7 +68,7 @@ func TestRetainedVolumesAreNeverPruned(t *testing.T) {
 	s.Refuse("gone", http.StatusNotFound) // The namespace of that name is deleted.
 	var stdout, stderr buffer
 	code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "archive", "prune", "-A", "--older-than=0", "--deleted-namespaces", "--dry-run=client")
-	for _, want := range []string{"freed 0 archives", "keeps 1 archive: no task has archived this volume", "keeps 6 archives: the archive needs a manual step"} {
+	for _, want := range []string{"freed 0 archives", "keeps 1 archive: no task has archived this volume", "keeps 1 archive: a PVC uses the volume", "keeps 5 archives: the archive needs a manual step"} {
 		if code != 0 || !strings.Contains(stdout.String(), want) {
 			t.Errorf("exit code %d, want %q in: %s%s", code, want, &stdout, &stderr)
 		}

@@ -507,3 +507,17 @@ func TestUnusedPVCsAreKeptDuringAnOutage(t *testing.T) {
 		}
 	}
 }
+
+// TestNoMemberIsLeftToCopyFrom loses all volumes of a young cluster. The controller notices the lower revision on one member only.
+func TestNoMemberIsLeftToCopyFrom(t *testing.T) {
+	c := foundedAgo(3*time.Minute, respondingAsFounders, recreated(30*time.Second, 0, 1, 2), all(func(m *model.Member) {
+		m.Transitions = []model.Transition{{State: "Started", Time: now.Add(-time.Minute)}}
+	}))
+	c.Members[0].Restoration = &model.Restoration{Status: "Succeeded", Start: now.Add(-20 * time.Second), WritesMayBeLost: true}
+	if got := findingsOf(c, finding.ClaimYoung); strings.Contains(got, "caught up") {
+		t.Errorf("no member has kept the data, but the finding is %q", got)
+	}
+	if got := findingsOf(c, finding.DataRestored); !strings.Contains(got, "writes may be lost") {
+		t.Errorf("got %q, want a finding about the loss", got)
+	}
+}

@@ -206,9 +206,11 @@ func (ck *Checker) reportBypassedMembers() bool {
 func (ck *Checker) reportLostVolumes() {
 	var lost, ready, kept []string
 	var created []time.Time
+	startedOver := 0
 	for _, m := range ck.State.Members() {
 		c := m.Claim.Value
 		if r := m.Restoration; r != nil && r.WritesMayBeLost {
+			startedOver++
 			continue // The data did not come from other members, as DataRestored says.
 		}
 		if !m.HasServedBeforeClaim() || c.FilledBy+c.RestoredBy != "" || ck.Now.Sub(c.Created) >= facts.NewClaimReportedFor {
@@ -222,7 +224,7 @@ func (ck *Checker) reportLostVolumes() {
 	const one, several = "has replaced an earlier PVC", "have replaced earlier PVCs"
 	switch {
 	// The message says that the data comes from other members, so one member must be left. A running task replaces PVCs on purpose.
-	case len(ready) == 0, len(ready) >= ck.Size(), len(ck.Cluster.MemberTasks) > 0:
+	case len(ready) == 0, len(ready)+startedOver >= ck.Size(), len(ck.Cluster.MemberTasks) > 0:
 	case len(lost) >= model.Quorum(ck.Size()) && len(kept) > 0 && !ck.WereReplacedOneByOne(created):
 		ck.reportLostMajority(describeClaims(lost, one, several), lost, kept, slices.MaxFunc(created, time.Time.Compare))
 	default:

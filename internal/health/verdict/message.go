@@ -86,7 +86,7 @@ func (sm *summarizer) describeVoters() string {
 		by = " by Leases"
 	}
 	how := "healthy"
-	if sm.describeVoterHealth() == respond {
+	if q.Healthy > 0 && sm.describeVoterHealth() == respond {
 		how = respond
 	}
 	if sm.isListDenied() {

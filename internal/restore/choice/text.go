@@ -24,7 +24,7 @@ func Introduce(rows []v1alpha1.RestoreChoice) string {
 	case len(rows) == 1:
 		return "You can restore this data"
 	case restore.IsTrue(rows[0].Recommended):
-		return "Restore the first of these copies, which contains all others"
+		return "Unless you want earlier data, restore the first of these copies, which contains all others"
 	}
 	return "Choose the data that you need. A higher revision is newer, unless an old volume is from an earlier installation or a rollback, " +
 		"or a new volume has started empty"

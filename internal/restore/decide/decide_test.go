@@ -278,6 +278,10 @@ func TestRestoreRefused(t *testing.T) {
 		{name: "a quorum holds, and the snapshot is not checked", world: lost(), change: func(w *world) {
 			w.Live["main-2"], w.Request.Source = restore.Live{Answers: true, Serves: true}, v1alpha1.RestoreFromFile
 		}, kind: decision.KindRefuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "--from SNAPSHOT'. (2) Only if the source is intact, scale"},
+		{name: "a quorum holds, and the archive cannot be restored", world: lost(), change: func(w *world) {
+			w.Live["main-2"], w.Request.Source, w.Archive = restore.Live{Answers: true, Serves: true}, v1alpha1.RestoreFromArchive, "there is no volume pv-1"
+		}, kind: decision.KindRefuse, reason: v1alpha1.TaskReasonQuorumHolds, words: "Do not stop the members, because there is no volume pv-1",
+			steps: []string{"SurveyData", "RecordSurvey", "CleanUp"}},
 		{name: "a member could not be asked", world: lost(), change: func(w *world) { w.Live["main-2"] = restore.Live{NotAsked: true, Why: "no right"} },
 			kind: decision.KindWait, reason: v1alpha1.TaskReasonNotObserved, words: "no right"},
 		{name: "a member may run on a lost node", world: lost(), change: func(w *world) { w.Members[1].Pod.Lost = true },

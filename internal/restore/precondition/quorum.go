@@ -33,6 +33,10 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 	// The side that serves may consist of members that started empty. checkSideNamed lets the user choose when the archives were read.
 	case history.IsSplit(v.Data):
 		return nil
+	case v.IsArchiveRefused():
+		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
+			"the cluster has a quorum: %s serves. Do not stop the members, because %s. To list the archives, run %s",
+			v.All()[i].Name, v.Archive, advice.Plugin("archive list").In(v.Cluster.Namespace).Quoted())
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. To replace the cluster's data with %s, follow these steps. (1) Check the source: %s. "+

@@ -55,6 +55,8 @@ func (c *Client) explainUnusableArchive(ctx context.Context, r *objects) (why st
 		return "", false, err
 	case forbidden != "":
 		return fmt.Sprintf("volume %s cannot be restored: %s", volume, forbidden), false, nil
+	case pv.Status.Phase == corev1.VolumeBound:
+		return fmt.Sprintf("PVC %s uses volume %s, and only a volume that no PVC uses can be restored", pv.Spec.ClaimRef.Name, volume), false, nil
 	case !isRetainedAndUnused(pv):
 		return fmt.Sprintf("volume %s is %s with reclaim policy %s. Only a retained volume that no PVC uses can be restored", volume, pv.Status.Phase, pv.Spec.PersistentVolumeReclaimPolicy), false, nil
 	case record.Cluster.Name != "" && record.Cluster.Name != key.Name:

@@ -141,7 +141,7 @@ func WriteArchivedData(w io.Writer, a model.Archive, data *model.ArchivedData) e
 	if !data.Sound {
 		return nil // The caller reports the problem as an error.
 	}
-	next := "To restore:   " + advice.Plugin("plan restore").For(a.Cluster).With("--from", "archive="+a.Name).String()
+	next := "Next:         " + advice.Plugin("plan restore").For(a.Cluster).With("--from", "archive="+a.Name).String()
 	if safety.IsWorkVolume(a) {
 		next = "Warning:      " + safety.WorkVolumeWarning
 	}

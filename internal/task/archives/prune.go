@@ -91,6 +91,8 @@ func Keep(a model.Archive, volumes map[string]model.Archive, owner Owner, before
 		return "an unfinished task names the archive"
 	case a.IsUnread():
 		return "you may not read the volume; have an administrator run this command"
+	case a.State == model.ArchiveInUse:
+		return "a PVC uses the volume"
 	case Deletable(a) != nil:
 		return "the archive needs a manual step, which 'archive delete' names"
 	case owner.Verdict == "" && owner.NamespaceGone:

@@ -91,6 +91,7 @@ func TestKeep(t *testing.T) {
 		{func(a *model.Archive) { a.SharedWith = "live" }, healthy, "the archive needs a manual step, which 'archive delete' names"},
 		{func(a *model.Archive) { a.Time = now.Add(time.Second) }, healthy, "too young"},
 		{func(a *model.Archive) { a.Time = time.Time{} }, healthy, "the age is unknown"},
+		{func(a *model.Archive) { a.State = model.ArchiveInUse }, healthy, "a PVC uses the volume"},
 		{func(a *model.Archive) { a.NeededBy = "restore" }, healthy, "an unfinished task names the archive"},
 		{func(a *model.Archive) { a.Recorded = false }, healthy, "the archive needs a manual step, which 'archive delete' names"},
 	} {

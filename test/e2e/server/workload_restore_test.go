@@ -34,7 +34,7 @@ func testKeptVolume(t *testing.T, w *workloads) {
 		return string(e2e.MustGet[[]byte](t)(json.Marshal(map[string]any{"metadata": map[string]any{"annotations": map[string]string{v1alpha1.AnnotationArchive: string(record)}}})))
 	}
 	w.merge(t, "", persistentVolumes, volume, `{"status":{"phase":"Bound"}}`, "status")
-	want("Only a retained volume that no PVC uses")
+	want("PVC data-main-1 uses volume " + volume)
 	w.merge(t, "", persistentVolumes, volume, `{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)
 	w.merge(t, "", persistentVolumes, volume, `{"status":{"phase":"Released"}}`, "status")
 	want("")
