@@ -20,7 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// source is the sender's Maker. It accepts connections from its start, and runs until the pod is deleted.
+// source is the sender's Maker, which accepts connections at once, and runs until the pod is deleted.
 func (r *restorer) source(c *cobra.Command, _ []string) error {
 	defer r.pod.RemoveDraft()
 	config, err := transfer.Config(r.pod.Certificate)

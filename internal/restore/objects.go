@@ -141,7 +141,7 @@ type LostWorker struct{ Pod, UID, Cause string }
 type Worker struct {
 	// Ending is true if the pod is being deleted or was lost. The results of such a pod do not count.
 	Exists, Ending bool
-	// Done is true if the pod has succeeded, and Result is then its report. Ready is true if a Maker has completed its first request.
+	// Done is true if the pod has succeeded, and Result is then the pod's report. Ready is true if a Maker has completed its first request.
 	Running, Done, Ready bool
 	Result, Address      string
 	// Message says what the pod is waiting for, or why the pod last failed.

@@ -1,6 +1,6 @@
 package restore
 
-// A Maker keeps running between its tasks, because a new pod would have to start and to attach its volumes. The controller sends each request
+// A Maker keeps running between requests, because a new pod would have to start and to attach the volumes. The controller sends each request
 // in an annotation of the pod. A new pod already has its first request.
 
 // RequestVariable is the environment variable with the file in which a worker finds its latest Request.

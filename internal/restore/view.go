@@ -233,6 +233,25 @@ func (v *View) IsNewCluster() bool { return IsTrue(v.Request.NewCluster) && v.Is
 // data, as with restore --into.
 func (v *View) IsArchiveRefused() bool { return v.Archive != "" && !(v.OtherCluster && v.IsFresh()) }
 
+// FindMember returns a member or a surplus member, or nil if no member has that name.
+func (v *View) FindMember(name string) *Member {
+	all := v.All()
+	if i := slices.IndexFunc(all, func(m Member) bool { return m.Name == name }); i >= 0 {
+		return &all[i]
+	}
+	return nil
+}
+
+// HasAnyServed reports whether HasServed is true for any member.
+func (v *View) HasAnyServed() bool {
+	return slices.ContainsFunc(v.All(), func(m Member) bool { return v.HasServed(m.Name) })
+}
+
+// HasStandby reports whether any member has a Standby.
+func (v *View) HasStandby() bool {
+	return slices.ContainsFunc(v.All(), func(m Member) bool { return m.Standby.Exists })
+}
+
 // Counts reports whether an archive needs consent if the source leaves the archive out. The earlier archives of a new cluster do not.
 func (v *View) Counts(a *v1alpha1.RestoreArchive) bool {
 	return !v.IsNewCluster() || (v.OldCluster != nil && a.Cluster == v.Request.OldCluster)

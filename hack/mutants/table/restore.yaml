@@ -3,8 +3,8 @@ mutants:
 - rule: 4
   description: a source whose PVC is terminating is stopped
   file: internal/restore/precondition/source.go
-  old: 'len(m.TerminatingVolumes()) > 0'
-  new: 'false'
+  old: 'len(m.TerminatingVolumes()) == 0'
+  new: 'true'
   tests:
   - {package: ./internal/restore/decide, run: '^TestRestoreRefused$'}
 - rule: 4
@@ -696,8 +696,8 @@ mutants:
 - rule: 8
   description: a snapshot replaces a split cluster that serves
   file: internal/restore/datasource/split.go
-  old: "return v.HasServed(m.Name) })\n}\n\n// MayHaveWrites"
-  new: "return false })\n}\n\n// MayHaveWrites"
+  old: 'v.HasAnyServed()'
+  new: 'false'
   tests:
   - {package: ./internal/restore/decide, run: '^TestSplitRefused$'}
 - rule: 8

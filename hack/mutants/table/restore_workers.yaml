@@ -73,8 +73,8 @@ mutants:
 - rule: 25
   description: drafts are copied while a member serves
   file: internal/restore/decide/step_share_old_volumes.go
-  old: 'return v.HasServed(m.Name)'
-  new: 'return false'
+  old: 'v.HasAnyServed()'
+  new: 'false'
   tests:
   - {package: ./internal/restore/decide, run: '^TestDraftsDisturbNothing$'}
 - rule: 8

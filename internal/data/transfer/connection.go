@@ -68,7 +68,7 @@ func (c idleConn) Read(p []byte) (int, error) {
 	return c.Conn.Read(p)
 }
 
-// awaitServer connects to a server that listens only when it has the file. Until then, the connection is refused, or the proxy of a service
+// awaitServer connects to a server that may not listen yet. Until the server listens, the connection is refused, or the proxy of a service
 // mesh accepts the connection and closes it.
 func awaitServer(ctx context.Context, address string, config *tls.Config) (net.Conn, error) {
 	for {

@@ -29,7 +29,7 @@ func NeedsSide(v *restore.View) bool {
 	if !history.IsSplit(v.Data) || v.Request.Member != "" || v.Request.Source == v1alpha1.RestoreFromArchive {
 		return false
 	}
-	return v.Request.Source == v1alpha1.RestoreFromSurvivor || slices.ContainsFunc(v.All(), func(m restore.Member) bool { return v.HasServed(m.Name) })
+	return v.Request.Source == v1alpha1.RestoreFromSurvivor || v.HasAnyServed()
 }
 
 // MayHaveWrites reports whether clients may have written to a history. A cluster without writes has revision 1. If clients write to a serving

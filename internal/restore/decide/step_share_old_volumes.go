@@ -1,7 +1,6 @@
 package decide
 
 import (
-	"slices"
 	"strings"
 	"time"
 
@@ -20,7 +19,7 @@ const oldMountTimeout = 2 * time.Minute
 // WantsDrafts reports whether the Makers copy the source before the stop. The copies must not slow down a member that serves
 // (safety.RuleHarmlessChecks).
 func WantsDrafts(v *restore.View) bool {
-	return !v.IsPlan && !slices.ContainsFunc(v.All(), func(m restore.Member) bool { return v.HasServed(m.Name) })
+	return !v.IsPlan && !v.HasAnyServed()
 }
 
 // MayMountOldVolumes reports whether the sender may mount the source's volumes before the stop, in order to copy a draft.
@@ -30,7 +29,7 @@ func MayMountOldVolumes(v *restore.View) bool {
 }
 
 func mayShare(v *restore.View, d *v1alpha1.RestoreData) bool {
-	owner := findMember(v, d.Member)
+	owner := v.FindMember(d.Member)
 	return owner != nil && owner.CanShareVolumesOn(d.Node) && !v.IsPlan && !v.HasReleasedOldVolumes
 }
 
@@ -65,7 +64,7 @@ func releaseOldVolumes(v *restore.View) *decision.Decision {
 		return isNeededElsewhere || hasFailed || v.Now.Sub(w.Created) > oldMountTimeout
 	}
 	for _, m := range v.All() {
-		if mustGo(m.Standby, &m) || mustGo(m.Maker, findMember(v, m.Maker.OldVolumesOf)) {
+		if mustGo(m.Standby, &m) || mustGo(m.Maker, v.FindMember(m.Maker.OldVolumesOf)) {
 			return restore.Act(restore.ReleaseOldVolumes, "", "", "delete the pods that keep the old volumes mounted")
 		}
 	}
@@ -75,16 +74,7 @@ func releaseOldVolumes(v *restore.View) *decision.Decision {
 // yieldToReader deletes the sender if its mount keeps the second survey from reading the source.
 func yieldToReader(v *restore.View) *decision.Decision {
 	return removeMakers(v, "a volume cannot be mounted twice", func(m restore.Member) bool {
-		owner := findMember(v, m.Maker.OldVolumesOf)
+		owner := v.FindMember(m.Maker.OldVolumesOf)
 		return owner != nil && owner.Reader.IsMountRefused
 	})
-}
-
-// findMember returns a member or a surplus member, or nil if no member has that name.
-func findMember(v *restore.View, name string) *restore.Member {
-	all := v.All()
-	if i := slices.IndexFunc(all, func(m restore.Member) bool { return m.Name == name }); i >= 0 {
-		return &all[i]
-	}
-	return nil
 }

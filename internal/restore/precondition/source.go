@@ -50,7 +50,7 @@ func checkSourceOutlivesStop(v *restore.View) *decision.Decision {
 	if source == nil || datasource.IsExternal(v) {
 		return nil
 	}
-	if !slices.ContainsFunc(v.All(), func(m restore.Member) bool { return m.Name == source.Member && len(m.TerminatingVolumes()) > 0 }) {
+	if m := v.FindMember(source.Member); m == nil || len(m.TerminatingVolumes()) == 0 {
 		return nil
 	}
 	return restore.Refuse(safety.RuleRetainData, v1alpha1.TaskReasonClaimTerminating,

@@ -9,8 +9,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 )
 
-// A draft is a copy of the source's database from before the stop. It is read without a lock, so it may be inconsistent or incomplete. The build
-// corrects every block that differs. A draft therefore only saves time, and its errors are ignored.
+// A draft is a copy of the source's database from before the stop. The source is read without a lock, so the draft may be inconsistent or
+// incomplete. The build corrects every block that differs. A draft therefore only saves time, and errors are ignored.
 
 // draftFile is in the root of the new volume that gets the database.
 const draftFile = ".etcdmember-draft"

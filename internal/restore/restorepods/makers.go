@@ -77,8 +77,8 @@ func (c *Client) prepareRebuild(ctx context.Context, cluster *model.Cluster, t *
 	return r, c.allowTransfer(ctx, r)
 }
 
-// request sends a request to a Maker that does not have it yet. If the pod cannot be changed, it is deleted, and a later call creates a pod that
-// starts with the request.
+// request sends a request to a Maker, unless the Maker already has that request. A pod that cannot be changed is deleted, and a later call
+// creates a pod that starts with the request.
 func (c *Client) request(ctx context.Context, r *objects, request restore.Request, create func(context.Context, *objects, restore.Request) error) error {
 	builder, err := r.newBuilder()
 	if err != nil {

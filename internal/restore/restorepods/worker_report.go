@@ -15,8 +15,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 )
 
-// A worker that ends reports through its container's termination message. The sender must keep running to serve the data, so it answers in its
-// log. If that log cannot be read, the sender's container exits once with the report, and is restarted. This file distinguishes reports from
+// A worker that ends reports through its container's termination message. The sender must keep running to serve the data, so the sender
+// answers in the log. If that log cannot be read, the sender's container exits once with the report, and is restarted. This file distinguishes reports from
 // failures.
 
 // requestVersion is the helper version that understands restore.Request.
@@ -68,7 +68,7 @@ func (r *objects) maker(pod *corev1.Pod) restore.Worker {
 	}
 	w.Work, w.Sender, w.Draft, w.IsSender = request.Work, request.Sender, request.Draft, hasRole(pod, roleSource)
 	w.OldVolumesOf, w.IsSmall = pod.Annotations[annotationOldVolumesOf], pod.Annotations[annotationSmall] != ""
-	// After its restart, the sender becomes ready only if it has reported, so waiting would not bring a missing report.
+	// A restarted sender becomes ready only after reporting, so waiting would not bring a missing report.
 	if request.ExitsToReport && w.Ready && w.Failures > 0 && !w.Made.Source {
 		w.Failures, w.Message = restore.MaxFailures, fmt.Sprintf(unreadableReport, pod.Name, pod.Spec.NodeName)
 	}

@@ -86,7 +86,7 @@ func (e *restoreEngine) removeMakers(ctx context.Context, isChosen func(restore.
 // freeQuota deletes the workers that only save time, because they may use the quota that a denied step needs. Before the stop, the task cannot
 // do without the Makers once the survey has ended.
 func (e *restoreEngine) freeQuota(ctx context.Context) error {
-	if slices.ContainsFunc(e.view.All(), func(m restore.Member) bool { return m.Standby.Exists }) {
+	if e.view.HasStandby() {
 		return e.restorer.RemoveReaders(ctx, e.c, e.t)
 	}
 	areNeeded := !e.view.HasStoppedMembers() && e.view.IsSurveyed()

@@ -257,7 +257,7 @@ func (e *restoreEngine) prepareSurvey(ctx context.Context, step step.Step) error
 
 // releaseOldVolumes deletes the workers that keep old volumes mounted before the stop.
 func (e *restoreEngine) releaseOldVolumes(ctx context.Context, _ step.Step) error {
-	if slices.ContainsFunc(e.view.All(), func(m restore.Member) bool { return m.Standby.Exists }) {
+	if e.view.HasStandby() {
 		if err := e.restorer.RemoveReaders(ctx, e.c, e.t); err != nil {
 			return err
 		}
