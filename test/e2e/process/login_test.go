@@ -150,8 +150,10 @@ func TestLoginAfterRestore(t *testing.T) {
 	if _, err := client.Status(short); err == nil {
 		t.Error("etcd does not wait with such a token: the session need not forget it")
 	}
-	if _, err := client.Status(ctx); err != nil || c.logins.Load() != 2 {
-		t.Errorf("the next request: %v, after %d logins", err, c.logins.Load())
+	// If the member notices the deadline first, it rejects the token, and the first request begins a login that it cannot finish.
+	before := c.logins.Load()
+	if _, err := client.Status(ctx); err != nil || c.logins.Load() != before+1 {
+		t.Errorf("the next request: %v, after %d more logins, want 1", err, c.logins.Load()-before)
 	}
 }
 
