@@ -23,9 +23,24 @@ func Answering(t *testing.T, answer func(*http.Request) any) *kubeclient.Clients
 	return c
 }
 
-// Serving starts a server as Answering does, and returns a configuration without a rate limit.
+// inProcess passes requests to a handler without a connection, which halves the time of the restore's models.
+type inProcess http.HandlerFunc
+
+func (handle inProcess) RoundTrip(r *http.Request) (*http.Response, error) {
+	if err := r.Context().Err(); err != nil {
+		return nil, err
+	}
+	received, response := *r, httptest.NewRecorder()
+	if received.Body == nil {
+		received.Body = http.NoBody
+	}
+	handle(response, &received)
+	return response.Result(), received.Body.Close()
+}
+
+// Serving returns the configuration of a server that answers as in Answering. The configuration has no rate limit.
 func Serving(t *testing.T, answer func(*http.Request) any) *rest.Config {
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	server := inProcess(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		object := answer(r)
 		if message, ok := object.(interface{ Marshal() ([]byte, error) }); ok && r.Header.Get("Accept") == runtime.ContentTypeProtobuf {
@@ -41,9 +56,8 @@ func Serving(t *testing.T, answer func(*http.Request) any) *rest.Config {
 		if err := json.NewEncoder(w).Encode(object); err != nil {
 			t.Error(err)
 		}
-	}))
-	t.Cleanup(server.Close)
-	return &rest.Config{Host: server.URL, QPS: -1}
+	})
+	return &rest.Config{Host: "http://api.invalid", Transport: server, QPS: -1}
 }
 
 // ClientsOf returns clients of an API server that answers in JSON.
