@@ -1009,6 +1009,13 @@ mutants:
   tests:
   - {package: ./internal/safety, run: '^TestDescent$'}
 - rule: 21
+  description: older data of a restored cluster descends from that cluster's archive
+  file: internal/safety/history/descent.go
+  old: ' && a.Data.ClusterID != d.ClusterID'
+  new: ''
+  tests:
+  - {package: ./internal/safety, run: '^TestDescent$'}
+- rule: 21
   description: descent leads through an erased volume
   file: internal/safety/descent.go
   old: ' && !hasStartedAgain)'

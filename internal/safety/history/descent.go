@@ -22,7 +22,7 @@ func Descends(d *v1alpha1.RestoreData, a *v1alpha1.RestoreArchive) bool {
 		return id != "" && (isVoter || slices.Contains(d.KnownIDs, id))
 	}
 	switch by := a.ContinuedBy; {
-	case knows(a.NewMemberID), a.RestoredClusterID != "" && d.ClusterID == a.RestoredClusterID:
+	case knows(a.NewMemberID), isRestoredAfter(d, a):
 		return true
 	case by == nil, MaxRevision(d) < max(a.Data.Revision, 2):
 		return false
@@ -36,6 +36,14 @@ func Descends(d *v1alpha1.RestoreData, a *v1alpha1.RestoreArchive) bool {
 	return slices.Contains(a.ContinuedBy.Volumes, d.Volume) && !Contradicts(nil, &a.Data, d) && !Contradicts(nil, d, &a.Data)
 }
 
+// isRestoredAfter reports whether the cluster of some data was made by a restore that has accounted for an archive. The archive may still have
+// the higher revision, because two restores of one snapshot begin at the same revision.
+func isRestoredAfter(d *v1alpha1.RestoreData, a *v1alpha1.RestoreArchive) bool {
+	isOfOtherCluster := a.Data.ClusterID != "" && a.Data.ClusterID != d.ClusterID
+	return (a.RestoredClusterID != "" && d.ClusterID == a.RestoredClusterID) ||
+		(isOfOtherCluster && a.ContinuedBy != nil && slices.Contains(a.ContinuedBy.ClusterIDs, d.ClusterID))
+}
+
 // HasBegunAfter reports whether the cluster of some data was first started after a time. A start script can erase a volume, which keeps its name.
 func HasBegunAfter(d *v1alpha1.RestoreData, t time.Time) bool {
 	return d.BeganAt != nil && !t.IsZero() && d.BeganAt.After(t)
@@ -45,5 +53,5 @@ func HasBegunAfter(d *v1alpha1.RestoreData, t time.Time) bool {
 // had lost writes can have had more writes than its successor.
 func Supersedes(d *v1alpha1.RestoreData, a *v1alpha1.RestoreArchive) bool {
 	isAhead := d.Index > 0 && a.Data.Index > d.Index && MaxRevision(&a.Data) > MaxRevision(d)
-	return Descends(d, a) && !isAhead
+	return Descends(d, a) && (!isAhead || isRestoredAfter(d, a))
 }

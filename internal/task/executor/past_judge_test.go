@@ -344,6 +344,7 @@ func knownStories() []story {
 		{events: afterTasks, outage: "a stopped survivor", way: wayGuide, policy: discard, isAged: true},
 		{events: afterTasks, outage: "a stop", way: wayGuide, policy: retain, isAged: true},
 		{events: []string{"roll", "snapshot", "restored snapshot", "roll"}, outage: "a stop", way: wayGuide, policy: discard},
+		{events: []string{"snapshot", "restored snapshot", "many writes", "roll", "restored snapshot"}, outage: "a stop", way: wayGuide, policy: discard},
 		{events: []string{"roll", "many writes", "roll", "many writes"}, outage: "a running survivor", way: wayGuide, policy: discard, isAged: true},
 		{events: []string{"snapshot", "many writes"}, outage: "all PVCs lost", way: wayYoungest, policy: retain},
 		{events: []string{"snapshot", "many writes"}, outage: "all PVCs lost", way: wayYoungest, policy: retain, hasOlderRelease: true},
