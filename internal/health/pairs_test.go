@@ -69,6 +69,12 @@ func TestLastStepOfPairs(t *testing.T) {
 	damaged := at(1, func(m *model.Member) {
 		m.ID, m.Verification = by(model.SourceLive, "a1"), &model.Verification{IsDamaged: true, At: now.Add(-time.Minute), MemberID: "a1"}
 	})
+	disputed := func(c *model.Cluster) {
+		for i, id := range []string{"a0", "a1"} {
+			m := &c.Members[i]
+			m.ID, m.TaskComparison = by(model.SourceLive, id), &model.Comparison{Result: model.ComparisonDisputed, At: now.Add(-time.Second), MemberID: id}
+		}
+	}
 	waitingRoll := func(c *model.Cluster) {
 		c.MemberTasks = []model.MemberTask{{
 			Name: "t", Type: "rollVolumes", Phase: "Waiting", Reason: "Strangers", Desired: "Run", Created: now.Add(-time.Hour), Watched: now,
@@ -131,6 +137,7 @@ func TestLastStepOfPairs(t *testing.T) {
 		"a scale-in, and a waiting task":              {byPods(4, servingAll, scaledIn, waitingRoll), "rollout abort task/t", "remove-member"},
 		"a scale-in after the removal":                {byPods(4, servingAll, scaledIn, removed), "adopt --prune", "remove-member"},
 		"damage, and a lost volume":                   {byPods(3, servingAll, damaged, lostFullVolume), "replace sts/main main-2", "main-1"},
+		"damage, a lost volume, and a comparison":     {byPods(3, servingAll, damaged, lostFullVolume, disputed), "restore the data of main-0", "compare"},
 		"a member that was slow, and hangs":           {byPods(3, servingAll, slowThenSilent), "kubectl delete pod main-2", "roll-volumes"},
 		"an alarm, and a hang that is only published": {byPods(3, publishedHang), "kubectl delete pod main-2", "reach each other"},
 		"a wrong certificate, and a new pod":          {byPods(3, servingAll, rejected), "certificates of one CA", "endpoint health"},
@@ -143,6 +150,8 @@ func TestLastStepOfPairs(t *testing.T) {
 	}
 	wantAdvice(t, Judge(byPods(3, servingAll, nearQuota, at(0, raisesNoSpace), damaged), Options{Now: now}), "etcdmember defrag",
 		"Stop the clients until you have replaced main-1", "except main-1")
+	// A member that is only cut off may still settle the dispute.
+	wantAdvice(t, Judge(byPods(3, servingAll, damaged, leaderless(missesPeer, 2), disputed), Options{Now: now}), "etcdmember restore", "copy the data of every member")
 	wantAdvice(t, Judge(byPods(3, servingAll, foreignAlarm, differs), Options{Now: now}), "AlarmRaised", "see finding AlarmOfRemovedMember")
 }
 

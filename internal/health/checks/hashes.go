@@ -94,9 +94,11 @@ func (ck *Checker) reportDifference(p hashPoint, by map[uint32][]string) {
 	}
 	const keep = "copy the data of every member. Do not replace any member until you know which data is right"
 	subject, next := "the members have different data", advice.Do(keep+". No majority has the same data")
-	if isMajority := 2*len(majority) > len(all); isMajority && ck.Cluster.IsDisputedMajority(majority) {
+	if isMajority := 2*len(majority) > len(all); !isMajority {
+		next = ck.advisor.Restoration.PreferIntactMember(all, next)
+	} else if ck.Cluster.IsDisputedMajority(majority) {
 		next = advice.Do(keep + ". The majority is no evidence, because one of its members may have received the leader's data during a task")
-	} else if isMajority {
+	} else {
 		differing := ck.SelectMembers(func(m model.Member) bool { return slices.Contains(all, m.Name) && !slices.Contains(majority, m.Name) })
 		var names []string
 		for _, m := range differing {
@@ -161,6 +163,7 @@ func (ck *Checker) reportDifferingMember(m model.Member, c *model.Comparison) {
 func (ck *Checker) reportDispute(names []string, c *model.Comparison) {
 	subject := "the members have different data, and no majority shows whether the data of " + plural.Enumerate(names) + " is right"
 	next := advice.Do("copy the data of every member, and do not replace any member until you know which data is right").Then(ck.advisor.Connection.CompareMembers())
+	next = ck.advisor.Restoration.PreferIntactMember(names, next)
 	empty := ck.Cluster.EmptyMajority()
 	if i := slices.IndexFunc(names, func(name string) bool { return slices.Contains(empty.Older, name) }); i >= 0 {
 		subject = "the data of " + names[i] + " differs from the data of a majority that started empty"

@@ -95,6 +95,18 @@ func (rs *Restoration) PreferRebuild(next advice.Steps) advice.Steps {
 	return next
 }
 
+// PreferIntactMember is for members that have different data, and no majority. If only one of them is intact, and all other members have
+// damaged data or none, it returns the restore from that member. Otherwise it returns the given advice.
+func (rs *Restoration) PreferIntactMember(names []string, next advice.Steps) advice.Steps {
+	damaged := rs.SelectMembers(func(m model.Member) bool { return slices.Contains(names, m.Name) && rs.Cluster.Damage(&m) != nil })
+	intact := rs.SelectMembers(func(m model.Member) bool { return rs.Cluster.Damage(&m) == nil && !rs.diagnoser.IsDataGone(m) })
+	if len(damaged) == 0 || len(intact) != 1 || !slices.Contains(names, intact[0].Name) {
+		return next
+	}
+	return advice.Do("do not delete anything. Damage was found in the data of " + phrase.JoinNames(damaged) + ", and too few other members have data for a quorum").
+		That(advice.ProtectsData).Then(advice.Lead("restore the data of "+intact[0].Name, rs.Restore("--from "+advice.Quote("member="+intact[0].Name))))
+}
+
 // RestoreBackup returns the advice for a cluster whose members have all lost their volumes.
 func (rs *Restoration) RestoreBackup() advice.Steps {
 	const lost = "all members have lost their volumes. "
