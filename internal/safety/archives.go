@@ -96,7 +96,7 @@ func (s Survey) mayBeSpareCopy(a model.Archive) bool {
 }
 
 // hasDescendant reports whether intact data descends from an archive. That data is the source, or is compared with the source. Without a
-// member's data as the source, the user may be looking for earlier data, so every such archive is read.
+// member's data as the source, the user may be looking for earlier data, so such archives are read as far as the limit allows.
 func (s Survey) hasDescendant(a model.Archive, own []model.Archive) bool {
 	if s.Source == nil && !s.AwaitsSource {
 		return false
@@ -109,8 +109,13 @@ func (s Survey) hasDescendant(a model.Archive, own []model.Archive) bool {
 		}
 		return by != nil && (len(by.MemberIDs)+len(by.ClusterIDs) > 0 || slices.ContainsFunc(by.Volumes, isExpected))
 	}
+	return s.Continues(&record)
+}
+
+// Continues reports whether the task has read intact data that descends from an archive.
+func (s Survey) Continues(a *v1alpha1.RestoreArchive) bool {
 	return slices.ContainsFunc(append(slices.Collect(maps.Values(s.Volumes)), s.Source), func(d *v1alpha1.RestoreData) bool {
-		return d != nil && history.IsUsable(d) && history.Descends(d, &record)
+		return d != nil && history.IsUsable(d) && history.Descends(d, a)
 	})
 }
 

@@ -370,6 +370,10 @@ func knownStories() []story {
 			events: []string{"replace", "reinstall", "reinstall", "short WALs", "rollback", "rollback", "rollback"},
 			outage: "a stopped split", way: waySnapshot, policy: retain, isAged: true,
 		},
+		{
+			events: []string{"many writes", "rollback", "rollback", "restored snapshot", "roll", "replace", "restored snapshot"},
+			outage: "a running survivor", way: waySnapshot, policy: retain,
+		},
 		{events: []string{"few writes", "rollback", "replace", "compaction", "snapshot", "compaction"}, outage: "an empty restart", way: wayYoungest, policy: discard},
 	}
 }

@@ -87,13 +87,14 @@ func (e *restoreEngine) selectArchives(all []model.Archive, forbidden map[string
 		selected = slices.Insert(selected, 0, all[i])
 	}
 	v := e.surveyedView()
+	survey, _ := e.summarizeSurvey()
 	for _, a := range selected {
 		if slices.ContainsFunc(status.Archives, func(r v1alpha1.RestoreArchive) bool { return slices.Contains(restore.VolumesOf(&r), a.Name) }) {
 			continue
 		}
 		record := safety.DescribeArchive(a, own)
 		if len(status.Archives) == maxSurveyedArchives && !e.dropEmptyArchive() {
-			if v.Counts(&record) {
+			if isProven := forbidden[a.Name] == "" && survey.Continues(&record); v.Counts(&record) && !isProven {
 				skipped = append(skipped, a.Name)
 			}
 			continue
