@@ -1,7 +1,9 @@
 package explore
 
 import (
+	"context"
 	"crypto/tls"
+	"errors"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -52,6 +54,13 @@ func useWrongCertificate(r *run, victim int) func() {
 	store(wrong.Cert, wrong.Key)
 	members, _ := r.pods()
 	r.deletePods(members[victim])
+	r.await(podName(victim)+" runs again", func(context.Context) error { // A second fault may count the pods.
+		pod, err := r.podCache.Get(podName(victim))
+		if err == nil && (pod.UID == members[victim].UID || pod.Status.Phase != corev1.PodRunning) {
+			err = errors.New("the new pod does not run")
+		}
+		return err
+	})
 	return func() {
 		store(certificate, key)
 		// Otherwise the kubelet would take over a minute to update the files.
