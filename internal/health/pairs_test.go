@@ -91,6 +91,17 @@ func TestLastStepOfPairs(t *testing.T) {
 			{Level: model.LogWarning, Time: now.Add(-time.Minute), Text: "apply request took too long", Took: 2 * time.Second, Repeats: 50},
 		}}}
 	}
+	hangBesideCrashes := func(c *model.Cluster) {
+		for i := range c.Members {
+			hangs(i, `{"level":"info","msg":"restore consistentIndex"}`)(c)
+			m := &c.Members[i]
+			m.SubState, m.PodState.Value.Etcd.Since = model.Fact[string]{}, now.Add(-2*time.Hour)
+			m.Live.Value = model.Live{Reached: true, Err: "the request timed out"}
+			if etcd := &m.PodState.Value.Etcd; i > 0 {
+				etcd.Since, etcd.Restarts, m.Live.Value.Err = now.Add(-3*time.Second), 17, "connection refused"
+			}
+		}
+	}
 	publishedHang := func(c *model.Cluster) {
 		for i := range c.Members {
 			m, published := &c.Members[i], voter(i)
@@ -138,6 +149,7 @@ func TestLastStepOfPairs(t *testing.T) {
 		"a scale-in after the removal":                {byPods(4, servingAll, scaledIn, removed), "adopt --prune", "remove-member"},
 		"damage, and a lost volume":                   {byPods(3, servingAll, damaged, lostFullVolume), "replace sts/main main-2", "main-1"},
 		"damage, a lost volume, and a comparison":     {byPods(3, servingAll, damaged, lostFullVolume, disputed), "restore the data of main-0", "compare"},
+		"a hang, and two crashes":                     {byPods(3, servingAll, hangBesideCrashes), "does not recognize the cause", "hangs"},
 		"a member that was slow, and hangs":           {byPods(3, servingAll, slowThenSilent), "kubectl delete pod main-2", "roll-volumes"},
 		"an alarm, and a hang that is only published": {byPods(3, publishedHang), "kubectl delete pod main-2", "reach each other"},
 		"a wrong certificate, and a new pod":          {byPods(3, servingAll, rejected), "certificates of one CA", "endpoint health"},

@@ -51,10 +51,8 @@ func (dg *Diagnoser) IsStopped(m model.Member) bool {
 // MayHang reports whether a member that has served since its start runs without responding. Another member must respond over the same route.
 func (dg *Diagnoser) MayHang(m model.Member) bool {
 	p := m.PodState.Value
-	// For an unready pod, ReadySince is when the pod became unready.
-	hasServed := p.Etcd.Ready || p.ReadySince.After(p.Etcd.Since.Add(facts.SkewTolerated))
 	isSilent := facts.HasIgnoredQuery(m) && len(dg.SelectOthers(m, facts.HasResponded)) > 0
-	return (isSilent || dg.isPublishedAsSilent(m)) && p.Etcd.State == "Running" && hasServed
+	return (isSilent || dg.isPublishedAsSilent(m)) && p.Etcd.State == "Running" && facts.HasServedSinceStart(p)
 }
 
 // isPublishedAsSilent reports whether a member that was not queried has ignored its publisher, while another member has responded.

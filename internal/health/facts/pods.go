@@ -47,6 +47,12 @@ func HasRun(c model.Container) bool {
 // HasExited reports whether a container has ended at least once.
 func HasExited(c model.Container) bool { return c.Restarts > 0 || !c.Last.Time.IsZero() }
 
+// HasServedSinceStart reports whether the present run of etcd's container has been ready. For an unready pod, ReadySince is when the pod
+// became unready.
+func HasServedSinceStart(p model.Pod) bool {
+	return p.Etcd.Ready || p.ReadySince.After(p.Etcd.Since.Add(SkewTolerated))
+}
+
 // HasPodEnded reports whether a pod is in a final phase.
 func HasPodEnded(p model.Pod) bool { return p.Phase == "Succeeded" || p.Phase == "Failed" }
 

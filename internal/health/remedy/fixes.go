@@ -193,8 +193,7 @@ func (fx *Fixes) Unrecognized(d diagnosis.Diagnosis) advice.Steps {
 // Hung returns the advice for a member that runs, does not respond and logs no error. It returns nil if the member may still be starting.
 func (fx *Fixes) Hung(d diagnosis.Diagnosis) advice.Steps {
 	m, p := d.Member, d.Member.PodState.Value
-	hasServed := p.Etcd.Ready || p.ReadySince.After(p.Etcd.Since.Add(facts.SkewTolerated))
-	if p.Etcd.State != "Running" || !hasServed || d.Weight() > diagnosis.WeightWarning {
+	if p.Etcd.State != "Running" || !facts.HasServedSinceStart(p) || d.Weight() > diagnosis.WeightWarning {
 		return nil
 	}
 	const hangs = "etcd probably hangs, because its log has no error. Do not restart any other member. "
@@ -206,6 +205,12 @@ func (fx *Fixes) Hung(d diagnosis.Diagnosis) advice.Steps {
 	disturbsWork := slices.ContainsFunc(fx.Cluster.MemberTasks, isAtWork) || slices.ContainsFunc(fx.MemberList(), func(l model.Listed) bool { return l.Learner })
 	// Without a quorum, the restart takes no vote away. However, OrderedReady creates no pod while an earlier pod is unready.
 	isSafe := (fx.IsQuorumProvenWithout(m) || fx.diagnoser.MayHang(m)) && fx.FindAwaitedPredecessor(m) == ""
+	crashing := fx.SelectOthers(m, func(o model.Member) bool {
+		return facts.HasExited(o.PodState.Value.Etcd) && !facts.HasServedSinceStart(o.PodState.Value) && !facts.HasResponded(o)
+	})
+	if !isSafe && len(crashing) > 0 {
+		return waitFor(hangs+"First bring back "+phrase.JoinNames(crashing), crashing)
+	}
 	restart := fx.pods.DeletePod(m)
 	if losesMember || disturbsWork || !isSafe || !restart.ChangePod(m.Pod) {
 		return advice.Do(hangs+"Read what to check", advice.Plugin("explain", "MemberNotServing"))
