@@ -1016,6 +1016,13 @@ mutants:
   tests:
   - {package: ./internal/safety, run: '^TestDescent$'}
 - rule: 21
+  description: any archive beyond the limit counts as continued
+  file: internal/task/executor/restore_archives.go
+  old: 'survey.Continues(&record)'
+  new: '(true || survey.Continues(&record))'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithManyArchives$'}
+- rule: 21
   description: descent leads through an erased volume
   file: internal/safety/descent.go
   old: ' && !hasStartedAgain)'
