@@ -120,6 +120,12 @@ func (o *operator) prepare() {
 func (o *operator) begin() {
 	o.logf("the incident is %+v", o.incident)
 	o.prepare()
+	if o.incident.losesData {
+		o.snapshot = o.t.TempDir() + "/before.db"
+		if out := o.plugin(o.ctx, "snapshot", setName, "--to="+o.snapshot); out.code != succeeded {
+			o.t.Fatalf("saving a snapshot ends with exit code %d: %s", out.code, out.lastLine())
+		}
+	}
 	for i, fault := range strings.Fields(o.incident.faults) {
 		name, ordinal, _ := strings.Cut(fault, ":")
 		victim, lasting := int(ordinal[0]-'0'), lastingFaults[name]

@@ -32,6 +32,8 @@ type operator struct {
 	taken []string
 	// page is the screen that the operator follows.
 	page string
+	// snapshot is the file that the operator has saved before an incident that loses data.
+	snapshot string
 }
 
 // cause is a fault that ends when a person has been told about it.
@@ -167,6 +169,11 @@ func (o *operator) checkData() {
 // takeStep runs the commands of a step. If no command repairs anything, the operator removes the fault to which the step leads.
 func (o *operator) takeStep(step string) {
 	commands, hasRepaired := printedCommand.FindAllStringSubmatch(step, -1), false
+	words := strings.Join(strings.Fields(step), " ")
+	if commands != nil && strings.Contains(words, "set replicas to 0") {
+		o.logf("the operator stops all members")
+		o.scaleDown(0)
+	}
 	for i, line := range commands {
 		// Of several commands outside a procedure, the earlier ones are alternatives, unless they only read.
 		onlyReads := readingCommand.MatchString(line[1])
@@ -180,7 +187,6 @@ func (o *operator) takeStep(step string) {
 			}
 		}
 	}
-	words := strings.Join(strings.Fields(step), " ")
 	at := slices.IndexFunc(o.causes, func(c cause) bool { return c.named.MatchString(words) && strings.Contains(o.page, c.victim) })
 	switch {
 	case hasRepaired, asksToWait.MatchString(step):
@@ -205,6 +211,9 @@ func (o *operator) execute(command string) bool {
 		return err == nil
 	}
 	args = args[1:]
+	if at := slices.Index(args, "file="+setName+".db"); at >= 0 {
+		args[at] = "file=" + o.snapshot
+	}
 	switch args[0] {
 	case "replace", "roll-volumes", "roll-pods":
 		args = append(args, "--soak=1s", "--yes")
