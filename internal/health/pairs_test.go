@@ -102,6 +102,14 @@ func TestLastStepOfPairs(t *testing.T) {
 			}
 		}
 	}
+	emptyAndCrashing := func(c *model.Cluster) {
+		leaderless(missesPeer, 0)(c)
+		for _, i := range []int{1, 2} {
+			endsWith(i, 1, `{"level":"fatal","msg":"discovery failed","error":"member 1 has already been bootstrapped"}`)(c)
+			c.Members[i].Live.Value = model.Live{Err: "connection refused"}
+		}
+		recreated(5*time.Minute, 0, 1, 2)(c)
+	}
 	publishedHang := func(c *model.Cluster) {
 		for i := range c.Members {
 			m, published := &c.Members[i], voter(i)
@@ -145,11 +153,13 @@ func TestLastStepOfPairs(t *testing.T) {
 		},
 		"a scale-in": {byPods(4, servingAll, scaledIn), "remove-member sts/main main-3", "describe"},
 		"a scale-in, and a member that is cut off":    {byPods(4, servingAll, scaledIn, leaderless(missesPeer+"\n"+missesPod, 0, 1, 2)), "reach each other", "DNS"},
+		"a scale-in, and a lost volume":               {byPods(4, servingAll, scaledIn, lostFullVolume, leaderless(missesPeer, 0, 1)), "--replicas=4", "remove-member"},
 		"a scale-in, and a waiting task":              {byPods(4, servingAll, scaledIn, waitingRoll), "rollout abort task/t", "remove-member"},
 		"a scale-in after the removal":                {byPods(4, servingAll, scaledIn, removed), "adopt --prune", "remove-member"},
 		"damage, and a lost volume":                   {byPods(3, servingAll, damaged, lostFullVolume), "replace sts/main main-2", "main-1"},
 		"damage, a lost volume, and a comparison":     {byPods(3, servingAll, damaged, lostFullVolume, disputed), "restore the data of main-0", "compare"},
 		"a hang, and two crashes":                     {byPods(3, servingAll, hangBesideCrashes), "does not recognize the cause", "hangs"},
+		"all volumes lost, and two crashes":           {byPods(3, servingAll, emptyAndCrashing), "set replicas to 0", "replace"},
 		"a member that was slow, and hangs":           {byPods(3, servingAll, slowThenSilent), "kubectl delete pod main-2", "roll-volumes"},
 		"an alarm, and a hang that is only published": {byPods(3, publishedHang), "kubectl delete pod main-2", "reach each other"},
 		"a wrong certificate, and a new pod":          {byPods(3, servingAll, rejected), "certificates of one CA", "endpoint health"},

@@ -140,8 +140,12 @@ func WasClaimUsedBefore(m model.Member) bool {
 func (fs *Facts) HasEmptyClaim(m model.Member) bool {
 	p, c := m.PodState.Value, m.Claim.Value
 	served := IsProbablyReady(m) || HasBeenReady(p) || HasResponded(m) || m.Lease.Value.Sub(c.Created) > SkewTolerated
-	isNew := fs.IsClaimYoung(c) || m.HasServedBeforeClaim() || fs.Cluster.HasLateClaim(&m)
-	return m.PodState.Known() && isNew && !WasClaimUsedBefore(m) && !served
+	return m.PodState.Known() && fs.HasNewClaim(m) && !WasClaimUsedBefore(m) && !served
+}
+
+// HasNewClaim reports whether a member's PVC has replaced another.
+func (fs *Facts) HasNewClaim(m model.Member) bool {
+	return fs.IsClaimYoung(m.Claim.Value) || m.HasServedBeforeClaim() || fs.Cluster.HasLateClaim(&m)
 }
 
 // MayHaveWrites reports whether a member has or may have accepted a write. The result is false only if the member has just reported etcd's first

@@ -16,8 +16,8 @@ import (
 // A user who scales a StatefulSet from three replicas to one loses quorum, because etcd still expects two votes. This file recognizes that
 // mistake, so that the advice is to scale up again instead of restoring.
 
-// detectScaleDown sets ScaledDown if the remaining replicas of a StatefulSet are no quorum of the earlier members. Scaling down removes
-// pods, but leaves their members in etcd's member list.
+// detectScaleDown sets ScaledDown if the remaining replicas of a StatefulSet that have data are no quorum of the earlier members. Scaling
+// down removes pods, but leaves their members in etcd's member list.
 func (qc *Count) detectScaleDown() {
 	n := qc.Cluster.Wanted.Or(0)
 	left := slices.DeleteFunc(slices.Clone(qc.state.Members), isScaledAway)
@@ -27,9 +27,12 @@ func (qc *Count) detectScaleDown() {
 		return
 	}
 	had := qc.countEarlierReplicas(n)
-	// The PVCs also remain after a correct scale-down. Blame the scaling only if every member has run, and is unready without another
-	// cause.
-	if n >= model.Quorum(had) || slices.ContainsFunc(left, func(m state.Member) bool {
+	left = slices.DeleteFunc(left, func(m state.Member) bool { return qc.diagnoser.IsDataGone(*m.Member) })
+	needed := model.Quorum(had)
+	scalingHelps := len(left) > 0 && len(left) < needed && len(left)+had-n >= needed
+	// The PVCs also remain after a correct scale-down. Blame the scaling only if every member with data has run, and is unready without
+	// another cause.
+	if !scalingHelps || slices.ContainsFunc(left, func(m state.Member) bool {
 		d := qc.diagnoser.Diagnose(*m.Member)
 		otherCause := m.IsExplained || (d.Weight() >= diagnosis.WeightFatal && !d.Has(diagnosis.Symptom))
 		return m.IsReady() || otherCause || !facts.HasRun(m.PodState.Value.Etcd) || m.NoPod
@@ -41,7 +44,7 @@ func (qc *Count) detectScaleDown() {
 	qc.ScaledDown = &finding.Finding{
 		Code: finding.MembersMissing, Severity: finding.Warning, Steps: scaleBack, Rank: finding.RankObserved, Brief: fmt.Sprintf("scaled down from %d members", had),
 		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, but has PVCs of %d members. "+
-			"Unless the stopped members were removed from the member list, %d are needed for a quorum", n, had, model.Quorum(had)),
+			"Unless the stopped members were removed from the member list, %d are needed for a quorum", n, had, needed),
 	}
 	// An unready pod proves the loss only if its probe needs a quorum.
 	if !slices.ContainsFunc(left, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {

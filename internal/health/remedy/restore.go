@@ -185,7 +185,8 @@ func (rs *Restoration) PlanRestore() advice.Steps { return rs.restoreFrom("plan 
 
 // Restore continues a sentence with a restore. If no snapshot is known but archives exist, the command has no source, and lists the archives.
 func (rs *Restoration) Restore(flags string) advice.Steps {
-	needsStop := flags != "" && rs.CanServe() // A restore does not overwrite a serving cluster.
+	// A restore overwrites neither a serving cluster, nor running members whose data is enough for a quorum.
+	needsStop := (flags != "" && rs.CanServe()) || rs.awaitsQuorumOnNewVolumes()
 	if !rs.hasArchives() {
 		return rs.restoreFrom("restore", flags, needsStop)
 	}
@@ -193,6 +194,15 @@ func (rs *Restoration) Restore(flags string) advice.Steps {
 		flags = ""
 	}
 	return advice.Lead(" (the command also reads the archives)", rs.restoreFrom("restore", flags, needsStop))
+}
+
+// awaitsQuorumOnNewVolumes reports whether all members have new PVCs, and etcd has begun an empty cluster on them that has no leader.
+func (rs *Restoration) awaitsQuorumOnNewVolumes() bool {
+	isOld := func(m model.Member) bool { return !rs.HasNewClaim(m) }
+	responds := func(m model.Member) bool {
+		return facts.HasResponded(m) || m.Ready.Value.Reason == v1alpha1.ReadyReasonNoLeader
+	}
+	return !rs.CanServe() && !rs.HasMember(isOld) && rs.HasMember(responds)
 }
 
 func (rs *Restoration) restoreFrom(verb, flags string, needsStop bool) advice.Steps {
