@@ -28,16 +28,19 @@ func TestDescent(t *testing.T) {
 		change func(*facts)
 		want   bool
 	}{
-		"the recorded volume":              {func(*facts) {}, true},
-		"another volume with the same ID":  {func(f *facts) { f.source.Volume = "new" }, false},
-		"a volume that was erased":         {beginLater, false},
-		"a lower revision":                 {func(f *facts) { f.source.Revision = 19 }, false},
-		"another cluster on the volume":    {func(f *facts) { f.source.ClusterID = "c3" }, false},
-		"a link that was erased":           {func(f *facts) { f.second.Revision = 3 }, false},
-		"a link without a record":          {func(f *facts) { f.second.Continued = nil }, false},
-		"a later restore":                  {func(f *facts) { restore(f); beginLater(f) }, true},
-		"a later restore of older data":    {func(f *facts) { restore(f); f.source.Revision = 19 }, true},
-		"older data of a restored cluster": {func(f *facts) { restore(f); f.first.ClusterID, f.source.Revision = "c2", 19 }, false},
+		"the recorded volume":             {func(*facts) {}, true},
+		"another volume with the same ID": {func(f *facts) { f.source.Volume = "new" }, false},
+		"a volume that was erased":        {beginLater, false},
+		"a lower revision":                {func(f *facts) { f.source.Revision = 19 }, false},
+		"another cluster on the volume":   {func(f *facts) { f.source.ClusterID = "c3" }, false},
+		"a link that was erased":          {func(f *facts) { f.second.Revision = 3 }, false},
+		"a link without a record":         {func(f *facts) { f.second.Continued = nil }, false},
+		"a later restore":                 {func(f *facts) { restore(f); beginLater(f) }, true},
+		"a later restore of older data":   {func(f *facts) { restore(f); f.source.Revision = 19 }, true},
+		"older data of a restored cluster": {func(f *facts) {
+			restore(f)
+			f.first.ClusterID, f.second.ClusterID, f.source.Revision = "c2", "c2", 19
+		}, false},
 		"a member that has rejoined": {func(f *facts) {
 			f.second.NewMemberID, f.source.KnownIDs, f.source.Volume = "f1", []v1alpha1.EtcdID{"f1"}, ""
 		}, true},
