@@ -41,7 +41,7 @@ func followGuide(t *testing.T, r *rollingCluster, pages ...string) {
 			b := newRunbook(t, "testdata/guide/"+page, r.namespace(), r.lab.Kubeconfig(), "main")
 			b.rollingCluster = r
 			b.names["standard"], b.names["fast"] = lab.ClassStandard, lab.ClassExpandable
-			b.names["--size 25Gi"], b.names["replace main-1"] = "--size 384Mi --soak 2s", "replace main-1 --soak 2s"
+			b.names["--size 25Gi"] = "--size 384Mi"
 			// The test's controller has no Deployment from which the plugin could learn the image.
 			b.names["backup verify"] = "backup verify --agent-image " + lab.AgentImage
 			b.wantHealthy("before the page")

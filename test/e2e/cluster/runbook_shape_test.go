@@ -24,6 +24,7 @@ var volatile = []struct {
 	{regexp.MustCompile(`\b(\d+(\.\d+)?(ms|µs|s|m|h|d))+\b`), "TIME"},
 	{regexp.MustCompile(`\b\d+(\.\d+)?([KMG]i?B?|B)\b`), "SIZE"},
 	{regexp.MustCompile(`\bnode\d\b`), "NODE"},
+	{regexp.MustCompile(`leader etcd-cp-\d`), "LEADER"},
 	{regexp.MustCompile(`\d+%`), "SHARE"},
 	{regexp.MustCompile(`\d{2,}`), "NUMBER"},
 	{regexp.MustCompile(`[ \t]+`), " "},
