@@ -40,8 +40,8 @@ func Descends(d *v1alpha1.RestoreData, a *v1alpha1.RestoreArchive) bool {
 // the higher revision, because two restores of one snapshot begin at the same revision.
 func isRestoredAfter(d *v1alpha1.RestoreData, a *v1alpha1.RestoreArchive) bool {
 	isOfOtherCluster := a.Data.ClusterID != "" && a.Data.ClusterID != d.ClusterID
-	return (a.RestoredClusterID != "" && d.ClusterID == a.RestoredClusterID) ||
-		(isOfOtherCluster && a.ContinuedBy != nil && slices.Contains(a.ContinuedBy.ClusterIDs, d.ClusterID))
+	isSuccessor := a.RestoredClusterID != "" && d.ClusterID == a.RestoredClusterID
+	return isSuccessor || (isOfOtherCluster && a.ContinuedBy != nil && slices.Contains(a.ContinuedBy.ClusterIDs, d.ClusterID))
 }
 
 // HasBegunAfter reports whether the cluster of some data was first started after a time. A start script can erase a volume, which keeps its name.
