@@ -69,7 +69,7 @@ type Contents struct {
 	Freelist error
 }
 
-// Reader reads several commits of one file. The commits share nearly all their pages, so Reader reads each page only once.
+// Reader reads several commits of one file, and scans that file. The commits share nearly all their pages, so Reader decodes each leaf only once.
 type Reader struct{ leaves map[uint64][]*Record }
 
 // Read reads one commit, and continues after damaged pages. The caller must check whether the file's context has ended.
@@ -143,6 +143,9 @@ func (r *Reader) readKeys(c *Contents, w *boltfile.Walker, value []byte) error {
 		if len(known) == 0 || !bytes.Equal(known[0].Bytes(), from) || bytes.Compare(known[len(known)-1].Bytes(), to) >= 0 {
 			return false
 		}
+		if last := known[len(known)-1]; !w.MarkUpTo(page, last.offset+int64(last.size)) {
+			return false // Reading the page reports the damage.
+		}
 		c.Records = append(c.Records, known...)
 		return true
 	}
@@ -189,48 +192,4 @@ func (c *Contents) Find(r Revision) *Record {
 		return c.Records[i]
 	}
 	return nil
-}
-
-// Scan reads all pages of a file, also the free ones. It calls visit with each run of records that are neighbours in a page, so visit sees many
-// records several times. Scan returns the file as each root page shows it, beginning with the root that has applied the most entries.
-func Scan(b *boltfile.File, visit func(run []*Record)) (roots []*boltfile.File, err error) {
-	applied := map[*boltfile.File]uint64{}
-	err = b.Scan(func(id uint64, p *boltfile.Page) {
-		if p.Count > 0 && string(p.Key(0)) == bucketAlarm { // the first of etcd's buckets
-			root := b.From(id)
-			if applied[root] = readConsistentIndex(root); applied[root] > 0 {
-				roots = append(roots, root)
-			}
-		}
-		var run []*Record
-		endRun := func() {
-			if len(run) > 0 {
-				visit(run)
-			}
-			run = nil
-		}
-		for i := 0; p.Leaf && i < p.Count; i++ {
-			value, _ := p.Value(i)
-			if r, kv, err := parseElement(b, p.Key(i), value); err == nil && len(kv.key) > 0 {
-				run = append(run, newRecord(r, kv, p.Offset(i), len(value)))
-			} else {
-				endRun()
-			}
-		}
-		endRun()
-	})
-	slices.SortStableFunc(roots, func(a, b *boltfile.File) int { return cmp.Compare(applied[b], applied[a]) })
-	return roots, err
-}
-
-// readConsistentIndex reads only the consistent index. It returns 0 if the file has no consistent index.
-func readConsistentIndex(b *boltfile.File) uint64 {
-	f, w := newFacts(b), b.Walker()
-	_ = w.Buckets(func(name, value []byte) error {
-		if string(name) != BucketMeta {
-			return nil
-		}
-		return w.Bucket(name, value, func(key, value []byte) error { return f.metaElement(b, string(key), value) })
-	})
-	return f.ConsistentIndex
 }

@@ -7,6 +7,8 @@ type Page struct {
 	data  []byte
 	Count int
 	Leaf  bool
+	// Overwritten is true if Scan has left out elements that a later page has overwritten.
+	Overwritten bool
 	// overflow is the number of additional pages that this page occupies.
 	overflow uint64
 	// offset is the page's position in the file.

@@ -37,25 +37,30 @@ func (b *File) Scan(visit func(id uint64, p *Page)) error {
 	var buf []byte
 	for id := uint64(2); id < b.meta.pages && b.ctx.Err() == nil; id++ {
 		if p, err := b.ReadPage(id, &buf); err == nil {
-			p.dropOverwritten(id, b.meta.pageSize)
+			overflow := p.dropOverwritten(id, b.meta.pageSize)
 			visit(id, p)
+			id += overflow
 		}
 	}
 	return b.ctx.Err()
 }
 
 // dropOverwritten drops the elements of a leaf that reach into an overflow page which bbolt has used again. Such a page begins with its own ID.
-func (p *Page) dropOverwritten(id uint64, pageSize int64) {
+// The result counts the overflow pages before that page, which need no scan of their own.
+func (p *Page) dropOverwritten(id uint64, pageSize int64) (overflow uint64) {
 	const idSize = 8
 	for start := pageSize; p.Leaf && start+idSize <= int64(len(p.data)); start += pageSize {
-		if order.Uint64(p.data[start:]) != id+uint64(start/pageSize) {
+		if order.Uint64(p.data[start:]) != id+overflow+1 {
+			overflow++
 			continue
 		}
 		for i := range p.Count {
 			if value, _ := p.Value(i); p.Offset(i)+int64(len(value)) > p.offset+start {
-				p.Count = i
-				return
+				p.Count, p.Overwritten = i, true
+				break
 			}
 		}
+		break
 	}
+	return overflow
 }

@@ -48,9 +48,9 @@ func (d *Data) recoverOwn(ctx context.Context, scan bool) error {
 		}
 	}
 	var runs scannedRuns
-	roots, err := backend.Scan(boltfile.Headless(ctx, own.file, own.size, own.corrupt), func(run []*backend.Record) {
+	roots, err := own.reader.Scan(boltfile.Headless(ctx, own.file, own.size, own.corrupt), func(run []*backend.Record) {
 		if !maySalvage { // This saves memory. Only salvaging needs to know which records are neighbours.
-			run = slices.DeleteFunc(run, func(r *backend.Record) bool { return r.Equal(commits[0].Find(r.Revision)) })
+			run = slices.DeleteFunc(slices.Clone(run), func(r *backend.Record) bool { return r.Equal(commits[0].Find(r.Revision)) })
 		}
 		runs = append(runs, run)
 	})
