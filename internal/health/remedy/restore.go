@@ -95,8 +95,8 @@ func (rs *Restoration) PreferRebuild(next advice.Steps) advice.Steps {
 	return next
 }
 
-// PreferIntactMember is for members that have different data, and no majority. If only one of them is intact, and all other members have
-// damaged data or none, it returns the restore from that member. Otherwise it returns the given advice.
+// PreferIntactMember advises members that have different data and no majority. The advice is a restore from the only intact member, if all
+// other members have damaged data or none. Otherwise the given advice stays.
 func (rs *Restoration) PreferIntactMember(names []string, next advice.Steps) advice.Steps {
 	damaged := rs.SelectMembers(func(m model.Member) bool { return slices.Contains(names, m.Name) && rs.Cluster.Damage(&m) != nil })
 	intact := rs.SelectMembers(func(m model.Member) bool { return rs.Cluster.Damage(&m) == nil && !rs.diagnoser.IsDataGone(m) })

@@ -88,7 +88,8 @@ func (e *restoreEngine) recordContinued(ctx context.Context) {
 	if err != nil {
 		return
 	}
-	own, unseen := e.listUnproven(all, forbidden)
+	survey, inUse := e.summarizeSurvey()
+	own, unseen := e.listUnproven(all, forbidden, survey, inUse)
 	for _, a := range own {
 		isLeftOut := slices.ContainsFunc(datasource.OtherArchives(v), func(o *v1alpha1.RestoreArchive) bool {
 			return slices.Contains(restore.VolumesOf(o), a.Name) && isSeparate(&o.Data)

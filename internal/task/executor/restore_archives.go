@@ -82,12 +82,12 @@ func (e *restoreEngine) forgetPendingArchives() {
 // archive. The result lists the archives that need consent, and do not fit into the status.
 func (e *restoreEngine) selectArchives(all []model.Archive, forbidden map[string]string) (skipped []string) {
 	status, name := e.restoreStatus(), e.view.Request.ArchiveName
-	own, selected := e.listUnproven(all, forbidden)
+	survey, inUse := e.summarizeSurvey()
+	own, selected := e.listUnproven(all, forbidden, survey, inUse)
 	if i := slices.IndexFunc(all, func(a model.Archive) bool { return a.Name == name && (!a.Snapshot || a.State == model.ArchiveKept) }); i >= 0 {
 		selected = slices.Insert(selected, 0, all[i])
 	}
 	v := e.surveyedView()
-	survey, _ := e.summarizeSurvey()
 	for _, a := range selected {
 		if slices.ContainsFunc(status.Archives, func(r v1alpha1.RestoreArchive) bool { return slices.Contains(restore.VolumesOf(&r), a.Name) }) {
 			continue
@@ -118,10 +118,11 @@ func (e *restoreEngine) selectArchives(all []model.Archive, forbidden map[string
 }
 
 // listUnproven returns the archives that may have data of the cluster, and those of them that the task has neither selected nor may skip. The
-// archives of an old cluster come first.
-func (e *restoreEngine) listUnproven(all []model.Archive, forbidden map[string]string) (own, unproven []model.Archive) {
+// archives of an old cluster come first. The last two arguments are the results of summarizeSurvey.
+func (e *restoreEngine) listUnproven(
+	all []model.Archive, forbidden map[string]string, survey safety.Survey, inUse []string,
+) (own, unproven []model.Archive) {
 	status, owners := e.restoreStatus(), []model.Key{e.c.Key}
-	survey, inUse := e.summarizeSurvey()
 	if status.OldCluster != nil {
 		owners = slices.Insert(owners, 0, model.Key{Namespace: e.c.Key.Namespace, Name: e.view.Request.OldCluster})
 	}
