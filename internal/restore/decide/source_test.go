@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -27,5 +28,22 @@ func TestRunningSurvivorLags(t *testing.T) {
 	w.Published = 250
 	if _, d := w.run(t); !strings.Contains(d.Message, "loses at least 50 writes") {
 		t.Error(d.Message)
+	}
+}
+
+// TestSnapshotOverIntactQuorum follows the way out that the refusal names.
+func TestSnapshotOverIntactQuorum(t *testing.T) {
+	run := func(replicas int) decision.Decision {
+		w := newWorld(sound("main-0", 7, 100), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+		w.Request.Source, w.Set.Replicas = v1alpha1.RestoreFromFile, replicas
+		_, d := w.run(t)
+		return d
+	}
+	const wayOut = "To replace that data with the snapshot file, scale the StatefulSet to zero"
+	if d := run(3); d.Reason != v1alpha1.TaskReasonQuorumPossible || !strings.Contains(d.Message, wayOut) {
+		t.Errorf("with pods: %s: %s", d.Reason, d.Message)
+	}
+	if d := run(0); d.Reason != v1alpha1.TaskReasonNewerData || !strings.Contains(d.Message, "--allow-data-loss") {
+		t.Errorf("at zero replicas: %s: %s", d.Reason, d.Message)
 	}
 }

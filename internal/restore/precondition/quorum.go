@@ -114,7 +114,16 @@ func checkScaledToZero(v *restore.View) *decision.Decision {
 			"%s, but the cluster is scaled to %d. Scale the cluster back to %d instead of restoring", quorum, v.DesiredReplicas(), replicas)
 	case v.Set.Replicas > 0:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumPossible,
-			"%s. Instead of restoring, fix what prevents their pods from starting (%s)", quorum, advice.Plugin("doctor").For(v.Cluster))
+			"%s. Instead of restoring, fix what prevents their pods from starting (%s)%s", quorum, advice.Plugin("doctor").For(v.Cluster), adviseReplacingIntactData(v))
 	}
 	return nil
+}
+
+// adviseReplacingIntactData tells a user who has named a snapshot, an archive or a backup how to restore that source anyway. It returns an empty
+// string if no such source is named.
+func adviseReplacingIntactData(v *restore.View) string {
+	if v.Request.Source == v1alpha1.RestoreFromSurvivor {
+		return ""
+	}
+	return ". To replace that data with " + datasource.Name(v) + ", " + statement.AdviseManualStop(v) + ", and run the command again"
 }
