@@ -68,6 +68,9 @@ func TestKnownFactsReachTheVerdict(t *testing.T) {
 			involvedObject: {kind: StatefulSet, namespace: ns, name: main, uid: %s}, firstTimestamp: "2027-01-05T11:%d:00Z",
 			message: create Claim data-main-0 Pod main-0 in StatefulSet main success}`, set, minute)
 	}
+	// A refused restore leaves EtcdMembers that know nothing about the earlier PVC.
+	const adoptedLater = `{apiVersion: druid.gardener.cloud/v1alpha1, kind: EtcdMember, metadata: {name: main-0, namespace: ns,
+		creationTimestamp: "2027-01-05T11:59:00Z"}, spec: {clusterRef: {kind: StatefulSet, name: main}}}`
 	for name, tc := range map[string]struct {
 		objects []string
 		want    string
@@ -80,6 +83,7 @@ func TestKnownFactsReachTheVerdict(t *testing.T) {
 		"a later Job has saved elsewhere":   {[]string{schedule, job(45, "a", damage), job(50, "b", "{}")}, "DataCorrupt"},
 		"a later Job has found intact data": {[]string{schedule, job(45, "a", damage), job(50, "a", "{}")}, ""},
 		"the PVC was created before":        {[]string{creation(30, "set")}, "ClaimYoung"},
+		"the cluster was adopted since":     {[]string{creation(30, "set"), adoptedLater}, "ClaimYoung"},
 		"the PVC was created once":          {[]string{creation(40, "set")}, ""},
 		"another StatefulSet had the PVC":   {[]string{creation(20, "earlier")}, ""},
 		"an older volume is retained": {[]string{`{apiVersion: v1, kind: PersistentVolume, metadata: {name: pvc-old},

@@ -458,9 +458,29 @@ func TestBypassedMemberIsNotReplaced(t *testing.T) {
 	c := foundedAgo(48*time.Hour, damaged, recreated(5*time.Minute, 0), all(func(m *model.Member) { m.PodState.Value.NoAgent = true }))
 	c.Members[1].PodState.Value.ReadySince, c.Members[1].Claim.Value.Phase = now.Add(-time.Hour), "Bound"
 	r := Judge(c, Options{Now: now})
-	wantAdvice(t, r, "--allow-data-loss", "plan restore sts/main --from member=main-1", "Then, for main-1", "etcdmember replace")
-	if got := firstStep(r); !strings.Contains(got, "plan restore") || strings.Contains(got, "etcdmember replace") {
+	wantAdvice(t, r, "etcdmember restore", "plan restore sts/main --from member=main-1", "Then, for main-1", "replace sts/main main-1 -n ns --allow-data-loss")
+	if got := firstStep(r); !strings.Contains(got, "plan restore") || strings.Contains(got, "--allow-data-loss") {
 		t.Errorf("the first step is %q, want only the comparison", got)
+	}
+}
+
+// etcd panics without a known message if its WAL is empty.
+func TestUnknownCrashInOutage(t *testing.T) {
+	const panics = "panic: runtime error: invalid memory address or nil pointer dereference"
+	const damage = `{"level":"panic","msg":"failed to open database","path":"/data/member/snap/db","error":"invalid database"}`
+	next := func(c model.Cluster) (steps string) {
+		for _, f := range Judge(c, Options{Now: now}).Findings {
+			if f.IsNext() {
+				steps += f.Advice
+			}
+		}
+		return steps
+	}
+	if got := next(foundedAgo(48*time.Hour, endsWith(0, 2, damage), endsWith(1, 2, panics), hangs(2, ""))); !strings.Contains(got, "etcdmember plan restore sts/main") {
+		t.Errorf("without a quorum, the next step is %q. Want a command that reads the data", got)
+	}
+	if got := next(foundedAgo(48*time.Hour, endsWith(1, 2, panics))); !strings.Contains(got, "does not recognize") || strings.Contains(got, "restore") {
+		t.Errorf("with a quorum, the next step is %q. Want no restore", got)
 	}
 }
 

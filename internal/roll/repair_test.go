@@ -88,6 +88,14 @@ func TestRepairs(t *testing.T) {
 			o.compared([]string{"main-1", "main-2"}, "main-0")
 		}
 	}
+	// main-0 has lost its volume, and serves together with main-2. main-1 has crashed before or after that loss.
+	bypassed := func(downFor time.Duration) func(*observed) {
+		return func(o *observed) {
+			o.replaces(1)
+			o.crash(1, downFor)
+			o.c.Members[0].Claim.Value.Created, o.c.Members[0].PodState.Value.NoAgent = now.Add(-5*time.Minute), true
+		}
+	}
 	const refused, done = "=> Refuse, rule 26", "=> Done"
 	const replaceFirst = "main-1 has lost its data. Run 'kubectl etcdmember replace main-1 -n ns' first"
 	for name, c := range map[string]struct {
@@ -128,6 +136,11 @@ func TestRepairs(t *testing.T) {
 			o.c.Members[0].Version, o.c.Members[1].Version, o.c.Members[2].Version = live("3.5.0"), live("3.5.0"), live("3.5.0")
 		}, []string{done, "Restart them only with the newest 3.5 release"}},
 		"equal data on an old patch release": {replace, onOldPatch([]string{"main-0", "main-1", "main-2"}), []string{"=> Refuse, rule 10", "needs no repair"}},
+
+		"down while another member started empty": {replace, bypassed(time.Hour),
+			[]string{"=> Refuse, rule 21", "plan restore sts/main -n ns --from member=main-1", "replace main-1 -n ns --allow-data-loss"}},
+		"down meanwhile, loss accepted":           {replaceWithLoss, bypassed(time.Hour), []string{done}},
+		"down after another member started empty": {replace, bypassed(time.Minute), []string{done}},
 
 		"the only original member":                {replace, outvoted(0), []string{"=> Refuse, rule 22", "main-0 may have the only copy", "--allow-data-loss", "is rejected unless"}},
 		"the only original member, loss accepted": {replaceWithLoss, outvoted(0), []string{done}},

@@ -1476,3 +1476,10 @@ mutants:
   new: 'true || s.Task.Disarm'
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
+- rule: 21
+  description: a member that an empty member has bypassed is replaced without consent
+  file: internal/roll/precondition/comparison.go
+  old: 'case m.WasBypassed:'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/roll, run: '^TestRepairs$'}

@@ -170,35 +170,15 @@ func (ck *Checker) reportEmptyMajority() bool {
 	return true
 }
 
-// reportBypassedMembers reports a quorum that needs a member which has started empty while older members were down, and returns whether there is
-// one. The empty member may have elected a lagging member. The latest writes then exist only on the members that were down.
+// reportBypassedMembers reports the members that may have later writes than the serving quorum, and returns whether there are any.
 func (ck *Checker) reportBypassedMembers() bool {
-	var empty, kept, bypassed []string
-	var since time.Time
-	isEmpty := func(m model.Member) bool { return ck.Cluster.HasLateClaim(&m) && !ck.CanRejoinAutomatically(m) }
-	for _, m := range ck.State.Members() {
-		switch created := m.Claim.Value.Created; {
-		case !m.IsReady():
-		case isEmpty(*m.Member) && ck.Now.Sub(created) < facts.NewClaimReportedFor:
-			empty, since = append(empty, m.Name), facts.Later(since, created)
-		default:
-			kept = append(kept, m.Name)
-		}
-	}
-	for _, m := range ck.State.Members() {
-		p := m.PodState.Value
-		wasDown := p.Ready == "False" && !p.ReadySince.IsZero() && p.ReadySince.Sub(since) < facts.CreatedTogether
-		if wasDown && m.Claim.Value.Phase == "Bound" && !isEmpty(*m.Member) {
-			bypassed = append(bypassed, m.Name)
-		}
-	}
-	quorum := model.Quorum(ck.Size())
-	isEmptyNeeded := len(kept) > 0 && len(kept) < quorum && len(kept)+len(empty) >= quorum
-	if !isEmptyNeeded || len(bypassed) == 0 {
+	bypass := ck.FindBypass()
+	if len(bypass.Down) == 0 {
 		return false
 	}
-	ck.found.Add(finding.ClaimYoung, finding.Warning, "", fmt.Sprintf("%s started without data%s, while %s could not vote",
-		plural.Enumerate(empty), ck.DescribeAgo(since), plural.Enumerate(bypassed)), ck.advisor.OriginalData.CompareBeforeRepair(*ck.Cluster.Member(bypassed[0])))
+	message := fmt.Sprintf("%s started without data%s, while %s could not vote",
+		plural.Enumerate(bypass.Empty), ck.DescribeAgo(bypass.Since), plural.Enumerate(bypass.Down))
+	ck.found.Add(finding.ClaimYoung, finding.Warning, "", message, ck.advisor.OriginalData.CompareBeforeRepair(*ck.Cluster.Member(bypass.Down[0])))
 	return true
 }
 

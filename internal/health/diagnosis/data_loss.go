@@ -57,6 +57,20 @@ func (dg *Diagnoser) IsQuorumDataLost() bool {
 	return (lost > 0 && dg.Size()-lost < model.Quorum(dg.Size())) || dg.isScaleOutStranded()
 }
 
+// SelectUnexplainedCrashes returns the members that crash for an unknown cause, if the other members with data are too few for a quorum. It
+// returns nil if all members crash that way, because their common settings are then the likely cause.
+func (dg *Diagnoser) SelectUnexplainedCrashes() []model.Member {
+	crashing := dg.SelectMembers(func(m model.Member) bool {
+		d := dg.Diagnose(m)
+		return d.Name == "" && d.Weight() >= WeightFatal && d.Container.Restarts > 0 && !dg.HasNoData(m)
+	})
+	others := dg.Size() - len(crashing) - len(dg.SelectMembers(dg.HasNoData))
+	if len(crashing) >= dg.Size() || others >= model.Quorum(dg.Size()) {
+		return nil
+	}
+	return crashing
+}
+
 // isScaleOutStranded reports whether etcd-druid's scale-out has lost the data of a quorum of the members that have joined so far. A pod that never
 // joined cannot bring the quorum back, because joining needs a quorum.
 func (dg *Diagnoser) isScaleOutStranded() bool {

@@ -17,7 +17,7 @@ const (
 	// minutes.
 	ReplacedClaimGap = time.Hour
 	// CreatedTogether is the longest time between the PVCs of pods that were deleted together.
-	CreatedTogether = 10 * time.Second
+	CreatedTogether = safety.CreatedTogether
 	// NewClaimReportedFor is how long a replaced PVC is reported.
 	NewClaimReportedFor = safety.NewClaimReportedFor
 	// EmptyStartWarnedFor is how long an empty start beside older data makes a cluster Degraded.
@@ -48,6 +48,13 @@ func (fs *Facts) RecentEmptyMajority() model.EmptyMajority {
 		return majority
 	}
 	return model.EmptyMajority{}
+}
+
+// FindBypass returns the quorum that needs members which have started empty while older members were down.
+func (fs *Facts) FindBypass() safety.Bypass {
+	return safety.FindBypass(&fs.Cluster, fs.Size(), fs.Now, func(name string) bool {
+		return fs.State.HasMember(func(m state.Member) bool { return m.Name == name && m.IsReady() })
+	})
 }
 
 // IsClaimYoung reports whether a PVC has recently replaced another. If all pods are created at once and none is ready, a gap of one minute

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -97,7 +98,7 @@ func runsStopHook(p model.Pod) bool { return p.Node != "" && !HasPodEnded(p) && 
 
 // CanRejoinAutomatically reports whether the pod has etcd-druid's sidecar or the agent. Both add a member again that has no data.
 func (fs *Facts) CanRejoinAutomatically(m model.Member) bool {
-	return fs.Cluster.Key.Kind == model.KindEtcd || (m.PodState.Value.Etcd.Name != "" && !m.PodState.Value.NoAgent)
+	return safety.CanRejoinAutomatically(&fs.Cluster, &m)
 }
 
 // IsNeverEvictable reports whether PodDisruptionBudgets forbid every eviction of the member's pod. Kubernetes does not evict a pod that has several PDBs.

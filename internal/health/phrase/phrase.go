@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -94,7 +95,7 @@ func JoinNames(ms []model.Member) string {
 	for _, m := range ms {
 		all = append(all, m.Name)
 	}
-	return strings.Join(all, " and ")
+	return plural.Enumerate(all)
 }
 
 // NameNode returns "node NAME", or "the member's machine" if the member's node is unknown.

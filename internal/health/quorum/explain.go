@@ -10,6 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -49,6 +50,9 @@ func (qc *Count) reportQuorum() {
 		next := advice.Lead("first bring the members back with their own data (see the other findings)", restore.Later()).That(advice.Waits)
 		if qc.diagnoser.IsQuorumDataLost() {
 			next = advice.Lead("too few members have usable data. Do not delete anything. Restore the cluster", qc.advisor.Restoration.RestoreSurvivors())
+		} else if crashing := qc.diagnoser.SelectUnexplainedCrashes(); len(crashing) > 0 {
+			next = advice.Lead("the quorum needs "+phrase.JoinNames(crashing)+", and damaged data can cause any crash. Do not delete anything. "+
+				"Check the data, and restore only if the plan is not refused", qc.advisor.Restoration.PlanRestore())
 		}
 		switch {
 		case qc.Size() > 1 && qc.diagnoser.AreAllVolumesNew():

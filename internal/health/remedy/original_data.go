@@ -106,6 +106,9 @@ func (od *OriginalData) CompareBeforeRepair(m model.Member) advice.Steps {
 // RepairAfterCheck returns a procedure that repairs a member after the steps of CompareBeforeRepair. No report can know that the user has
 // checked the data, so the check must lead on to the repair.
 func (od *OriginalData) RepairAfterCheck(check, repair advice.Steps, member string) advice.Steps {
+	if slices.Contains(od.FindBypass().Down, member) { // The task cannot know about the check either.
+		repair = repair.AcceptingLossOf(member)
+	}
 	return check[:1].Then(numberSteps(check[1:].Then(advice.Lead("then, for "+member+", ", repair)))).That(advice.FollowsCheck)
 }
 

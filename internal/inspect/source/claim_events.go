@@ -10,8 +10,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// A StatefulSet records an Event for each PVC that it creates. In a new cluster without EtcdMembers, these Events can be the only sign that
-// the PVCs are not the first ones.
+// A StatefulSet records an Event for each PVC that it creates. In a new cluster, these Events can be the only sign that the PVCs are not the
+// first ones. EtcdMembers show that too, but only if they are older than the PVCs.
 
 const (
 	successfulCreate = "SuccessfulCreate"
@@ -19,8 +19,9 @@ const (
 	creationDelay = 10 * time.Second
 )
 
-// claimCreations reads these Events if a StatefulSet has no EtcdMembers, and if all of its PVCs are new and later than the StatefulSet.
-func (r *causeReading) claimCreations(ctx context.Context, o *statefulSetObject, claims []claimObject) {
+// claimCreations reads these Events if all PVCs of a StatefulSet are new and later than the StatefulSet, and no EtcdMember is older than the PVCs.
+// adopted lists when the EtcdMembers were created.
+func (r *causeReading) claimCreations(ctx context.Context, o *statefulSetObject, claims []claimObject, adopted []time.Time) {
 	namespace, name := o.Metadata.Namespace.Value, o.Metadata.Name.Value
 	var first time.Time
 	templates := o.claimTemplates()
@@ -32,6 +33,9 @@ func (r *causeReading) claimCreations(ctx context.Context, o *statefulSetObject,
 		}
 	}
 	if first.Sub(time.Time(o.Metadata.CreationTimestamp.Value)) <= creationDelay || r.set.at.Sub(first) >= model.EmptyStartWarnedFor {
+		return
+	}
+	if slices.ContainsFunc(adopted, first.After) {
 		return
 	}
 	r.once("creations/"+o.Metadata.key(), func() {
@@ -46,10 +50,11 @@ func (r *causeReading) claimCreations(ctx context.Context, o *statefulSetObject,
 
 // readClaimCreations calls claimCreations for the StatefulSets among the clusters.
 func (r *causeReading) readClaimCreations(ctx context.Context, clusters map[model.Key]string) {
-	claimsOf, adopted := map[string][]claimObject{}, map[string]bool{}
+	claimsOf, adopted := map[string][]claimObject{}, map[string][]time.Time{}
 	for i := range r.set.members {
 		key := clusterKey(&r.set.members[i])
-		adopted[key.Namespace+"/"+key.Name] = true
+		name := key.Namespace + "/" + key.Name
+		adopted[name] = append(adopted[name], time.Time(r.set.members[i].Metadata.CreationTimestamp.Value))
 	}
 	for i := range r.set.claims {
 		namespace := r.set.claims[i].Metadata.Namespace.Value
@@ -58,8 +63,8 @@ func (r *causeReading) readClaimCreations(ctx context.Context, clusters map[mode
 	for i := range r.set.statefulSets {
 		o := &r.set.statefulSets[i]
 		key := model.Key{Namespace: o.Metadata.Namespace.Value, Kind: model.KindStatefulSet, Name: o.Metadata.Name.Value}
-		if _, isCluster := clusters[key]; isCluster && !adopted[o.Metadata.key()] {
-			r.claimCreations(ctx, o, claimsOf[key.Namespace])
+		if _, isCluster := clusters[key]; isCluster {
+			r.claimCreations(ctx, o, claimsOf[key.Namespace], adopted[o.Metadata.key()])
 		}
 	}
 }

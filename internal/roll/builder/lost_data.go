@@ -1,10 +1,12 @@
 package builder
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -38,10 +40,16 @@ func hasNeverServed(pod model.Pod, claim model.Claim) bool {
 	return pod.Created.Sub(claim.Created) < time.Minute && pod.ReadySince.Sub(pod.Created) < time.Minute
 }
 
-// markOriginalData marks the members that are older than a majority which started empty.
+// markOriginalData marks the members that may have writes which are lost elsewhere, because other members have started empty.
 func (b *viewBuilder) markOriginalData() {
 	for _, name := range b.cluster.EmptyMajority().Older {
 		b.Member(name).MayHaveOriginalData = true
+	}
+	serves := func(name string) bool { return b.Member(name) != nil && b.Member(name).Serves }
+	for _, name := range safety.FindBypass(b.cluster, cmp.Or(b.Membership.Voters, b.Wanted), b.Now, serves).Down {
+		if m := b.Member(name); m != nil {
+			m.WasBypassed = !m.Serves // A member that serves has the leader's data already.
+		}
 	}
 }
 

@@ -117,7 +117,7 @@ func simulateReturn(s *state.State, m *view.Member) {
 	if s.Task.Type == view.Upgrade {
 		m.Version = s.Task.Image.Version
 	}
-	m.LostData, m.MayHaveOwnWrites, m.Held = false, false, false
+	m.LostData, m.MayHaveOwnWrites, m.WasBypassed, m.Held = false, false, false, false
 	m.Listed, m.Answers, m.Votes, m.Serves, m.Unknown, m.Why = view.Voter, true, true, true, false, ""
 	// etcd stores NOSPACE in the database, so that alarm outlasts a restart.
 	m.Alarms = slices.DeleteFunc(slices.Clone(m.Alarms), func(a string) bool { return a != view.AlarmNoSpace })

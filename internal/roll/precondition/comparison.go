@@ -136,13 +136,21 @@ func adviseOnDifference(s *state.State) string {
 	return "To give " + m.Name + " the data of the majority, run " + repair.ReplaceCommand(s, m).Quoted()
 }
 
-// checkLossIsAccepted requires the user's consent before a member that belongs to another cluster gives up what clients have written to that cluster.
+// checkLossIsAccepted requires the user's consent before a member gives up writes that the other members may lack, and that no hash can show.
 func checkLossIsAccepted(s *state.State, m *view.Member) *decision.Decision {
-	if member.IsPending(m) && m.MayHaveOwnWrites && !s.Task.AllowDataLoss {
+	switch {
+	case !member.IsPending(m), s.Task.AllowDataLoss:
+	case m.MayHaveOwnWrites:
 		return decision.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonSplitCluster,
 			"%s belongs to another cluster than the other members, and may have data that they lack. "+
 				"To compare both sides, run %s. If the other members have the data that you need, run %s. The old volume of %s is kept",
 			m.Name, advice.Plugin("plan restore").For(s.Key).Quoted(), repair.ReplaceCommand(s, m).With("--allow-data-loss").Quoted(), m.Name)
+	case m.WasBypassed:
+		return decision.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonDataDiffers,
+			"%s may have the only copy of the latest writes, because another member started empty while %s was down. "+
+				"To compare the data, run %s. Only if that command finds no later writes, run %s",
+			m.Name, m.Name, advice.Plugin("plan restore").For(s.Key).With("--from", "member="+m.Name).Quoted(),
+			repair.ReplaceCommand(s, m).With("--allow-data-loss").Quoted())
 	}
 	return nil
 }

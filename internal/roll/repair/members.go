@@ -51,7 +51,7 @@ func adviseOnMembers(s *state.State) (safety.Repair, string) {
 		return safety.Repair{}, adviseRemoval(s, s.FindVoterBlockingAdd(own))
 	case isMutual && isCrashLoopAhead(s, m):
 		return safety.Repair{}, ""
-	case s.IsFull(), isOwn(m), isMutual, m.Pod.LacksImage, m.Pod.LacksConfig, m.MayHaveOriginalData:
+	case s.IsFull(), isOwn(m), isMutual, m.Pod.LacksImage, m.Pod.LacksConfig, m.MayHaveOriginalData, m.WasBypassed:
 		// A new volume would not help, or replace would be refused.
 		return safety.Repair{}, fmt.Sprintf("%s does not come back without a fix. For the cause and the fix, run %s", m.Name, doctorCommand(s))
 	case m.LostData:

@@ -90,6 +90,8 @@ type Member struct {
 	LostData bool
 	// MayHaveOwnWrites is true if the member is alone in another cluster, and that cluster is not known to be empty.
 	MayHaveOwnWrites bool
+	// WasBypassed is true if the member was down while another member started empty, and the quorum needs that other member.
+	WasBypassed bool
 	// MayHaveOriginalData is true if a majority of the other members started empty after this member got its data.
 	MayHaveOriginalData bool
 	// Record is what the task has recorded about the member.
