@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/archivepod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
@@ -34,8 +35,8 @@ PersistentVolumeClaims and PersistentVolumes. A VolumeSnapshot is read through a
 PersistentVolumes. If the member's WAL has its own volume, both archives are read together.
 
 Exit codes:
-  0  The archive can be restored.
-  1  The archive cannot be restored.
+  0  The archive is intact, and can be restored.
+  1  The archive is damaged or empty. The error says what a restore can recover.
   2  An error occurred, or the data could not be read.
   3  The archive is in use, or is not ready.`,
 		Example:           "  kubectl etcdmember archive verify pvc-0a1b2c3d",
@@ -91,6 +92,9 @@ func (o *archiveVerifyOptions) run(ctx context.Context, name string) error {
 		return nil
 	case data.Unread:
 		return fmt.Errorf("it is unknown whether %s can be restored: %s", a.Name, data.Problem)
+	case data.Recoverable:
+		restore := advice.Plugin("plan restore").For(a.Cluster).With("--from", "archive="+a.Name)
+		return exitWith(ExitFindings, fmt.Errorf("%s is damaged: %s. A restore recovers that data. To see the plan, run %s", a.Name, data.Problem, restore.Quoted()))
 	default:
 		return exitWith(ExitFindings, fmt.Errorf("%s can't be restored: %s", a.Name, data.Problem))
 	}

@@ -212,7 +212,7 @@ func resultOf(pod *corev1.Pod) (*model.ArchivedData, error) {
 func archivedData(found *restore.Found) *model.ArchivedData {
 	data := &model.ArchivedData{
 		Sound: found.Sound, Problem: cmp.Or(found.Corrupt, found.Err), Unread: found.Err != "" || found.InUse, ClusterID: found.ClusterID, MemberID: found.MemberID,
-		Revision: found.Revision, Keys: found.Keys, Size: found.Size, Written: found.Written,
+		Revision: found.Revision, Keys: found.Keys, Size: found.Size, Written: found.Written, Recoverable: found.Recovery.Suffices(),
 	}
 	switch {
 	case found.Empty:

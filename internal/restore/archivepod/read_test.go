@@ -14,9 +14,21 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/kubetest"
 )
+
+func TestDamagedArchiveCanBeRecoverable(t *testing.T) {
+	for recovery, want := range map[v1alpha1.RestoreRecovery]bool{
+		v1alpha1.RecoveryWhole: true, v1alpha1.RecoveryPartial: true, v1alpha1.RecoveryWithSnapshot: false, "": false,
+	} {
+		if data := archivedData(&restore.Found{Corrupt: "no meta page", Recovery: recovery}); data.Sound || data.Recoverable != want {
+			t.Errorf("recovery %q: got %+v, want Recoverable=%t", recovery, data, want)
+		}
+	}
+}
 
 // TestReadArchive: the kept volume is only read, and nothing is left, also of a command that was killed.
 func TestReadArchive(t *testing.T) {

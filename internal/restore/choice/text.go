@@ -39,7 +39,7 @@ func Facts(row v1alpha1.RestoreChoice) string {
 		}
 	}
 	add(row.State == v1alpha1.RestoreDataUnknown, "not read")
-	add(row.State == v1alpha1.RestoreDataCorrupt, "damaged")
+	add(row.State == v1alpha1.RestoreDataCorrupt, "damaged but recoverable")
 	isLowerBound := row.State == v1alpha1.RestoreDataUnknown || row.State == v1alpha1.RestoreDataCorrupt
 	add(row.Revision > 1 && isLowerBound, fmt.Sprint("at least revision ", row.Revision))
 	add(row.Revision > 0 && !isLowerBound, fmt.Sprint("revision ", row.Revision))

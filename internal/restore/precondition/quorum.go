@@ -20,7 +20,11 @@ import (
 // A restore stops all members and gives the cluster a new identity, so a restore is the last resort. These checks refuse a cluster that has a
 // quorum or can regain one, and tell the user the less disruptive repair.
 
-const toEarlierData = "To return to earlier data, name a snapshot or an archive with --from"
+const (
+	toEarlierData = "To return to earlier data, name a snapshot or an archive with --from"
+	toEarlierKeys = "If you need only some keys back, avoid the outage and the loss of later writes. " +
+		"Read those keys with 'etcdctl get --rev', or restore into a second cluster with --into"
+)
 
 // checkQuorumLost refuses to restore a cluster that serves, unless the cluster is split.
 func checkQuorumLost(v *restore.View) *decision.Decision {
@@ -40,8 +44,8 @@ func checkQuorumLost(v *restore.View) *decision.Decision {
 	case v.Request.Source != v1alpha1.RestoreFromSurvivor:
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. To replace the cluster's data with %s, follow these steps. (1) Check the source: %s. "+
-				"(2) Only if the source is intact, %s. (3) Restore again: %s. That command shows any loss, and starts the members afterwards",
-			v.All()[i].Name, datasource.Name(v), sourceCheckCommand(v).Quoted(), statement.AdviseManualStop(v), choice.Command(v).Quoted())
+				"(2) Only if the source is intact, %s. (3) Restore again: %s. That command shows any loss, and starts the members afterwards. %s",
+			v.All()[i].Name, datasource.Name(v), sourceCheckCommand(v).Quoted(), statement.AdviseManualStop(v), choice.Command(v).Quoted(), toEarlierKeys)
 	case statement.AdviseRetainingVolumes(v) != "":
 		return restore.Refuse(safety.RuleNoAutomaticRepair, v1alpha1.TaskReasonQuorumHolds,
 			"the cluster has a quorum: %s serves. Do not delete any pod. First %s. Then follow %s",
