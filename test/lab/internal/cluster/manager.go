@@ -143,7 +143,7 @@ func (m *Manager) bootNodes(ctx context.Context) error {
 	err := m.step("containerd, images", func() error {
 		group, ctx := errgroup.WithContext(ctx)
 		for _, n := range m.nodes() {
-			group.Go(func() error { return m.startContainerd(ctx, n) })
+			group.Go(func() error { return m.startWithFirstImages(ctx, n) })
 		}
 		return group.Wait()
 	})

@@ -108,7 +108,7 @@ func (m *Manager) backOff() string {
 	return "crashLoopBackOff: {maxContainerRestartPeriod: 1s}\n"
 }
 
-// startContainerd starts a node's containerd and imports the images that every pod or every test needs.
+// startContainerd starts a node's containerd.
 func (m *Manager) startContainerd(ctx context.Context, n node) error {
 	for _, d := range []string{"containerd", "cni", "pod-logs", "volume-plugins", "kubelet"} {
 		if err := os.MkdirAll(filepath.Join(n.dir, d), 0o755); err != nil {
@@ -133,10 +133,15 @@ func (m *Manager) startContainerd(ctx context.Context, n node) error {
 	if err != nil {
 		return err
 	}
-	err = until(ctx, "containerd of "+n.name+" answers", func(ctx context.Context) error {
+	return until(ctx, "containerd of "+n.name+" answers", func(ctx context.Context) error {
 		return run(ctx, "ctr", "--address", n.socket(), "version")
 	})
-	if err != nil {
+}
+
+// startWithFirstImages starts a node's containerd, and imports the images that every pod or every test needs. Call it only while the lab starts,
+// because a later build deletes the earlier files of the product's images.
+func (m *Manager) startWithFirstImages(ctx context.Context, n node) error {
+	if err := m.startContainerd(ctx, n); err != nil {
 		return err
 	}
 	for _, i := range m.c.Images {
