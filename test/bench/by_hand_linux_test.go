@@ -13,55 +13,102 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
+	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/production"
 )
 
-// BenchmarkByHand measures tasks beside scripts of kubectl and etcdctl that do the same job on the same cluster. A task counts from the start of
-// the command until its exit, with default flags. A client writes meanwhile, because a join by hand can hang in an idle cluster.
+// scriptedJob is a task, and a script that does the same job.
+type scriptedJob struct {
+	name string
+	// prepare runs before each side, and may be nil.
+	prepare func(*productionRun)
+	task    func(*productionRun) production.Result
+	byHand  func(*productionRun)
+	// upgradesFrom is the version of etcd with which each side gets a cluster of its own. If it is empty, the job uses the shared cluster.
+	upgradesFrom string
+}
+
+var scriptedJobs = []scriptedJob{
+	{name: "upgrade", task: runUpgrade, byHand: upgradeByHand, upgradesFrom: lab.Etcd36},
+	{name: "roll-pods", prepare: changePodTemplate, task: taskWith("roll-pods main"), byHand: forEachPod(restartByHand)},
+	{name: "copy", task: taskWith("roll-volumes main --renew"), byHand: forEachPod(rejoinByHand)},
+	{name: "defrag", prepare: createFreePages, task: taskWith("defrag main --minimum-free=0"), byHand: forEachPod(defragmentByHand)},
+}
+
+// BenchmarkByHand measures tasks beside scripts of kubectl and etcdctl that do the same job. A task counts from the start of the command until
+// its exit, with default flags.
 func BenchmarkByHand(b *testing.B) {
-	cluster := production.Start(b, production.Options{
+	options := production.Options{
 		MiB: int(e2e.EnvNumber(b, "PRODUCTION_MIB", 1024)), StorageClass: os.Getenv("PRODUCTION_CLASS"), Checkout: os.Getenv("PRODUCTION_CHECKOUT"),
-	})
-	allowJoinByHand(&productionRun{B: b, Cluster: cluster})
+	}
 	wanted, err := regexp.Compile(os.Getenv("PRODUCTION_CASES"))
 	e2e.NoError(b, err)
-	for _, job := range []struct {
-		name, command string
-		prepare       func(*productionRun)
-		byHand        func(r *productionRun, pod string)
-	}{
-		{"roll-pods", "roll-pods main", changePodTemplate, restartByHand},
-		{"copy", "roll-volumes main --renew", func(*productionRun) {}, rejoinByHand},
-		{"defrag", "defrag main --minimum-free=0", createFreePages, defragmentByHand},
-	} {
+	var shared *production.Cluster
+	for _, job := range scriptedJobs {
 		if !wanted.MatchString(job.name) {
 			continue
 		}
-		b.Run(job.name, func(b *testing.B) {
-			r := &productionRun{B: b, Cluster: cluster}
-			writer := e2e.StartWriter(b, r.Connect(b, r.Pods()...), 70*time.Millisecond)
-			begin := func() time.Time {
-				r.WaitHealthy(b)
-				r.FreeDiskSpace(b)
-				r.WarmCache(b)
-				job.prepare(r)
-				return time.Now()
-			}
-			begin()
-			result := r.plugin(append(strings.Fields(job.command), "--yes", "-o", "wide")...)
-			result.MustSucceed(b)
-
-			ours, began := result.Duration, begin()
-			for _, pod := range r.Pods() {
-				job.byHand(r, pod)
-			}
-			byHand := time.Since(began)
-			writer.Finish(b, map[string]*clientv3.Client{r.Pod(1): r.Connect(b, r.Pod(1))})
-			fmt.Fprintf(b.Output(), "figures: %s by-hand=%.0fs ours=%.0fs ratio=%.2f%s\n", job.name, byHand.Seconds(), ours.Seconds(),
-				ours.Seconds()/byHand.Seconds(), compareAnnouncements(nil, result, production.Report{}))
-			b.ReportMetric(ours.Seconds()/byHand.Seconds(), "ratio")
+		if shared == nil && job.upgradesFrom == "" {
+			shared = production.Start(b, options)
+			allowJoinByHand(&productionRun{B: b, Cluster: shared})
+		}
+		measure := func(side string, run func(*productionRun)) (took time.Duration, ok bool) {
+			ok = b.Run(job.name+"/"+side, func(b *testing.B) {
+				r := &productionRun{B: b, Cluster: shared}
+				if own := options; job.upgradesFrom != "" {
+					own.Version = job.upgradesFrom
+					r.Cluster = production.Start(b, own)
+				}
+				took = timeBesideWriter(r, job.prepare, run)
+				b.ReportMetric(float64(took), "ns/op")
+			})
+			return took, ok
+		}
+		var result production.Result
+		_, hasTaskRun := measure("ours", func(r *productionRun) {
+			result = job.task(r)
+			result.MustSucceed(r.B)
 		})
+		if byHand, hasScriptRun := measure("by-hand", job.byHand); hasTaskRun && hasScriptRun {
+			fmt.Fprintf(b.Output(), "figures: %s by-hand=%.1fs ours=%.1fs ratio=%.2f%s\n", job.name, byHand.Seconds(), result.Duration.Seconds(),
+				result.Duration.Seconds()/byHand.Seconds(), compareAnnouncements(nil, result, production.Report{}))
+		}
 	}
+}
+
+// timeBesideWriter times one side of a job, and checks that no write is lost. A client writes, because a join by hand can hang in an idle cluster.
+func timeBesideWriter(r *productionRun, prepare, run func(*productionRun)) time.Duration {
+	writer := e2e.StartWriter(r.B, r.Connect(r.B, r.Pods()...), 70*time.Millisecond)
+	r.WaitHealthy(r.B)
+	r.FreeDiskSpace(r.B)
+	r.WarmCache(r.B)
+	if prepare != nil {
+		prepare(r)
+	}
+	began := time.Now()
+	run(r)
+	took := time.Since(began)
+	writer.Finish(r.B, map[string]*clientv3.Client{r.Pod(1): r.Connect(r.B, r.Pod(1))})
+	return took
+}
+
+func taskWith(command string) func(*productionRun) production.Result {
+	return pluginWith(append(strings.Fields(command), "--yes", "-o", "wide")...)
+}
+
+func forEachPod(do func(r *productionRun, pod string)) func(*productionRun) {
+	return func(r *productionRun) {
+		for _, pod := range r.Pods() {
+			do(r, pod)
+		}
+	}
+}
+
+// upgradeByHand restarts each member with the new image. It checks neither the data nor the cluster's version.
+func upgradeByHand(r *productionRun) {
+	changePodTemplate(r)
+	r.Lab.Kubectl(r.B, "set", "image", "-n", r.Namespace, "statefulset/main", lab.EtcdContainer+"="+r.upgradeImage())
+	forEachPod(restartByHand)(r)
 }
 
 // allowJoinByHand sets what etcd's guide requires for adding a member again.

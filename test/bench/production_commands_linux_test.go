@@ -181,14 +181,18 @@ func createFreePages(r *productionRun) {
 }
 
 func skipIfUpgraded(r *productionRun) {
-	if image, _ := r.Lab.EtcdImage(r.B, lab.Etcd37); r.GetPod(r.B, r.Pod(0)).Spec.Containers[0].Image == image {
+	if r.GetPod(r.B, r.Pod(0)).Spec.Containers[0].Image == r.upgradeImage() {
 		r.Skip("an earlier case has upgraded this cluster. Select one upgrade in each run.")
 	}
 }
 
-func runUpgrade(r *productionRun) production.Result {
+func (r *productionRun) upgradeImage() string {
 	image, _ := r.Lab.EtcdImage(r.B, lab.Etcd37)
-	return r.plugin("upgrade", "main", "--image="+image, "--finish", "--yes")
+	return image
+}
+
+func runUpgrade(r *productionRun) production.Result {
+	return r.plugin("upgrade", "main", "--image="+r.upgradeImage(), "--finish", "--yes", "-o", "wide")
 }
 
 // runRestore destroys both followers. The leader has every acknowledged write, so the restore must not lose any.
