@@ -16,8 +16,10 @@ const (
 	diskRate = 125_000_000
 	// cacheRate is for reading a file that is in the page cache.
 	cacheRate = 500 << 20
-	// backgroundRate is for work that shares the disk with a running member: the first pass of a copy, and a defragmentation.
+	// backgroundRate is for work that shares the disk or the processors with running members, such as the first pass of a copy.
 	backgroundRate = 50 << 20
+	// rewriteRate is for etcd writing a new database from one that is in the page cache.
+	rewriteRate = 110 << 20
 	// snapshotRate is for streaming and hashing the snapshot of a member. etcd's TLS and checksum limit that rate more often than the disk does.
 	snapshotRate = 40_000_000
 	// pageFaultRate is for etcd reading a database that is not in the page cache. etcd turns read-ahead off, so each page is one request to the disk.
@@ -71,7 +73,12 @@ func Defragmentation(inUse, memoryLimit int64) time.Duration {
 	if memoryLimit > 0 && memoryLimit < inUse {
 		return ColdDefragmentation(inUse)
 	}
-	return timeFor(inUse, backgroundRate)
+	return timeFor(inUse, rewriteRate)
+}
+
+// SlowDefragmentation is Defragmentation on a busy node. A liveness probe must wait that long, because a restart would waste the work.
+func SlowDefragmentation(inUse, memoryLimit int64) time.Duration {
+	return max(Defragmentation(inUse, memoryLimit), timeFor(inUse, backgroundRate))
 }
 
 // ColdDefragmentation is Defragmentation for a database that is not in the page cache.

@@ -35,6 +35,8 @@ func TestEstimatesMatchMeasurements(t *testing.T) {
 		"restart of 2 GiB, cold":  {Member{Database: 2 * gib}.Restart(), 25 * second, 1.5},
 		"passes before the stop":  {Member{Database: large}.BackgroundCopy(), 76 * second, 2},
 		"rejoin under etcd-druid": {Member{Sidecar: true, ReadyTakes: 18 * second}.Rejoin(), 45 * second, 1.5},
+		"defragmentation, warm":   {Defragmentation(2064*mib, 0), 23 * second, 1.5},
+		"the same on a fast disk": {Defragmentation(1030*mib, 0), 5 * second, 2},
 		"defragmentation, cold":   {Defragmentation(2064*mib, gib), 121 * second, 1.5},
 		"comparison on two cores": {Comparison(2*gib, 2*gib, 2*gib), 150 * second, 2},
 	} {

@@ -46,6 +46,32 @@ func TestLongStartIsRefusedFirst(t *testing.T) {
 	}
 }
 
+// TestCopyDuration compares plans with the times that were measured for three members with 2 GiB.
+func TestCopyDuration(t *testing.T) {
+	for name, c := range map[string]struct {
+		memoryLimit int64
+		measured    time.Duration
+		factor      float64
+	}{
+		"a warm cache":              {0, 117 * time.Second, 2},
+		"a cold cache and 125 MB/s": {gi, 557 * time.Second, 1.25},
+	} {
+		v := mustShape(t, "task rollVolumes copy\n")
+		v.Task.Soak, v.LargestDB = nil, 2*gi
+		for i := range v.Members {
+			v.Members[i].DB, v.Members[i].MemoryLimit = 2*gi, c.memoryLimit
+		}
+		var total time.Duration
+		steps, _ := plan.Simulate(v)
+		for _, s := range steps {
+			total += s.Takes
+		}
+		if ratio := float64(total) / float64(c.measured); ratio > c.factor || ratio < 1/c.factor {
+			t.Errorf("%s: the plan takes %s, and the copy took %s", name, total, c.measured)
+		}
+	}
+}
+
 func TestAttachableClass(t *testing.T) {
 	for provisioner, want := range map[string]bool{"ebs.csi.aws.com": true, "rancher.io/local-path": false} {
 		o := observe(rollVolumes("fast", ""))

@@ -29,7 +29,7 @@ func IsWorthDefragmenting(size, inUse int64, minimumFree float64) bool {
 // SpaceToDefragment returns the free space that defragmentation needs. That is a copy of the data in use, and a tenth more for concurrent writes.
 func SpaceToDefragment(inUse int64) int64 { return inUse + inUse/10 + 1<<20 }
 
-// EstimateDefragmentation returns how long the member may need to defragment its database.
+// EstimateDefragmentation returns how long the member may need to defragment its database on a busy node.
 func EstimateDefragmentation(m *view.Member) time.Duration {
-	return estimate.Defragmentation(m.DBInUse, m.MemoryLimit).Truncate(time.Second)
+	return estimate.SlowDefragmentation(m.DBInUse, m.MemoryLimit).Truncate(time.Second)
 }

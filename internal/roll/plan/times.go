@@ -21,6 +21,8 @@ func estimateStep(s *state.State, st step.Step) time.Duration {
 	switch st.Name {
 	case step.CompareHashes:
 		return estimateComparison(s)
+	case step.PrepareCopies:
+		return estimate.Step + estimateTurns(s)
 	case step.ProveStorage:
 		return estimate.Member{Attachable: s.Find(func(m *view.Member) bool { return m.Attachable }) != nil}.NewVolume()
 	case step.MeasureVolume:
@@ -39,6 +41,19 @@ func estimateStep(s *state.State, st step.Step) time.Duration {
 	return estimate.Step
 }
 
+// estimateTurns estimates how long the early copies take turns. Copies run at the same time only if they read from the page cache.
+func estimateTurns(s *state.State) (total time.Duration) {
+	for _, m := range s.Queue() {
+		if member := s.EstimateFor(m); exceedsMemory(m) {
+			total += member.BackgroundCopy() - member.NewVolume()
+		}
+	}
+	return total
+}
+
+// exceedsMemory reports whether the limit of etcd's container keeps the database out of the page cache.
+func exceedsMemory(m *view.Member) bool { return m.MemoryLimit > 0 && m.MemoryLimit < m.DB }
+
 // estimateComparison assumes that the databases are in the page cache, unless a memory limit rules that out.
 func estimateComparison(s *state.State) time.Duration {
 	var databases []int64
@@ -46,7 +61,7 @@ func estimateComparison(s *state.State) time.Duration {
 	for i := range s.Members {
 		m := &s.Members[i]
 		databases = append(databases, s.DatabaseSize(m))
-		isSlow = isSlow || m.SingleMount || (m.MemoryLimit > 0 && m.MemoryLimit < m.DB)
+		isSlow = isSlow || m.SingleMount || exceedsMemory(m)
 	}
 	if isSlow {
 		return estimate.Comparison(databases...)
