@@ -9,6 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -200,6 +201,29 @@ func TestDamagedMemberWasBypassed(t *testing.T) {
 	chosen := choice.Choose(&w.View)
 	if rows := describeRows(chosen.List()); len(chosen.Unaccepted) == 0 || !strings.HasPrefix(rows, "main --from member=main-2") {
 		t.Errorf("got the omissions %+v and the rows %q, want a refusal that lists main-2 first", chosen.Unaccepted, rows)
+	}
+}
+
+// The serving members have reached the index of a damaged member, but not its revision.
+func TestDamagedMemberMayBeAheadOfQuorum(t *testing.T) {
+	for entries, isKept := range map[string]bool{
+		"5:2:cc 18:2:aa 20:3:dd": false, // a later election
+		"5:2:cc 15:3:ee 20:3:dd": true,  // a lagging leader
+		"5:2:cc 18:2:bb 20:3:dd": true,  // two leaders in one term
+	} {
+		w := oneSurvivor()
+		w.Request.Member, w.Data = "main-2", nil
+		for _, name := range []string{"main-0", "main-1"} {
+			d := at(name, 3, 20, 6)
+			d.Entries, d.Served, w.Live[name] = entries, new(true), restore.Live{Answers: true, Serves: true}
+			w.Data = append(w.Data, d)
+		}
+		damaged := at("main-2", 2, 18, 1)
+		damaged.State, damaged.Recovery, damaged.Unapplied, damaged.Entries = v1alpha1.RestoreDataCorrupt, v1alpha1.RecoveryWhole, 10, "5:2:cc 18:2:aa"
+		w.Data = append(w.Data, damaged)
+		if d := precondition.BeforeSurvey.Check(&w.View); strings.Contains(d.Message, "do not replace that member") != isKept {
+			t.Errorf("with the entries %s: got %q. Want the advice to keep main-2: %t", entries, d.Message, isKept)
+		}
 	}
 }
 

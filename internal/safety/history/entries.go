@@ -70,6 +70,18 @@ func compareEntries(a, b *v1alpha1.RestoreData) Relation {
 	return relation
 }
 
+// LacksLastRequest reports whether the log of a is proven to have other entries where the log of b ends. It also works for a running member,
+// whose terms are not recorded.
+func LacksLastRequest(a, b *v1alpha1.RestoreData) bool {
+	theirs := parseEntries(nil, b.Entries)
+	if len(theirs) == 0 {
+		return false
+	}
+	last := theirs[len(theirs)-1]
+	replacesLast := func(e Entry) bool { return e.Term > last.Term && e.Index <= last.Index }
+	return compareEntries(a, b) == Other || slices.ContainsFunc(parseEntries(nil, a.Entries), replacesLast)
+}
+
 // HaveForked reports whether the contents of two copies show different histories. If the logs agree, different keys mean corruption instead.
 func HaveForked(a, b *v1alpha1.RestoreData) bool {
 	if relation := compareEntries(a, b); relation != Unknown {
