@@ -67,10 +67,15 @@ func ComparisonWithPods(databases ...int64) time.Duration {
 	return total
 }
 
+// ExceedsMemory reports whether the limit of etcd's container keeps a database out of the page cache, which counts towards that limit.
+// A limit of 0 means that there is none.
+func ExceedsMemory(database, memoryLimit int64) bool {
+	return memoryLimit > 0 && memoryLimit < database
+}
+
 // Defragmentation returns how long a member does not respond while it rewrites a database of which so many bytes are in use.
-// memoryLimit is the limit of etcd's container, or 0 if there is none. The page cache counts towards that limit.
 func Defragmentation(inUse, memoryLimit int64) time.Duration {
-	if memoryLimit > 0 && memoryLimit < inUse {
+	if ExceedsMemory(inUse, memoryLimit) {
 		return ColdDefragmentation(inUse)
 	}
 	return timeFor(inUse, rewriteRate)

@@ -50,11 +50,13 @@ func TestLongStartIsRefusedFirst(t *testing.T) {
 func TestCopyDuration(t *testing.T) {
 	for name, c := range map[string]struct {
 		memoryLimit int64
+		isCold      bool
 		measured    time.Duration
 		factor      float64
 	}{
-		"a warm cache":              {0, 117 * time.Second, 2},
-		"a cold cache and 125 MB/s": {gi, 557 * time.Second, 1.25},
+		"a warm cache":       {0, false, 117 * time.Second, 2},
+		"a low memory limit": {gi, false, 557 * time.Second, 1.25},
+		"a cold cache":       {0, true, 557 * time.Second, 1.25},
 	} {
 		v := mustShape(t, "task rollVolumes copy\n")
 		v.Task.Soak, v.LargestDB = nil, 2*gi
@@ -64,7 +66,11 @@ func TestCopyDuration(t *testing.T) {
 		var total time.Duration
 		steps, _ := plan.Simulate(v)
 		for _, s := range steps {
-			total += s.Takes
+			if c.isCold {
+				total += s.TakesCold
+			} else {
+				total += s.Takes
+			}
 		}
 		if ratio := float64(total) / float64(c.measured); ratio > c.factor || ratio < 1/c.factor {
 			t.Errorf("%s: the plan takes %s, and the copy took %s", name, total, c.measured)

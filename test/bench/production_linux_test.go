@@ -143,7 +143,7 @@ func (r *productionRun) run() {
 		b.Errorf("the command ended with exit code %d, want 0", result.ExitCode)
 	}
 	report := clients.Finish(b)
-	fmt.Fprintf(b.Output(), "figures: %s exit=%d duration=%.1fs %s%s\n", r.name(), result.ExitCode, result.Duration.Seconds(), report, compareAnnouncements(r.Pods(), result, report))
+	fmt.Fprintf(b.Output(), "figures: %s exit=%d duration=%.1fs %s%s\n", r.name(), result.ExitCode, result.Duration.Seconds(), report, compareAnnouncements(r.Pods(), r.cache, result, report))
 	b.ReportMetric(float64(result.Duration), "ns/op")
 	b.ReportMetric(report.Gap.Length.Seconds(), "gap-s")
 	if command.startsWithoutQuorum {
@@ -160,17 +160,22 @@ func (r *productionRun) run() {
 var (
 	announcedMemberDowntime = regexp.MustCompile(`down for (?:about )?((?:[0-9.]+[hms])+)`)
 	announcedDuration       = regexp.MustCompile(`(?m)^\s*Duration:?\s.*?((?:[0-9.]+[hms])+)\b`)
+	announcedColdDuration   = regexp.MustCompile(`about ((?:[0-9.]+[hms])+) if the databases are not in the page cache`)
 )
 
 // compareAnnouncements returns the times that the command announced, each with the ratio of the measured time to the announced one.
 // It returns an empty string if the output announces no time.
-func compareAnnouncements(pods []string, result production.Result, report production.Report) (figures string) {
+func compareAnnouncements(pods []string, cache string, result production.Result, report production.Report) (figures string) {
 	output := result.Stderr + result.Stdout
 	ratio := func(announced string, measured time.Duration) string {
 		d, _ := time.ParseDuration(announced)
 		return fmt.Sprintf("%s(x%.2f)", announced, measured.Seconds()/d.Seconds())
 	}
-	if found := announcedDuration.FindStringSubmatch(output); found != nil {
+	announced := announcedDuration
+	if cache == "cold" && announcedColdDuration.MatchString(output) {
+		announced = announcedColdDuration
+	}
+	if found := announced.FindStringSubmatch(output); found != nil {
 		figures += " announced-duration=" + ratio(found[1], result.Duration)
 	}
 	downtimes := slices.Repeat([]string{"-"}, len(pods))

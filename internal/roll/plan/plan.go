@@ -46,7 +46,8 @@ func Simulate(v view.View) (steps []step.Step, end decision.Decision) {
 		switch {
 		case d.Kind == decision.KindAct, d.Kind == decision.KindWait && d.Step.Name == step.AwaitFinish:
 			// An upgrade's wait for the user's confirmation is shown as a step, so that the plan also shows what follows.
-			d.Step.Takes, settling = estimateStep(s, d.Step)+settling, 0
+			d.Step.Takes, d.Step.TakesCold = estimateStep(s, d.Step, warmCache)+settling, estimateStep(s, d.Step, coldCache)+settling
+			settling = 0
 			steps = append(steps, d.Step)
 			simulations[d.Step.Name](state.New(&v, s.Procedure), s.Member(d.Step.Member), d.Step)
 			v.Task.Begun = v.Task.Begun || d.Kind == decision.KindAct

@@ -16,13 +16,23 @@ import (
 
 // These functions give each step of a plan its time. Package estimate has all figures.
 
+// pageCache is an assumption about the members' databases. A plan cannot see the page cache of the nodes.
+type pageCache bool
+
+const warmCache, coldCache pageCache = true, false
+
+// has reports whether the database of a member counts as cached.
+func (c pageCache) has(m *view.Member) bool {
+	return c == warmCache && !estimate.ExceedsMemory(m.DB, m.MemoryLimit)
+}
+
 // estimateStep estimates the time for a step of a plan, including the wait that the step ends. It is called before the step is simulated.
-func estimateStep(s *state.State, st step.Step) time.Duration {
+func estimateStep(s *state.State, st step.Step, cache pageCache) time.Duration {
 	switch st.Name {
 	case step.CompareHashes:
-		return estimateComparison(s)
+		return estimateComparison(s, cache)
 	case step.PrepareCopies:
-		return estimate.Step + estimateTurns(s)
+		return estimate.Step + estimateTurns(s, cache)
 	case step.ProveStorage:
 		return estimate.Member{Attachable: s.Find(func(m *view.Member) bool { return m.Attachable }) != nil}.NewVolume()
 	case step.MeasureVolume:
@@ -36,32 +46,29 @@ func estimateStep(s *state.State, st step.Step) time.Duration {
 		return *cmp.Or(s.Task.Compact, new(time.Duration)) + estimate.Compaction(s.LargestDB)
 	}
 	if m := s.Member(st.Member); m != nil {
-		return max(estimateMemberStep(s, st.Name, m), estimate.Step)
+		return max(estimateMemberStep(s, st.Name, m, cache), estimate.Step)
 	}
 	return estimate.Step
 }
 
 // estimateTurns estimates how long the early copies take turns. Copies run at the same time only if they read from the page cache.
-func estimateTurns(s *state.State) (total time.Duration) {
+func estimateTurns(s *state.State, cache pageCache) (total time.Duration) {
 	for _, m := range s.Queue() {
-		if member := s.EstimateFor(m); exceedsMemory(m) {
+		if member := s.EstimateFor(m); !cache.has(m) {
 			total += member.BackgroundCopy() - member.NewVolume()
 		}
 	}
 	return total
 }
 
-// exceedsMemory reports whether the limit of etcd's container keeps the database out of the page cache.
-func exceedsMemory(m *view.Member) bool { return m.MemoryLimit > 0 && m.MemoryLimit < m.DB }
-
-// estimateComparison assumes that the databases are in the page cache, unless a memory limit rules that out.
-func estimateComparison(s *state.State) time.Duration {
+// estimateComparison estimates the time for comparing the members' data. Pods hash the files quickly only if the files are cached.
+func estimateComparison(s *state.State, cache pageCache) time.Duration {
 	var databases []int64
 	isSlow := s.Local
 	for i := range s.Members {
 		m := &s.Members[i]
 		databases = append(databases, s.DatabaseSize(m))
-		isSlow = isSlow || m.SingleMount || exceedsMemory(m)
+		isSlow = isSlow || m.SingleMount || !cache.has(m)
 	}
 	if isSlow {
 		return estimate.Comparison(databases...)
@@ -70,7 +77,7 @@ func estimateComparison(s *state.State) time.Duration {
 }
 
 // estimateMemberStep estimates the time for a step of one member. It returns 0 for a step that takes no time of its own.
-func estimateMemberStep(s *state.State, st step.Name, m *view.Member) time.Duration {
+func estimateMemberStep(s *state.State, st step.Name, m *view.Member, cache pageCache) time.Duration {
 	member := s.EstimateFor(m)
 	switch st {
 	case step.StartCopy:
@@ -87,7 +94,11 @@ func estimateMemberStep(s *state.State, st step.Name, m *view.Member) time.Durat
 	case step.DefragmentMember:
 		// DBInUse is 0 after a simulated compaction, because a plan cannot know what the compaction leaves.
 		// Half of the database is within a factor of two for most results.
-		return estimate.Defragmentation(cmp.Or(m.DBInUse, m.DB/2), m.MemoryLimit)
+		inUse := cmp.Or(m.DBInUse, m.DB/2)
+		if cache == coldCache {
+			return estimate.ColdDefragmentation(inUse)
+		}
+		return estimate.Defragmentation(inUse, m.MemoryLimit)
 	case step.BeginSoak:
 		return estimateReturn(s, m, member)
 	case step.FinishMember:

@@ -26,8 +26,9 @@ type Step struct {
 	Message, Remark string
 	// Effects are the dangerous effects that the table of steps declares for this step.
 	Effects safety.Effect
-	// Takes is the estimated time for the step, including the wait that the step ends. Only Plan sets it.
-	Takes time.Duration
+	// Takes is the estimated time for the step, including the wait that the step ends. TakesCold is that time if no database
+	// is in the page cache. Only Plan sets these fields.
+	Takes, TakesCold time.Duration
 }
 
 // String returns the name of the step and of its member.

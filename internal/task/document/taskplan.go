@@ -60,8 +60,9 @@ type PlannedStep struct {
 	Message string `json:"message"`
 	// Disrupts is true if the step takes the member out of service.
 	Disrupts bool `json:"disrupts"`
-	// Takes is the estimated time for the step. It is not part of the document.
-	Takes time.Duration `json:"-"`
+	// Takes is the estimated time for the step. TakesCold is that time if no database is in the page cache. The document has neither.
+	Takes     time.Duration `json:"-"`
+	TakesCold time.Duration `json:"-"`
 }
 
 // PlanEnd is the result of a TaskPlan after its last step.
@@ -94,7 +95,7 @@ func NewTaskPlan(t *v1alpha1.EtcdMemberTask, steps []step.Step, end decision.Dec
 		}
 		p.Steps = append(p.Steps, PlannedStep{
 			Number: i + 1, Name: string(s.Name), Member: s.Member, UID: s.UID, Claim: s.Claim, To: s.To, Message: s.Message, Disrupts: s.Name.Disrupts(),
-			Takes: s.Takes,
+			Takes: s.Takes, TakesCold: s.TakesCold,
 		})
 	}
 	return p

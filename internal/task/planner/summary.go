@@ -326,19 +326,19 @@ func (s *summary) outage() (total time.Duration) {
 }
 
 func (s *summary) duration() string {
-	var total time.Duration
+	var total, cold time.Duration
 	for _, step := range s.plan.Steps {
-		total += step.Takes
+		total, cold = total+step.Takes, cold+step.TakesCold
 	}
 	text := "about " + estimate.Format(total)
 	if soak := s.view.Task.Soak; soak != nil && s.has(step.BeginSoak) {
 		text += fmt.Sprintf(", with %s of --soak for each member", *soak)
 	}
+	if isMuchLonger := cold-total > max(total/4, time.Minute); isMuchLonger {
+		text += ", or about " + estimate.Format(cold) + " if the databases are not in the page cache"
+	}
 	if s.has(step.StartCopy, step.DeleteClaim, step.PrepareVolumes, step.GrowClaim) {
 		text += "; longer if volumes are slow to provision or attach"
-		if s.view.LargestDB > estimate.LargestStreamedDatabase && !s.view.Storage.Expand {
-			text += ", or if the databases are not in the page cache"
-		}
 	}
 	return text
 }
