@@ -8,6 +8,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
@@ -37,6 +38,9 @@ func newRestoreCommand() *cobra.Command {
 		Use:    "restore",
 		Short:  "Do the work of a pod that restores a cluster. The controller starts these pods",
 		Hidden: true,
+		// The index of the key versions can fill most of the container's memory, and Go would let the heap grow to twice that size.
+		// If the container's limit is unreadable, the work goes on without it.
+		PersistentPreRun: func(*cobra.Command, []string) { _, _ = memlimit.Set() },
 	}
 	f := root.PersistentFlags()
 	f.StringVar(&r.pod.Old, "old", "/old", "directory with the source's volumes, each in a subdirectory named after the volumeClaimTemplate")
