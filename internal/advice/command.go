@@ -35,6 +35,8 @@ type Command struct {
 	effect Effect
 	pods   []string
 	change Change
+	// replaced is the member of a replace command. It is empty for other commands.
+	replaced string
 }
 
 // Kubectl returns a kubectl command, for example Kubectl("delete pod", name).In(namespace).
@@ -47,6 +49,13 @@ func Kubectl(words string, values ...string) Command {
 
 // Plugin returns a command of this plugin, for example Plugin("doctor").For(key).With("--live").
 func Plugin(words string, values ...string) Command { return Program(plugin).With(words, values...) }
+
+// Replace returns the command that gives a member new data. The flags must be quoted already.
+func Replace(cluster model.Key, member, flags string) Command {
+	c := Plugin("replace", cluster.Argument(), member).With(flags).In(cluster.Namespace).That(DiscardsData)
+	c.replaced = member
+	return c
+}
 
 // Flux returns a flux command. flux accepts kubectl's connection flags.
 func Flux(words string, values ...string) Command { return Program(flux).With(words, values...) }

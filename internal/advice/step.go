@@ -120,14 +120,13 @@ func (s Steps) That(e Effect, pods ...string) Steps {
 	return s
 }
 
-// AcceptingLossOf adds --allow-data-loss to the commands that discard the data of a member. The user must have compared that data first.
+// AcceptingLossOf adds --allow-data-loss to the commands that replace a member. The user must have compared that data first.
 func (s Steps) AcceptingLossOf(member string) Steps {
 	s = slices.Clone(s)
 	for i := range s {
 		s[i].Commands = slices.Clone(s[i].Commands)
 		for k, c := range s[i].Commands {
-			namesMember := slices.Contains(strings.Fields(strings.Join(c.args, " ")), Quote(member))
-			if c.program == plugin && c.effect&DiscardsData != 0 && namesMember {
+			if c.replaced == member {
 				s[i].Commands[k] = c.With("--allow-data-loss")
 			}
 		}

@@ -28,7 +28,7 @@ type Replacement struct {
 func (rp *Replacement) appendReplacements(steps advice.Steps, members []model.Member) advice.Steps {
 	last := &steps[len(steps)-1]
 	for _, m := range members {
-		last.Commands = append(last.Commands, rp.commands.PluginOnCluster("replace", advice.Quote(m.Name)))
+		last.Commands = append(last.Commands, advice.Replace(rp.Cluster.Key, m.Name, ""))
 	}
 	return steps.That(advice.DiscardsData)
 }
@@ -122,7 +122,8 @@ func (rp *Replacement) Replace(members ...model.Member) advice.Steps {
 	if failed.has(v1alpha1.TaskReasonNotFenced) {
 		first, flags = append(first, "make sure that the machine is off"), " --fenced"
 	}
-	return rp.appendReplacements(rp.tasks.startTask(first, "replace", advice.Quote(m.Name)+flags), members[1:])
+	first = slices.Concat(first, rp.tasks.listHookPrerequisites())
+	return rp.appendReplacements(rp.tasks.after(first, advice.Do("", advice.Replace(rp.Cluster.Key, m.Name, flags))), members[1:])
 }
 
 // listReplacePrerequisites returns what must be done before a member can be replaced.

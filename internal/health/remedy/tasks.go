@@ -40,7 +40,7 @@ func (ts *Tasks) AfterOtherTasks(next advice.Steps) advice.Steps {
 
 // startTask continues a sentence with the prerequisites, and with the command that starts a task.
 func (ts *Tasks) startTask(first []string, verb, flags string) advice.Steps {
-	if verb == safety.RepairByReplace || verb == safety.RepairByRestore {
+	if verb == safety.RepairByRestore {
 		first = slices.Concat(first, ts.listHookPrerequisites())
 	}
 	return ts.after(first, advice.Do("", ts.commands.PluginOnCluster(verb, flags)))
