@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/archivepod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
@@ -93,8 +92,7 @@ func (o *archiveVerifyOptions) run(ctx context.Context, name string) error {
 	case data.Unread:
 		return fmt.Errorf("it is unknown whether %s can be restored: %s", a.Name, data.Problem)
 	case data.Recoverable:
-		restore := advice.Plugin("plan restore").For(a.Cluster).With("--from", "archive="+a.Name)
-		return exitWith(ExitFindings, fmt.Errorf("%s is damaged: %s. A restore recovers that data. To see the plan, run %s", a.Name, data.Problem, restore.Quoted()))
+		return exitWith(ExitFindings, fmt.Errorf("%s is damaged: %s", a.Name, data.Problem))
 	default:
 		return exitWith(ExitFindings, fmt.Errorf("%s can't be restored: %s", a.Name, data.Problem))
 	}

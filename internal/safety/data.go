@@ -89,7 +89,7 @@ func PruneArchive(a model.Archive, kept map[string]model.Archive, h Heir) *Objec
 	case a.NoSuccessor == v1alpha1.ArchiveEmpty:
 		return nil
 	case a.NoSuccessor == v1alpha1.ArchiveLeftOut:
-		return refuseDeletion("a restore left out this volume, which may have writes that were not restored")
+		return refuseDeletion("this volume may have writes that were not restored")
 	case a.NoSuccessor == v1alpha1.ArchiveInterrupted:
 		return refuseDeletion("the task ended before all volumes were changed")
 	// Earlier releases wrote such a record when they only read a volume that a StorageClass had retained.

@@ -92,7 +92,7 @@ type ArchivedData struct {
 	// Sound is true if etcd can start with the data, so that a restore can use the data too. Otherwise Problem gives the reason.
 	Sound   bool
 	Problem string
-	// Recoverable is true if the data is damaged, but a restore can recover all of it or a part of it.
+	// Recoverable is true if the data is damaged, but a restore can recover some or all of the data.
 	Recoverable bool
 	// Unread is true if the data could not be checked. The data may still be intact.
 	Unread    bool

@@ -47,8 +47,8 @@ func (w *Walker) mark(id, n uint64) error {
 	return nil
 }
 
-// MarkUpTo marks a known leaf as visited, with its overflow pages up to an offset in the file. It returns false if one of those pages was
-// already visited.
+// MarkUpTo marks a known leaf as visited, with its overflow pages up to an offset in the file. The result is false if one of those pages
+// was already visited.
 func (w *Walker) MarkUpTo(id uint64, end int64) bool {
 	return w.mark(id, uint64((end-1)/w.meta.pageSize)-id+1) == nil
 }

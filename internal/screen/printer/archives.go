@@ -138,12 +138,12 @@ func WriteArchive(w io.Writer, a model.Archive, now time.Time) error {
 
 // WriteArchivedData prints what a pod has found on an archived volume, and the command that compares the data with the other copies.
 func WriteArchivedData(w io.Writer, a model.Archive, data *model.ArchivedData) error {
+	if data.Recoverable {
+		_, err := fmt.Fprintf(w, "Archive:      %s\nData:         damaged, but recoverable\n%s\n", screen.Sanitize(a.Name), screen.Sanitize(describeUse(a)))
+		return err
+	}
 	if !data.Sound {
 		return nil // The caller reports the problem as an error.
-	}
-	next := "Next:         " + advice.Plugin("plan restore").For(a.Cluster).With("--from", "archive="+a.Name).String()
-	if safety.IsWorkVolume(a) {
-		next = "Warning:      " + safety.WorkVolumeWarning
 	}
 	_, err := fmt.Fprintf(w, `Archive:      %s
 Data:         intact (every page of the database and the whole WAL were checked)
@@ -156,8 +156,16 @@ Member ID:    %s
 Members:      %s
 %s
 `, screen.Sanitize(a.Name), data.Revision, data.Keys, Bytes(data.Size), data.Written.UTC().Format(time.RFC3339), screen.Sanitize(data.ClusterID), screen.Sanitize(data.MemberID),
-		screen.Sanitize(strings.Join(data.Voters, ", ")), screen.Sanitize(next))
+		screen.Sanitize(strings.Join(data.Voters, ", ")), screen.Sanitize(describeUse(a)))
 	return err
+}
+
+// describeUse returns the line that says how to restore an archive, or why the archive must not be restored.
+func describeUse(a model.Archive) string {
+	if safety.IsWorkVolume(a) {
+		return "Warning:      " + safety.WorkVolumeWarning
+	}
+	return "Next:         " + advice.Plugin("plan restore").For(a.Cluster).With("--from", "archive="+a.Name).String()
 }
 
 func revisionOf(a model.Archive) string {

@@ -30,7 +30,7 @@ func TestPruneAfterRestore(t *testing.T) {
 	credentialsRun{s.Cluster}.wantStatus(t, "Healthy", "3 of 3 voters healthy")
 
 	wide := s.Plugin(t, "archive", "list", "-o", "wide").Stdout
-	for pod, reason := range map[string]string{pods[0]: "<none>", pods[1]: "<none>", pods[2]: "a restore left out this volume.*"} {
+	for pod, reason := range map[string]string{pods[0]: "<none>", pods[1]: "<none>", pods[2]: "this volume may have writes that were not restored"} {
 		if !regexp.MustCompile(`(?m) ` + pod + ` .* ` + reason + `$`).MatchString(wide) {
 			t.Errorf("the archive of %s is not listed with the reason %q", pod, reason)
 		}
