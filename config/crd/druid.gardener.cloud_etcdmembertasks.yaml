@@ -199,7 +199,7 @@ spec:
                       allowDataLoss:
                         description: |-
                           allowDataLoss permits replacing a member that may have data which the other members lack. Such a member belongs to another cluster,
-                          or differs from a majority that started empty. Its old volume is retained.
+                          differs from a majority that started empty, or was down while another member started empty. Its old volume is retained.
                         type: boolean
                       fenced:
                         description: |-

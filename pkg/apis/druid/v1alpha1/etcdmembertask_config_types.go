@@ -344,7 +344,7 @@ type Replace struct {
 	// +optional
 	Fenced *bool `json:"fenced,omitempty"`
 	// allowDataLoss permits replacing a member that may have data which the other members lack. Such a member belongs to another cluster,
-	// or differs from a majority that started empty. Its old volume is retained.
+	// differs from a majority that started empty, or was down while another member started empty. Its old volume is retained.
 	// +optional
 	AllowDataLoss *bool `json:"allowDataLoss,omitempty"`
 	// soak is how long the member must be a healthy voter before the task ends. The value must be between 0s and 24h.
