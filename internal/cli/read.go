@@ -152,7 +152,10 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 	for i := range clusters {
 		addRoute(&clusters[i], route)
 		r := health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
-		mayLackData := r.Verdict != verdict.Hibernated && (r.Verdict != verdict.Healthy || safety.HasNewClaim(&clusters[i], judgement.Now))
+		mayLackData := r.Verdict != verdict.Healthy || safety.HasNewClaim(&clusters[i], judgement.Now)
+		if r.Verdict == verdict.Hibernated {
+			mayLackData = slices.ContainsFunc(r.Findings, func(f health.Finding) bool { return f.Code == finding.ClaimMissing })
+		}
 		// Archives explain any problem to doctor. For the other commands, archives matter only if they can change the verdict.
 		showsNoFault := r.Verdict == verdict.Healthy || r.Verdict == verdict.Unknown
 		isNeeded := o.withArchives || (showsNoFault && clusters[i].HasOnlyNewData(judgement.Now))

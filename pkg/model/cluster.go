@@ -119,6 +119,8 @@ type Cluster struct {
 	LooseClaims []Claim
 	// EarlierClaims names the unused PVCs from a volume claim template that the StatefulSet no longer has.
 	EarlierClaims []string `json:",omitempty"`
+	// Hibernation is nil unless the cluster is scaled to zero, and its PVCs were read.
+	Hibernation *Hibernation `json:",omitempty"`
 	// Tasks are etcd-druid's unfinished EtcdOpsTasks on the cluster.
 	Tasks []Task
 	// MemberTasks are the unfinished EtcdMemberTasks on the cluster, oldest first.

@@ -70,3 +70,11 @@ func (c *Cluster) Member(name string) *Member {
 	}
 	return nil
 }
+
+// Hibernation has the traces of the members of a cluster that is scaled to zero.
+type Hibernation struct {
+	// PodsWithClaim names the pods whose data PVC exists.
+	PodsWithClaim []string
+	// InitialMembers lists the names in the pod template's --initial-cluster.
+	InitialMembers []string
+}

@@ -40,6 +40,7 @@ var (
 		(*Checker).checkPeerService,
 		(*Checker).checkLeases,
 		(*Checker).checkClaims,
+		(*Checker).checkHibernatedClaims,
 		(*Checker).checkNewClaims,
 		(*Checker).checkRestorations,
 		(*Checker).checkLostRevisions,

@@ -10,6 +10,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -44,7 +45,7 @@ func (ck *Checker) reportOlderData() bool {
 	}
 	since := slices.MinFunc(times, time.Time.Compare)
 	retained := ck.listRetained()
-	earlier := slices.DeleteFunc(slices.Clone(retained), func(a model.Archive) bool { return a.Time.Sub(since) > facts.CreatedTogether })
+	earlier := slices.DeleteFunc(slices.Clone(retained), func(a model.Archive) bool { return a.Time.Sub(since) > safety.CreatedTogether })
 	// If the PVCs were replaced one after the other, each member has copied the data, and only the first volume is earlier.
 	if mayHaveCopied := len(earlier) < len(retained) || ck.WereReplacedOneByOne(times); mayHaveCopied && len(earlier) < model.Quorum(ck.Size()) {
 		return false
@@ -90,7 +91,7 @@ func (ck *Checker) reportEmptyStart() {
 	hasJoined := false
 	for _, m := range ck.State.Members() {
 		p, c := m.PodState.Value, m.Claim.Value
-		isReused := !c.Created.IsZero() && p.Created.Sub(c.Created) > facts.CreatedTogether
+		isReused := !c.Created.IsZero() && p.Created.Sub(c.Created) > safety.CreatedTogether
 		isEmpty := m.StartedEmpty || facts.HasLogged(*m.Member, func(e model.LogEntry) bool { return e.NoData })
 		if !isReused || !isEmpty {
 			return
@@ -109,7 +110,7 @@ func (ck *Checker) reportEmptyStart() {
 	message := "all members started without data" + ck.DescribeAgo(last) + ", although their PVCs are older than their pods"
 	next := advice.Do("if the cluster had data, stop the clients, and do not delete anything. Check whether the template has changed --data-dir or a volume mount")
 	// The first pods of a StatefulSet may use PVCs that were created in advance, and that never had data.
-	if areFirstPods := first.Sub(ck.Cluster.Set.Value.Created).Abs() <= facts.CreatedTogether; areFirstPods || hasJoined {
+	if areFirstPods := first.Sub(ck.Cluster.Set.Value.Created).Abs() <= safety.CreatedTogether; areFirstPods || hasJoined {
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", message, next)
 		return
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/remedy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -89,7 +90,7 @@ func (ck *Checker) checkNewClaims() {
 	case copied || len(old) > 0 || len(young) < wanted:
 		// A member with data, or with a PVC of unknown age, was there to copy from.
 		ck.reportCopiedData(young, message)
-	case last.Sub(slices.MinFunc(created, time.Time.Compare)) > facts.CreatedTogether && youngServes && ck.Cluster.Set.Value.PodManagement == "Parallel":
+	case last.Sub(slices.MinFunc(created, time.Time.Compare)) > safety.CreatedTogether && youngServes && ck.Cluster.Set.Value.PodManagement == "Parallel":
 		// The pods are created at once, so the PVCs were lost in several rounds.
 		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message+". The PVCs were replaced at different times, so a member may have kept a copy of the data",
 			advice.Do("compare the data with what clients expect. If data is missing, stop the clients, and follow 'explain ClaimYoung'"))

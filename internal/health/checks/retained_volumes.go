@@ -26,7 +26,7 @@ func (ck *Checker) reportRetainedMajority() bool {
 		hasOlderData := false
 		for _, m := range ck.State.Members() {
 			if slices.ContainsFunc(retained, func(o model.Archive) bool {
-				return o.Member == m.Name && o.Time.Sub(a.Time).Abs() <= facts.CreatedTogether
+				return o.Member == m.Name && o.Time.Sub(a.Time).Abs() <= safety.CreatedTogether
 			}) {
 				lost = append(lost, m.Name)
 			} else {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -132,7 +133,7 @@ func (dg *Diagnoser) hasLostVolume(d Diagnosis) bool {
 // PVCs of a pod together.
 func (dg *Diagnoser) hasLostAnyClaim(m model.Member) bool {
 	isNew := func(c model.Claim) bool {
-		return c.FilledBy+c.RestoredBy == "" && c.Created.Sub(m.Claim.Value.Created) > facts.CreatedTogether
+		return c.FilledBy+c.RestoredBy == "" && c.Created.Sub(m.Claim.Value.Created) > safety.CreatedTogether
 	}
 	hasLostOther := m.Claim.Known() && slices.ContainsFunc(m.OtherClaims, isNew)
 	return !dg.MayTaskHaveEmptied(m) && (hasLostOther || (dg.HasEmptyClaim(m) && dg.WasMember(m)))

@@ -16,8 +16,6 @@ const (
 	// ReplacedClaimGap is how much younger than the cluster a PVC must be to count as replaced. At a bootstrap, all PVCs are created within
 	// minutes.
 	ReplacedClaimGap = time.Hour
-	// CreatedTogether is the longest time between the PVCs of pods that were deleted together.
-	CreatedTogether = safety.CreatedTogether
 	// NewClaimReportedFor is how long a replaced PVC is reported.
 	NewClaimReportedFor = safety.NewClaimReportedFor
 	// EmptyStartWarnedFor is how long an empty start beside older data makes a cluster Degraded.
@@ -86,7 +84,7 @@ func (fs *Facts) DataSince(c model.Claim) time.Time {
 func (fs *Facts) WereReplacedOneByOne(created []time.Time) bool {
 	created = slices.SortedFunc(slices.Values(created), time.Time.Compare)
 	for i := 1; i < len(created); i++ {
-		if created[i].Sub(created[i-1]) < CreatedTogether {
+		if created[i].Sub(created[i-1]) < safety.CreatedTogether {
 			return false
 		}
 	}
@@ -103,7 +101,7 @@ func (fs *Facts) memberDataSince(m model.Member) time.Time {
 
 // HasNewerData reports whether the data of m is known to have begun after the data of the other member.
 func (fs *Facts) HasNewerData(m, other model.Member) bool {
-	return !fs.memberDataSince(other).IsZero() && fs.memberDataSince(m).Sub(fs.memberDataSince(other)) > CreatedTogether
+	return !fs.memberDataSince(other).IsZero() && fs.memberDataSince(m).Sub(fs.memberDataSince(other)) > safety.CreatedTogether
 }
 
 // FindNewcomers returns the other ready members if all of them may have started without the data of m. Otherwise it returns nil.

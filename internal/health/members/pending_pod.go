@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -127,7 +128,7 @@ func (ev *Evaluator) findBlocker(m model.Member) blocker {
 // isMisplaced reports whether the only pod that a PVC has ever had cannot be scheduled, because the volume was created before the pod had a node.
 func isMisplaced(m model.Member, schedulerMessage string) bool {
 	c := m.Claim.Value
-	isUnused := m.PodState.Value.Created.Sub(c.Created).Abs() < facts.CreatedTogether && c.FilledBy+c.RestoredBy == ""
+	isUnused := m.PodState.Value.Created.Sub(c.Created).Abs() < safety.CreatedTogether && c.FilledBy+c.RestoredBy == ""
 	// Other reasons may rule out a node that is in the right place, and may be temporary.
 	hasOtherReason := phrase.Regexp(`Insufficient|Too many pods|max volume count|free ports|unschedulable|node\.kubernetes\.io/`).MatchString(schedulerMessage)
 	isElsewhere := c.Node+c.Zone != "" && phrase.Regexp(volumeElsewhere).MatchString(schedulerMessage)

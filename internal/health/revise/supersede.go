@@ -81,5 +81,6 @@ func (rv *reviser) dropWhileHibernated() {
 // keptWhileHibernated are the findings that still matter when no member runs. The next start can lose data, tasks also work on a hibernated cluster, and unreadable
 // objects make the report incomplete.
 var keptWhileHibernated = []finding.Code{
-	finding.RestoreUnfinished, finding.StartErasesData, finding.Unreadable, finding.TaskStalled, finding.TaskNotPickedUp, finding.TaskInProgress,
+	finding.RestoreUnfinished, finding.StartErasesData, finding.ClaimMissing,
+	finding.Unreadable, finding.TaskStalled, finding.TaskNotPickedUp, finding.TaskInProgress,
 }

@@ -71,7 +71,25 @@ func (b *builder) podsAndClaims(c *cluster) {
 		m.NoLease = m.NoLease || (c.etcd != nil && b.leasesRead && !m.Lease.Known())
 	}
 	b.looseClaims(c, templates)
+	c.Hibernation = b.readHibernation(c)
 	c.APIServerReady = isControlPlaneEtcd(&c.Cluster) && b.hasReadyAPIServer(c)
+}
+
+// readHibernation returns nil unless a cluster with PVCs is scaled to zero, and the PVCs were read.
+func (b *builder) readHibernation(c *cluster) *model.Hibernation {
+	if c.Wanted.Or(-1) != 0 || !b.claimsRead[c.Key] || len(c.ClaimTemplates) == 0 {
+		return nil
+	}
+	h := &model.Hibernation{}
+	for _, o := range b.claimsOf[c.Key.Namespace] {
+		if pod := podOfClaim(c.Key.Name, o.Metadata.Name.Value, c.ClaimTemplates[:1]); pod != "" {
+			h.PodsWithClaim = append(h.PodsWithClaim, pod)
+		}
+	}
+	if c.set != nil {
+		h.InitialMembers = c.set.settings().initialMembers
+	}
+	return h
 }
 
 // pod adds the facts from a member's pod.

@@ -89,6 +89,7 @@ func (c container) isCompactionDisabled(s podspec.Settings) bool {
 
 // templateSettings holds the relevant etcd settings from a StatefulSet's pod template. A zero value means that the setting is unknown.
 type templateSettings struct {
+	initialMembers            []string
 	access                    model.Access
 	peerScheme                string
 	quota                     int64
@@ -109,6 +110,7 @@ func (o *statefulSetObject) settings() *templateSettings {
 	s := runs.settings(o.Metadata.Annotations.Value)
 	o.read = &templateSettings{bootstraps: runs.isInitialStateNew(s.Flags), neverCompacts: runs.isCompactionDisabled(s), claims: s.UsedVolumes(o.claimTemplates())}
 	o.read.isStateExisting, o.read.erases = s.InitialClusterState() == "existing", s.ErasesData
+	o.read.initialMembers = s.Flags.InitialMembers()
 	o.read.forcesNewCluster, _ = s.Flags.ForcesNewCluster()
 	o.read.access = access.OfContainer(o.typed(), runs.typed(), s.Flags)
 	o.read.peerScheme, _ = access.FirstURL(s.Flags.Get("initial-advertise-peer-urls"))

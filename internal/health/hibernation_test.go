@@ -1,0 +1,55 @@
+package health
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+func TestClaimsDeletedWhileHibernated(t *testing.T) {
+	for name, c := range map[string]struct {
+		kind model.Kind
+		// These fields list ordinals.
+		withClaim, initial, published string
+		// lost is empty if no finding is expected.
+		lost string
+	}{
+		"all PVCs exist":                      {model.KindStatefulSet, "012", "012", "012", ""},
+		"a cluster that has never run":        {model.KindStatefulSet, "", "012", "", ""},
+		"a single member":                     {model.KindStatefulSet, "0", "", "", ""},
+		"a leftover of an earlier size":       {model.KindStatefulSet, "0124", "012", "", ""},
+		"only the template names the members": {model.KindStatefulSet, "0", "012", "", "12"},
+		"only the ordinals show a gap":        {model.KindStatefulSet, "2", "", "", "01"},
+		"only the EtcdMembers remain":         {model.KindStatefulSet, "", "", "012", "012"},
+		"a minority":                          {model.KindStatefulSet, "01", "", "012", "2"},
+		"a minority under etcd-druid":         {model.KindEtcd, "01", "", "012", ""},
+		"a single member under etcd-druid":    {model.KindEtcd, "", "", "0", ""},
+		"a majority under etcd-druid":         {model.KindEtcd, "1", "", "012", "02"},
+	} {
+		cluster := asked(3, scaledToZero)
+		pods := func(ordinals string) (names []string) {
+			for _, ordinal := range ordinals {
+				names = append(names, cluster.Key.Name+"-"+string(ordinal))
+			}
+			return names
+		}
+		cluster.Key.Kind, cluster.Hibernation = c.kind, &model.Hibernation{PodsWithClaim: pods(c.withClaim), InitialMembers: pods(c.initial)}
+		for _, pod := range pods(c.published) {
+			cluster.Members = append(cluster.Members, model.Member{Name: pod, Pod: pod, HasEtcdMember: true, NoPod: true})
+		}
+		got := findingsOf(cluster, finding.ClaimMissing)
+		if c.lost == "" {
+			if got != "" {
+				t.Errorf("%s: got %q, want no finding", name, got)
+			}
+			continue
+		}
+		for _, want := range []string{" of " + strings.Join(pods(c.lost), ", ") + " ", "do not scale up", "kubectl etcdmember restore"} {
+			if !strings.Contains(got, want) {
+				t.Errorf("%s: want %q in %q", name, want, got)
+			}
+		}
+	}
+}
