@@ -1120,3 +1120,24 @@ mutants:
   new: 'if true {'
   tests:
   - {package: ./internal/task/executor, run: '^TestUnseenArchivesNeedConsent$'}
+- rule: 21
+  description: the list drops damaged data that is ahead of a running member
+  file: internal/restore/loss/volumes.go
+  old: 'case isDamagedAndAhead(d, datasource.MemberData(v)):'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestDamagedAheadOfRunningMember$'}
+- rule: 21
+  description: members stop although damaged data has a later term than the source
+  file: internal/restore/loss/volumes.go
+  old: 'return d.Term > source.Term && isDamagedAndAhead(d, source)'
+  new: 'return false'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestDamagedAheadOfRunningMember$'}
+- rule: 21
+  description: the WAL of a lagging member is read only after the stop
+  file: internal/restore/decide/step_survey.go
+  old: ' || hasLaterDamagedData(v, l))'
+  new: ')'
+  tests:
+  - {package: ./internal/restore/decide, run: '^TestWALOfLaggingMemberIsReadBeforeTheStop$'}

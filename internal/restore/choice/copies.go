@@ -155,6 +155,12 @@ func (c candidate) contains(o candidate) bool {
 	return c.data.State != v1alpha1.RestoreDataUnknown && history.Contains(history.Of(c.data), history.Of(o.data))
 }
 
+// lacksWritesOf reports whether a copy has another history than another copy, or cannot reach that copy's revision.
+func (c candidate) lacksWritesOf(o candidate) bool {
+	isBehind := c.data.State != v1alpha1.RestoreDataUnknown && history.MaxRevision(c.data) < o.data.Revision
+	return isBehind || history.Compare(history.Of(c.data), history.Of(o.data)) == history.Other
+}
+
 func isWALUnread(d *v1alpha1.RestoreData) bool {
 	return d.State == v1alpha1.RestoreDataInUse && d.DataPath == "" && !restore.IsTrue(d.Served)
 }
@@ -172,9 +178,18 @@ func (c candidate) mayContinue(o candidate) bool {
 }
 
 // selectNewest returns the copies that no other copy contains. Each comes before the first copy that it may continue. Among equal copies, the
-// requested source is preferred, and then the first.
+// requested source is preferred, then a copy that can be recovered completely, and then the first.
 func selectNewest(all []candidate) (newest []candidate) {
-	isPreferred := func(i, j int) bool { return all[i].isRequested || (!all[j].isRequested && i < j) }
+	isPartial := func(i int) bool { return all[i].data.Recovery == v1alpha1.RecoveryPartial }
+	isPreferred := func(i, j int) bool {
+		switch {
+		case all[i].isRequested || all[j].isRequested:
+			return all[i].isRequested
+		case isPartial(i) != isPartial(j):
+			return isPartial(j)
+		}
+		return i < j
+	}
 	var kept []int
 	for i, c := range all {
 		isContained := false

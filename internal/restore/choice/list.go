@@ -39,6 +39,9 @@ func (c Choice) List() []v1alpha1.RestoreChoice {
 			o.task = asUnconfirmed(v)
 		}
 		row := o.describe()
+		if k := slices.IndexFunc(listed, candidate.isSnapshot); k >= 0 && row.LeavesOut == "" && o.lacksWritesOf(listed[k]) {
+			row.LeavesOut = listed[k].name // The row's own task does not know the user's snapshot.
+		}
 		if i == 0 && mayRecommend && row.State != v1alpha1.RestoreDataUnknown && len(loss.FindInStoredData(o.task)) == 0 {
 			row.Recommended = new(true)
 		}

@@ -2,6 +2,7 @@ package decide
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -62,14 +63,26 @@ func surveyData(v *restore.View, stopped bool) *decision.Decision {
 }
 
 // mustReadVolumes reports whether a running member's response is not enough. Only the volumes show where the data is, which members were removed, and
-// whether the WAL contains published revisions that are not applied yet. If the user has chosen a side of a split, the WAL of a serving member
-// also shows whether that member has started empty. The WAL also shows which archives have the member's history.
+// whether the WAL contains writes that were published or that damaged data has, but that are not applied yet. If the user has chosen a side of a split,
+// the WAL of a serving member also shows whether that member has started empty. The WAL also shows which archives have the member's history.
 func mustReadVolumes(v *restore.View, m *restore.Member) bool {
 	l := v.Live[m.Name]
 	mayBeLeftOut := l.Serves && v.Request.Member != "" && !v.Live[v.Request.Member].Serves
-	mayHaveUnapplied := !l.Serves && v.Published > l.Revision
+	mayHaveUnapplied := !l.Serves && (v.Published > l.Revision || hasLaterDamagedData(v, l))
 	hasRivals := v.Request.Source != v1alpha1.RestoreFromSurvivor || (len(v.Archives) > 0 && !l.Serves)
 	return !m.Declared.Certain || mayHaveUnapplied || mayBeLeftOut || hasRivals
+}
+
+// hasLaterDamagedData reports whether a worker has found damaged data with writes that a running member has not applied.
+func hasLaterDamagedData(v *restore.View, running restore.Live) bool {
+	return slices.ContainsFunc(v.All(), func(m restore.Member) bool {
+		var found restore.Found
+		if json.Unmarshal([]byte(m.Reader.Result), &found) != nil || found.Recovery == "" {
+			return false
+		}
+		mayHaveLaterWrites := found.Recovery == v1alpha1.RecoveryWithSnapshot || found.Revision+found.Unapplied > running.Revision
+		return mayHaveLaterWrites && int64(found.Index) > running.AppliedIndex
+	})
 }
 
 // awaitReaders waits for the workers that read the members' data. It does not depend on the members' responses.

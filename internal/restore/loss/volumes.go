@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
@@ -81,6 +82,9 @@ func describeNewerData(v *restore.View, d *v1alpha1.RestoreData) Omission {
 	switch {
 	case d.Recovery == v1alpha1.RecoveryWithSnapshot:
 		has, short = fmt.Sprintf("%s has a WAL up to entry %d without a database", d.Member, d.Index), "the WAL of "+d.Member
+		if !datasource.IsExternal(v) && history.IsUsable(datasource.MemberData(v)) {
+			short += " (to keep its writes, first follow " + advice.Plugin("explain DataCorrupt").Quoted() + ")"
+		}
 	case restore.IsTrue(d.Inconsistent):
 		has = d.Member + " has damaged data in which any key may be missing or old"
 	case history.IsRecoverable(d):
@@ -114,6 +118,8 @@ func HasDataOf(v *restore.View, d *v1alpha1.RestoreData) bool {
 		case isEqual && revision == history.MaxRevision(d) && !restore.IsTrue(d.V2Keys):
 			return true
 		case revision > 0 && !isEqual, isSplitFromSource(v, d):
+			return false
+		case isDamagedAndAhead(d, datasource.MemberData(v)): // A running source may have those entries, but nothing proves that before the stop.
 			return false
 		}
 	}
@@ -151,10 +157,18 @@ func mayBeNewer(v *restore.View, d *v1alpha1.RestoreData) bool {
 		return false // The later entries do not write any key.
 	case history.WasBypassed(d, source):
 		return true
+	case source.State == v1alpha1.RestoreDataInUse && source.Entries == "":
+		// The source has reported only its commit index. Its WAL may have more entries, but none of a later term. The logs are compared again after the stop.
+		return d.Term > source.Term && isDamagedAndAhead(d, source)
 	default:
-		// A running source reports its commit index, and its WAL may have more entries. The logs are compared after the members have stopped.
-		return source.State != v1alpha1.RestoreDataInUse && history.CompareLogs(d, source) > 0
+		return isDamagedAndAhead(d, source)
 	}
+}
+
+// isDamagedAndAhead reports whether damaged data has writes beyond the known end of the source's log.
+func isDamagedAndAhead(d, source *v1alpha1.RestoreData) bool {
+	hasNoLaterWrites := history.IsRecoverable(d) && history.MaxRevision(d) <= source.Revision
+	return !history.IsReadable(d) && d.Recovery != "" && !hasNoLaterWrites && history.CompareLogs(d, source) > 0
 }
 
 // isSplitFromSource detects the splits that history.Group misses because the data of one side is corrupt.

@@ -82,7 +82,9 @@ func summarizeLoss(v *restore.View, s *v1alpha1.RestoreStatement, c choice.Choic
 	}
 	var gone []string
 	for i := range v.Data {
-		if d := &v.Data[i]; !history.IsUsable(d) || history.HasNoWrites(d) {
+		d := &v.Data[i]
+		isWholeSource := d.Recovery == v1alpha1.RecoveryWhole && !datasource.IsExternal(v) && d == datasource.MemberData(v)
+		if (!history.IsUsable(d) && !isWholeSource) || history.HasNoWrites(d) {
 			gone = append(gone, d.Member)
 		}
 	}
