@@ -182,7 +182,7 @@ func TestEvidence(t *testing.T) {
 		"the third waits for them":      {byPods(3, endsWith(0, 2, damaged), endsWith(1, 2, damaged), hangs(2, refused)), verdict.Unhealthy, "is only waiting for a quorum", "firewalls"},
 		"the third is killed for that":  {byPods(3, endsWith(0, 2, damaged), endsWith(1, 2, damaged), endsWith(2, 137, ""), warned(2, killed)), verdict.Unhealthy, "is only waiting for a quorum", "patch"},
 		"one is damaged, one only down": {byPods(3, endsWith(0, 2, damaged), endsWith(1, 1, "boom"), hangs(2, refused)), verdict.Unhealthy, "first bring back main-1", "etcdmember replace"},
-		"the only one is damaged":       {byPods(1, endsWith(0, 2, damaged)), verdict.Unhealthy, "--from file=", "etcdmember replace"},
+		"the only one is damaged":       {byPods(1, endsWith(0, 2, damaged)), verdict.Unhealthy, "etcdmember restore sts/main -n ns", "etcdmember replace"},
 		"a static pod is damaged":       {byPods(3, static, endsWith(0, 2, damaged)), verdict.Degraded, "on node node-0", "etcdmember replace"},
 		"two were removed":              {byPods(3, endsWith(0, 0, removed), endsWith(1, 0, removed)), verdict.Degraded, "etcdmember replace sts/main main-1", "restore"},
 		"one is of another cluster":     {byPods(3, hangs(0, mismatch), claim(0, young)), verdict.Degraded, "etcdmember replace sts/main main-0", "restore"},

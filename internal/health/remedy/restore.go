@@ -37,8 +37,8 @@ type Restoration struct {
 func (rs *Restoration) RestoreSingleMember(m model.Member) advice.Steps {
 	switch r := m.Restoration; {
 	case rs.Cluster.Key.Kind != model.KindEtcd:
-		// Only etcd-druid's clusters have a backup store. For other clusters, the user supplies a snapshot file.
-		return advice.Lead("keep the PVC, and restore a snapshot", rs.Restore("--from "+rs.SomeSnapshot()))
+		// Only etcd-druid's clusters have a backup store. The damaged data is usually newer than any snapshot.
+		return advice.Lead("keep the PVC, and restore what can be recovered", rs.RestoreSurvivors())
 	case r != nil && r.Status == string(v1alpha1.OutcomeFailed):
 		// The sidecar has failed on this backup already, so another restore would probably fail too.
 		return advice.Lead("keep the volume and the bucket. Restoring the backup has failed"+phrase.InBrackets("", phrase.OneLine(r.Message))+", so find out how much of the backup is intact", rs.tasks.startTask(nil, "backup verify", ""))

@@ -83,6 +83,9 @@ func Summarize(fs *facts.Facts, count *quorum.Count, findings []finding.Finding)
 		if !fs.IsFullyHibernated() {
 			message += fmt.Sprintf("; still running: %d", fs.CountRunning())
 		}
+		if i := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Code == finding.ClaimMissing && f.Subject == "" }); i >= 0 {
+			message += "; " + findings[i].Message
+		}
 		return Summary{Verdict: Hibernated, Message: message}
 	}
 	verdict, reason := decideVerdict(fs, findings)
