@@ -71,7 +71,7 @@ func BenchmarkByHand(b *testing.B) {
 		})
 		if byHand, hasScriptRun := measure("by-hand", job.byHand); hasTaskRun && hasScriptRun {
 			fmt.Fprintf(b.Output(), "figures: %s by-hand=%.1fs ours=%.1fs ratio=%.2f%s\n", job.name, byHand.Seconds(), result.Duration.Seconds(),
-				result.Duration.Seconds()/byHand.Seconds(), compareAnnouncements(nil, result, production.Report{}))
+				result.Duration.Seconds()/byHand.Seconds(), compareAnnouncements(nil, "warm", result, production.Report{}))
 		}
 	}
 }

@@ -107,7 +107,7 @@ func timeReplace(r *productionRun) time.Duration {
 	return whileWriting(r, func(time.Time) time.Duration {
 		result := r.plugin("replace", "main", r.Pod(1), "--yes", "-o", "wide")
 		result.MustSucceed(r.B)
-		fmt.Fprintf(r.Output(), "figures: replace%s\n", compareAnnouncements(nil, result, production.Report{}))
+		fmt.Fprintf(r.Output(), "figures: replace%s\n", compareAnnouncements(nil, "warm", result, production.Report{}))
 		return result.Duration
 	})
 }
