@@ -50,6 +50,9 @@ func tryTransfer(v *restore.View) *decision.Decision {
 		}
 	}
 	switch {
+	// These pods start with the address. A pod that a webhook keeps from getting the address later would otherwise be replaced forever.
+	case len(missing) > 0 && isListening(sender.Maker):
+		return restore.ActWithArgument(restore.TryTransfer, strings.Join(missing, ","), "try new volumes for %s", strings.Join(missing, ", "))
 	case len(missing) > 0:
 		return restore.Act(restore.TryTransfer, "", "", "try new volumes for %s", strings.Join(missing, ", "))
 	// The other Makers retry only for a while, so they get the address when the sender listens.

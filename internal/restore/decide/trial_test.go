@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -26,7 +27,9 @@ func (w *world) tryTransfer(pod restore.Worker) (steps []string, d decision.Deci
 				if m.Maker = (restore.Worker{Exists: true, Ready: true}); i == 0 && d.Step.Argument != "" {
 					m.Maker = pod
 				}
-				m.Maker.Work, m.Maker.Sender = restore.Try, d.Step.Argument
+				if m.Maker.Work = restore.Try; d.Step.Argument != "" {
+					m.Maker.Sender = datasource.Sender(&w.View).Maker.Address
+				}
 			}
 		}
 	}
@@ -70,7 +73,7 @@ func TestTriedBeforeTheStop(t *testing.T) {
 			if d.Reason != c.reason || !strings.Contains(d.Message, c.words) || (w.StoppedReplicas > 0) != (d.Kind == decision.KindDone) {
 				t.Errorf("%s, %s: %s; %d members were stopped", d.Kind, d.Reason, d.Message, w.StoppedReplicas)
 			}
-			if i := slices.Index(steps, string(restore.StopMembers)); i >= 0 && !slices.Equal(steps[i-3:i], []string{"TryTransfer", "TryTransfer", "RecordTrial"}) {
+			if i := slices.Index(steps, string(restore.StopMembers)); i >= 0 && !slices.Equal(steps[i-2:i], []string{"TryTransfer", "RecordTrial"}) {
 				t.Errorf("steps: %q", steps)
 			}
 		})

@@ -39,17 +39,21 @@ func (e *restoreEngine) tryTransfer(ctx context.Context, step step.Step) error {
 	v := decide.WithLikelySource(&e.view)
 	sender := datasource.Sender(v)
 	hasDraft := sender.Maker.Draft || datasource.IsExternal(v)
+	// The step has an argument once the sender listens. Until then, the step only creates the missing pods.
+	address := ""
+	if step.Argument != "" {
+		address = sender.Maker.Address
+	}
 	var requests []restore.Request
 	for _, m := range v.Members {
-		// Without an address, the step only creates the missing pods.
-		if m.Name == sender.Name || (step.Argument == "" && m.Maker.Exists) {
+		if m.Name == sender.Name || (address == "" && m.Maker.Exists) {
 			continue
 		}
 		request, err := e.trialOf(v, m.Name)
 		if err != nil {
 			return err
 		}
-		request.Sender, request.Draft = step.Argument, hasDraft && decide.WantsDrafts(v)
+		request.Sender, request.Draft = address, hasDraft && decide.WantsDrafts(v)
 		requests = append(requests, request)
 	}
 	return e.ignoreIfEarly(e.restorer.RequestTargets(ctx, e.c, e.t, requests))
