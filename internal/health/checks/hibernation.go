@@ -1,6 +1,7 @@
 package checks
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -45,15 +46,18 @@ func (ck *Checker) listHibernatedPods() []string {
 	if len(pods)+len(h.PodsWithClaim) == 0 {
 		return nil
 	}
-	pods = append(pods, h.InitialMembers...)
-	if len(pods) == 0 {
-		pods = h.PodsWithClaim
-	}
-	count := 0
+	// Unused PVCs of an earlier size can remain, so the PVCs count only if nothing else names the members.
+	size := cmp.Or(ck.inferSize(append(pods, h.InitialMembers...)), ck.inferSize(h.PodsWithClaim))
+	return slices.Collect(model.PodNames(ck.Cluster.Key.Name, ck.Cluster.FirstOrdinal, size))
+}
+
+// inferSize returns the number of replicas that includes all these pods. It ignores names that no etcd cluster of a plausible size has.
+func (ck *Checker) inferSize(pods []string) (size int) {
+	const largestSize = 64
 	for _, pod := range pods {
-		if ordinal, ok := model.Ordinal(ck.Cluster.Key.Name, pod); ok {
-			count = max(count, ordinal+1-ck.Cluster.FirstOrdinal)
+		if ordinal, ok := model.Ordinal(ck.Cluster.Key.Name, pod); ok && ordinal-ck.Cluster.FirstOrdinal < largestSize {
+			size = max(size, ordinal+1-ck.Cluster.FirstOrdinal)
 		}
 	}
-	return slices.Collect(model.PodNames(ck.Cluster.Key.Name, ck.Cluster.FirstOrdinal, count))
+	return size
 }

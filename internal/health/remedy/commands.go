@@ -26,8 +26,11 @@ func (cmd *Commands) Plugin(words string, values ...string) advice.Command {
 
 // PluginOnCluster returns a command of this plugin with the cluster as its argument. The flags must be quoted already.
 func (cmd *Commands) PluginOnCluster(verb, flags string) advice.Command {
-	effect := map[string]advice.Effect{"restore": advice.StartsCluster}[verb]
-	return advice.Plugin(verb, cmd.Cluster.Key.Argument()).With(flags).In(cmd.Cluster.Key.Namespace).That(effect)
+	command := advice.Plugin(verb, cmd.Cluster.Key.Argument()).With(flags).In(cmd.Cluster.Key.Namespace)
+	if verb == "restore" {
+		return command.That(advice.StartsCluster)
+	}
+	return command
 }
 
 // ReadLogs returns the command that prints a container's log.
