@@ -1063,7 +1063,7 @@ mutants:
   old: '&& isWALUnread(o.data):'
   new: '&& false:'
   tests:
-  - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
+  - {package: ./internal/restore/decide, run: '^TestListKeepsUnreadWAL$'}
 - rule: 21
   description: a cluster that has started empty is listed before its archives
   file: internal/restore/choice/copies.go

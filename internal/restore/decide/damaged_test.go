@@ -142,3 +142,14 @@ func TestRowsNameTheWritesOfTheSnapshot(t *testing.T) {
 		}
 	}
 }
+
+// TestListKeepsUnreadWAL checks that stopped data does not count as containing a running member, whose WAL may have entries beyond its commit index.
+func TestListKeepsUnreadWAL(t *testing.T) {
+	stopped, running := sound("main-0", 2, 20), sound("main-1", 2, 17)
+	running.State, running.DataPath, running.WrittenAt = v1alpha1.RestoreDataInUse, "", nil
+	w := newWorld(stopped, running)
+	w.Data = []v1alpha1.RestoreData{stopped, running}
+	if rows := describeRows(choice.Choose(&w.View).List()); !strings.Contains(rows, "member=main-1") {
+		t.Errorf("got %q, want a row for main-1", rows)
+	}
+}
