@@ -158,7 +158,8 @@ func mayBeNewer(v *restore.View, d *v1alpha1.RestoreData) bool {
 	case history.WasBypassed(d, source):
 		return true
 	case source.State == v1alpha1.RestoreDataInUse && source.Entries == "":
-		// The source has reported only its commit index. Its WAL may have more entries, but none of a later term. The logs are compared again after the stop.
+		// Only the commit index of the source is known. The WAL may have more entries, but none of a later term.
+		// The logs are compared again after the stop.
 		return d.Term > source.Term && isDamagedAndAhead(d, source)
 	default:
 		return isDamagedAndAhead(d, source)
