@@ -139,14 +139,27 @@ func (c *Copier) follow(ctx context.Context, o Options, r *reporter) error {
 	}
 }
 
+// currentTurn returns what the copier may read now.
+func (c *Copier) currentTurn() model.ReadTurn {
+	if c.turn == nil {
+		return model.TurnDisk
+	}
+	return c.turn()
+}
+
 // hasDisk reports whether the copier may read from the disk now.
-func (c *Copier) hasDisk() bool { return c.turn == nil || c.turn() == model.TurnDisk }
+func (c *Copier) hasDisk() bool { return c.currentTurn() == model.TurnDisk }
 
 // rest waits until another pass is worthwhile, and keeps the prediction current. The sizes and times of files decide only when a pass runs,
 // never what is copied.
 func (c *Copier) rest(ctx context.Context, r *reporter) error {
 	p := c.current.Load()
 	measured, until := p.pace.unpaced(), time.Now().Add(max(minRest, perSecond(waitingRate).timeFor(p.read.Load())))
+	ctx, cancel := context.WithCancel(ctx)
+	var reloading sync.WaitGroup
+	defer reloading.Wait()
+	defer cancel()
+	reloading.Go(func() { c.reloadDatabases(ctx, p.sources) })
 	for c.hasDisk() {
 		sources, err := c.listSources()
 		if err != nil {
