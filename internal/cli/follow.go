@@ -151,6 +151,10 @@ func describeNextSteps(t *v1alpha1.EtcdMemberTask) string {
 	}
 	if !task.Attended(t) {
 		becomes = "waits for a controller"
+		// The user may interrupt within a moment of the confirmation, which says nothing about the controller.
+		if task.PickedUp(t) && t.Spec.Desired == v1alpha1.DesiredRun && ptr.Deref(t.Spec.Finish, false) {
+			becomes = "is confirmed, and continues as soon as a controller reads the confirmation"
+		}
 	}
 	return becomes + ".\nTo follow, " + verb + " or abort the task:" + listRolloutCommands(t.Namespace, t.Name, "status", verb, "abort")
 }

@@ -319,6 +319,16 @@ func TestWhatFollowsUnconfirmed(t *testing.T) {
 	}
 }
 
+// TestWhatFollowsConfirmed checks that an interrupt right after the confirmation does not suggest that nothing will happen.
+func TestWhatFollowsConfirmed(t *testing.T) {
+	confirmed := followed()
+	confirmed.Spec.Desired, confirmed.Spec.Finish = v1alpha1.DesiredRun, new(true)
+	confirmed.Generation = confirmed.Status.ObservedGeneration + 1
+	if got := describeNextSteps(confirmed); !strings.HasPrefix(got, "is confirmed, and continues") {
+		t.Error(got)
+	}
+}
+
 // TestFollowTimeout: a script is given the task as it is when the time has run out; people have seen it on the way.
 func TestFollowTimeout(t *testing.T) {
 	for format, want := range map[string]string{"": "", "name": "etcdmembertask.druid.gardener.cloud/roll\n", "jsonpath={.metadata.name} is {.status.phase}": "roll is Waiting"} {
