@@ -2,7 +2,6 @@ package restore
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 )
 
@@ -46,8 +45,8 @@ func (m *Member) DescribeClaimHolder() string {
 
 // IsFoundBlank reports whether a worker has read the member's volumes and found nothing worth keeping.
 func (m *Member) IsFoundBlank() bool {
-	var found Found
-	return m.Reader.Done && json.Unmarshal([]byte(m.Reader.Result), &found) == nil && found.Blank
+	found, err := m.Reader.Found()
+	return m.Reader.Done && err == nil && found.Blank
 }
 
 // CanShareVolumesOn reports whether a worker on a node can keep the member's volumes mounted without keeping another pod from them.

@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -180,4 +181,13 @@ type Worker struct {
 	// Announced is the last snapshot in the sidecar's Leases at the time when the pod was created. It is set only for the worker that reads
 	// the backup.
 	Announced model.Snapshot
+}
+
+// Found decodes the report of a worker that has read data. It returns an error if there is no valid report.
+func (w Worker) Found() (Found, error) {
+	var found Found
+	if err := json.Unmarshal([]byte(w.Result), &found); err != nil {
+		return Found{}, err
+	}
+	return found, nil
 }

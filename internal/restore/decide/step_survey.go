@@ -2,7 +2,6 @@ package decide
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -76,8 +75,8 @@ func mustReadVolumes(v *restore.View, m *restore.Member) bool {
 // hasLaterDamagedData reports whether a worker has found damaged data with writes that a running member has not applied.
 func hasLaterDamagedData(v *restore.View, running restore.Live) bool {
 	return slices.ContainsFunc(v.All(), func(m restore.Member) bool {
-		var found restore.Found
-		if json.Unmarshal([]byte(m.Reader.Result), &found) != nil || found.Recovery == "" {
+		found, err := m.Reader.Found()
+		if err != nil || found.Recovery == "" {
 			return false
 		}
 		mayHaveLaterWrites := found.Recovery == v1alpha1.RecoveryWithSnapshot || found.Revision+found.Unapplied > running.Revision

@@ -3,7 +3,6 @@ package executor
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -52,7 +51,7 @@ func (e *restoreEngine) readBackup(ctx context.Context) error {
 // recordBackup records what the pod has found in the backup.
 func (e *restoreEngine) recordBackup() {
 	e.restoreStatus().Backup = storedBackup(e.view.BackupReader)
-	if found := (restore.Found{}); e.view.Request.BackupOf == "" && json.Unmarshal([]byte(e.view.BackupReader.Result), &found) == nil {
+	if found, err := e.view.BackupReader.Found(); e.view.Request.BackupOf == "" && err == nil {
 		e.recordVersion(found.Version) // There may be no member left to report the version.
 	}
 }
@@ -69,7 +68,8 @@ func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 	case reader.Result == "":
 		b.Message = cmp.Or(reader.Message, "the backup sidecar has failed, without a reason in its log")
 	default:
-		if err := json.Unmarshal([]byte(reader.Result), &found); err != nil {
+		var err error
+		if found, err = reader.Found(); err != nil {
 			found.Err = fmt.Sprintf("the pod that read the backup returned an invalid result: %v", err)
 		}
 		b.Message = cmp.Or(found.Corrupt, found.Err)

@@ -3,7 +3,6 @@ package executor
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -157,7 +156,7 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 		data.ClusterID, data.MemberID = v1alpha1.EtcdID(c.ClusterID.Value), v1alpha1.EtcdID(c.ID.Value)
 		data.Node, data.DBSize = m.Pod.Node, resource.NewQuantity(c.DBSize.Value, resource.BinarySI)
 		data.Term, data.Index, data.Revision = c.RaftTerm.Value, c.RaftIndex.Value, c.Revision.Value
-		if found := (restore.Found{}); json.Unmarshal([]byte(m.Reader.Result), &found) == nil {
+		if found, err := m.Reader.Found(); err == nil {
 			data.DataPath, data.WALPath, data.Origin = found.Layout.Data, found.Layout.WAL, truncate(found.Origin, 16)
 			data.IDFile, data.OtherFiles = found.Layout.IDFile, truncate(found.OtherFiles, 256)
 			data.Index, data.KnownIDs = max(data.Index, int64(found.Index)), knownIDs(&found)
@@ -182,12 +181,12 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 
 // readReport adds the report of a worker to data. Without a report, the result only says why. unreadable is a cause that is already known, or empty.
 func readReport(data v1alpha1.RestoreData, reader restore.Worker, unreadable string) (v1alpha1.RestoreData, restore.Found) {
-	var found restore.Found
 	if !reader.Done {
 		data.Message = truncate(cmp.Or(unreadable, "the volume could not be read in time: "+reader.Message), 1024)
-		return data, found
+		return data, restore.Found{}
 	}
-	if err := json.Unmarshal([]byte(reader.Result), &found); err != nil {
+	found, err := reader.Found()
+	if err != nil {
 		data.Message = truncate(fmt.Sprintf("the pod that read the volume returned an invalid result: %v", err), 1024)
 		return data, restore.Found{}
 	}
