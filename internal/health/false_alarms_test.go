@@ -1,6 +1,7 @@
 package health
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -115,5 +116,35 @@ func TestEmbeddedControllerMayLackRoles(t *testing.T) {
 	r := Judge(c, Options{Now: now, ControllerHost: facts.ControllerHost{Namespace: "garden", ServiceAccount: "etcd-druid"}})
 	if len(r.Findings) == 0 || !strings.Contains(r.Findings[0].Advice, "log names any missing role") {
 		t.Errorf("%+v", r.Findings)
+	}
+}
+
+// withoutLastPod removes the pod of main-2.
+func withoutLastPod(c *model.Cluster) {
+	c.Members[2].PodState, c.Members[2].NoPod = model.Fact[model.Pod]{}, true
+}
+
+func TestReplacedClaimIsNoCause(t *testing.T) {
+	const warning = "pvc data-main-0 is being deleted"
+	for _, deleting := range []time.Time{{}, now.Add(-time.Minute)} {
+		cluster := byPods(3, withoutLastPod)
+		cluster.Members[0].Claim.Value.Deleting = deleting
+		cluster.Set.Value.Trouble = model.Event{Reason: "FailedCreate", Message: warning, First: now.Add(-time.Minute), Last: now.Add(-time.Minute)}
+		if text := describeAll(cluster); strings.Contains(text, warning) == deleting.IsZero() {
+			t.Errorf("with the deletion time %s:\n%s", deleting, text)
+		}
+	}
+}
+
+func TestRestoreIsNoRolloutToWaitFor(t *testing.T) {
+	cluster := byPods(3, withoutLastPod, pod(0, unready(time.Minute)), pod(1, unready(time.Minute)))
+	cluster.Set.Value.UpdateRevision = "main-new"
+	cluster.Members[0].PodState.Value.RevisionHash, cluster.Members[1].PodState.Value.RevisionHash = "main-old", "main-old"
+	rollsVolumes(&cluster)
+	cluster.MemberTasks[0].Type, cluster.MemberTasks[0].Confirmed = "restore", true
+	findings := Judge(cluster, Options{Now: now}).Findings
+	i := slices.IndexFunc(findings, func(f Finding) bool { return f.Code == finding.RolloutPending })
+	if i < 0 || !strings.HasPrefix(findings[i].Advice, "do not change anything") {
+		t.Error(describeAll(cluster))
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // These functions explain from a StatefulSet's events why the API server refuses to create a pod. A quota or an admission policy can block
@@ -59,10 +60,19 @@ var refusals = []refusal{
 // within 17 minutes.
 const createRetried = 30 * time.Minute
 
+// isDeletionOver reports whether a warning is about the deletion of a PVC that has been replaced since.
+func (pd *Pods) isDeletionOver(warning model.Event) bool {
+	return pd.HasMember(func(m model.Member) bool {
+		return slices.ContainsFunc(append([]model.Claim{m.Claim.Value}, m.OtherClaims...), func(c model.Claim) bool {
+			return c.Deleting.IsZero() && strings.Contains(warning.Message, "pvc "+c.Name+" is being deleted")
+		})
+	})
+}
+
 // ExplainMissingPod says why the StatefulSet cannot create a pod, and what to do. why is empty if there is no recent warning.
 func (pd *Pods) ExplainMissingPod() (why string, next advice.Steps) {
 	t := pd.Cluster.Set.Value.Trouble
-	if t.Reason == "" || pd.Now.Sub(t.Last) > createRetried {
+	if t.Reason == "" || pd.Now.Sub(t.Last) > createRetried || pd.isDeletionOver(t) {
 		return "", advice.Do("find out why", pd.commands.Kubectl("describe statefulset", pd.Cluster.Key.Name))
 	}
 	next = advice.Do("resolve that error. The StatefulSet then creates the pod")

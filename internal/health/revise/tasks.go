@@ -114,6 +114,12 @@ func (rv *reviser) isRestoring() bool {
 	return t.Type == "restore" && !t.Abandoned && rv.state.Quorum.State != state.QuorumHeld
 }
 
+// causedByRestore are the findings that every restore can cause while it stops and starts the members.
+var causedByRestore = []finding.Code{
+	finding.QuorumLost, finding.QuorumUnknown, finding.PodMissing, finding.MembersMissing, finding.ReplicasDiffer,
+	finding.NeverPublished, finding.RolloutPending,
+}
+
 // adviseOnRestore overrides advice that would work against a running restore, or that would investigate why the members have stopped.
 func (rv *reviser) adviseOnRestore() {
 	if !rv.isRestoring() {
@@ -121,7 +127,7 @@ func (rv *reviser) adviseOnRestore() {
 	}
 	t, _ := rv.FindActiveTask()
 	for i, f := range rv.findings {
-		stopped := slices.Contains([]finding.Code{finding.QuorumLost, finding.QuorumUnknown, finding.PodMissing, finding.MembersMissing, finding.ReplicasDiffer}, f.Code)
+		stopped := slices.Contains(causedByRestore, f.Code)
 		// A lost node can block the restore too, so the user still needs the advice about the node.
 		interferes := f.Code != finding.NodeLost && f.Steps.Has(advice.DiscardsData|advice.StartsCluster)
 		// The members start at different times, so the first ones cannot reach their peers.
