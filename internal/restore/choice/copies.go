@@ -172,9 +172,16 @@ func (c candidate) mayContinue(o candidate) bool {
 	// Members that have started empty can elect a lagging member, whose log then contradicts the archives of its own cluster.
 	hasCoexisted := a.WrittenAt != nil && !o.created.IsZero() && a.WrittenAt.After(o.created)
 	wasPeer := c.archive != nil && a.ClusterID == b.ClusterID && hasCoexisted
-	wasBypassed := c.isMember && o.isMember && history.WasBypassed(c.data, o.data)
+	wasBypassed := c.isMember && o.isMember && (history.WasBypassed(c.data, o.data) || isDamagedAndBypassed(c.data, o.data))
 	isAhead := history.IsAhead(a, b) && (wasPeer || history.Compare(a, b) == history.Unknown)
 	return c.contains(o) || wasBypassed || isAhead
+}
+
+// isDamagedAndBypassed reports whether damaged data may have more writes than a running member, whose log has other entries. The terms of a
+// running member are not recorded, so history.WasBypassed cannot tell.
+func isDamagedAndBypassed(damaged, running *v1alpha1.RestoreData) bool {
+	return damaged.State == v1alpha1.RestoreDataCorrupt && running.State == v1alpha1.RestoreDataInUse &&
+		history.LacksLastRequest(running, damaged) && history.MaxRevision(damaged) > running.Revision
 }
 
 // selectNewest returns the copies that no other copy contains. Each comes before the first copy that it may continue. Among equal copies, the

@@ -31,6 +31,7 @@ func (c Choice) List() []v1alpha1.RestoreChoice {
 		listed = append(listed, all[i])
 	}
 	var free, costly, unread []v1alpha1.RestoreChoice
+	anyIsCounted := slices.ContainsFunc(listed, candidate.hasCountedLoss)
 	for i, o := range listed {
 		if o.isRequested {
 			if identity, _ := datasource.Identify(v); identity == v1alpha1.IdentityOther {
@@ -39,6 +40,9 @@ func (c Choice) List() []v1alpha1.RestoreChoice {
 			o.task = asUnconfirmed(v)
 		}
 		row := o.describe()
+		if anyIsCounted && row.LeavesOut != "" && !o.hasCountedLoss() { // Otherwise, the row without a number seems to lose less.
+			row.LeavesOut += " (an unknown number of writes)"
+		}
 		if k := slices.IndexFunc(listed, candidate.isSnapshot); k >= 0 && row.LeavesOut == "" && o.lacksWritesOf(listed[k]) {
 			row.LeavesOut = listed[k].name // The row's own task does not know the user's snapshot.
 		}
@@ -87,6 +91,11 @@ func asUnconfirmed(v *restore.View) *restore.View {
 // HasMemberData reports whether any member has writes that can be restored.
 func HasMemberData(v *restore.View) bool {
 	return slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return isRestorable(&d) })
+}
+
+// hasCountedLoss reports whether restoring a copy is proven to lose a number of writes.
+func (c candidate) hasCountedLoss() bool {
+	return loss.CountLostWrites(Choose(asUnconfirmed(c.task)).Unaccepted) > 0
 }
 
 // describe returns the row of a copy.

@@ -2,6 +2,7 @@ package decide
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -201,6 +202,32 @@ func TestDamagedMemberWasBypassed(t *testing.T) {
 	chosen := choice.Choose(&w.View)
 	if rows := describeRows(chosen.List()); len(chosen.Unaccepted) == 0 || !strings.HasPrefix(rows, "main --from member=main-2") {
 		t.Errorf("got the omissions %+v and the rows %q, want a refusal that lists main-2 first", chosen.Unaccepted, rows)
+	}
+	// The pods may still be stopping. Only the requests in the WALs then show that the histories differ.
+	for i := range w.Data[:2] {
+		d := &w.Data[i]
+		d.State, d.Terms, d.DataPath, d.Entries = v1alpha1.RestoreDataInUse, nil, "data", "5:2:cc 30:2:aa 35:4:dd"
+	}
+	w.Request.Member, w.Data[2].Entries = "main-2", "5:2:cc 30:2:bb 50:2:ee"
+	if rows := describeRows(choice.Choose(&w.View).List()); !strings.HasPrefix(rows, "main --from member=main-2 --allow-data-loss; ") {
+		t.Errorf("beside running members, got the rows %q, want main-2 first", rows)
+	}
+}
+
+// Two members have started empty beside a restored member, whose writes cannot be counted. That row must not seem to lose less.
+func TestUncountedLossIsMarked(t *testing.T) {
+	w := oneSurvivor()
+	restored := ofOrigin(at("main-2", 2, 30, restore.Bump+22), "first")
+	restored.ClusterID = "c2"
+	w.Confirmed, w.Data = false, []v1alpha1.RestoreData{ofOrigin(at("main-0", 2, 9, 2), "again"), ofOrigin(at("main-1", 2, 9, 2), "again"), restored}
+	var got []string
+	for _, row := range choice.Choose(&w.View).List() {
+		got = append(got, row.LeavesOut)
+	}
+	slices.Sort(got)
+	want := []string{"the separate cluster of main-0 (at least 1 write)", "the separate cluster of main-2 (an unknown number of writes)"}
+	if !slices.Equal(got, want) {
+		t.Errorf("the rows leave out %q, want %q", got, want)
 	}
 }
 
