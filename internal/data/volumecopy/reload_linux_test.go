@@ -2,10 +2,8 @@ package volumecopy
 
 import (
 	"bytes"
-	"context"
 	"os"
 	"path/filepath"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -22,17 +20,7 @@ func TestWaitingCopyIsReloaded(t *testing.T) {
 	p := newPair(t)
 	write(t, p.Source, "db", bytes.Repeat([]byte("x"), size))
 	synctest.Test(t, func(t *testing.T) {
-		var turn atomic.Value
-		turn.Store(model.TurnCache)
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
-		c := open(t, p)
-		go func() {
-			_, _ = c.Run(ctx, Options{
-				Request: func() string { return "" }, Turn: func() model.ReadTurn { return turn.Load().(model.ReadTurn) },
-				Report: func(model.CopyProgress) {},
-			})
-		}()
+		turn := startCopier(t, p, model.TurnCache, func(model.CopyProgress) {})
 		time.Sleep(5 * time.Second)
 		target, err := os.Open(filepath.Join(p.Target, "db"))
 		if err != nil {

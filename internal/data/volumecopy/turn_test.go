@@ -31,23 +31,27 @@ func TestGate(t *testing.T) {
 	}
 }
 
+// startCopier runs a copier until the test ends, without a last pass. The caller changes the copier's turn through the result.
+func startCopier(t *testing.T, p Pair, first model.ReadTurn, report func(model.CopyProgress)) *atomic.Value {
+	t.Helper()
+	var turn atomic.Value
+	turn.Store(first)
+	c := open(t, p)
+	go func() {
+		_, _ = c.Run(t.Context(), Options{
+			Request: func() string { return "" }, Turn: func() model.ReadTurn { return turn.Load().(model.ReadTurn) }, Report: report,
+		})
+	}()
+	return &turn
+}
+
 // TestCopierIsInSyncOnlyAtItsTurn checks that a copier which has waited makes another pass before its member may be stopped.
 func TestCopierIsInSyncOnlyAtItsTurn(t *testing.T) {
 	p := newPair(t)
 	write(t, p.Source, "db", []byte("first"))
 	synctest.Test(t, func(t *testing.T) {
-		var turn atomic.Value
 		var isInSync atomic.Bool
-		turn.Store(model.TurnNone)
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
-		c := open(t, p)
-		go func() {
-			_, _ = c.Run(ctx, Options{
-				Request: func() string { return "" }, Turn: func() model.ReadTurn { return turn.Load().(model.ReadTurn) },
-				Report: func(p model.CopyProgress) { isInSync.Store(p.InSync) },
-			})
-		}()
+		turn := startCopier(t, p, model.TurnNone, func(p model.CopyProgress) { isInSync.Store(p.InSync) })
 		for _, step := range []struct {
 			turn           model.ReadTurn
 			source, target string
