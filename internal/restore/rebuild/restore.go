@@ -106,7 +106,7 @@ func (t *Target) stage(ctx context.Context, database string, flags ...string) (s
 	if err := command.Run(); err != nil {
 		return "", fmt.Errorf("restoring the snapshot with %s: %w: %s", t.Etcdutl, err, output.Last())
 	}
-	return staging, nil
+	return staging, addNames(staging, t.Members)
 }
 
 // place moves the staged data and the database to where etcd expects them. The database is placed last, because etcd has no data until

@@ -175,6 +175,28 @@ func TestRebuildAlarmed(t *testing.T) {
 	must(t, err)
 }
 
+// TestRebuildNamesMembers: a restored member is listed with its name before its first start. etcd 3.5 reads the names from the v2 store.
+func TestRebuildNamesMembers(t *testing.T) {
+	t.Parallel()
+	c := newRawCluster(t, "etcd35")
+	c.startAll()
+	for _, m := range c.members {
+		c.stop(m, syscall.SIGKILL)
+	}
+	c.rebuild("etcd35", "new")
+	late, early := c.members[0], c.members[1:]
+	for _, m := range early {
+		c.start(m)
+	}
+	c.ready(early[0])
+	list := e2e.MustGet[*clientv3.MemberListResponse](t)(c.client(early[0]).MemberList(t.Context()))
+	if !slices.ContainsFunc(list.Members, func(m *pb.Member) bool { return m.Name == late.name && len(m.ClientURLs) == 0 }) {
+		t.Errorf("%s is not listed by name and without client URLs: %v", late.name, list.Members)
+	}
+	c.start(late)
+	c.ready(late)
+}
+
 // TestRebuildAsEtcdutl: the database in which only a few entries were changed has the same contents as the one that etcdutl restores as a whole.
 func TestRebuildAsEtcdutl(t *testing.T) {
 	t.Parallel()
