@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -40,4 +41,18 @@ func TestUnlistedWithoutQuorum(t *testing.T) {
 	c := asked(3, all(cutOff), live(2, func(l *model.Live) { l.List = nil }), lists(func(l []model.Listed) []model.Listed { return l[:2] }))
 	next := findingOf(c, finding.NotInMembership).Advice
 	check(t, next, strings.HasPrefix(next, "keep the member's data"), true)
+}
+
+// etcd-druid's sidecar never brings back a voter whose entry has no name. It does start a learner that it has added.
+func TestUnnamedVoterOfDruidIsReplaced(t *testing.T) {
+	for _, isLearner := range []bool{false, true} {
+		c := asked(3, at(2, silent(true)), pod(2, unready(time.Hour)), lists(func(l []model.Listed) []model.Listed {
+			l[2].Name, l[2].Learner = "", isLearner
+			return l
+		}))
+		first := Judge(c, Options{Now: now}).Findings[0]
+		if strings.Contains(first.Advice, "replace etcd/etcd-main etcd-main-2") == isLearner {
+			t.Errorf("learner %t: %s", isLearner, describeAll(c))
+		}
+	}
 }

@@ -47,6 +47,13 @@ mutants:
   tests:
   - {package: ./internal/roll, run: '^TestPlanGolden$'}
 - rule: 1
+  description: an unstarted entry is removed without a quorum of the others
+  file: internal/roll/procedure/rejoin/unstarted.go
+  old: 'cmp.Or(precondition.BeforeEditingMemberList.Check(s, m), '
+  new: 'cmp.Or(precondition.List{}.Check(s, m), '
+  tests:
+  - {package: ./internal/roll, run: '^TestPlanGolden$'}
+- rule: 1
   description: the member list is changed without a quorum of the others
   file: internal/roll/precondition/membership.go
   old: 'err := membership.Removal{Runs: m.Answers, QuorumWithout: !s.IsNeededForQuorum(m)}.Check()'

@@ -39,6 +39,7 @@ const (
 	MemberIDLost             = "MemberIDLost"
 	IDFileMissing            = "IDFileMissing"
 	OtherCluster             = "OtherCluster"
+	EntryUnnamed             = "EntryUnnamed"
 	JoinRefused              = "JoinRefused"
 	WrongPassword            = "WrongPassword"
 	NoUser                   = "NoUser"

@@ -28,6 +28,8 @@ func (dg *Diagnoser) correctByObjects(d Diagnosis) Diagnosis {
 		// The sidecar has logged the error, but the finding is about etcd's data.
 		d.Container = d.Member.PodState.Value.Etcd
 		d.Cause = Cause{Name: RecreatedEmpty, Meaning: "member data is missing, and the sidecar waits to rejoin the backed-up cluster, which no longer exists", Traits: Unusable}
+	case dg.isUnknownToSidecar(d):
+		d.Cause = Cause{Name: EntryUnnamed, Meaning: "the sidecar cannot add the member, whose old entry in the member list has no name", Traits: Unusable}
 	case dg.isWaitingToJoin(d):
 		d.Cause = Cause{Name: WaitsToJoin, Meaning: "waiting to join, because etcd admits one new member at a time"}
 	case dg.wasNeverAdded(d):
@@ -47,6 +49,21 @@ func (dg *Diagnoser) correctByObjects(d Diagnosis) Diagnosis {
 		d.Cause = Cause{Name: VolumeLost, Meaning: "the volume was lost (the PVC is new)", Traits: Unusable | InObjects}
 	}
 	return d
+}
+
+// isUnknownToSidecar reports whether etcd-druid's sidecar runs for a voter that has no name in the member list. The sidecar then deletes the
+// member's data, and tries to add the member a second time. Another root cause must be fixed first, because a new volume would not help.
+func (dg *Diagnoser) isUnknownToSidecar(d Diagnosis) bool {
+	hasOtherCause := d.Weight() == WeightRootCause && d.Name != JoinRefused
+	if dg.Cluster.Key.Kind != model.KindEtcd || hasOtherCause || d.Member.PodState.Value.Phase != "Running" {
+		return false
+	}
+	isUnnamedVoter := func(e model.Listed) bool {
+		return e.Name == "" && !e.Learner && model.MatchEntry(e, []*model.Member{&d.Member}).Found()
+	}
+	return dg.HasMember(func(o model.Member) bool {
+		return o.Live.Value.Serves && slices.ContainsFunc(o.Live.Value.List, isUnnamedVoter)
+	})
 }
 
 // findPathOffVolume returns the path in an error about a volume, if the pod mounts no PVC there. Otherwise it returns an empty string.

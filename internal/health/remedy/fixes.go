@@ -87,6 +87,7 @@ func (fx *Fixes) table() map[string]fix {
 		diagnosis.DataDamaged:   fx.dataFixes.provideNewData,
 		diagnosis.MemberRemoved: fx.dataFixes.provideNewData,
 		diagnosis.DataLost:      fx.dataFixes.provideNewData,
+		diagnosis.EntryUnnamed:  fx.dataFixes.provideNewData,
 		diagnosis.NotAdded:      fx.initialCluster.fixUnmatchedList,
 		diagnosis.MemberIDLost:  fx.dataFixes.provideNewData,
 		diagnosis.IDFileMissing: fx.failingPods.fixInTemplate("keep the data, which is not the cause. Correct the start script so that etcd starts without $1, " +

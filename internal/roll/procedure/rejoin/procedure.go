@@ -5,7 +5,8 @@
 //  1. RetainVolume sets the old volumes to Retain.
 //  2. DeleteClaim deletes the PVCs. This is the point of no return.
 //  3. EvictPod stops the member, so that the StatefulSet creates a new pod and new PVCs.
-//  4. FinishMember follows when the member votes with a new ID and has soaked.
+//  4. RemoveMember removes an unstarted voter's entry, which etcd-druid's sidecar might not find.
+//  5. FinishMember follows when the member votes with a new ID and has soaked.
 package rejoin
 
 import (
@@ -48,6 +49,10 @@ func (Procedure) Advance(s *state.State, m *view.Member) *decision.Decision {
 		if c.Volume != "" && !c.Retained {
 			return volumes.Retain(m, c)
 		}
+	}
+	runsOnOldVolumes := len(intact) > 0 || (len(terminating) > 0 && m.Pod.Exists && !m.Pod.Terminating)
+	if d := RemoveUnstarted(s, m); d != nil && !runsOnOldVolumes {
+		return d
 	}
 	podLacksClaim := absent > 0 && m.Pod.Exists && !m.Pod.Terminating
 	switch {

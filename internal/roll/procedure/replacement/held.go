@@ -9,6 +9,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure/rejoin"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/repair"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -199,6 +200,9 @@ func startOnNewVolumes(m *view.Member) *decision.Decision {
 
 // AwaitVoter returns the next step of a member that has been released onto its new volumes.
 func AwaitVoter(s *state.State, m *view.Member) *decision.Decision {
+	if d := rejoin.RemoveUnstarted(s, m); d != nil {
+		return d
+	}
 	// Join.Learner is empty if a keeper adds the member. The member list must be known, because every member appears as NotListed otherwise.
 	switch awaitsLearner := m.Join.Learner != "" && s.Membership.Known && !member.IsHealthyVoter(m); {
 	case awaitsLearner && (m.Listed == view.NotListed || m.ID != m.Join.Learner):

@@ -14,7 +14,8 @@
 //  8. PromoteLearner makes the member a voter.
 //  9. FinishMember follows when the member has soaked.
 //
-// With a keeper, steps 1, 5, 6 and 8 are left out, and SwitchVolumes is the point of no return.
+// With a keeper, steps 1, 5, 6 and 8 are left out, and SwitchVolumes is the point of no return. RemoveMember then follows step 7 only if
+// etcd-druid's sidecar might not find the member's old entry.
 package replacement
 
 import (
