@@ -167,7 +167,7 @@ func KnownCauses() []Cause {
 
 		// The member cannot join the cluster.
 		{
-			MemberRemoved, `has been permanently removed from the cluster|data-dir used by this member must be removed|ignored streaming request; ID mismatch`,
+			MemberRemoved, `has been permanently removed from the (?:etcd )?cluster|data-dir used by this member must be removed|ignored streaming request; ID mismatch`,
 			"removed from the cluster", Unusable,
 		},
 		{
