@@ -148,3 +148,30 @@ func TestRestoreIsNoRolloutToWaitFor(t *testing.T) {
 		t.Error(describeAll(cluster))
 	}
 }
+
+// etcd-druid's etcd container waits for the sidecar. etcd then serves before the probe and the Lease show that.
+func TestServingBeforeFirstProbe(t *testing.T) {
+	for age, isReported := range map[time.Duration]bool{10 * time.Second: false, 100 * time.Second: false, 4 * time.Minute: true} {
+		c := asked(3, all(lease(time.Hour)), all(func(m *model.Member) {
+			p := &m.PodState.Value
+			unready(age)(p)
+			p.Created, p.ReadySince = p.Etcd.Since, p.Etcd.Since
+		}))
+		got := describeAll(c)
+		if strings.Contains(got, "LeaseExpired") != isReported || strings.Contains(got, "ContainerNotReady") != isReported {
+			t.Errorf("after %s: %s", age, got)
+		}
+	}
+}
+
+// Published roles lag behind a handover, but a member serves only while there is a leader.
+func TestRolesAfterHandover(t *testing.T) {
+	c := cluster(3, all(observed(now, func(m *model.Member) { m.SubState.Value = "Follower" })))
+	if got := describeAll(c); !strings.HasPrefix(got, "Healthy") {
+		t.Errorf("without a task: %s", got)
+	}
+	rollsVolumes(&c)
+	if got := describeAll(c); strings.Contains(got, "NoLeaderKnown") {
+		t.Errorf("during a roll: %s", got)
+	}
+}

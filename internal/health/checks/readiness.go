@@ -76,6 +76,8 @@ func (ck *Checker) findUnreadyContainer(m state.Member) model.Container {
 	case p.Etcd.Ready:
 		// Other is a container beside etcd, such as a sidecar. One unready container makes the whole pod unready.
 		return p.Other
+	case ck.IsAwaitingFirstProbe(*m.Member):
+		// etcd may have started only seconds ago.
 	case m.Health == state.Healthy && p.Etcd.State == "Running" && ck.Now.Sub(facts.Later(p.ReadySince, p.Etcd.Since)) > facts.StartGrace:
 		return p.Etcd // The member has responded, so the probe is wrong.
 	}

@@ -107,10 +107,18 @@ func IsNeverEvictable(m model.Member) bool {
 	return len(b) > 1 || (len(b) == 1 && b[0].Never)
 }
 
-// IsAwaitingLease reports whether the member's pod has just become ready, and the sidecar has not renewed the Lease since. The sidecar
-// renews the Lease only while etcd serves, so every start and every wake-up passes through this state.
+// IsAwaitingFirstProbe reports whether the etcd container of etcd-druid's member has recently started, and has not been ready since. That container
+// waits for the sidecar before it starts etcd, so the container's age does not show for how long etcd has served.
+func (fs *Facts) IsAwaitingFirstProbe(m model.Member) bool {
+	p := m.PodState.Value
+	isYoung := p.Etcd.State == "Running" && !fs.FreshnessUnknown && fs.Now.Sub(p.Etcd.Since) <= FormingTime
+	return fs.Cluster.Key.Kind == model.KindEtcd && isYoung && !HasServedSinceStart(p)
+}
+
+// IsAwaitingLease reports whether the member's pod is about to become ready or has just done so, and the sidecar has not renewed the Lease since.
+// The sidecar renews the Lease only while etcd serves, so every start and every wake-up passes through this state.
 func (fs *Facts) IsAwaitingLease(m model.Member) bool {
 	p := m.PodState.Value
 	hasJustBecomeReady := p.Ready == "True" && !fs.FreshnessUnknown && fs.Now.Sub(p.ReadySince).Abs() <= LeaseStaleAfter
-	return hasJustBecomeReady && m.Lease.Value.Before(p.ReadySince)
+	return fs.IsAwaitingFirstProbe(m) || (hasJustBecomeReady && m.Lease.Value.Before(p.ReadySince))
 }

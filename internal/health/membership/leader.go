@@ -74,10 +74,12 @@ func (cp *Comparer) findLeader() {
 		mute = mute || slices.ContainsFunc(cp.state.Members, func(m state.Member) bool { return m.Live.Value.Forbidden })
 		if n, known := cp.Cluster.Wanted.Get(); len(cp.state.Members) > 0 && (!known || n > 0) && !mute {
 			severity, next := finding.Warning, advice.Do("follow the other findings first. The members elect a leader automatically when a majority of them run and reach each other").That(advice.Refers)
-			if slices.ContainsFunc(cp.state.Members, func(m state.Member) bool {
-				return (m.Basis == model.SourcePod || m.Live.Value.Denied) && m.Vote == state.VoteUp
-			}) {
-				severity = finding.Notice // etcd serves, so there is a leader. Leases lag by up to 10 s, and a denied status shows no role.
+			// A member serves only while there is a leader. Leases and published roles lag behind an election, and a denied status shows no role.
+			if slices.ContainsFunc(cp.state.Members, func(m state.Member) bool { return m.Vote == state.VoteUp }) {
+				if cp.HasAdvancingTask() {
+					return // Tasks move the leadership on purpose.
+				}
+				severity = finding.Notice
 				next = advice.Do("this notice needs no action. A member is ready, so there is probably a leader whose role has not been reported").Then(remedy.AskLive("Add --live to see the leader"))
 			}
 			cp.found.Add(finding.NoLeaderKnown, severity, "", "no healthy member reports itself as leader", next)

@@ -100,3 +100,15 @@ func TestHasNode(t *testing.T) {
 		}
 	}
 }
+
+// Kubernetes expects only the existing pods if minAvailable is a number.
+func TestBudgetWhilePodsAreMissing(t *testing.T) {
+	for needed, isNever := range map[string]bool{"2": false, "3": true} {
+		budget := "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b, namespace: ns}\nspec: {selector: {}}\n" +
+			"status: {expectedPods: 1, currentHealthy: 1, desiredHealthy: " + needed + "}"
+		clusters := read(t, strings.Replace(drained, "replicas: 1", "replicas: 3", 1)+budget).Clusters()
+		if got := clusters[0].Members[0].Budgets.Value; got[0].Never != isNever {
+			t.Errorf("with minAvailable %s: %+v", needed, got)
+		}
+	}
+}

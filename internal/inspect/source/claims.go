@@ -101,7 +101,7 @@ func (b *builder) pod(c *cluster, m *model.Member, o *podObject) {
 	}
 	m.PodState = model.Known(p, model.SourcePod, b.readAt)
 	m.Events, m.NodeEvents = b.warningsAbout("Pod", c.Key.Namespace, m.Pod, p.UID), b.warningsAbout("Node", "", p.Node, "")
-	m.Budgets, m.Restarted = b.budgetsOf(o), o.restarted()
+	m.Budgets, m.Restarted = b.budgetsOf(o, c.Wanted.Value), o.restarted()
 	if !m.HasEtcdMember {
 		m.Created = p.Created
 		m.Labels = o.Metadata.Labels.Value
