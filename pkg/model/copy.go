@@ -51,6 +51,8 @@ type Copier struct {
 	// Stale is true if the copier must be recreated. A stale copier is being deleted, was evicted, is not on the member's node, or received
 	// a last-pass request for a different member pod.
 	Stale bool
+	// IsMountRefused is true if the storage driver does not mount the member's volumes for the copier too.
+	IsMountRefused bool
 	// Lost says why something has ended a stale copier. It is empty if the copier is stale for another reason.
 	Lost string
 	// Attempts is how many helper pods the task has started for the same work without progress.

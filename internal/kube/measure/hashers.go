@@ -146,7 +146,7 @@ func (h *Hashers) read(ctx context.Context, created *corev1.Pod) (*volumereport.
 	outcome := worker.OutcomeOf(pod)
 	if !worker.Mounted(pod) && time.Since(h.created) > usualMount {
 		warnings, err := h.client.api.Warnings(ctx, pod.Namespace)
-		if warning := warnings[pod.UID]; err == nil && worker.RefusedMount.MatchString(warning) {
+		if warning := warnings[pod.UID]; err == nil && h.client.workers.IsMountRefused(ctx, pod, warning) {
 			return nil, outcome, errors.New("the storage driver cannot mount the volume twice: " + warning)
 		}
 	}

@@ -152,7 +152,7 @@ func (c *Client) Read(ctx context.Context, cluster *model.Cluster, t *v1alpha1.E
 				if err != nil {
 					return nil, err
 				}
-				if measurement.Message = warnings[pods[pod].UID]; worker.RefusedMount.MatchString(measurement.Message) && !worker.Mounted(&pods[pod]) {
+				if measurement.Message = warnings[pods[pod].UID]; c.workers.IsMountRefused(ctx, &pods[pod], measurement.Message) {
 					measurement.State, measurement.Message = model.MeasurementFailed, "the storage driver cannot mount the volume twice: "+measurement.Message
 				}
 			}

@@ -153,7 +153,7 @@ func (c *Client) copySources(ctx context.Context, t *v1alpha1.EtcdMemberTask, m 
 // failure on a temporary PVC, because the copier is about to be replaced.
 func (c *Client) detectSingleMount(ctx context.Context, namespace string, state *model.Copy) (bool, error) {
 	i := slices.IndexFunc(state.Claims, func(c model.CopiedClaim) bool { return c.Claim.Exclusive })
-	if i < 0 || !worker.RefusedMount.MatchString(state.Copier.Pending) {
+	if i < 0 || !state.Copier.IsMountRefused {
 		return i >= 0, nil
 	}
 	name, patch := state.Claims[i].StandIn.Name, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"true"}}}`, worker.AnnotationSingleMount)

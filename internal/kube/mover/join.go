@@ -97,8 +97,8 @@ func (c *Client) ReadLocators(ctx context.Context, t *v1alpha1.EtcdMemberTask) (
 			if err != nil {
 				return nil, err
 			}
-			l.Message = c.workers.ReadPending(ctx, pod, warnings).Message
-			l.Exclusive = l.Exclusive || worker.RefusedMount.MatchString(l.Message)
+			pending := c.workers.ReadPending(ctx, pod, warnings)
+			l.Message, l.Exclusive = pending.Message, l.Exclusive || pending.IsMountRefused
 		}
 		if failure := lastFailure(pod); failure.DeniedRead != "" {
 			// If each pod has its own SELinux level, the volumes of the other members cannot be read either.

@@ -102,8 +102,8 @@ func (c *Client) addPending(ctx context.Context, s *model.Copier, copier *corev1
 			return false, err
 		}
 		pending := c.workers.ReadPending(ctx, copier, warnings)
-		s.Pending, s.Start = pending.Message, pending.PodStart
-		s.Stale = canReceiveRequest(copier) && worker.RefusedMount.MatchString(s.Pending)
+		s.Pending, s.Start, s.IsMountRefused = pending.Message, pending.PodStart, pending.IsMountRefused
+		s.Stale = canReceiveRequest(copier) && pending.IsMountRefused
 		return s.Stale, nil
 	}
 	return false, nil

@@ -3,7 +3,6 @@ package worker
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -15,9 +14,6 @@ import (
 
 // AnnotationSingleMount, on a temporary PVC, records that a copier could not mount the member's volumes while the member was running.
 const AnnotationSingleMount = "etcdmember.github.io/single-mount"
-
-// RefusedMount matches the kubelet's warning about a volume that another pod has mounted.
-var RefusedMount = regexp.MustCompile(`(?is)MountVolume\..*(already (mounted|published|in use)|resource busy)`)
 
 // singleMountDriver returns the name of a PVC's driver if the driver does not allow a second mount, and otherwise an empty string. pv is
 // the PVC's volume, and may be nil.

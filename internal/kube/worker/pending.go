@@ -22,6 +22,8 @@ import (
 type Pending struct {
 	model.PodStart
 	Message string
+	// IsMountRefused is the result of Client.IsMountRefused.
+	IsMountRefused bool
 }
 
 // stillProvisioning matches the warning of a provisioner whose request has timed out. The provisioner asks again, and the disk is still created.
@@ -31,7 +33,9 @@ var stillProvisioning = regexp.MustCompile(`DeadlineExceeded|deadline exceeded|c
 // is left out, because a missing permission must not end the wait.
 func (c *Client) ReadPending(ctx context.Context, pod *corev1.Pod, warnings map[types.UID]string) Pending {
 	if pod.Spec.NodeName != "" {
-		return pendingOnNode(pod, warnings[pod.UID])
+		p := pendingOnNode(pod, warnings[pod.UID])
+		p.IsMountRefused = p.Stage == model.StartStageAttachment && c.IsMountRefused(ctx, pod, warnings[pod.UID])
+		return p
 	}
 	since, scheduled := pod.CreationTimestamp.Time, conditionOf(pod, corev1.PodScheduled)
 	// The scheduler also reports Unschedulable for a PVC with immediate binding that is not bound yet. Only the message shows the difference.

@@ -292,9 +292,8 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	w.Start = r.pending[pod.UID].PodStart
 	// A pod whose containers have not started has no message of its own.
 	if w.Message == "" && !w.Done && !w.Ready && !worker.Mounted(pod) {
-		w.Message = r.pending[pod.UID].Message
+		w.Message, w.IsMountRefused = r.pending[pod.UID].Message, r.pending[pod.UID].IsMountRefused
 	}
-	w.IsMountRefused = worker.RefusedMount.MatchString(w.Message)
 	return w
 }
 
