@@ -76,8 +76,12 @@ func TestKnownFactsReachTheVerdict(t *testing.T) {
 		want    string
 	}{
 		"nothing": {},
-		"Bitnami's CronJob has never succeeded": {[]string{`{apiVersion: batch/v1, kind: CronJob, spec: {schedule: "*/5 * * * *"},
+		"Bitnami's CronJob has never succeeded": {[]string{`{apiVersion: batch/v1, kind: CronJob,
+			spec: {schedule: "*/5 * * * *", jobTemplate: {spec: {template: {spec: {containers: [{image: bitnami/etcd}]}}}}},
 			metadata: {name: main-snapshotter, namespace: ns, creationTimestamp: "2027-01-05T11:30:00Z"}}`}, "BackupMissing"},
+		"an unrelated CronJob has never succeeded": {[]string{`{apiVersion: batch/v1, kind: CronJob,
+			spec: {schedule: "*/5 * * * *", jobTemplate: {spec: {template: {spec: {containers: [{image: postgres, command: [pg_dump]}]}}}}},
+			metadata: {name: main-backup, namespace: ns, creationTimestamp: "2027-01-05T11:30:00Z"}}`}, ""},
 		"a Job has found damage":            {[]string{schedule, job(45, "a", damage)}, "DataCorrupt"},
 		"a later Job has failed early":      {[]string{schedule, job(45, "a", damage+"\nerror: no member"), job(50, "a", "error: no bucket")}, "DataCorrupt"},
 		"a later Job has saved elsewhere":   {[]string{schedule, job(45, "a", damage), job(50, "b", "{}")}, "DataCorrupt"},

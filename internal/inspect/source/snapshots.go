@@ -3,6 +3,8 @@ package source
 import (
 	"context"
 	"regexp"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/cronspec"
@@ -26,10 +28,9 @@ type cronJobObject struct {
 			Spec lax[struct {
 				Template lax[struct {
 					Spec lax[struct {
-						Containers lax[[]lax[struct {
-							Args lax[[]string] `json:"args"`
-						}]] `json:"containers"`
-						Volumes lax[[]lax[struct {
+						Containers     lax[[]lax[jobContainer]] `json:"containers"`
+						InitContainers lax[[]lax[jobContainer]] `json:"initContainers"`
+						Volumes        lax[[]lax[struct {
 							Claim lax[struct {
 								ClaimName lax[string] `json:"claimName"`
 							}] `json:"persistentVolumeClaim"`
@@ -42,6 +43,32 @@ type cronJobObject struct {
 	Status lax[struct {
 		LastSuccessfulTime lax[instant] `json:"lastSuccessfulTime"`
 	}] `json:"status"`
+}
+
+// jobContainer is a container of a CronJob's pods.
+type jobContainer struct {
+	Name    lax[string]   `json:"name"`
+	Image   lax[string]   `json:"image"`
+	Command lax[[]string] `json:"command"`
+	Args    lax[[]string] `json:"args"`
+	Env     lax[[]struct {
+		Name  lax[string] `json:"name"`
+		Value lax[string] `json:"value"`
+	}] `json:"env"`
+}
+
+// mentionsEtcd reports whether a container of the CronJob has a sign of etcd. Another application of the same release often has the cluster's name.
+func (o *cronJobObject) mentionsEtcd() bool {
+	pod := o.Spec.Value.JobTemplate.Value.Spec.Value.Template.Value.Spec.Value
+	var words []string
+	for _, container := range slices.Concat(pod.InitContainers.Value, pod.Containers.Value) {
+		c := container.Value
+		words = slices.Concat(words, []string{c.Name.Value, c.Image.Value}, c.Command.Value, c.Args.Value)
+		for _, v := range c.Env.Value {
+			words = append(words, v.Name.Value, v.Value.Value)
+		}
+	}
+	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(strings.ToLower(word), "etcd") })
 }
 
 // listCronJobs starts listing CronJobs. There is no selector, because Bitnami's chart labels only the pods of its snapshot CronJob.
@@ -95,7 +122,8 @@ func (b *builder) schedules() {
 		o := &b.cronJobs[i]
 		cluster := o.Metadata.Namespace.Value + "/" + o.Metadata.Annotations.Value[v1alpha1.AnnotationSnapshotOf]
 		next := o.schedule()
-		if name := othersSnapshots.FindStringSubmatch(next.CronJob); name != nil && o.Metadata.Annotations.Value[v1alpha1.AnnotationSnapshotOf] == "" {
+		isOwn := o.Metadata.Annotations.Value[v1alpha1.AnnotationSnapshotOf] != ""
+		if name := othersSnapshots.FindStringSubmatch(next.CronJob); name != nil && !isOwn && o.mentionsEtcd() {
 			// The location and format of this CronJob's snapshots are unknown.
 			cluster, next.Claim, next.Bucket = o.Metadata.Namespace.Value+"/other/"+name[1], "", ""
 		}
