@@ -83,7 +83,7 @@ rules:
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list, create, delete, supply]
-# To keep scheduled snapshots working when an Etcd's Secrets are renamed.
+# To keep scheduled snapshots working when an Etcd's Secrets are renamed, and to tell the CronJob whose data differs.
 - apiGroups: [batch]
   resources: [cronjobs]
   verbs: [get, patch]

@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 )
@@ -38,6 +39,7 @@ func newSnapshotCommand() *cobra.Command {
 				}
 			}
 			job.TLS, job.Session = files, etcd.NewSession(userSource("", "", os.Getenv))
+			job.Differences = snapshotreport.ParseDifferences(os.Getenv(snapshotreport.EnvDifferences))
 			saved, err := job.Save(c.Context())
 			if report := job.Report(); err != nil && len(report.Damaged) > 0 {
 				err = errors.Join(err, os.WriteFile(result, report.WithFailure(err), 0o600))

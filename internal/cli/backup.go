@@ -55,7 +55,9 @@ changed.
 For snapshots, the command checks the checksum and every page of the newest snapshot, or of the file that --from names. A snapshot
 in a bucket is downloaded to the temporary directory of this machine, which works without Kubernetes. A snapshot on a PVC is read
 by a Job, so you need permission to create Jobs and to read logs. Unless you name a file, the command also fails if the cluster's
-CronJob is suspended, or if the newest snapshot is late. The snapshots of a cluster with zero replicas are never late.
+CronJob is suspended, or if the newest snapshot is late. Without a readable CronJob, a snapshot is late after twice the interval of
+the last four snapshots, if these are evenly spaced. The snapshots of a cluster with zero replicas are never late. The command also
+fails for a snapshot that was saved while the members' data was in dispute.
 
 A backup of etcd-druid is restored to a temporary volume. The check covers the full snapshot, all later delta snapshots, any gaps
 between them, and every page of the database. A pod reads the backup store with the cluster's own backup sidecar and the sidecar's

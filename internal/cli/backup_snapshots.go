@@ -94,11 +94,8 @@ func (o *snapshotReadOptions) checkSchedule(ctx context.Context, newest snapshot
 	if _, file := o.from.Split(); file != "" || newest.Time.IsZero() {
 		return nil
 	}
-	if o.scheduleDenied != nil {
-		o.warn("the check for a late snapshot is skipped: %v", o.scheduleDenied)
-	}
 	if o.from != s.To {
-		return nil
+		return o.checkInterval(ctx, newest)
 	}
 	if newest.Origin != "" && s.Origin != "" && snapshotjob.OriginsDiffer(newest.Origin, s.Origin) {
 		o.warn("CronJob %s has not saved a snapshot there yet. This snapshot has the origin %s, but the CronJob has %s", s.CronJob, newest.Origin, s.Origin)
@@ -114,12 +111,29 @@ func (o *snapshotReadOptions) checkSchedule(ctx context.Context, newest snapshot
 	return nil
 }
 
-// isStopped reports whether a cluster is known to have zero replicas. No snapshot can be taken of such a cluster.
+// checkInterval is checkSchedule for a location that no readable CronJob saves to. The snapshots' own times then show the schedule.
+func (o *snapshotReadOptions) checkInterval(ctx context.Context, newest snapshots.Snapshot) error {
+	if o.scheduleDenied != nil && newest.Interval() == 0 {
+		o.warn("the check for a late snapshot is skipped: %v", o.scheduleDenied)
+	}
+	if newest.Interval() == 0 {
+		return nil
+	}
+	now := o.serverNow()
+	if !newest.IsLate(now) || o.isStopped(ctx, model.Key{Kind: o.cluster.kind, Name: newest.Cluster}) {
+		return nil
+	}
+	return fmt.Errorf("the newest snapshot is %s old, but the last snapshots were saved every %s. Check the CronJob or timer that saves them. "+
+		"To verify only the data, name the file in --from", duration.HumanDuration(now.Sub(newest.Time)), duration.HumanDuration(newest.Interval()))
+}
+
+// isStopped reports whether a cluster of the current namespace is known to have zero replicas. No snapshot can be taken of such a cluster.
 func (o *snapshotReadOptions) isStopped(ctx context.Context, key model.Key) bool {
-	api, _, err := o.clients()
+	api, namespace, err := o.clients()
 	if err != nil {
 		return false
 	}
+	key.Namespace = namespace
 	ctx, cancel := context.WithTimeout(ctx, optionalRequestTimeout)
 	defer cancel()
 	c, _, err := adopt.Resolve(ctx, api.Dynamic, key)

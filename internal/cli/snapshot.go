@@ -49,7 +49,8 @@ preferably an up-to-date follower. The checksum and every page are verified. If 
 the checksum is verified. An incomplete file is never left behind. The snapshot contains all keys, including Secrets, so store the
 file securely.
 
-If the cluster has no quorum, the snapshot is still taken, but may lack the most recent writes.
+If the cluster has no quorum, the snapshot is still taken, but may lack the most recent writes. A member whose data is known to
+differ from the majority's is used only with --member. If the saved data may be wrong, a file NAME.disputed marks the snapshot.
 
 With --to pvc/NAME, a Job saves the snapshot on a PersistentVolumeClaim in the cluster's namespace. With --schedule, a CronJob is
 created instead. The cluster must have quorum, and you need permission to create Jobs or CronJobs. 'restore --from pvc/NAME'
@@ -218,7 +219,11 @@ func checkPages(ctx context.Context, file string) error {
 // empty, a member is chosen automatically.
 func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member, to string, result io.Writer) (snapshots.Snapshot, error) {
 	var size int64
-	m, err := o.saveFromIntactMember(ctx, c, member, func(_ *model.Member, client *etcd.Client) (err error) {
+	m, err := o.saveFromIntactMember(ctx, c, member, func(m *model.Member, client *etcd.Client) (err error) {
+		isDisputed := snapshotsource.IsDisputed(c, m)
+		if isDisputed {
+			o.warn("%s", snapshots.DisputeWarning)
+		}
 		if to == "-" {
 			size, err = client.Snapshot(ctx, screen.Raw(o.Out))
 			return err
@@ -230,7 +235,10 @@ func (o *readOptions) saveSnapshot(ctx context.Context, c *model.Cluster, member
 			if size, err = client.Snapshot(ctx, w); err != nil {
 				return err
 			}
-			return checkPages(ctx, w.(*os.File).Name())
+			if err := checkPages(ctx, w.(*os.File).Name()); err != nil {
+				return err
+			}
+			return snapshots.MarkFile(ctx, to, isDisputed)
 		})
 	})
 	if err == nil {

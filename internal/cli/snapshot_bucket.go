@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/bucket"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots/snapshotsource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
@@ -66,7 +67,7 @@ func (o *snapshotOptions) upload(ctx context.Context, c *model.Cluster) (err err
 		if !m.Live.Value.Serves {
 			job.Keep = 0 // Keep all snapshots, because an older one may have writes that this member lacks.
 		}
-		switch saved, err = job.SaveFrom(ctx, client); {
+		switch saved, err = job.SaveFrom(ctx, client, snapshotsource.IsDisputed(c, m)); {
 		case saved != nil:
 			notPruned, err = err, nil
 		case snapshots.Damaged(err):

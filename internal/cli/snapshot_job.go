@@ -106,7 +106,7 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 		return err
 	}
 	jobs := snapshotjob.New(api)
-	s := &snapshotjob.Snapshots{Cluster: c.Key, Access: c.Access, Keep: o.job.keep}
+	s := &snapshotjob.Snapshots{Cluster: c.Key, Access: c.Access, Keep: o.job.keep, Differences: snapshotreport.DifferencesOf(c)}
 	var before snapshotjob.Schedule
 	if o.job.schedule != "" {
 		before, _ = jobs.ScheduleOf(ctx, c.Key) // scheduleSnapshots reports an error.

@@ -1,7 +1,9 @@
 package controller
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -19,6 +21,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/controller/core"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/lifecycle"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/observe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -32,6 +37,7 @@ type resultsReconciler struct {
 	querier core.MemberQuerier
 	cache   client.Reader
 	client  client.Client
+	jobs    *snapshotjob.Client
 
 	// repeatedAt is when the comparison of a cluster with a difference was last repeated, by the cluster's key.
 	repeatedAt sync.Map
@@ -40,7 +46,12 @@ type resultsReconciler struct {
 // SetupWithManager registers the reconciler.
 func (r *resultsReconciler) SetupWithManager(mgr manager.Manager) error {
 	r.cache, r.client = mgr.GetCache(), mgr.GetClient()
-	err := builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-results").
+	api, err := kubeclient.New(mgr.GetConfig())
+	if err != nil {
+		return err
+	}
+	r.jobs = snapshotjob.New(api)
+	err = builder.TypedControllerManagedBy[model.Key](mgr).Named("etcdmember-results").
 		Watches(&v1alpha1.EtcdMember{}, core.ToCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: hasOtherData})).
 		Watches(&v1alpha1.EtcdMemberTask{}, core.ToCluster, builder.WithPredicates(predicate.Funcs{UpdateFunc: hasNewResult})).
 		WithOptions(controller.TypedOptions[model.Key]{MaxConcurrentReconciles: 8}).
@@ -92,7 +103,30 @@ func (r *resultsReconciler) Reconcile(ctx context.Context, key model.Key) (recon
 	if err := r.publish(ctx, members, tasks.Items, comparisons); err != nil {
 		return reconcile.Result{}, err
 	}
-	return r.repeatComparison(ctx, key, members, tasks.Items, comparisons)
+	// A CronJob that cannot be changed must not keep the comparison from being repeated.
+	notPassed := r.passDifferences(ctx, key, members, comparisons)
+	result, err := r.repeatComparison(ctx, key, members, tasks.Items, comparisons)
+	if err = errors.Join(notPassed, err); err != nil {
+		return reconcile.Result{}, err
+	}
+	return result, nil
+}
+
+// passDifferences keeps the cluster's scheduled snapshots away from wrong data. A cluster without any comparison costs no request. Its CronJob can
+// name only members that are gone.
+func (r *resultsReconciler) passDifferences(
+	ctx context.Context, key model.Key, members []v1alpha1.EtcdMember, comparisons map[string]*v1alpha1.Comparison,
+) error {
+	if len(comparisons) == 0 {
+		return nil
+	}
+	differences := snapshotreport.Differences{}
+	for _, m := range members {
+		if c := comparisons[m.Name]; c != nil {
+			differences.Add(string(cmp.Or(c.MemberID, m.Status.ID)), model.ComparisonResult(c.Result))
+		}
+	}
+	return r.jobs.PassDifferences(ctx, key, differences)
 }
 
 // lastComparisons returns status.lastComparison for each member that has one, by the member's name.

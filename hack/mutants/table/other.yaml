@@ -826,3 +826,24 @@ mutants:
   new: ''
   tests:
   - {package: ./internal/cli, run: '^TestWhichClusterGetsThePassword$'}
+- rule: 22
+  description: a Job saves the data of a member that differs
+  file: internal/data/snapshots/save.go
+  old: 'return differs'
+  new: 'return false'
+  tests:
+  - {package: ./internal/data/snapshots, run: '^TestDifferingMemberIsSkipped$'}
+- rule: 22
+  description: the plugin saves the data of a member that differs
+  file: internal/data/snapshots/snapshotsource/member.go
+  old: 'name == "" && resultOf(c, m) == model.ComparisonDiffers'
+  new: 'false'
+  tests:
+  - {package: ./internal/data/snapshots/snapshotsource, run: '^TestDifferingMemberNeedsName$'}
+- rule: 22
+  description: disputed snapshots displace the last snapshot from before the dispute
+  file: internal/data/snapshots/retention.go
+  old: 'marked[kept] = true'
+  new: '_ = kept'
+  tests:
+  - {package: ./internal/data/snapshots, run: '^TestSnapshotsDuringDispute$'}

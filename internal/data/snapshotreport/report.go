@@ -1,5 +1,5 @@
-// Package snapshotreport defines how the pod of a snapshot Job reports damaged members. The pod has no access to the API server, so the
-// report is the first line of the pod's termination message.
+// Package snapshotreport defines what the pod of a snapshot Job learns and reports about members with wrong data. The pod has no access to the
+// API server. So the pod gets the known differences in a variable, and reports damage in the first line of its termination message.
 package snapshotreport
 
 import (

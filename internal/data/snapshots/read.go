@@ -1,6 +1,7 @@
 package snapshots
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,6 +38,8 @@ type Snapshot struct {
 	Message string                    `json:"message,omitempty"`
 	// Alarms are the alarms that a verification has found in the snapshot, such as NOSPACE.
 	Alarms []string `json:"alarms,omitempty"`
+	// IntervalSeconds is the time between the newest snapshots, if these are evenly spaced. Only the verification of a directory sets it.
+	IntervalSeconds int64 `json:"intervalSeconds,omitempty"`
 }
 
 // Selection is one file, or a cluster's snapshots in a directory or a bucket.
@@ -110,11 +113,12 @@ var errNone = errors.New("there is no snapshot")
 // last.Message gives the reason.
 func (s Selection) newest(ctx context.Context) (last Snapshot, earlier []Snapshot, err error) {
 	own := []Snapshot{parseFileName(s.file, 0)}
+	var files []bucket.Object
 	if s.file == "" {
-		all, err := list(ctx, s.in, "")
-		if err != nil {
+		if files, err = s.in.list(ctx); err != nil {
 			return last, nil, err
 		}
+		all := among(files, "")
 		if own = slices.DeleteFunc(slices.Clone(all), func(o Snapshot) bool { return o.Cluster != s.cluster || o.Cluster == "" }); len(own) == 0 {
 			return last, nil, s.notFoundError(all)
 		}
@@ -130,9 +134,11 @@ func (s Selection) newest(ctx context.Context) (last Snapshot, earlier []Snapsho
 			"The newest snapshots of these clusters are %s. Specify the snapshot to use, as in --from …/FILE, and give each cluster its own directory", len(each), s.cluster, plural.Enumerate(each))
 	}
 	last = own[len(own)-1]
+	last.IntervalSeconds = int64(intervalOf(own).Seconds())
 	if last.Message, err = whyEarlierIsBetter(ctx, s.in, own); last.Message != "" {
 		last.Message += ". Specify the file to restore, as in --from …/FILE. If the keys were deleted on purpose, delete or move the earlier snapshots"
 	}
+	last.Message = cmp.Or(last.Message, describeDispute(files, own))
 	return last, own[:len(own)-1], err
 }
 
@@ -196,6 +202,11 @@ func (s Selection) Fetch(ctx context.Context, chosen func(Snapshot)) (string, er
 // unknown.
 func (s Selection) verify(ctx context.Context) (Snapshot, error) {
 	last, earlier, err := s.newest(ctx)
+	if err == nil && s.file != "" {
+		// A restore accepts a marked file that the user has named. Verifying one file needs no permission to list.
+		files, _ := s.in.list(ctx)
+		last.Message = describeDispute(files, []Snapshot{last})
+	}
 	if err == nil {
 		err = s.check(ctx, &last)
 	}

@@ -79,12 +79,7 @@ func Describe(location string, modified time.Time) string {
 	return location
 }
 
-// list returns a cluster's snapshots, with the newest last. If cluster is empty, list returns all files that look like snapshots.
-func list(ctx context.Context, in store, cluster string) ([]Snapshot, error) {
-	files, err := in.list(ctx)
-	return among(files, cluster), err
-}
-
+// among returns a cluster's snapshots, with the newest last. If cluster is empty, among returns all files that look like snapshots.
 func among(files []bucket.Object, cluster string) (all []Snapshot) {
 	for _, f := range files {
 		if s := parseFileName(f.Name, f.Size); snapfile.Likely(f.Name, f.Size) && (cluster == "" || s.Cluster == cluster) {
@@ -168,6 +163,11 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 				"Give each cluster its own directory, and manually delete the snapshots that you no longer need", plural.Of(others, "snapshot"), own.Cluster))
 		}
 	}
+	if err == nil {
+		var kept string
+		kept, err = keepLastUndisputed(ctx, in, files, all, name)
+		marked[kept] = true
+	}
 	better := ""
 	for i := 0; i < len(all) && err == nil; i++ {
 		old, spared := keep > 0 && i < len(all)-keep, marked[all[i].Name] || all[i].Revision > now.revision
@@ -189,11 +189,14 @@ func deleteOld(ctx context.Context, in store, name string, keep int, now content
 			if err = in.remove(ctx, all[i].Name); err == nil {
 				deleted = append(deleted, all[i].Name)
 			}
+			if mark := all[i].Name + disputedSuffix; err == nil && hasFile(files, mark) {
+				err = in.remove(ctx, mark)
+			}
 		}
 	}
 	if better != "" {
 		warnings = append(warnings, "the cluster may have lost data: "+better+" has a higher revision than a later snapshot, or more than twice as many "+
-			"keys. The earlier snapshot is kept until you delete it")
+			"keys, or is the last one from before the members' data differed. The earlier snapshot is kept until you delete it")
 	}
 	if err != nil {
 		err = fmt.Errorf("%s is saved, but deleting old snapshots has failed: %w", name, err)

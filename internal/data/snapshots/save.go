@@ -38,6 +38,8 @@ type Job struct {
 	Name string
 	// Origin tells this cluster from others of the same name, whose snapshots in the Bucket are never deleted.
 	Origin string
+	// Differences is what the last comparison of the members' data has found.
+	Differences snapshotreport.Differences
 
 	// damaged has the members whose last snapshots were damaged, by ID.
 	damaged map[string]snapshotreport.Damage
@@ -112,9 +114,17 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 			return !slices.ContainsFunc(members, func(m member) bool { return m.id() == id })
 		})
 	}
+	isDisputed := slices.ContainsFunc(members, func(m member) bool { return j.Differences[m.id()] == model.ComparisonDisputed })
+	members = slices.DeleteFunc(members, func(m member) bool {
+		differs := j.Differences[m.id()] == model.ComparisonDiffers
+		if differs {
+			failures = append(failures, m.Endpoint()+" has other data than the majority: see finding HashesDiffer")
+		}
+		return differs
+	})
 	suspects := slices.DeleteFunc(slices.Clone(members), func(m member) bool { return !j.wasDamaged(m) })
 	for _, m := range append(suspects, slices.DeleteFunc(slices.Clone(members), j.wasDamaged)...) {
-		switch done, err := j.SaveFrom(ctx, m.Client); {
+		switch done, err := j.SaveFrom(ctx, m.Client, isDisputed); {
 		case done != nil:
 			done.Warnings = slices.Concat(warnings, j.forgetDamage(ctx, func(id string) bool { return id == m.id() }), done.Warnings)
 			done.Report = j.Report()
@@ -131,8 +141,8 @@ func (j *Job) saveFromAny(ctx context.Context) (*Saved, error) {
 }
 
 // SaveFrom is like Save, for a member that the caller has chosen. The snapshot gets its name only after all pages were checked. If the
-// snapshot was saved but old snapshots could not be deleted, both results are set.
-func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error) {
+// snapshot was saved but old snapshots could not be deleted, both results are set. isDisputed marks the snapshot as possibly wrong.
+func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client, isDisputed bool) (*Saved, error) {
 	to := j.store()
 	if err := j.makeDir(); err != nil {
 		return nil, err
@@ -145,7 +155,7 @@ func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error)
 	if err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(before, func(f bucket.Object) bool { return f.Name == j.Name }) {
+	if hasFile(before, j.Name) {
 		return nil, fmt.Errorf("%s exists: name another file", j.Bucket.Dir.Join(j.Name))
 	}
 	if err := CheckFreeSpace(ctx, client, j.Dir); err != nil {
@@ -166,11 +176,22 @@ func (j *Job) SaveFrom(ctx context.Context, client *etcd.Client) (*Saved, error)
 	}
 	name := cmp.Or(j.Name, fileName(j.Cluster, time.Now(), has.revision))
 	done := &Saved{Endpoint: client.Endpoint(), Revision: has.revision, Size: size}
+	if isDisputed {
+		err = markDisputed(ctx, to, name)
+	} else if hasFile(before, name+disputedSuffix) { // The mark belongs to a deleted snapshot of the same name.
+		err = to.remove(ctx, name+disputedSuffix)
+	}
+	if err != nil {
+		return nil, err
+	}
 	if done.File, err = to.publish(ctx, file.Name(), name, has); err != nil {
 		return nil, err
 	}
 	if j.Name == "" {
 		done.Deleted, done.Warnings, err = deleteOld(ctx, to, name, j.Keep, has)
+	}
+	if isDisputed {
+		done.Warnings = append(done.Warnings, DisputeWarning)
 	}
 	return done, err
 }

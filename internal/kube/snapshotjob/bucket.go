@@ -2,7 +2,6 @@ package snapshotjob
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"maps"
 	"slices"
@@ -10,15 +9,12 @@ import (
 	"time"
 
 	"github.com/spf13/pflag"
-	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/cronspec"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -64,21 +60,17 @@ func (s Schedule) IsLate(taken, now time.Time) bool {
 
 // ScheduleOf reads the CronJob of a cluster. To is zero if the CronJob does not save that cluster's snapshots.
 func (c *Client) ScheduleOf(ctx context.Context, cluster model.Key) (Schedule, error) {
-	s, job := Schedule{Cluster: cluster, CronJob: CronJobName(cluster)}, &batchv1.CronJob{}
-	object, err := c.api.Dynamic.Resource(batchv1.SchemeGroupVersion.WithResource("cronjobs")).Namespace(cluster.Namespace).Get(ctx, s.CronJob, metav1.GetOptions{})
-	if err == nil {
-		err = runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, job)
+	s := Schedule{Cluster: cluster, CronJob: CronJobName(cluster)}
+	job, err := c.readCronJob(ctx, cluster)
+	if job == nil {
+		return s, err
 	}
-	if err != nil {
-		return s, fmt.Errorf("reading CronJob %s/%s: %w", cluster.Namespace, s.CronJob, err)
+	pod := &job.Spec.JobTemplate.Spec.Template.Spec
+	s.To, s.S3, s.Origin = destination(pod)
+	if s.Image = worker.AgentImageIn(pod); len(pod.ImagePullSecrets) > 0 {
+		s.PullSecret = pod.ImagePullSecrets[len(pod.ImagePullSecrets)-1].Name
 	}
-	if pod := job.Spec.JobTemplate.Spec.Template.Spec; len(pod.Containers) > 0 && job.Annotations[v1alpha1.AnnotationSnapshotOf] == cluster.Argument() {
-		s.To, s.S3, s.Origin = destination(&pod)
-		if s.Image = pod.Containers[0].Image; len(pod.ImagePullSecrets) > 0 {
-			s.PullSecret = pod.ImagePullSecrets[len(pod.ImagePullSecrets)-1].Name
-		}
-		s.Cron, s.TimeZone, s.Suspended = job.Spec.Schedule, ptr.Deref(job.Spec.TimeZone, ""), ptr.Deref(job.Spec.Suspend, false)
-	}
+	s.Cron, s.TimeZone, s.Suspended = job.Spec.Schedule, ptr.Deref(job.Spec.TimeZone, ""), ptr.Deref(job.Spec.Suspend, false)
 	return s, nil
 }
 

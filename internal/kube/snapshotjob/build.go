@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/location"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/worker"
@@ -47,6 +48,8 @@ type Snapshots struct {
 	Bucket location.Location
 	S3     location.S3
 	Origin string
+	// Differences tells the Job which members may have wrong data.
+	Differences snapshotreport.Differences
 	// Reading, if set, makes the Job read the PVC instead of saving a snapshot. In that case, Dir may name a file.
 	Reading Reading
 	// Image is the agent's image. PullSecret optionally names a pull Secret in addition to the members' pull Secrets.
@@ -119,6 +122,9 @@ func (s *Snapshots) newPod(w worker.Builder) *corev1.Pod {
 		"--endpoints=" + strings.Join(s.Endpoints, ","),
 	}
 	volume, env := worker.ClaimSource(s.Claim), s.loginEnv()
+	if len(s.Differences) > 0 {
+		env = append(env, differencesEnv(s.Differences))
+	}
 	if s.Bucket.Kind != "" {
 		// The snapshot is saved to a file, so that the database pages can be checked before the upload.
 		volume, env, flags = corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}, append(env, s.bucketEnv()...), append(flags, s.bucketArgs()...)

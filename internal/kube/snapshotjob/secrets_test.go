@@ -1,16 +1,9 @@
 package snapshotjob
 
 import (
-	"encoding/json"
-	"io"
-	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 
-	"k8s.io/client-go/rest"
-
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -18,19 +11,7 @@ import (
 func TestRenewSnapshotSecrets(t *testing.T) {
 	s := &Snapshots{Cluster: model.Key{Kind: model.KindEtcd, Name: "main"}, Access: model.Access{TLS: true, CASecret: "ca-1", ClientSecret: "client-1"}}
 	job, patch := s.CronJob("@daily"), ""
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		body, _ := io.ReadAll(r.Body)
-		patch += string(body)
-		w.Header().Set("Content-Type", "application/json")
-		if err := json.NewEncoder(w).Encode(job); err != nil {
-			t.Error(err)
-		}
-	}))
-	defer server.Close()
-	c, err := kubeclient.New(&rest.Config{Host: server.URL})
-	if err != nil {
-		t.Fatal(err)
-	}
+	c := serveCronJob(t, job, &patch)
 	for name, tc := range map[string]struct {
 		access  model.Access
 		of      string
@@ -42,7 +23,7 @@ func TestRenewSnapshotSecrets(t *testing.T) {
 		"another's CronJob": {model.Access{TLS: true, CASecret: "ca-2"}, "", false},
 	} {
 		patch, job.Annotations[v1alpha1.AnnotationSnapshotOf] = "", tc.of
-		changed, err := New(c).RenewSnapshotSecrets(t.Context(), s.Cluster, func() (model.Access, error) { return tc.access, nil })
+		changed, err := c.RenewSnapshotSecrets(t.Context(), s.Cluster, func() (model.Access, error) { return tc.access, nil })
 		if err != nil || changed != tc.changed || changed != (strings.Contains(patch, `"ca-2"`) && strings.Contains(patch, `"client-2"`)) {
 			t.Errorf("%s: changed: %t, by %s: %v", name, changed, patch, err)
 		}

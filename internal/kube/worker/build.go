@@ -114,6 +114,14 @@ func installerOf(pod *corev1.Pod) *corev1.Container {
 	return nil
 }
 
+// AgentImageIn returns the agent's image in the spec of a pod from AgentPod. The main container may have etcd's image.
+func AgentImageIn(spec *corev1.PodSpec) string {
+	if installer := installerOf(&corev1.Pod{Spec: *spec}); installer != nil {
+		return installer.Image
+	}
+	return spec.Containers[0].Image
+}
+
 // AgentImage returns the image of the init container that installs the agent in the members' pods. It returns an empty string if etcd does
 // not run under an agent that is installed in this way.
 func (w Builder) AgentImage() string {

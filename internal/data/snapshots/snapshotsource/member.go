@@ -50,6 +50,11 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 			"To save a member's data anyway, specify that member with --member. See '%s'",
 			see)
 	}
+	all = slices.DeleteFunc(all, func(m *model.Member) bool { return name == "" && resultOf(c, m) == model.ComparisonDiffers })
+	if len(all) == 0 {
+		return nil, fmt.Errorf("the members that respond have other data than the majority. "+
+			"To save a member's data anyway, specify that member with --member. See '%s'", see)
+	}
 	rank := func(m *model.Member) int {
 		switch live := m.Live.Value; {
 		case live.Learner:
@@ -65,6 +70,21 @@ func ChooseMember(c *model.Cluster, name, see string) (*model.Member, error) {
 	return slices.MinFunc(all, func(a, b *model.Member) int {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(b.Revision.Value, a.Revision.Value))
 	}), nil
+}
+
+// resultOf returns the result of a member's last comparison. It returns an empty string if the member's data was never compared.
+func resultOf(c *model.Cluster, m *model.Member) model.ComparisonResult {
+	if last := c.LastComparison(m); last != nil {
+		return last.Result
+	}
+	return ""
+}
+
+// IsDisputed reports whether a member's data may be wrong by the last comparison. A dispute covers all members, because a member that has joined since
+// has a copy of disputed data.
+func IsDisputed(c *model.Cluster, m *model.Member) bool {
+	return resultOf(c, m) == model.ComparisonDiffers ||
+		slices.ContainsFunc(c.Members, func(other model.Member) bool { return resultOf(c, &other) == model.ComparisonDisputed })
 }
 
 // hasCorruptAlarm reports whether any member has raised a CORRUPT alarm for m, or without a member ID. An alarm has no ID if etcd could not

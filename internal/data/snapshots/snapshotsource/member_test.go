@@ -85,3 +85,22 @@ func TestDivergedMemberNeedsName(t *testing.T) {
 		}
 	}
 }
+
+func TestDifferingMemberNeedsName(t *testing.T) {
+	c := &model.Cluster{}
+	for id, result := range map[string]model.ComparisonResult{"leader": model.ComparisonEqual, "follower": model.ComparisonDiffers} {
+		c.Members = append(c.Members, model.Member{
+			Name: id, ID: model.Known(id, model.SourceLive, time.Time{}), PublishedComparison: &model.Comparison{Result: result, MemberID: id},
+			Live: model.Known(model.Live{Serves: true, Leader: "leader"}, model.SourceLive, time.Time{}),
+		})
+	}
+	for name, want := range map[string]string{"": "leader", "follower": "follower"} {
+		if m, err := ChooseMember(c, name, "doctor"); err != nil || m.Name != want || IsDisputed(c, m) != (want == "follower") {
+			t.Errorf("name %q: got %v and %v", name, m, err)
+		}
+	}
+	c.Member("follower").PublishedComparison.Result = model.ComparisonDisputed
+	if !IsDisputed(c, c.Member("leader")) {
+		t.Error("a dispute does not cover all members")
+	}
+}
