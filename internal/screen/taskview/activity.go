@@ -127,6 +127,8 @@ func describeStep(t *v1alpha1.EtcdMemberTask, s v1alpha1.TaskStep, before string
 		return "" // The volumes exist, and only get the learner's ID.
 	case name == step.TransferLeader && s.Object != "":
 		return "handing the leadership to " + s.Object
+	case name == step.RemoveMember && before == rejoining:
+		return "" // Removing an unstarted entry is a part of that activity.
 	case name == step.RemoveMember && t.Status.RecordOf(s.Member).Join != nil:
 		return "leaving the member list, to join again"
 	case name == restore.StartMembers && s.Remark != "":
