@@ -24,6 +24,8 @@
 //   - A leader that starts saves the writes since the last snapshot, or a full snapshot if the writes are compacted.
 //   - A single member does not start on data that is older than the latest snapshot.
 //   - A member whose database cannot be opened is removed and rejoins. The removal is retried until the cluster responds.
+//   - The sidecar finds its member in the member list only by name. If a voter's entry has no name, the sidecar deletes the data and exits,
+//     until someone removes the entry.
 //   - Component protection ([Protect]) uses a policy instead of a webhook.
 //   - Pods have druid's two containers. `etcd` starts etcd after `backup-restore` has prepared the data directory, and checks readiness with
 //     a linearizable read every two seconds. `backup-restore` replaces a listed member that has an empty directory with a learner. Half a

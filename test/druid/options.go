@@ -2,6 +2,9 @@ package druid
 
 import "time"
 
+// AnnotationStartLast, on a member's Lease, makes the member's sidecar wait until the other members serve. That imitates a late pod.
+const AnnotationStartLast = "druid-standin.etcdmember.local/start-last"
+
 // Options configure the fake. [OnLab] sets the images.
 type Options struct {
 	// AutoReconcile applies spec changes immediately, and recreates missing objects on every synchronization. If false, which is druid's

@@ -1,8 +1,13 @@
 package cluster
 
 import (
+	"context"
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -12,6 +17,7 @@ import (
 
 	etcdclient "github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/test/druid"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -37,6 +43,41 @@ func (r *rollingCluster) replace(t *testing.T, member string, args ...string) *v
 	r.wantNothingLeft(t, task)
 	r.wantTrueMembers(t)
 	return task
+}
+
+// replaceUnstarted gives a member of etcd-druid a voter's entry without a name, and follows the advice of doctor.
+func (r *rollingCluster) replaceUnstarted(t *testing.T, p *druidPods) {
+	member := r.followers(t)[0]
+	s, err := r.patientAsker(t, member).Status(t.Context())
+	e2e.NoError(t, err)
+	leader := r.patientAsker(t, r.etcd.Leader(t))
+	_, list, err := leader.MemberList(t.Context(), etcdclient.Linearizable)
+	e2e.NoError(t, err)
+	entry := list[slices.IndexFunc(list, func(m etcdclient.Member) bool { return m.ID == s.MemberID })]
+
+	sidecar := r.lab.Freeze(t, p.Namespace, member, druid.BackupRestoreContainer) // The sidecar would add the member first.
+	e2e.Eventually(t, e2e.Settled, func() error { return leader.RemoveMember(t.Context(), entry.ID) })
+	client := p.Client(t)
+	e2e.Eventually(t, e2e.Settled, func() error {
+		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		defer cancel()
+		if _, err := client.MemberAdd(ctx, entry.PeerURLs); !errors.Is(err, rpctypes.ErrPeerURLExist) {
+			return err
+		}
+		return nil
+	})
+	sidecar.Heal(t)
+
+	e2e.Eventually(t, e2e.Settled, func() error {
+		run := r.plugin(t, "doctor", "main", "--live", e2e.Patiently)
+		if !strings.Contains(run.Stdout, "has no name") || !strings.Contains(run.Stdout, "replace etcd/main "+member) {
+			return fmt.Errorf("doctor does not advise replacing %s: %+v", member, run)
+		}
+		t.Logf("doctor:\n%s", run.Stdout)
+		return nil
+	})
+	r.replace(t, member)
+	p.wellSaid(t)
 }
 
 // verify has a pod read the kept volume of a member that had that status, and wants the volume to be as it was.

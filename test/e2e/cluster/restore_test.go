@@ -16,6 +16,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/druid"
@@ -280,6 +281,7 @@ func TestRestoreDruid(t *testing.T) {
 			t.Errorf("the Etcd still has annotation %s", name)
 		}
 	}
+	t.Run("an unstarted member", func(t *testing.T) { r.replaceUnstarted(t, p) })
 }
 
 func (r *rollingCluster) restoreSurvivor(t *testing.T, p *druidPods) {
@@ -293,7 +295,7 @@ func (r *rollingCluster) restoreSurvivor(t *testing.T, p *druidPods) {
 	r.finish(t, w)
 }
 
-// restoreBackup loses all volumes, after the backup was verified with and without a gap.
+// restoreBackup loses all volumes, after the backup was verified with and without a gap. One restored member starts after the others.
 func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 	id, w := r.identity(t), e2e.StartWriter(t, p.Client(t), 50*time.Millisecond) // each snapshot needs a write
 	for _, kind := range []string{"full", "delta"} {
@@ -328,6 +330,9 @@ func (r *rollingCluster) restoreBackup(t *testing.T, p *druidPods) {
 		for i := range p.Pods() {
 			r.etcd.LoseClaim(t, i)
 		}
+		late := []byte(`{"metadata":{"annotations":{"` + druid.AnnotationStartLast + `":""}}}`)
+		_, err := r.lab.Client().CoordinationV1().Leases(p.Namespace).Patch(t.Context(), "main-0", types.MergePatchType, late, metav1.PatchOptions{})
+		e2e.NoError(t, err)
 	})
 	for _, f := range faults {
 		f.Heal(t)

@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 	"go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	coordinationv1 "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
@@ -162,8 +163,15 @@ func (s *sidecar) serveSnapshot(w http.ResponseWriter, r *http.Request, lease, k
 	fmt.Fprintf(w, `{"createdOn":%q,"kind":%q,"startRevision":0,"lastRevision":%d}`, time.Now().UTC().Format(time.RFC3339), kind, revision)
 }
 
+// errLearnerRefused ends the sidecar.
+var errLearnerRefused = errors.New("unable to add a learner in a cluster: error while adding member as a learner: etcdserver: unhealthy cluster")
+
 func (s *sidecar) initialize(ctx context.Context) {
 	config, err := s.prepare(ctx)
+	if errors.Is(err, errLearnerRefused) {
+		fmt.Fprintf(os.Stderr, "time=%q level=fatal msg=%q actor=initializer\n", time.Now().UTC().Format(time.RFC3339), err)
+		os.Exit(1)
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err != nil {
@@ -209,7 +217,7 @@ func (s *sidecar) settings() (settings, error) {
 }
 
 // prepare prepares the data directory and returns etcd's configuration. A listed member without data is removed and rejoins as a learner.
-// An unlisted member joins.
+// An unlisted member joins. A voter whose entry has no name loses its data, and cannot join.
 func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 	set, err := s.settings()
 	if err != nil {
@@ -235,6 +243,9 @@ func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 	if err != nil && corrupt {
 		return nil, fmt.Errorf("can't remove member %s, whose data is corrupt: %w", set.name, err)
 	}
+	if err != nil && s.startsLast(ctx, set.name) {
+		return nil, fmt.Errorf("member %s starts last, and the cluster does not answer yet: %w", set.name, err)
+	}
 	if err != nil {
 		return set.all, s.alone(ctx, set, valid, err)
 	}
@@ -252,8 +263,9 @@ func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 			return nil, err
 		}
 	case byURL >= 0 && !members[byURL].Learner:
-		log.Printf("member %s has not started yet in a cluster that has just begun", set.name)
-		return set.all, s.empty(valid)
+		// The real sidecar knows a member only by its name. The etcd 3.5.27 in its pods adds no learner while a voter is down.
+		log.Printf("the member list lacks the name %s, so this is a scale-up", set.name)
+		return nil, errors.Join(s.empty(false), errLearnerRefused)
 	}
 	if err := s.empty(false); err != nil {
 		return nil, err
@@ -281,6 +293,12 @@ func (s *sidecar) prepare(ctx context.Context) (map[string]any, error) {
 	config := maps.Clone(set.all)
 	config["initial-cluster"], config["initial-cluster-state"] = strings.Join(initial, ","), "existing"
 	return config, nil
+}
+
+// startsLast reports whether the member's Lease has druid.AnnotationStartLast.
+func (s *sidecar) startsLast(ctx context.Context, name string) bool {
+	lease, err := s.leases.Get(ctx, name, metav1.GetOptions{})
+	return err == nil && metav1.HasAnnotation(lease.ObjectMeta, "druid-standin.etcdmember.local/start-last")
 }
 
 // alone decides what to do if the cluster does not respond. A former member without data must wait for the others, because starting would
