@@ -1,12 +1,20 @@
 package controller
 
 import (
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeclient"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/snapshotjob"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/compare"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -58,5 +66,27 @@ func TestOnlyEqualHashesEndADifference(t *testing.T) {
 		if got, err := equalResults(members, []compare.Result{hashed(0xa, 1), c.second}, time.Now()); len(got) != c.want {
 			t.Errorf("%s: got %v (%v), want %d results", name, got, err, c.want)
 		}
+	}
+}
+
+func TestDifferenceReachesTheCronJob(t *testing.T) {
+	_, members := watched(t)
+	key, patch := model.Key{Namespace: "n", Kind: model.KindStatefulSet, Name: "main"}, ""
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		patch += string(body)
+		w.Header().Set("Content-Type", "application/json")
+		_ = json.NewEncoder(w).Encode((&snapshotjob.Snapshots{Cluster: key}).CronJob("@daily"))
+	}))
+	defer server.Close()
+	api, err := kubeclient.New(&rest.Config{Host: server.URL})
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = (&resultsReconciler{jobs: snapshotjob.New(api)}).passDifferences(t.Context(), key, members, map[string]*v1alpha1.Comparison{
+		members[0].Name: {Result: v1alpha1.ComparisonEqual, MemberID: "a0"}, members[2].Name: {Result: v1alpha1.ComparisonDiffers, MemberID: "a2"},
+	})
+	if err != nil || !strings.Contains(patch, `"value":"a2=Differs"`) {
+		t.Errorf("sent %s, %v", patch, err)
 	}
 }
