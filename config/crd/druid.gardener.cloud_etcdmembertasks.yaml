@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    etcdmember.github.io/schema-version: "10"
+    etcdmember.github.io/schema-version: "11"
   labels:
     app.kubernetes.io/part-of: kubectl-etcdmember
   name: etcdmembertasks.druid.gardener.cloud
@@ -1720,6 +1720,11 @@ spec:
                                 alarmed is true if the state is Corrupt only because the CORRUPT alarm is raised for the member. Such data is restored if you name
                                 the member as the source.
                               type: boolean
+                            auth:
+                              description: auth is a checksum of the users and the
+                                roles. The field is absent if they were not read.
+                              maxLength: 16
+                              type: string
                             beganAt:
                               description: beganAt is when the cluster of this data
                                 was first started. The field is absent if the log
@@ -1729,7 +1734,7 @@ spec:
                               type: string
                             checkpoints:
                               description: |-
-                                checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
+                                checkpoints lists checksums of the keys at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
                                 shows that two copies of data have one history up to that revision.
                               maxLength: 512
                               type: string
@@ -1740,11 +1745,25 @@ spec:
                               minLength: 1
                               pattern: ^[0-9a-f]{1,16}$
                               type: string
+                            compactRevision:
+                              description: compactRevision is the lowest revision
+                                at which the keys can be read. The field is absent
+                                if no compaction is known.
+                              format: int64
+                              minimum: 1
+                              type: integer
                             dataPath:
                               description: dataPath is the location of the data directory.
                                 The value is the name of a volume claim template,
                                 followed by a path on that volume.
                               maxLength: 1024
+                              type: string
+                            dataSince:
+                              description: dataSince is when the first volume with
+                                this data was requested. The field is absent if the
+                                time is unknown.
+                              format: date-time
+                              pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                               type: string
                             dbSize:
                               anyOf:
@@ -1758,6 +1777,46 @@ spec:
                                 no data when they were read after all members had
                                 stopped. Such volumes can be pruned.
                               type: boolean
+                            ends:
+                              description: ends says what this data has where other
+                                copies end. The field is set only if checkpoints and
+                                entries have not settled a comparison.
+                              properties:
+                                checkpoints:
+                                  description: checkpoints lists the checksums of
+                                    the keys at these revisions, as REVISION:HASH
+                                    with spaces between them.
+                                  maxLength: 512
+                                  type: string
+                                entries:
+                                  description: entries lists the checksums of the
+                                    requests at these indexes, as INDEX:TERM:CHECKSUM
+                                    with spaces between them.
+                                  maxLength: 1024
+                                  type: string
+                                indexes:
+                                  description: indexes lists the log entries that
+                                    the task has asked about.
+                                  items:
+                                    format: int64
+                                    type: integer
+                                  maxItems: 12
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                pending:
+                                  description: pending is true until the task has
+                                    read the data again.
+                                  type: boolean
+                                revisions:
+                                  description: revisions lists the revisions that
+                                    the task has asked about.
+                                  items:
+                                    format: int64
+                                    type: integer
+                                  maxItems: 12
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
                             entries:
                               description: |-
                                 entries lists checksums of some entries of the log, as INDEX:TERM:CHECKSUM with spaces between them. Logs with different entries at
@@ -1829,10 +1888,24 @@ spec:
                               maxItems: 48
                               type: array
                               x-kubernetes-list-type: atomic
+                            lastCommitted:
+                              description: lastCommitted is the index of the last
+                                request that is certainly committed. The field is
+                                absent if the index is unknown.
+                              format: int64
+                              minimum: 1
+                              type: integer
                             learner:
                               description: learner is true if the member's own data
                                 shows that the member does not vote.
                               type: boolean
+                            logStart:
+                              description: logStart is the index from which the WAL
+                                has every entry. The field is absent if no WAL was
+                                read.
+                              format: int64
+                              minimum: 1
+                              type: integer
                             member:
                               description: member is the member's name.
                               maxLength: 63
@@ -2013,6 +2086,10 @@ spec:
                                 if the WAL is in the data directory.
                               maxLength: 1024
                               type: string
+                            withoutLog:
+                              description: withoutLog is true if the WAL is missing,
+                                or has no readable entry.
+                              type: boolean
                             writtenAt:
                               description: writtenAt is when the log was last written
                                 to.
@@ -2084,6 +2161,11 @@ spec:
                         maxItems: 8
                         type: array
                         x-kubernetes-list-type: set
+                      checkpoints:
+                        description: checkpoints lists checksums of the keys at round
+                          revisions, in the same form as for a member's data.
+                        maxLength: 512
+                        type: string
                       dbSize:
                         anyOf:
                         - type: integer
@@ -2205,6 +2287,36 @@ spec:
                     format: int64
                     minimum: 0
                     type: integer
+                  consent:
+                    description: |-
+                      consent records which copies of data the confirmation covers. The task sets the field when it asks for confirmation, or else before
+                      it stops the members.
+                    properties:
+                      givenUp:
+                        description: givenUp lists the copies that the restored cluster
+                          may lack. The list is empty without allowDataLoss.
+                        items:
+                          maxLength: 280
+                          type: string
+                        maxItems: 256
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      proven:
+                        description: proven lists the archives that the source is
+                          proven to contain. An archive cannot change, so the task
+                          does not compare these again.
+                        items:
+                          maxLength: 280
+                          type: string
+                        maxItems: 15
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      source:
+                        description: source is the copy that is restored. The field
+                          is absent for a snapshot that is none of these copies.
+                        maxLength: 280
+                        type: string
+                    type: object
                   continued:
                     description: |-
                       continued lists the archives that the restored cluster continues, as pv/NAME or volumesnapshot/NAME. The list is recorded together with
@@ -2226,6 +2338,11 @@ spec:
                             alarmed is true if the state is Corrupt only because the CORRUPT alarm is raised for the member. Such data is restored if you name
                             the member as the source.
                           type: boolean
+                        auth:
+                          description: auth is a checksum of the users and the roles.
+                            The field is absent if they were not read.
+                          maxLength: 16
+                          type: string
                         beganAt:
                           description: beganAt is when the cluster of this data was
                             first started. The field is absent if the log has lost
@@ -2235,7 +2352,7 @@ spec:
                           type: string
                         checkpoints:
                           description: |-
-                            checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
+                            checkpoints lists checksums of the keys at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
                             shows that two copies of data have one history up to that revision.
                           maxLength: 512
                           type: string
@@ -2246,11 +2363,25 @@ spec:
                           minLength: 1
                           pattern: ^[0-9a-f]{1,16}$
                           type: string
+                        compactRevision:
+                          description: compactRevision is the lowest revision at which
+                            the keys can be read. The field is absent if no compaction
+                            is known.
+                          format: int64
+                          minimum: 1
+                          type: integer
                         dataPath:
                           description: dataPath is the location of the data directory.
                             The value is the name of a volume claim template, followed
                             by a path on that volume.
                           maxLength: 1024
+                          type: string
+                        dataSince:
+                          description: dataSince is when the first volume with this
+                            data was requested. The field is absent if the time is
+                            unknown.
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                           type: string
                         dbSize:
                           anyOf:
@@ -2264,6 +2395,46 @@ spec:
                             data when they were read after all members had stopped.
                             Such volumes can be pruned.
                           type: boolean
+                        ends:
+                          description: ends says what this data has where other copies
+                            end. The field is set only if checkpoints and entries
+                            have not settled a comparison.
+                          properties:
+                            checkpoints:
+                              description: checkpoints lists the checksums of the
+                                keys at these revisions, as REVISION:HASH with spaces
+                                between them.
+                              maxLength: 512
+                              type: string
+                            entries:
+                              description: entries lists the checksums of the requests
+                                at these indexes, as INDEX:TERM:CHECKSUM with spaces
+                                between them.
+                              maxLength: 1024
+                              type: string
+                            indexes:
+                              description: indexes lists the log entries that the
+                                task has asked about.
+                              items:
+                                format: int64
+                                type: integer
+                              maxItems: 12
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            pending:
+                              description: pending is true until the task has read
+                                the data again.
+                              type: boolean
+                            revisions:
+                              description: revisions lists the revisions that the
+                                task has asked about.
+                              items:
+                                format: int64
+                                type: integer
+                              maxItems: 12
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          type: object
                         entries:
                           description: |-
                             entries lists checksums of some entries of the log, as INDEX:TERM:CHECKSUM with spaces between them. Logs with different entries at
@@ -2335,10 +2506,23 @@ spec:
                           maxItems: 48
                           type: array
                           x-kubernetes-list-type: atomic
+                        lastCommitted:
+                          description: lastCommitted is the index of the last request
+                            that is certainly committed. The field is absent if the
+                            index is unknown.
+                          format: int64
+                          minimum: 1
+                          type: integer
                         learner:
                           description: learner is true if the member's own data shows
                             that the member does not vote.
                           type: boolean
+                        logStart:
+                          description: logStart is the index from which the WAL has
+                            every entry. The field is absent if no WAL was read.
+                          format: int64
+                          minimum: 1
+                          type: integer
                         member:
                           description: member is the member's name.
                           maxLength: 63
@@ -2518,6 +2702,10 @@ spec:
                             WAL is in the data directory.
                           maxLength: 1024
                           type: string
+                        withoutLog:
+                          description: withoutLog is true if the WAL is missing, or
+                            has no readable entry.
+                          type: boolean
                         writtenAt:
                           description: writtenAt is when the log was last written
                             to.
@@ -2546,6 +2734,10 @@ spec:
                   fromBackup:
                     description: fromBackup is true if the task restores the backup
                       instead of a member's data.
+                    type: boolean
+                  hasArchives:
+                    description: hasArchives is true if the cluster has archives,
+                      including those that the task does not read.
                     type: boolean
                   idleChecksum:
                     description: |-

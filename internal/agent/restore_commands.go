@@ -70,7 +70,12 @@ func (r *restorer) survey(c *cobra.Command, _ []string) error {
 			return context.Cause(c.Context())
 		}
 	}
-	found := rebuild.Survey(c.Context(), r.pod.Old)
+	if r.job != "" {
+		if err := r.read(); err != nil {
+			return err
+		}
+	}
+	found := rebuild.Survey(c.Context(), r.pod.Old, r.pod.Job)
 	if r.keys && found.Sound {
 		var err error
 		if found.Keys, err = rebuild.CountKeys(c.Context(), r.pod.Old, found.Layout); err != nil {

@@ -79,8 +79,8 @@ as a new cluster. The old volumes are kept.
 If etcd-druid's sidecar has reported a backup that is newer than the data of every member, that backup is restored. The backup is
 read before any member is stopped. Archives are read too, but are restored only if you select one.
 
---allow-data-loss is required if writes are known to be lost, if a member or an archive may have writes that the source lacks, or
-if some data could not be read. Run the command without that flag first. A refusal then lists each copy of the data with its
+--allow-data-loss is required if writes are known to be lost, or unless the source is proven to contain every volume, archive, backup
+and scheduled snapshot. Run the command without that flag first. A refusal then lists each copy of the data with its
 command, and so does the refusal of a split cluster.
 
 --from selects the source of the data:

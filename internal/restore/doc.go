@@ -29,10 +29,10 @@
 //	statement     the statement, and other text for the user
 //	choice        whether the source needs consent, and which other copies the user can choose
 //	restart       whether the members can start with their old data
-//	loss          which writes the source lacks
+//	loss          which writes the source lacks, and how many
 //	newcluster    the size, peer URLs and directories of the restored cluster
-//	datasource    which data is restored
+//	datasource    which copies exist, and which copy is restored
 //
-// Package safety/history compares two copies of data.
+// Package safety/history has the proofs that the source contains a copy.
 // Package restorepods reads the Kubernetes objects and carries out the steps. Package clone checks and adopts the target of a restore into a new StatefulSet.
 package restore

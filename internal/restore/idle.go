@@ -36,7 +36,7 @@ func (o *Objects) IdleChecksum() string {
 func (v *View) CanReuseSurvey(member string) bool {
 	d := DataOf(v.Data, member)
 	// Only a new report can show that a volume without writes is empty.
-	hasIntactWrites := d != nil && d.State == v1alpha1.RestoreDataSound && d.Revision > 1
+	hasIntactWrites := d != nil && d.State == v1alpha1.RestoreDataSound && d.Revision > 1 && !NeedsRead(d)
 	// Alarms are not recorded, so one member's alarm may be known only from another member's report.
 	hasAlarm := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return IsTrue(d.Alarmed) })
 	return hasIntactWrites && !hasAlarm && v.IdleAtSurvey != "" && v.IdleAtSurvey == v.IdleChecksum()

@@ -104,11 +104,17 @@ type Found struct {
 	Learner bool `json:"learner,omitempty"`
 	// Origin is a checksum of the log's first request. It is empty if the log no longer contains that request.
 	Origin string `json:"origin,omitempty"`
-	// Hashes and Checkpoints are set only for intact data.
-	Hashes      []v1alpha1.RestoreHash `json:"hashes,omitempty"`
-	Checkpoints string                 `json:"checkpoints,omitempty"`
-	// Entries has checksums of some requests in the log.
-	Entries string `json:"entries,omitempty"`
+	// Hashes is set only for intact data.
+	Hashes []v1alpha1.RestoreHash `json:"hashes,omitempty"`
+	Checksums
+	// Entries has checksums of some requests in the log. EndEntries has the requests that the job has asked about.
+	Entries    string `json:"entries,omitempty"`
+	EndEntries string `json:"endEntries,omitempty"`
+	// WithoutLog is true if damaged data has no readable entry in a WAL.
+	WithoutLog bool `json:"withoutLog,omitempty"`
+	// LogStart is the index from which the log has every entry. LastCommitted is the index of the last committed request.
+	LogStart      uint64 `json:"logStart,omitempty"`
+	LastCommitted uint64 `json:"lastCommitted,omitempty"`
 	// Began is when the cluster was first started. It is zero if the log has lost its beginning.
 	Began time.Time `json:"began,omitzero"`
 	// Terms lists the last MaxTerms terms that have committed entries.
@@ -125,6 +131,16 @@ type Found struct {
 	Version string `json:"version,omitempty"`
 }
 
+// Checksums lets a task compare the contents of two databases. The fields are empty if the keys were not read.
+type Checksums struct {
+	// Checkpoints has checksums of the keys at round revisions. EndCheckpoints has those at the revisions that the job has asked about.
+	Checkpoints    string `json:"checkpoints,omitempty"`
+	EndCheckpoints string `json:"endCheckpoints,omitempty"`
+	// Compacted is the compact revision, and Auth is a checksum of the users and the roles.
+	Compacted int64  `json:"compacted,omitempty"`
+	Auth      string `json:"auth,omitempty"`
+}
+
 // MaxKnownIDs and MaxTerms limit the lists in a worker's report.
 const (
 	MaxKnownIDs = history.MaxKnownIDs
@@ -137,11 +153,11 @@ type Original struct {
 	Voters   int   `json:"voters,omitempty"`
 	// IDs has the IDs of the current and the removed members, separated by spaces.
 	IDs string `json:"ids,omitempty"`
-	// Checkpoints is empty unless the job has requested checkpoints.
-	Checkpoints string `json:"checkpoints,omitempty"`
+	// Checksums is empty unless the job has requested checkpoints.
+	Checksums
 }
 
-// Job tells a worker which data to build.
+// Job tells a worker which data to build. A Reader gets only Ends and Indexes.
 type Job struct {
 	// Layout is where the new data goes. From is where the source member has its data. From is zero if both places are the same.
 	Layout Layout `json:"layout"`
@@ -166,10 +182,11 @@ type Job struct {
 	Damaged   bool `json:"damaged,omitempty"`
 	AllowLoss bool `json:"allowLoss,omitempty"`
 	AddLog    bool `json:"addLog,omitempty"`
-	// Checkpoints is true if the worker hashes the source, so that the source can be compared with archives. That reads every value.
+	// Checkpoints is true if the worker hashes the source, so that the source can be compared with other copies. That reads every value.
 	Checkpoints bool `json:"checkpoints,omitempty"`
-	// Ends lists the last revisions of those archives, at which the source is hashed too.
-	Ends []int64 `json:"ends,omitempty"`
+	// Ends lists the last revisions of those copies, at which the source is hashed too. Indexes lists their last requests.
+	Ends    []int64 `json:"ends,omitempty"`
+	Indexes []int64 `json:"indexes,omitempty"`
 	// Token distinguishes the new cluster from all others.
 	Token string `json:"token"`
 	// Former is the ID of the cluster that the data is from.
@@ -206,8 +223,8 @@ type Made struct {
 	Log  string `json:"log,omitempty"`
 	// Snapshot has the name and the time of the file that the worker has read from a PVC.
 	Snapshot string `json:"snapshot,omitempty"`
-	// LogApplied is true if the WAL continued the snapshot, and was applied.
-	LogApplied bool `json:"logApplied,omitempty"`
+	// LogEnd is the last entry of that WAL which was applied. It is 0 if the WAL did not continue the snapshot.
+	LogEnd uint64 `json:"logEnd,omitempty"`
 	// From describes the source, including the writes from the WAL.
 	From Original `json:"from,omitzero"`
 	// Owner is the user who may read the snapshot, if the worker failed for lack of permission. It is 0 if there is no such user other than

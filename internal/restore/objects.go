@@ -22,6 +22,8 @@ type Objects struct {
 	// Store is true if the StatefulSet has a backup sidecar with a store. BackupReader is the worker that reads the latest backup.
 	Store        bool
 	BackupReader Worker
+	// Scheduled is the newest snapshot of the cluster's schedule. It is nil if no CronJob of the plugin has saved a snapshot.
+	Scheduled *model.ScheduledSnapshot
 	// ArchiveReaders has the workers that survey archives, by the name of the archive.
 	ArchiveReaders map[string]Worker
 	// MissingSnapshotClaim names a PVC that the plugin has yet to create from the requested VolumeSnapshot. It is empty if no PVC is missing.
@@ -117,7 +119,8 @@ type Pod struct {
 // Claim describes a PVC of a member, and the volume that replaces the PVC's current volume.
 type Claim struct {
 	Name, UID string
-	Created   time.Time
+	// DataSince is when the first PVC with the same data was created. It is zero if that is unknown.
+	Created, DataSince time.Time
 	// Volume is the bound volume. It is empty if the PVC does not exist or is not bound.
 	Volume string
 	// NewVolume is the volume with the restored data. It is empty until that volume exists.

@@ -17,6 +17,8 @@ const (
 	RecordArchives step.Name = "RecordArchives"
 	// RecordSurvey records the state of each member's data.
 	RecordSurvey step.Name = "RecordSurvey"
+	// AskAboutEnds records the places at which other copies end, so that the source is read again and compared at those places.
+	AskAboutEnds step.Name = "AskAboutEnds"
 	// RecordMembers records the names in the step's argument as the members of the restored cluster, and deletes the workers of the previous list.
 	RecordMembers step.Name = "RecordMembers"
 	// ReadBackup runs the cluster's own backup sidecar, which restores the latest backup to a temporary volume.
@@ -83,6 +85,7 @@ var Steps = map[step.Name]safety.Effect{
 	SurveyArchives: noEffect,
 	RecordArchives: noEffect,
 	RecordSurvey:   noEffect,
+	AskAboutEnds:   noEffect,
 	RecordMembers:  noEffect,
 	ReadBackup:     noEffect, // No member uses the temporary volume.
 	RecordBackup:   noEffect,

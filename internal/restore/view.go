@@ -61,6 +61,8 @@ type View struct {
 	IdleAtSurvey string
 	// Archives lists the requested archive, and the archives whose data is not proven to exist in another copy.
 	Archives []v1alpha1.RestoreArchive
+	// HasArchives is true if the cluster has any archive, even if that list lacks the archive.
+	HasArchives bool
 	// ArchivesUnlisted says why that list may be incomplete. It is empty if all archives could be listed.
 	ArchivesUnlisted string
 	// OldCluster is set if the task fills a new cluster, and the data that the old cluster has left behind counts.
@@ -81,6 +83,8 @@ type View struct {
 	Statement *v1alpha1.RestoreStatement
 	// Asked is true if the task has asked the user to confirm the statement.
 	Asked bool
+	// Consent lists the copies that the confirmation covers. It is nil until the task asks, or stops the members.
+	Consent *v1alpha1.RestoreConsent
 	// ScaledToZero is true if the StatefulSet already had no replicas when the task stopped the members.
 	ScaledToZero bool
 	// ConfirmedMember and ConfirmedRevision describe the source at the time when the members were stopped.
@@ -146,6 +150,8 @@ type View struct {
 	Hibernated bool
 	// Announced is the backup's last revision according to the sidecar's Leases. It is 0 if the revision is unknown.
 	Announced int64
+	// AnnouncedAt is when the sidecar last renewed those Leases, and FullSnapshotAt is when the last full snapshot was taken.
+	AnnouncedAt, FullSnapshotAt time.Time
 	// BackedUp is true if the sidecar has announced a full snapshot of the restored cluster.
 	BackedUp bool
 	// StatusLags is true if the status of the Etcd resource or of an EtcdMember does not show the restored members yet.
@@ -198,7 +204,7 @@ func (v *View) IsBeforeFirstRead() bool {
 
 // IsSurveyed reports whether the task has tried to read the data of every member and of every archive.
 func (v *View) IsSurveyed() bool {
-	return len(v.Data) > 0 && !slices.ContainsFunc(v.All(), func(m Member) bool { return DataOf(v.Data, m.Name) == nil }) &&
+	return len(v.Data) > 0 && !slices.ContainsFunc(v.All(), func(m Member) bool { return NeedsRead(DataOf(v.Data, m.Name)) }) &&
 		!slices.ContainsFunc(v.Archives, func(a v1alpha1.RestoreArchive) bool { return IsTrue(a.Pending) })
 }
 
@@ -280,6 +286,11 @@ func (v *View) ReportedData() *v1alpha1.RestoreMade {
 // DataOf returns the surveyed data of a member, or nil if none is recorded.
 func DataOf(all []v1alpha1.RestoreData, member string) *v1alpha1.RestoreData {
 	return history.DataOf(all, member)
+}
+
+// NeedsRead reports whether data has yet to be read, or to be read again for a question about the ends of other copies. d may be nil.
+func NeedsRead(d *v1alpha1.RestoreData) bool {
+	return d == nil || (d.Ends != nil && IsTrue(d.Ends.Pending))
 }
 
 // ArchiveNamed returns the record of an archive, or nil if there is none.

@@ -50,10 +50,6 @@ type Survey struct {
 
 // ArchivesToRead returns the cluster's own archives whose data is not proven to exist in other data of the survey.
 func ArchivesToRead(own []model.Archive, s Survey) (unproven []model.Archive) {
-	byName := map[string]model.Archive{}
-	for _, a := range own {
-		byName[a.Name] = a
-	}
 	var holders []string
 	for volume, d := range s.Volumes {
 		if d == nil || (history.IsUsable(d) && d.Revision > 1) {
@@ -65,7 +61,7 @@ func ArchivesToRead(own []model.Archive, s Survey) (unproven []model.Archive) {
 		if _, isSelected := s.Volumes[a.Name]; isSelected {
 			continue
 		}
-		isProven := s.isInSuccessor(a, byName, holders) || s.hasDescendant(a, own) || s.hasLaterSnapshot(a, own, unproven)
+		isProven := s.isContinued(a, own, holders) || s.hasLaterSnapshot(a, own, unproven)
 		if !isProven || s.mayBeSpareCopy(a) {
 			holders, unproven = append(holders, a.Name), append(unproven, a)
 		}
@@ -73,20 +69,29 @@ func ArchivesToRead(own []model.Archive, s Survey) (unproven []model.Archive) {
 	return unproven
 }
 
-// isInSuccessor reports whether the successors of an archive lead to intact data that has the recorded cluster ID and revision.
-func (s Survey) isInSuccessor(a model.Archive, archives map[string]model.Archive, holders []string) bool {
-	want, links, found := followSuccessors(a, archives, holders)
-	last, isRestored := a, a.RestoredClusterID != ""
-	for _, link := range links {
-		last = archives[link]
-		isRestored = isRestored || last.RestoredClusterID != ""
+// isContinued reports whether the records of an archive lead to data that the task compares with the source, or is about to read. Without a
+// member's data as the source, the user may be looking for earlier data, so only an archive's successors count.
+func (s Survey) isContinued(a model.Archive, own []model.Archive, holders []string) bool {
+	byName := map[string]model.Archive{}
+	for _, o := range own {
+		byName[o.Name] = o
 	}
-	d := s.Volumes[last.Successor]
-	if !found || d == nil {
-		return found
+	_, links, hasSuccessor := followSuccessors(a, byName, holders)
+	last, record := a, DescribeArchive(a, own)
+	if len(links) > 0 {
+		last = byName[links[len(links)-1]]
 	}
-	wasErased := !isRestored && history.HasBegunAfter(d, a.Time)
-	return !wasErased && !history.AreDifferent(want.clusterID, string(d.ClusterID)) && history.MaxRevision(d) >= want.revision
+	isExpected := func(volume string) bool {
+		_, isIntact := s.Volumes[volume]
+		return isIntact
+	}
+	switch by := record.ContinuedBy; {
+	case hasSuccessor && s.Volumes[last.Successor] == nil:
+		return true
+	case s.AwaitsSource:
+		return by != nil && (len(by.MemberIDs)+len(by.ClusterIDs) > 0 || slices.ContainsFunc(by.Volumes, isExpected))
+	}
+	return (hasSuccessor || s.Source != nil) && s.Continues(&record)
 }
 
 // mayBeSpareCopy reports whether the source is at risk, was copied from an archive, and has not been written since.
@@ -95,27 +100,11 @@ func (s Survey) mayBeSpareCopy(a model.Archive) bool {
 	return s.IsSourceAtRisk && isCopiedToSource && s.Source.WrittenAt != nil && !s.Source.WrittenAt.After(a.Time)
 }
 
-// hasDescendant reports whether intact data descends from an archive. That data is the source, or is compared with the source. Without a
-// member's data as the source, the user may be looking for earlier data, so such archives are read as far as the limit allows.
-func (s Survey) hasDescendant(a model.Archive, own []model.Archive) bool {
-	if s.Source == nil && !s.AwaitsSource {
-		return false
-	}
-	record := DescribeArchive(a, own)
-	if by := record.ContinuedBy; s.AwaitsSource {
-		isExpected := func(volume string) bool {
-			_, isIntact := s.Volumes[volume]
-			return isIntact
-		}
-		return by != nil && (len(by.MemberIDs)+len(by.ClusterIDs) > 0 || slices.ContainsFunc(by.Volumes, isExpected))
-	}
-	return s.Continues(&record)
-}
-
 // Continues reports whether the task has read intact data that descends from an archive.
 func (s Survey) Continues(a *v1alpha1.RestoreArchive) bool {
+	unread := history.Copy{RestoreData: &a.Data, Kind: history.Archive, Record: a}
 	return slices.ContainsFunc(append(slices.Collect(maps.Values(s.Volumes)), s.Source), func(d *v1alpha1.RestoreData) bool {
-		return d != nil && history.IsUsable(d) && history.Descends(d, a)
+		return d != nil && history.IsUsable(d) && history.Contains(history.Copy{RestoreData: d}, unread)
 	})
 }
 

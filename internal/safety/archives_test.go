@@ -53,12 +53,21 @@ func TestSpareCopyIsRead(t *testing.T) {
 		"written after the copy":  {true, time.Minute, 0},
 		"without a start script":  {false, -time.Minute, 0},
 	} {
-		source := &v1alpha1.RestoreData{State: v1alpha1.RestoreDataSound, Revision: 19, WrittenAt: &metav1.Time{Time: copied.Add(test.written)}}
-		volumes := map[string]*v1alpha1.RestoreData{"source": source, "other": new(*source)}
+		source := surveyed("source", "c1", 19)
+		source.WrittenAt = &metav1.Time{Time: copied.Add(test.written)}
+		volumes := map[string]*v1alpha1.RestoreData{"source": source, "other": surveyed("other", "c1", 19)}
 		got := safety.ArchivesToRead(own, safety.Survey{Volumes: volumes, Source: source, IsSourceAtRisk: test.isAtRisk})
 		if len(got) != test.want || (len(got) == 1 && got[0].Name != "of-source") {
 			t.Errorf("%s: got %v, want %d archives of the source", name, got, test.want)
 		}
+	}
+}
+
+// surveyed returns intact data whose WAL has lost its beginning.
+func surveyed(volume string, clusterID v1alpha1.EtcdID, revision int64) *v1alpha1.RestoreData {
+	return &v1alpha1.RestoreData{
+		State: v1alpha1.RestoreDataSound, Volume: volume, ClusterID: clusterID, Revision: revision,
+		Term: 2, Index: 70, LogStart: 40, Entries: "70:2:a", Terms: []v1alpha1.RestoreTerm{{Term: 2, First: 40, Last: 70}},
 	}
 }
 
@@ -70,7 +79,9 @@ func TestArchivesToRead(t *testing.T) {
 		{Name: "rolled", ClusterID: "c1", Revision: 20, Successor: "replaced"},
 	}
 	data := func(state v1alpha1.RestoreDataState, clusterID v1alpha1.EtcdID, revision int64, ids ...v1alpha1.EtcdID) *v1alpha1.RestoreData {
-		return &v1alpha1.RestoreData{State: state, ClusterID: clusterID, Revision: revision, KnownIDs: ids}
+		d := surveyed("", clusterID, revision)
+		d.State, d.KnownIDs = state, ids
+		return d
 	}
 	const intact, damaged = v1alpha1.RestoreDataSound, v1alpha1.RestoreDataCorrupt
 	for name, test := range map[string]struct {
@@ -90,6 +101,11 @@ func TestArchivesToRead(t *testing.T) {
 		"the source lacks the new ID":     {safety.Survey{Source: data(intact, "c1", 60, "a1")}, "replaced"},
 		"the source is damaged":           {safety.Survey{Source: data(damaged, "c1", 60, "f1")}, "replaced"},
 	} {
+		for volume, d := range test.survey.Volumes {
+			if d != nil {
+				d.Volume = volume
+			}
+		}
 		var names []string
 		for _, a := range safety.ArchivesToRead(own, test.survey) {
 			names = append(names, a.Name)

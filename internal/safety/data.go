@@ -154,16 +154,10 @@ func (h Heir) checkHasData(want dataVersion) *Objection {
 		return refuseDeletion("the cluster's revision is unknown; run prune with --live")
 	case want.clusterID != "" && h.ClusterID == "":
 		return refuseDeletion("the cluster's ID is unknown; run prune with --live")
-	}
 	// The caller has found a chain of successors, or an archive of a release that recorded none.
-	recorded := func(clusterID string, revision int64) history.Copy {
-		return history.Copy{RestoreData: &v1alpha1.RestoreData{ClusterID: v1alpha1.EtcdID(clusterID), Revision: revision}, Line: "successors"}
-	}
-	archive, cluster := recorded(want.clusterID, want.revision), recorded(h.ClusterID, h.Revision)
-	switch {
 	case history.AreDifferent(want.clusterID, h.ClusterID):
 		return refuseDeletion("the cluster has another ID, and might not have the data")
-	case history.Compare(archive, cluster) == history.Newer:
+	case want.revision > h.Revision:
 		return refuseDeletion("the cluster has a lower revision, and might not have the data")
 	}
 	return nil

@@ -14,7 +14,7 @@ import (
 )
 
 // An archive needs no consent if the source of a restore descends from the archive (RuleStateLoss). This file has the record that tasks write for
-// that proof, and follows the records from one archive to the next. history.Descends compares the result with the source.
+// that proof, and follows the records from one archive to the next. history.Contains compares the result with the source.
 
 // maxDescendants is how many volumes or IDs a record has. If earlier ones are dropped, a restore only needs consent more often.
 const maxDescendants = 64

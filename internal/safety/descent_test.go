@@ -31,6 +31,7 @@ func TestDescent(t *testing.T) {
 		"the recorded volume":             {func(*facts) {}, true},
 		"another volume with the same ID": {func(f *facts) { f.source.Volume = "new" }, false},
 		"a volume that was erased":        {beginLater, false},
+		"a volume whose WAL was not read": {func(f *facts) { f.source.LogStart = 0 }, false},
 		"a lower revision":                {func(f *facts) { f.source.Revision = 19 }, false},
 		"another cluster on the volume":   {func(f *facts) { f.source.ClusterID = "c3" }, false},
 		"a link that was erased":          {func(f *facts) { f.second.Revision = 3 }, false},
@@ -54,11 +55,11 @@ func TestDescent(t *testing.T) {
 		f := facts{
 			first:  model.Archive{Name: "first", ClusterID: "c1", Revision: 20, Time: rolled, Continued: &model.Continuation{Volumes: []string{"second"}}},
 			second: model.Archive{Name: "second", ClusterID: "c1", Revision: 50, Continued: &model.Continuation{Volumes: []string{"third"}}},
-			source: v1alpha1.RestoreData{State: v1alpha1.RestoreDataSound, ClusterID: "c1", Revision: 60, Volume: "third"},
+			source: *surveyed("third", "c1", 60),
 		}
 		c.change(&f)
 		record := safety.DescribeArchive(f.first, []model.Archive{f.first, f.second})
-		if got := history.Descends(&f.source, &record); got != c.want {
+		if got := history.Contains(history.Copy{RestoreData: &f.source}, history.Copy{RestoreData: &record.Data, Kind: history.Archive, Record: &record}); got != c.want {
 			t.Errorf("%s: got %t, want %t", name, got, c.want)
 		}
 	}

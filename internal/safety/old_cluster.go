@@ -16,7 +16,7 @@ const claimsOfOneStart = time.Minute
 
 // ExplainNoCopy says why a restore into a new cluster is not only a copy of the old cluster. The result continues a sentence about the old
 // cluster, and is empty for a copy. all lists the archives of the namespace.
-func ExplainNoCopy(old *model.Cluster, all []model.Archive) string {
+func ExplainNoCopy(old *model.Cluster, all []model.Archive, now time.Time) string {
 	var serving Heir
 	var since []time.Time
 	members := listServing(old)
@@ -35,6 +35,10 @@ func ExplainNoCopy(old *model.Cluster, all []model.Archive) string {
 	own := OwnArchives(old.Key, all, serving.Volumes)
 	isOlderArchive := func(a model.Archive) bool {
 		hasExistedBefore := a.Created.Before(began) && a.Time.Sub(began) < claimsOfOneStart
+		// Once the warning about an empty start has ended, the new data counts as intended.
+		if hasExistedBefore && now.Sub(began) >= model.EmptyStartWarnedFor {
+			return false
+		}
 		wasErased := a.ClusterID == serving.ClusterID && serving.Revision > 0 && a.Revision > serving.Revision
 		return wasErased || (hasExistedBefore && !isContinuedBy(a, own, serving))
 	}

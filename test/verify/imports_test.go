@@ -47,7 +47,7 @@ var mayImport = map[string][]string{
 	"internal/kube/statefulset":              {"internal/kube/declarations", "internal/kube/kubeclient", "internal/kube/bootstrap", "internal/podspec", "internal/safety", "pkg/apis", "internal/etcd", "pkg/model"},
 	"internal/kube/volumes":                  {"internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/kube/worker":                   {"internal/util/helperprobe", "internal/kube/volumes", "internal/etcd", "internal/logs", "internal/kube/kubeclient", "internal/kube/statefulset", "internal/safety", "pkg/apis", "pkg/model"},
-	"internal/restore/restorepods":           {"internal/roll/step", "internal/etcd", "internal/data/transfer", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/nextpod", "internal/kube/placement", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/restore", "internal/safety", "pkg/apis", "pkg/model"},
+	"internal/restore/restorepods":           {"internal/roll/step", "internal/kube/snapshotjob", "internal/etcd", "internal/data/transfer", "internal/kube/kubeclient", "internal/kube/memberpods", "internal/kube/nextpod", "internal/kube/placement", "internal/kube/statefulset", "internal/kube/volumes", "internal/kube/worker", "internal/restore", "internal/safety", "pkg/apis", "pkg/model"},
 	"internal/advice":                        {"pkg/apis", "pkg/model"}, // every package may import it
 	"internal/screen":                        {},
 	"internal/screen/healthview":             {"internal/screen", "internal/logs", "internal/util/plural", "pkg/apis", "internal/health", "pkg/model"},

@@ -51,9 +51,9 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
   description: a backup that could not be read counts as damaged
-  file: internal/restore/loss/backup.go
-  old: 'v.Backup.State == v1alpha1.RestoreDataUnknown:'
-  new: 'false && v.Backup.State == v1alpha1.RestoreDataUnknown:'
+  file: internal/restore/datasource/copies.go
+  old: 'case read.State == v1alpha1.RestoreDataUnknown:'
+  new: "case read.State == v1alpha1.RestoreDataUnknown:\n\t\td.State = v1alpha1.RestoreDataLost"
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
@@ -64,17 +64,10 @@ mutants:
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
-  description: data that could not be read is passed over for another member
-  file: internal/restore/loss/volumes.go
-  old: 'case d.State == v1alpha1.RestoreDataUnknown:'
-  new: 'case d.State == v1alpha1.RestoreDataUnknown && datasource.IsExternal(v):'
-  tests:
-  - {package: ./internal/restore/decide, run: '^Test'}
-- rule: 7
   description: data that could not be read counts as lost
-  file: internal/restore/loss/volumes.go
-  old: 'case d.State == v1alpha1.RestoreDataUnknown:'
-  new: 'case false:'
+  file: internal/safety/history/contains.go
+  old: '	case c.IsBlank(), c.ID'
+  new: '	case c.IsBlank(), c.Kind == Volume && c.IsUnread(), c.ID'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 7
@@ -128,23 +121,23 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: newer data is passed over
-  file: internal/restore/loss/volumes.go
-  old: 'case isSource || !mayBeNewer(v, d):'
-  new: 'case true:'
+  file: internal/safety/history/contains.go
+  old: '	case c.IsBlank(), c.ID'
+  new: '	case c.IsBlank(), c.Kind == Volume && IsUsable(c.RestoreData), c.ID'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a part of damaged data is restored without a word
-  file: internal/restore/loss/volumes.go
-  old: 'case isSource && d.Recovery'
-  new: 'case false && d.Recovery'
+  file: internal/restore/loss/omission.go
+  old: 'case source.Recovery == v1alpha1.RecoveryPartial:'
+  new: 'case false:'
   tests:
   - {package: ./internal/restore/decide, run: '^TestDamaged$'}
 - rule: 8
   description: newer data is passed over because it is damaged
-  file: internal/restore/loss/volumes.go
-  old: 'case !history.IsReadable(d) && d.Recovery == "":'
-  new: 'case !history.IsReadable(d):'
+  file: internal/safety/history/contains.go
+  old: '	case c.IsBlank(), c.ID'
+  new: '	case c.IsBlank(), c.Recovery != "", c.ID'
   tests:
   - {package: ./internal/restore/decide, run: '^TestDamaged$'}
 - rule: 8
@@ -156,16 +149,16 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: the writes of another history are left out unasked
-  file: internal/restore/loss/volumes.go
-  old: 'if datasource.MayHaveWrites(h) {'
-  new: 'if false {'
+  file: internal/safety/history/contains.go
+  old: '	case c.IsBlank(), c.ID'
+  new: '	case c.IsBlank(), c.Side != source.Side, c.ID'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: members of two histories make a quorum
   file: internal/restore/restart/quorum.go
-  old: 'datasource.MemberData(v) == nil || history.IsSplit(v.Data)'
-  new: 'datasource.MemberData(v) == nil'
+  old: 'source == nil || history.IsSplit(v.Data)'
+  new: 'source == nil'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
@@ -205,16 +198,16 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: keys of the v2 API are dropped unasked
-  file: internal/restore/loss/volumes.go
-  old: 'if restore.IsTrue(d.V2Keys) {'
-  new: 'if false {'
+  file: internal/restore/loss/omission.go
+  old: 'if restore.IsTrue(d.V2Keys) &&'
+  new: 'if false &&'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a named member supersedes a newer backup unasked
-  file: internal/restore/loss/backup.go
-  old: 'v.Backup == nil && v.Store &&'
-  new: 'false &&'
+  file: internal/restore/datasource/copies.go
+  old: 'if v.Store || v.Backup != nil {'
+  new: 'if v.Backup != nil {'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
@@ -247,14 +240,14 @@ mutants:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a removed member counts for a quorum
-  file: internal/restore/datasource/voters.go
-  old: 'listed := !restore.IsTrue(d.Removed) &&'
+  file: internal/safety/history/group.go
+  old: 'listed := !isTrue(d.Removed) &&'
   new: 'listed :='
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
   description: a backup replaces writes that came after the survey
-  file: internal/restore/loss/published_revision.go
+  file: internal/restore/loss/omission.go
   old: 'case v.NewestAtRebuild > 0 &&'
   new: 'case false &&'
   tests:
@@ -499,16 +492,16 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestRestoreModel$'}
 - rule: 21
   description: every entry of a WAL counts as a write
-  file: internal/restore/datasource/revision.go
-  old: 'case ReplayedRevision(v) > 0:'
-  new: 'case false:'
+  file: internal/restore/datasource/copies.go
+  old: 'revision > 0 && source.Term != 1'
+  new: 'revision < 0 && source.Term != 1'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 21
   description: published writes are lost unasked
-  file: internal/restore/loss/published_revision.go
+  file: internal/restore/loss/omission.go
   old: 'case highest == 0 || v.Published <= highest:'
-  new: 'case true:'
+  new: 'case highest >= 0:'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 21
@@ -521,8 +514,8 @@ mutants:
 - rule: 22
   description: a restore spreads values that another survivor contradicts
   file: internal/restore/loss/omission.go
-  old: ' findInHashes(compared),'
-  new: ''
+  old: 'agree < model.Quorum(len(source.Voters))'
+  new: 'agree < 0*model.Quorum(len(source.Voters))'
   tests:
   - {package: ./internal/restore/decide, run: '^TestPassedOver$'}
 - rule: 23
@@ -584,15 +577,15 @@ mutants:
 - rule: 21
   description: nothing is said to be lost although a retained volume is unread
   file: internal/restore/statement/statement.go
-  old: ' && !loss.IncludesArchive(all)'
-  new: ''
+  old: 'isComplete && len(all) == 0'
+  new: 'isComplete'
   tests:
   - {package: ./internal/task/executor, run: '^TestUnseenArchivesNeedConsent$'}
 - rule: 21
   description: an unwritten member is a reason to accept a loss
-  file: internal/restore/loss/volumes.go
-  old: 'case history.HasNoWrites(d):'
-  new: 'case false:'
+  file: internal/safety/history/contains.go
+  old: 'return HasNoWrites(d)'
+  new: 'return false'
   tests:
   - {package: ./internal/restore/decide, run: '^TestMembersWithoutWrites$'}
 - rule: 21
@@ -611,21 +604,21 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestMembersWithoutWrites$'}
 - rule: 21
   description: the separate writes of a side that started empty are not counted
-  file: internal/restore/loss/split.go
-  old: 'max(writes, d.Revision-1)'
-  new: 'max(writes, 0)'
+  file: internal/restore/loss/count.go
+  old: 'return c.Revision - 1'
+  new: 'return 0'
   tests:
   - {package: ./internal/restore/decide, run: '^TestLossOfOtherSide$'}
 - rule: 21
   description: the separate writes include those of a common snapshot
-  file: internal/restore/loss/split.go
-  old: 'return hasEntryForEachRevision(d) && ('
+  file: internal/restore/loss/count.go
+  old: 'return history.HasEntryForEachRevision(d) && ('
   new: 'return ('
   tests:
   - {package: ./internal/restore/decide, run: '^TestLossOfOtherSide$'}
 - rule: 21
   description: an archive proves no loss although its member continued on a copy
-  file: internal/restore/loss/archives.go
+  file: internal/restore/loss/proof.go
   old: 'restore.IsTrue(a.Final) && '
   new: ''
   tests:
@@ -653,32 +646,25 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestSurveyIsReused$'}
 - rule: 21
   description: an older copy of the data counts as unknown
-  file: internal/safety/history/relation.go
-  old: 'case bHasAll && b.Revision > MaxRevision(a.RestoreData):'
-  new: 'case false:'
+  file: internal/safety/history/contains.go
+  old: 'return hasLogOf(source, c) || '
+  new: 'return '
   tests:
-  - {package: ./internal/safety/history, run: '^TestCompare$'}
-- rule: 21
-  description: a newer copy of the data counts as unknown
-  file: internal/safety/history/relation.go
-  old: 'case aHasAll && a.Revision > MaxRevision(b.RestoreData):'
-  new: 'case false:'
-  tests:
-  - {package: ./internal/safety/history, run: '^TestCompare$'}
+  - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: an equal copy of the data counts as unknown
-  file: internal/safety/history/relation.go
-  old: 'case aHasAll && bHasAll:'
-  new: 'case false:'
+  file: internal/safety/history/contains.go
+  old: ' || hasKeysOf(source, c)'
+  new: ''
   tests:
-  - {package: ./internal/safety/history, run: '^TestCompare$'}
+  - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: a copy of an unknown history is ranked by its revision
-  file: internal/safety/history/relation.go
-  old: 'kinship != Equal {'
-  new: 'kinship == Other {'
+  file: internal/safety/history/contains.go
+  old: 'return hasLogOf(source, c) || '
+  new: 'return c.Revision <= source.Revision || '
   tests:
-  - {package: ./internal/safety/history, run: '^TestCompare$'}
+  - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 17
   description: a refused restore leaves its work volumes
   file: internal/restore/restorepods/clean_up.go
@@ -716,9 +702,9 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
   description: a restore overlooks a newer archive
-  file: internal/restore/loss/omission.go
-  old: 'findInArchives(v), '
-  new: ''
+  file: internal/safety/history/contains.go
+  old: '	case c.IsBlank(), c.ID'
+  new: '	case c.IsBlank(), c.Record != nil && !c.IsUnread(), c.ID'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithArchives$'}
 - rule: 21
@@ -738,15 +724,15 @@ mutants:
 - rule: 21
   description: an archive is skipped because its member was replaced
   file: internal/safety/archives.go
-  old: "if s.Source == nil && !s.AwaitsSource {\n\t\treturn false"
-  new: "if s.Source == nil && !s.AwaitsSource {\n\t\treturn a.NewMemberID != \"\""
+  old: 'case hasSuccessor && s.Volumes[last.Successor] == nil:'
+  new: 'case a.NewMemberID != "", hasSuccessor && s.Volumes[last.Successor] == nil:'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
   description: an archive is skipped because its cluster was restored
   file: internal/safety/archives.go
-  old: "if s.Source == nil && !s.AwaitsSource {\n\t\treturn false"
-  new: "if s.Source == nil && !s.AwaitsSource {\n\t\treturn a.RestoredClusterID != \"\""
+  old: 'case hasSuccessor && s.Volumes[last.Successor] == nil:'
+  new: 'case a.RestoredClusterID != "", hasSuccessor && s.Volumes[last.Successor] == nil:'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
@@ -758,30 +744,30 @@ mutants:
   - {package: ./internal/safety, run: '^TestArchivesToRead$'}
 - rule: 21
   description: an archive is skipped although its successor has an earlier revision
-  file: internal/safety/archives.go
-  old: ' && history.MaxRevision(d) >= want.revision'
-  new: ''
+  file: internal/safety/history/contains.go
+  old: 'case isAhead, '
+  new: 'case isAhead && false, '
   tests:
   - {package: ./internal/safety, run: '^TestArchivesToRead$'}
 - rule: 21
   description: an archive is skipped although its successor has another cluster ID
-  file: internal/safety/archives.go
-  old: '!history.AreDifferent(want.clusterID, string(d.ClusterID)) && '
-  new: ''
+  file: internal/safety/history/contains.go
+  old: ' && !wasErased && !AreSeparate(source, c)'
+  new: ' && !wasErased'
   tests:
   - {package: ./internal/safety, run: '^TestArchivesToRead$'}
 - rule: 21
   description: an archive that is ahead of the source needs no consent
-  file: internal/restore/loss/archives.go
-  old: 'case !relation.IsRanked():'
-  new: 'case !relation.IsRanked() && a.Data.Revision <= datasource.AsCopy(v).Revision:'
+  file: internal/safety/history/contains.go
+  old: '	case c.IsBlank(), c.ID'
+  new: '	case c.IsBlank(), c.Record != nil && c.Revision > source.Revision, c.ID'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
   description: no archive is ahead of a member whose revision is unknown
-  file: internal/restore/loss/archives.go
-  old: 'case !relation.IsRanked():'
-  new: 'case !relation.IsRanked() && datasource.AsCopy(v).Revision > 0:'
+  file: internal/safety/history/contains.go
+  old: '	case c.IsBlank(), c.ID'
+  new: '	case c.IsBlank(), source.IsRunning() && source.Revision == 0, c.ID'
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 4
@@ -794,22 +780,22 @@ mutants:
 - rule: 21
   description: naming a member waives the consent for an archive
   file: internal/restore/choice/choose.go
-  old: 'case o.IsNote:'
-  new: 'case o.IsNote, v.Request.Member != "":'
+  old: 'return !counts(v, o.Copy)'
+  new: 'return !counts(v, o.Copy) || v.Request.Member != ""'
   tests:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}
 - rule: 21
   description: the PVCs of a renamed template do not count
-  file: internal/restore/loss/archives.go
-  old: 'if !v.IsNewCluster() {'
-  new: 'if false {'
+  file: internal/restore/datasource/copies.go
+  old: ' && !v.IsNewCluster(); i++'
+  new: ' && false; i++'
   tests:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}
 - rule: 21
   description: a doubt about an archive fails a confirmed restore
-  file: internal/restore/choice/choose.go
-  old: 'case v.HasUserConfirmed():'
-  new: 'case false:'
+  file: internal/restore/choice/consent.go
+  old: '(v.HasUserConfirmed() && !o.IsOfMembers())'
+  new: 'false'
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21
@@ -836,8 +822,8 @@ mutants:
 - rule: 21
   description: a loss is offered before the snapshot was read
   file: internal/restore/choice/choose.go
-  old: ' || !datasource.IsRead(v) {'
-  new: ' {'
+  old: 'if !datasource.IsRead(v) {'
+  new: 'if false {'
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21
@@ -849,25 +835,25 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestNoChoicesBeforeArchivesAreRead$'}
 - rule: 21
   description: a common ancestor counts as one history
-  file: internal/safety/history/relation.go
-  old: 'case isEqual && revision >= min(a.Revision, b.Revision):'
-  new: 'case isEqual:'
+  file: internal/safety/history/contains.go
+  old: 'return isEqual && revision == c.Revision'
+  new: 'return isEqual && revision > 0'
   tests:
-  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+  - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: copies with different checksums count as one history
-  file: internal/safety/history/relation.go
-  old: 'case isEqual && revision >= min(a.Revision, b.Revision):'
-  new: 'case revision >= min(a.Revision, b.Revision):'
+  file: internal/safety/history/copy.go
+  old: 'revision > 1 && !isEqual'
+  new: 'revision < 0 && !isEqual'
   tests:
-  - {package: ./internal/safety/history, run: '^TestCompare$'}
+  - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: an archive with a longer log is not named
-  file: internal/safety/history/relation.go
-  old: '(relation == Equal && order >= 0)'
-  new: '(relation == Equal && order >= -1)'
+  file: internal/safety/history/contains.go
+  old: "wanted.Index <= source.Index && slices.ContainsFunc(ours, func(e Entry) bool {\n\t\treturn slices.Contains(theirs, e) && (e.Index >= wanted.Index || (e.Term == wanted.Term && termReaches))"
+  new: "slices.ContainsFunc(ours, func(e Entry) bool {\n\t\treturn slices.Contains(theirs, e) && (termReaches || e.Term == wanted.Term)"
   tests:
-  - {package: ./internal/restore/decide, run: '^TestChoices$'}
+  - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
   description: a row lacks the flag that its command needs
   file: internal/restore/choice/list.go
@@ -898,30 +884,30 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}
 - rule: 21
   description: a return to the data before a restore has an unknown loss
-  file: internal/restore/loss/split.go
-  old: ', countWritesAfterRestore(v, d))'
-  new: ')'
+  file: internal/restore/loss/count.go
+  old: 'return max(0, history.CountWritesSinceCompaction'
+  new: 'return min(0, history.CountWritesSinceCompaction'
   tests:
   - {package: ./internal/restore/decide, run: '^TestReturnBeforeRestoreLosesWrites$'}
 - rule: 21
   description: an unread archive needs no consent
-  file: internal/restore/loss/archives.go
-  old: "case a.Data.State == v1alpha1.RestoreDataUnknown:\n"
-  new: "case a.Data.State == v1alpha1.RestoreDataUnknown:\n\t\treturn Omission{}\n\tcase false:\n"
+  file: internal/safety/history/contains.go
+  old: '	case c.IsBlank(), c.ID'
+  new: '	case c.IsBlank(), c.Record != nil && c.IsUnread(), c.ID'
   tests:
   - {package: ./internal/restore/decide, run: '^TestChoices$'}
 - rule: 21
   description: an archive of a lower revision needs no consent
-  file: internal/restore/loss/archives.go
-  old: 'case !relation.IsRanked():'
-  new: 'case !relation.IsRanked() && a.Data.Revision > datasource.AsCopy(v).Revision:'
+  file: internal/safety/history/contains.go
+  old: '	case c.IsBlank(), c.ID'
+  new: '	case c.IsBlank(), c.Record != nil && !c.IsUnread() && c.Revision <= source.Revision, c.ID'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
   description: an archive needs no consent for a start with the own data
   file: internal/restore/choice/choose.go
-  old: 'case o.IsNote:'
-  new: 'case o.IsNote, onlyStarts && o.Archive != loss.NewerArchive:'
+  old: 'return !counts(v, o.Copy)'
+  new: 'return !counts(v, o.Copy) || (onlyStarts && o.Writes == 0)'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
@@ -948,8 +934,8 @@ mutants:
 - rule: 21
   description: members start although a damaged member has forked
   file: internal/restore/restart/quorum.go
-  old: ' || history.HaveForked(&d, source)'
-  new: ''
+  old: 'history.MaxRevision(&d) > 1 &&'
+  new: 'false &&'
   tests:
   - {package: ./internal/restore/decide, run: '^TestDamagedMemberHasForked$'}
 - rule: 21
@@ -969,8 +955,8 @@ mutants:
 - rule: 21
   description: a restore records no descent
   file: internal/task/executor/loop_continuation.go
-  old: 'phase == v1alpha1.TaskSucceeded &&'
-  new: 'phase == "" &&'
+  old: 'isIntact && r.Made != nil'
+  new: '!isIntact && r.Made != nil'
   tests:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
 - rule: 21
@@ -990,29 +976,29 @@ mutants:
 - rule: 21
   description: a restore marks the archive of a separate cluster as continued
   file: internal/task/executor/loop_continuation.go
-  old: ' && isSeparate(&o.Data)'
-  new: ' && false'
+  old: 'c.Record != nil && slices.Contains'
+  new: 'false && slices.Contains'
   tests:
   - {package: ./internal/task/executor, run: '^TestSeparateClusterIsNotContinued$'}
 - rule: 21
   description: an erased volume descends from an archive
-  file: internal/safety/history/descent.go
-  old: 'return d.BeganAt != nil &&'
-  new: 'return false && d.BeganAt != nil &&'
+  file: internal/safety/history/contains.go
+  old: ' && !wasErased &&'
+  new: ' && (!wasErased || true) &&'
   tests:
-  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}
+  - {package: ./internal/safety, run: '^TestDescent$'}
 - rule: 21
   description: any volume of the same cluster ID descends from an archive
-  file: internal/safety/history/descent.go
-  old: 'slices.Contains(a.ContinuedBy.Volumes, d.Volume) && '
+  file: internal/safety/history/contains.go
+  old: 'slices.Contains(by.Volumes, source.Volume) && '
   new: ''
   tests:
   - {package: ./internal/safety, run: '^TestDescent$'}
 - rule: 21
   description: older data of a restored cluster descends from that cluster's archive
-  file: internal/safety/history/descent.go
-  old: ' && a.Data.ClusterID != d.ClusterID'
-  new: ''
+  file: internal/safety/history/contains.go
+  old: 'AreDifferent(c.ClusterID, source.ClusterID)'
+  new: 'true'
   tests:
   - {package: ./internal/safety, run: '^TestDescent$'}
 - rule: 21
@@ -1045,9 +1031,9 @@ mutants:
   - {package: ./internal/safety, run: '^TestEarlierSnapshotIsListed$'}
 - rule: 21
   description: archives that were not listed need no consent
-  file: internal/restore/loss/archives.go
-  old: 'if v.ArchivesUnlisted == "" {'
-  new: 'if true {'
+  file: internal/restore/datasource/copies.go
+  old: 'if v.ArchivesUnlisted != "" {'
+  new: 'if false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestUnseenArchivesNeedConsent$'}
 - rule: 21
@@ -1059,15 +1045,15 @@ mutants:
   - {package: ./internal/task/executor, run: '^TestRestoreModelWithManyArchives$'}
 - rule: 21
   description: the list drops a member whose WAL was not read
-  file: internal/restore/choice/copies.go
-  old: '&& isWALUnread(o.data):'
-  new: '&& false:'
+  file: internal/restore/choice/order.go
+  old: '(a.IsRunning() || !isWALUnread)'
+  new: '(true || !isWALUnread)'
   tests:
   - {package: ./internal/restore/decide, run: '^TestListKeepsUnreadWAL$'}
 - rule: 21
   description: a cluster that has started empty is listed before its archives
-  file: internal/restore/choice/copies.go
-  old: ', isEmptyStart(v, d):'
+  file: internal/restore/choice/order.go
+  old: ', isEmptyStart(v, o):'
   new: ':'
   tests:
   - {package: ./internal/restore/decide, run: '^TestEmptyStartIsListedLast$'}
@@ -1101,9 +1087,9 @@ mutants:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21
   description: restore --into needs no consent for the PVCs of the old cluster
-  file: internal/restore/loss/archives.go
-  old: 'add(v.OldCluster.Claims, old,'
-  new: 'add(nil, old,'
+  file: internal/restore/datasource/copies.go
+  old: 'v.OldCluster != nil && i <'
+  new: 'false && i <'
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21
@@ -1121,17 +1107,10 @@ mutants:
   tests:
   - {package: ./internal/task/executor, run: '^TestUnseenArchivesNeedConsent$'}
 - rule: 21
-  description: the list drops damaged data that is ahead of a running member
-  file: internal/restore/loss/volumes.go
-  old: 'case isDamagedAndAhead(d, datasource.MemberData(v)):'
-  new: 'case false:'
-  tests:
-  - {package: ./internal/restore/decide, run: '^TestDamagedAheadOfRunningMember$'}
-- rule: 21
   description: members stop although damaged data has a later term than the source
-  file: internal/restore/loss/volumes.go
-  old: 'return d.Term > source.Term && isDamagedAndAhead(d, source)'
-  new: 'return false'
+  file: internal/safety/history/open.go
+  old: 'return CompareLogs(c.RestoreData, source.RestoreData) <= 0 && ('
+  new: 'return ('
   tests:
   - {package: ./internal/restore/decide, run: '^TestDamagedAheadOfRunningMember$'}
 - rule: 21

@@ -17,8 +17,8 @@ mutants:
 - rule: 4
   description: the archives of a cluster that has started again without data are pruned
   file: internal/safety/data.go
-  old: 'recorded(h.ClusterID, h.Revision)'
-  new: 'recorded(h.ClusterID, h.Revision+1)'
+  old: 'case want.revision > h.Revision:'
+  new: 'case want.revision > h.Revision+1:'
   tests:
   - {package: ./internal/safety, run: '^TestPruneArchive$'}
 - rule: 7

@@ -23,9 +23,17 @@ func (o *origin) note(e *raftpb.Entry) {
 		return
 	}
 	o.read = e.GetIndex()
-	if e.GetType() == raftpb.EntryNormal && len(e.GetData()) > 0 {
-		h := fnv.New64a()
-		_, _ = h.Write(e.GetData())
-		o.index, o.sum = e.GetIndex(), h.Sum64()
+	if sum := OriginOf(e); sum != 0 {
+		o.index, o.sum = e.GetIndex(), sum
 	}
+}
+
+// OriginOf returns the value of Survey.Origin for a WAL whose first request is an entry. It returns 0 if the entry is no request.
+func OriginOf(e *raftpb.Entry) uint64 {
+	if e.GetType() != raftpb.EntryNormal || len(e.GetData()) == 0 {
+		return 0
+	}
+	h := fnv.New64a()
+	_, _ = h.Write(e.GetData())
+	return h.Sum64()
 }

@@ -1,14 +1,14 @@
 package choice
 
 import (
-	"cmp"
-	"path"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -22,35 +22,36 @@ func (c Choice) List() []v1alpha1.RestoreChoice {
 	if !v.IsSurveyed() || (v.IsNewCluster() && v.OldCluster == nil) {
 		return nil
 	}
-	all := listCandidates(v, c.Source != "")
-	listed := selectNewest(all)
-	// Without a member's data, nothing shows how old the archives are. A backup is ranked only by its revision, which is no proof.
-	mayRecommend := len(listed) == 1 && HasMemberData(v) && !slices.ContainsFunc(all, candidate.isBackup)
-	isRequested := func(o candidate) bool { return o.isRequested }
-	if i := slices.IndexFunc(all, isRequested); i >= 0 && !slices.ContainsFunc(listed, isRequested) {
+	all := c.listCandidates()
+	listed := c.selectNewest(all)
+	// Without a member's data, nothing shows how old the archives are.
+	mayRecommend := len(listed) == 1 && HasMemberData(v) && !listed[0].IsUnread()
+	if i := slices.IndexFunc(all, c.isSource); i >= 0 && !slices.ContainsFunc(listed, c.isSource) {
 		listed = append(listed, all[i])
 	}
+	var tasks []Choice
+	for _, o := range listed {
+		tasks = append(tasks, c.switchTo(o))
+	}
+	anyIsCounted := slices.ContainsFunc(tasks, func(task Choice) bool { return loss.CountLostWrites(task.NeedsFlag) > 0 })
 	var free, costly, unread []v1alpha1.RestoreChoice
-	anyIsCounted := slices.ContainsFunc(listed, candidate.hasCountedLoss)
 	for i, o := range listed {
-		if o.isRequested {
-			if identity, _ := datasource.Identify(v); identity == v1alpha1.IdentityOther {
-				continue
-			}
-			o.task = asUnconfirmed(v)
+		if identity, _ := datasource.Identify(v); c.isSource(o) && identity == v1alpha1.IdentityOther {
+			continue
 		}
-		row := o.describe()
-		if anyIsCounted && row.LeavesOut != "" && !o.hasCountedLoss() { // Otherwise, the row without a number seems to lose less.
+		row := c.describe(o, tasks[i].NeedsFlag)
+		if anyIsCounted && row.LeavesOut != "" && loss.CountLostWrites(tasks[i].NeedsFlag) == 0 { // Otherwise, the row without a number seems to lose less.
 			row.LeavesOut += " (an unknown number of writes)"
 		}
-		if k := slices.IndexFunc(listed, candidate.isSnapshot); k >= 0 && row.LeavesOut == "" && o.lacksWritesOf(listed[k]) {
-			row.LeavesOut = listed[k].name // The row's own task does not know the user's snapshot.
+		// A task for another copy does not know the user's snapshot. Its command then needs no flag, although the snapshot may be much newer.
+		k := slices.IndexFunc(listed, func(s history.Copy) bool { return s.Kind == history.Snapshot })
+		if k >= 0 && k != i && row.LeavesOut == "" && lacksWritesOf(o, listed[k]) {
+			row.LeavesOut = listed[k].Name
 		}
-		if i == 0 && mayRecommend && row.State != v1alpha1.RestoreDataUnknown && len(loss.FindInStoredData(o.task)) == 0 {
+		isBehindRequest := o.Record != nil && k >= 0 && k < i && mayContinue(listed[k], o)
+		if i == 0 && mayRecommend && !tasks[i].LeavesOutStoredData() {
 			row.Recommended = new(true)
 		}
-		// A task for an archive does not know the user's snapshot. Its command then needs no flag, although the snapshot may be much newer.
-		isBehindRequest := o.archive != nil && slices.ContainsFunc(listed[:i], func(r candidate) bool { return r.isSnapshot() && r.mayContinue(o) })
 		switch needsFlag := restore.IsTrue(row.AllowDataLoss) && !restore.IsTrue(row.Recommended); {
 		case c.isLastResort(o):
 			unread = append(unread, row)
@@ -63,8 +64,42 @@ func (c Choice) List() []v1alpha1.RestoreChoice {
 	return slices.Concat(free, costly, unread)
 }
 
+// switchTo returns the choice of a task that names a copy with --from. That task would not read the backup, unless the backup is its source.
+func (c Choice) switchTo(source history.Copy) Choice {
+	v := c.view
+	if c.isSource(source) {
+		return c
+	}
+	copies := datasource.Copies(v)
+	if i := slices.IndexFunc(copies, func(o history.Copy) bool { return o.Kind == history.Backup }); i >= 0 {
+		copies[i] = datasource.DescribeBackup(v, nil)
+	}
+	task := evaluate(v, source, copies, source.Kind == history.Volume && !v.HasStoppedMembers() && restart.CanStart(v, source.RestoreData))
+	// That task reads its source further before it asks for the flag. The recorded revision of an archive is only a lower bound.
+	task.NeedsFlag = slices.DeleteFunc(task.NeedsFlag, func(o loss.Omission) bool {
+		if source.IsUnread() {
+			return source.Kind == history.Archive || (source.Kind == history.Scheduled && o.Writes == 0)
+		}
+		return o.Copy.ID != "" && history.ListEnds(source, []history.Copy{o.Copy}) != nil
+	})
+	return task
+}
+
+// LeavesOutStoredData reports whether the source lacks, or may lack, data that still exists.
+func (c Choice) LeavesOutStoredData() bool {
+	return slices.ContainsFunc(c.LeftOut, func(o loss.Omission) bool { return !o.IsPublished })
+}
+
+// lacksWritesOf reports whether a copy has another history than another copy, or cannot reach that copy's revision.
+func lacksWritesOf(c, o history.Copy) bool {
+	return (!c.IsUnread() && history.MaxRevision(c.RestoreData) < o.Revision) || history.AreSeparate(c, o)
+}
+
 // ListIfAnyIsLeftOut returns the choices for a confirmation. It returns nil if the source contains all other copies.
 func (c Choice) ListIfAnyIsLeftOut() []v1alpha1.RestoreChoice {
+	if len(c.LeftOut) == 0 {
+		return nil
+	}
 	rows := c.List()
 	if !slices.ContainsFunc(rows, func(row v1alpha1.RestoreChoice) bool { return !restore.IsTrue(row.Requested) }) {
 		return nil
@@ -74,47 +109,33 @@ func (c Choice) ListIfAnyIsLeftOut() []v1alpha1.RestoreChoice {
 
 // isLastResort reports whether a copy is a volume that the task could not read, or a VolumeSnapshot whose record is behind the source. Such a row
 // comes last, although its command cannot have the flag.
-func (c Choice) isLastResort(o candidate) bool {
-	if o.archive == nil || o.data.State != v1alpha1.RestoreDataUnknown || o.isRequested {
+func (c Choice) isLastResort(o history.Copy) bool {
+	if o.Record == nil || !o.IsUnread() {
 		return false
 	}
-	return !restore.IsTrue(o.archive.VolumeSnapshot) || (c.Source != "" && o.data.Revision <= datasource.AsCopy(c.view).Revision)
-}
-
-// asUnconfirmed returns the view of the same request without --allow-data-loss.
-func asUnconfirmed(v *restore.View) *restore.View {
-	with := *v
-	with.Request.AllowDataLoss, with.Asked = nil, false
-	return &with
+	return !restore.IsTrue(o.Record.VolumeSnapshot) || (c.Source.Name != "" && o.Revision <= c.Source.Revision)
 }
 
 // HasMemberData reports whether any member has writes that can be restored.
 func HasMemberData(v *restore.View) bool {
-	return slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return isRestorable(&d) })
+	return slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return hasWrites(&d) })
 }
 
-// hasCountedLoss reports whether restoring a copy is proven to lose a number of writes.
-func (c candidate) hasCountedLoss() bool {
-	return loss.CountLostWrites(Choose(asUnconfirmed(c.task)).Unaccepted) > 0
+func hasWrites(d *v1alpha1.RestoreData) bool {
+	return datasource.IsRestorable(d) && datasource.MayHaveWrites(history.History{d})
 }
 
-// describe returns the row of a copy.
-func (c candidate) describe() v1alpha1.RestoreChoice {
-	row := v1alpha1.RestoreChoice{
-		Source: c.name, State: c.data.State, Revision: c.data.Revision, CreatedAt: restore.OptionalTime(c.created), WrittenAt: c.data.WrittenAt,
-	}
-	if c.isRequested {
-		row.Requested = new(true)
-	}
-	omissions := Choose(c.task).Unaccepted
-	if c.archive != nil && c.data.Recovery == v1alpha1.RecoveryPartial { // The sender's worker asks for this consent.
-		omissions = append(omissions, loss.Omission{Short: "the writes that cannot be recovered"})
-	}
-	command := Command(c.task)
-	if len(omissions) > 0 {
-		if wal := datasource.WALForSnapshot(c.task); wal != nil { // With the flag, the snapshot is restored unchanged.
-			omissions = slices.Insert(omissions, 0, loss.Omission{Short: "the WAL of " + wal.Member})
+// describe returns the row of a copy, whose restore would need the flag for some omissions.
+func (c Choice) describe(o history.Copy, omissions []loss.Omission) v1alpha1.RestoreChoice {
+	row := v1alpha1.RestoreChoice{Source: o.Name, State: o.State, Revision: o.Revision, CreatedAt: restore.OptionalTime(o.Created), WrittenAt: o.WrittenAt}
+	command := commandFor(c.view, o.From)
+	if c.isSource(o) {
+		row.Requested, command = new(true), Command(c.view)
+		if wal := datasource.WALForSnapshot(c.view); wal != nil && len(omissions) > 0 { // With the flag, the snapshot is restored unchanged.
+			omissions = append([]loss.Omission{{Short: "the WAL of " + wal.Member}}, omissions...)
 		}
+	}
+	if len(omissions) > 0 {
 		row.AllowDataLoss, row.LeavesOut, command = new(true), summarize(omissions), command.With("--allow-data-loss")
 	}
 	row.Command = command.String()
@@ -139,23 +160,10 @@ func summarize(omissions []loss.Omission) string {
 }
 
 // Command returns the command that creates a task's request, without --allow-data-loss.
-func Command(v *restore.View) advice.Command {
-	r, from := v.Request, ""
-	switch r.Source {
-	case v1alpha1.RestoreFromSurvivor:
-		from = advice.Prefixed("member=", r.Member)
-	case v1alpha1.RestoreFromArchive:
-		from = "archive=" + r.ArchiveName
-	case v1alpha1.RestoreFromBackup:
-		from = "backup"
-	case v1alpha1.RestoreFromClaim:
-		from = path.Join("pvc", r.ClaimName, r.Path)
-		if r.OldCluster != "" && path.Base(r.Path) == r.OldCluster { // The plugin has added the old cluster's name to a directory.
-			from = path.Dir(from)
-		}
-	case v1alpha1.RestoreFromFile:
-		from = cmp.Or(v.SnapshotLocation, "SNAPSHOT")
-	}
+func Command(v *restore.View) advice.Command { return commandFor(v, datasource.RequestedFrom(v)) }
+
+func commandFor(v *restore.View, from string) advice.Command {
+	r := v.Request
 	command := advice.Plugin("restore").For(v.Cluster)
 	if r.OldCluster != "" {
 		command = advice.Plugin("restore", r.OldCluster).In(v.Cluster.Namespace).With("--into", v.Cluster.Name)

@@ -30,16 +30,10 @@ func IsBackup(v *restore.View) bool {
 		return false
 	}
 	source := MemberData(v)
-	return source == nil || v.Backup.Revision > history.MaxRevision(source) || (history.IsRecoverable(source) && IsBackupBetter(v, source))
-}
-
-// IsBackupBetter reports whether the backup is a better source than recoverable data. Only the lowest revision of recoverable data is certain.
-func IsBackupBetter(v *restore.View, d *v1alpha1.RestoreData) bool {
-	// Any key of inconsistent data may be missing or old, whatever its revision is.
-	if restore.IsTrue(d.Inconsistent) {
+	if source == nil {
 		return true
 	}
-	// A WAL that is fully recoverable may have writes beyond the backup, unless the backup was taken after the WAL's last write.
-	younger := v.Backup.TakenAt != nil && d.WrittenAt != nil && d.WrittenAt.Before(v.Backup.TakenAt)
-	return v.Backup.Revision >= d.Revision && (d.Recovery == v1alpha1.RecoveryPartial || younger)
+	// Only the lowest revision of damaged data is certain, and any key of inconsistent data may be missing or old.
+	isBetter := restore.IsTrue(source.Inconsistent) || (source.Recovery == v1alpha1.RecoveryPartial && v.Backup.Revision >= source.Revision)
+	return isBetter || v.Backup.Revision > history.MaxRevision(source)
 }

@@ -36,10 +36,15 @@ func MemberData(v *restore.View) *v1alpha1.RestoreData {
 		return cmp.Or(findNewestCorrupt(v, consistent), findNewestCorrupt(v, history.IsRecoverable))
 	}
 	named := restore.DataOf(v.Data, v.Request.Member)
-	if named == nil || !(history.IsReadable(named) || history.IsRecoverable(named)) {
+	if named == nil || !IsRestorable(named) {
 		return nil
 	}
-	// A serving member stands for its side of a split. Another member of that side may have later writes.
+	return NewestOfSide(v, named)
+}
+
+// NewestOfSide returns the data that is restored if the user names a member. A serving member stands for its side of a split, and another member
+// of that side may have later writes.
+func NewestOfSide(v *restore.View, named *v1alpha1.RestoreData) *v1alpha1.RestoreData {
 	source := named
 	for i := range v.Data {
 		if d := &v.Data[i]; history.IsUsable(named) && history.IsUsable(d) && history.HaveServedTogether(named, d) && history.CompareLogs(d, source) > 0 {

@@ -16,11 +16,10 @@ import (
 
 // OtherHistories returns the histories of a split cluster that are not restored. It returns nil if the cluster is not split.
 func OtherHistories(v *restore.View) []history.History {
-	histories := history.Group(v.Data)
-	if len(histories) < 2 {
-		return nil
+	if IsExternal(v) {
+		return history.OtherSides(v.Data, nil)
 	}
-	return slices.DeleteFunc(histories, func(h history.History) bool { return !IsExternal(v) && slices.Contains(h, MemberData(v)) })
+	return history.OtherSides(v.Data, MemberData(v))
 }
 
 // NeedsSide reports whether the cluster is split, and the user has yet to choose a side by naming a member or an archive. A snapshot or a backup

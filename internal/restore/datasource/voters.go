@@ -32,17 +32,3 @@ func NewestMemberList(v *restore.View) (newest *v1alpha1.RestoreData) {
 	}
 	return newest
 }
-
-// DataOfVoters returns the data of the voters in the given data's member list. Empty members and the other sides of a split are left out, because
-// those members no longer have the writes that they acknowledged.
-func DataOfVoters(v *restore.View, list *v1alpha1.RestoreData) (all history.History) {
-	otherSide := slices.Concat(OtherHistories(v)...)
-	for i := range v.Data {
-		d := &v.Data[i]
-		listed := !restore.IsTrue(d.Removed) && d.ClusterID == list.ClusterID && history.MayBeVoter(d, list.Voters)
-		if listed && !history.IsEmpty(d) && !slices.Contains(otherSide, d) {
-			all = append(all, d)
-		}
-	}
-	return all
-}

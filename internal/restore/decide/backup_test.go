@@ -16,7 +16,8 @@ import (
 
 func withStore(w *world, revision int64) *world {
 	w.Store, w.Request.CompareBackup = true, new(true)
-	w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: revision, Keys: 7, TakenAt: &metav1.Time{Time: time.Unix(1e9, 0)}}
+	w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: revision, Keys: 7, TakenAt: &metav1.Time{Time: time.Unix(1e9, 0)}, Checkpoints: "2:a"}
+	w.AnnouncedAt, w.FullSnapshotAt = time.Unix(1e9, 0), time.Unix(1e9, 0)
 	return w
 }
 
@@ -26,16 +27,17 @@ var (
 	readBack = []string{"ReadBackup", "RecordBackup", "RemoveWorkers"}
 	// elsewhere are the steps when no member's data is restored.
 	elsewhere = []string{
-		"StopMembers", "RebuildTargets", "CheckEmptyVolumes", "RecordVolumes", "RemoveWorkers", "PlaceVolumes", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
+		"StopMembers", "RebuildTargets", "SurveyData", "RecordSurvey", "RemoveWorkers",
+		"RecordVolumes", "RemoveWorkers", "PlaceVolumes", "StartMembers", "CompareHashes", "ProbeWrites", "CleanUp",
 	}
 )
 
 // TestChoice: the newer one of the members' data and the backup is restored, and what that lacks is said. The survivor has revision 200.
 func TestChoice(t *testing.T) {
 	survivor := func() *world {
-		return newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+		return oneHistory(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
 	}
-	none := func() *world { return newWorld(bad("main-0", v1alpha1.RestoreDataLost)) }
+	none := func() *world { return oneHistory(bad("main-0", v1alpha1.RestoreDataLost)) }
 	for _, c := range []struct {
 		name   string
 		world  *world
@@ -59,7 +61,7 @@ func TestChoice(t *testing.T) {
 		{"the newer backup can't be read", withStore(survivor(), 0), func(w *world) {
 			w.Announced, w.Published, w.Request.AllowDataLoss = 260, 260, new(true)
 			w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown, Message: "no credentials"}
-		}, "at least 60 writes; the backup could not be read (no credentials)", [][]string{surveyed, readBack, checked}, false},
+		}, "at least 60 writes; the backup was not read (no credentials)", [][]string{surveyed, readBack, checked}, false},
 		{"the backup is requested", withStore(survivor(), 150), func(w *world) {
 			w.Announced, w.Request.Source, w.Request.CompareBackup, w.Request.AllowDataLoss = 150, v1alpha1.RestoreFromBackup, nil, new(true)
 		}, "at least 50 writes; main-2 has data of revision 200", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
@@ -80,7 +82,7 @@ func TestChoice(t *testing.T) {
 
 // TestRestoreBackup carries it out. What was chosen stays when the members are stopped.
 func TestRestoreBackup(t *testing.T) {
-	w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100)), 260)
+	w := withStore(oneHistory(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100)), 260)
 	w.Confirmed = true
 	steps, d := w.run(t)
 	want(t, steps, d, decision.KindDone, v1alpha1.TaskReasonSucceeded, "the cluster is restored", slices.Concat(surveyed, readBack, []string{"RebuildSource main-0"}, elsewhere)...)
@@ -88,7 +90,7 @@ func TestRestoreBackup(t *testing.T) {
 
 // TestBadBackup: nothing is stopped for a backup that can't be restored.
 func TestBadBackup(t *testing.T) {
-	w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100)), 0)
+	w := withStore(oneHistory(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100)), 0)
 	w.Request.Source, w.Request.CompareBackup, w.Confirmed = v1alpha1.RestoreFromBackup, nil, true
 	w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataUnknown, Message: "expected 12 but applied 9"}
 	steps, d := w.run(t)
@@ -101,7 +103,7 @@ func TestBadBackup(t *testing.T) {
 // TestVerifyBackup reads the backup of a cluster that serves.
 func TestVerifyBackup(t *testing.T) {
 	healthy := func() *world {
-		w := withStore(newWorld(sound("main-0", 7, 100)), 150)
+		w := withStore(oneHistory(sound("main-0", 7, 100)), 150)
 		w.Request = v1alpha1.Restore{Source: v1alpha1.RestoreFromBackup, VerifyOnly: new(true)}
 		w.Live["main-0"] = restore.Live{Answers: true, Serves: true}
 		w.Set.DeletesClaims = true
@@ -178,8 +180,9 @@ func TestFirstBackup(t *testing.T) {
 
 // TestSuperseded: a user who restores another source is told that there is a backup.
 func TestSuperseded(t *testing.T) {
-	w := withStore(newWorld(bad("main-0", v1alpha1.RestoreDataLost)), 150)
+	w := withStore(oneHistory(bad("main-0", v1alpha1.RestoreDataLost)), 150)
 	w.Request.Source, w.Request.CompareBackup, w.Announced, w.Druid = v1alpha1.RestoreFromArchive, nil, 150, true
+	w.Request.AllowDataLoss = new(true)
 	if _, d := w.run(t); !strings.Contains(d.Message, "supersedes the backup, which has revision 150") {
 		t.Error(d.Message)
 	}

@@ -36,7 +36,7 @@ func restartedInOrder(t *testing.T) *world {
 
 // abortedInOrder was aborted while the members were stopped. Only main-1 has no data.
 func abortedInOrder(t *testing.T) *world {
-	w := newWorld(recoverable("main-0", 7, 100), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+	w := oneHistory(recoverable("main-0", 7, 100), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
 	w.Confirmed = true
 	w.until(t, restore.RebuildSource)
 	w.Desired = v1alpha1.DesiredAborted

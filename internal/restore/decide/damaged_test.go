@@ -12,6 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
+	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -26,12 +27,18 @@ func TestDamaged(t *testing.T) {
 	holes := corrupt("main-2", 100, partial)
 	holes.Inconsistent = new(true)
 	allow := func(w *world) { w.Request.AllowDataLoss = new(true) }
-	lagging := func(w *world) { w.on["main-0"] = withLog(sound("main-0", 7, 100)) }
+	lagging := func(w *world) { w.on["main-0"] = ofOrigin(sound("main-0", 7, 100), "first") }
 	file := func(w *world) { w.Request.Source = v1alpha1.RestoreFromFile }
+	withWAL := func(w *world) {
+		made := restore.Made{Source: true, LogEnd: 100, From: restore.Original{Revision: 200}}
+		file(w)
+		w.failing = map[step.Name]restore.Worker{restore.RebuildSource: {Exists: true, Ready: true, Address: "10.0.0.1", Made: made}}
+	}
 	backup := func(revision, taken int64) func(*world) {
 		return func(w *world) {
 			w.Store, w.Request.CompareBackup = true, new(true)
-			w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: revision, TakenAt: &metav1.Time{Time: time.Unix(taken, 0)}}
+			w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: revision, TakenAt: &metav1.Time{Time: time.Unix(taken, 0)}, Checkpoints: "2:a"}
+			w.FullSnapshotAt = time.Unix(taken, 0)
 		}
 	}
 	for name, c := range map[string]struct {
@@ -53,14 +60,14 @@ func TestDamaged(t *testing.T) {
 		"named":                        {one: corrupt("main-1", 101, whole), two: sound("main-2", 7, 100), change: func(w *world) { w.Request.Member = "main-1" }, source: "main-1"},
 		"named, and older":             {one: corrupt("main-1", 99, whole), two: sound("main-2", 7, 100), change: func(w *world) { w.Request.Member = "main-1" }, words: "member=main-2"},
 		"only logs":                    {one: corrupt("main-1", 99, onlyLog), two: corrupt("main-2", 100, onlyLog), words: "restore a snapshot"},
-		"a snapshot and a log":         {one: corrupt("main-1", 99, onlyLog), two: corrupt("main-2", 100, onlyLog), change: file, source: "main-2"},
+		"a snapshot and a log":         {one: corrupt("main-1", 99, onlyLog), two: corrupt("main-2", 100, onlyLog), change: withWAL, source: "main-2"},
 		"a snapshot as it is":          {one: corrupt("main-1", 99, onlyLog), two: corrupt("main-2", 100, onlyLog), change: func(w *world) { file(w); allow(w) }, source: "main-0"},
 		"an older backup":              {one: corrupt("main-1", 99, whole), two: corrupt("main-2", 100, whole), change: backup(150, 900), source: "main-2"},
-		"a backup that has all":        {one: corrupt("main-1", 99, whole), two: corrupt("main-2", 100, whole), change: backup(200, 1100), source: "main-0"},
+		"an equal backup":              {one: corrupt("main-1", 99, whole), two: corrupt("main-2", 100, whole), change: backup(200, 1100), source: "main-2"},
 		"a backup as good as a part":   {one: corrupt("main-1", 99, whole), two: corrupt("main-2", 100, partial), change: backup(200, 900), source: "main-0"},
 		"a part that the backup lacks": {one: corrupt("main-1", 99, whole), two: corrupt("main-2", 100, partial), change: backup(150, 900), words: "--allow-data-loss"},
 	} {
-		w := newWorld(lost, c.one, c.two)
+		w := oneHistory(lost, c.one, c.two)
 		if w.Confirmed = true; c.change != nil {
 			c.change(w)
 		}
@@ -85,7 +92,7 @@ func TestDamagedAheadOfRunningMember(t *testing.T) {
 	}{
 		"a later revision":       {2, 23, 11, "", true, "main --from member=main-1; main" + flag},
 		"a later term":           {3, 23, 1, "", true, "main --from member=main-1; main" + flag},
-		"only uncertain entries": {2, 23, 1, "", false, "main; main --from member=main-1"},
+		"only uncertain entries": {2, 23, 1, "", true, "main --from member=main-1; main" + flag},
 		"a WAL that was read":    {2, 23, 1, "5:2:a", true, "main --from member=main-1; main" + flag},
 		"no later entries":       {2, 17, 1, "", false, ""},
 	} {
@@ -101,7 +108,7 @@ func TestDamagedAheadOfRunningMember(t *testing.T) {
 		w := newWorld(running, damaged("main-1", 1), damaged("main-2", c.secondRevision))
 		w.Data = []v1alpha1.RestoreData{running, damaged("main-1", 1), damaged("main-2", c.secondRevision)}
 		chosen := choice.Choose(&w.View)
-		if isRefused, rows := len(chosen.Unaccepted) > 0, describeRows(chosen.ListIfAnyIsLeftOut()); isRefused != c.isRefused || rows != c.rows {
+		if isRefused, rows := len(chosen.Unaccepted()) > 0, describeRows(chosen.ListIfAnyIsLeftOut()); isRefused != c.isRefused || rows != c.rows {
 			t.Errorf("%s: got refused=%t with %q, want %t with %q", name, isRefused, rows, c.isRefused, c.rows)
 		}
 	}

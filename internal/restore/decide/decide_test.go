@@ -2,12 +2,14 @@ package decide
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
@@ -41,12 +43,23 @@ func bad(member string, state v1alpha1.RestoreDataState) v1alpha1.RestoreData {
 	return v1alpha1.RestoreData{Member: member, State: state, Message: "it is " + strings.ToLower(string(state))}
 }
 
-// withLog lets complete data of one cluster begin with the same request, unless a test describes the log.
-func withLog(d v1alpha1.RestoreData) v1alpha1.RestoreData {
-	if d.Entries == "" && d.Origin == "" && (d.State == v1alpha1.RestoreDataSound || d.Recovery == v1alpha1.RecoveryWhole) {
-		d.Entries = "5:2:a"
-	}
+// ofOrigin gives data a whole WAL. WALs of one origin have the same requests in term 2, and none in later terms.
+func ofOrigin(d v1alpha1.RestoreData, origin string) v1alpha1.RestoreData {
+	d.Origin, d.BeganAt, d.LogStart = origin, restore.OptionalTime(time.Unix(1, 0)), 1
+	d.Entries, d.LastCommitted = fmt.Sprintf("5:2:%.4x %d:2:%.4[1]x", origin, d.Index), d.Index
+	d.Terms, d.Checkpoints = []v1alpha1.RestoreTerm{{Term: 2, First: 5, Last: d.Index}}, fmt.Sprintf("%d:%.4x", d.Revision, origin)
 	return d
+}
+
+// oneHistory is a cluster in which all WALs that were read have one origin, unless a test gives a member another origin.
+func oneHistory(data ...v1alpha1.RestoreData) *world {
+	data = slices.Clone(data)
+	for i, d := range data {
+		if d.Index > 0 && d.ClusterID != "" && (d.State != v1alpha1.RestoreDataInUse || d.DataPath != "") {
+			data[i] = ofOrigin(d, cmp.Or(d.Origin, "first"))
+		}
+	}
+	return newWorld(data...)
 }
 
 func newWorld(data ...v1alpha1.RestoreData) *world {
@@ -57,7 +70,7 @@ func newWorld(data ...v1alpha1.RestoreData) *world {
 		Set:     restore.Set{Exists: true, UID: "set", Replicas: len(data)},
 	}
 	for _, d := range data {
-		w.on[d.Member] = withLog(d)
+		w.on[d.Member] = d
 		w.Members = append(w.Members, restore.Member{
 			Name: d.Member, Pod: restore.Pod{Exists: true, UID: "pod-" + d.Member, Node: "node-" + d.Member},
 			Declared: model.DeclaredLayout{DataLayout: model.DataLayout{Data: "data/data"}, Certain: true},
@@ -69,7 +82,7 @@ func newWorld(data ...v1alpha1.RestoreData) *world {
 
 // oneSurvivor is a confirmed restore of a cluster in which only main-2 has data.
 func oneSurvivor() *world {
-	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
+	w := oneHistory(bad("main-0", v1alpha1.RestoreDataLost), bad("main-1", v1alpha1.RestoreDataLost), sound("main-2", 7, 100))
 	w.Confirmed = true
 	return w
 }
@@ -129,7 +142,12 @@ func (w *world) take(s step.Step) {
 			}
 		})
 		w.HasReleasedOldVolumes = w.HasReleasedOldVolumes || s.Name == restore.ReleaseOldVolumes
+	case restore.AskAboutEnds:
+		restore.DataOf(w.Data, datasource.Source(&w.View).Member).Ends = &v1alpha1.RestoreEnds{}
 	case restore.StopMembers:
+		if !w.HasUserConfirmed() {
+			w.Consent = choice.Choose(&w.View).Consent()
+		}
 		if w.StoppedReplicas == 0 && !datasource.IsExternal(&w.View) {
 			w.ConfirmedMember, w.ConfirmedRevision = datasource.MemberData(&w.View).Member, datasource.MemberData(&w.View).Revision
 		}
@@ -323,7 +341,7 @@ func TestRestoreRefused(t *testing.T) {
 
 // TestRestoreStarted: enough members have sound data, and somebody has scaled the set to zero.
 func TestRestoreStarted(t *testing.T) {
-	w := newWorld(sound("main-0", 7, 90), sound("main-1", 7, 100), sound("main-2", 7, 100))
+	w := oneHistory(sound("main-0", 7, 90), sound("main-1", 7, 100), sound("main-2", 7, 100))
 	w.Set.Replicas = 0
 	for i := range w.Members {
 		w.Members[i].Pod = restore.Pod{}

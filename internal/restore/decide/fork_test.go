@@ -12,7 +12,7 @@ import (
 func withEntries(entries string) *world {
 	w := stoppedQuorum()
 	for name, d := range w.on {
-		if d.Entries = "5:2:a 81:7:b 100:7:c"; name == "main-1" {
+		if d.Entries, d.Terms = "5:2:a 81:7:b 100:7:c", nil; name == "main-1" {
 			d = sound(name, 7, 90)
 			d.Entries = entries
 		}

@@ -1,7 +1,6 @@
 package decide
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -27,11 +26,6 @@ func withArchive(archived v1alpha1.RestoreData) *world {
 	return w
 }
 
-func ofOrigin(d v1alpha1.RestoreData, origin string) v1alpha1.RestoreData {
-	d.Origin, d.Entries = origin, fmt.Sprintf("5:2:%.4x", origin)
-	return d
-}
-
 // describeRows returns the arguments of each command. A recommended row has a star.
 func describeRows(rows []v1alpha1.RestoreChoice) string {
 	var all []string
@@ -51,8 +45,7 @@ func TestChoices(t *testing.T) {
 	unread := func(revision int64) v1alpha1.RestoreData {
 		return v1alpha1.RestoreData{Member: "main-1", State: v1alpha1.RestoreDataUnknown, Revision: revision}
 	}
-	laterUsers := ofOrigin(sound("main-1", 7, 100), "first")
-	laterUsers.Index += 4
+	laterUsers := ofOrigin(at("main-1", 7, 104, 200), "first")
 	rejoin := func(w *world) { w.Archives[0].NewMemberID, w.Data[2].KnownIDs = "f1", []v1alpha1.EtcdID{"f1"} }
 	for name, c := range map[string]struct {
 		archived  v1alpha1.RestoreData
@@ -63,8 +56,8 @@ func TestChoices(t *testing.T) {
 	}{
 		"newer":                      {archived: ofOrigin(ahead, "first"), isRefused: true, writes: 1800, rows: "*" + archive + "; " + survivor + flag},
 		"older":                      {archived: ofOrigin(behind, "first")},
-		"equal, with a longer log":   {archived: laterUsers, rows: "*" + archive + "; " + survivor},
-		"ahead, of unknown history":  {archived: ahead, isRefused: true, rows: archive + "; " + survivor + flag},
+		"equal, with a longer log":   {archived: laterUsers, isRefused: true, rows: "*" + archive + "; " + survivor + flag},
+		"ahead, of unknown history":  {archived: ahead, isRefused: true, rows: archive + flag + "; " + survivor + flag},
 		"ahead, of another history":  {archived: ofOrigin(ahead, "other"), isRefused: true, rows: survivor + flag + "; " + archive + flag},
 		"behind, unranked":           {archived: behind, isRefused: true, rows: survivor + flag + "; " + archive + flag},
 		"behind, of another history": {archived: ofOrigin(behind, "other"), isRefused: true, rows: survivor + flag + "; " + archive + flag},
@@ -80,7 +73,7 @@ func TestChoices(t *testing.T) {
 		},
 		"naming a member is no consent": {archived: ahead, isRefused: true, change: func(w *world) {
 			w.Request.Member, w.Request.Image, w.Request.Fenced = "main-2", "mirror/etcd", []string{"main-0"}
-		}, rows: archive + " --image mirror/etcd --fenced main-0; main --from member=main-2 --image mirror/etcd --fenced main-0" + flag},
+		}, rows: archive + " --image mirror/etcd --fenced main-0" + flag + "; main --from member=main-2 --image mirror/etcd --fenced main-0" + flag},
 		"PVCs of an earlier template": {
 			archived: ofOrigin(behind, "first"), change: func(w *world) { w.EarlierClaims = []string{"old-main-0"} }, isRefused: true,
 		},
@@ -93,7 +86,7 @@ func TestChoices(t *testing.T) {
 			c.change(w)
 		}
 		chosen := choice.Choose(&w.View)
-		isRefused, writes, rows := len(chosen.Unaccepted) > 0, loss.CountLostWrites(chosen.LeftOut), describeRows(chosen.ListIfAnyIsLeftOut())
+		isRefused, writes, rows := len(chosen.Unaccepted()) > 0, loss.CountLostWrites(chosen.LeftOut), describeRows(chosen.ListIfAnyIsLeftOut())
 		if isRefused != c.isRefused || writes != c.writes || rows != c.rows {
 			t.Errorf("%s: got refusal %t, %d lost writes and the rows %q, want %t, %d and %q", name, isRefused, writes, rows, c.isRefused, c.writes, c.rows)
 		}
@@ -137,7 +130,7 @@ func TestWhenAnArchiveNeedsConsent(t *testing.T) {
 	} {
 		w := withArchive(ofOrigin(sound("main-1", 7, 1000), "other"))
 		c.change(w)
-		if got := choice.Choose(&w.View).Unaccepted; (len(got) > 0) != c.want {
+		if got := choice.Choose(&w.View).Unaccepted(); (len(got) > 0) != c.want {
 			t.Errorf("%s: got the omissions %+v", name, got)
 		}
 	}
@@ -157,7 +150,7 @@ func TestEmptyMembersFollowLaggingMember(t *testing.T) {
 		w.Members[i].Claims[0].Created = w.Archives[0].Data.WrittenAt.Add(-age)
 	}
 	rows := choice.Choose(&w.View).List()
-	const want = "main --from archive=pv --allow-data-loss; main --from member=main-2 --allow-data-loss"
+	const want = "main --from archive=pv --allow-data-loss; main --from member=main-2 --allow-data-loss; main --from member=main-0 --allow-data-loss"
 	if got := describeRows(rows); got != want || strings.Contains(rows[0].LeavesOut, "at least") {
 		t.Errorf("got the rows %q, of which the first leaves out %s. Want %q, and no count", got, rows[0].LeavesOut, want)
 	}
@@ -179,7 +172,7 @@ func TestReturnBeforeRestoreLosesWrites(t *testing.T) {
 	const first = restore.Bump + 200
 	w := withArchive(sound("main-2", 7, 100))
 	w.Data[2].ClusterID, w.Data[2].Revision = "c2", first+46
-	w.Data[2].Checkpoints = history.FormatCheckpoints(first, first+46, func(int64) uint32 { return 1 })
+	w.Data[2].Checkpoints = history.FormatCheckpoints(history.CheckpointRevisions(first, first+46), func(int64) uint32 { return 1 })
 	w.Request.Source, w.Request.ArchiveName = v1alpha1.RestoreFromArchive, "pv"
 	if s := statement.Build(&w.View); s.Loss != v1alpha1.LossAtLeast || s.LostWrites != 40 {
 		t.Errorf("got the statement %+v, want at least 40 lost writes", s)
@@ -200,13 +193,13 @@ func TestDamagedMemberWasBypassed(t *testing.T) {
 	damaged.WrittenAt, damaged.Terms = restore.OptionalTime(w.Now), []v1alpha1.RestoreTerm{{Term: 2, First: 50, Last: 50}}
 	w.Data = append(w.Data, damaged)
 	chosen := choice.Choose(&w.View)
-	if rows := describeRows(chosen.List()); len(chosen.Unaccepted) == 0 || !strings.HasPrefix(rows, "main --from member=main-2") {
-		t.Errorf("got the omissions %+v and the rows %q, want a refusal that lists main-2 first", chosen.Unaccepted, rows)
+	if rows := describeRows(chosen.List()); len(chosen.Unaccepted()) == 0 || !strings.HasPrefix(rows, "main --from member=main-2") {
+		t.Errorf("got the omissions %+v and the rows %q, want a refusal that lists main-2 first", chosen.Unaccepted(), rows)
 	}
-	// The pods may still be stopping. Only the requests in the WALs then show that the histories differ.
+	// The pods may still be stopping.
 	for i := range w.Data[:2] {
 		d := &w.Data[i]
-		d.State, d.Terms, d.DataPath, d.Entries = v1alpha1.RestoreDataInUse, nil, "data", "5:2:cc 30:2:aa 35:4:dd"
+		d.State, d.DataPath, d.Entries = v1alpha1.RestoreDataInUse, "data", "5:2:cc 30:2:aa 35:4:dd"
 	}
 	w.Request.Member, w.Data[2].Entries = "main-2", "5:2:cc 30:2:bb 50:2:ee"
 	if rows := describeRows(choice.Choose(&w.View).List()); !strings.HasPrefix(rows, "main --from member=main-2 --allow-data-loss; ") {
@@ -243,9 +236,12 @@ func TestDamagedMemberMayBeAheadOfQuorum(t *testing.T) {
 		for _, name := range []string{"main-0", "main-1"} {
 			d := at(name, 3, 20, 6)
 			d.Entries, d.Served, w.Live[name] = entries, new(true), restore.Live{Answers: true, Serves: true}
+			if strings.Contains(entries, " 15:3:") {
+				since(15)(&d)
+			}
 			w.Data = append(w.Data, d)
 		}
-		damaged := at("main-2", 2, 18, 1)
+		damaged := at("main-2", 2, 18, 1, since(5))
 		damaged.State, damaged.Recovery, damaged.Unapplied, damaged.Entries = v1alpha1.RestoreDataCorrupt, v1alpha1.RecoveryWhole, 10, "5:2:cc 18:2:aa"
 		w.Data = append(w.Data, damaged)
 		if d := precondition.BeforeSurvey.Check(&w.View); strings.Contains(d.Message, "do not replace that member") != isKept {

@@ -125,17 +125,19 @@ func TestPassedOver(t *testing.T) {
 			refusal: "would be left out", accepted: "separate cluster of main-0 (revision 40"},
 		{name: "a later log with an alarm", data: data{lost("main-0"), at("main-1", 2, 210, 201, alarmed), survivor},
 			refusal: "main-1 has data of revision 201 with alarm CORRUPT", accepted: "the loss is at least 5 writes; main-1 has data of revision 201 with alarm CORRUPT"},
+		{name: "intact data beside a named member with an alarm", member: "main-1", data: data{lost("main-0"), at("main-1", 2, 204, 196, alarmed), survivor},
+			refusal: "--from member=main-2'", accepted: "main-2 has data of revision 196"},
 		{name: "a member that could not be read", data: data{lost("main-0"), bad("main-1", v1alpha1.RestoreDataUnknown), survivor},
 			refusal: "the data of main-1 is unknown (it is unknown), and may have later writes than the data of main-2", accepted: "main-1: unknown"},
 		{name: "the same, for a named member", member: "main-2", data: data{lost("main-0"), bad("main-1", v1alpha1.RestoreDataUnknown), survivor},
 			refusal: "the data of main-1 is unknown", accepted: "main-1: unknown"},
 		{name: "a newer backup that could not be read", data: data{lost("main-0"), lost("main-1"), survivor}, change: unreadBackup(90000),
-			refusal: "loses at least 89804 writes; the backup could not be read (timeout)", accepted: "the loss is at least 89804 writes"},
+			refusal: "loses at least 89804 writes; the backup was not read (timeout)", accepted: "the loss is at least 89804 writes"},
 		{name: "a backup of which nothing is known", data: data{lost("main-0"), lost("main-1"), survivor}, change: unreadBackup(0),
-			refusal: "the backup could not be read (timeout), and may have later writes", accepted: "the backup can't be restored: timeout"},
+			refusal: "the backup was not read (timeout), and may have later writes", accepted: "the backup can't be restored: timeout"},
 		{name: "a newer backup, for a named member", member: "main-2", data: data{lost("main-0"), lost("main-1"), survivor},
-			change:  func(w *world) { w.Store, w.Announced, w.Published = true, 200, 200 },
-			refusal: "the backup has revision 200 according to the snapshot Leases", accepted: "the loss is at least 4 writes"},
+			change:  func(w *world) { w.Store, w.Announced, w.Published, w.AnnouncedAt = true, 200, 200, w.Now },
+			refusal: "the backup has revision 200, and is newer than", accepted: "the loss is at least 4 writes"},
 		{name: "other values", data: data{lost("main-0"), at("main-1", 2, 202, 194, hashed("a")), at("main-2", 2, 204, 196, hashed("b"))},
 			change:  func(w *world) { w.Set.Replicas = 0 },
 			refusal: "main-2 and main-1 have different keys or values at revision 192", accepted: "one of the two members is corrupt"},
@@ -144,7 +146,7 @@ func TestPassedOver(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			for _, accept := range []bool{false, true} {
-				w := newWorld(c.data...)
+				w := oneHistory(c.data...)
 				w.Request.Member, w.Request.AllowDataLoss = c.member, &accept
 				if c.change != nil {
 					c.change(w)
@@ -176,7 +178,7 @@ func TestChosen(t *testing.T) {
 		{name: "an equal log with an alarm makes no quorum", data: data{lost("main-0"), at("main-1", 2, 204, 196, alarmed), survivor}, source: "main-2"},
 		{name: "equal values", data: data{lost("main-0"), at("main-1", 2, 202, 194, hashed("a")), at("main-2", 2, 204, 196, hashed("a"))},
 			change: func(w *world) { w.Set.Replicas = 0 }, source: "main-2"},
-		{name: "an alarm, by name", member: "main-1", data: data{lost("main-0"), at("main-1", 2, 204, 196, alarmed), survivor}, source: "main-1"},
+		{name: "an alarm, by name", member: "main-1", data: data{lost("main-0"), at("main-1", 2, 204, 196, alarmed), lost("main-2")}, source: "main-1"},
 		{name: "a backup as new as an alarmed survivor", data: data{lost("main-0"), at("main-1", 2, 204, 196, alarmed), lost("main-2")},
 			change: func(w *world) { withStore(w, 196) }, source: "the backup"},
 		{name: "a damaged backup", data: data{lost("main-0"), lost("main-1"), survivor}, source: "main-2", change: func(w *world) {
@@ -185,7 +187,7 @@ func TestChosen(t *testing.T) {
 		}},
 		{name: "the other history is empty", member: "main-2", data: data{at("main-0", 3, 9, 1), at("main-1", 3, 9, 1), survivor}, source: "main-2"},
 	} {
-		w := newWorld(c.data...)
+		w := oneHistory(c.data...)
 		w.Request.Member, w.Confirmed = c.member, true
 		if c.change != nil {
 			c.change(w)

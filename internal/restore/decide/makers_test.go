@@ -144,7 +144,7 @@ func TestMakersStartDuringSurvey(t *testing.T) {
 		"one survivor":              {func(*world) {}, true},
 		"a plan":                    {func(w *world) { w.IsPlan = true }, false},
 		"a quorum responds":         {func(w *world) { w.Live["main-1"] = restore.Live{Answers: true} }, false},
-		"a backup may be newer":     {func(w *world) { w.Store = true }, false},
+		"a backup may be newer":     {func(w *world) { w.Store, w.Members[2].Reader = true, w.Members[0].Reader }, false},
 		"a quota is too small":      {func(w *world) { w.ExceededLimits = "too small" }, false},
 		"a StorageClass is missing": {func(w *world) { w.Members[0].Claims[0].New.ClassMissing = true }, false},
 		"volumes are made by hand":  {func(w *world) { w.Members[0].Claims[0].New.Class.Provisioner = "kubernetes.io/no-provisioner" }, false},
@@ -168,8 +168,8 @@ func TestMakersStartDuringSurvey(t *testing.T) {
 			continue
 		}
 		// The survey finds newer data on another member.
-		w.on["main-1"] = withLog(sound("main-1", 7, 101))
-		w.on["main-2"] = withLog(bad("main-2", v1alpha1.RestoreDataCorrupt))
+		w.on["main-1"] = ofOrigin(sound("main-1", 7, 101), "first")
+		w.on["main-2"] = bad("main-2", v1alpha1.RestoreDataCorrupt)
 		w.Members[0].Reader.Done, w.Members[1].Reader.Done = true, true
 		if steps, d := w.tryTransfer(restore.Worker{Exists: true, Ready: true}); d.Kind != decision.KindDone || !slices.Contains(steps, "RebuildSource main-1") {
 			t.Errorf("after a wrong guess: got the steps %q, and then %q", steps, d.Message)

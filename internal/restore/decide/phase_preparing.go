@@ -49,6 +49,9 @@ func prepareStop(v *restore.View) *decision.Decision {
 	if newcluster.NeedsOtherMembers(v) {
 		return recordMembers(v)
 	}
+	if d := askAboutEnds(v); d != nil {
+		return d
+	}
 	// If a quorum still has intact data, starting those members keeps the cluster's IDs and revisions.
 	if restart.IsSufficient(v) {
 		return confirmAndRestart(v)

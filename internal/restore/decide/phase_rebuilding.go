@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/precondition"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
@@ -28,9 +29,8 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	if d := cmp.Or(stopPods(v), yieldToReader(v), requestReport(v)); d != nil {
 		return d
 	}
-	// An external source does not change when the members stop, so a second survey would only prolong the outage.
 	if datasource.IsExternal(v) {
-		return checkEmptyVolumesMeanwhile(v, buildData(v))
+		return compareMeanwhile(v, buildData(v))
 	}
 	// Running members may have changed their data since the first survey.
 	if d := surveyData(v, afterStop); d != nil {
@@ -39,7 +39,23 @@ func decideRebuilding(v *restore.View) *decision.Decision {
 	if d := precondition.AfterSecondSurvey.Check(v); d != nil {
 		return d
 	}
-	return buildData(v)
+	return cmp.Or(askAboutEnds(v), precondition.AfterComparing.Check(v), buildData(v))
+}
+
+// compareMeanwhile reads the members' volumes while the workers copy an external source. It returns next, which is the decision of buildData, if
+// no such step is due.
+func compareMeanwhile(v *restore.View, next *decision.Decision) *decision.Decision {
+	// The workers that build the data start first, so that the readers do not use up their quota.
+	if lacksMaker(v) || (next.Kind != decision.KindWait && next.Step.Name != restore.RecordVolumes) {
+		return next
+	}
+	hasBeenIdle := v.IdleAtSurvey != "" && v.IdleAtSurvey == v.IdleChecksum()
+	hasBegun := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return restore.IsTrue(d.Stopped) })
+	if !restore.IsTrue(v.Request.AllowDataLoss) && (!hasBeenIdle || hasBegun || len(choice.Choose(v).Open) > 0) {
+		return cmp.Or(surveyData(v, afterStop), precondition.AfterComparing.Check(v), next)
+	}
+	// The volumes are given up or cannot have changed, so a second survey would only prolong the outage.
+	return cmp.Or(precondition.AfterComparing.Check(v), checkEmptyVolumes(v, next))
 }
 
 // buildData builds the sender's new data, copies the data to the other members' new volumes, and records the volumes.

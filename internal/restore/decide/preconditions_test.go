@@ -151,7 +151,7 @@ func TestUnmounted(t *testing.T) {
 	steps, d := w.run(t)
 	want(t, steps, d, decision.KindRefuse, v1alpha1.TaskReasonNoSource, "main-0: unknown", "RecordSurvey", "RemoveWorkers")
 
-	w = newWorld(sound("main-0", 7, 100), sound("main-1", 7, 100), sound("main-2", 7, 100))
+	w = oneHistory(sound("main-0", 7, 100), sound("main-1", 7, 100), sound("main-2", 7, 100))
 	w.Confirmed, w.Set.Replicas, w.Members[0].Pod, w.Members[1].Pod, w.Members[2].Pod = true, 0, restore.Pod{}, restore.Pod{}, restore.Pod{}
 	steps, d = w.run(t)
 	want(t, steps, d, decision.KindDone, v1alpha1.TaskReasonSucceeded, "nothing is lost", append(surveyed[:3:3], "StartMembers", "CompareMembers")...)
@@ -200,7 +200,7 @@ func TestFormerVoter(t *testing.T) {
 		old, newest := sound("main-1", 6, 50), sound("main-2", 7, 100)
 		old.MemberID, newest.MemberID = id, "c"
 		newest.Voters[0].ID, newest.Voters[1].ID, newest.Voters[2].ID = "a", "b", "c"
-		w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), old, newest)
+		w := oneHistory(bad("main-0", v1alpha1.RestoreDataLost), old, newest)
 		w.Confirmed = true
 		if _, d := w.run(t); d.Reason != reason {
 			t.Errorf("with ID %s: %s: %s", id, d.Reason, d.Message)

@@ -22,8 +22,8 @@ func TestEmptyMemberDoesNotElectLaggingOne(t *testing.T) {
 func TestMinorityWithOtherValuesDoesNotStart(t *testing.T) {
 	for hash, want := range map[string]bool{"a": true, "b": false} {
 		data := []v1alpha1.RestoreData{at("main-0", 2, 204, 196, hashed("a")), at("main-1", 2, 204, 196, hashed("a")), at("main-2", 2, 202, 194, hashed(hash))}
-		w := newWorld(data...)
-		w.Data = []v1alpha1.RestoreData{withLog(data[0]), withLog(data[1]), withLog(data[2])}
+		w := oneHistory(data...)
+		w.Data = []v1alpha1.RestoreData{w.on["main-0"], w.on["main-1"], w.on["main-2"]}
 		if restart.IsSufficient(&w.View) != want || loss.IsProvenComplete(&w.View) != want {
 			t.Errorf("hash %s: may start %t, nothing lost %t, want %t", hash, restart.IsSufficient(&w.View), loss.IsProvenComplete(&w.View), want)
 		}

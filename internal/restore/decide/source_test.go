@@ -14,7 +14,7 @@ func TestRemovedMember(t *testing.T) {
 	for index, source := range map[int64]string{99: "main-2", 100: "main-2", 5000: "main-1"} {
 		removed := sound("main-1", 7, index)
 		removed.Removed = new(true)
-		w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), removed, sound("main-2", 7, 100))
+		w := oneHistory(bad("main-0", v1alpha1.RestoreDataLost), removed, sound("main-2", 7, 100))
 		if _, d := w.run(t); d.Reason != v1alpha1.TaskReasonFinishNotConfirmed || datasource.MemberData(&w.View).Member != source {
 			t.Errorf("removed at entry %d: want %s: %s", index, source, d.Message)
 		}

@@ -16,7 +16,7 @@ import (
 
 // stoppedQuorum is a confirmed restore of three intact members at revision 200, whose StatefulSet is scaled to zero.
 func stoppedQuorum() *world {
-	w := newWorld(sound("main-0", 7, 100), sound("main-1", 7, 100), sound("main-2", 7, 100))
+	w := oneHistory(sound("main-0", 7, 100), sound("main-1", 7, 100), sound("main-2", 7, 100))
 	w.Set.Replicas, w.Set.Scripted, w.Confirmed = 0, true, true
 	for i := range w.Members {
 		w.Members[i].Pod = restore.Pod{}

@@ -47,7 +47,7 @@ func TestOrderedStart(t *testing.T) {
 	for i, restored := range []bool{true, true, false} {
 		data := []v1alpha1.RestoreData{sound("main-0", 7, 100), sound("main-1", 7, 100), sound("main-2", 7, 100)}
 		data[i] = recoverable(data[i].Member, 7, 100)
-		w := newWorld(data...)
+		w := oneHistory(data...)
 		w.Set.Replicas, w.Set.Ordered, w.Confirmed = 0, true, true
 		w.ends(t, v1alpha1.TaskReasonSucceeded, "nothing is lost", restored)
 	}
@@ -87,15 +87,13 @@ func TestScaledWhileAsked(t *testing.T) {
 func TestEntriesThatAreNoWrites(t *testing.T) {
 	for name, knows208 := range map[string]func(*world){
 		"an EtcdMember": func(w *world) { w.Published = 208 },
-		"the Leases":    func(w *world) { w.Store, w.Announced = true, 208 },
-		"the backup": func(w *world) {
-			w.Store, w.Request.CompareBackup, w.inStore = true, new(true), v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: 208}
-		},
+		"the Leases":    func(w *world) { withStore(w, 0).Announced = 208 },
+		"the backup":    func(w *world) { withStore(w, 208) },
 	} {
 		reaching := func(revision int64) *world {
 			w, survivor := oneSurvivor(), sound("main-2", 7, 100)
 			survivor.Unapplied = 10
-			w.on["main-2"] = survivor
+			w.on["main-2"] = ofOrigin(survivor, "first")
 			w.failing = map[step.Name]restore.Worker{restore.RebuildSource: {Exists: true, Ready: true, Address: "10.0.0.1", Made: restore.Made{Source: true, From: restore.Original{Revision: revision}}}}
 			knows208(w)
 			return w
@@ -109,9 +107,9 @@ func TestEntriesThatAreNoWrites(t *testing.T) {
 
 // TestLaterElection: a later entry that writes no key needs no consent. It may have changed a user or a lease, so nothing is proven either.
 func TestLaterElection(t *testing.T) {
-	elected := recoverable("main-1", 8, 101)
-	elected.Revision = 200
-	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), elected, sound("main-2", 7, 100))
+	elected := ofOrigin(recoverable("main-1", 8, 100), "first")
+	elected.Index++
+	w := newWorld(bad("main-0", v1alpha1.RestoreDataLost), elected, ofOrigin(sound("main-2", 7, 100), "first"))
 	w.Confirmed = true
 	w.ends(t, v1alpha1.TaskReasonSucceeded, "is unknown", true)
 }

@@ -11,20 +11,16 @@ import (
 )
 
 // An old volume can be pruned if the volume was empty (safety.RulePruneOnlyReplaced). Only a read after all members have stopped proves that, because
-// a running member can still receive data. A restore from a member reads all volumes at that time anyway. A restore from an external source does not,
-// so the task reads the volumes that seemed to be empty while the new data is being copied. That check never fails a restore. A volume that was not
+// a running member can still receive data. A second survey reads all volumes at that time anyway. Without that survey,
+// the task reads the volumes that seemed to be empty while the new data is being copied. That check never fails a restore. A volume that was not
 // read in time is kept.
 
 // emptyCheckTimeout is how long after the start of the check a restore still waits for the result. The cluster is down meanwhile.
 const emptyCheckTimeout = 10 * time.Second
 
-// checkEmptyVolumesMeanwhile returns the next step of the check, or else next, which is the decision of buildData.
-func checkEmptyVolumesMeanwhile(v *restore.View, next *decision.Decision) *decision.Decision {
-	// The workers that build the data start first, so that the check does not use up their quota.
+// checkEmptyVolumes returns the next step of the check, or else next, which is the decision of buildData.
+func checkEmptyVolumes(v *restore.View, next *decision.Decision) *decision.Decision {
 	isMade := next.Step.Name == restore.RecordVolumes
-	if lacksMaker(v) || (next.Kind != decision.KindWait && !isMade) {
-		return next
-	}
 	var candidates []string
 	isReading := false
 	for _, m := range v.Members {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
@@ -47,7 +48,7 @@ func compareMembers(v *restore.View) *decision.Decision {
 	case len(v.Members) == 1:
 	case v.MutualCheck == nil:
 		return restore.Act(restore.CompareMembers, "", "", "compare the members' data hashes at one revision")
-	case v.MutualCheck.Skipped != "" && loss.ListUncompared(v) != nil:
+	case v.MutualCheck.Skipped != "" && loss.ListUncompared(v.Data, datasource.MemberData(v)) != nil:
 		return restore.Refuse(safety.RuleVerifyFromOutside, v1alpha1.TaskReasonNotVerified,
 			"the members serve, but may have different data, which could not be compared: %s. To compare the data, run %s",
 			v.MutualCheck.Skipped, advice.Plugin("doctor").For(v.Cluster).With("--hash").Quoted())

@@ -8,13 +8,14 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-// Members that are down cannot report their data, so workers read their volumes. The survey before the stop lets the user confirm a source. If
-// the source is a member's data, a second survey follows the stop, because running members may have changed their data.
+// Members that are down cannot report their data, so workers read their volumes. The survey before the stop lets the user confirm a source. A
+// second survey follows the stop, because running members may have changed their data.
 
 // readTimeout is how long a worker may take to read a member's data from a mounted volume. After that time, the data counts as unknown.
 const readTimeout = 30 * time.Minute
@@ -31,13 +32,14 @@ func surveyData(v *restore.View, stopped bool) *decision.Decision {
 	var missing, done []string
 	complete := true
 	for _, m := range v.All() {
-		if d := restore.DataOf(v.Data, m.Name); d != nil && (!stopped || restore.IsTrue(d.Stopped)) {
+		d := restore.DataOf(v.Data, m.Name)
+		if !restore.NeedsRead(d) && (!stopped || restore.IsTrue(d.Stopped)) {
 			continue
 		}
 		complete = false
 		nothingToRead := !m.HasVolume() || m.Unreadable != ""
 		switch {
-		case nothingToRead || (!stopped && v.Live[m.Name].Answers && !mustReadVolumes(v, &m)):
+		case nothingToRead, d == nil && !stopped && v.Live[m.Name].Answers && !mustReadVolumes(v, &m):
 			done = append(done, m.Name) // There is nothing to read, or the member reports the state of its data.
 		case stopped && v.CanReuseSurvey(m.Name):
 			done = append(done, m.Name)
@@ -61,14 +63,25 @@ func surveyData(v *restore.View, stopped bool) *decision.Decision {
 	return cmp.Or(awaitReaders(v), record)
 }
 
+// askAboutEnds returns the step that lets the next survey compare the source at the exact ends of other copies. It returns nil if the first
+// survey has settled every comparison that can be settled.
+func askAboutEnds(v *restore.View) *decision.Decision {
+	if c := choice.Choose(v); c.Question() != nil {
+		return restore.Act(restore.AskAboutEnds, "", "", "compare %s with the other copies at their exact ends", c.Source.Name)
+	}
+	return nil
+}
+
 // mustReadVolumes reports whether a running member's response is not enough. Only the volumes show where the data is, which members were removed, and
 // whether the WAL contains writes that were published or that damaged data has, but that are not applied yet. If the user has chosen a side of a split,
-// the WAL of a serving member also shows whether that member has started empty. The WAL also shows which archives have the member's history.
+// the WAL of a serving member also shows whether that member has started empty. The WAL also shows which archives and backups have the
+// member's history.
 func mustReadVolumes(v *restore.View, m *restore.Member) bool {
 	l := v.Live[m.Name]
 	mayBeLeftOut := l.Serves && v.Request.Member != "" && !v.Live[v.Request.Member].Serves
 	mayHaveUnapplied := !l.Serves && (v.Published > l.Revision || hasLaterDamagedData(v, l))
-	hasRivals := v.Request.Source != v1alpha1.RestoreFromSurvivor || (len(v.Archives) > 0 && !l.Serves)
+	hasOtherCopies := len(v.Archives) > 0 || v.HasArchives || v.Store || v.Scheduled != nil
+	hasRivals := v.Request.Source != v1alpha1.RestoreFromSurvivor || hasOtherCopies
 	return !m.Declared.Certain || mayHaveUnapplied || mayBeLeftOut || hasRivals
 }
 

@@ -22,7 +22,7 @@ func TestMembersWithoutWrites(t *testing.T) {
 		"never had a leader":        {at("main-0", 1, 3, 1, func(d *v1alpha1.RestoreData) { d.Unapplied = 3 }), 0, confirm},
 		"has one write":             {at("main-0", 2, 13, 2), 0, refuse},
 		"has a write only in a WAL": {at("main-0", 2, 13, 1, func(d *v1alpha1.RestoreData) { d.Unapplied = 1 }), 0, refuse},
-		"has a WAL that is unread":  {at("main-0", 2, 12, 1, running, func(d *v1alpha1.RestoreData) { d.DataPath = "" }), 3, refuse},
+		"is read after the stop":    {at("main-0", 2, 12, 1, running, func(d *v1alpha1.RestoreData) { d.DataPath = "" }), 3, confirm},
 		"has keys of the v2 API":    {at("main-0", 2, 12, 1, func(d *v1alpha1.RestoreData) { d.V2Keys = new(true) }), 0, refuse},
 	} {
 		w := newWorld(c.first, at("main-1", 2, 12, 1), at("main-2", 2, 12, 1))

@@ -1,79 +1,138 @@
 package loss
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
-
-// Several kinds of evidence can point to the same lost writes. This file collects the evidence, and combines it into one lower bound.
 
 // Omission describes data that the restored cluster will or may lack.
 type Omission struct {
+	// Copy has the data. Its ID is empty if the source itself is incomplete or in doubt.
+	Copy history.Copy
 	// Writes is the number of writes that are certainly missing. It is 0 if the number is unknown.
 	Writes int64
 	// What describes the data in a sentence. Short names the data, and continues "leaves out".
 	What, Short string
 	// Remedy tells the user how to keep the data, other than by a source from the list of choices. It may be empty.
 	Remedy string
-	// IsNewerMember is true if the data is a member's later data.
-	IsNewerMember bool
-	// Archive is set if the data is in an archive.
-	Archive ArchiveKind
-	// IsNote is true if the data belongs to an earlier cluster with the name of a new cluster, and needs no consent.
-	IsNote bool
+	// IsPublished is true if only a published revision shows the data.
+	IsPublished bool
 }
 
-// ArchiveKind says what is known about an archive that the source may not contain.
-type ArchiveKind int
+// IsOfMembers reports whether an omission concerns the members' own data, and not an archive or a backup.
+func (o Omission) IsOfMembers() bool { return o.Copy.Kind == history.Volume }
 
-const (
-	// NewerArchive is proven to continue the source.
-	NewerArchive ArchiveKind = iota + 1
-	// UnprovenArchive has another history, has an unknown history, or was not read.
-	UnprovenArchive
-	// UnlistedArchives stands for the archives that the task could not list, or that are beyond its limit.
-	UnlistedArchives
-)
-
-// IncludesArchive reports whether an omission concerns an archive. The members may then have started empty, so a proof about their own history
-// does not show that nothing is lost.
-func IncludesArchive(all []Omission) bool {
-	return slices.ContainsFunc(all, func(o Omission) bool { return o.Archive != 0 })
-}
-
-// Find compares the source with everything else that is known about the cluster's data.
-func Find(v *restore.View) []Omission {
-	return append(FindInStoredData(v), findInPublishedRevision(v)...)
-}
-
-// FindInStoredData returns the omissions that concern data which still exists on the members' volumes, in an archive or in the backup.
-func FindInStoredData(v *restore.View) []Omission {
-	// An archive is first treated like a snapshot, which lacks whatever a member still has. Only then does a comparison of the logs matter.
-	compared := v
-	if len(v.Archives) > 0 && len(findOnVolumes(v)) > 0 {
-		compared = datasource.WithArchiveAsMember(v)
+// Find returns what a source leaves out of some copies, and of everything else that is known about the cluster's data. It also returns the
+// members' volumes that are compared after the stop.
+func Find(v *restore.View, source history.Copy, copies []history.Copy) (all []Omission, open []history.Copy) {
+	left := history.ListUncontained(source, copies)
+	// The last written archive comes first, because the highest revision may belong to an earlier installation.
+	slices.SortStableFunc(left, func(a, b history.Copy) int {
+		if a.Record == nil || b.Record == nil {
+			return 0
+		}
+		return cmp.Or(b.LastWritten().Compare(a.LastWritten()), cmp.Compare(b.Revision, a.Revision))
+	})
+	all = findInSource(v, source)
+	for _, c := range left {
+		if history.AwaitsStop(source, c) {
+			open = append(open, c)
+		} else {
+			all = append(all, describe(v, source, c, left))
+		}
 	}
-	return slices.Concat(findOnVolumes(compared), findInHashes(compared),
-		findInUnlistedArchives(v), FindInUnreadClaims(v), findInArchives(v), findInBackup(v))
+	return append(all, findInPublishedRevision(v, source, left)...), open
 }
 
-// CountLostWrites returns a lower bound for the number of lost writes. Omissions overlap, so their numbers are not added up.
-func CountLostWrites(all []Omission) (writes int64) {
-	for _, o := range all {
-		writes = max(writes, o.Writes)
+// findInSource returns what no restore of the source can bring back. A value can change on a disk while every page stays valid, so voters with
+// other hashes count too, unless a majority agrees with the source (safety.RuleCompareData).
+func findInSource(v *restore.View, source history.Copy) (all []Omission) {
+	const remedy = "restore a snapshot with --from"
+	switch {
+	case restore.IsTrue(source.Inconsistent):
+		all = append(all, Omission{What: "any key in " + source.Name + " may be missing or old", Short: "the keys that the damage has destroyed", Remedy: remedy})
+	case source.Recovery == v1alpha1.RecoveryPartial:
+		all = append(all, Omission{What: source.Name + " may have had later writes than can be recovered", Short: "the writes that cannot be recovered", Remedy: remedy})
 	}
-	return writes
+	for _, d := range v.Data {
+		if restore.IsTrue(d.V2Keys) && !restore.IsTrue(d.Superseded) {
+			all = append(all, Omission{What: d.Member + " has keys of etcd's v2 API, which remain only on the old volumes", Short: "the keys of the v2 API"})
+		}
+	}
+	if differing, agree := compareVoters(withSource(v.Data, source)); agree < model.Quorum(len(source.Voters)) {
+		all = append(all, differing...)
+	}
+	return all
 }
 
-// countMissingWrites returns the number of writes up to the given revision that the source certainly lacks.
-func countMissingWrites(v *restore.View, revision int64) int64 {
-	_, highest := datasource.Revisions(v)
-	// The count is unknown if the source was not read yet, or if an earlier restore has raised the revision without any writes.
-	if highest == 0 || history.MayHaveRestoreBetween(highest, revision) {
-		return 0
+// withSource returns the members' data, which includes the source as if an archive were one more member.
+func withSource(data []v1alpha1.RestoreData, source history.Copy) ([]v1alpha1.RestoreData, *v1alpha1.RestoreData) {
+	if source.Kind == history.Volume {
+		return data, restore.DataOf(data, source.Member)
 	}
-	return max(0, revision-highest)
+	data = append(slices.Clip(data), *source.RestoreData)
+	data[len(data)-1].Member = source.Name
+	return data, &data[len(data)-1]
+}
+
+// IsDisputed reports whether any voter has other keys or values than a member's data. Even a minority may have acknowledged writes that the other
+// voters have lost.
+func IsDisputed(data []v1alpha1.RestoreData, source *v1alpha1.RestoreData) bool {
+	differing, _ := compareVoters(data, source)
+	return len(differing) > 0
+}
+
+// compareVoters returns an omission for each voter whose hash differs from the source, and counts the voters that agree.
+func compareVoters(data []v1alpha1.RestoreData, source *v1alpha1.RestoreData) (all []Omission, agree int) {
+	if len(source.Hashes) == 0 {
+		return nil, 0
+	}
+	for _, d := range history.ListVoters(data, source, source) {
+		switch revision, equal := history.CompareHashes(source, d); {
+		case equal:
+			agree++
+		// Revision 0 means that the two members have no hash at a common revision. Such a voter neither agrees nor differs.
+		case revision > 0:
+			all = append(all, Omission{
+				What:  fmt.Sprintf("%s and %s have different keys or values at revision %d, so one of the two members is corrupt", source.Member, d.Member, revision),
+				Short: "the different values on " + d.Member,
+			})
+		}
+	}
+	return all, agree
+}
+
+// findInPublishedRevision returns an omission if a member or the backup sidecar has published a higher revision than the source has. Published
+// revisions outlive the volumes, and can be the only evidence of writes whose data is gone.
+func findInPublishedRevision(v *restore.View, source history.Copy, left []history.Copy) []Omission {
+	highest := history.MaxRevision(source.RestoreData)
+	o := Omission{
+		Writes: countMissingWrites(source, v.Published), What: fmt.Sprintf("the cluster is known to have reached revision %d", v.Published),
+		Short: fmt.Sprintf("the writes up to revision %d", v.Published), Remedy: "restore a later snapshot with --from if there is one", IsPublished: true,
+	}
+	hasReachedIt := func(c history.Copy) bool {
+		return c.Kind != history.Volume && c.Revision >= v.Published && history.AreSeparate(source, c)
+	}
+	switch {
+	// Zero means that the source's revision is not known yet, for example before a worker has read the snapshot. A later decision compares again.
+	case highest == 0 || v.Published <= highest:
+		return nil
+	// The revision may belong to the other history, which is an omission already.
+	case history.IsSplit(v.Data), slices.ContainsFunc(left, hasReachedIt):
+		return nil
+	// The members have accepted writes since the task began to build the data. Those writes may still be on a volume, where a new survey would find
+	// them.
+	case v.NewestAtRebuild > 0 && v.Published > v.NewestAtRebuild:
+		o.What = fmt.Sprintf("the cluster has reached revision %d, but had only revision %d when the data was read", v.Published, v.NewestAtRebuild)
+		o.Remedy = "run the command again"
+	case !v.PublishedAt.IsZero():
+		o.What += " by " + restore.FormatTime(v.PublishedAt)
+	}
+	return []Omission{o}
 }

@@ -1,6 +1,8 @@
 package loss
 
 import (
+	"slices"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
@@ -13,22 +15,48 @@ import (
 // but 1 may not.
 
 // IsProvenComplete reports whether the source has every acknowledged write. That is proven if every possible quorum includes a voter whose WAL was
-// read to the end. Each acknowledged write is then in one of those WALs, and therefore in the newest WAL.
+// read to the end. Each acknowledged write is then in one of those WALs, and therefore in the newest WAL. A final archive stands for its member.
 func IsProvenComplete(v *restore.View) bool {
-	return coversEveryQuorum(v) || coversEveryQuorum(withFinalArchives(v))
-}
-
-func coversEveryQuorum(v *restore.View) bool {
-	source := datasource.MemberData(v)
-	// The proof needs the source's WAL and voters. Any sign of later writes or of different data also invalidates the proof.
-	if datasource.IsExternal(v) || len(source.Voters) == 0 || v.Published > history.MaxRevision(source) || history.IsSurpassed(v.Data, source) {
+	data, source := v.Data, ""
+	isFinal := func(a *v1alpha1.RestoreArchive) bool {
+		isSameVoter := func(d v1alpha1.RestoreData) bool { return d.MemberID == a.Data.MemberID && !history.IsEmpty(&d) }
+		isWhole := a.Data.State == v1alpha1.RestoreDataSound || a.Data.Recovery == v1alpha1.RecoveryWhole
+		return restore.IsTrue(a.Final) && isWhole && !slices.ContainsFunc(data, isSameVoter)
+	}
+	add := func(a *v1alpha1.RestoreArchive) string {
+		data = append(slices.Clip(data), a.Data)
+		data[len(data)-1].Member = "archive " + a.Name
+		return "archive " + a.Name
+	}
+	switch a := datasource.RequestedArchive(v); {
+	case !datasource.IsExternal(v):
+		if source = datasource.MemberData(v).Member; coversEveryQuorum(data, source, v.Published) {
+			return true
+		}
+	case a != nil && isFinal(a):
+		source = add(a)
+	default:
 		return false
 	}
-	if IsDisputed(v) || ListUncompared(v) != nil {
+	for i := range v.Archives {
+		if a := &v.Archives[i]; isFinal(a) && !history.HasNoWrites(&a.Data) {
+			add(a)
+		}
+	}
+	return coversEveryQuorum(data, source, v.Published)
+}
+
+func coversEveryQuorum(data []v1alpha1.RestoreData, member string, published int64) bool {
+	source := restore.DataOf(data, member)
+	// The proof needs the source's WAL and voters. Any sign of later writes or of different data also invalidates the proof.
+	if len(source.Voters) == 0 || published > history.MaxRevision(source) || history.IsSurpassed(data, source) {
+		return false
+	}
+	if IsDisputed(data, source) || ListUncompared(data, source) != nil {
 		return false
 	}
 	read := 0
-	for _, d := range datasource.DataOfVoters(v, source) {
+	for _, d := range history.ListVoters(data, source, source) {
 		if d.State == v1alpha1.RestoreDataSound || d.Recovery == v1alpha1.RecoveryWhole {
 			read++
 		}
@@ -43,11 +71,10 @@ func coversEveryQuorum(v *restore.View) bool {
 }
 
 // ListUncompared returns the voters whose data could not be compared with the source. Equal terms do not prove one history, so such a voter may
-// have writes of its own. The source must be a member's data.
-func ListUncompared(v *restore.View) (names []string) {
-	source := datasource.MemberData(v)
-	for i := range v.Data {
-		d := &v.Data[i]
+// have writes of its own.
+func ListUncompared(data []v1alpha1.RestoreData, source *v1alpha1.RestoreData) (names []string) {
+	for i := range data {
+		d := &data[i]
 		isFormerVoter := restore.IsTrue(d.Removed) || restore.IsTrue(d.Superseded)
 		isVoter := !isFormerVoter && !restore.IsTrue(d.Learner) && history.MayBeVoter(d, source.Voters)
 		hasData := d.State == v1alpha1.RestoreDataUnknown || d.Recovery != "" || (history.IsReadable(d) && !history.HasNoWrites(d))

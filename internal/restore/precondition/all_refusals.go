@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
@@ -64,7 +65,7 @@ func listClusterRefusals(v *restore.View) []*decision.Decision {
 // listDataRefusals evaluates the preconditions that depend on the members' data, if the survey is complete. For a split cluster, the preconditions
 // are evaluated for one of the sides. The result contains nil for each precondition that holds.
 func listDataRefusals(v *restore.View) []*decision.Decision {
-	if slices.ContainsFunc(v.All(), func(m restore.Member) bool { return restore.DataOf(v.Data, m.Name) == nil }) {
+	if slices.ContainsFunc(v.All(), func(m restore.Member) bool { return restore.NeedsRead(restore.DataOf(v.Data, m.Name)) }) {
 		return nil
 	}
 	advised, split := *v, checkSideNamed(v)
@@ -87,6 +88,9 @@ func isChoiceFinal(v *restore.View) bool {
 	hasUnreadArchive := slices.ContainsFunc(v.Archives, func(a v1alpha1.RestoreArchive) bool { return restore.IsTrue(a.Pending) })
 	awaitsArchive := hasUnreadArchive && !v.IsArchiveRefused()
 	if awaitsArchive || checkSize(v) != nil || newcluster.NeedsOtherMembers(v) || restart.IsSufficient(v) {
+		return false
+	}
+	if choice.Choose(v).Question() != nil {
 		return false
 	}
 	return v.Backup != nil || !datasource.NeedsBackup(v, datasource.MemberData(v))

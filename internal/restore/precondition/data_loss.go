@@ -19,25 +19,26 @@ import (
 // The user must accept a known or suspected loss explicitly. The data is read again after the members have stopped, and a volume may have
 // failed by then. These checks also keep the task from restoring less than the user has confirmed.
 
-// checkLossAccepted requires --allow-data-loss if the source lacks, or may lack, known data. The refusal names one omission, and prefers
+// checkLossAccepted requires the user's consent if the source lacks, or may lack, known data. The refusal names one omission, and prefers
 // data that still exists.
 func checkLossAccepted(v *restore.View) *decision.Decision {
-	if restore.IsTrue(v.Request.AllowDataLoss) {
-		return nil
-	}
 	c := choice.Choose(v)
-	if len(c.Unaccepted) == 0 {
+	unaccepted := c.Unaccepted()
+	if len(unaccepted) == 0 {
 		return nil
 	}
-	o := c.Unaccepted[0]
-	if writes := loss.CountLostWrites(c.Unaccepted); writes > 0 {
-		o.What = fmt.Sprintf("restoring %s loses at least %s; %s", c.Source, plural.Of(writes, "write"), o.What)
+	o := unaccepted[0]
+	if writes := loss.CountLostWrites(unaccepted); writes > 0 {
+		o.What = fmt.Sprintf("restoring %s loses at least %s; %s", datasource.Name(v), plural.Of(writes, "write"), o.What)
+	}
+	if restore.IsTrue(v.Request.AllowDataLoss) {
+		o.What += ". --allow-data-loss does not cover that copy, because the confirmation did not list it"
 	}
 	if v.OldCluster != nil {
 		o.What = v.Request.OldCluster + " " + v.OldCluster.Reason + ", so the new cluster is not only a copy; " + o.What
 	}
 	unlisted := statement.WarnOfUnlistedArchives(v)
-	if o.Archive == loss.UnlistedArchives {
+	if o.Copy.ID == datasource.Unlisted {
 		unlisted = ""
 	}
 	return restore.Refuse(safety.RuleStateLoss, v1alpha1.TaskReasonNewerData, "%s%s%s%s",

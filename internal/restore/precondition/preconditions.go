@@ -80,8 +80,9 @@ var (
 		checkConfirmedRevision,
 		checkConfirmedMember,
 		checkSideNamed,
-		checkLossAccepted,
 	}
+	// AfterComparing applies to every source, whenever the task has all facts that it can get after the stop.
+	AfterComparing = List{checkLossAccepted}
 	// WhileBuildingData is the last list before the point of no return.
 	WhileBuildingData = List{checkDirectoriesKnown, checkNewDataAgrees, checkDigestsAgree}
 )

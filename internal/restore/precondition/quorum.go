@@ -68,7 +68,7 @@ func isNamedMemberAhead(v *restore.View) bool {
 	named := restore.DataOf(v.Data, v.Request.Member)
 	return history.IsRecoverable(named) && !slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool {
 		// An index ranks only the entries of one history. A member that has started empty may have elected a lagging member.
-		hasAllEntries := d.Index >= named.Index && !history.LacksLastRequest(&d, named)
+		hasAllEntries := d.Index >= named.Index && !history.Contradicts(nil, &d, named)
 		return v.HasServed(d.Member) && (d.Revision >= history.MaxRevision(named) || hasAllEntries)
 	})
 }

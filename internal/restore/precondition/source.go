@@ -1,15 +1,17 @@
 package precondition
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/statement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -20,6 +22,7 @@ func checkSourceExists(v *restore.View) *decision.Decision {
 	if datasource.Exists(v) {
 		return nil
 	}
+	copies := datasource.Copies(v)
 	next := "restore a snapshot with --from file=PATH or --from pvc/NAME"
 	if v.Request.Member != "" {
 		next = "run the command without --from, or " + next
@@ -27,13 +30,13 @@ func checkSourceExists(v *restore.View) *decision.Decision {
 	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return d.State == v1alpha1.RestoreDataUnknown }) {
 		next = "first make the unknown data readable, because that data may be intact. If that is not possible, " + next
 	}
-	if slices.ContainsFunc(v.Archives, func(a v1alpha1.RestoreArchive) bool { return datasource.MayHaveRestorableWrites(&a) }) {
+	if slices.ContainsFunc(copies, func(c history.Copy) bool { return c.Record != nil && !c.IsBlank() }) {
 		next = "A snapshot may be newer than the archives. To compare them, " + next
 	} else {
 		next = "To continue, " + next
 	}
-	for _, o := range loss.FindInUnreadClaims(v) {
-		next = "However, " + o.What + ". To keep that data, " + o.Remedy + ". " + next
+	if i := slices.IndexFunc(copies, func(c history.Copy) bool { return strings.HasPrefix(c.ID, "pvc/") }); i >= 0 {
+		next = fmt.Sprintf("However, %s was not read (%s). To keep that data, %s. %s", copies[i].Name, copies[i].Message, copies[i].Remedy, next)
 	}
 	who := "no member has data"
 	if named := v.Request.Member; named != "" {

@@ -36,7 +36,7 @@ func TestBlankWithoutMemberData(t *testing.T) {
 		"a small snapshot":      {map[string]int{"data/main.db.gz": 600}, false},
 		"an unknown large file": {map[string]int{"data/lost+found/#12": 1 << 20}, false},
 	} {
-		if found := Survey(t.Context(), writeFiles(t, c.files)); !found.Empty || found.Blank != c.want {
+		if found := Survey(t.Context(), writeFiles(t, c.files), restore.Job{}); !found.Empty || found.Blank != c.want {
 			t.Errorf("%s: got %+v, want an empty volume with Blank %t", name, found, c.want)
 		}
 	}

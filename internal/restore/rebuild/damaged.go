@@ -49,14 +49,21 @@ func checkExamined(ctx context.Context, paths datadir.Paths, d *rescue.Data, err
 }
 
 // surveyDamaged adds to found what can be recovered from corrupt data. d is nil if the data has not been examined yet.
-func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, found *restore.Found) {
+func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, job restore.Job, found *restore.Found) {
 	say := func(format string, args ...any) {
 		found.Corrupt = fmt.Sprintf("%.400s; %.600s", found.Corrupt, fmt.Sprintf(format, args...))
+	}
+	// Data that could not be examined must not count as destroyed. Data that etcd has locked is read again after the stop.
+	giveUp := func(err error) {
+		say("what can be recovered is unknown: %v", err)
+		if !failure.IsRefused(err) {
+			found.Corrupt, found.Err = "", found.Corrupt
+		}
 	}
 	if d == nil {
 		var err error
 		if d, err = examine(ctx, rescue.Source{Paths: paths}); err != nil {
-			say("what can be recovered is unknown: %v", err)
+			giveUp(err)
 			return
 		}
 		defer d.Close()
@@ -64,7 +71,8 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 	if d.Log.MemberID != 0 {
 		found.ClusterID, found.MemberID = etcd.ID(d.Log.ClusterID).String(), etcd.ID(d.Log.MemberID).String()
 	}
-	addEntries(ctx, d.Log, found)
+	addEntries(ctx, d.Log, job.Indexes, found)
+	addDamagedLog(ctx, d.Log, found)
 	p, err := d.Plan(0)
 	if err != nil {
 		if runs := d.Log.Runs(); len(runs) > 0 {
@@ -75,15 +83,10 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 	}
 	members, err := p.Members(ctx)
 	if err != nil {
-		say("what can be recovered is unknown: %v", err)
+		giveUp(err)
 		return
 	}
 	found.Term, found.Index, found.Revision, found.Unapplied = p.Term, p.Last, p.Base.Revision, int64(p.Writes)
-	// The last committed entry shows whether a later leader has replaced committed entries.
-	commit := min(d.Log.Commit, d.Log.Last())
-	if term := d.Log.Term(commit); term > 0 {
-		found.Terms = []v1alpha1.RestoreTerm{{Term: int64(term), First: int64(commit), Last: int64(commit)}}
-	}
 	found.Size, found.Version = p.Base.DBSize, p.Version
 	addMembers(found, members, etcd.ID(d.Log.MemberID))
 	found.IDs = knownIDs(members, p.Base.Removed)
@@ -104,6 +107,9 @@ func surveyDamaged(ctx context.Context, paths datadir.Paths, d *rescue.Data, fou
 			what += ", as far as its files can show"
 		}
 		say("all data can be recovered from %s", what)
+	}
+	if !found.Inconsistent && p.Base.Kind != rescue.Nothing {
+		_, found.Checksums = hashes(p.Base.Contents, job.Ends)
 	}
 }
 
@@ -143,27 +149,27 @@ func (p *Pod) recoverDamaged(ctx context.Context, from datadir.Paths, work strin
 }
 
 // addLog applies the WAL of a member with corrupt data to a snapshot's database, and describes the outcome. A WAL that does not match the
-// snapshot is skipped.
-func (p *Pod) addLog(ctx context.Context, to *Database, work string) (said string, err error) {
+// snapshot is skipped. end is the last entry that was applied, or 0.
+func (p *Pod) addLog(ctx context.Context, to *Database, work string) (said string, end uint64, err error) {
 	const without = "use --allow-data-loss to restore the snapshot without the WAL"
 	d, err := examine(ctx, rescue.Source{Paths: pathsOf(p.Old, p.Job.From), Snapshot: to.File})
 	if err != nil {
-		return "", fmt.Errorf("%w: %s", err, without)
+		return "", 0, fmt.Errorf("%w: %s", err, without)
 	}
 	defer d.Close()
 	plan, err := d.PlanFromSnapshot()
 	if err != nil {
-		return fmt.Sprintf("is not applied, so later writes are lost: %.600v", err), nil
+		return fmt.Sprintf("is not applied, so later writes are lost: %.600v", err), 0, nil
 	}
 	replay := plan.Replay(p.Programs.Etcd, filepath.Join(work, "replay"))
 	replay.Move = true
 	if to.File, err = replay.Run(ctx); err != nil {
-		return "", fmt.Errorf("applying the member's WAL to the snapshot: %w: %s", err, without)
+		return "", 0, fmt.Errorf("applying the member's WAL to the snapshot: %w: %s", err, without)
 	}
 	revision, err := revisionOf(to.File)
 	said = fmt.Sprintf("is applied to the snapshot, which gives revision %d instead of %d", max(revision, plan.Base.Revision), plan.Base.Revision)
 	if len(plan.Losses) > 0 {
 		said += fmt.Sprintf(". %.600s", joinSentences(plan.Losses))
 	}
-	return said, err
+	return said, plan.Last, err
 }

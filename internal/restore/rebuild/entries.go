@@ -3,7 +3,9 @@ package rebuild
 import (
 	"context"
 	"errors"
+	"fmt"
 	"hash/crc32"
+	"slices"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -11,14 +13,16 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/raftlog"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // addEntries adds the facts by which a log is compared with other logs. It adds nothing if the WAL cannot be read again, so that the data counts
-// as not compared.
-func addEntries(ctx context.Context, log *raftlog.Log, found *restore.Found) {
+// as not compared. ends lists the indexes that the task has asked about.
+func addEntries(ctx context.Context, log *raftlog.Log, ends []int64, found *restore.Found) {
 	runs := log.Runs()
 	if len(runs) == 0 {
 		return
@@ -39,13 +43,47 @@ func addEntries(ctx context.Context, log *raftlog.Log, found *restore.Found) {
 		}
 		end = begin - 1
 	}
+	// A crash can lose the record of a commit, but the database applies only committed entries.
+	commit := min(max(log.Commit, found.Index-uint64(found.Unapplied)), run.Last)
+	committed, asked := s.firstRequest(ctx, log.Backward, run.First, commit), sampler{}
+	for _, index := range ends {
+		asked.firstRequest(ctx, log.Each, uint64(index), uint64(index))
+	}
 	if s.err != nil {
 		return
 	}
-	found.Entries = history.FormatEntries(s.entries)
+	found.Entries, found.EndEntries = history.FormatEntries(s.entries), history.FormatEntries(asked.entries)
+	found.LogStart, found.LastCommitted = run.First, committed.GetIndex()
 	if run.First == 1 {
 		found.Began = timeOfRequest(s.firstRequest(ctx, log.Each, 1, run.Last).GetData(), found.Written)
 	}
+}
+
+// addDamagedLog adds the terms and the origin, which the check of intact data reports. The earlier parts of a WAL with a gap are left out.
+func addDamagedLog(ctx context.Context, log *raftlog.Log, found *restore.Found) {
+	commit := min(log.Commit, log.Last())
+	run := log.Around(commit)
+	found.WithoutLog = log.Last() == 0
+	for end := commit; end >= run.First && end <= run.Last && len(found.Terms) < restore.MaxTerms; {
+		begin := max(log.TermBegin(end), run.First)
+		found.Terms = slices.Insert(found.Terms, 0, v1alpha1.RestoreTerm{Term: int64(log.Term(end)), First: int64(begin), Last: int64(end)})
+		end = begin - 1
+	}
+	// An error only leaves the origin unknown.
+	_ = log.Each(ctx, 1, min(commit, log.Around(0).Last), func(e *raftpb.Entry) error {
+		if found.Origin = formatOrigin(datadir.OriginOf(e)); found.Origin != "" {
+			return errFound
+		}
+		return nil
+	})
+}
+
+// formatOrigin returns an empty string if the origin is unknown.
+func formatOrigin(sum uint64) string {
+	if sum == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%016x", sum)
 }
 
 // sampler collects requests of a log, and keeps the first error.

@@ -9,64 +9,93 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/backend"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
 // hashes returns checksums of the keys that exist at the database's revision and at some earlier, rounded revisions, because members rarely
-// stop at the same revision. It also returns the checkpoints, which reach further back. Unlike etcd's own hash, the checksums do not depend
-// on the progress of a compaction.
-func hashes(c *backend.Contents, ends ...int64) (recent []v1alpha1.RestoreHash, checkpoints string) {
+// stop at the same revision. It also returns the checkpoints, which reach further back, and the checkpoints at the ends of other copies. Unlike
+// etcd's own hash, the checksums do not depend on the progress of a compaction.
+func hashes(c *backend.Contents, ends []int64) (recent []v1alpha1.RestoreHash, sums restore.Checksums) {
 	var revisions []int64
 	for _, bits := range []int{62, 14, 10, 7, 4, 2, 0} {
 		if revision := max(c.Revision>>bits<<bits, c.CompactRevision); revision >= 1 {
 			revisions = append(revisions, revision)
 		}
 	}
-	totals := sumKeys(c, slices.Concat(revisions, ends, history.CheckpointRevisions(c.CompactRevision, c.Revision)))
+	round := history.CheckpointRevisions(c.CompactRevision, c.Revision)
+	ends = slices.DeleteFunc(slices.Clone(ends), func(end int64) bool { return end < max(c.CompactRevision, 2) || end > c.Revision })
+	totals := sumKeys(c, slices.Concat(revisions, ends, round))
 	for _, revision := range slices.Compact(revisions) {
-		recent = append(recent, v1alpha1.RestoreHash{Revision: revision, Hash: fmt.Sprintf("%x", totals[revision])})
+		recent = append(recent, v1alpha1.RestoreHash{Revision: revision, Hash: fmt.Sprintf("%x", totals[revision].all)})
 	}
-	return recent, history.FormatCheckpoints(c.CompactRevision, c.Revision, func(revision int64) uint32 { return uint32(totals[revision]) }, ends...)
+	checkpoint := func(revision int64) uint32 { return totals[revision].withoutLeases }
+	return recent, restore.Checksums{
+		Checkpoints: history.FormatCheckpoints(round, checkpoint), EndCheckpoints: history.FormatCheckpoints(ends, checkpoint),
+		Compacted: max(0, c.CompactRevision), Auth: sumAuth(c),
+	}
+}
+
+// keySum is the checksum of one key, or the sum of many. A checkpoint ignores the leases, because etcd-druid's delta snapshots lose them.
+type keySum struct {
+	all           uint64
+	withoutLeases uint32
+}
+
+// sumAuth returns a checksum of the users, the roles and the switch for authentication.
+func sumAuth(c *backend.Contents) string {
+	total := backend.Sum(fmt.Append(nil, slices.Equal(c.Buckets["auth"]["authEnabled"], []byte{1})))
+	for _, bucket := range []string{"authUsers", "authRoles"} {
+		for name, value := range c.Buckets[bucket] {
+			total += backend.Sum(fmt.Appendln(nil, bucket, name, backend.Sum(value)))
+		}
+	}
+	return fmt.Sprintf("%x", total)
 }
 
 // sumKeys returns the checksum of the keys at each revision. It passes over the records once.
-func sumKeys(c *backend.Contents, revisions []int64) map[int64]uint64 {
-	var total uint64
-	sums, totals, done := map[string]uint64{}, map[int64]uint64{}, 0
+func sumKeys(c *backend.Contents, revisions []int64) map[int64]keySum {
+	var total keySum
+	sums, totals, done := map[string]keySum{}, map[int64]keySum{}, 0
 	for _, revision := range slices.Sorted(slices.Values(revisions)) {
 		records := c.UpTo(revision)
 		for _, r := range records[done:] {
-			var sum uint64
+			var sum keySum
 			if !r.Tombstone && r.Key != "" {
-				sum = backend.KeySum(r.Key, r.Main, r.Lease, r.Value)
+				sum.all = backend.KeySum(r.Key, r.Main, r.Lease, r.Value)
+				if sum.withoutLeases = uint32(sum.all); r.Lease != 0 {
+					sum.withoutLeases = uint32(backend.KeySum(r.Key, r.Main, 0, r.Value))
+				}
 			}
-			total, sums[r.Key] = total-sums[r.Key]+sum, sum
+			before := sums[r.Key]
+			total = keySum{total.all - before.all + sum.all, total.withoutLeases - before.withoutLeases + sum.withoutLeases}
+			sums[r.Key] = sum
 		}
 		totals[revision], done = total, len(records)
 	}
 	return totals
 }
 
-// checkpointsOf returns the checkpoints of a database whose pages were checked. ends lists further revisions.
-func checkpointsOf(ctx context.Context, database string, ends []int64) (string, error) {
+// checksumsOf returns the checksums of a database whose pages were checked. ends lists further revisions.
+func checksumsOf(ctx context.Context, database string, ends []int64) (sums restore.Checksums, err error) {
 	f, err := os.Open(database)
 	if err != nil {
-		return "", fmt.Errorf("hashing the keys: %w", err)
+		return sums, fmt.Errorf("hashing the keys: %w", err)
 	}
 	defer f.Close()
 	info, err := f.Stat()
 	if err != nil {
-		return "", fmt.Errorf("hashing the keys: %w", err)
+		return sums, fmt.Errorf("hashing the keys: %w", err)
 	}
 	b, err := boltfile.Open(ctx, f, info.Size(), errors.New)
 	if err != nil {
-		return "", fmt.Errorf("hashing the keys: %w", err)
+		return sums, fmt.Errorf("hashing the keys: %w", err)
 	}
 	contents := new(backend.Reader).Read(b)
 	if err := errors.Join(ctx.Err(), contents.Damage); err != nil {
-		return "", fmt.Errorf("hashing the keys: %w", err)
+		return sums, fmt.Errorf("hashing the keys: %w", err)
 	}
-	_, checkpoints := hashes(contents, ends...)
-	return checkpoints, nil
+	_, sums = hashes(contents, ends)
+	return sums, nil
 }

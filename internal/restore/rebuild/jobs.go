@@ -64,11 +64,9 @@ func (p *Pod) BuildSource(ctx context.Context, server *transfer.Server, prepare 
 		}
 		report.Snapshot = from.Snapshot
 		if p.Job.AddLog {
-			snapshot := from.File
-			if report.Log, err = p.addLog(ctx, &from, work); err != nil {
+			if report.Log, report.LogEnd, err = p.addLog(ctx, &from, work); err != nil {
 				return err
 			}
-			report.LogApplied = from.File != snapshot
 		}
 		target, err := p.target(from.File)
 		if err != nil {
@@ -79,7 +77,7 @@ func (p *Pod) BuildSource(ctx context.Context, server *transfer.Server, prepare 
 			return err
 		}
 		if p.Job.Checkpoints {
-			if report.From.Checkpoints, err = checkpointsOf(ctx, from.File, p.Job.Ends); err != nil {
+			if report.From.Checksums, err = checksumsOf(ctx, from.File, p.Job.Ends); err != nil {
 				return err
 			}
 		}
@@ -186,7 +184,7 @@ func (p *Pod) database(ctx context.Context, work string) (Database, error) {
 	}
 	from := pathsOf(p.Old, cmp.Or(p.Job.From, p.Job.Layout))
 	if p.Job.Archive {
-		found := Survey(ctx, p.Old)
+		found := Survey(ctx, p.Old, restore.Job{})
 		if found.Recovery.Suffices() {
 			return p.recoverDamaged(ctx, pathsOf(p.Old, found.Layout), work)
 		}

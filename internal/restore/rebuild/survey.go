@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"math"
 	"os"
 	"path/filepath"
@@ -25,14 +24,15 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Survey reads and checks the data of the only member on the volumes below a directory. Nothing is changed.
-func Survey(ctx context.Context, root string) restore.Found {
-	found := surveyMember(ctx, root)
+// Survey reads and checks the data of the only member on the volumes below a directory. Nothing is changed. The job may ask about the ends
+// of other copies.
+func Survey(ctx context.Context, root string, job restore.Job) restore.Found {
+	found := surveyMember(ctx, root, job)
 	found.Blank = isBlank(root, &found)
 	return found
 }
 
-func surveyMember(ctx context.Context, root string) restore.Found {
+func surveyMember(ctx context.Context, root string, job restore.Job) restore.Found {
 	paths, err := Find(root)
 	if errors.Is(err, errNoData) {
 		return restore.Found{Empty: true}
@@ -44,7 +44,7 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 	found.Layout.IDFile, found.OtherFiles = findScriptFiles(root, paths)
 	if err != nil {
 		found.Corrupt = errOnlyWAL.Error()
-		surveyDamaged(ctx, paths, nil, &found)
+		surveyDamaged(ctx, paths, nil, job, &found)
 		return found
 	}
 	if contents, err := datadir.Look(paths); err == nil && contents != datadir.Present {
@@ -62,7 +62,7 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 	}
 	if corrupt := (*datadir.CorruptError)(nil); errors.As(err, &corrupt) || errors.Is(err, errLacksWrites) {
 		found.Corrupt = err.Error()
-		surveyDamaged(ctx, paths, d, &found)
+		surveyDamaged(ctx, paths, d, job, &found)
 		return found
 	}
 	if found.Empty = errors.Is(err, datadir.ErrNoData); found.Empty {
@@ -96,19 +96,16 @@ func surveyMember(ctx context.Context, root string) restore.Found {
 	}
 	if found.InUse {
 		if log, err := raftlog.Peek(ctx, paths.WALDir()); err == nil {
-			addEntries(ctx, log, &found)
+			addEntries(ctx, log, job.Indexes, &found)
 		}
 	} else { // bbolt would wait in vain for the lock of a running etcd.
-		addEntries(ctx, d.Log, &found)
-		found.Hashes, found.Checkpoints = hashes(d.Bases[0].Contents)
+		addEntries(ctx, d.Log, job.Indexes, &found)
+		found.Hashes, found.Checksums = hashes(d.Bases[0].Contents, job.Ends)
 		if version, err := valueOf(databaseIn(paths.Data), "cluster", "clusterVersion"); err == nil {
 			found.Version = safety.ClusterMinor(string(version))
 		}
 	}
-	found.V2Keys, found.Terms = s.V2Keys, lastTerms(s.Terms)
-	if s.Origin != 0 {
-		found.Origin = fmt.Sprintf("%016x", s.Origin)
-	}
+	found.V2Keys, found.Terms, found.Origin = s.V2Keys, lastTerms(s.Terms), formatOrigin(s.Origin)
 	for _, a := range s.Alarms {
 		alarm := model.Alarm{Type: a.Type}
 		if a.Member != 0 {

@@ -24,9 +24,14 @@ func IsSufficient(v *restore.View) bool {
 	// data, unless the user has accepted the loss of that data, or the members have never had a write.
 	mayReplace := v.Set.Replicas == 0 || restore.IsTrue(v.Request.AllowDataLoss) || !slices.ContainsFunc(history.Group(v.Data), datasource.MayHaveWrites)
 	wantsSnapshot := v.Request.Source != v1alpha1.RestoreFromSurvivor && mayReplace
-	names, replicas := FindQuorum(v)
+	return !wantsSnapshot && CanStart(v, datasource.MemberData(v))
+}
+
+// CanStart is IsSufficient for a task whose source is a member's data. The source may be nil.
+func CanStart(v *restore.View, source *v1alpha1.RestoreData) bool {
+	names, replicas := findQuorum(v, source)
 	// Members whose hashes differ would serve different data, so they need a restore from one source.
-	if wantsSnapshot || len(names) == 0 || !history.IsUsable(datasource.MemberData(v)) || loss.IsDisputed(v) {
+	if len(names) == 0 || !history.IsUsable(source) || loss.IsDisputed(v.Data, source) {
 		return false
 	}
 	// An empty member that starts under its old ID can elect a lagging member.
@@ -40,23 +45,27 @@ func IsSufficient(v *restore.View) bool {
 // FindQuorum returns the members that can serve together with their old data, and the size of their cluster. It returns nil and 0 if those members
 // are not a quorum.
 func FindQuorum(v *restore.View) (names []string, replicas int) {
-	if datasource.MemberData(v) == nil || history.IsSplit(v.Data) { // Members of different histories crash, or diverge unnoticed.
+	return findQuorum(v, datasource.MemberData(v))
+}
+
+func findQuorum(v *restore.View, source *v1alpha1.RestoreData) (names []string, replicas int) {
+	if source == nil || history.IsSplit(v.Data) { // Members of different histories crash, or diverge unnoticed.
 		return nil, 0
 	}
 	// Starting the members would give up writes that damaged data still has.
-	if source := datasource.MemberData(v); slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool {
-		return history.IsRecoverable(&d) && (history.WasBypassed(&d, source) || history.HaveForked(&d, source))
+	if slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool {
+		return history.IsRecoverable(&d) && history.MaxRevision(&d) > 1 && history.AreSeparate(history.Copy{RestoreData: &d}, history.Copy{RestoreData: source})
 	}) {
 		return nil, 0
 	}
 	// Without any member list, the task's members are taken to be the voters.
-	membership, voters, replicas := datasource.MemberData(v), len(v.Members), len(v.Members)
+	membership, voters, replicas := source, len(v.Members), len(v.Members)
 	if newest := datasource.NewestMemberList(v); newest != nil {
 		// Take the cluster ID from the source, because a database without its WAL has no cluster ID.
 		membership = &v1alpha1.RestoreData{ClusterID: membership.ClusterID, Voters: newest.Voters}
 		voters, replicas = len(newest.Voters), newcluster.ReplicasFor(v, newest.Voters)
 	}
-	for _, d := range datasource.DataOfVoters(v, membership) {
+	for _, d := range history.ListVoters(v.Data, source, membership) {
 		if history.IsUsable(d) {
 			names = append(names, d.Member)
 		}

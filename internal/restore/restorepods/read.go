@@ -102,7 +102,7 @@ func (c *Client) ReadRestore(ctx context.Context, cluster *model.Cluster, t *v1a
 	for i := range r.claims {
 		o.Left = o.Left || r.claims[i].Labels[v1alpha1.LabelRestoreOf] == string(t.UID)
 	}
-	return o, errors.Join(c.addSettings(ctx, r.set, &o.Set, all), c.addVolumes(ctx, r, o), c.addRestarts(ctx, r, o))
+	return o, errors.Join(c.addSettings(ctx, r.set, &o.Set, all), c.addVolumes(ctx, r, o), c.addRestarts(ctx, r, o), c.addScheduled(ctx, r, o))
 }
 
 // gate is the scheduling gate of a StatefulSet whose members are stopped.
@@ -218,7 +218,10 @@ func (r *objects) member(name string) restore.Member {
 		claim := restore.Claim{Name: model.ClaimName(template.Name, r.podName(name))}
 		if now := r.claim(claim.Name); now != nil {
 			claim.UID, claim.Volume, claim.Terminating = string(now.UID), now.Spec.VolumeName, now.DeletionTimestamp != nil
-			claim.Created = now.CreationTimestamp.Time
+			claim.Created, claim.DataSince = now.CreationTimestamp.Time, now.CreationTimestamp.Time
+			if filled, ok := safety.FilledOf(now.Annotations, claim.Volume); ok {
+				claim.DataSince = filled.Since
+			}
 		}
 		claim.NewVolume = r.newVolume(name, claim.Name)
 		m.Claims = append(m.Claims, claim)

@@ -49,7 +49,18 @@ func (c *Client) createReader(ctx context.Context, r *objects, member string, ch
 	}
 	r.mountBesideMember(pod, member)
 	change(pod)
+	if status := r.t.Status.Restore; status != nil {
+		askAboutEnds(pod, restore.DataOf(status.Data, member))
+	}
 	return c.withTotalNeed(ctx, r, c.workers.Create(ctx, r.builder, pod))
+}
+
+// askAboutEnds gives a Reader the question that the task has recorded for some data. d may be nil.
+func askAboutEnds(reader *corev1.Pod, d *v1alpha1.RestoreData) {
+	if d != nil && restore.NeedsRead(d) {
+		job, _ := json.Marshal(restore.Job{Ends: d.Ends.Revisions, Indexes: d.Ends.Indexes}) // Numbers cannot fail.
+		reader.Spec.Containers[0].Args = append(reader.Spec.Containers[0].Args, "--job="+string(job))
+	}
 }
 
 func (c *Client) requestSurvey(ctx context.Context, r *objects, standby *corev1.Pod) error {

@@ -12,6 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -50,20 +52,24 @@ func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 		facts = append([]string{describeSource(v), identity, DescribeSize(v, s), DescribeLoss(s)}, describeOmissions(c)...)
 		facts = append(facts, advice.Prefixed("some data is missing, damaged or unreadable", ListUnusableData(v)))
 	}
-	facts = append(append(facts, listWarnings(v)...), choice.Mention(c.List()))
+	facts = append(append(facts, listWarnings(v)...), warnOfDoubtful(c), choice.Mention(c.ListIfAnyIsLeftOut()))
 	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
 }
 
-// describeOmissions names only the first member and the first archive with newer data, because a message has a limited length.
+// describeOmissions names only the first copy of each kind, because a message has a limited length.
 func describeOmissions(c choice.Choice) (facts []string) {
-	namesMember, namesArchive := false, false
+	named := map[history.Kind]bool{}
 	for _, o := range c.LeftOut {
-		isArchive := o.Archive != 0
-		if isRepeated := (o.IsNewerMember && namesMember) || (isArchive && namesArchive); !isRepeated {
-			facts, namesMember, namesArchive = append(facts, o.What), namesMember || o.IsNewerMember, namesArchive || isArchive
+		if isCopy := o.Copy.ID != ""; !isCopy || !named[o.Copy.Kind] {
+			facts, named[o.Copy.Kind] = append(facts, o.What), named[o.Copy.Kind] || isCopy
 		}
 	}
 	return facts
+}
+
+// warnOfDoubtful names the copies that the flag gives up before they are compared. It returns an empty string if there is no such copy.
+func warnOfDoubtful(c choice.Choice) string {
+	return advice.Prefixed("--allow-data-loss also gives up any writes that the task finds after the stop in ", plural.Enumerate(c.ListDoubtful()))
 }
 
 // listWarnings returns the side effects and the limits of the task. Some items are empty.

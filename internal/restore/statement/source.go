@@ -9,7 +9,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
-	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -31,7 +30,7 @@ func describeSource(v *restore.View) string {
 		return fmt.Sprintf("%s is damaged, and is recovered up to entry %d, which gives revision %d at most%s", text, d.Index, history.MaxRevision(d), MentionBackup(v))
 	case d.Revision == 0:
 		return text + " is used by a running etcd, so the revision is unknown until that etcd is stopped"
-	case v.Request.Member == "" && len(loss.FindInStoredData(v)) == 0 && choice.Choose(v).ListIfAnyIsLeftOut() == nil:
+	case v.Request.Member == "" && !choice.Choose(v).LeavesOutStoredData():
 		text += fmt.Sprintf(" is the newest that is left: revision %d", d.Revision)
 	default:
 		text += fmt.Sprintf(" has revision %d", d.Revision)

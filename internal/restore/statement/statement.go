@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
@@ -25,17 +26,18 @@ func Build(v *restore.View) *v1alpha1.RestoreStatement {
 		return withObservedLoss(v)
 	}
 	s := &v1alpha1.RestoreStatement{Source: datasource.Name(v), Voters: int32(len(v.Members)), FormerVoters: int32(newcluster.CountFormerVoters(v)), Loss: v1alpha1.LossUnknown}
-	s.Revision, _ = datasource.Revisions(v)
+	source := datasource.Source(v)
+	s.Revision = source.Revision
 	s.Identity, _ = datasource.Identify(v)
-	all := loss.Find(v)
-	isComplete := len(all) == 0 && loss.IsProvenComplete(v)
+	all, open := loss.Find(v, source, choice.ListUnsettled(v, source))
+	isComplete := len(open) == 0 && loss.IsProvenComplete(v)
 	if restart.IsLossless(v) { // Members that start with their own data elect the newest log, even if the user has named another member.
-		all = slices.DeleteFunc(all, func(o loss.Omission) bool { return o.Archive == 0 })
-		isComplete = loss.ListUncompared(v) == nil
+		all = slices.DeleteFunc(all, loss.Omission.IsOfMembers)
+		isComplete = loss.ListUncompared(v.Data, datasource.MemberData(v)) == nil
 	}
 	switch missing := loss.CountLostWrites(all); {
 	// The loss stays unknown without a proof, because a lost volume may have had writes of which no trace is left.
-	case isComplete && !loss.IncludesArchive(all):
+	case isComplete && len(all) == 0:
 		s.Loss = v1alpha1.LossNone
 	case missing > 0:
 		s.Loss, s.LostWrites = v1alpha1.LossAtLeast, missing

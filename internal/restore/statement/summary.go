@@ -53,6 +53,7 @@ func Summarize(v *restore.View) (lines []v1alpha1.RestoreLine) {
 	if size := DescribeSize(v, s); size != describeVoters(s) {
 		add(LabelWarning, size)
 	}
+	add(LabelWarning, warnOfDoubtful(c))
 	add(LabelWarning, listWarnings(v)...)
 	return lines
 }
@@ -103,7 +104,7 @@ func listUncompared(v *restore.View) []string {
 	if datasource.IsExternal(v) || slices.ContainsFunc(v.Data, isRunning) {
 		return nil
 	}
-	return loss.ListUncompared(v)
+	return loss.ListUncompared(v.Data, datasource.MemberData(v))
 }
 
 // describeDowntime says how long the cluster stays down after the confirmation.
@@ -115,7 +116,7 @@ func describeDowntime(v *restore.View, s *v1alpha1.RestoreStatement) string {
 		return "none. The new cluster starts with " + plural.Of(int(s.Voters), "voter")
 	}
 	size := v.LargestDB
-	if d := datasource.AsCopy(v); d.DBSize != nil {
+	if d := datasource.Source(v); d.DBSize != nil {
 		size = d.DBSize.Value()
 	}
 	duration := "about " + estimate.Format(estimate.Restore(size, v.Set.ReadyTakes, v.Druid))

@@ -36,14 +36,10 @@ func CheckpointRevisions(compacted, last int64) []int64 {
 	return append(slices.Sorted(slices.Values(all[:min(len(all), maxCheckpoints-1)])), last)
 }
 
-// FormatCheckpoints returns the value of RestoreData.Checkpoints. hashAt is called with ascending revisions. ends lists the last revisions of
-// other copies, if those are known.
-func FormatCheckpoints(compacted, last int64, hashAt func(revision int64) uint32, ends ...int64) string {
+// FormatCheckpoints returns the value of RestoreData.Checkpoints.
+func FormatCheckpoints(revisions []int64, hashAt func(revision int64) uint32) string {
 	var words []string
-	revisions := slices.DeleteFunc(slices.Clone(ends), func(end int64) bool { return end < max(compacted, 2) || end > last })
-	revisions = append(revisions, CheckpointRevisions(compacted, last)...)
-	slices.Sort(revisions)
-	for _, revision := range slices.Compact(revisions) {
+	for _, revision := range slices.Compact(slices.Sorted(slices.Values(revisions))) {
 		words = append(words, fmt.Sprintf("%d:%x", revision, hashAt(revision)))
 	}
 	return strings.Join(words, " ")
@@ -52,19 +48,33 @@ func FormatCheckpoints(compacted, last int64, hashAt func(revision int64) uint32
 // CountWritesSinceCompaction returns a lower bound for the writes that some data has taken since its last compaction. A restore compacts all
 // revisions, so the result never includes the jump of a restore.
 func CountWritesSinceCompaction(d *v1alpha1.RestoreData) int64 {
-	if all := parseCheckpoints(d.Checkpoints); len(all) > 0 {
+	if all := listCheckpoints(d); len(all) > 0 {
 		return d.Revision - all[0].Revision
 	}
 	return 0
 }
 
-// parseCheckpoints is the inverse of FormatCheckpoints. It skips invalid words.
-func parseCheckpoints(text string) (all []v1alpha1.RestoreHash) {
+// listCheckpoints returns the checkpoints that a pod has reported, in order. It skips invalid words.
+func listCheckpoints(d *v1alpha1.RestoreData) (all []v1alpha1.RestoreHash) {
+	text := d.Checkpoints
+	if d.Ends != nil && text != "" {
+		text += " " + d.Ends.Checkpoints
+	}
 	for word := range strings.FieldsSeq(text) {
 		number, hash, _ := strings.Cut(word, ":")
 		if revision, err := strconv.ParseInt(number, 10, 64); err == nil && hash != "" {
 			all = append(all, v1alpha1.RestoreHash{Revision: revision, Hash: hash})
 		}
 	}
+	slices.SortFunc(all, func(a, b v1alpha1.RestoreHash) int { return cmp.Compare(a.Revision, b.Revision) })
 	return all
+}
+
+// compareChecksums compares the keys at the last revision for which both copies have a hash or a checkpoint. The revision is 0 if there is none.
+func compareChecksums(a, b *v1alpha1.RestoreData) (revision int64, isEqual bool) {
+	revision, isEqual = CompareHashes(a, b)
+	if checked, agree := compareLast(listCheckpoints(a), listCheckpoints(b)); checked > revision {
+		return checked, agree
+	}
+	return revision, isEqual
 }

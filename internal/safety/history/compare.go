@@ -59,8 +59,8 @@ func compareLast(a, b []v1alpha1.RestoreHash) (revision int64, equal bool) {
 	return 0, false
 }
 
-// IsContinued reports whether the restored cluster contains all of a member's old data, so that the old volume may be pruned
-// (safety.RulePruneOnlyReplaced). Only members' logs can be compared, so the result is false after a restore from an external source.
+// IsContinued reports whether a finished restore lets prune consider a member's old volume (safety.RulePruneOnlyReplaced). The result gives no
+// permission to a restore. Only members' logs can be compared, so the result is false after a restore from an external source.
 func IsContinued(r *v1alpha1.TaskRestore, member string) bool {
 	source, d := DataOf(r.Data, r.Source), DataOf(r.Data, member)
 	isIntact := func(d *v1alpha1.RestoreData) bool { return d != nil && d.State == v1alpha1.RestoreDataSound }

@@ -24,7 +24,6 @@ type Entry struct {
 
 // FormatEntries returns the value of RestoreData.Entries. The entries must include the log's last request.
 func FormatEntries(all []Entry) string {
-	byIndex := func(a, b Entry) int { return cmp.Compare(a.Index, b.Index) }
 	var words []string
 	for _, e := range slices.Compact(slices.SortedFunc(slices.Values(all), byIndex)) {
 		words = append(words, fmt.Sprintf("%d:%d:%x", e.Index, e.Term, e.Sum))
@@ -32,8 +31,13 @@ func FormatEntries(all []Entry) string {
 	return strings.Join(words, " ")
 }
 
-// parseEntries appends the entries of a RestoreData to a list. It skips invalid words.
-func parseEntries(all []Entry, text string) []Entry {
+// listRequests returns the requests that a pod has reported of a log, in order. It skips invalid words.
+func listRequests(d *v1alpha1.RestoreData) []Entry {
+	text := d.Entries
+	if d.Ends != nil && text != "" {
+		text += " " + d.Ends.Entries
+	}
+	all := make([]Entry, 0, strings.Count(text, " ")+1)
 	for word := range strings.SplitSeq(text, " ") {
 		first, rest, _ := strings.Cut(word, ":")
 		second, third, _ := strings.Cut(rest, ":")
@@ -43,60 +47,43 @@ func parseEntries(all []Entry, text string) []Entry {
 			all = append(all, Entry{Index: index, Term: term, Sum: uint32(sum)})
 		}
 	}
+	slices.SortFunc(all, byIndex)
 	return all
 }
 
-// compareEntries returns Other if two logs have different requests at one index and term. It returns Equal if the older log ends with
-// requests of a leader that has also written the newer log, and otherwise Unknown.
-func compareEntries(a, b *v1alpha1.RestoreData) Relation {
-	switch {
-	case a.Entries == "" || b.Entries == "":
-		return Unknown
-	case a.Entries == b.Entries:
-		return Equal
-	}
-	var buffers [2][2 * maxCheckpoints]Entry // Each decision compares many pairs.
-	ours, theirs := parseEntries(buffers[0][:0], a.Entries), parseEntries(buffers[1][:0], b.Entries)
-	relation := Unknown
+func byIndex(a, b Entry) int { return cmp.Compare(a.Index, b.Index) }
+
+// compareEntries reports whether two logs have different requests at one index and term. Otherwise, agree is true if the older log ends with
+// requests of a leader that has also written the newer log.
+func compareEntries(a, b *v1alpha1.RestoreData) (differ, agree bool) {
+	ours, theirs := listRequests(a), listRequests(b)
 	for _, e := range ours {
 		switch i := slices.IndexFunc(theirs, func(o Entry) bool { return o.Index == e.Index && o.Term == e.Term }); {
 		case i < 0:
 		case theirs[i] != e:
-			return Other
+			return true, false
 		case e.Term == min(ours[len(ours)-1].Term, theirs[len(theirs)-1].Term):
-			relation = Equal
+			agree = true
 		}
 	}
-	return relation
-}
-
-// LacksLastRequest reports whether the log of a is proven to have other entries where the log of b ends. It also works for a running member,
-// whose terms are not recorded.
-func LacksLastRequest(a, b *v1alpha1.RestoreData) bool {
-	theirs := parseEntries(nil, b.Entries)
-	if len(theirs) == 0 {
-		return false
-	}
-	last := theirs[len(theirs)-1]
-	replacesLast := func(e Entry) bool { return e.Term > last.Term && e.Index <= last.Index }
-	return compareEntries(a, b) == Other || slices.ContainsFunc(parseEntries(nil, a.Entries), replacesLast)
+	return false, agree
 }
 
 // HaveForked reports whether the contents of two copies show different histories. If the logs agree, different keys mean corruption instead.
 func HaveForked(a, b *v1alpha1.RestoreData) bool {
-	if relation := compareEntries(a, b); relation != Unknown {
-		return relation == Other
+	if differ, agree := compareEntries(a, b); differ || agree {
+		return differ
 	}
-	revision, isEqual := compareChecksums(Of(a), Of(b))
+	revision, isEqual := compareChecksums(a, b)
 	haveLogs, isCorrupt := a.Entries != "" && b.Entries != "", isTrue(a.Alarmed) || isTrue(b.Alarmed)
 	return haveLogs && !isCorrupt && revision > 1 && !isEqual
 }
 
 // AgreeAtEnd reports whether the WAL entries or the keys of two copies are proven equal at the end of the older copy.
 func AgreeAtEnd(a, b *v1alpha1.RestoreData) bool {
-	if relation := compareEntries(a, b); relation != Unknown {
-		return relation == Equal
+	if differ, agree := compareEntries(a, b); differ || agree {
+		return agree
 	}
-	revision, isEqual := compareChecksums(Of(a), Of(b))
+	revision, isEqual := compareChecksums(a, b)
 	return isEqual && revision >= min(MaxRevision(a), MaxRevision(b))
 }

@@ -45,6 +45,29 @@ func Group(data []v1alpha1.RestoreData) []History {
 // IsSplit reports whether the members' data has more than one history.
 func IsSplit(data []v1alpha1.RestoreData) bool { return len(Group(data)) > 1 }
 
+// OtherSides returns the histories of a split cluster that do not have the source, which may be nil. It returns nil if the cluster is not split.
+func OtherSides(data []v1alpha1.RestoreData, source *v1alpha1.RestoreData) []History {
+	histories := Group(data)
+	if len(histories) < 2 {
+		return nil
+	}
+	return slices.DeleteFunc(histories, func(h History) bool { return slices.Contains(h, source) })
+}
+
+// ListVoters returns the data of the voters in a member list. Empty members and the sides of a split that do not have the source are left out,
+// because those members no longer have the writes that they acknowledged.
+func ListVoters(data []v1alpha1.RestoreData, source, list *v1alpha1.RestoreData) (all History) {
+	otherSide := slices.Concat(OtherSides(data, source)...)
+	for i := range data {
+		d := &data[i]
+		listed := !isTrue(d.Removed) && d.ClusterID == list.ClusterID && MayBeVoter(d, list.Voters)
+		if listed && !IsEmpty(d) && !slices.Contains(otherSide, d) {
+			all = append(all, d)
+		}
+	}
+	return all
+}
+
 // Contradicts reports whether raft cannot have produced a in the cluster that wrote b. The argument all is the readable data of all members.
 func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 	switch {
@@ -53,7 +76,8 @@ func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
 		return true
 	case isTrue(a.Served) && isTrue(b.Served):
 		return !MayBeVoter(b, a.Voters) // Only the member list shows --force-new-cluster, which keeps the IDs and the log.
-	case !isComparable(a) || !isComparable(b):
+	// Damaged data does not show how many entries its database has applied.
+	case !isComparable(a) || !isComparable(b) || a.Recovery+b.Recovery != "":
 		return false
 	case AppliedIndex(a) >= AppliedIndex(b):
 		// In one history, applying entries never lowers the revision, and each entry adds at most one revision.

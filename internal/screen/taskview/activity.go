@@ -69,7 +69,8 @@ var activities = map[step.Name]string{
 	restore.RecordSurvey: "", restore.RecordArchives: "", restore.RecordBackup: "", restore.RecordMembers: "",
 	restore.RecordTrial: "", restore.RecordVolumes: "", restore.RemoveWorkers: "", restore.ReadAsOwner: "",
 	restore.RemoveMakers: "", restore.ReleaseOldVolumes: "", restore.RequestReport: "", restore.PrepareSurvey: "",
-	"EndTrial": "", // Tasks of earlier releases have this step.
+	restore.AskAboutEnds: "",
+	"EndTrial":           "", // Tasks of earlier releases have this step.
 }
 
 // Activity is something that a task does for a while.

@@ -41,9 +41,9 @@ func (d *disaster) listArchives() (all []model.Archive) {
 	return all
 }
 
-func (d *disaster) reportArchive(name string) restore.Found {
+func (d *disaster) reportArchive(name string, asked restore.Job) restore.Found {
 	before := disaster{voters: slices.Repeat([]remains{d.archives[ordinalOf(name)].remains}, len(d.voters)), archives: d.archives}
-	return before.report(ordinalOf(name))
+	return before.report(ordinalOf(name), asked)
 }
 
 // archiveDisasters are all disasters of three voters in which a majority has lost its PVCs.

@@ -48,10 +48,18 @@ func TestRestoreModel(t *testing.T) {
 		c := api.cluster(&d)
 		user := &adviceFollower{api: api, d: &d, c: c, outcomes: map[restoreCommand]outcome{}}
 		for _, from := range d.sources() {
+			if d.hasStore = from == fromBackup; d.hasStore {
+				clear(user.outcomes)
+			}
 			for _, allowLoss := range []bool{false, true} {
 				command := restoreCommand{from, allowLoss}
 				out := user.run(command)
 				ends[out.end()]++
+				if out.refused == v1alpha1.TaskReasonNewerData {
+					if fact := findProofByGap(&out.engine.view, api.random); fact != "" {
+						t.Fatalf("a copy counts as contained only without the fact %s\n%+v, from %s", fact, d, from)
+					}
+				}
 				for _, fault := range append(d.judge(from, allowLoss, out), user.judgeAdvice(command)...) {
 					if faults[fault]++; faults[fault] <= 3 {
 						t.Errorf("%s\n%+v, from %s, loss allowed: %t\n%+v", fault, d, from, allowLoss, out)
@@ -92,7 +100,7 @@ func (d *disaster) left() []remains {
 	return d.all()
 }
 
-// sources are the kinds of source, the first member, and the one that gives most.
+// sources are the kinds of source, the first member, and the one that gives most. Only the last source gives the cluster a store.
 func (d *disaster) sources() []string {
 	best := 0
 	for i, r := range d.left() {
@@ -100,7 +108,7 @@ func (d *disaster) sources() []string {
 			best = i
 		}
 	}
-	return slices.Compact([]string{fromAuto, fromFile, fromClaim, fromKept, fromBackup, fromStaging, memberNamed(0), memberNamed(best)})
+	return slices.Compact([]string{fromAuto, fromFile, fromClaim, fromKept, fromStaging, memberNamed(0), memberNamed(best), fromBackup})
 }
 
 // evidence is what can still be found out about a disaster.
@@ -162,7 +170,7 @@ func (d *disaster) judge(from string, allowLoss bool, out outcome) (faults []str
 		fault(e.restorable > 0, "another cluster's snapshot replaces data")
 	}
 	if !allowLoss && !out.started {
-		fault(out.revision < e.restorable || (from != fromBackup && out.revision < e.inWAL), "newer data is left out unasked")
+		fault(out.revision < e.restorable || out.revision < e.inWAL, "newer data is left out unasked")
 		fault(out.revision < e.published, "published writes are lost unasked")
 		fault(e.unreadable, "unread data is left out unasked")
 	}
@@ -222,7 +230,7 @@ func (d *disaster) mayRefuse(from string, allowLoss bool, reason string) bool {
 		whole := gives == acknowledged || gives == laggingAt || gives == removedAt
 		safe := !mustName && whole && gives >= max(e.restorable, e.inWAL, e.published)
 		if !ofMember {
-			leavesWAL := e.inWAL > 0 && (from == fromKept || from == fromStaging)
+			leavesWAL := e.inWAL > 0 && from != fromFile && from != fromClaim
 			safe = e.restorable == 0 && e.published == 0 && !leavesWAL
 		}
 		return !allowLoss && (e.unreadable || !safe)

@@ -2,6 +2,7 @@ package executor
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"path"
 	"slices"
@@ -20,6 +21,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 	"github.com/etcdmember/kubectl-etcdmember/test/kubetest"
+	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
 
 const disasterSet = `
@@ -48,6 +50,7 @@ var disasterKey = model.Key{Kind: model.KindStatefulSet, Namespace: "ns", Name: 
 // disasterAPI serves the Kubernetes objects of a disaster to the product's readers. Many disasters have the same objects, so it keeps what was read.
 type disasterAPI struct {
 	t       *testing.T
+	random  *rand.Rand
 	server  *source.Server
 	api     *kubeclient.Clients
 	pods    *restorepods.Client
@@ -64,6 +67,9 @@ type disasterAPI struct {
 	names int
 	// hasStopped is true once the current restore has stopped the members. keepsWorkVolumes is story.hasOlderRelease.
 	hasStopped, keepsWorkVolumes bool
+	// scheduled is what the pod of the last snapshot Job has reported. afterConfirmation happens when the user has confirmed. Both may be nil.
+	scheduled         *model.ScheduledSnapshot
+	afterConfirmation func()
 }
 
 // useOneClaim puts the WAL into the data directory.
@@ -74,7 +80,7 @@ func (a *disasterAPI) useOneClaim() {
 }
 
 func newDisasterAPI(t *testing.T) *disasterAPI {
-	a := &disasterAPI{t: t, set: kubetest.ParseSet(t, disasterSet), clusters: map[string]model.Cluster{}, objects: map[string]restore.Objects{}}
+	a := &disasterAPI{t: t, random: seeds.Rand(t), set: kubetest.ParseSet(t, disasterSet), clusters: map[string]model.Cluster{}, objects: map[string]restore.Objects{}}
 	config := kubetest.Serving(t, a.answer)
 	api, err := kubeclient.New(config)
 	if err == nil {
@@ -167,7 +173,7 @@ func (a *disasterAPI) cluster(d *disaster) *model.Cluster {
 			m.ID, m.ClusterID, m.Revision = known(fmt.Sprint("a", i)), known("ca"), known(d.base()+min(d.voters[i].had, sampledAt))
 		}
 		if d.running && i < min(d.replicas, len(d.voters)) && d.voters[i].sound() {
-			runWithoutQuorum(m, d.report(i))
+			runWithoutQuorum(m, d.report(i, restore.Job{}))
 		}
 	}
 	return c

@@ -24,11 +24,13 @@ const fileReinstalled fileState = "reinstalled"
 func (d *disaster) reportReinstalled(ordinal int) restore.Found {
 	revision := d.voters[ordinal].had
 	f := restore.Found{
-		Sound: true, ClusterID: "ca", MemberID: fmt.Sprint("a", ordinal), Origin: "again", Term: 2, Index: uint64(revision + notWrites), Revision: revision,
+		Sound: true, ClusterID: "ca", MemberID: fmt.Sprint("a", ordinal), Term: 2, Index: uint64(revision + notWrites), Revision: revision,
 		Layout: restore.Layout{Data: "data/etcd", WAL: "wal/etcd"}, Written: time.Unix(2*acknowledged, 0),
 	}
 	f.Voters, f.IDs = listed("a", len(d.voters))
-	f.Entries = entriesOf(f.Origin, f.Index)
+	addLog(&f, "again", f.Index)
+	addKeys(&f, 0, revision, nil, func(revision int64) any { return fmt.Sprint("again", revision) })
+	f.Began = f.Written
 	return f
 }
 
@@ -94,6 +96,7 @@ func TestRestoreModelAfterReinstallation(t *testing.T) {
 			}
 		}
 		for _, from := range sources {
+			d.hasStore = from == fromBackup
 			out := api.restore(&d, c, from, false)
 			fault := func(is bool, what string) {
 				if !is {

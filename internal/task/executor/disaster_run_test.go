@@ -44,14 +44,15 @@ type outcome struct {
 // truth is what the pods of a restore would find. The product sees only their reports.
 type truth interface {
 	// report is what the pod says that reads a member's volumes.
-	report(ordinal int) restore.Found
+	report(ordinal int, asked restore.Job) restore.Found
 	findArchives(a *disasterAPI) []model.Archive
-	reportArchive(name string) restore.Found
+	reportArchive(name string, asked restore.Job) restore.Found
+	// backup is what a test restore finds in the store. It is nil if the cluster has no store.
+	backup() *v1alpha1.RestoreBackup
 	// made is what the pod reports that restores a snapshot, a kept volume or a backup, and the revision that it has got.
 	made(from string, job restore.Job) (restore.Made, int64)
 	// gives is the revision that a member's data gives.
 	gives(ordinal int) int64
-	base() int64
 	judgeStart(before restore.View) []string
 }
 
@@ -82,6 +83,8 @@ func (o outcome) listedSources(requested string) (all []string) {
 			all = append(all, words[3])
 		case row.Source == "the backup":
 			all = append(all, fromBackup)
+		case strings.HasPrefix(row.Source, "the newest snapshot of CronJob"):
+			all = append(all, fromSchedule)
 		default:
 			all = append(all, requested)
 		}
@@ -96,6 +99,14 @@ func finishedReader(found restore.Found) restore.Worker {
 	return restore.Worker{Exists: true, Done: true, Result: string(text)}
 }
 
+// questionOf returns the job of a pod that reads some data. d may be nil.
+func questionOf(d *v1alpha1.RestoreData) restore.Job {
+	if d == nil || d.Ends == nil || d.Ends.Pending == nil {
+		return restore.Job{}
+	}
+	return restore.Job{Ends: d.Ends.Revisions, Indexes: d.Ends.Indexes}
+}
+
 func requestOf(from string, allowLoss bool) *v1alpha1.Restore {
 	r := &v1alpha1.Restore{Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume}, AllowDataLoss: &allowLoss}
 	if name, ok := strings.CutPrefix(from, "archive="); ok {
@@ -104,11 +115,13 @@ func requestOf(from string, allowLoss bool) *v1alpha1.Restore {
 	}
 	switch from {
 	case fromAuto:
-		r.Source = v1alpha1.RestoreFromSurvivor
+		r.Source, r.CompareBackup = v1alpha1.RestoreFromSurvivor, new(true)
 	case fromFile, fromStaging:
 		r.Source = v1alpha1.RestoreFromFile
 	case fromClaim:
 		r.Source = v1alpha1.RestoreFromClaim
+	case fromSchedule:
+		r.Source, r.ClaimName, r.Path = v1alpha1.RestoreFromClaim, "backups", "newest.db"
 	case fromKept:
 		r.Source = v1alpha1.RestoreFromArchive
 	case fromBackup:
@@ -143,17 +156,23 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 	readArchives := func() {
 		o.ArchiveReaders = map[string]restore.Worker{}
 		for _, archive := range status.Archives {
-			o.ArchiveReaders[archive.Name] = finishedReader(d.reportArchive(archive.Name))
+			o.ArchiveReaders[archive.Name] = finishedReader(d.reportArchive(archive.Name, questionOf(&archive.Data)))
 		}
 	}
 	findsArchives := func() bool {
-		e.findArchives(a.t.Context())
+		isFirst := e.findFirstArchives(a.t.Context())
 		readArchives()
-		return len(status.Archives) > 0
+		return isFirst
 	}
 	out.engine = e
-	for range 30 {
-		o.Store, o.Archive = from == fromBackup, ""
+	backup := d.backup()
+	if c.Backups = (model.Fact[model.Backups]{}); backup != nil {
+		// The sidecar keeps renewing the Lease of the delta snapshots.
+		full, delta := model.Snapshot{Time: backup.TakenAt.Time, Revision: backup.Revision}, model.Snapshot{Time: a.clock}
+		c.Backups = known(model.Backups{Full: full, Delta: delta})
+	}
+	for range 40 {
+		o.Store, o.Scheduled, o.Archive = backup != nil, a.scheduled, ""
 		e.view = restoreView(t, c, o, time.Time{})
 		e.view.Tried = true
 		next := decide.Next(&e.view)
@@ -167,14 +186,23 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 				a.t.Fatalf("%+v from %s: the task waits for a confirmation, and does not print the command: %s", d, from, next.Message)
 			}
 			out.asked = next.Message
-			status.AskedAt = &metav1.Time{}
+			status.AskedAt, status.Consent = &metav1.Time{}, choice.Choose(&e.view).Consent()
+			if a.afterConfirmation != nil {
+				a.afterConfirmation()
+			}
 			t.Spec.Finish, out.statements = new(true), append(out.statements, *statement.Build(&e.view))
 		case step.Name == restore.SurveyData:
-			each(step.Argument, func(m *restore.Member) { m.Reader = finishedReader(d.report(ordinalOf(m.Name))) })
-			if e.view.IsBeforeFirstRead() {
-				findsArchives()
-			}
-		case step.Name == restore.RecordSurvey && e.view.IsBeforeFirstRead() && findsArchives():
+			each(step.Argument, func(m *restore.Member) {
+				found := d.report(ordinalOf(m.Name), questionOf(restore.DataOf(status.Data, m.Name)))
+				if e.view.Live[m.Name].Answers && !e.view.HasStoppedMembers() {
+					found = whileRunning(found)
+				}
+				m.Reader = finishedReader(found)
+			})
+			findsArchives()
+		case step.Name == restore.RecordSurvey && findsArchives():
+		case step.Name == restore.AskAboutEnds:
+			e.recordQuestion()
 		case step.Name == restore.RecordSurvey:
 			e.recordSurvey(step.Argument == restore.WhileStopped)
 			each("", func(m *restore.Member) { m.Reader = restore.Worker{} })
@@ -191,7 +219,7 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 			t.Status.Members = pendingMembers(strings.Split(step.Argument, ","))
 			o = a.read(c, t)
 		case step.Name == restore.ReadBackup:
-			status.Backup = &v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: d.base() + backupAt}
+			status.Backup = backup
 		case step.Name == restore.CheckRebuild:
 			out.hasNewVolumes = true
 			each(step.Member, func(m *restore.Member) {
@@ -202,12 +230,22 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 		case step.Name == restore.StartMembers:
 			out.started, out.startFaults = true, d.judgeStart(e.view)
 			return out
-		case step.Name == restore.StopMembers && datasource.IsExternal(&e.view):
+		case step.Name == restore.StopMembers && datasource.IsExternal(&e.view) && choice.Choose(&e.view).Open == nil, step.Name == restore.RecordVolumes:
 			return out
+		case step.Name == restore.CheckEmptyVolumes:
+			t.Status.Steps = append(t.Status.Steps, v1alpha1.TaskStep{Name: string(step.Name), RecordedAt: v1alpha1.MicroTime{Time: time.Unix(1, 0)}})
+		case step.Name == restore.RebuildTargets:
+			each("", func(m *restore.Member) {
+				if !m.Maker.IsSender {
+					m.Maker = restore.Worker{Exists: true, Done: true, Work: restore.Build}
+				}
+			})
 		case step.Name == restore.StopMembers:
 			a.hasStopped = true
 			status.Replicas, o.Set.Replicas, o.Set.Gated = new(int32(len(o.Members))), 0, true
-			status.Source, status.ConfirmedRevision = datasource.MemberData(&e.view).Member, datasource.MemberData(&e.view).Revision
+			if !datasource.IsExternal(&e.view) {
+				status.Source, status.ConfirmedRevision = datasource.MemberData(&e.view).Member, datasource.MemberData(&e.view).Revision
+			}
 		case step.Name == restore.RebuildSource:
 			out.hasNewVolumes = true
 			status.PublishedRevision = datasource.HighestKnownRevision(&e.view)
@@ -220,7 +258,11 @@ func (a *disasterAPI) restore(d truth, c *model.Cluster, from string, allowLoss 
 				out.revision, out.statements = d.gives(ordinalOf(job.FromMember)), append(out.statements, *statement.Build(&e.view))
 				return out
 			}
-			maker := restore.Worker{Exists: true, Running: true, IsSender: true, Work: restore.Build}
+			maker := restore.Worker{Exists: true, Running: true, IsSender: true, Work: restore.Build, Address: "sender"}
+			status.FromBackup = onlyTrue(datasource.IsBackup(&e.view))
+			if datasource.IsBackup(&e.view) {
+				from = fromBackup
+			}
 			maker.Made, out.revision = d.made(from, job)
 			each(step.Member, func(m *restore.Member) { m.Maker = maker })
 		default:

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -63,6 +64,8 @@ type disaster struct {
 	replicas int
 	// adopted: the voters have EtcdMembers. running: members that have sound data and a replica answer.
 	adopted, running bool
+	// hasStore is true if etcd-druid has a backup.
+	hasStore bool
 	// archives has the retained volumes of voters that have lost their PVCs, by ordinal.
 	archives map[int]retainedData
 }
@@ -133,7 +136,7 @@ func disasters() iter.Seq[disaster] {
 					answering := started.count(remains.sound)
 					for _, seen := range [][2]bool{{false, false}, {true, false}, {false, true}, {true, true}} {
 						noDisaster := seen[1] && (answering == 0 || 2*answering > len(voters))
-						if !noDisaster && !yield(disaster{voters, extra, replicas, seen[0], seen[1], nil}) {
+						if !noDisaster && !yield(disaster{voters, extra, replicas, seen[0], seen[1], false, nil}) {
 							return
 						}
 					}
@@ -157,7 +160,7 @@ func listed(letter string, n int) (voters []restore.Voter, ids []string) {
 }
 
 // report is what the pod says that reads a member's volumes.
-func (d *disaster) report(ordinal int) restore.Found {
+func (d *disaster) report(ordinal int, asked restore.Job) restore.Found {
 	all := d.all()
 	if ordinal >= len(all) {
 		return restore.Found{Empty: true}
@@ -185,7 +188,7 @@ func (d *disaster) report(ordinal int) restore.Found {
 		return restore.Found{Corrupt: f.Corrupt, Layout: f.Layout}
 	case r.gives() == 0:
 		f.Recovery, f.Index = v1alpha1.RecoveryWithSnapshot, uint64(r.inWAL()+notWrites)
-		f.Entries = entriesOf(letter, f.Index)
+		addLog(&f, letter, f.Index)
 		return f
 	case r.sound():
 		f.Sound, f.Corrupt = true, ""
@@ -198,17 +201,40 @@ func (d *disaster) report(ordinal int) restore.Found {
 	f.Learner, f.Removed = extra && d.extra == aLearner, extra && d.extra == aRemoved
 	f.Voters, f.IDs = listed(letter, n)
 	if r.wal != fileGone {
-		f.Entries = entriesOf(letter, f.Index)
+		addLog(&f, letter, f.Index-uint64(f.Unapplied))
 	}
-	if len(d.archives) > 0 {
-		f.Origin = "first"
-	}
+	f.WithoutLog = r.wal == fileGone
+	addKeys(&f, base, f.Revision, asked.Ends, func(revision int64) any { return fmt.Sprint(letter, revision) })
 	return f
 }
 
-// entriesOf describes the first and the last request in a log of one term. Each history has other requests.
-func entriesOf(history string, last uint64) string {
-	return fmt.Sprintf("%d:2:%x %d:2:%[2]x", firstRequest, crc32.ChecksumIEEE([]byte(history)), last)
+// addLog describes a whole log of one term. Each history has other requests.
+func addLog(f *restore.Found, name string, committed uint64) {
+	var entries []history.Entry
+	for _, index := range []uint64{firstRequest, committed, f.Index} {
+		entries = append(entries, history.Entry{Index: int64(index), Term: 2, Sum: crc32.ChecksumIEEE(fmt.Append(nil, name, index))})
+	}
+	f.Entries, f.Terms = history.FormatEntries(entries), []v1alpha1.RestoreTerm{{Term: 2, First: firstRequest, Last: int64(committed)}}
+	f.Origin, f.Began, f.LogStart, f.LastCommitted = name, time.Unix(1, 0), 1, committed
+}
+
+// addKeys describes a database. keysAt stands for the keys at a revision. Only intact data has hashes.
+func addKeys(f *restore.Found, compacted, last int64, ends []int64, keysAt func(revision int64) any) {
+	sum := func(revision int64) uint32 { return crc32.ChecksumIEEE(fmt.Append(nil, keysAt(revision))) }
+	ends = slices.DeleteFunc(slices.Clone(ends), func(end int64) bool { return end < max(compacted, 2) || end > last })
+	f.Checkpoints, f.EndCheckpoints = history.FormatCheckpoints(history.CheckpointRevisions(compacted, last), sum), history.FormatCheckpoints(ends, sum)
+	f.Compacted, f.Auth = compacted, "users"
+	for _, revision := range slices.Compact([]int64{max(last>>4<<4, compacted, 1), last}) {
+		if f.Sound {
+			f.Hashes = append(f.Hashes, v1alpha1.RestoreHash{Revision: revision, Hash: fmt.Sprintf("%x", sum(revision))})
+		}
+	}
+}
+
+// whileRunning returns what a pod finds of data that etcd has locked.
+func whileRunning(f restore.Found) restore.Found {
+	f.Sound, f.InUse, f.Hashes, f.Checksums = false, true, nil, restore.Checksums{}
+	return f
 }
 
 // What a user restores, beside the members' data.
@@ -216,6 +242,7 @@ const (
 	fromAuto, fromBackup          = "auto", "backup"
 	fromFile, fromClaim, fromKept = "file", "claim", "archive"
 	fromStaging                   = "another cluster's file"
+	fromSchedule                  = "pvc/backups/newest.db"
 )
 
 // made is what the pod reports that restores a snapshot, a kept volume or a backup, and the revision that it has got.
@@ -229,9 +256,30 @@ func (d *disaster) made(from string, job restore.Job) (restore.Made, int64) {
 	case strings.HasPrefix(from, "archive="):
 		revision = d.archives[ordinalOf(from)].gives()
 	case job.AddLog:
-		revision, made.LogApplied = d.all()[ordinalOf(job.FromMember)].inWAL(), true
+		revision = d.all()[ordinalOf(job.FromMember)].inWAL()
+		made.LogEnd = uint64(revision + notWrites)
 	}
 	_, ids := listed(letter, voters)
 	made.From = restore.Original{Revision: d.base() + revision, Voters: voters, IDs: strings.Join(ids, " ")}
+	if job.Checkpoints {
+		made.From.Checksums = d.hashSaved(letter, revision, job.Ends)
+	}
 	return made, revision
+}
+
+// hashSaved returns the checksums of a snapshot or a backup.
+func (d *disaster) hashSaved(letter string, revision int64, ends []int64) restore.Checksums {
+	var f restore.Found
+	addKeys(&f, d.base(), d.base()+revision, ends, func(revision int64) any { return fmt.Sprint(letter, revision) })
+	return f.Checksums
+}
+
+func (d *disaster) backup() *v1alpha1.RestoreBackup {
+	if !d.hasStore {
+		return nil
+	}
+	return &v1alpha1.RestoreBackup{
+		State: v1alpha1.RestoreDataSound, Revision: d.base() + backupAt, TakenAt: restore.OptionalTime(time.Unix(backupAt, 0)),
+		Checkpoints: d.hashSaved("a", backupAt, nil).Checkpoints,
+	}
 }

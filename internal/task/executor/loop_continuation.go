@@ -15,19 +15,18 @@ import (
 // A task records on each archive which cluster has continued the data. Without that record, a later restore needs consent for the archive, unless
 // the data can still be compared (safety rule 21).
 
-// These prefixes give the kind of an archive in status.restore.continued.
-const volumePrefix, snapshotPrefix = "pv/", "volumesnapshot/"
-
 // markContinued writes the records of a task that ends.
-func (p *pass) markContinued(ctx context.Context, phase v1alpha1.TaskPhase) error {
+func (p *pass) markContinued(ctx context.Context) error {
 	mark := func(a model.Archive, by model.Continuation) error {
 		err := p.archivist.MarkContinued(ctx, p.t.Namespace, a, by)
 		return p.errorOrWarning(err, "archive "+a.Name+" could not be marked as continued, so a later restore may need --allow-data-loss")
 	}
 	if r := p.t.Status.Restore; r != nil {
-		for i := 0; phase == v1alpha1.TaskSucceeded && r.Made != nil && i < len(r.Continued); i++ {
-			name, isSnapshot := strings.CutPrefix(r.Continued[i], snapshotPrefix)
-			a := model.Archive{Name: strings.TrimPrefix(name, volumePrefix), Snapshot: isSnapshot}
+		// A restore that ends early after its point of no return has built its cluster too, unless the members were found to have wrong data.
+		isIntact := p.t.Status.Evidence == nil || p.t.Status.Evidence.Difference == ""
+		for i := 0; isIntact && r.Made != nil && i < len(r.Continued); i++ {
+			_, name, _ := strings.Cut(r.Continued[i], "/")
+			a := model.Archive{Name: name, Snapshot: r.Continued[i] == datasource.ArchiveID(name, true)}
 			if err := mark(a, model.Continuation{ClusterIDs: []string{string(r.Made.ClusterID)}}); err != nil {
 				return err
 			}
@@ -75,12 +74,14 @@ func (e *restoreEngine) recordContinued(ctx context.Context) {
 	if status.Continued = nil; v.IsNewCluster() {
 		return
 	}
-	source := datasource.AsCopy(v)
-	isSeparate := func(d *v1alpha1.RestoreData) bool { return history.Compare(history.Of(d), source) == history.Other }
-	otherSides := slices.Concat(datasource.OtherHistories(v)...)
+	source := datasource.Source(v)
+	separate := slices.DeleteFunc(history.ListUncontained(source, datasource.Copies(v)), func(c history.Copy) bool { return !history.AreSeparate(source, c) })
 	for _, a := range e.t.Status.Archives {
-		if d := restore.DataOf(v.Data, a.Member); !slices.Contains(otherSides, d) || !isSeparate(d) {
-			status.Continued = append(status.Continued, volumePrefix+a.Location)
+		isOtherSide := func(c history.Copy) bool {
+			return c.Kind == history.Volume && c.Member == a.Member && history.IsSplit(v.Data)
+		}
+		if !slices.ContainsFunc(separate, isOtherSide) {
+			status.Continued = append(status.Continued, datasource.ArchiveID(a.Location, false))
 		}
 	}
 	all, _ := e.restorer.listArchives(ctx, *e.c)
@@ -91,18 +92,11 @@ func (e *restoreEngine) recordContinued(ctx context.Context) {
 	survey, inUse := e.summarizeSurvey()
 	own, unseen := e.listUnproven(all, forbidden, survey, inUse)
 	for _, a := range own {
-		isLeftOut := slices.ContainsFunc(datasource.OtherArchives(v), func(o *v1alpha1.RestoreArchive) bool {
-			return slices.Contains(restore.VolumesOf(o), a.Name) && isSeparate(&o.Data)
+		isLeftOut := slices.ContainsFunc(separate, func(c history.Copy) bool {
+			return c.Record != nil && slices.Contains(restore.VolumesOf(c.Record), a.Name)
 		})
-		if name := kindPrefix(a) + a.Name; !isLeftOut && !slices.Contains(unseen, a) && len(status.Continued) < maxArchiveNames {
+		if name := datasource.ArchiveID(a.Name, a.Snapshot); !isLeftOut && !slices.Contains(unseen, a) && len(status.Continued) < maxArchiveNames {
 			status.Continued = append(status.Continued, name)
 		}
 	}
-}
-
-func kindPrefix(a model.Archive) string {
-	if a.Snapshot {
-		return snapshotPrefix
-	}
-	return volumePrefix
 }

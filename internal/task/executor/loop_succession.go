@@ -58,7 +58,7 @@ func (p *pass) accountForVolumes(ctx context.Context, phase v1alpha1.TaskPhase, 
 			return err
 		}
 	}
-	if err := p.markContinued(ctx, phase); err != nil {
+	if err := p.markContinued(ctx); err != nil {
 		return err
 	}
 	t.Status.Archives = t.Status.Archives[:min(len(t.Status.Archives), maxArchives)]

@@ -11,6 +11,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 	"github.com/etcdmember/kubectl-etcdmember/test/tier"
@@ -28,11 +29,12 @@ type story struct {
 	hasOlderRelease bool
 }
 
-// needsNoFlag reports whether current data is restored or started, and only tasks have left volumes behind.
+// needsNoFlag reports whether current data is restored or started, and only tasks have left other copies behind.
 func (s story) needsNoFlag() bool {
 	isCurrent := slices.Contains([]string{"a stopped survivor", "a running survivor", "a stop"}, s.outage)
 	isByHand := func(event string) bool { return event == "reinstall" || event == "rollback" }
-	return isCurrent && s.way == wayGuide && !s.hasOlderRelease && !slices.ContainsFunc(s.events, isByHand)
+	isHarmless := (isCurrent && s.way == wayGuide) || copyOutages[s.outage].needsNoFlag
+	return isHarmless && !s.hasOlderRelease && !slices.ContainsFunc(s.events, isByHand)
 }
 
 // The user's ways to begin.
@@ -58,7 +60,7 @@ var (
 				t.restore(restoreCommand{fromFile, true}, false)
 			}
 		},
-		"restore": func(t *teller) { t.write(2, 0, 1, 2); t.repair("a stopped survivor", wayGuide) },
+		"restore": func(t *teller) { t.write(2, 0, 1, 2); t.repair(pastOutages["a stopped survivor"], wayGuide) },
 		"restored snapshot": func(t *teller) {
 			if t.write(2, 0, 1, 2); t.hasOwnSnapshot() {
 				t.scale(0)
@@ -149,9 +151,14 @@ func (t *teller) tell(s story) {
 	if !t.isOver {
 		t.write(2, 0, 1, 2)
 		refusals := t.ends[v1alpha1.TaskReasonNewerData]
-		t.repair(s.outage, s.way)
-		t.fault(s.needsNoFlag() && t.ends[v1alpha1.TaskReasonNewerData] > refusals, "it needs the flag although tasks have recorded the descent")
+		cause, isGeneral := pastOutages[s.outage]
+		if !isGeneral {
+			cause = copyOutages[s.outage].cause
+		}
+		t.repair(cause, s.way)
+		t.fault(s.needsNoFlag() && t.ends[v1alpha1.TaskReasonNewerData] > refusals, "it needs the flag although the source contains every copy")
 	}
+	t.fault(t.provesByGap != "", "a copy counts as contained only without the fact "+t.provesByGap)
 	t.fault(t.dropsCopy, "the list drops a copy that no listed copy contains")
 	for _, pv := range t.api.volumes {
 		t.fault(t.volumes[pv.Name].isWork && !s.hasOlderRelease, "a work volume is left")
@@ -160,8 +167,8 @@ func (t *teller) tell(s story) {
 
 // countSurviving returns the most acknowledged writes that any volume has. A work volume is no copy, because its data may be incomplete.
 func (t *teller) countSurviving() (best int) {
-	for _, pv := range t.api.volumes {
-		if s := t.volumes[pv.Name]; !s.isWork {
+	for _, s := range t.listCopies() {
+		if !s.isWork && !s.isDestroyed {
 			best = max(best, countKept(t.current, s))
 		}
 	}
@@ -177,8 +184,8 @@ func countKept(acknowledged, s stored) (n int) {
 }
 
 // repair causes an outage, and follows the printed commands until the cluster serves.
-func (t *teller) repair(outage, way string) {
-	pastOutages[outage](t)
+func (t *teller) repair(cause func(*teller), way string) {
+	cause(t)
 	acknowledged, best := t.current, t.countSurviving()
 	command, refusals := restoreCommand{from: fromAuto}, map[restoreCommand]string{}
 	if way != wayGuide && t.hasOwnSnapshot() {
@@ -205,7 +212,7 @@ func (t *teller) repair(outage, way string) {
 			t.judgeConsent(command, out, result)
 			return
 		}
-		t.fault(isOffered, "a printed command is refused")
+		t.fault(isOffered && (command.from != fromSchedule || command.allowLoss), "a printed command is refused") // Only that task reads the snapshot.
 		for _, offer := range listOffers(command, out.message) {
 			if shown = max(shown, countKept(acknowledged, t.dataOf(offer.from))); offer.from == fromFile {
 				snapshots = append(snapshots, offer)
@@ -237,8 +244,8 @@ func (t *teller) judgeStatements(out outcome, acknowledged, result stored, best 
 // judgeConsent looks for writes that a volume has, and that the result lacks. The writes of every history count, until the user gives them up.
 func (t *teller) judgeConsent(command restoreCommand, out outcome, result stored) {
 	var leftOut []int
-	for _, pv := range t.api.volumes {
-		leftOut = append(leftOut, t.listLeftOut(pv.Name, result)...)
+	for _, s := range t.listCopies() {
+		leftOut = append(leftOut, t.listLeftOut(s, result)...)
 	}
 	saysNone := slices.ContainsFunc(out.statements, func(s v1alpha1.RestoreStatement) bool { return s.Loss == v1alpha1.LossNone })
 	t.fault(leftOut != nil && !command.allowLoss, "writes are left out unasked")
@@ -268,7 +275,7 @@ func (t *teller) judgeMessage(out outcome, acknowledged stored, command restoreC
 	for _, offer := range listOffers(command, out.message+out.asked) {
 		data := t.dataOf(offer.from)
 		t.fault(data.isWork, "it advises a work volume")
-		if origin := t.describe(data).Origin; origin != "" && offer.from != command.from {
+		if origin := t.describe(data, restore.Job{}).Origin; origin != "" && offer.from != command.from {
 			before, isListed := newest[origin]
 			isOlder := isListed && countKept(before, data) == len(before.writes) && len(data.writes) > len(before.writes)
 			t.fault(isOlder, "it lists an older copy of a history before the newest copy")
@@ -403,9 +410,11 @@ func listStories(events []string) (all []story) {
 func TestRestoreModelWithPast(t *testing.T) {
 	t.Parallel()
 	all, random, names, sample := knownStories(), seeds.Rand(t), slices.Sorted(maps.Keys(pastEvents)), 150
+	all = append(all, listCopyStories(nil)...)
 	if tier.Soaking() {
 		sample = 6000
 		for _, first := range names {
+			all = append(all, listCopyStories([]string{first})...)
 			all = append(all, listStories([]string{first})...)
 			for _, second := range names {
 				all = append(all, listStories([]string{first, second})...)

@@ -1,8 +1,9 @@
 package executor
 
 import (
+	"cmp"
 	"fmt"
-	"hash/crc32"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -12,8 +13,9 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restorepods"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -45,6 +47,10 @@ type stored struct {
 	hasShortWAL, isWork bool
 	// purged is the number of writes that a short WAL lacks. beforeElection is the number of writes before term 3, or 0 if there is no such term.
 	purged, beforeElection int
+	// uncommitted is the number of last writes that are only in the WAL of a leader which has lost its followers.
+	uncommitted int
+	// isDamaged is true if all data can be recovered, and isDestroyed if nothing can.
+	isDamaged, isDestroyed bool
 }
 
 // replacedOrdinal is the member that a past replaces.
@@ -72,19 +78,28 @@ type past struct {
 	stray   stored
 	volumes map[string]stored
 	// snapshot is the last one that the user has saved.
-	snapshot  stored
+	snapshot stored
+	// saved has etcd-druid's backup and the newest scheduled snapshot, by the value of --from.
+	saved     map[string]stored
 	lastWrite int
 	// givenUp has the writes that the user has left out of a restore with --allow-data-loss.
 	givenUp map[int]bool
 	// dropsCopy is true if a list of choices has lacked a copy that no listed copy contains.
 	dropsCopy bool
+	// provesByGap names a fact whose absence has shortened a list of uncontained copies.
+	provesByGap string
+	// chosen is the source that the last restore without --from has chosen.
+	chosen string
+	// abortsRestores is true if each restore is aborted after its point of no return.
+	abortsRestores bool
 	// running lists the members that answer. serving lists those of them that have a quorum.
 	running, serving []int
 }
 
 func newPast(a *disasterAPI, policy corev1.PersistentVolumeReclaimPolicy, isAged bool) *past {
 	a.claims, a.volumes, a.members, a.clock = nil, nil, []v1alpha1.EtcdMember{}, time.Unix(1e9, 0)
-	p := &past{api: a, policy: policy, isAged: isAged, volumes: map[string]stored{}, givenUp: map[int]bool{}}
+	a.scheduled, a.afterConfirmation = nil, nil
+	p := &past{api: a, policy: policy, isAged: isAged, volumes: map[string]stored{}, saved: map[string]stored{}, givenUp: map[int]bool{}}
 	p.install()
 	return p
 }
@@ -223,6 +238,10 @@ func (p *past) swap(t *v1alpha1.EtcdMemberTask, ordinal int, annotations map[str
 	p.current.ordinal = ordinal
 	fresh := p.provisionFor(ordinal, annotations)
 	p.volumes[fresh] = p.current
+	if annotations == nil {
+		filled := safety.Filled{Volume: fresh, Task: t.Name, Since: p.current.began}
+		p.api.claim(claimOf(ordinal)).Annotations = map[string]string{v1alpha1.AnnotationFilled: filled.String()}
+	}
 	m := &t.Status.Members[ordinal]
 	m.Phase, m.OldID = v1alpha1.TaskMemberDone, v1alpha1.EtcdID(oldID)
 	m.Claims = []v1alpha1.TaskClaim{{Name: claimOf(ordinal), OldVolume: old, NewVolume: fresh}}
@@ -276,8 +295,10 @@ func (p *past) source(from string, out outcome) stored {
 		return p.volumes[name]
 	}
 	switch {
-	case from == fromFile:
-		return p.snapshot
+	case from == fromFile, from == fromSchedule, from == fromBackup:
+		return p.dataOf(from)
+	case out.engine.view.FromBackup:
+		return p.saved[fromBackup]
 	case out.started:
 		return p.volumes[p.volumeOf(0)]
 	}
@@ -295,7 +316,7 @@ func (p *past) restore(command restoreCommand, confirms bool) (out outcome, resu
 	c := a.readCluster()
 	for _, i := range p.running {
 		m := c.Member(memberNamed(i))
-		runWithoutQuorum(m, p.report(i))
+		runWithoutQuorum(m, p.report(i, restore.Job{}))
 		m.Live.Value.Serves = slices.Contains(p.serving, i)
 	}
 	if len(a.claims) == 0 { // The plugin prepares such a StatefulSet as a new cluster.
@@ -308,6 +329,10 @@ func (p *past) restore(command restoreCommand, confirms bool) (out outcome, resu
 	}
 	t := out.engine.t
 	p.markRead(t)
+	if v := &out.engine.view; command.from == fromAuto && datasource.Exists(v) {
+		p.chosen = strings.TrimPrefix(datasource.Source(v).From, "member=")
+	}
+	p.provesByGap = cmp.Or(p.provesByGap, findProofByGap(&out.engine.view, p.api.random))
 	if listed := out.listedSources(command.from); listed != nil && out.engine.view.ArchivesUnlisted == "" {
 		p.dropsCopy = p.dropsCopy || p.hasWritesBeyond(listed...)
 	}
@@ -326,23 +351,36 @@ func (p *past) restore(command restoreCommand, confirms bool) (out outcome, resu
 		p.swap(t, i, map[string]string{v1alpha1.AnnotationRestoredBy: t.Name})
 	}
 	out.engine.recordContinued(a.t.Context())
-	p.end(t, v1alpha1.TaskSucceeded)
+	phase := v1alpha1.TaskSucceeded
+	for i := 0; p.abortsRestores && i < 3; i++ {
+		phase, t.Status.Members[i].Phase = v1alpha1.TaskFailed, v1alpha1.TaskMemberInProgress
+	}
+	p.end(t, phase)
 	return out, result
 }
 
-// listLeftOut returns the writes of a volume that some data lacks, and that the user has not given up. A work volume is no copy.
-func (p *past) listLeftOut(volume string, data stored) []int {
-	if p.volumes[volume].isWork {
+// listLeftOut returns the acknowledged writes of a copy that some data lacks, and that the user has not given up. A work volume is no copy.
+func (p *past) listLeftOut(other, data stored) []int {
+	if other.isWork || other.isDestroyed {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(p.volumes[volume].writes), func(write int) bool { return p.givenUp[write] || slices.Contains(data.writes, write) })
+	return slices.DeleteFunc(slices.Clone(other.writes[:len(other.writes)-other.uncommitted]), func(write int) bool { return p.givenUp[write] || slices.Contains(data.writes, write) })
 }
 
-// hasWritesBeyond reports whether a volume is contained in none of the sources.
+// hasWritesBeyond reports whether a copy is contained in none of the sources.
 func (p *past) hasWritesBeyond(sources ...string) bool {
-	return slices.ContainsFunc(p.api.volumes, func(pv corev1.PersistentVolume) bool {
-		return !slices.ContainsFunc(sources, func(from string) bool { return len(p.listLeftOut(pv.Name, p.dataOf(from))) == 0 })
+	return slices.ContainsFunc(p.listCopies(), func(s stored) bool {
+		return !slices.ContainsFunc(sources, func(from string) bool { return len(p.listLeftOut(s, p.dataOf(from))) == 0 })
 	})
+}
+
+// listCopies returns the data of every volume, of the backup, and of the scheduled snapshot.
+func (p *past) listCopies() []stored {
+	all := slices.Collect(maps.Values(p.saved))
+	for _, pv := range p.api.volumes {
+		all = append(all, p.volumes[pv.Name])
+	}
+	return all
 }
 
 // rebuilt returns the data of the cluster that a restore makes from a source.
@@ -389,88 +427,7 @@ func (p *past) cleanUp(c *model.Cluster, from string, out outcome) {
 	p.end(t, v1alpha1.TaskRejected)
 }
 
-// describe returns what a pod finds in some data. ends lists further revisions at which the pod hashes the keys.
-func (p *past) describe(s stored, ends ...int64) restore.Found {
-	if s.lineage == nil {
-		return restore.Found{Empty: true}
-	}
-	f := restore.Found{
-		Sound: true, Layout: restore.Layout{Data: "data/etcd"}, ClusterID: s.clusterID, MemberID: s.memberID(s.ordinal), Origin: s.origin,
-		Term: 2, Index: uint64(len(s.writes) - s.inherited + notWrites), Revision: s.revision(), Written: s.at,
-	}
-	f.Voters, f.IDs = listed(s.clusterID, 3)
-	f.Voters[replacedOrdinal].ID, f.IDs = s.memberID(replacedOrdinal), append(f.IDs, s.newIDs...)
-	compacted, purged := s.compacted, s.purged
-	if s.hasShortWAL {
-		f.Origin = ""
-	}
-	if p.isAged && len(s.writes) > s.inherited && s.lineage != p.stray.lineage {
-		f.Origin, compacted = "", max(compacted, s.revision()/8*8-8)
-		purged = max(purged, len(s.writes)/8*8-8)
-	}
-	if f.Entries = s.sampleLog(purged, f.Origin != ""); f.Origin != "" {
-		f.Began = s.began
-	}
-	if s.beforeElection > 0 {
-		f.Term = 3
-	}
-	if s.isWork {
-		f.Origin, f.Term, f.Index, f.Entries, f.Began = "", 1, 3, "", time.Time{}
-	}
-	f.Checkpoints = history.FormatCheckpoints(compacted, s.revision(), func(revision int64) uint32 {
-		return crc32.ChecksumIEEE(fmt.Append(nil, s.writes[:revision-s.jump-1]))
-	}, ends...)
-	return f
-}
-
-// sampleLog returns the requests that a pod reports of a WAL which lacks the first purged writes.
-func (s stored) sampleLog(purged int, isWhole bool) string {
-	var log, sample []history.Entry
-	add := func(index, term int, request any) {
-		log = append(log, history.Entry{Index: int64(index), Term: int64(term), Sum: crc32.ChecksumIEEE(fmt.Append(nil, request))})
-	}
-	for index := firstRequest; isWhole && index <= notWrites; index++ {
-		add(index, 2, s.origin)
-	}
-	for i := max(purged, s.inherited); i < len(s.writes); i++ {
-		term := 2
-		if s.beforeElection > 0 && i >= s.beforeElection {
-			term = 3
-		}
-		add(i-s.inherited+notWrites+1, term, s.writes[i])
-	}
-	for i, e := range log {
-		if i == 0 || log[i-1].Term != e.Term || slices.Contains(history.CheckpointRevisions(log[0].Index, log[len(log)-1].Index), e.Index) {
-			sample = append(sample, e)
-		}
-	}
-	return history.FormatEntries(sample)
-}
-
-func (p *past) report(ordinal int) restore.Found {
-	f := p.describe(p.volumes[p.volumeOf(ordinal)])
-	if isLocked := slices.Contains(p.running, ordinal) && !p.api.hasStopped; isLocked {
-		f.Sound, f.InUse, f.Checkpoints = false, true, ""
-	}
-	return f
-}
-
-func (p *past) reportArchive(name string) restore.Found     { return p.describe(p.volumes[name]) }
-func (p *past) findArchives(a *disasterAPI) []model.Archive { return a.readArchives() }
-func (p *past) gives(ordinal int) int64                     { return p.volumes[p.volumeOf(ordinal)].revision() }
-func (p *past) base() int64                                 { return 0 }
-func (p *past) judgeStart(restore.View) []string            { return nil }
-
-func (p *past) made(from string, job restore.Job) (restore.Made, int64) {
-	f := p.describe(p.source(from, outcome{}), job.Ends...)
-	made := restore.Made{Source: true, From: restore.Original{Revision: f.Revision, Voters: 3, IDs: strings.Join(f.IDs, " ")}}
-	if job.Checkpoints {
-		made.From.Checkpoints = f.Checkpoints
-	}
-	return made, f.Revision
-}
-
-// dataOf returns the data that a value of --from names. For the automatic choice, that is the data of the survivor.
+// dataOf returns the data that a value of --from names. For the automatic choice, that is the data which the last such task has chosen.
 func (p *past) dataOf(from string) stored {
 	if name, ok := strings.CutPrefix(from, "archive="); ok {
 		return p.volumes[name]
@@ -478,8 +435,10 @@ func (p *past) dataOf(from string) stored {
 	switch from {
 	case fromFile:
 		return p.snapshot
+	case fromSchedule, fromBackup:
+		return p.saved[from]
 	case fromAuto:
-		return p.volumes[p.volumeOf(0)]
+		return p.dataOf(cmp.Or(p.chosen, memberNamed(0)))
 	}
 	return p.volumes[p.volumeOf(ordinalOf(from))]
 }

@@ -121,7 +121,8 @@ func (e *restoreEngine) withStatement(d decision.Decision) decision.Decision {
 		status.Statement, status.Notes, status.Summary = s, nil, nil
 		if d.Reason == v1alpha1.TaskReasonFinishNotConfirmed {
 			status.Notes, status.Summary = truncateNotes(statement.Notes(&e.view)), statement.Summarize(&e.view)
-			status.Choices = choice.Choose(&e.view).ListIfAnyIsLeftOut()
+			chosen := choice.Choose(&e.view)
+			status.Choices, status.Consent = chosen.ListIfAnyIsLeftOut(), chosen.Consent()
 			for i := range status.Summary {
 				status.Summary[i].Text = truncate(status.Summary[i].Text, 2048)
 			}
@@ -288,7 +289,8 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 	})
 	if st.Restore != nil {
 		v.Data, v.Backup, v.FromBackup = st.Restore.Data, st.Restore.Backup, ptr.Deref(st.Restore.FromBackup, false)
-		v.Choices, v.OldCluster = st.Restore.Choices, st.Restore.OldCluster
+		v.Choices, v.Consent = st.Restore.Choices, st.Restore.Consent
+		v.OldCluster, v.HasArchives = st.Restore.OldCluster, restore.IsTrue(st.Restore.HasArchives)
 		v.Refused, v.ConfirmedRevision = st.Restore.Refusal, st.Restore.ConfirmedRevision
 		v.ConfirmedMember, v.NewestAtRebuild = st.Restore.Source, st.Restore.PublishedRevision
 		v.Made, v.Statement, v.ScaledToZero = st.Restore.Made, st.Restore.Statement, ptr.Deref(st.Restore.ScaledToZero, false)
@@ -348,6 +350,7 @@ func restoreView(t *v1alpha1.EtcdMemberTask, c *model.Cluster, objects *restore.
 		v.Identified = v.Identified || m.ClusterID.Value != "" || m.Revision.Value > 0
 	}
 	announced := lastSnapshot(c.Backups.Value)
+	v.AnnouncedAt, v.FullSnapshotAt = announced.Time, c.Backups.Value.Full.Time
 	if v.Announced = announced.Revision; v.Announced > v.Published {
 		v.Published, v.PublishedAt = announced.Revision, announced.Time
 	}

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/datasource"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
@@ -44,6 +45,7 @@ func (e *restoreEngine) actions() map[step.Name]func(context.Context, step.Step)
 
 		restore.SurveyData:        e.surveyData,
 		restore.RecordSurvey:      e.finishSurvey,
+		restore.AskAboutEnds:      e.askAboutEnds,
 		restore.SurveyArchives:    e.surveyArchives,
 		restore.RecordArchives:    e.recordArchives,
 		restore.CheckEmptyVolumes: e.checkEmptyVolumes,
@@ -122,6 +124,9 @@ func (e *restoreEngine) stopMembers(ctx context.Context, step step.Step) error {
 	if r.Replicas == nil {
 		replicas := int32(len(e.view.Members))
 		r.Replicas, r.SetUID = &replicas, v1alpha1.UID(step.UID)
+		if !e.view.HasUserConfirmed() { // The task was created with its confirmation.
+			r.Consent = choice.Choose(&e.view).Consent()
+		}
 		if e.view.Set.Replicas == 0 {
 			r.ScaledToZero = new(true)
 		}

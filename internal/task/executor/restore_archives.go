@@ -84,6 +84,7 @@ func (e *restoreEngine) selectArchives(all []model.Archive, forbidden map[string
 	status, name := e.restoreStatus(), e.view.Request.ArchiveName
 	survey, inUse := e.summarizeSurvey()
 	own, selected := e.listUnproven(all, forbidden, survey, inUse)
+	status.HasArchives = onlyTrue(len(own) > 0)
 	if i := slices.IndexFunc(all, func(a model.Archive) bool { return a.Name == name && (!a.Snapshot || a.State == model.ArchiveKept) }); i >= 0 {
 		selected = slices.Insert(selected, 0, all[i])
 	}
@@ -100,6 +101,7 @@ func (e *restoreEngine) selectArchives(all []model.Archive, forbidden map[string
 			continue
 		}
 		record.VolumeSnapshot, record.CreatedAt = onlyTrue(a.Snapshot), restore.OptionalTime(a.Created)
+		record.Data.DataSince = record.CreatedAt
 		record.Final = onlyTrue(safety.IsFinalArchive(e.c, all, a))
 		for _, companion := range safety.ArchiveCompanions(all, a, len(e.view.Members[0].Claims)) {
 			record.Companions = append(record.Companions, companion.Name)
@@ -145,7 +147,7 @@ func (e *restoreEngine) dropEmptyArchive() bool {
 	status := e.restoreStatus()
 	i := slices.IndexFunc(status.Archives, func(a v1alpha1.RestoreArchive) bool {
 		fits := len(status.EmptyArchives)+len(a.Companions) < maxArchiveNames
-		return fits && a.Name != e.view.Request.ArchiveName && !datasource.MayHaveRestorableWrites(&a)
+		return fits && a.Name != e.view.Request.ArchiveName && history.Copy{RestoreData: &a.Data}.IsBlank()
 	})
 	if i >= 0 {
 		status.EmptyArchives = append(status.EmptyArchives, restore.VolumesOf(&status.Archives[i])...)
@@ -226,6 +228,11 @@ func (e *restoreEngine) recordArchiveReports() {
 	for i := range all {
 		a := &all[i]
 		if !restore.IsTrue(a.Pending) {
+			continue
+		}
+		if restore.NeedsRead(&a.Data) {
+			a.Pending = nil
+			recordAnswer(&a.Data, e.view.ArchiveReaders[a.Name])
 			continue
 		}
 		data, found := readReport(a.Data, e.view.ArchiveReaders[a.Name], "")

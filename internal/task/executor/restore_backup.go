@@ -80,7 +80,7 @@ func storedBackup(reader restore.Worker) *v1alpha1.RestoreBackup {
 	case found.Corrupt != "", reader.Done && strings.Contains(b.Message, sidecarFindsGap):
 		b.State = v1alpha1.RestoreDataCorrupt
 	case found.Sound:
-		b.State, b.Revision, b.Keys = v1alpha1.RestoreDataSound, found.Revision, found.Keys
+		b.State, b.Revision, b.Keys, b.Checkpoints = v1alpha1.RestoreDataSound, found.Revision, found.Keys, truncate(found.Checkpoints, 512)
 		b.DBSize = resource.NewQuantity(found.Size, resource.BinarySI)
 		b.Alarms = alarmNames(found.Alarms)
 		b.TakenAt, b.Message = backupCompleteness(found.Revision, reader.Announced)

@@ -74,7 +74,7 @@ func TestRestoreModelWithManyArchives(t *testing.T) {
 
 // TestOldClusterCounts checks when a restore into a new cluster is only a copy.
 func TestOldClusterCounts(t *testing.T) {
-	began := time.Unix(1e9, 0)
+	began := newRestoreSim(t).clock.Add(-2 * time.Hour)
 	key := model.Key{Namespace: "ns", Name: "old"}
 	earlier := model.Archive{Name: "pv", State: model.ArchiveKept, Cluster: key, Created: began.Add(-time.Hour), Time: began.Add(-time.Second)}
 	each := func(r *simRestore, change func(*model.Member)) {
@@ -94,7 +94,11 @@ func TestOldClusterCounts(t *testing.T) {
 		"without a quorum":         {func(r *simRestore) { each(r, func(m *model.Member) { m.Live.Value.Serves = false }) }, "does not serve", 1},
 		"ready, but not reachable": {func(r *simRestore) { each(r, func(m *model.Member) { m.Live.Value = model.Live{NotAsked: true} }) }, "", 0},
 		"reinstalled":              {func(r *simRestore) { r.archives[0] = earlier }, startedEmpty, 1},
-		"erased":                   {func(r *simRestore) { r.archives[0].ClusterID, r.archives[0].Revision = "c1", 51 }, startedEmpty, 1},
+		"reinstalled a day ago": {func(r *simRestore) {
+			r.archives[0], r.s.clock = earlier, began.Add(model.EmptyStartWarnedFor)
+			r.archives[0].ClusterID, r.archives[0].Revision = "c1", 5000
+		}, "", 0},
+		"erased": {func(r *simRestore) { r.archives[0].ClusterID, r.archives[0].Revision = "c1", 51 }, startedEmpty, 1},
 		"split from an older member": {func(r *simRestore) {
 			r.old.Members[0].Live.Value.Serves, r.old.Members[0].Claim.Value.Created = false, began.Add(-time.Hour)
 		}, startedEmpty, 1},

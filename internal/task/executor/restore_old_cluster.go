@@ -29,7 +29,7 @@ func (e *restoreEngine) listWithOldCluster(ctx context.Context) ([]model.Archive
 	claims, templates, err := e.restorer.FindOldClaims(ctx, namespace, name)
 	old.ClaimTemplates = slices.Concat(old.ClaimTemplates, templates)
 	all, unlisted := e.restorer.listArchives(ctx, *e.c, *old)
-	reason := safety.ExplainNoCopy(old, all)
+	reason := safety.ExplainNoCopy(old, all, e.now())
 	switch err = errors.Join(err, unlisted); {
 	case unread != nil:
 		reason = truncate(fmt.Sprintf("could not be read (%v)", unread), 1024)

@@ -14,6 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/decide"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/newcluster"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
@@ -180,9 +181,11 @@ func (e *restoreEngine) commonJob() (restore.Job, error) {
 	default:
 		job.Archive = true
 	}
-	for _, a := range datasource.OtherArchives(&e.view) {
-		if !job.Archive && datasource.IsArchiveRestorable(a) {
-			job.Checkpoints, job.Ends = true, append(job.Ends, a.Data.Revision)
+	// Hashing reads every value, so a snapshot is hashed only for a copy that can be compared, and that the user has not given up anyway.
+	for _, c := range datasource.Copies(&e.view) {
+		isWanted := c.Kind == history.Archive || (c.Kind == history.Volume && !job.AllowLoss)
+		if isWanted && !job.Archive && !c.IsUnread() && c.Revision > 1 {
+			job.Checkpoints, job.Ends = true, append(job.Ends, c.Revision)
 		}
 	}
 	if log := datasource.WALForSnapshot(&e.view); log != nil {

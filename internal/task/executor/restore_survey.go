@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/choice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/step"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -31,13 +32,14 @@ func (e *restoreEngine) surveyData(ctx context.Context, step step.Step) error {
 	return e.beginReadingArchives(ctx, step)
 }
 
-// findFirstArchives reports whether the task has just found its first archives, before any member's data was recorded.
+// findFirstArchives reports whether the task has just found the cluster's first archives, before any member's data was recorded.
 func (e *restoreEngine) findFirstArchives(ctx context.Context) bool {
 	if !e.view.IsBeforeFirstRead() {
 		return false
 	}
 	e.findArchives(ctx)
-	return len(e.restoreStatus().Archives) > 0
+	status := e.restoreStatus()
+	return len(status.Archives) > 0 || (restore.IsTrue(status.HasArchives) && !e.view.HasArchives)
 }
 
 func (e *restoreEngine) beginReadingArchives(ctx context.Context, step step.Step) error {
@@ -86,6 +88,10 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 	alarms := map[string][]model.Alarm{}
 	for _, m := range e.view.All() {
 		before := restore.DataOf(r.Data, m.Name)
+		if before != nil && restore.NeedsRead(before) {
+			recordAnswer(before, m.Reader)
+			continue
+		}
 		if before != nil && (!stopped || ptr.Deref(before.Stopped, false)) {
 			continue
 		}
@@ -98,6 +104,11 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 		if before == nil {
 			r.Data = append(r.Data, data)
 		} else {
+			// The PVC of a running member has been deleted meanwhile. The volume is retained, and may have writes that nobody has compared.
+			if before.State == v1alpha1.RestoreDataInUse && before.Volume != data.Volume && before.Revision != 1 {
+				data = v1alpha1.RestoreData{Member: m.Name, State: v1alpha1.RestoreDataUnknown, Volume: before.Volume, Stopped: new(true)}
+				data.Message = "volume " + before.Volume + " has lost its PVC since the member was running"
+			}
 			data.FencedAddress, data.Served = before.FencedAddress, before.Served
 			*before = data
 		}
@@ -107,6 +118,30 @@ func (e *restoreEngine) recordSurvey(stopped bool) {
 	}
 	history.MarkAlarms(r.Data, alarms)
 	history.MarkSuperseded(r.Data, e.view.Request.Member)
+}
+
+// askAboutEnds records the question on the source's data, which is then read again.
+func (e *restoreEngine) askAboutEnds(ctx context.Context, step step.Step) error {
+	e.recordQuestion()
+	return e.saveStep(ctx, step)
+}
+
+func (e *restoreEngine) recordQuestion() {
+	chosen, status := choice.Choose(&e.view), e.restoreStatus()
+	question := chosen.Question()
+	question.Pending = new(true)
+	if chosen.Source.Record == nil {
+		restore.DataOf(status.Data, chosen.Source.Member).Ends = question
+		return
+	}
+	a := restore.ArchiveNamed(status.Archives, chosen.Source.Record.Name)
+	a.Pending, a.Data.Ends = new(true), question
+}
+
+// recordAnswer records what a pod has found at the ends of other copies. Without a report, the answer stays empty, and proves nothing.
+func recordAnswer(d *v1alpha1.RestoreData, reader restore.Worker) {
+	found, _ := reader.Found()
+	d.Ends.Pending, d.Ends.Entries, d.Ends.Checkpoints = nil, truncate(found.EndEntries, 1024), truncate(found.EndCheckpoints, 512)
 }
 
 // checkEmptyVolumes starts the pods that read the old volumes. A failure only means that the volumes are kept, so it must not hold up the restore.
@@ -146,7 +181,7 @@ func onlyTrue(b bool) *bool {
 func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.Alarm) {
 	data := v1alpha1.RestoreData{Member: m.Name, State: v1alpha1.RestoreDataUnknown}
 	if len(m.Claims) > 0 {
-		data.Volume = m.Claims[0].Volume
+		data.Volume, data.DataSince = m.Claims[0].Volume, restore.OptionalTime(m.Claims[0].DataSince)
 	}
 	if c := e.c.Member(m.Name); e.view.StoppedReplicas == 0 && e.view.Live[m.Name].Answers && c != nil {
 		data.State, data.Message = v1alpha1.RestoreDataInUse, "the member is running without a quorum"
@@ -157,10 +192,8 @@ func (e *restoreEngine) dataOf(m restore.Member) (v1alpha1.RestoreData, []model.
 		data.Node, data.DBSize = m.Pod.Node, resource.NewQuantity(c.DBSize.Value, resource.BinarySI)
 		data.Term, data.Index, data.Revision = c.RaftTerm.Value, c.RaftIndex.Value, c.Revision.Value
 		if found, err := m.Reader.Found(); err == nil {
-			data.DataPath, data.WALPath, data.Origin = found.Layout.Data, found.Layout.WAL, truncate(found.Origin, 16)
-			data.IDFile, data.OtherFiles = found.Layout.IDFile, truncate(found.OtherFiles, 256)
-			data.Index, data.KnownIDs = max(data.Index, int64(found.Index)), knownIDs(&found)
-			data.Entries, data.BeganAt = truncate(found.Entries, 1024), restore.OptionalTime(found.Began)
+			data.Index = max(data.Index, int64(found.Index))
+			addFiles(&data, &found)
 		}
 		data.Unapplied, data.Learner = max(0, data.Index-c.RaftAppliedIndex.Or(data.Index)), onlyTrue(c.Live.Value.Learner)
 		for _, listed := range c.Live.Value.List {
@@ -210,20 +243,19 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 	}
 	data.ClusterID, data.Term, data.Index, data.Revision = v1alpha1.EtcdID(f.ClusterID), int64(f.Term), int64(f.Index), f.Revision
 	data.MemberID, data.Unapplied, data.Recovery = v1alpha1.EtcdID(f.MemberID), f.Unapplied, f.Recovery
-	data.Inconsistent, data.Hashes, data.Terms = onlyTrue(f.Inconsistent), f.Hashes, f.Terms
-	data.Checkpoints, data.Entries, data.BeganAt = truncate(f.Checkpoints, 512), truncate(f.Entries, 1024), restore.OptionalTime(f.Began)
+	data.Inconsistent, data.WithoutLog, data.Hashes = onlyTrue(f.Inconsistent), onlyTrue(f.WithoutLog), f.Hashes
+	data.Checkpoints, data.CompactRevision, data.Auth = truncate(f.Checkpoints, 512), f.Compacted, truncate(f.Auth, 16)
+	addFiles(&data, f)
 	if f.Size > 0 {
 		data.DBSize = resource.NewQuantity(f.Size, resource.BinarySI)
 	}
 	if f.Needed > 0 {
 		data.NeededSize = resource.NewQuantity(f.Needed, resource.BinarySI)
 	}
-	data.DataPath, data.WALPath, data.KnownIDs = f.Layout.Data, f.Layout.WAL, knownIDs(f)
-	data.IDFile, data.OtherFiles = f.Layout.IDFile, truncate(f.OtherFiles, 256)
 	if !f.Written.IsZero() {
 		data.WrittenAt = &metav1.Time{Time: f.Written}
 	}
-	data.Removed, data.Learner, data.V2Keys, data.Origin = onlyTrue(f.Removed), onlyTrue(f.Learner), onlyTrue(f.V2Keys), truncate(f.Origin, 16)
+	data.Removed, data.Learner, data.V2Keys = onlyTrue(f.Removed), onlyTrue(f.Learner), onlyTrue(f.V2Keys)
 	for _, v := range f.Voters {
 		if v.Name == "" {
 			continue // The member has never started.
@@ -231,6 +263,14 @@ func foundData(data v1alpha1.RestoreData, f *restore.Found) v1alpha1.RestoreData
 		data.Voters = append(data.Voters, v1alpha1.RestoreVoter{Name: v.Name, ID: v1alpha1.EtcdID(v.ID), PeerURLs: v.PeerURLs})
 	}
 	return data
+}
+
+// addFiles copies the findings that a helper pod also has while etcd is running.
+func addFiles(data *v1alpha1.RestoreData, f *restore.Found) {
+	data.DataPath, data.WALPath, data.KnownIDs = f.Layout.Data, f.Layout.WAL, knownIDs(f)
+	data.IDFile, data.OtherFiles = f.Layout.IDFile, truncate(f.OtherFiles, 256)
+	data.Entries, data.Terms, data.LogStart, data.LastCommitted = truncate(f.Entries, 1024), f.Terms, int64(f.LogStart), int64(f.LastCommitted)
+	data.Origin, data.BeganAt = truncate(f.Origin, 16), restore.OptionalTime(f.Began)
 }
 
 func knownIDs(f *restore.Found) (ids []v1alpha1.EtcdID) {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -168,6 +169,7 @@ func (r *simRestore) cluster(context.Context, model.Key) (*model.Cluster, error)
 		c.Wanted = known(0)
 	}
 	c.Backups, c.Set = known(model.Backups{}), known(model.StatefulSet{UID: r.Set.UID, UpdateRevision: r.template, UnfinishedRestore: r.unfinished})
+	c.Backups.Value.Full = model.Snapshot{Revision: simRevision / 2, Time: time.Unix(2, 0)}
 	r.each(func(m *restore.Member) {
 		pod := model.Pod{Ready: map[bool]string{true: "True"}[r.serves(m)], RevisionHash: r.revisions[m.Name]}
 		if r.isStuck(m) {
@@ -223,6 +225,7 @@ func (r *simRestore) SurveyData(_ context.Context, _ *model.Cluster, _ *v1alpha1
 		r.each(func(m *restore.Member) {
 			sound.Voters = append(sound.Voters, restore.Voter{Name: m.Name, PeerURLs: []string{"https://" + m.Name + ".peer:2380"}})
 		})
+		addLog(&sound, "first", sound.Index)
 		sound.Hashes = []v1alpha1.RestoreHash{{Revision: simRevision, Hash: "surveyed"}}
 		for _, name := range members {
 			r.member(name).Reader = r.ended(map[bool]restore.Found{true: sound, false: {Empty: true, Blank: true}}[name == "main-2" || r.intact])

@@ -31,7 +31,7 @@ func TestRebuildDamaged(t *testing.T) {
 		c.stop(m, signal)
 		files := e2e.MustGet[[]string](t)(filepath.Glob(filepath.Join(m.paths.Data, pattern)))
 		must(t, lab.CorruptFile(lab.Corruption{Kind: lab.CorruptEmpty, Path: files[0]}))
-		found := rebuild.Survey(t.Context(), m.paths.Data)
+		found := rebuild.Survey(t.Context(), m.paths.Data, restore.Job{})
 		if found.Corrupt == "" || found.Recovery != want || (want.Suffices() && len(found.Voters) != 1) {
 			t.Fatalf("want %s: %+v", want, found)
 		}
@@ -56,7 +56,7 @@ func TestRebuildDamaged(t *testing.T) {
 	must(t, os.RemoveAll(filepath.Join(m.paths.Data, "member/snap")))
 	c.start(m)
 	c.stop(m, 0) // only waits
-	if found := rebuild.Survey(t.Context(), m.paths.Data); found.Sound || found.Recovery != v1alpha1.RecoveryWithSnapshot {
+	if found := rebuild.Survey(t.Context(), m.paths.Data, restore.Job{}); found.Sound || found.Recovery != v1alpha1.RecoveryWithSnapshot {
 		t.Errorf("an empty database beside the WAL of a restored member: %+v", found)
 	}
 	if made, err := withLog(otherHistory, m).make(); err != nil || made.Keys != 2 || !strings.HasPrefix(made.Log, "is not applied") {
@@ -101,7 +101,7 @@ func TestRebuildReceived(t *testing.T) {
 	must(t, os.RemoveAll(m.paths.Data))
 	must(t, os.Rename(lagging, m.paths.Data))
 
-	if found := rebuild.Survey(t.Context(), m.paths.Data); found.Sound || found.Recovery != v1alpha1.RecoveryWhole || !strings.Contains(found.Corrupt, "tmp123") {
+	if found := rebuild.Survey(t.Context(), m.paths.Data, restore.Job{}); found.Sound || found.Recovery != v1alpha1.RecoveryWhole || !strings.Contains(found.Corrupt, "tmp123") {
 		t.Fatalf("the survey does not offer the received database: %+v", found)
 	}
 	r := fromMember(t, set, m)

@@ -132,7 +132,7 @@ func TestRebuildLearner(t *testing.T) {
 		}
 		c.stop(learner, syscall.SIGKILL)
 		c.stop(c.members[0], syscall.SIGKILL)
-		if found := rebuild.Survey(t.Context(), learner.paths.Data); found.Unapplied == 0 {
+		if found := rebuild.Survey(t.Context(), learner.paths.Data, restore.Job{}); found.Unapplied == 0 {
 			t.Fatalf("%s: the learner has applied its log: %+v", set, found)
 		}
 		fromMember(t, set, learner).want("a", "c", "d", "e")

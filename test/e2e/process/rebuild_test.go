@@ -287,7 +287,7 @@ func TestRebuildRemoved(t *testing.T) {
 	old := filepath.Join(t.TempDir(), "old")
 	must(t, os.MkdirAll(filepath.Join(old, "data"), 0o700))
 	must(t, os.Rename(survivor.paths.Data, filepath.Join(old, "data", survivor.name)))
-	found := rebuild.Survey(t.Context(), old)
+	found := rebuild.Survey(t.Context(), old, restore.Job{})
 	if !found.Sound || !found.Removed || found.Unapplied != 0 || found.Layout.Data != "data/"+survivor.name || len(found.Voters) != 2 {
 		t.Fatalf("%+v", found)
 	}
@@ -377,7 +377,7 @@ func TestSurveyLocked(t *testing.T) {
 	must(t, os.Rename(m.paths.Data, filepath.Join(root, "data")))
 	db := e2e.MustGet[*bbolt.DB](t)(bbolt.Open(filepath.Join(root, "data", "member", "snap", "db"), 0, nil))
 	defer db.Close()
-	if found := rebuild.Survey(t.Context(), root); !found.InUse || found.Revision != 3 {
+	if found := rebuild.Survey(t.Context(), root, restore.Job{}); !found.InUse || found.Revision != 3 {
 		t.Errorf("sound: %+v", found)
 	}
 	must(t, db.Update(func(tx *bbolt.Tx) error {
@@ -385,7 +385,7 @@ func TestSurveyLocked(t *testing.T) {
 		first, _ := keys.Cursor().First()
 		return keys.Put(first, []byte{0xff})
 	}))
-	if found := rebuild.Survey(t.Context(), root); found.InUse || found.Corrupt == "" {
+	if found := rebuild.Survey(t.Context(), root, restore.Job{}); found.InUse || found.Corrupt == "" {
 		t.Errorf("corrupt: %+v", found)
 	}
 }

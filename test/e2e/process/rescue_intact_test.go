@@ -19,6 +19,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/rebuild"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
@@ -150,7 +151,7 @@ func TestRescueWithoutThirdFounder(t *testing.T) {
 	})
 	e2e.MustGet[*clientv3.PutResponse](t)(connect(t, m, "").Put(t.Context(), "key", "value"))
 	c.stop(m, syscall.SIGTERM)
-	if found := rebuild.Survey(t.Context(), m.paths.Data); found.Revision != 2 || found.Version != "" {
+	if found := rebuild.Survey(t.Context(), m.paths.Data, restore.Job{}); found.Revision != 2 || found.Version != "" {
 		t.Errorf("the survey finds revision %d and the version %q, want 2 and no version, because a restore would need an image of that version", found.Revision, found.Version)
 	}
 	must(t, os.Remove(filepath.Join(m.paths.Data, "member/snap/db")))

@@ -20,6 +20,7 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/rebuild"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
@@ -97,7 +98,7 @@ func TestRescueMethods(t *testing.T) {
 				t.Errorf("got differences in %q, want none, or few with a stated loss", wrong)
 			}
 			restoredHash(t, "etcd36", file)
-			if found := rebuild.Survey(t.Context(), dir); found.Sound || found.Recovery != c.recovery {
+			if found := rebuild.Survey(t.Context(), dir, restore.Job{}); found.Sound || found.Recovery != c.recovery {
 				t.Errorf("a restore finds %+v, want recovery %s", found, c.recovery)
 			}
 			if !whole {

@@ -55,7 +55,7 @@ func (c *rawCluster) survey(members ...*rawMember) (all []restore.Found) {
 	c.t.Helper()
 	for _, m := range members {
 		c.stop(m, syscall.SIGTERM)
-		found := rebuild.Survey(c.t.Context(), m.paths.Data)
+		found := rebuild.Survey(c.t.Context(), m.paths.Data, restore.Job{})
 		if !found.Sound {
 			c.t.Fatalf("%s: %+v", m.name, found)
 		}
@@ -72,7 +72,7 @@ func TestSurveyOfNewCluster(t *testing.T) {
 	survey := func(m *rawMember) restore.Found {
 		c.ready(m)
 		c.stop(m, syscall.SIGKILL)
-		return rebuild.Survey(t.Context(), m.paths.Data)
+		return rebuild.Survey(t.Context(), m.paths.Data, restore.Job{})
 	}
 	e2e.Eventually(t, e2e.Settled, func() error {
 		_, err := client.UserAdd(t.Context(), "root", "secret")
@@ -243,7 +243,7 @@ func TestSurveyBeforeFirstEntry(t *testing.T) {
 	must(t, os.RemoveAll(m.paths.WALDir()))
 	log := e2e.MustGet[*wal.WAL](t)(wal.Create(zap.NewNop(), m.paths.WALDir(), e2e.MustGet[[]byte](t)(proto.Marshal(&pb.Metadata{NodeID: new(uint64(1)), ClusterID: new(uint64(2))}))))
 	must(t, log.Close())
-	if found := rebuild.Survey(t.Context(), m.paths.Data); !found.Empty || found.Sound {
+	if found := rebuild.Survey(t.Context(), m.paths.Data, restore.Job{}); !found.Empty || found.Sound {
 		t.Errorf("%+v", found)
 	}
 }
@@ -256,7 +256,7 @@ func TestSurveyOfJoiningMember(t *testing.T) {
 	must(t, os.MkdirAll(filepath.Join(root, "member/snap"), 0o700))
 	db := e2e.MustGet[*bbolt.DB](t)(bbolt.Open(filepath.Join(root, "member/snap/db"), 0o600, nil))
 	defer db.Close()
-	if found := rebuild.Survey(t.Context(), root); !found.Empty || found.InUse {
+	if found := rebuild.Survey(t.Context(), root, restore.Job{}); !found.Empty || found.InUse {
 		t.Errorf("got %+v, want an empty volume", found)
 	}
 }

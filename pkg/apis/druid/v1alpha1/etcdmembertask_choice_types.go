@@ -56,3 +56,55 @@ type RestoreLine struct {
 	// +kubebuilder:validation:MaxLength=2048
 	Text string `json:"text,omitempty"`
 }
+
+// RestoreConsent lists the copies of data that a confirmation covers. A copy is named pv/NAME, pvc/NAME, volumesnapshot/NAME, cronjob/NAME or
+// backup. The name unlisted stands for the archives that the task could not list.
+type RestoreConsent struct {
+	// source is the copy that is restored. The field is absent for a snapshot that is none of these copies.
+	// +optional
+	// +kubebuilder:validation:MaxLength=280
+	Source string `json:"source,omitempty"`
+
+	// givenUp lists the copies that the restored cluster may lack. The list is empty without allowDataLoss.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=280
+	GivenUp []string `json:"givenUp,omitempty"`
+
+	// proven lists the archives that the source is proven to contain. An archive cannot change, so the task does not compare these again.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=15
+	// +kubebuilder:validation:items:MaxLength=280
+	Proven []string `json:"proven,omitempty"`
+}
+
+// RestoreEnds is a question about the places at which other copies of data end, and the answer.
+type RestoreEnds struct {
+	// indexes lists the log entries that the task has asked about.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=12
+	Indexes []int64 `json:"indexes,omitempty"`
+
+	// revisions lists the revisions that the task has asked about.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=12
+	Revisions []int64 `json:"revisions,omitempty"`
+
+	// pending is true until the task has read the data again.
+	// +optional
+	Pending *bool `json:"pending,omitempty"`
+
+	// entries lists the checksums of the requests at these indexes, as INDEX:TERM:CHECKSUM with spaces between them.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Entries string `json:"entries,omitempty"`
+
+	// checkpoints lists the checksums of the keys at these revisions, as REVISION:HASH with spaces between them.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Checkpoints string `json:"checkpoints,omitempty"`
+}

@@ -33,6 +33,11 @@ type TaskRestore struct {
 	// askedAt is when the task began to wait for confirmation. From then on, the number of voters does not change.
 	// +optional
 	AskedAt *metav1.Time `json:"askedAt,omitempty"`
+	// consent records which copies of data the confirmation covers. The task sets the field when it asks for confirmation, or else before
+	// it stops the members.
+	// +optional
+	Consent *RestoreConsent `json:"consent,omitempty"`
+
 	// source is the member whose data is restored.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
@@ -75,6 +80,10 @@ type TaskRestore struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=15
 	Archives []RestoreArchive `json:"archives,omitempty"`
+	// hasArchives is true if the cluster has archives, including those that the task does not read.
+	// +optional
+	HasArchives *bool `json:"hasArchives,omitempty"`
+
 	// emptyArchives lists the archives in which the task has found nothing to restore, and whose places in archives were needed for others.
 	// +optional
 	// +listType=atomic
@@ -243,6 +252,11 @@ type RestoreBackup struct {
 	// revision. The field is absent if the time is unknown.
 	// +optional
 	TakenAt *metav1.Time `json:"takenAt,omitempty"`
+	// checkpoints lists checksums of the keys at round revisions, in the same form as for a member's data.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Checkpoints string `json:"checkpoints,omitempty"`
+
 	// alarms lists the alarms that are stored in the backup, such as NOSPACE. A restored cluster can refuse writes
 	// until the alarms are disarmed.
 	// +optional
@@ -331,6 +345,10 @@ type RestoreData struct {
 	// beganAt is when the cluster of this data was first started. The field is absent if the log has lost its beginning.
 	// +optional
 	BeganAt *metav1.Time `json:"beganAt,omitempty"`
+	// dataSince is when the first volume with this data was requested. The field is absent if the time is unknown.
+	// +optional
+	DataSince *metav1.Time `json:"dataSince,omitempty"`
+
 	// stopped is true if the data was read after the task had stopped all members. Such data no longer changes.
 	// +optional
 	Stopped *bool `json:"stopped,omitempty"`
@@ -401,7 +419,7 @@ type RestoreData struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	Hashes []RestoreHash `json:"hashes,omitempty"`
-	// checkpoints lists checksums of intact data at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
+	// checkpoints lists checksums of the keys at round revisions, as REVISION:HASH with spaces between them. An equal checkpoint
 	// shows that two copies of data have one history up to that revision.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
@@ -416,6 +434,34 @@ type RestoreData struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	Terms []RestoreTerm `json:"terms,omitempty"`
+
+	// logStart is the index from which the WAL has every entry. The field is absent if no WAL was read.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	LogStart int64 `json:"logStart,omitempty"`
+
+	// withoutLog is true if the WAL is missing, or has no readable entry.
+	// +optional
+	WithoutLog *bool `json:"withoutLog,omitempty"`
+
+	// lastCommitted is the index of the last request that is certainly committed. The field is absent if the index is unknown.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	LastCommitted int64 `json:"lastCommitted,omitempty"`
+
+	// compactRevision is the lowest revision at which the keys can be read. The field is absent if no compaction is known.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	CompactRevision int64 `json:"compactRevision,omitempty"`
+
+	// auth is a checksum of the users and the roles. The field is absent if they were not read.
+	// +optional
+	// +kubebuilder:validation:MaxLength=16
+	Auth string `json:"auth,omitempty"`
+
+	// ends says what this data has where other copies end. The field is set only if checkpoints and entries have not settled a comparison.
+	// +optional
+	Ends *RestoreEnds `json:"ends,omitempty"`
 }
 
 // RestoreTerm is a range of committed entries that one leader has written.

@@ -1,0 +1,61 @@
+package choice
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
+	"github.com/etcdmember/kubectl-etcdmember/internal/restore/loss"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+)
+
+// --allow-data-loss gives up the copies that the user was shown, whatever their revisions are by then. Every other copy must be contained
+// until the point of no return.
+
+// Consent returns the record of what a confirmation covers. It returns the task's record if there is one.
+func (c Choice) Consent() *v1alpha1.RestoreConsent {
+	if c.view.Consent != nil {
+		return c.view.Consent
+	}
+	consent := &v1alpha1.RestoreConsent{Source: c.Source.ID}
+	for _, o := range c.copies {
+		isLeftOut := slices.ContainsFunc(c.LeftOut, func(left loss.Omission) bool { return left.Copy.ID == o.ID })
+		switch {
+		// Any member's volume can fail its comparison after the stop. The flag gives those volumes up too, so that a repeated command ends.
+		case restore.IsTrue(c.view.Request.AllowDataLoss) && (isLeftOut || o.Kind == history.Volume || c.awaitsReplay(o)):
+			consent.GivenUp = append(consent.GivenUp, o.ID)
+		case o.Record != nil && !isLeftOut && o.ID != c.Source.ID:
+			consent.Proven = append(consent.Proven, o.ID)
+		}
+	}
+	return consent
+}
+
+// ListDoubtful returns the copies that --allow-data-loss gives up although the source may turn out to contain them. It returns nil without the flag.
+func (c Choice) ListDoubtful() (names []string) {
+	for _, o := range c.copies {
+		isLeftOut := slices.ContainsFunc(c.LeftOut, func(left loss.Omission) bool { return left.Copy.ID == o.ID })
+		if restore.IsTrue(c.view.Request.AllowDataLoss) && !isLeftOut && (slices.Contains(c.Open, o) || c.awaitsReplay(o)) {
+			names = append(names, o.Name)
+		}
+	}
+	return names
+}
+
+// awaitsReplay reports whether the source reaches the revision of a backup only if its unapplied entries are writes.
+func (c Choice) awaitsReplay(o history.Copy) bool {
+	return o.IsBackup() && o.Revision > c.Source.Revision
+}
+
+// Unaccepted returns the omissions that the user has not accepted.
+func (c Choice) Unaccepted() []loss.Omission {
+	v := c.view
+	hasFlag := restore.IsTrue(v.Request.AllowDataLoss)
+	return slices.DeleteFunc(slices.Clone(c.NeedsFlag), func(o loss.Omission) bool {
+		if v.Consent != nil {
+			return hasFlag && (o.Copy.ID == "" || slices.Contains(v.Consent.GivenUp, o.Copy.ID))
+		}
+		// A task that an earlier release has stored as confirmed has no list. That release has already compared the archives and the backups.
+		return hasFlag || (v.HasUserConfirmed() && !o.IsOfMembers())
+	})
+}
