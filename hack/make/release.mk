@@ -45,10 +45,8 @@ bin/tools/helm: $(wildcard hack/tools/helm/go.*)
 	$(call step,building helm,go build -C $(<D) -o $(CURDIR)/$@ helm.sh/helm/v4/cmd/helm)
 
 # The last release, whose tasks and archives must keep working.
-RELEASE_COMMIT := fed60324
-# That release has its version in another package.
-RELEASE_LDFLAGS = $(subst /internal/version.,/pkg/version.,$(LDFLAGS))
+RELEASE_COMMIT := 1fa3607a
 
 bin/released: FORCE
 	@rm -rf $@ && mkdir -p $@ && git archive $(RELEASE_COMMIT) | tar -x -C $@
-	$(call step,building the last release,go build -C $@ -buildvcs=false -ldflags '$(RELEASE_LDFLAGS)' -o bin/ ./cmd/...)
+	$(call step,building the last release,go build -C $@ -buildvcs=false -ldflags '$(LDFLAGS)' -o bin/ ./cmd/...)

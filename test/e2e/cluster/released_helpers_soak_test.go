@@ -3,6 +3,8 @@
 package cluster
 
 import (
+	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -43,15 +45,29 @@ func TestReleasedHelperPods(t *testing.T) {
 	upgradeDuring("roll-volumes "+j.Ref+" --renew --method=copy --soak=1s"+taskFlags, copier, 0)
 	upgradeDuring("replace "+j.Ref+" "+j.Member(j.Pods()[1])+" --soak=1s"+taskFlags, copier, 0)
 	writes.Check(t)
-	j.put("kept", j.Pods()[0])
-	j.Hibernate(t)
-	j.kubectl("delete", "pvc", j.Claims(j.Pods()[1])[0], j.Claims(j.Pods()[2])[0])
-	// The pods of a restore need a newer agent, so the task is refused before the stop.
-	restore := "restore " + j.Ref + " --allow-data-loss --yes --timeout=10m"
-	upgradeDuring(restore, v1alpha1.LabelRestoreRole+"=trial", 3, "is too old for this controller")
-	j.run(restore, 0)
-	j.Wake(t)
-	j.wantKey("kept")
+	// The last release begins each restore beside the archives of the earlier tasks.
+	for _, isConfirmed := range []bool{false, true} {
+		key := fmt.Sprint("confirmed-", isConfirmed)
+		j.put(key, j.Pods()[0])
+		j.Hibernate(t)
+		j.kubectl("delete", "pvc", j.Claims(j.Pods()[1])[0], j.Claims(j.Pods()[2])[0])
+		manifest := filepath.Join(t.TempDir(), "task.yaml")
+		e2e.NoError(t, os.WriteFile(manifest, []byte(j.Plugin(t, "restore", j.Ref, "--dry-run=client", "-o", "yaml").Stdout), 0o600))
+		task := j.kubectl("create", "-f", manifest, "-o", "name")
+		confirm := func() { j.kubectl("patch", strings.TrimSpace(task), "--type=merge", "-p", `{"spec":{"finish":true}}`) }
+		if j.awaitTask(".status.reason", v1alpha1.TaskReasonFinishNotConfirmed); isConfirmed {
+			confirm()
+			j.kubectl("wait", strings.TrimSpace(task), "--for=jsonpath={.status.restore.replicas}", "--timeout=3m")
+		}
+		stop()
+		start("etcdmember.local/controller:dev")
+		confirm()
+		j.run("rollout status "+j.Ref+" --timeout=10m", 0)
+		j.Wake(t)
+		j.wantKey(key)
+		stop()
+		start(released)
+	}
 }
 
 // beginReleasedJourney starts a cluster with the controller and the agent that 'make bin/released' has built. It also returns the controller's
