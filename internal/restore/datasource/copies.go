@@ -128,12 +128,13 @@ func DescribeBackup(v *restore.View, read *v1alpha1.RestoreBackup) history.Copy 
 	return c
 }
 
+// describeScheduled offers the directory instead of the file, so that a restore still refuses a snapshot that is marked as doubtful.
 func describeScheduled(v *restore.View) history.Copy {
 	s := v.Scheduled
 	d := &v1alpha1.RestoreData{State: v1alpha1.RestoreDataUnknown, Revision: s.Revision, WrittenAt: restore.OptionalTime(s.Started), Message: s.Unknown}
 	return history.Copy{
 		RestoreData: d, Kind: history.Scheduled, ID: "cronjob/" + s.CronJob, Name: "the newest snapshot of CronJob " + s.CronJob,
-		From: s.Location + advice.Prefixed("/", s.File), SavedAt: s.Started,
+		From: s.Location, SavedAt: s.Started,
 	}
 }
 

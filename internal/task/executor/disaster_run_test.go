@@ -121,7 +121,7 @@ func requestOf(from string, allowLoss bool) *v1alpha1.Restore {
 	case fromClaim:
 		r.Source = v1alpha1.RestoreFromClaim
 	case fromSchedule:
-		r.Source, r.ClaimName, r.Path = v1alpha1.RestoreFromClaim, "backups", "newest.db"
+		r.Source, r.ClaimName = v1alpha1.RestoreFromClaim, "backups"
 	case fromKept:
 		r.Source = v1alpha1.RestoreFromArchive
 	case fromBackup:

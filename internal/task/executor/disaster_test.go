@@ -242,7 +242,7 @@ const (
 	fromAuto, fromBackup          = "auto", "backup"
 	fromFile, fromClaim, fromKept = "file", "claim", "archive"
 	fromStaging                   = "another cluster's file"
-	fromSchedule                  = "pvc/backups/newest.db"
+	fromSchedule                  = "pvc/backups"
 )
 
 // made is what the pod reports that restores a snapshot, a kept volume or a backup, and the revision that it has got.
