@@ -36,19 +36,21 @@ func Choose(v *restore.View) Choice {
 	if !datasource.Exists(v) || datasource.NeedsSide(v) {
 		return Choice{view: v}
 	}
+	return Compare(v)
+}
+
+// Compare is Choose for a source that exists. In a split cluster, that source may not be the user's choice.
+func Compare(v *restore.View) Choice {
 	source := datasource.Source(v)
-	c := evaluate(v, source, ListUnsettled(v, source), !v.HasStoppedMembers() && restart.IsSufficient(v))
+	// An archive cannot change, and so keeps the proof that the user has confirmed.
+	copies := slices.DeleteFunc(datasource.Copies(v), func(c history.Copy) bool {
+		return v.Consent != nil && v.Consent.Source == source.ID && slices.Contains(v.Consent.Proven, c.ID)
+	})
+	c := evaluate(v, source, copies, !v.HasStoppedMembers() && restart.IsSufficient(v))
 	if !datasource.IsRead(v) {
 		c.NeedsFlag = nil
 	}
 	return c
-}
-
-// ListUnsettled returns the copies that the source is compared with. An archive cannot change, and so keeps the proof that the user has confirmed.
-func ListUnsettled(v *restore.View, source history.Copy) []history.Copy {
-	return slices.DeleteFunc(datasource.Copies(v), func(c history.Copy) bool {
-		return v.Consent != nil && v.Consent.Source == source.ID && slices.Contains(v.Consent.Proven, c.ID)
-	})
 }
 
 // evaluate compares a source with some copies. onlyStarts is true if the members start with their own data, and then elect the newest log.

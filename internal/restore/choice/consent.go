@@ -1,6 +1,7 @@
 package choice
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -14,32 +15,31 @@ import (
 
 // Consent returns the record of what a confirmation covers. It returns the task's record if there is one.
 func (c Choice) Consent() *v1alpha1.RestoreConsent {
-	if c.view.Consent != nil {
-		return c.view.Consent
-	}
 	consent := &v1alpha1.RestoreConsent{Source: c.Source.ID}
 	for _, o := range c.copies {
-		isLeftOut := slices.ContainsFunc(c.LeftOut, func(left loss.Omission) bool { return left.Copy.ID == o.ID })
 		switch {
 		// Any member's volume can fail its comparison after the stop. The flag gives those volumes up too, so that a repeated command ends.
-		case restore.IsTrue(c.view.Request.AllowDataLoss) && (isLeftOut || o.Kind == history.Volume || c.awaitsReplay(o)):
+		case restore.IsTrue(c.view.Request.AllowDataLoss) && (c.leavesOut(o) || o.Kind == history.Volume || c.awaitsReplay(o)):
 			consent.GivenUp = append(consent.GivenUp, o.ID)
-		case o.Record != nil && !isLeftOut && o.ID != c.Source.ID:
+		case o.Record != nil && !c.leavesOut(o) && o.ID != c.Source.ID:
 			consent.Proven = append(consent.Proven, o.ID)
 		}
 	}
-	return consent
+	return cmp.Or(c.view.Consent, consent)
 }
 
 // ListDoubtful returns the copies that --allow-data-loss gives up although the source may turn out to contain them. It returns nil without the flag.
 func (c Choice) ListDoubtful() (names []string) {
 	for _, o := range c.copies {
-		isLeftOut := slices.ContainsFunc(c.LeftOut, func(left loss.Omission) bool { return left.Copy.ID == o.ID })
-		if restore.IsTrue(c.view.Request.AllowDataLoss) && !isLeftOut && (slices.Contains(c.Open, o) || c.awaitsReplay(o)) {
+		if restore.IsTrue(c.view.Request.AllowDataLoss) && !c.leavesOut(o) && (slices.Contains(c.Open, o) || c.awaitsReplay(o)) {
 			names = append(names, o.Name)
 		}
 	}
 	return names
+}
+
+func (c Choice) leavesOut(o history.Copy) bool {
+	return slices.ContainsFunc(c.LeftOut, func(left loss.Omission) bool { return left.Copy.ID == o.ID })
 }
 
 // awaitsReplay reports whether the source reaches the revision of a backup only if its unapplied entries are writes.

@@ -97,14 +97,10 @@ func lacksWritesOf(c, o history.Copy) bool {
 
 // ListIfAnyIsLeftOut returns the choices for a confirmation. It returns nil if the source contains all other copies.
 func (c Choice) ListIfAnyIsLeftOut() []v1alpha1.RestoreChoice {
-	if len(c.LeftOut) == 0 {
-		return nil
+	if rows := c.List(); len(c.LeftOut) > 0 && len(Others(rows)) > 0 {
+		return rows
 	}
-	rows := c.List()
-	if !slices.ContainsFunc(rows, func(row v1alpha1.RestoreChoice) bool { return !restore.IsTrue(row.Requested) }) {
-		return nil
-	}
-	return rows
+	return nil
 }
 
 // isLastResort reports whether a copy is a volume that the task could not read, or a VolumeSnapshot whose record is behind the source. Such a row

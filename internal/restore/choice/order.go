@@ -98,25 +98,20 @@ func (c Choice) selectNewest(all []history.Copy) (newest []history.Copy) {
 		}
 		return i < j
 	}
-	var kept []int
+	places := map[history.Copy]int{}
 	for i, a := range all {
 		isCovered := false
 		for j, b := range all {
 			isCovered = isCovered || (j != i && covers(b, a) && (!covers(a, b) || isPreferred(j, i)))
 		}
-		if !isCovered {
-			kept = append(kept, i)
+		if isCovered {
+			continue
+		}
+		newest, places[a] = append(newest, a), 2*i+1
+		if first := slices.IndexFunc(all[:i], func(o history.Copy) bool { return mayContinue(a, o) }); first >= 0 {
+			places[a] = 2 * first
 		}
 	}
-	place := func(i int) int {
-		if first := slices.IndexFunc(all[:i], func(o history.Copy) bool { return mayContinue(all[i], o) }); first >= 0 {
-			return 2 * first
-		}
-		return 2*i + 1
-	}
-	slices.SortStableFunc(kept, func(a, b int) int { return place(a) - place(b) })
-	for _, i := range kept {
-		newest = append(newest, all[i])
-	}
+	slices.SortStableFunc(newest, func(a, b history.Copy) int { return places[a] - places[b] })
 	return newest
 }

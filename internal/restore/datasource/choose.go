@@ -20,6 +20,11 @@ func IsExternal(v *restore.View) bool {
 	return v.Request.Source != v1alpha1.RestoreFromSurvivor || IsBackup(v)
 }
 
+// IsRead reports whether a worker has read the source. The source must exist.
+func IsRead(v *restore.View) bool {
+	return !IsExternal(v) || ExternalSender(v).Maker.Made.Source || (Source(v).Revision > 0 && !Source(v).IsUnread())
+}
+
 // MemberData returns the data of the member that the user has named, or else the best data of any member. That data is the source unless IsExternal
 // is true. If the named member has served together with other members, MemberData returns the newest data among them.
 // MemberData returns nil if no such data can be restored.

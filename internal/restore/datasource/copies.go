@@ -72,6 +72,15 @@ func Source(v *restore.View) history.Copy {
 	return source
 }
 
+// HighestKnownRevision returns the highest revision that a client or a backup can have seen.
+func HighestKnownRevision(v *restore.View) int64 {
+	newest := max(v.Published, 1) // Every cluster starts at revision 1.
+	for i := range v.Data {
+		newest = max(newest, history.MaxRevision(&v.Data[i]))
+	}
+	return newest
+}
+
 // IsRestorable reports whether some data can be the source without a snapshot.
 func IsRestorable(d *v1alpha1.RestoreData) bool {
 	return history.IsReadable(d) || history.IsRecoverable(d)

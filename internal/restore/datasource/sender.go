@@ -27,12 +27,3 @@ func ExternalSender(v *restore.View) restore.Member {
 	}
 	return v.Members[max(0, slices.IndexFunc(v.Members, func(m restore.Member) bool { return log != nil && m.Name == log.Member }))]
 }
-
-// ExternalContents returns what the sender's worker has found in an external source. It returns the zero value if the source is not external, or if
-// the worker has not reported yet.
-func ExternalContents(v *restore.View) restore.Original {
-	if !IsExternal(v) {
-		return restore.Original{}
-	}
-	return ExternalSender(v).Maker.Made.From
-}

@@ -122,7 +122,7 @@ func TestPassedOver(t *testing.T) {
 			accepted: "all writes to the separate cluster of main-0, main-1 (revision 40, last written 2001-09-09 01:46:40 UTC) would be left out"},
 		{name: "another history, for a backup", data: data{at("main-0", 3, 50, 40), lost("main-1"), survivor},
 			change:  func(w *world) { withStore(w, 196).Request.Source = v1alpha1.RestoreFromBackup },
-			refusal: "would be left out", accepted: "separate cluster of main-0 (revision 40"},
+			refusal: "would be left out", accepted: "the separate cluster of main-2 (revision 196"},
 		{name: "a later log with an alarm", data: data{lost("main-0"), at("main-1", 2, 210, 201, alarmed), survivor},
 			refusal: "main-1 has data of revision 201 with alarm CORRUPT", accepted: "the loss is at least 5 writes; main-1 has data of revision 201 with alarm CORRUPT"},
 		{name: "intact data beside a named member with an alarm", member: "main-1", data: data{lost("main-0"), at("main-1", 2, 204, 196, alarmed), survivor},

@@ -32,12 +32,9 @@ func (o Omission) IsOfMembers() bool { return o.Copy.Kind == history.Volume }
 // members' volumes that are compared after the stop.
 func Find(v *restore.View, source history.Copy, copies []history.Copy) (all []Omission, open []history.Copy) {
 	left := history.ListUncontained(source, copies)
-	// The last written archive comes first, because the highest revision may belong to an earlier installation.
+	// The last written copy of each kind comes first, because the highest revision may belong to an earlier installation.
 	slices.SortStableFunc(left, func(a, b history.Copy) int {
-		if a.Record == nil || b.Record == nil {
-			return 0
-		}
-		return cmp.Or(b.LastWritten().Compare(a.LastWritten()), cmp.Compare(b.Revision, a.Revision))
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), b.LastWritten().Compare(a.LastWritten()), cmp.Compare(b.Revision, a.Revision))
 	})
 	all = findInSource(v, source)
 	for _, c := range left {

@@ -43,7 +43,7 @@ func describeSource(v *restore.View) string {
 
 // describeSnapshot says what is known about a snapshot or an archived volume.
 func describeSnapshot(v *restore.View) (text string) {
-	if revision := datasource.ExternalContents(v).Revision; revision > 0 {
+	if revision := datasource.ExternalSender(v).Maker.Made.From.Revision; revision > 0 {
 		text = fmt.Sprintf(", which has revision %d", revision)
 	} else if a := datasource.RequestedArchive(v); a != nil && a.Data.Revision > 0 {
 		text = fmt.Sprintf(", which has at least revision %d", a.Data.Revision)

@@ -26,11 +26,10 @@ func Build(v *restore.View) *v1alpha1.RestoreStatement {
 		return withObservedLoss(v)
 	}
 	s := &v1alpha1.RestoreStatement{Source: datasource.Name(v), Voters: int32(len(v.Members)), FormerVoters: int32(newcluster.CountFormerVoters(v)), Loss: v1alpha1.LossUnknown}
-	source := datasource.Source(v)
-	s.Revision = source.Revision
+	s.Revision = datasource.Source(v).Revision
 	s.Identity, _ = datasource.Identify(v)
-	all, open := loss.Find(v, source, choice.ListUnsettled(v, source))
-	isComplete := len(open) == 0 && loss.IsProvenComplete(v)
+	c := choice.Compare(v)
+	all, isComplete := c.LeftOut, len(c.Open) == 0 && loss.IsProvenComplete(v)
 	if restart.IsLossless(v) { // Members that start with their own data elect the newest log, even if the user has named another member.
 		all = slices.DeleteFunc(all, loss.Omission.IsOfMembers)
 		isComplete = loss.ListUncompared(v.Data, datasource.MemberData(v)) == nil

@@ -32,14 +32,17 @@ func TestJourneyOvertakenArchive(t *testing.T) {
 	}
 	cutOff := j.Lab.Partition(t, j.Namespace, pods[0])
 	j.put("bypassed", pods[1])
+	faults := []*lab.Fault{cutOff}
 	for _, pod := range pods[1:] {
+		faults = append(faults, j.Lab.Crash(t, j.Namespace, pod, j.Container))
 		volume := j.kubectl("get", "pvc", j.Claims(pod)[0], "-o", "jsonpath={.spec.volumeName}")
 		j.kubectl("patch", "pv", volume, "-p", `{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)
 	}
 	j.kubectl("delete", "pvc", "--wait=false", j.Claims(pods[1])[0], j.Claims(pods[2])[0])
 	j.kubectl("delete", "pod", "--grace-period=1", pods[1], pods[2])
-	cutOff.Heal(t)
-	j.WaitReady(t)
+	for _, fault := range faults {
+		fault.Heal(t)
+	}
 	for i := range 15 {
 		j.put(fmt.Sprint("later-", i), pods[0])
 	}
@@ -154,7 +157,8 @@ func TestRestoreBesideBackupOfOtherHistory(t *testing.T) {
 	w.Stop()
 	survivor := r.etcd.Leader(t)
 	r.corrupt(t, druidDatabase, r.followers(t)...)
-	r.lab.Exec(t, "sh", "-c", `find "$2" -mindepth 1 -delete && cp -a "$1/." "$2"`, "sh", druid.StoreDir(earlierPods.Namespace), druid.StoreDir(p.Namespace))
+	storeOf := func(namespace string) string { return druid.StoreDir(namespace) + "/main-bkt/" + namespace + "--main" }
+	r.lab.Exec(t, "sh", "-c", `rm -r "$2" && cp -a "$1" "$2"`, "sh", storeOf(earlierPods.Namespace), storeOf(p.Namespace))
 	// The real sidecar takes both revisions from the store, and keeps renewing the Lease of the delta snapshots.
 	p.unprotected(t, func() {
 		for name, spec := range map[string]string{"main-full-snap": `,"renewTime":"` + savedAt + `"`, "main-delta-snap": ""} {
