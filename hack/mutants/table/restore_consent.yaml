@@ -17,8 +17,8 @@ mutants:
 - rule: 21
   description: uncommitted requests are dropped without a later leader
   file: internal/safety/history/contains.go
-  old: '(hasLaterTerm && committed >= 0'
-  new: '((hasLaterTerm || true) && committed >= 0'
+  old: '&& hasLaterTerm &&'
+  new: '&& (hasLaterTerm || true) &&'
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
@@ -98,3 +98,10 @@ mutants:
   new: 'false'
   tests:
   - {package: ./internal/restore/decide, run: '^TestConsent$'}
+- rule: 21
+  description: a deposed leader stands for a copy that has committed its last requests
+  file: internal/safety/history/contains.go
+  old: 'c.Record != nil && hasRecordedDescent(holder, c)'
+  new: 'c.Record != nil && Contains(holder, c)'
+  tests:
+  - {package: ./internal/task/executor, run: '^TestRestoreModelWithPast$'}

@@ -86,17 +86,14 @@ func mayContinue(a, b history.Copy) bool {
 }
 
 // selectNewest returns the copies that no other copy covers. Each comes before the first copy that it may continue. Among equal copies, the
-// source is preferred, then a copy that can be recovered completely, and then the first.
+// source is preferred, then the least damaged copy, and then the first.
 func (c Choice) selectNewest(all []history.Copy) (newest []history.Copy) {
-	isPartial := func(i int) bool { return all[i].Recovery == v1alpha1.RecoveryPartial }
+	damage := map[v1alpha1.RestoreRecovery]int{v1alpha1.RecoveryWhole: 1, v1alpha1.RecoveryPartial: 2}
 	isPreferred := func(i, j int) bool {
-		switch {
-		case c.isSource(all[i]) || c.isSource(all[j]):
+		if c.isSource(all[i]) || c.isSource(all[j]) {
 			return c.isSource(all[i])
-		case isPartial(i) != isPartial(j):
-			return isPartial(j)
 		}
-		return i < j
+		return cmp.Or(damage[all[i].Recovery]-damage[all[j].Recovery], i-j) < 0
 	}
 	places := map[history.Copy]int{}
 	for i, a := range all {

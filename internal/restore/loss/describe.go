@@ -62,7 +62,7 @@ func describeMember(source, c history.Copy) (what, short string) {
 	isAhead := c.Revision == 0 || highest == 1 || highest > history.MaxRevision(source.RestoreData)
 	has, short := fmt.Sprintf("%s has data of revision %d", c.Member, c.Revision), c.Name
 	switch {
-	case !isAhead && source.Kind != history.Snapshot && history.AreSeparate(source, c):
+	case !isAhead && source.Index > 0 && history.AreSeparate(source, c):
 		return c.Member + " has the data of a separate cluster, whose writes remain only on the old volumes", "the separate cluster of " + c.Member
 	case c.Recovery == v1alpha1.RecoveryWithSnapshot:
 		has, short = fmt.Sprintf("%s has a WAL up to entry %d without a database", c.Member, c.Index), "the WAL of "+c.Member

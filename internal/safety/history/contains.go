@@ -26,21 +26,26 @@ func Contains(source, c Copy) bool {
 	return hasLogOf(source, c) || hasKeysOf(source, c) || hasCoexisted(source, c)
 }
 
-// ListUncontained returns the copies that neither the source contains, nor a volume or an archive that the source contains.
+// ListUncontained returns the copies that the source does not contain. A contained copy stands for the archives whose records lead to that copy,
+// and for its own backups. It stands for nothing else, because its uncommitted requests may be committed in another copy.
 func ListUncontained(source Copy, all []Copy) []Copy {
-	left := slices.Clone(all)
-	for holders := []Copy{source}; len(holders) > 0; holders = holders[1:] {
+	var left, holders []Copy
+	for _, c := range all {
+		if !Contains(source, c) {
+			left = append(left, c)
+		} else if !c.IsBlank() && !c.IsBackup() {
+			holders = append(holders, c)
+		}
+	}
+	for ; len(holders) > 0; holders = holders[1:] {
 		holder := holders[0]
 		left = slices.DeleteFunc(left, func(c Copy) bool {
-			// Unapplied entries may be no writes, so a holder can seem to reach a higher revision than the source has.
-			isReached := holder == source || c.Kind == Archive || (c.Revision <= MaxRevision(source.RestoreData) && !AreSeparate(source, c))
-			if !isReached || !Contains(holder, c) {
-				return false
-			}
-			if !c.IsBlank() && !c.IsBackup() && c.ID != source.ID {
+			if c.Record != nil && hasRecordedDescent(holder, c) {
 				holders = append(holders, c)
+				return true
 			}
-			return true
+			// Unapplied entries may be no writes, so a holder can seem to reach a higher revision than the source has.
+			return c.IsBackup() && c.Revision <= MaxRevision(source.RestoreData) && !AreSeparate(source, c) && Contains(holder, c)
 		})
 	}
 	return left
@@ -64,7 +69,8 @@ func (c Copy) IsBlank() bool {
 }
 
 // hasLogOf is the second proof. The log that is restored has the copy's last committed request. It also has the later requests, or a later term
-// in their place, as after a leader was deposed.
+// in their place, as after a leader was deposed. An archive's member has lost its volume, and may have voted for a leader that lacks
+// acknowledged writes. All requests of an archive therefore count as committed.
 func hasLogOf(source, c Copy) bool {
 	theirs := listRequests(c.RestoreData)
 	// A database can be ahead of its log.
@@ -76,7 +82,8 @@ func hasLogOf(source, c Copy) bool {
 	last := theirs[len(theirs)-1]
 	committed := slices.IndexFunc(theirs, func(e Entry) bool { return e.Index == c.LastCommitted })
 	hasLaterTerm := slices.ContainsFunc(source.Terms, func(t v1alpha1.RestoreTerm) bool { return t.Term > last.Term && t.First <= source.Index })
-	return hasRequest(source, theirs, last) || (hasLaterTerm && committed >= 0 && hasRequest(source, theirs, theirs[committed]))
+	mayBeDeposed := c.Kind == Volume && hasLaterTerm && committed >= 0
+	return hasRequest(source, theirs, last) || (mayBeDeposed && hasRequest(source, theirs, theirs[committed]))
 }
 
 // hasRequest reports whether the source's log has a request of another log. One common request shows that both logs are equal up to that
@@ -107,7 +114,7 @@ func hasSameKeys(source, c Copy) bool {
 // what such a cluster cannot have: the ID from a restore, the ID of a member that has rejoined, or the volumes.
 func hasRecordedDescent(source, c Copy) bool {
 	switch {
-	case source.Kind == Backup, source.State == v1alpha1.RestoreDataCorrupt && source.Recovery != v1alpha1.RecoveryWhole:
+	case source.Kind == Backup, source.IsUnread(), source.State == v1alpha1.RestoreDataCorrupt && source.Recovery != v1alpha1.RecoveryWhole:
 		return false
 	// A restore leaves its record in the revision. That restore has accounted for the backups.
 	case c.IsBackup():

@@ -65,6 +65,7 @@ func TestContains(t *testing.T) {
 		"a longer log":                       {lagging, voter("a", "128:2:b 145:2:14", 8), func(c *Copy) { c.Revision = 140; c.Checkpoints = "" }, false},
 		"a deposed leader":                   {source, deposed, unchanged, true},
 		"a deposed leader, without a commit": {source, deposed, func(c *Copy) { c.LastCommitted = 0 }, false},
+		"a deposed leader, as an archive":    {source, deposed, func(c *Copy) { c.Kind = Archive }, false},
 		"a leader without a successor":       {voter("a", "128:2:b 149:2:12", 8), deposed, unchanged, false},
 		"commits that were overwritten":      {source, voter("b", "128:2:b 160:2:13", 8), unchanged, false},
 		"an inconsistent source":             {with(source, func(c *Copy) { c.Inconsistent = new(true) }), lagging, unchanged, false},

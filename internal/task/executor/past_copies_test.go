@@ -32,6 +32,19 @@ var copyOutages = map[string]struct {
 		t.loseClaims(1, 2)
 		t.keepRunning()
 	}},
+	"a follower that has not seen the commit of a bypassed write": {cause: func(t *teller) {
+		common := t.current
+		t.write(1, 1, 2)
+		t.change(1, func(s *stored) { s.uncommitted = 1 })
+		original := t.current
+		t.loseClaims(2)
+		t.provisionFor(2, nil)
+		t.current, t.stray = common, original
+		t.current.beforeElection = len(common.writes)
+		t.write(30, 0, 2)
+		t.loseClaims(2)
+		t.scale(0)
+	}},
 	"damaged data beside an empty restart": {cause: func(t *teller) {
 		t.current.beforeElection = len(t.current.writes)
 		t.write(2, 0, 1, 2)
