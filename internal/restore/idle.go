@@ -36,8 +36,9 @@ func (o *Objects) IdleChecksum() string {
 func (v *View) CanReuseSurvey(member string) bool {
 	d := DataOf(v.Data, member)
 	// Only a new report can show that a volume without writes is empty.
-	hasIntactWrites := d != nil && d.State == v1alpha1.RestoreDataSound && d.Revision > 1 && !NeedsRead(d)
+	hasIntactWrites := d != nil && d.State == v1alpha1.RestoreDataSound && d.Revision > 1
 	// Alarms are not recorded, so one member's alarm may be known only from another member's report.
 	hasAlarm := slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return IsTrue(d.Alarmed) })
-	return hasIntactWrites && !hasAlarm && v.IdleAtSurvey != "" && v.IdleAtSurvey == v.IdleChecksum()
+	isFinal := hasIntactWrites && d.LogStart > 0 && !NeedsRead(d)
+	return isFinal && !hasAlarm && v.IdleAtSurvey != "" && v.IdleAtSurvey == v.IdleChecksum()
 }

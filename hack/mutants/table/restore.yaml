@@ -794,8 +794,8 @@ mutants:
 - rule: 21
   description: a doubt about an archive fails a confirmed restore
   file: internal/restore/choice/consent.go
-  old: '(v.HasUserConfirmed() && !o.IsOfMembers())'
-  new: 'false'
+  old: '(v.HasUserConfirmed() && isSettled)'
+  new: '(false && isSettled)'
   tests:
   - {package: ./internal/restore/decide, run: '^TestWhenAnArchiveNeedsConsent$'}
 - rule: 21

@@ -55,7 +55,9 @@ func (c Choice) Unaccepted() []loss.Omission {
 		if v.Consent != nil {
 			return hasFlag && (o.Copy.ID == "" || slices.Contains(v.Consent.GivenUp, o.Copy.ID))
 		}
-		// A task that an earlier release has stored as confirmed has no list. That release has already compared the archives and the backups.
-		return hasFlag || (v.HasUserConfirmed() && !o.IsOfMembers())
+		// A task that an earlier release has stored as confirmed has no list. That release has compared the archives and the backups, and
+		// has compared the members' volumes before it began to build the data.
+		isSettled := !o.IsOfMembers() || (v.NewestAtRebuild > 0 && o.Copy.ID != "")
+		return hasFlag || (v.HasUserConfirmed() && isSettled)
 	})
 }

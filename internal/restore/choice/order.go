@@ -95,17 +95,27 @@ func (c Choice) selectNewest(all []history.Copy) (newest []history.Copy) {
 		}
 		return cmp.Or(damage[all[i].Recovery]-damage[all[j].Recovery], i-j) < 0
 	}
+	var covered []history.Copy
 	places := map[history.Copy]int{}
 	for i, a := range all {
 		isCovered := false
 		for j, b := range all {
 			isCovered = isCovered || (j != i && covers(b, a) && (!covers(a, b) || isPreferred(j, i)))
 		}
-		if isCovered {
-			continue
+		if places[a] = 2*i + 1; isCovered {
+			covered = append(covered, a)
+		} else {
+			newest = append(newest, a)
 		}
-		newest, places[a] = append(newest, a), 2*i+1
-		if first := slices.IndexFunc(all[:i], func(o history.Copy) bool { return mayContinue(a, o) }); first >= 0 {
+	}
+	// A proof does not pass through a row that was dropped.
+	for _, a := range covered {
+		if !slices.ContainsFunc(newest, func(b history.Copy) bool { return covers(b, a) || !slices.Contains(history.ListUncontained(b, all), a) }) {
+			newest = append(newest, a)
+		}
+	}
+	for _, a := range newest {
+		if first := slices.IndexFunc(all[:places[a]/2], func(o history.Copy) bool { return mayContinue(a, o) }); first >= 0 {
 			places[a] = 2 * first
 		}
 	}

@@ -17,6 +17,12 @@ import (
 func withStore(w *world, revision int64) *world {
 	w.Store, w.Request.CompareBackup = true, new(true)
 	w.inStore = v1alpha1.RestoreBackup{State: v1alpha1.RestoreDataSound, Revision: revision, Keys: 7, TakenAt: &metav1.Time{Time: time.Unix(1e9, 0)}, Checkpoints: "2:a"}
+	for name, d := range w.on {
+		if d.State == v1alpha1.RestoreDataSound {
+			d.WrittenAt = restore.OptionalTime(w.Now)
+			w.on[name] = d
+		}
+	}
 	w.AnnouncedAt, w.FullSnapshotAt = time.Unix(1e9, 0), time.Unix(1e9, 0)
 	return w
 }
@@ -47,9 +53,9 @@ func TestChoice(t *testing.T) {
 		backup bool
 	}{
 		{"the backup is older by its Lease, so that nobody waits for it", withStore(survivor(), 150), func(w *world) { w.Announced = 150 },
-			"the data of main-2 is the newest that is left: revision 200; the backup has revision 150", [][]string{surveyed, checked}, false},
+			"the data of main-2 is the newest that is left: revision 200, last written 2001-09-09 01:46:40 UTC; the backup has revision 150", [][]string{surveyed, checked}, false},
 		{"the backup is older, and its Lease is unreadable", withStore(survivor(), 150), nil,
-			"the data of main-2 is the newest that is left: revision 200; the backup has revision 150", [][]string{surveyed, readBack, checked}, false},
+			"the data of main-2 is the newest that is left: revision 200, last written 2001-09-09 01:46:40 UTC; the backup has revision 150", [][]string{surveyed, readBack, checked}, false},
 		{"the backup is newer", withStore(survivor(), 260), func(w *world) { w.Announced, w.Published, w.Request.AllowDataLoss = 260, 270, new(true) },
 			"the backup can be restored: revision 260, 7 keys, with all writes until 2001-09-09 01:46:40 UTC; the cluster comes back with 3 voters; the loss is at least 10 writes; the cluster is known to have reached revision 270", [][]string{surveyed, readBack, {"RebuildSource main-0"}}, true},
 		{"the log may have more than the backup", withStore(survivor(), 205), func(w *world) {

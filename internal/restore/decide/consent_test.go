@@ -51,6 +51,7 @@ func TestConsent(t *testing.T) {
 		"a schedule that was given up":              {changes{flag, schedule(250)}, changes{schedule(300)}, restored},
 		"an earlier release's backup":               {nil, changes{withoutList, schedule(300)}, restored},
 		"an earlier release's volume":               {nil, changes{withoutList, uncompared}, refused},
+		"an earlier release's build":                {nil, changes{withoutList, uncompared, func(w *world) { w.NewestAtRebuild = 200 }}, restored},
 		"an earlier release's flag":                 {changes{flag}, changes{withoutList, uncompared}, restored},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -76,4 +77,11 @@ func TestUnknownScheduledSnapshot(t *testing.T) {
 	if s := w.Statement; s.Loss != v1alpha1.LossUnknown {
 		t.Errorf("got the statement %+v, want an unknown loss", s)
 	}
+}
+
+func TestConfirmationNamesEveryCopy(t *testing.T) {
+	w := withArchive(ofOrigin(sound("main-1", 7, 50), "other"))
+	w.Request.AllowDataLoss, w.EarlierClaims, w.ArchivesUnlisted = new(true), []string{"old-main-0", "old-main-1"}, "timeout"
+	_, d := w.run(t)
+	wantEnd(t, d, v1alpha1.TaskReasonFinishNotConfirmed, "archive pv", "PVC old-main-0", "PVC old-main-1", "archives that were not read")
 }

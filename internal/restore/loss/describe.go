@@ -38,9 +38,6 @@ func describe(v *restore.View, source, c history.Copy, left []history.Copy) Omis
 		o.What, o.Short = fmt.Sprintf("%s has revision %d, and is newer than %s", c.Name, c.Revision, than), "later writes in "+c.Name
 	default:
 		o.What = fmt.Sprintf("%s has revision %d, and may have writes that %s lacks", c.Name, c.Revision, source.Name)
-		if source.IsRunning() && source.Entries == "" {
-			o.Remedy = "scale the StatefulSet to zero, so that the WAL of " + source.Member + " can be compared, and run the command again"
-		}
 	}
 	return o
 }

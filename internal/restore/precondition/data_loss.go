@@ -31,6 +31,9 @@ func checkLossAccepted(v *restore.View) *decision.Decision {
 	if writes := loss.CountLostWrites(unaccepted); writes > 0 {
 		o.What = fmt.Sprintf("restoring %s loses at least %s; %s", datasource.Name(v), plural.Of(writes, "write"), o.What)
 	}
+	if c.Source.IsRunning() && c.Source.Entries == "" && !o.IsOfMembers() && o.Writes == 0 {
+		o.What += ". The WAL of " + c.Source.Member + " could not be read. To compare that WAL, " + statement.AdviseManualStop(v) + ", and run the command again"
+	}
 	if restore.IsTrue(v.Request.AllowDataLoss) {
 		o.What += ". --allow-data-loss does not cover that copy, because the confirmation did not list it"
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/restart"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/plan"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
-	"github.com/etcdmember/kubectl-etcdmember/internal/safety/history"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
@@ -56,13 +55,19 @@ func listFacts(v *restore.View, s *v1alpha1.RestoreStatement) []string {
 	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
 }
 
-// describeOmissions names only the first copy of each kind, because a message has a limited length.
+// describeOmissions explains the first copy of each kind, and only names the other copies, because a message has a limited length.
 func describeOmissions(c choice.Choice) (facts []string) {
-	named := map[history.Kind]bool{}
-	for _, o := range c.LeftOut {
-		if isCopy := o.Copy.ID != ""; !isCopy || !named[o.Copy.Kind] {
-			facts, named[o.Copy.Kind] = append(facts, o.What), named[o.Copy.Kind] || isCopy
+	var others []string
+	for i, o := range c.LeftOut {
+		isFirst := i == 0 || o.Copy.ID == "" || c.LeftOut[i-1].Copy.ID == "" || c.LeftOut[i-1].Copy.Kind != o.Copy.Kind
+		if isFirst {
+			facts = append(facts, o.What)
+		} else if !slices.Contains(facts, o.What) && !slices.Contains(others, o.Short) {
+			others = append(others, o.Short)
 		}
+	}
+	if len(others) > 0 {
+		facts = append(facts, "the restore also leaves out "+plural.Enumerate(others))
 	}
 	return facts
 }

@@ -116,9 +116,10 @@ func hasRecordedDescent(source, c Copy) bool {
 	switch {
 	case source.Kind == Backup, source.IsUnread(), source.State == v1alpha1.RestoreDataCorrupt && source.Recovery != v1alpha1.RecoveryWhole:
 		return false
-	// A restore leaves its record in the revision. That restore has accounted for the backups.
+	// A restore leaves its record in the revision. That restore has accounted for the earlier backups.
 	case c.IsBackup():
-		return source.Kind != Snapshot && c.WrittenAt != nil && c.Revision > 0 && MayHaveRestoreBetween(c.Revision, source.Revision)
+		isEarlier := c.WrittenAt != nil && !c.SavedAt.IsZero() && c.SavedAt.Before(began(source))
+		return isEarlier && c.Revision > 0 && MayHaveRestoreBetween(c.Revision, source.Revision)
 	case c.Record == nil:
 		return false
 	}
@@ -157,10 +158,8 @@ func hasCoexisted(source, c Copy) bool {
 	case source.Kind == Backup:
 		hasKeys := c.Checkpoints != "" || c.Revision == 1 || isTrue(c.Inconsistent)
 		return c.Kind == Volume && c.Side == 0 && hasKeys && beganBefore(c, source.SavedAt)
-	case c.Kind == Backup:
-		return beganBefore(source, c.LastWritten())
 	// A snapshot from after the source's last write would have all the source's revisions.
-	case c.Kind == Scheduled:
+	case c.IsBackup():
 		isLater := !source.IsRunning() && c.Revision < source.Revision && c.SavedAt.After(source.LastWritten().Add(clockSkew))
 		return beganBefore(source, c.LastWritten()) && !isLater
 	}
@@ -173,7 +172,11 @@ func hasCoexisted(source, c Copy) bool {
 	// A member that lists none of its peers was started with --force-new-cluster.
 	hasPeer := slices.ContainsFunc(c.Voters, func(v v1alpha1.RestoreVoter) bool { return v.ID != c.MemberID && source.Knows(v.ID) })
 	// A member that has started empty beside the source's cluster has begun long after the source's volume.
-	hasBegunTogether := c.LogStart > 1 || beganBefore(c, began(source).Add(maxFirstStart))
+	latest := began(source).Add(oneInstallation)
+	if c.DataSince != nil && c.DataSince.Time.Before(latest) {
+		latest = latest.Add(maxFirstStart)
+	}
+	hasBegunTogether := c.LogStart > 1 || beganBefore(c, latest)
 	overlap := beganBefore(source, c.LastWritten()) && beganBefore(c, source.LastWritten()) && hasBegunTogether
 	return isBeyond && source.Knows(c.MemberID) && hasPeer && overlap
 }
@@ -181,8 +184,8 @@ func hasCoexisted(source, c Copy) bool {
 const (
 	// clockSkew is how far the clocks of two nodes may differ.
 	clockSkew = time.Minute
-	// maxFirstStart is how long after the creation of its PVCs a cluster may first start.
-	maxFirstStart = 10 * time.Minute
+	// oneInstallation is how far apart the PVCs of a new cluster are created. maxFirstStart is how much later that cluster may first start.
+	oneInstallation, maxFirstStart = 10 * time.Minute, 24 * time.Hour
 )
 
 // began returns when the data of a voter began, or the zero time if that is unknown.

@@ -74,6 +74,7 @@ type restoreEngine struct {
 
 func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) (decision.Decision, error) {
 	e.hurry = true
+	forgetEarlierSurvey(t)
 	if hasGivenUp(t) {
 		return e.giveUp(ctx, t)
 	}
@@ -111,6 +112,14 @@ func (e *restoreEngine) decide(ctx context.Context, t *v1alpha1.EtcdMemberTask) 
 		e.restoreStatus().Refusal, e.restoreStatus().Choices = refusal, decide.ChoicesToRecord(&e.view)
 	}
 	return e.withStatement(decide.Next(&e.view)), nil
+}
+
+// forgetEarlierSurvey lets a task read the members' data again if an earlier release has asked for its confirmation. That release's survey lacks the
+// facts for the proofs.
+func forgetEarlierSurvey(t *v1alpha1.EtcdMemberTask) {
+	if r := t.Status.Restore; r != nil && r.AskedAt != nil && r.Consent == nil && !ptr.Deref(t.Spec.Finish, false) {
+		r.Data, r.AskedAt = nil, nil
+	}
 }
 
 // withStatement adds the source, the size and the expected data loss to the status, so that they are saved with the decision. It returns d

@@ -169,3 +169,21 @@ func TestSeparateClusterIsNotContinued(t *testing.T) {
 		t.Errorf("a start of the restored cluster ends with %q: %s. The restore had the faults %q", out.refused, out.message, told.faults)
 	}
 }
+
+// An earlier release has asked for the confirmation, and has recorded neither the consent nor the facts that prove the backup to be older.
+func TestEarlierSurveyIsRepeated(t *testing.T) {
+	s := newRestoreSim(t)
+	s.task.Spec.Finish = nil
+	s.passes(s.executor(), 30)
+	r := s.task.Status.Restore
+	if r.Consent == nil {
+		t.Fatalf("the task has not asked: %s", s.task.Status.Message)
+	}
+	r.Consent, r.Data[2].Terms = nil, nil
+	if s.passes(s.executor(), 30); s.task.Status.Reason != v1alpha1.TaskReasonFinishNotConfirmed {
+		t.Fatalf("got %s: %s", s.task.Status.Reason, s.task.Status.Message)
+	}
+	if s.task.Spec.Finish = new(true); !s.passes(s.executor(), 200) || s.task.Status.Phase != v1alpha1.TaskSucceeded {
+		t.Errorf("got %s: %s", s.task.Status.Reason, s.task.Status.Message)
+	}
+}

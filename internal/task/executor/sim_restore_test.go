@@ -226,6 +226,7 @@ func (r *simRestore) SurveyData(_ context.Context, _ *model.Cluster, _ *v1alpha1
 			sound.Voters = append(sound.Voters, restore.Voter{Name: m.Name, PeerURLs: []string{"https://" + m.Name + ".peer:2380"}})
 		})
 		addLog(&sound, "first", sound.Index)
+		sound.Written = time.Unix(3, 0)
 		sound.Hashes = []v1alpha1.RestoreHash{{Revision: simRevision, Hash: "surveyed"}}
 		for _, name := range members {
 			r.member(name).Reader = r.ended(map[bool]restore.Found{true: sound, false: {Empty: true, Blank: true}}[name == "main-2" || r.intact])
