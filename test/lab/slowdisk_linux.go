@@ -31,11 +31,18 @@ const loopMajor = 7
 type SlowDisks struct {
 	root, group    string
 	bytesPerSecond int64
+	// disk is the device that stores all volumes. If disk is empty, each volume has its own limit. Otherwise, each node has a child cgroup.
+	disk string
 }
 
 // SlowDisks limits reads and, separately, writes of each volume until the test ends. A rate of 0 sets no limit. If cache is false, the
 // pods' open files are dropped from the page cache four times per second, as under memory pressure. See also PageOut.
 func (l *Lab) SlowDisks(t testing.TB, namespace string, bytesPerSecond int64, cache bool) *SlowDisks {
+	t.Helper()
+	return l.slowDisks(t, namespace, &SlowDisks{bytesPerSecond: bytesPerSecond}, cache)
+}
+
+func (l *Lab) slowDisks(t testing.TB, namespace string, d *SlowDisks, cache bool) *SlowDisks {
 	t.Helper()
 	if l.IsOwn() {
 		t.Fatal(errOwn)
@@ -44,8 +51,8 @@ func (l *Lab) SlowDisks(t testing.TB, namespace string, bytesPerSecond int64, ca
 	if err != nil {
 		t.Fatal(err)
 	}
-	root := "/sys/fs/cgroup/blkio" + sandbox.CgroupRoot(where.ID())
-	d := &SlowDisks{root: root, group: filepath.Join(root, "slow-"+namespace), bytesPerSecond: bytesPerSecond}
+	d.root = "/sys/fs/cgroup/blkio" + sandbox.CgroupRoot(where.ID())
+	d.group = filepath.Join(d.root, "slow-"+namespace)
 	// The cgroup is removed when the lab stops.
 	if err := os.Mkdir(d.group, 0o755); err != nil && !errors.Is(err, os.ErrExist) {
 		t.Fatalf("slow disks need the blkio controller of cgroup v1: %v", err)
@@ -73,7 +80,8 @@ func (l *Lab) SlowDisks(t testing.TB, namespace string, bytesPerSecond int64, ca
 // follow throttles each new process before etcd can open the database.
 func (d *SlowDisks) follow(ctx context.Context, pods watch.Interface) error {
 	defer pods.Stop()
-	groups := map[types.UID]string{}
+	type podGroups struct{ node, pattern string }
+	groups := map[types.UID]podGroups{}
 	for tick := time.Tick(20 * time.Millisecond); ctx.Err() == nil; {
 		select {
 		case event := <-pods.ResultChan():
@@ -82,14 +90,15 @@ func (d *SlowDisks) follow(ctx context.Context, pods watch.Interface) error {
 				return errors.New("the watch of its pods has ended")
 			}
 			class := strings.TrimPrefix(strings.ToLower(string(pod.Status.QOSClass)), "guaranteed")
-			groups[pod.UID] = filepath.Join(d.root, pod.Spec.NodeName, "kubepods", class, "pod"+string(pod.UID), "*")
+			node := pod.Spec.NodeName
+			groups[pod.UID] = podGroups{node, filepath.Join(d.root, node, "kubepods", class, "pod"+string(pod.UID), "*")}
 			if event.Type == watch.Deleted {
 				delete(groups, pod.UID)
 			}
 		case <-tick:
-			for _, pattern := range groups {
-				for _, pid := range words(pattern + "/cgroup.procs") {
-					if err := d.limit(pid); err != nil {
+			for _, pod := range groups {
+				for _, pid := range words(pod.pattern + "/cgroup.procs") {
+					if err := d.limit(pod.node, pid); err != nil {
 						return err
 					}
 				}
@@ -100,7 +109,10 @@ func (d *SlowDisks) follow(ctx context.Context, pods watch.Interface) error {
 }
 
 // limit moves a process into the cgroup, and sets a limit for each mounted loop device. The process or the device may already be gone.
-func (d *SlowDisks) limit(pid string) (failed error) {
+func (d *SlowDisks) limit(node, pid string) (failed error) {
+	if d.disk != "" {
+		return d.limitOnNode(node, pid)
+	}
 	set := func(file, value string) {
 		if err := os.WriteFile(filepath.Join(d.group, file), []byte(value), 0); !errors.Is(err, unix.ESRCH) && !errors.Is(err, unix.ENODEV) {
 			failed = errors.Join(failed, err)
@@ -121,7 +133,7 @@ func (d *SlowDisks) limit(pid string) (failed error) {
 
 // DropOpenFiles drops the files that the pods have open from the kernel's cache, except for the pages that are mapped.
 func (d *SlowDisks) DropOpenFiles() {
-	for _, pid := range words(d.group + "/cgroup.procs") {
+	for _, pid := range d.processes() {
 		open, _ := filepath.Glob("/proc/" + pid + "/fd/*")
 		for _, path := range open {
 			var s unix.Stat_t
@@ -146,7 +158,7 @@ func (d *SlowDisks) PageOut(t testing.TB) {
 
 // PageOutMember is PageOut for the member with that --name, or for all members if the name is empty.
 func (d *SlowDisks) PageOutMember(name string) error {
-	for _, word := range words(d.group + "/cgroup.procs") {
+	for _, word := range d.processes() {
 		command, _ := os.ReadFile("/proc/" + word + "/cmdline")
 		if name != "" && !strings.Contains(string(command), "\x00--name="+name+"\x00") {
 			continue
@@ -194,6 +206,11 @@ func (d *SlowDisks) BytesRead() (total int64) {
 		}
 	}
 	return total
+}
+
+// processes returns the IDs of all limited processes.
+func (d *SlowDisks) processes() []string {
+	return append(words(d.group+"/cgroup.procs"), words(d.group+"/*/cgroup.procs")...)
 }
 
 // words returns the words of all matching files. Errors are ignored, because process and cgroup files can disappear at any time.

@@ -42,6 +42,8 @@ type Options struct {
 	StorageClass string
 	// DiskBytesPerSecond limits the reads and, separately, the writes of each volume. Zero sets no limit.
 	DiskBytesPerSecond int64
+	// LimitPerNode makes all volumes of a node share DiskBytesPerSecond.
+	LimitPerNode bool
 	// Checkout is the absolute path of another checkout that has built programs in bin/. If Checkout is empty, this checkout is built.
 	Checkout string
 }
@@ -70,7 +72,11 @@ func Start(t testing.TB, o Options) *Cluster {
 	l := lab.Get(t)
 	c := &Cluster{Lab: l, options: o, product: installProduct(t, l, o.Checkout)}
 	seed, namespace := seedFile(t, o.MiB), l.Namespace(t)
-	c.disks = l.SlowDisks(t, namespace, o.DiskBytesPerSecond, true)
+	if o.LimitPerNode {
+		c.disks = l.SlowNodes(t, namespace, o.DiskBytesPerSecond)
+	} else {
+		c.disks = l.SlowDisks(t, namespace, o.DiskBytesPerSecond, true)
+	}
 	c.Etcd = l.StartEtcd(t, namespace, lab.EtcdOptions{
 		Version: o.Version, TLS: true, Supervisor: o.Agent, AgentImage: c.product.agentImage, NoWait: true,
 		StorageClass: o.StorageClass, Size: o.volumeSize(), QuotaBytes: int64(o.MiB*3/2+1024) << 20, Mutate: o.adaptStatefulSet,
@@ -107,6 +113,9 @@ func (o Options) adaptStatefulSet(set *appsv1.StatefulSet) {
 	// These are the values of kubeadm. Its startup probe also allows four minutes, but in steps of ten seconds, which would blur the measured downtime.
 	etcd.ReadinessProbe, etcd.LivenessProbe, etcd.StartupProbe = probe("/readyz", 1, 3), probe("/livez", 10, 8), probe("/readyz", 1, 240)
 }
+
+// BytesWritten returns how much the pods on each node have written. It requires Options.LimitPerNode.
+func (c *Cluster) BytesWritten() map[string]int64 { return c.disks.BytesWrittenByNode() }
 
 // Patience is how long any command or wait may take. It is several times what a roll takes on a slow disk.
 func (c *Cluster) Patience() time.Duration {
