@@ -69,7 +69,7 @@ func (o *readOptions) completeEndpoints() error {
 	o.memberRoute = o.routeToMembers()
 	o.live.disks = node.Disks{}
 	o.live.direct = live.NewEndpoints(live.Options{
-		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Details: o.live.details,
+		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Details: o.live.details, AsksTwice: true,
 		Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
 	})
 	return nil

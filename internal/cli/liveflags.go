@@ -99,13 +99,11 @@ func (o *liveOptions) maxQueryDuration() time.Duration {
 	case o.Hash:
 		return time.Hour // The transfer has limits of its own, which depend on the size of the databases.
 	case o.direct != nil:
-		return 2 * o.MemberTimeout // The members at --endpoints are queried before the other members.
+		return 4 * o.MemberTimeout // The members at --endpoints are queried before the other members, and each may be queried twice.
 	case o.querier == nil:
 		return 0
-	case !o.isRequested():
-		return 2 * o.MemberTimeout // The first cluster of a namespace is queried before the others.
 	default:
-		return o.MemberTimeout
+		return 2 * live.RouteTimeouts * o.MemberTimeout // The first cluster of a namespace is queried before the others.
 	}
 }
 
@@ -142,7 +140,7 @@ func (o *readOptions) completeLive() error {
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", Suggest: o.live.isRequested(), Unrequested: !o.live.isRequested(),
 		TLS: given, IsUserFor: o.isNamedByUser, Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
 		Details: o.live.details, InCluster: o.live.InCluster, NodeTLS: o.PKI.read, ForReport: o.live.isDefault,
-		NoElection: o.live.noElection,
+		NoElection: o.live.noElection, AsksTwice: !o.live.noElection,
 	}
 	switch {
 	case o.live.isRequested():

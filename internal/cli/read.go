@@ -225,6 +225,12 @@ func (o *readOptions) readObjects(ctx context.Context) (*source.Set, health.Opti
 		}
 		return set, j, nil
 	}
+	if o.live.isWatched && o.live.querier != nil {
+		// A watch allows much time for slow port-forwards, but must notice soon that the API server does not respond.
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, readTimeout+2*o.live.MemberTimeout)
+		defer cancel()
+	}
 	sets := o.statefulSets()
 	for _, names := range o.candidates {
 		for _, name := range names {

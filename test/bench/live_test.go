@@ -25,7 +25,7 @@ func BenchmarkStatusLive(b *testing.B) {
 	compare(b, c.measure, c.plugin(""), c.rival(""), func() {})
 }
 
-// BenchmarkStatusLiveFrozen is the same with a member whose process is stopped: target 1.1 of the time that one member has.
+// BenchmarkStatusLiveFrozen is the same with a member whose process is stopped: target twice the time that one member has.
 func BenchmarkStatusLiveFrozen(b *testing.B) {
 	c := startLive(b, b.TempDir())
 	c.compareWithout(b, func(pod string) { c.lab.Freeze(b, c.Namespace, pod, lab.EtcdContainer) })

@@ -119,3 +119,17 @@ mutants:
   new: ''
   tests:
   - {package: ./internal/health, run: '^TestRecordedFacts$'}
+- rule: 27
+  description: the time of a slow route counts against the member
+  file: internal/inspect/live/timeouts.go
+  old: 'return roundTripFactor * forward.tunnel.took'
+  new: 'return 0'
+  tests:
+  - {package: ./internal/inspect/live, run: '^TestSlowRouteExtendsTheMembersTime$'}
+- rule: 27
+  description: a slow route excuses a silent member although another member has responded
+  file: internal/inspect/live/timeouts.go
+  old: 'return m.hasResponded() }) {'
+  new: 'return false }) {'
+  tests:
+  - {package: ./internal/inspect/live, run: '^TestSilenceOnSlowRoute$'}

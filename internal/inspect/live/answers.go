@@ -20,12 +20,18 @@ import (
 // query holds the connection to one member and the results of querying that member.
 type query struct {
 	*model.Member
-	route  route
+	route route
+	// routeCost is the time that the route adds to the member's timeout.
+	routeCost time.Duration
+	// config has created client.
+	config etcd.Config
 	client *etcd.Client
 	status *etcd.Status
 	live   model.Live
 	// at is the time at which the status request completed or failed.
 	at time.Time
+	// hasTimedOut is true if the member has not sent its status in time, or has not served a read in time although it knows a leader.
+	hasTimedOut bool
 	// hasAuthFailure is true if TLS or authentication failed with the current credentials.
 	hasAuthFailure bool
 	// isHashDenied is true if etcd's user may read the member's status, but not its database.
@@ -55,6 +61,7 @@ func (m *query) open(config etcd.Config) (err error) {
 		}
 		config.ClusterID, _ = etcd.ParseID(m.ClusterID.Value) // a member known only from the member list has no cluster ID
 	}
+	m.config = config
 	m.client, err = etcd.New(config)
 	return err
 }
@@ -106,6 +113,7 @@ func (m *query) ask(ctx context.Context, credentials *credentials, o Options) {
 	wg.Wait()
 
 	m.live.Reached = statusErr == nil || m.route.Reached()
+	m.hasTimedOut = etcd.IsTimeout(statusErr) || (statusErr == nil && m.status.Leader != 0 && etcd.IsTimeout(readErr))
 	m.live.NeedsLogin = m.client.NeedsLogin()
 	m.hasAuthFailure = slices.ContainsFunc([]error{statusErr, listErr, readErr}, etcd.IsPermissionDenied)
 	m.live.Fsync, m.live.Commit = model.Latency(metrics.Fsync), model.Latency(metrics.Commit)

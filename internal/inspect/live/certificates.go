@@ -51,7 +51,7 @@ func (m *query) validityProblem(use model.CertificateUse) string {
 // peerCertificate reads the certificate that a member presents to other members. The result is nil if the member has no such certificate,
 // or if the peer port is unreachable.
 func (m *query) peerCertificate(ctx context.Context, id etcd.ID, list []etcd.Member) *x509.Certificate {
-	ctx, cancel := context.WithTimeout(ctx, peerCertificateTimeout)
+	ctx, cancel := context.WithTimeout(ctx, peerCertificateTimeout+m.routeCost)
 	defer cancel()
 	i := slices.IndexFunc(list, func(e etcd.Member) bool { return e.ID == id })
 	if i < 0 {

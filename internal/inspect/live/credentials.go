@@ -64,7 +64,7 @@ func (l *Querier) credentials(ctx context.Context, c *model.Cluster) *credential
 	r.scheme = "https"
 	go func() {
 		defer close(r.read)
-		ctx, cancel := l.withMemberTimeout(ctx)
+		ctx, cancel := l.withRouteTimeout(ctx)
 		defer cancel()
 		pem, err := l.readTLS(ctx, c)
 		if r.ca = pem.CA; err != nil {

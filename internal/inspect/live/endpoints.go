@@ -131,14 +131,12 @@ func (e *Endpoints) ask(ctx context.Context, members []*query, given []string) {
 }
 
 func (e *Endpoints) member(ctx context.Context, m *query, given []string) {
-	ctx, cancel := e.live.withMemberTimeout(ctx)
-	defer cancel()
 	r, err := e.connect(m, given)
 	if err != nil {
 		m.notAsked(err)
 		return
 	}
-	m.ask(ctx, r, e.live.o)
+	e.live.askInTime(ctx, m, func(ctx context.Context) { m.ask(ctx, r, e.live.o) })
 }
 
 // connect creates the client for a member's endpoint.

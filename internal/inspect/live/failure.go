@@ -96,7 +96,7 @@ func (m *query) failed(ctx context.Context, err error, credentials *credentials)
 // handshake performs a TLS handshake without sending data, and returns the error. Since TLS 1.3, a server rejects a client certificate
 // after the client has begun to send, so a normal client may see only a broken connection.
 func (m *query) handshake(ctx context.Context, credentials *credentials) error {
-	ctx, cancel := context.WithTimeout(ctx, rejectionTimeout)
+	ctx, cancel := context.WithTimeout(ctx, rejectionTimeout+m.routeCost)
 	defer cancel()
 	config, err := credentials.tls.TLSConfig()
 	if err != nil {

@@ -20,9 +20,11 @@ import (
 
 // Options say how members are queried.
 type Options struct {
-	// Timeout limits the total time for connecting to one member and for all requests to that member. The value 0 means
-	// etcd.DefaultTimeout.
+	// Timeout limits the total time for connecting to one member and for all requests to that member. The time that a port-forward takes
+	// is added. The value 0 means etcd.DefaultTimeout.
 	Timeout time.Duration
+	// AsksTwice queries a member once more if a request has timed out. Callers that query the members repeatedly do not need that.
+	AsksTwice bool
 	// TimeoutFlag is the name of the flag that sets Timeout, for use in errors. An empty value means that the caller has no flags for
 	// errors to suggest.
 	TimeoutFlag string
@@ -78,6 +80,7 @@ type Querier struct {
 	cache    *secretCache
 	sessions sessions
 	answers  keptAnswers
+	openings openings
 	// reach begins to connect to a member.
 	reach func(ctx context.Context, c *model.Cluster, m *model.Member) route
 }
@@ -177,6 +180,7 @@ func (l *Querier) cluster(ctx context.Context, c *model.Cluster, slots int) (den
 		}
 		l.slots.Release(int64(slots))
 	}
+	l.excuseSlowRoute(members)
 	l.addHints(c, members)
 	l.adviseOnCredentials(ctx, c, members, credentials)
 	if l.o.ForReport {
@@ -206,8 +210,6 @@ func (l *Querier) member(ctx context.Context, c *model.Cluster, m *query, creden
 
 // try queries a member with these credentials.
 func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentials *credentials) {
-	ctx, cancel := l.withMemberTimeout(ctx)
-	defer cancel()
 	m.at = time.Now()
 	switch {
 	case m.Address != "" && l.o.Unrequested:
@@ -222,18 +224,21 @@ func (l *Querier) try(ctx context.Context, c *model.Cluster, m *query, credentia
 			"Set spec.serviceName, or leave out --in-cluster on the command line", c.Key.Argument()))
 		return
 	}
-	if l.o.ForReport {
-		defer l.completeForReport(ctx, c, m)
-	}
-	if err := l.connect(ctx, c, m, credentials); err != nil {
-		m.notAsked(err)
-		m.live.NoCredentials, m.lacksTLS = isMissingCredentials(err), m.route != nil
-		return
-	}
-	m.ask(ctx, credentials, l.o)
+	err := l.connect(ctx, c, m, credentials)
 	// A certificate that was discovered and not configured is only a guess. A rejection then means that credentials are missing.
-	tried := len(l.o.TLS.Cert) == 0 && (c.Access.ClientFound || c.Access.ClientSecret == "")
-	m.live.NoCredentials = m.live.Refused && !m.live.Denied && tried && !credentials.byURL
+	isGuessed := len(l.o.TLS.Cert) == 0 && (c.Access.ClientFound || c.Access.ClientSecret == "")
+	l.askInTime(ctx, m, func(ctx context.Context) {
+		if err != nil {
+			m.notAsked(err)
+			m.live.NoCredentials, m.lacksTLS = isMissingCredentials(err), m.route != nil
+		} else {
+			m.ask(ctx, credentials, l.o)
+			m.live.NoCredentials = m.live.Refused && !m.live.Denied && isGuessed && !credentials.byURL
+		}
+		if l.o.ForReport {
+			l.completeForReport(ctx, c, m)
+		}
+	})
 }
 
 // connect creates the client for a member. An error always indicates a client-side problem.
@@ -249,9 +254,14 @@ func (l *Querier) connect(ctx context.Context, c *model.Cluster, m *query, crede
 		return fmt.Errorf("reading the TLS certificates for %s: %w", c.Key.Argument(), context.Cause(ctx))
 	}
 	if credentials.err != nil {
+		if l.o.ForReport { // The port of the probe needs no credentials.
+			m.routeCost = routeCost(m.route)
+		}
 		return credentials.err
 	}
+	m.routeCost = routeCost(m.route)
 	config := l.config(c, m.Member, m.route, credentials)
+	config.Timeout += m.routeCost
 	if !l.o.Unrequested { // A login writes to the WAL, and sends a password.
 		config.Session, config.Others = l.session(c, m.Member), l.others(c, m.Name, credentials)
 	}
@@ -266,7 +276,7 @@ func (l *Querier) route(ctx context.Context, c *model.Cluster, m *model.Member) 
 	if m.Address != "" {
 		return &directRoute{dial: l.o.Dialer, external: true}
 	}
-	return l.reach(ctx, c, m)
+	return l.limitOpening(ctx, func(ctx context.Context) route { return l.reach(ctx, c, m) })
 }
 
 // config says how a client reaches a member on a route. The credentials must have been read.
@@ -288,15 +298,6 @@ func (l *Querier) hostOf(c *model.Cluster, m *model.Member) string {
 		return podNames(m.Pod, c.Access.Service, c.Key.Namespace)[0]
 	}
 	return m.Pod
-}
-
-// withMemberTimeout returns a context with the timeout for all requests to one member.
-func (l *Querier) withMemberTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
-	cause := fmt.Errorf("not done within %s", l.o.Timeout)
-	if l.o.TimeoutFlag != "" {
-		cause = fmt.Errorf("%w (%s)", cause, l.o.TimeoutFlag)
-	}
-	return context.WithTimeoutCause(ctx, l.o.Timeout, cause)
 }
 
 // Client returns a client for sending other requests to one member. The caller must close the client. An error explains why the member

@@ -50,7 +50,7 @@ func (l *Querier) askProbePort(ctx context.Context, c *model.Cluster, m *query, 
 		isConnected.CompareAndSwap(false, err == nil)
 		return conn, err
 	}
-	client, err := etcd.New(etcd.Config{Endpoint: endpoint, Timeout: l.o.Timeout, Dialer: dial})
+	client, err := etcd.New(etcd.Config{Endpoint: endpoint, Timeout: l.o.Timeout + m.routeCost, Dialer: dial})
 	if err != nil {
 		return
 	}
@@ -59,7 +59,7 @@ func (l *Querier) askProbePort(ctx context.Context, c *model.Cluster, m *query, 
 	case err == nil:
 		m.live.Endpoint = endpoint
 	case ctx.Err() != nil && isConnected.Load() && !m.live.Denied && !m.isPortClosed:
-		m.live = model.Live{Endpoint: endpoint, Err: err.Error(), Reached: true}
+		m.live, m.hasTimedOut = model.Live{Endpoint: endpoint, Err: err.Error(), Reached: true}, true
 	}
 }
 
@@ -89,7 +89,7 @@ func (m *query) askOverHTTP(ctx context.Context, client *etcd.Client) error {
 	switch {
 	case s.Learner:
 	case readErr != nil:
-		m.live.ServeErr = readErr.Error()
+		m.live.ServeErr, m.hasTimedOut = readErr.Error(), s.HasLeader && ctx.Err() != nil
 	default:
 		m.live.Serves = true
 	}

@@ -55,6 +55,8 @@ type tunnel struct {
 	opened chan struct{}
 	conn   httpstream.Connection
 	err    error
+	// took is how long the tunnel took to open. It is 0 if the tunnel has failed.
+	took time.Duration
 	// kill breaks the connection immediately. The function is nil if the transport does not support that.
 	kill     func()
 	requests atomic.Int64
@@ -80,7 +82,7 @@ func startTunnel(ctx context.Context, subject string, open func(context.Context)
 		err  error
 	}
 	// open respects deadlines, but not always a cancelled context.
-	results := make(chan result, 1)
+	results, began := make(chan result, 1), time.Now()
 	go func() {
 		conn, kill, err := open(ctx)
 		results <- result{conn, kill, err}
@@ -92,6 +94,8 @@ func startTunnel(ctx context.Context, subject string, open func(context.Context)
 			t.conn, t.kill = r.conn, r.kill
 			if r.err != nil {
 				t.err = fmt.Errorf("opening a port-forward to %s: %w", subject, withForbiddenStatus(r.err))
+			} else {
+				t.took = time.Since(began)
 			}
 		case <-ctx.Done():
 			t.err = fmt.Errorf("opening a port-forward to %s: %w", subject, context.Cause(ctx))

@@ -56,8 +56,6 @@ func (l *Querier) RootCure(ctx context.Context, c *model.Cluster) string {
 	if !c.Access.ClientFound || c.Access.LoginSecret != "" || i < 0 {
 		return ""
 	}
-	ctx, cancel := l.withMemberTimeout(ctx)
-	defer cancel()
 	m, credentials := &query{Member: &c.Members[i]}, l.credentials(ctx, c)
 	defer m.close()
 	if l.connect(ctx, c, m, credentials) != nil || !etcd.IsPermissionDenied(m.client.CheckRoot(ctx)) {
@@ -95,7 +93,7 @@ func (l *Querier) suggest(ctx context.Context, c *model.Cluster, ca []byte, only
 	if c.Key.Kind != model.KindStatefulSet || c.Unmanaged != "" {
 		return ""
 	}
-	ctx, cancel := l.withMemberTimeout(ctx)
+	ctx, cancel := l.withRouteTimeout(ctx)
 	defer cancel()
 	var found hidden
 	lacksCA := l.lacksCA(ctx, c)
