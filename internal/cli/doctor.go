@@ -24,6 +24,7 @@ type doctorOptions struct {
 
 func newDoctorCommand(f *Factory) *cobra.Command {
 	o := &doctorOptions{readOptions: newVerdictOptions(f)}
+	o.live.checksPublished = true
 	cmd := &cobra.Command{
 		Use:   "doctor [CLUSTER...]",
 		Short: "Show what is wrong with clusters and what to do next",
@@ -94,6 +95,7 @@ Exit codes with --drain or --data-dir:
 
 func (o *doctorOptions) complete(args []string) error {
 	o.live.details, o.withNode = true, true
+	o.live.checksPublished = !o.AllNamespaces // A fleet would need a port-forward for each member.
 	if err := o.completeDrain(); err != nil {
 		return err
 	}

@@ -28,6 +28,8 @@ type liveOptions struct {
 	user userOptions
 	// isDefault is true for the reports that query a cluster without a current published status, unless --live=false is given.
 	isDefault bool
+	// checksPublished is true if the command by default also queries the clusters that have a current published status.
+	checksPublished bool
 	// isWatched is true if the clusters are read again and again.
 	isWatched bool
 	// details is true if the members' metrics and peer certificates are also read.
@@ -72,7 +74,10 @@ func (o *liveOptions) addFlags(fs *pflag.FlagSet) {
 
 func (o *liveOptions) addLiveFlag(fs *pflag.FlagSet) {
 	usage := "Query the members through port-forwards, and use their responses instead of the published status."
-	if o.isDefault {
+	if o.checksPublished {
+		usage = "Require the members' own responses, and log in if necessary. By default, a current published status counts for a member " +
+			"that cannot be queried, and with -A such clusters are not queried. With --live=false, no member is queried."
+	} else if o.isDefault {
 		usage = "Query the members of all clusters, and log in if necessary. By default, only clusters without a current published status " +
 			"are queried. With --live=false, none are."
 	}
@@ -192,7 +197,7 @@ func (o *readOptions) queryMembers(ctx context.Context, clusters []model.Cluster
 	if o.live.querier == nil {
 		return nil
 	}
-	j.NeedsAnswer = o.live.isDefault
+	j.NeedsAnswer, j.ChecksPublished = o.live.isDefault, o.live.checksPublished && !o.live.isRequested()
 	var ask []*model.Cluster
 	for i := range clusters {
 		if o.shouldQuery(&clusters[i], *j) {

@@ -31,7 +31,7 @@ func Judge(c model.Cluster, o Options) Report {
 }
 
 // NeedsQuery reports whether a cluster has a running member without a current published status. Only a query can then show that the
-// cluster is healthy.
+// cluster is healthy. With Options.ChecksPublished, any running member needs a query.
 func NeedsQuery(c model.Cluster, o Options) bool {
 	return facts.New(c, o, state.View{}).NeedsQuery()
 }

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -141,5 +142,51 @@ func TestGoodNewsNeedsAnswer(t *testing.T) {
 	// Reports, archives and metrics do not ask for an answer.
 	if r := Judge(cluster(3, pods(noSecret)), Options{Now: now}); r.Verdict != verdict.Healthy {
 		t.Errorf("without NeedsAnswer, the verdict is %s, want Healthy", r.Verdict)
+	}
+}
+
+// TestPublishedStatusIsChecked covers doctor, which also queries members that have a current published status.
+func TestPublishedStatusIsChecked(t *testing.T) {
+	o := Options{Now: now, NeedsAnswer: true, ChecksPublished: true}
+	if !NeedsQuery(cluster(3), o) || NeedsQuery(cluster(3, scaledToZero), o) {
+		t.Error("want a query of the running cluster, and none of the hibernated cluster")
+	}
+	forbidden := respondsWith(model.Live{NotAsked: true, Forbidden: true, Err: "forbidden"})
+	rejected := respondsWith(model.Live{Reached: true, Refused: true, NoCredentials: true, Err: "bad certificate"})
+	denied := respondsWith(model.Live{Reached: true, Refused: true, Denied: true, Serves: true, Err: "not logged in"})
+	serves := respondsWith(model.Live{Reached: true, Serves: true, Leader: "a0"})
+	silent := respondsWith(model.Live{Reached: true, Err: "the request timed out"})
+	expired := respondsWith(model.Live{NotAsked: true, Err: "expired", Certificates: []model.Certificate{until(model.ServerCertificate, -time.Hour)}})
+	starting := func(m *model.Member) {
+		m.State, m.SubState = known("Initializing"), known("")
+		m.Ready = known(model.Condition{Status: "False", Reason: "NotStarted"})
+	}
+	for name, tc := range map[string]struct {
+		published, queried func(*model.Cluster)
+		// want is empty if the query must change nothing.
+		want verdict.Verdict
+	}{
+		"no port-forward":            {queried: everyMember(forbidden)},
+		"a rejected certificate":     {queried: everyMember(rejected)},
+		"no login":                   {queried: everyMember(denied)},
+		"one member is out of reach": {queried: func(c *model.Cluster) { everyMember(serves)(c); at(1, forbidden)(c) }},
+		"the status explains more":   {published: at(1, starting), queried: func(c *model.Cluster) { everyMember(serves)(c); at(1, silent)(c) }},
+		"silence refutes the status": {queried: func(c *model.Cluster) { everyMember(serves)(c); at(1, silent)(c) }, want: verdict.Degraded},
+		"an expired certificate":     {queried: everyMember(expired), want: verdict.Degraded},
+		"no status, and no answer":   {published: everyMember(onlyPod), queried: everyMember(forbidden), want: verdict.Unknown},
+	} {
+		c := cluster(3)
+		if tc.published != nil {
+			tc.published(&c)
+		}
+		before := Judge(c, Options{Now: now, NeedsAnswer: true})
+		tc.queried(&c)
+		got := Judge(c, o)
+		if tc.want == "" && (got.Verdict != before.Verdict || !reflect.DeepEqual(got.Findings, before.Findings)) {
+			t.Errorf("%s: got %s and %+v, want %s and %+v", name, got.Verdict, got.Findings, before.Verdict, before.Findings)
+		}
+		if tc.want != "" && got.Verdict != tc.want {
+			t.Errorf("%s: got %s and %+v, want %s", name, got.Verdict, got.Findings, tc.want)
+		}
 	}
 }

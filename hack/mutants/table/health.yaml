@@ -133,3 +133,17 @@ mutants:
   new: 'return false }) {'
   tests:
   - {package: ./internal/inspect/live, run: '^TestSilenceOnSlowRoute$'}
+- rule: 27
+  description: doctor trusts a published status without a query
+  file: internal/health/facts/answers.go
+  old: '(fs.ChecksPublished || !fs.hasPublishedAnswer(m))'
+  new: '!fs.hasPublishedAnswer(m)'
+  tests:
+  - {package: ./internal/health, run: '^TestPublishedStatusIsChecked$'}
+- rule: 27
+  description: a published status that is Ready outweighs a member that does not respond
+  file: internal/health/facts/answers.go
+  old: '(m.Ready.Value.Status == "False" || !MayRun(*m))'
+  new: 'true'
+  tests:
+  - {package: ./internal/health, run: '^TestPublishedStatusIsChecked$'}

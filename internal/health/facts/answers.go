@@ -9,12 +9,39 @@ import (
 // Good news about a running cluster needs etcd's own answer, now or published. This file decides which clusters lack a published
 // answer, and what remains to be evaluated if a query has reached nobody.
 
-// NeedsQuery reports whether a member may be running, and has no current published status that comes from etcd.
+// NeedsQuery reports whether a member may be running, and has no current published status that comes from etcd. With ChecksPublished,
+// the status does not matter.
 func (fs *Facts) NeedsQuery() bool {
 	return !fs.IsScaledToZero() && fs.HasMember(func(m model.Member) bool {
-		isCurrent := IsPublished(m) && fs.DescribeStaleness(m) == "" && !IsObserverBlind(m)
-		return MayRun(m) && (!isCurrent || fs.HasEndedSincePublished(m))
+		return MayRun(m) && (fs.ChecksPublished || !fs.hasPublishedAnswer(m))
 	})
+}
+
+// hasPublishedAnswer reports whether a member has a current published status that comes from etcd.
+func (fs *Facts) hasPublishedAnswer(m model.Member) bool {
+	return IsPublished(m) && fs.DescribeStaleness(m) == "" && !IsObserverBlind(m) && !fs.HasEndedSincePublished(m)
+}
+
+// fallBackToPublished removes the result of each query that says less than the member's published status.
+func (fs *Facts) fallBackToPublished() {
+	fs.Cluster.Members = slices.Clone(fs.Cluster.Members)
+	for i := range fs.Cluster.Members {
+		m := &fs.Cluster.Members[i]
+		l := m.Live.Value
+		// A read needs no login, so a read that has failed counts even if the status request was denied.
+		lacksAccess := l.NotAsked || (l.Refused && (!l.Denied || l.Serves))
+		// Silence refutes a status that is Ready. Any other status also says why the member does not respond.
+		confirmsFailure := l.Err != "" && !l.Serves && (m.Ready.Value.Status == "False" || !MayRun(*m))
+		hasStatus := fs.hasPublishedAnswer(*m) || (IsPublished(*m) && !MayRun(*m))
+		if hasStatus && (lacksAccess || confirmsFailure) {
+			dropResponse(m)
+		}
+	}
+}
+
+// dropResponse makes a member look as if nobody had queried it. The certificates of a failed handshake may have expired, and are still checked.
+func dropResponse(m *model.Member) {
+	m.Live = model.Fact[model.Live]{Value: model.Live{Certificates: m.Live.Value.Certificates}}
 }
 
 // MayRun reports whether a member's etcd runs, or whether that is unknown.
@@ -43,9 +70,7 @@ func (fs *Facts) setFailedQueryAside() {
 	fs.FailedQuery = new(fs.Cluster.Members[i].Live.Value)
 	fs.Cluster.Members = slices.Clone(fs.Cluster.Members)
 	for i := range fs.Cluster.Members {
-		// The certificates of a failed handshake may have expired, and are still checked.
-		live := &fs.Cluster.Members[i].Live
-		*live = model.Fact[model.Live]{Value: model.Live{Certificates: live.Value.Certificates}}
+		dropResponse(&fs.Cluster.Members[i])
 	}
 }
 

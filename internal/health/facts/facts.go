@@ -27,6 +27,9 @@ type Facts struct {
 func New(c model.Cluster, o Options, concluded state.View) *Facts {
 	fs := &Facts{Options: o, Cluster: c, State: concluded}
 	fs.Route = advice.Route{Kubectl: o.Connection.Kubectl, Endpoints: o.Connection.Endpoints, Members: o.Connection.Flags}
+	if o.ChecksPublished {
+		fs.fallBackToPublished()
+	}
 	if o.NeedsAnswer && c.Unmanaged != model.ByEndpoints {
 		fs.setFailedQueryAside()
 	}

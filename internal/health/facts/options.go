@@ -13,6 +13,9 @@ type Options struct {
 	// NeedsAnswer is true if good news requires etcd's own answer. The caller has then queried each cluster for which NeedsQuery is
 	// true. If no member could be queried, the other sources can prove a fault, but cannot prove Healthy.
 	NeedsAnswer bool
+	// ChecksPublished is true if the caller also queries clusters that have a current published status, although the user has not
+	// requested that. If such a query learns nothing about a member, the member's published status still counts.
+	ChecksPublished bool
 	// ControllerDown says why the installed controller does not run, and ControllerCure says what to do. Both are empty unless the
 	// controller is known to be down.
 	ControllerDown, ControllerCure string
