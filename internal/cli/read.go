@@ -154,7 +154,9 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 		r := health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
 		mayLackData := r.Verdict != verdict.Healthy || safety.HasNewClaim(&clusters[i], judgement.Now)
 		if r.Verdict == verdict.Hibernated {
-			mayLackData = slices.ContainsFunc(r.Findings, func(f health.Finding) bool { return f.Code == finding.ClaimMissing })
+			// Without any PVC, only archives can show that the cluster has had data.
+			hasNoClaim := r.Hibernation != nil && len(r.Hibernation.PodsWithClaim) == 0
+			mayLackData = hasNoClaim || slices.ContainsFunc(r.Findings, func(f health.Finding) bool { return f.Code == finding.ClaimMissing })
 		}
 		// Archives explain any problem to doctor. For the other commands, archives matter only if they can change the verdict.
 		showsNoFault := r.Verdict == verdict.Healthy || r.Verdict == verdict.Unknown

@@ -39,7 +39,7 @@ func newStatusCommand(f *Factory) *cobra.Command {
 For each cluster, the command prints the verdict, the reason, and a table of the members. The verdicts are:
   Healthy     All desired members are healthy voters.
   Degraded    The cluster has quorum, but something is wrong.
-  Unhealthy   Quorum is lost, the cluster is split, or data is corrupt.
+  Unhealthy   Quorum is lost, the cluster is split, data is corrupt, or a stopped cluster has lost PVCs.
   Unknown     Quorum depends on members that cannot be observed, or etcd could not be queried.
   Hibernated  The desired number of members is 0.
 

@@ -3,8 +3,10 @@ package health
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -39,6 +41,9 @@ func TestClaimsDeletedWhileHibernated(t *testing.T) {
 		for _, pod := range pods(c.published) {
 			cluster.Members = append(cluster.Members, model.Member{Name: pod, Pod: pod, HasEtcdMember: true, NoPod: true})
 		}
+		if got := Judge(cluster, Options{Now: now}).Verdict; (got == verdict.Unhealthy) != (c.lost != "") {
+			t.Errorf("%s: the verdict is %s", name, got)
+		}
 		got := findingsOf(cluster, finding.ClaimMissing)
 		if c.lost == "" {
 			if got != "" {
@@ -50,6 +55,31 @@ func TestClaimsDeletedWhileHibernated(t *testing.T) {
 			if !strings.Contains(got, want) {
 				t.Errorf("%s: want %q in %q", name, want, got)
 			}
+		}
+	}
+}
+
+func TestHibernatedWithOnlyArchives(t *testing.T) {
+	for name, tc := range map[string]struct {
+		change func(*model.Cluster, *model.Archive)
+		want   verdict.Verdict
+	}{
+		"a released volume":       {func(*model.Cluster, *model.Archive) {}, verdict.Unhealthy},
+		"its successor is gone":   {func(_ *model.Cluster, a *model.Archive) { a.Successor, a.SuccessorGone = "pv-2", true }, verdict.Unhealthy},
+		"it has a successor":      {func(_ *model.Cluster, a *model.Archive) { a.Successor = "pv-2" }, verdict.Hibernated},
+		"an earlier installation": {func(_ *model.Cluster, a *model.Archive) { a.Time = now.Add(-2 * time.Hour) }, verdict.Hibernated},
+		"volumes are unreadable":  {func(_ *model.Cluster, a *model.Archive) { a.State = model.ArchiveUnknown }, verdict.Hibernated},
+		"whenScaled is Delete": {func(c *model.Cluster, _ *model.Archive) {
+			c.Hibernation.DeletesClaims = true
+			c.Members = []model.Member{{Name: c.Key.Name + "-0", Pod: c.Key.Name + "-0", HasEtcdMember: true, NoPod: true}}
+		}, verdict.Hibernated},
+	} {
+		c := asked(3, scaledToZero)
+		c.Hibernation, c.Set.Value.Created = &model.Hibernation{}, now.Add(-time.Hour)
+		c.Archives = []model.Archive{{Name: "pv-1", State: model.ArchiveKept, Cluster: c.Key, Member: c.Key.Name + "-0", Time: now.Add(-time.Minute)}}
+		tc.change(&c, &c.Archives[0])
+		if r := Judge(c, Options{Now: now}); r.Verdict != tc.want {
+			t.Errorf("%s: got %s and %+v, want %s", name, r.Verdict, r.Findings, tc.want)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -54,6 +55,45 @@ func TestVolumesAfterPartialRoll(t *testing.T) {
 		}
 		if got := findingsOf(c, finding.VolumeNotAsWanted); !strings.Contains(got, "sts/main "+undo+" -n") || !strings.Contains(got, "sts/main "+finish+" -n") {
 			t.Errorf("got %q, want both %s and %s", got, undo, finish)
+		}
+	}
+}
+
+func TestFullVolumeWithoutAgents(t *testing.T) {
+	const mebi = 1 << 20
+	ownWAL := func(m *model.Member) { m.OtherClaims = []model.Claim{{Name: "wal", Phase: "Bound"}} }
+	measured := func(m *model.Member) {
+		m.Volume = known(model.Volume{Capacity: 1024 * mebi, Available: 500 * mebi, AvailableKnown: true})
+	}
+	for name, tc := range map[string]struct {
+		database, claim int64
+		change          func(*model.Member)
+		isFull          bool
+	}{
+		"nearly full":                     {database: 880, claim: 1024, isFull: true},
+		"the WAL is as large as the data": {database: 240, claim: 512, isFull: true},
+		"the smallest WAL":                {database: 110, claim: 256, isFull: true},
+		"the largest WAL fits":            {database: 530, claim: 1024},
+		"a small database on a small PVC": {database: 40, claim: 160},
+		"the WAL has its own PVC":         {database: 880, claim: 1024, change: ownWAL},
+		"full without the WAL":            {database: 930, claim: 1024, change: ownWAL, isFull: true},
+		"the size is not enforced":        {database: 1100, claim: 1024},
+		"an agent measures":               {database: 880, claim: 1024, change: measured},
+	} {
+		c := cluster(3, everyMember(func(m *model.Member) {
+			m.DBSize, m.DBSizeInUse, m.DBSizeQuota = known(tc.database*mebi), known(tc.database*mebi), known(int64(model.DefaultQuota))
+			m.Volume = model.Fact[model.Volume]{}
+			m.Claim = known(model.Claim{Name: "data-" + m.Name, Phase: "Bound", Requested: tc.claim * mebi, Capacity: tc.claim * mebi})
+			if tc.change != nil {
+				tc.change(m)
+			}
+		}))
+		r, warning := Judge(c, Options{Now: now}), findingsOf(c, finding.DataVolumeFull)
+		if (r.Verdict == verdict.Degraded) != tc.isFull || strings.Contains(warning, "roll-volumes") != tc.isFull {
+			t.Errorf("%s: got %s and %+v", name, r.Verdict, r.Findings)
+		}
+		if notice := findingsOf(c, finding.VolumeNotAsWanted); tc.database > tc.claim && notice == "" {
+			t.Errorf("%s: the notice is missing", name)
 		}
 	}
 }

@@ -77,4 +77,6 @@ type Hibernation struct {
 	PodsWithClaim []string
 	// InitialMembers lists the names in the pod template's --initial-cluster.
 	InitialMembers []string
+	// DeletesClaims is true if the StatefulSet deletes the PVCs whenever it is scaled to zero.
+	DeletesClaims bool `json:",omitempty"`
 }

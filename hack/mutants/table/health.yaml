@@ -147,3 +147,24 @@ mutants:
   new: 'true'
   tests:
   - {package: ./internal/health, run: '^TestPublishedStatusIsChecked$'}
+- rule: 27
+  description: a stopped cluster that has lost PVCs is Hibernated
+  file: internal/health/verdict/verdict.go
+  old: 'h != nil && !h.DeletesClaims {'
+  new: 'h != nil && false {'
+  tests:
+  - {package: ./internal/health, run: '^TestClaimsDeletedWhileHibernated$'}
+- rule: 27
+  description: archives do not show that a stopped cluster has lost all PVCs
+  file: internal/health/checks/hibernation.go
+  old: 'if len(h.PodsWithClaim) == 0 && !h.DeletesClaims {'
+  new: 'if false {'
+  tests:
+  - {package: ./internal/health, run: '^TestHibernatedWithOnlyArchives$'}
+- rule: 27
+  description: the estimate of a full volume ignores the WAL
+  file: internal/health/checks/volumes.go
+  old: 'needed += min(max(database, smallestWAL), largestWAL)'
+  new: 'needed += 0'
+  tests:
+  - {package: ./internal/health, run: '^TestFullVolumeWithoutAgents$'}

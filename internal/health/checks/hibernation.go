@@ -43,12 +43,29 @@ func (ck *Checker) listHibernatedPods() []string {
 	for _, m := range ck.Cluster.Members {
 		pods = append(pods, m.Pod)
 	}
+	if len(h.PodsWithClaim) == 0 && !h.DeletesClaims {
+		pods = append(pods, ck.listArchivedMembers()...)
+	}
 	if len(pods)+len(h.PodsWithClaim) == 0 {
 		return nil
 	}
 	// Unused PVCs of an earlier size can remain, so the PVCs count only if nothing else names the members.
 	size := cmp.Or(ck.inferSize(append(pods, h.InitialMembers...)), ck.inferSize(h.PodsWithClaim))
 	return slices.Collect(model.PodNames(ck.Cluster.Key.Name, ck.Cluster.FirstOrdinal, size))
+}
+
+// listArchivedMembers returns the members whose data is only in an archive. Archives that are older than the StatefulSet belong to an
+// earlier installation.
+func (ck *Checker) listArchivedMembers() (names []string) {
+	created := ck.Cluster.Set.Value.Created
+	for _, a := range ck.advisor.Restoration.ListArchives() {
+		hasSuccessor := a.Successor != "" && !a.SuccessorGone
+		isOfThisSet := !created.IsZero() && a.Time.After(created)
+		if a.State == model.ArchiveKept && isOfThisSet && !hasSuccessor {
+			names = append(names, a.Member)
+		}
+	}
+	return names
 }
 
 // inferSize returns the number of replicas that includes all these pods. It ignores names that no etcd cluster of a plausible size has.

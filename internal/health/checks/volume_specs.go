@@ -124,6 +124,9 @@ func (ck *Checker) checkQuotaFits() {
 		if quota == 0 && m.DBSize.Value > size/4 {
 			quota = m.DBSizeQuota.Or(model.DefaultQuota)
 		}
+		if isProbablyFull(*m.Member) {
+			continue // checkFreeSpace already advises a larger volume.
+		}
 		// If the specified size is enough, checkClaimSpecs already advises that size.
 		if size > 0 && quota > 0 && max(size, specified) < model.CopyRoom(quota) {
 			members, smallest, largestQuota = append(members, m.Name), min(cmp.Or(smallest, size), size), max(largestQuota, quota)

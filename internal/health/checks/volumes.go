@@ -35,6 +35,11 @@ func (ck *Checker) checkMountedVolume(m state.Member) {
 // checkFreeSpace reports data volumes that are nearly full.
 func (ck *Checker) checkFreeSpace() {
 	for _, m := range ck.State.Members() {
+		if size := sizeOfClaim(*m.Member); isProbablyFull(*m.Member) {
+			message := fmt.Sprintf("the data volume is probably almost full: the database alone takes %d%% of %s",
+				phrase.Percent(m.DBSize.Value, size), phrase.Quantity(size))
+			ck.found.Add(finding.DataVolumeFull, finding.Warning, m.Name, message, ck.advisor.Volumes.GrowVolume(*m.Member))
+		}
 		v, ok := m.Volume.Get()
 		if ok && v.AvailableKnown && v.Capacity > 0 && float64(v.Available) < facts.VolumeWarning*float64(v.Capacity) {
 			next := ck.advisor.Volumes.GrowVolume(*m.Member).Do("or find out what fills the volume, such as member/snap/db.tmp.* after a failed defragmentation")
@@ -44,6 +49,28 @@ func (ck *Checker) checkFreeSpace() {
 			ck.found.Add(finding.DataVolumeFull, finding.Warning, m.Name, fmt.Sprintf("only %d%% of the data volume is free", phrase.Percent(v.Available, v.Capacity)), next)
 		}
 	}
+}
+
+// etcd allocates two WAL files of 64 MiB at its start, and usually keeps five files and one spare file.
+const smallestWAL, largestWAL = 128 << 20, 384 << 20
+
+// isProbablyFull reports whether the database and the WAL nearly fill the PVC of a member whose free space nobody measures.
+func isProbablyFull(m model.Member) bool {
+	size, database := sizeOfClaim(m), m.DBSize.Value
+	// A small database may never grow. A database that is larger than its PVC shows that the storage does not enforce the size.
+	if m.Volume.Value.AvailableKnown || database <= size/4 || database > size {
+		return false
+	}
+	needed := database
+	if hasWALElsewhere := len(m.OtherClaims) > 0 || m.PodState.Value.LogOffClaim; !hasWALElsewhere {
+		needed += min(max(database, smallestWAL), largestWAL)
+	}
+	return float64(needed) > (1-facts.VolumeWarning)*float64(size)
+}
+
+// sizeOfClaim returns the present size of a member's data PVC, or 0 if the size is unknown.
+func sizeOfClaim(m model.Member) int64 {
+	return cmp.Or(m.Claim.Value.Capacity, m.Claim.Value.Requested)
 }
 
 // checkClaims runs the checks of the members' PVCs, and of the PVCs that no member uses.

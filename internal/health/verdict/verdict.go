@@ -12,8 +12,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// Users and scripts need one word for the state of a cluster. Only a lost quorum, a split or corrupt data make a cluster Unhealthy. While
-// quorum holds, any other problem makes the cluster Degraded, even if the finding is critical.
+// Users and scripts need one word for the state of a cluster. Only a lost quorum, a split, or corrupt or missing data make a cluster
+// Unhealthy. While quorum holds, any other problem makes the cluster Degraded, even if the finding is critical.
 
 // Verdict summarises the health of a cluster.
 type Verdict string
@@ -23,7 +23,7 @@ const (
 	Healthy Verdict = "Healthy"
 	// Degraded means that quorum holds, but something is wrong or a member is unknown.
 	Degraded Verdict = "Degraded"
-	// Unhealthy means that quorum is lost, the cluster is split, or data is corrupt.
+	// Unhealthy means that quorum is lost, the cluster is split, data is corrupt, or a stopped cluster has lost PVCs.
 	Unhealthy Verdict = "Unhealthy"
 	// Unknown means that the quorum depends on members that could not be observed, or that etcd could not be queried.
 	Unknown Verdict = "Unknown"
@@ -85,6 +85,10 @@ func Summarize(fs *facts.Facts, count *quorum.Count, findings []finding.Finding)
 		}
 		if i := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Code == finding.ClaimMissing && f.Subject == "" }); i >= 0 {
 			message += "; " + findings[i].Message
+			// Under whenScaled: Delete, the user has chosen to give up the data.
+			if h := fs.Cluster.Hibernation; h != nil && !h.DeletesClaims {
+				return Summary{Verdict: Unhealthy, Reason: finding.ClaimMissing, Message: message}
+			}
 		}
 		return Summary{Verdict: Hibernated, Message: message}
 	}

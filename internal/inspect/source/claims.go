@@ -88,6 +88,7 @@ func (b *builder) readHibernation(c *cluster) *model.Hibernation {
 	}
 	if c.set != nil {
 		h.InitialMembers = c.set.settings().initialMembers
+		h.DeletesClaims = c.set.Spec.Value.ClaimRetention.Value.WhenScaled.Value == "Delete"
 	}
 	return h
 }

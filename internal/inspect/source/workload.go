@@ -225,6 +225,9 @@ type statefulSetObject struct {
 			Spec lax[podSpec] `json:"spec"`
 		}] `json:"template"`
 		VolumeClaimTemplates lax[[]claimTemplate] `json:"volumeClaimTemplates"`
+		ClaimRetention       lax[struct {
+			WhenScaled lax[string] `json:"whenScaled"`
+		}] `json:"persistentVolumeClaimRetentionPolicy"`
 	}] `json:"spec"`
 	Status lax[struct {
 		Conditions         lax[[]lax[condition]] `json:"conditions"`

@@ -147,7 +147,7 @@ func unreadContextCells(err error, wide bool) []string {
 }
 
 func voters(r *health.Report) string {
-	if r.Verdict == verdict.Hibernated {
+	if r.Verdict == verdict.Hibernated || r.Hibernation != nil {
 		return "0/0"
 	}
 	return fmt.Sprintf("%d/%d", r.Quorum.Healthy, r.Quorum.Voters)

@@ -87,7 +87,7 @@ func CheckReplaceable(t Target, overwrite bool) error {
 
 // CheckHold refuses to hold members unless the cluster's other members certainly form a quorum, or the cluster has no quorum to lose.
 func CheckHold(t Target, r health.Report) error {
-	if r.Verdict == verdict.Hibernated || r.Quorum.State == state.QuorumIsLost {
+	if r.Verdict == verdict.Hibernated || r.Hibernation != nil || r.Quorum.State == state.QuorumIsLost {
 		return nil
 	}
 	stopped := Names(t.Members)
