@@ -17,7 +17,10 @@ func newRollPodsType() *taskType {
 followers. The leader goes last, after leadership has moved to another voter.
 
 A member is disrupted only if the other healthy, caught-up voters form a quorum. The task moves on to the next member when the
-restarted member has been a healthy voter for some time (--soak).`,
+restarted member has been a healthy voter for some time (--soak).
+
+A changed ConfigMap or Secret does not make a pod outdated. To apply such a change, set the StatefulSet's updateStrategy to OnDelete,
+run 'kubectl rollout restart', and then run this command.`,
 		example: `  # Roll out a changed pod template, such as a new image, with the update strategy OnDelete
   kubectl etcdmember roll-pods main
 

@@ -228,14 +228,27 @@ func (o *taskCommand) run(ctx context.Context) error {
 		return &CodeError{Code: ExitRefused} // WritePlan has printed the reason
 	}
 	if p.Nothing() {
-		fmt.Fprintln(o.ErrOut, "nothing to do; no task was created")
-		o.results.outcome = document.NewOutcome(document.NothingToDo, p.End)
+		o.reportNothingToDo(ctx, p)
 		return nil
 	}
 	if o.runner != nil {
 		return o.runLocally(ctx, p)
 	}
 	return o.runByController(ctx, p)
+}
+
+// reportNothingToDo also names the task that has done the work, because a repeated job still needs the result of that task.
+func (o *taskCommand) reportNothingToDo(ctx context.Context, p document.TaskPlan) {
+	fmt.Fprintln(o.ErrOut, "nothing to do; no task was created")
+	o.results.outcome = document.NewOutcome(document.NothingToDo, p.End)
+	if t := o.same.findSucceeded(ctx); t != nil {
+		o.results.outcome.DoneBy = t.Name
+		result := advice.Plugin("rollout status").ForTask(t.Namespace, t.Name)
+		o.printMessage(o.ErrOut, "task/"+t.Name+" has carried out this request. For its result and what is left to do, run "+result.Quoted())
+	}
+	if p.IfNothingToDo != "" {
+		fmt.Fprintln(o.ErrOut, screen.SanitizeMultiline(o.route().Message(p.IfNothingToDo)))
+	}
 }
 
 // runByController asks for confirmation, creates the planned task, and follows the task.

@@ -58,6 +58,27 @@ func (s *sameTaskFinder) find(ctx context.Context) *v1alpha1.EtcdMemberTask {
 	return &all[len(all)-1]
 }
 
+// findSucceeded returns the last task that has worked on the same request, if that task has succeeded. Otherwise it returns nil.
+func (s *sameTaskFinder) findSucceeded(ctx context.Context) *v1alpha1.EtcdMemberTask {
+	if s == nil {
+		return nil
+	}
+	all, err := s.tasks.List(ctx, s.namespace, func(error) {})
+	if err != nil {
+		return nil
+	}
+	for _, t := range slices.Backward(task.On(all, s.cluster.kind, s.cluster.name)) {
+		if t.Status.Phase == v1alpha1.TaskRejected || !s.isSame(ctx, &t) {
+			continue
+		}
+		if t.Status.Phase != v1alpha1.TaskSucceeded {
+			return nil
+		}
+		return &t
+	}
+	return nil
+}
+
 // newSameTaskFinder returns the finder for a command that has read its cluster.
 func (o *taskCommand) newSameTaskFinder(c *model.Cluster) *sameTaskFinder {
 	return &sameTaskFinder{

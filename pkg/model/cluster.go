@@ -129,6 +129,8 @@ type Cluster struct {
 	Archives []Archive
 	// LastReplace is the newest finished replace task, or nil if none is known.
 	LastReplace *MemberTask
+	// FailedTasks names the newest finished task of each type, if that task has ended without verifying its changes. The keys are the types.
+	FailedTasks map[string]string `json:",omitempty"`
 	// ControllerSchema is the API schema version that the installed controller was built for, or 0 if unknown.
 	ControllerSchema int
 	// Problems say what could not be read.

@@ -85,6 +85,26 @@ func TestHelpLinks(t *testing.T) {
 	check(newPlugin())
 }
 
+// TestExitCodesOfAllCommands checks that the manual says for each command what exit code 0 proves.
+func TestExitCodesOfAllCommands(t *testing.T) {
+	page := read(t, root+"/docs/reference/exit-codes.md")
+	_, table, _ := strings.Cut(page, "\n## What 0 proves\n")
+	table, _, _ = strings.Cut(table, "\n## ")
+	isListed := func(name string) bool { return regexp.MustCompile("(?m)^\\|[^|]*`" + name + "`").MatchString(table) }
+	for _, cmd := range newPlugin().Commands() {
+		name := cmd.Name()
+		if cmd.IsAvailableCommand() && !cmd.HasSubCommands() && !isListed(name) {
+			t.Errorf("exit-codes.md has no row for %s", name)
+		}
+		hasOneMeaning := slices.Contains([]string{"plan", "act", "completion"}, name) && isListed(name)
+		for _, sub := range cmd.Commands() {
+			if sub.IsAvailableCommand() && !hasOneMeaning && !isListed(name+" "+sub.Name()) {
+				t.Errorf("exit-codes.md has no row for %s %s", name, sub.Name())
+			}
+		}
+	}
+}
+
 // TestGuideCommands checks that the plugin accepts the commands and flags in the examples of the guide and the README.
 func TestGuideCommands(t *testing.T) {
 	_, guide, _ := strings.Cut(read(t, root+"/docs/README.md"), "\n## Guide\n")

@@ -1490,3 +1490,17 @@ mutants:
   new: 'case false:'
   tests:
   - {package: ./internal/roll, run: '^TestRepairs$'}
+- rule: 12
+  description: the repeat of a failed roll succeeds without a comparison
+  file: internal/roll/engine/finish.go
+  old: ' || s.FailedBefore != ""'
+  new: ''
+  tests:
+  - {package: ./internal/roll, run: '^TestRepeatOfFailedRollVerifies$'}
+- rule: 12
+  description: the verification of a failed roll replaces volumes that the filter has not selected
+  file: internal/task/planner/verify.go
+  old: '!slices.ContainsFunc(plan.Steps, changesMember) {'
+  new: '!slices.ContainsFunc(plan.Steps[:0], changesMember) {'
+  tests:
+  - {package: ./internal/roll, run: '^TestVerificationChangesNoVolume$'}

@@ -39,6 +39,7 @@ func (s *Set) Clusters(statefulSets ...model.Key) []model.Cluster {
 		b.surroundings(c)
 	}
 	b.unfinishedTasks()
+	b.failedTasks()
 	b.filledClaims()
 	b.taskComparisons()
 	b.schedules()

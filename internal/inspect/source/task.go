@@ -112,6 +112,34 @@ func (o *memberTaskObject) task() model.MemberTask {
 	return t
 }
 
+// failedTasks adds the names of the tasks that have failed, unless a later task of the same type has succeeded.
+func (b *builder) failedTasks() {
+	var ended []*memberTaskObject
+	for i := range b.memberTasks {
+		if o := &b.memberTasks[i]; !o.isUnfinished() {
+			ended = append(ended, o)
+		}
+	}
+	slices.SortStableFunc(ended, func(x, y *memberTaskObject) int {
+		return time.Time(x.Metadata.CreationTimestamp.Value).Compare(time.Time(y.Metadata.CreationTimestamp.Value))
+	})
+	for _, o := range ended {
+		c, t := b.clusters[b.resolve(o.clusterKey())], o.task()
+		// An abort after the last member skips the same checks as a failure does.
+		isAbortedLate := t.Phase == string(v1alpha1.TaskAborted) && t.Done == t.Members
+		switch {
+		case c == nil:
+		case t.Phase == string(v1alpha1.TaskSucceeded):
+			delete(c.FailedTasks, t.Type)
+		case t.Phase == string(v1alpha1.TaskFailed), isAbortedLate:
+			if c.FailedTasks == nil {
+				c.FailedTasks = map[string]string{}
+			}
+			c.FailedTasks[t.Type] = t.Name
+		}
+	}
+}
+
 // unfinishedTasks adds the unfinished tasks and the last finished replace task to each cluster.
 func (b *builder) unfinishedTasks() {
 	for i := range b.memberTasks {

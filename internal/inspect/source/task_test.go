@@ -1,6 +1,9 @@
 package source
 
 import (
+	"fmt"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -42,5 +45,34 @@ func TestMemberTasks(t *testing.T) {
 	}
 	if d := cmp.Diff(want, clusters[0].MemberTasks); d != "" {
 		t.Errorf("tasks (-want +got):\n%s", d)
+	}
+}
+
+func TestFailedTasks(t *testing.T) {
+	// Each case lists the phases of rolls of pods, oldest first. The names of the tasks are their positions.
+	for phases, want := range map[string]string{
+		"Failed": "0", "Succeeded Failed": "1", "Failed Succeeded": "", "Failed Rejected Running": "0",
+		"Aborted": "", "Failed Aborted": "0", "AbortedLate": "0",
+	} {
+		s := &Set{}
+		objects := []string{`{"apiVersion":"druid.gardener.cloud/v1alpha1","kind":"Etcd","metadata":{"name":"main","namespace":"ns"},"spec":{"replicas":1}}`}
+		for i, phase := range slices.Backward(strings.Fields(phases)) {
+			member := "Pending"
+			if phase == "AbortedLate" {
+				phase, member = "Aborted", "Done"
+			}
+			objects = append(objects, fmt.Sprintf(`{"apiVersion":"druid.gardener.cloud/v1alpha1","kind":"EtcdMemberTask",
+				"metadata":{"name":"%d","namespace":"ns","creationTimestamp":"2026-12-01T1%[1]d:00:00Z"},
+				"spec":{"clusterRef":{"kind":"Etcd","name":"main"},"members":[{"name":"main-0"}],"config":{"rollPods":{}}},
+				"status":{"phase":%q,"members":[{"name":"main-0","phase":%q}]}}`, i, phase, member))
+		}
+		for _, text := range objects {
+			if err := s.addJSON([]byte(text), "test"); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if got := s.Clusters()[0].FailedTasks["rollPods"]; got != want {
+			t.Errorf("%s: got %q, want %q", phases, got, want)
+		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
 	"github.com/etcdmember/kubectl-etcdmember/internal/estimate"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/procedure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/state"
@@ -65,6 +66,8 @@ func buildView(c *model.Cluster, w *model.Workload, t *v1alpha1.EtcdMemberTask, 
 	b.markLostData()
 	b.markOriginalData()
 	v.SignOfDifference, v.Alarm = b.findSignOfDifference(), b.findAlarm()
+	typ, _ := task.TypeOf(t.Spec.Config)
+	v.FailedBefore = c.FailedTasks[string(typ)]
 	if c.Unmanaged != "" {
 		// No workload states the desired size, as with static pods. etcd's member list is the best substitute.
 		v.Wanted = cmp.Or(v.Membership.Voters, len(v.Members))

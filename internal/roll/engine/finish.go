@@ -44,7 +44,7 @@ func finishTask(s *state.State) *decision.Decision {
 		if d := cleanup.NextStep(s); d != nil && workload.MayResumeDruidEarly(s) {
 			return d
 		}
-		return decision.Act(step.Step{Name: step.CompareHashes}, "compare the members' data hashes at one revision")
+		return decision.Act(step.Step{Name: step.CompareHashes}, "compare the members' data hashes at one revision%s", describeFailedBefore(s))
 	}
 	if d := precondition.BeforeFinishingTask.Check(s, nil); d != nil {
 		return d
@@ -70,6 +70,9 @@ func finishTask(s *state.State) *decision.Decision {
 		}
 	}
 	done := decision.Succeed(cleanup.DescribeResult(s))
+	if s.Task.Type == view.RollPods && !s.HasMemberInPhase(v1alpha1.TaskMemberDone) {
+		done.Message += ". That does not show whether the pods use a changed ConfigMap or Secret"
+	}
 	if w := &s.Workload; s.HasEffect(effect.AppliesTemplate) && w.RollingUpdate && !w.Druid {
 		done.Message += done.Marks.Instruction(". Set updateStrategy to OnDelete before you change the template again. " +
 			"Otherwise, the StatefulSet's controller replaces pods without checking etcd")
@@ -86,13 +89,23 @@ func finishTask(s *state.State) *decision.Decision {
 	return cleanup.WithLeftovers(s, done)
 }
 
-// mustCompareLast also covers a roll that has nothing left to do. A repeated roll must not succeed while the data still differs.
+// mustCompareLast also covers a roll that has nothing left to do. A repeated roll must not succeed while the data still differs, or
+// before anything has verified the changes of a roll that has failed.
 func mustCompareLast(s *state.State) bool {
 	if s.HasMemberInPhase(v1alpha1.TaskMemberDone) {
 		return needsFinalComparison(s)
 	}
 	isRoll := slices.Contains([]view.Type{view.RollVolumes, view.RollPods, view.Upgrade}, s.Task.Type)
-	return isRoll && s.SignOfDifference != "" && !s.Hibernated
+	isInDoubt := s.SignOfDifference != "" || s.FailedBefore != ""
+	return isRoll && isInDoubt && !s.Hibernated
+}
+
+// describeFailedBefore continues the message of a comparison that is the only work of a task.
+func describeFailedBefore(s *state.State) string {
+	if s.FailedBefore == "" || s.HasMemberInPhase(v1alpha1.TaskMemberDone) {
+		return ""
+	}
+	return ", because task/" + s.FailedBefore + " has not verified its result"
 }
 
 // needsFinalComparison reports whether the members' hashes are compared at the end of the task.

@@ -36,6 +36,8 @@ type View struct {
 	LargestDB int64
 	// SignOfDifference says why the members may have different data. It is empty if there is no such sign.
 	SignOfDifference string
+	// FailedBefore names the last task of the same type, if that task has ended without verifying its changes. Otherwise it is empty.
+	FailedBefore string
 	// Alarm is any alarm that a member reports, even for a removed member. It is empty if there is none.
 	Alarm string
 	// Operation describes a change that another component is making to the cluster. It is empty if there is none.

@@ -18,6 +18,8 @@ type Outcome struct {
 	// Rule is the number of the safety rule that refuses the command, or 0.
 	Rule      int    `json:"rule,omitempty"`
 	OtherTask string `json:"otherTask,omitempty"`
+	// DoneBy names the task that has already carried out the same request. It is empty if no such task is known.
+	DoneBy string `json:"doneBy,omitempty"`
 }
 
 // The results of an Outcome. An outcome without a more specific reason repeats its result.

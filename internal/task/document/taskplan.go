@@ -31,6 +31,8 @@ type TaskPlan struct {
 	Quota     int64 `json:"quota,omitempty"`
 	// Summary is shown instead of the steps on a terminal, and after the steps in a log. It is not part of the document, and may be nil.
 	Summary *Summary `json:"-"`
+	// IfNothingToDo has lines of advice for a user who has expected a change. It is not part of the document, and may be empty.
+	IfNothingToDo string `json:"-"`
 }
 
 // Summary describes a plan in a few lines. Covered lists the notes that these lines make redundant.

@@ -49,6 +49,10 @@ func Parse(raw []byte, file string) (document.TaskPlan, error) {
 // file name for error messages.
 func (p Planner) Replan(ctx context.Context, c *model.Cluster, saved document.TaskPlan, file string) (document.TaskPlan, error) {
 	if saved.End.Reason == reasonNoneSelected {
+		if failed := findUnverifiedRoll(c, saved.Task); failed != "" {
+			return saved, failure.Cause{Reason: "PlanOutdated"}.Refusef(
+				"the plan in %s is outdated, and nothing was changed: task/%s has not verified its result. Create a new plan", file, failed)
+		}
 		return saved, nil // The saved task lists all members only because the list cannot be empty.
 	}
 	t := saved.Task.DeepCopy()

@@ -59,6 +59,9 @@ func (p Planner) Plan(ctx context.Context, c *model.Cluster, r Request) (documen
 	if err != nil {
 		return document.TaskPlan{}, err
 	}
+	if failed := findUnverifiedRoll(c, t); len(members) == 0 && failed != "" {
+		return p.planVerification(ctx, c, t, failed)
+	}
 	if len(members) == 0 {
 		return document.NewTaskPlan(t, nil, decision.Decision{Kind: decision.KindDone, Reason: reasonNoneSelected, Message: noneSelected(r.Filter)}, p.Now()), nil
 	}
@@ -132,6 +135,7 @@ func (p Planner) simulate(ctx context.Context, c *model.Cluster, t *v1alpha1.Etc
 		}
 	}
 	planned.Summary = summarize(&described, &describedView, c, w, whyCopy, covered...)
+	planned.IfNothingToDo = adviseOnChangedConfiguration(&v)
 	if end.Kind == decision.KindWait {
 		markAsAfterWait(planned.Summary)
 	}

@@ -108,6 +108,23 @@ func testRepeatedCommands(t *testing.T, s *apiServer) {
 		}
 	})
 
+	t.Run("the task has ended", func(t *testing.T) {
+		const members = "members: [{name: main-0, phase: Done}, {name: main-1, phase: Done}, {name: main-2, phase: Done}]"
+		for _, phase := range []string{"Succeeded", "Failed"} {
+			ns := rollable(t, s, "ended-"+strings.ToLower(phase))
+			run(t, "roll-volumes main --renew --yes --wait=false -n "+ns).Contains(t, 0)
+			name := s.tasks(t, ns)[0].Name
+			e2e.NoError(t, s.report(t.Context(), ns, name, "{phase: "+phase+", "+members+"}"))
+			r := run(t, "roll-volumes main --created-before=2020-01-01 --yes --wait=false -o json -n "+ns)
+			if phase == "Succeeded" {
+				r.Contains(t, 0, `"doneBy": "`+name+`"`, "rollout status task/"+name)
+				wantSchema(t, "outcome", r.Stdout)
+			} else if r.Contains(t, 0, `"kind": "EtcdMemberTask"`); strings.Contains(r.Stdout, `"renew"`) {
+				t.Errorf("the task that verifies the result would replace the volumes:\n%s", r.Stdout)
+			}
+		}
+	})
+
 	t.Run("a restore", func(t *testing.T) {
 		ns, dir := rollable(t, s, "restoring"), t.TempDir()
 		for name, content := range map[string]string{"first.db": "data", "copy.db": "data", "other.db": "other"} {
