@@ -145,6 +145,8 @@ func (d *document) whole() ([]byte, bool) {
 type parser struct {
 	*reader
 	file string
+	// isMeant is true if the start of the file resembles Kubernetes objects.
+	isMeant bool
 	// n is the number of values that were read. undo discards the objects of the current value.
 	n    int
 	undo func()
@@ -153,8 +155,8 @@ type parser struct {
 }
 
 // documents reads a stream of YAML or JSON documents. If an error occurs, the earlier documents are kept.
-func (r *reader) documents(f file, s *scanner) error {
-	p := &parser{reader: r, file: f.name}
+func (r *reader) documents(f file, s *scanner, isMeant bool) error {
+	p := &parser{reader: r, file: f.name, isMeant: isMeant}
 	logs := r.logs
 	for r.nextDocument(f, s) {
 		if err := p.document(s); err != nil {
@@ -241,7 +243,15 @@ func (p *parser) document(s *scanner) error {
 	if known := explain(p.file, text, line); known != nil && small {
 		return known
 	}
-	if errors.As(err, &bad) {
+	isFault := errors.As(err, &bad)
+	mayBeMangled := p.isMeant && small && !errors.Is(err, io.ErrUnexpectedEOF)
+	if mayBeMangled && (!isFault || bad.foreign) {
+		if known := explainTicket(p.file, text, line); known != nil {
+			known.foreign = isFault // A directory may have other files that only resemble objects.
+			return known
+		}
+	}
+	if isFault {
 		return bad
 	}
 	if syntax, ok := errors.AsType[*jsontext.SyntacticError](err); ok {

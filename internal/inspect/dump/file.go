@@ -67,7 +67,7 @@ var (
 	objectsBegin = regexp.MustCompile(`^(\s|---|#.*\n|Pulled: .*\nDigest: .*\n|` + prompt + `\n|` + kubectlFailure + `.*\n)*` +
 		`(\{\s*"(apiVersion|kind|items|metadata)"\s*:|(apiVersion|kind|items):|` + logBegins + `|NAME: .*\nLAST DEPLOYED: )`)
 	// typeField matches text that is apparently meant to contain objects, at any position.
-	typeField = regexp.MustCompile(`(?m)(^[-\s]*|[{,]\s*)"?(apiVersion|items|kind)"?\s*:`)
+	typeField = regexp.MustCompile(`(?m)(^[-\s]*|[{,]\s*)(["“]|&quot;)?(apiVersion|items|kind)(["”]|&quot;)?\s*:`)
 	// logLine matches the start of a line from a logger, a stack trace, a container runtime or 'kubectl logs --prefix'.
 	logLine = regexp.MustCompile(`(?m)^(\{"(level|ts|time|log)":|\[pod/|(time|level)=|[IWEF]\d{4} \d\d:|\t\S+\.go:\d+ \+0x|` +
 		`(\x1b\[[0-9;]*m|\w+ | )*(\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d)`)
@@ -131,7 +131,7 @@ func (r *reader) text(f file, head []byte, text *bufio.Reader) error {
 	if !r.checkSizeLimit(f.size - int64(2*(headSize+text.Size()))) { // the buffered bytes are already counted
 		return r.end
 	}
-	err := r.documents(f, &scanner{from: text})
+	err := r.documents(f, &scanner{from: text}, meant)
 	var bad *fault
 	otherText := !meant && !binary
 	if errors.As(err, &bad) && otherText && explain(f.name, head, 1) == nil && !bytes.Contains(head, []byte(`"metadata"`)) {
