@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -32,4 +33,16 @@ func GrantSecrets(cluster model.Key, message string, others []string) (denied st
 	}
 	bind := Kubectl("create rolebinding", role, "--role="+role, "--serviceaccount="+account)
 	return denied, []Command{create.In(cluster.Namespace), bind.In(cluster.Namespace)}
+}
+
+// PreferClientCertificate returns the sentences that precede a request for permission to read a Secret, if that Secret has the server's private
+// key. Otherwise it returns an empty string.
+func PreferClientCertificate(c *model.Cluster, secret string) string {
+	isChosen := c.Access.ClientSecret == secret && !c.Access.ClientFound
+	canAnnotate := c.Key.Kind == model.KindStatefulSet && c.Unmanaged == ""
+	if secret == "" || secret != c.Access.ServerSecret || isChosen || !canAnnotate {
+		return ""
+	}
+	return "Secret " + secret + " has the server's private key. If another Secret has a client certificate and the CA, name that Secret with " +
+		AnnotateSet(c.Key, v1alpha1.AnnotationClientTLSSecret+"=SECRET").Quoted()
 }

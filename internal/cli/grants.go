@@ -119,6 +119,9 @@ func (o *taskOptions) findMissingGrants(ctx context.Context, c *model.Cluster) (
 			used = needsLogin
 		}
 		if apierrors.IsForbidden(err) && used && (o.grant || slices.ContainsFunc(c.Members, denied)) {
+			if better := advice.PreferClientCertificate(c, name); better != "" {
+				o.warn("%s", better)
+			}
 			o.warnOfUncheckedGrant(controller, c.Key.Namespace, name)
 		}
 		add(g, err, asksMembers && used)

@@ -27,6 +27,7 @@ func (c *Controller) AccessGrant(ctx context.Context, client dynamic.Interface, 
 	if g == nil {
 		return nil, err
 	}
+	g.Warning = advice.PreferClientCertificate(cluster, name)
 	data, a := secretData(ctx, client, cluster.Key.Namespace, name), cluster.Access
 	if !hasCAKey(data) {
 		return g, nil
@@ -38,7 +39,8 @@ func (c *Controller) AccessGrant(ctx context.Context, client dynamic.Interface, 
 		}
 	}
 	g.Warning = fmt.Sprintf("Secret %s also has the private key of a CA, so whoever may read it can issue certificates. "+
-		"The controller does not need that key: prefer a Secret without it (docs/reference/query-members.md#tls)", name)
+		"The controller does not need that key: prefer a Secret without it (docs/reference/query-members.md#tls)", name) +
+		advice.Prefixed(". ", g.Warning)
 	return g, nil
 }
 

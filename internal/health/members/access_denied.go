@@ -64,7 +64,8 @@ func (ev *Evaluator) evaluateUnobserved(m *state.Member) state.Vote {
 	m.Basis, m.Role = model.SourcePod, ev.readLeaseRole(*m.Member)
 	message, next := ev.Route.Message(m.Ready.Value.Message), advice.Steps(nil)
 	if secret, grant := advice.GrantSecrets(ev.Cluster.Key, message, ev.Cluster.Access.Secrets()); grant != nil {
-		message = "the controller lacks permission to get Secret " + secret + ", which is needed to query etcd"
+		message = "the controller lacks permission to get Secret " + secret + ", which is needed to query etcd" +
+			advice.Prefixed(". ", advice.PreferClientCertificate(&ev.Cluster, secret))
 		next = advice.Do("grant the controller that permission", grant...)
 	}
 	// etcd is ready on a working node, and has not denied access. The network between the controller and the pod is the remaining suspect.

@@ -50,7 +50,11 @@ func explainFailedQuery(fs *facts.Facts) (message string, next advice.Steps) {
 	case l.Cure != "":
 		return message, advice.Do(fs.Route.Message(l.Cure))
 	case l.Forbidden && isDenied:
-		return notQueried + ": you may not " + denied.String(), advice.Do("ask an administrator for that permission")
+		ask := "ask an administrator for that permission"
+		if better := advice.PreferClientCertificate(&fs.Cluster, denied.Name); better != "" {
+			ask = "avoid that permission if you can. " + better + ". Otherwise, " + ask
+		}
+		return notQueried + ": you may not " + denied.String(), advice.Do(ask)
 	case l.NoCredentials && fs.Cluster.Unmanaged == "" && fs.Cluster.Key.Kind == model.KindStatefulSet:
 		return message, advice.Do("give a client certificate with --cert and --key. Only --live searches the namespace's Secrets for one")
 	}

@@ -153,7 +153,13 @@ func (l *Querier) readTLS(ctx context.Context, c *model.Cluster) (etcd.TLSPEM, e
 		})
 	}
 	wg.Wait()
-	return pem, cmp.Or(caErr, certErr)
+	err := cmp.Or(caErr, certErr)
+	if unread, ok := errors.AsType[*unreadError](err); ok && apierrors.IsForbidden(err) {
+		if better := advice.PreferClientCertificate(c, unread.name); better != "" {
+			unread.advice = better + ". Otherwise, " + unread.advice
+		}
+	}
+	return pem, err
 }
 
 // nameAnyCA returns the advice that is appended to the error for an unknown CA.
@@ -214,13 +220,25 @@ func (l *Querier) get(ctx context.Context, kind, namespace, name, flags string, 
 		case apierrors.IsNotFound(err):
 			advice = "check its name"
 		}
-		return fmt.Errorf("can't read %s %s/%s; %s: %w", kind, namespace, name, advice+l.withFlags(", or give "+flags+" on the command line"), err)
+		return &unreadError{kind, namespace, name, advice + l.withFlags(", or give "+flags+" on the command line"), err}
 	}
 	if err := json.Unmarshal(raw, into); err != nil {
 		return fmt.Errorf("can't parse %s %s/%s; give %s on the command line: %w", kind, namespace, name, flags, err)
 	}
 	return nil
 }
+
+// unreadError says that the API server has not returned a Secret or a ConfigMap.
+type unreadError struct {
+	kind, namespace, name, advice string
+	cause                         error
+}
+
+func (e *unreadError) Error() string {
+	return fmt.Sprintf("can't read %s %s/%s; %s: %v", e.kind, e.namespace, e.name, e.advice, e.cause)
+}
+
+func (e *unreadError) Unwrap() error { return e.cause }
 
 func entry(data map[string][]byte, namespace, name, key string) ([]byte, error) {
 	if len(data[key]) == 0 {
