@@ -24,10 +24,15 @@ import (
 // maxGrantsShown limits the advice for a fleet, where the same permission can be missing in hundreds of namespaces.
 const maxGrantsShown = 10
 
+// clusterScoped are the resources without a namespace that commands list.
+var clusterScoped = []string{"nodes", "namespaces", "persistentvolumes", "storageclasses", "volumeattachments", "volumesnapshotcontents"}
+
 // missingPermissions collects advice for the permissions that a command has reported as missing. It can be used concurrently.
 type missingPermissions struct {
 	mu     sync.Mutex
 	advice []string
+	// lacksAllNamespaces is true if a list of all namespaces was denied, which a role in one namespace would permit there.
+	lacksAllNamespaces bool
 	// hasOtherContexts is true if the command's own error may come from another context, which the advice would not name.
 	hasOtherContexts atomic.Bool
 }
@@ -43,7 +48,7 @@ func (m *missingPermissions) forget() {
 	if m != nil {
 		m.mu.Lock()
 		defer m.mu.Unlock()
-		m.advice = nil
+		m.advice, m.lacksAllNamespaces = nil, false
 	}
 }
 
@@ -60,6 +65,9 @@ func (f *Factory) notePermission(p advice.Permission) {
 	text = f.route().Message(text)
 	f.missing.mu.Lock()
 	defer f.missing.mu.Unlock()
+	if p.Verb == "list" && p.Namespace == "" && !slices.Contains(clusterScoped, p.Resource) {
+		f.missing.lacksAllNamespaces = true
+	}
 	if !slices.Contains(f.missing.advice, text) {
 		f.missing.advice = append(f.missing.advice, text)
 	}
@@ -93,8 +101,8 @@ func (f *Factory) noteDenials(problems []model.Problem, clusters []model.Cluster
 	}
 }
 
-// print prints the advice, in an order that does not depend on the order of the responses.
-func (m *missingPermissions) print(w io.Writer) {
+// print prints the advice, in an order that does not depend on the order of the responses. hasAllNamespaces is true if the user has passed -A.
+func (m *missingPermissions) print(w io.Writer, hasAllNamespaces bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	slices.Sort(m.advice)
@@ -104,6 +112,9 @@ func (m *missingPermissions) print(w io.Writer) {
 	}
 	if more := len(m.advice) - len(shown); more > 0 {
 		fmt.Fprintf(w, "The advice for %s is not shown.\n", plural.Of(more, "more permission"))
+	}
+	if hasAllNamespaces && m.lacksAllNamespaces {
+		fmt.Fprintln(w, "If you have access to only some namespaces, replace -A with -n NAMESPACE.")
 	}
 }
 

@@ -121,7 +121,7 @@ func Main(ctx context.Context, f *Factory, args []string) int {
 	cmd := NewRootCommand(f)
 	cmd.SetArgs(args)
 	f.guide = f.guideFor(cmd, args)
-	err := cmd.ExecuteContext(ctx)
+	ran, err := cmd.ExecuteContextC(ctx)
 	if err == nil && out.err != nil {
 		err = fmt.Errorf("can't write the output: %w", out.err)
 	}
@@ -136,7 +136,8 @@ func Main(ctx context.Context, f *Factory, args []string) int {
 	if !f.missing.hasOtherContexts.Load() {
 		f.noteDenial(err)
 	}
-	f.missing.print(f.ErrOut)
+	hasAllNamespaces, _ := ran.Flags().GetBool("all-namespaces") // Not every command has the flag.
+	f.missing.print(f.ErrOut, hasAllNamespaces)
 	return exitCode(err)
 }
 

@@ -128,6 +128,9 @@ func TestStatus(t *testing.T) {
 	ns := s.Namespace(t, "status")
 	s.adopted(t, ns, "main")
 	t.Run("forbidden", func(t *testing.T) {
+		for _, command := range []string{"status", "clusters", "doctor"} {
+			s.plugin(t, command, "-A", "--as=nobody").Contains(t, 2, "replace -A with -n NAMESPACE")
+		}
 		s.plugin(t, "status", "-n", ns, "--as=nobody").WithoutGrants().Want(t, 2, "", lines(`error: can't list EtcdMembers in namespace status: etcdmembers.druid.gardener.cloud is forbidden: User "nobody" cannot list resource "etcdmembers" in API group "druid.gardener.cloud" in the namespace "status"; request the permission from an administrator, or use another user with --context or --as`))
 		s.plugin(t, "status", "main", "-n", ns, "--as=nobody").WithoutGrants().Want(t, 2, "", lines(`error: can't list EtcdMembers in namespace status: etcdmembers.druid.gardener.cloud is forbidden: User "nobody" cannot list resource "etcdmembers" in API group "druid.gardener.cloud" in the namespace "status"; request the permission from an administrator, or use another user with --context or --as`))
 		s.plugin(t, "describe", "main-0", "-n", ns, "--as=nobody").WithoutGrants().Want(t, 2, "", lines(`error: can't list EtcdMembers in namespace status: etcdmembers.druid.gardener.cloud is forbidden: User "nobody" cannot list resource "etcdmembers" in API group "druid.gardener.cloud" in the namespace "status"; request the permission from an administrator, or use another user with --context or --as`))
