@@ -8,6 +8,9 @@ import (
 // anyFault stands for all lasting faults.
 const anyFault = "any"
 
+// whileControllerIsStopped stands for all lasting faults that begin after the controller has stopped.
+const whileControllerIsStopped = "any while the controller is stopped"
+
 // repairOf returns the name under which a blind spot lists the repair of a fault.
 func repairOf(fault string) string { return "repair of " + fault }
 
@@ -17,6 +20,7 @@ const logsCountFor = 10 * time.Minute
 // blindSpot names reporters that cannot report faults, because their input lacks the fact. docs/reference/status.md shows
 // the table. The judge requires a right report everywhere else.
 type blindSpot struct {
+	// faults is nil if the judge does not cause the fault.
 	faults []string
 	// setups is nil if the reporters are blind in every setup.
 	setups    []Setup
@@ -47,6 +51,36 @@ var blindSpots = []blindSpot{
 	{
 		[]string{"backups-stopped"}, nil, []string{"EtcdMembers", "alerts"},
 		"scheduled snapshots have stopped", "EtcdMembers; alerts without kube-state-metrics", "The controller does not watch CronJobs.",
+	},
+	{
+		[]string{whileControllerIsStopped}, nil, []string{"status", "status as viewer", "doctor as viewer", "doctor -f", "EtcdMembers", "alerts"},
+		"any, after the controller has stopped, without agents",
+		"EtcdMembers and alerts. For up to five minutes, `status`, `clusters`, `doctor -A`, `report`, and `doctor` if it cannot query",
+		"These reports use the last published status while it counts as current.",
+	},
+	{
+		nil, nil, nil,
+		"a certificate that expires soon, with a current published status",
+		"all but `doctor` without `-A`, and `--live`",
+		"Only a query shows certificates.",
+	},
+	{
+		nil, nil, nil,
+		"a nearly full volume, without agents",
+		"EtcdMembers; alerts without the kubelet's metrics; all reports if other files fill the volume",
+		"Nobody measures the free space. The plugin estimates it from the size of the database.",
+	},
+	{
+		nil, nil, nil,
+		"PVCs lost at zero replicas",
+		"EtcdMembers, alerts",
+		"The controller does not check the PVCs of a stopped cluster.",
+	},
+	{
+		nil, nil, nil,
+		"all PVCs lost at zero replicas, without EtcdMembers",
+		"all but `doctor`, which needs retained volumes and permission to list them",
+		"Only the archives show that the cluster has had data.",
 	},
 }
 

@@ -39,7 +39,11 @@ func (o output) lastLine() string {
 func (r *run) plugin(ctx context.Context, args ...string) output {
 	var stdout, stderr bytes.Buffer
 	r.logf("$ kubectl etcdmember %s", strings.Join(args, " "))
-	code := r.product.Plugin(ctx, &stdout, io.MultiWriter(&stderr, r.log), append([]string{"-n", r.ns}, args...)...)
+	global := []string{"-n", r.ns}
+	if r.server != "" {
+		global = append(global, "--server="+r.server)
+	}
+	code := r.product.Plugin(ctx, &stdout, io.MultiWriter(&stderr, r.log), append(global, args...)...)
 	if !slices.Contains(args, "-o") {
 		r.logf("exit code %d\n%s", code, &stdout)
 	}

@@ -67,7 +67,7 @@ func install(t *testing.T, dir string, flags ...string) Product {
 		return l.ProgramImage(t, filepath.Join(dir, name), fmt.Sprintf("x%08x", crc32.ChecksumIEEE([]byte(dir))))
 	}
 	controller, agent := image("etcdmember-controller"), image("etcdmember-agent")
-	p.AgentImage = agent
+	p.AgentImage, p.ControllerNamespace = agent, func(string) string { return "etcdmember-system" }
 	t.Cleanup(func() { run("uninstall", "--abort-tasks", "--yes") })
 	run(append([]string{"install", "--image=" + controller, "--agent-image=" + agent, "--read-secrets", "--force-conflicts", "--allow-downgrade"}, flags...)...)
 	if err := l.AwaitPolicies(); err != nil {

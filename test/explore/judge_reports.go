@@ -13,6 +13,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -28,6 +30,17 @@ const (
 	Agents  Setup = "agents"
 	Druid   Setup = "druid"
 )
+
+// Conditions make the reporters' work harder. The zero value is a running controller and a fast route.
+type Conditions struct {
+	// StoppedController stops the controller just before each fault, so that the published status is current and wrong.
+	StoppedController bool
+	// SlowRoute sends the reporters' requests through a slow proxy, and leaves --member-timeout at its default.
+	SlowRoute bool
+}
+
+// QueryFaults are the lasting faults that matter under Conditions, because a query decides the report.
+var QueryFaults = []string{"member-crashed", "member-hung", "member-disconnected", "quorum-lost", "quota-full"}
 
 // Roll stands in a list of lasting faults for a roll of the healthy cluster, which must raise nothing.
 const Roll = "roll"
@@ -59,9 +72,11 @@ func (s Setup) cluster(faults []string) Cluster {
 }
 
 // RunReports causes the lasting faults one after the other on one cluster. Each wrong report fails the test.
-func RunReports(t *testing.T, p Product, s Setup, faults []string, log io.Writer) {
-	j := &reportJudge{run: newRun(t, p, s.cluster(faults), log), setup: s}
-	j.buildAlertsTool()
+func RunReports(t *testing.T, p Product, s Setup, c Conditions, faults []string, log io.Writer) {
+	j := &reportJudge{run: newRun(t, p, s.cluster(faults), log), setup: s, conditions: c, timeout: reportTimeout}
+	if j.buildAlertsTool(); c.SlowRoute {
+		j.server, j.timeout = startSlowRoute(t, j.lab.RESTConfig().Host), defaultTimeout
+	}
 	// The role view includes the role etcdmember-viewer, which install creates.
 	j.lab.Kubectl(t, "apply", "--server-side", "--force-conflicts", "-f", e2e.RepoPath("config/rbac/viewer.yaml"))
 	j.lab.Kubectl(t, "create", "rolebinding", "viewer", "-n", j.ns, "--clusterrole=view", "--user="+j.viewer())
@@ -79,9 +94,13 @@ func RunReports(t *testing.T, p Product, s Setup, faults []string, log io.Writer
 			j.judgeRoll()
 			continue
 		}
-		metrics := j.recordMetrics()
+		metrics, startController := j.recordMetrics(), func() {}
+		if c.StoppedController {
+			startController = j.stopController()
+		}
 		heal, is := j.beginFault(name, 1)
 		j.judgeFault(name, is, metrics)
+		startController()
 		if metrics.stop(); heal == nil {
 			return
 		}
@@ -95,7 +114,29 @@ func RunReports(t *testing.T, p Product, s Setup, faults []string, log io.Writer
 // reportJudge checks the reports about one cluster.
 type reportJudge struct {
 	*run
-	setup Setup
+	setup      Setup
+	conditions Conditions
+	// timeout is the flag --member-timeout of the reporters.
+	timeout string
+}
+
+const defaultTimeout = "--member-timeout=2s"
+
+// stopController scales the cluster's controller to zero, and returns a function that starts the controller again.
+func (j *reportJudge) stopController() (start func()) {
+	namespace := j.product.ControllerNamespace(j.ns)
+	scale := func(replicas string) {
+		j.lab.Kubectl(j.t, "scale", "deployment", "-n", namespace, "-l", e2e.ControllerLabel, "--replicas="+replicas)
+	}
+	scale("0")
+	j.await("the controller has stopped", func(ctx context.Context) error {
+		pods, err := j.core.Pods(namespace).List(ctx, metav1.ListOptions{LabelSelector: e2e.ControllerLabel})
+		if err == nil && len(pods.Items) > 0 {
+			return errors.New("the controller's pod exists")
+		}
+		return err
+	})
+	return func() { scale("1") }
 }
 
 // restoreSetup creates or deletes the EtcdMembers, because a task adopts a bare cluster.
@@ -118,10 +159,11 @@ type question struct {
 // reporters return an error unless their report agrees with the truth.
 var reporters = map[string]func(*reportJudge, question) error{
 	"status":           func(j *reportJudge, q question) error { return j.askStatus(q) },
-	"doctor":           func(j *reportJudge, q question) error { return j.askVerdict(q, "doctor", reportTimeout) },
+	"doctor":           func(j *reportJudge, q question) error { return j.askVerdict(q, "doctor", j.timeout) },
 	"status as viewer": func(j *reportJudge, q question) error { return j.askAsViewer(q, "status") },
 	"doctor as viewer": func(j *reportJudge, q question) error { return j.askAsViewer(q, "doctor") },
-	"doctor --live":    func(j *reportJudge, q question) error { return j.askVerdict(q, append([]string{"doctor"}, live...)...) },
+	"doctor --live":    func(j *reportJudge, q question) error { return j.askVerdict(q, "doctor", "--live", j.timeout) },
+	"plan":             (*reportJudge).askPlan,
 	"doctor -f":        (*reportJudge).askReport,
 	"backup verify":    (*reportJudge).askSnapshot,
 	"drain":            (*reportJudge).askDrain,
@@ -152,7 +194,9 @@ func (j *reportJudge) judgeFault(name string, is truth, metrics *recording) {
 	f := lastingFaults[name]
 	q := question{&f, is, metrics}
 	j.logf("the truth is %+v", is)
-	asked := slices.DeleteFunc(names(reporters), func(reporter string) bool { return isBlind(j.setup, name, reporter) })
+	asked := slices.DeleteFunc(names(reporters), func(reporter string) bool {
+		return isBlind(j.setup, name, reporter) || (j.conditions.StoppedController && isBlind(j.setup, whileControllerIsStopped, reporter))
+	})
 	asked = j.judgeEach(name, asked, func(reporter string) time.Duration {
 		if f.isLiveAtOnce && is.hasQuorum() && strings.HasSuffix(reporter, "--live") {
 			return 0
@@ -224,7 +268,7 @@ func (j *reportJudge) askVerdict(q question, args ...string) error {
 
 // askStatus also checks the first line of the table.
 func (j *reportJudge) askStatus(q question) error {
-	args := []string{"status", reportTimeout}
+	args := []string{"status", j.timeout}
 	if err := j.askVerdict(q, args...); err != nil || !q.is.refusesWrites() {
 		return err
 	}
@@ -259,12 +303,23 @@ func (j *reportJudge) askReport(q question) error {
 	file := filepath.Join(j.t.TempDir(), "report.tar.gz")
 	args := []string{"report", setName, "-o", file}
 	if j.setup == Bare { // A report has only the evidence that the user has chosen.
-		args = append(args, live...)
+		args = append(args, "--live", j.timeout)
 	}
 	if out := j.plugin(j.ctx, args...); out.code != succeeded {
 		return fmt.Errorf("report ends with exit code %d: %s", out.code, out.lastLine())
 	}
 	return j.askVerdict(q, "doctor", "-f", file)
+}
+
+// askPlan requires that a slow route does not keep a task from the healthy cluster.
+func (j *reportJudge) askPlan(q question) error {
+	if q.fault != nil || !j.conditions.SlowRoute {
+		return nil
+	}
+	if out := j.plugin(j.ctx, "plan", "move-leader", setName); out.code != succeeded {
+		return fmt.Errorf("plan ends with exit code %d: %s%s", out.code, out.stdout, out.stderr)
+	}
+	return nil
 }
 
 // askSnapshot requires that the check of a new snapshot names the alarm that refuses writes.
@@ -297,7 +352,7 @@ func (j *reportJudge) askDrain(q question) error {
 			Answer  string
 			Members []struct{ Reasons []struct{ Message string } }
 		}
-		if err := j.read(&said, "doctor", "--drain", node, reportTimeout); err != nil {
+		if err := j.read(&said, "doctor", "--drain", node, j.timeout); err != nil {
 			return err
 		}
 		if isSafe != (said.Answer == "Yes") {

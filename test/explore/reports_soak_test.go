@@ -16,13 +16,16 @@ func TestReports(t *testing.T) {
 	tier.In(t, tier.SoakScenarios)
 	product := install(t, programs())
 	product.Rules = fromRoot(cmp.Or(os.Getenv("RULES"), "config/monitoring/rules.yaml"))
-	for _, setup := range []Setup{Bare, Adopted, Agents, Druid} {
-		t.Run(string(setup), func(t *testing.T) {
-			faults := strings.Fields(os.Getenv("FAULTS"))
-			if len(faults) == 0 {
-				faults = ReportFaults(setup)
-			}
-			RunReports(t, product, setup, faults, t.Output())
-		})
+	run := func(name string, setup Setup, c Conditions, faults []string) {
+		if selected := strings.Fields(os.Getenv("FAULTS")); len(selected) > 0 {
+			faults = selected
+		}
+		t.Run(name, func(t *testing.T) { RunReports(t, product, setup, c, faults, t.Output()) })
 	}
+	for _, setup := range []Setup{Bare, Adopted, Agents, Druid} {
+		run(string(setup), setup, Conditions{}, ReportFaults(setup))
+	}
+	run("stopped-controller", Adopted, Conditions{StoppedController: true}, QueryFaults)
+	run("slow-route", Bare, Conditions{SlowRoute: true}, QueryFaults)
+	run("slow-route-published", Adopted, Conditions{SlowRoute: true}, QueryFaults)
 }

@@ -23,6 +23,8 @@ type Product struct {
 	Plugin func(ctx context.Context, stdout, stderr io.Writer, args ...string) int
 	// Watch starts a controller for a namespace. Watch is nil if a cluster-wide controller is installed.
 	Watch func(t *testing.T, namespace string)
+	// ControllerNamespace returns where the controller for a namespace runs.
+	ControllerNamespace func(watched string) string
 	// AgentImage is the image for members with agents. The default is this checkout's image.
 	AgentImage string
 	// Rules is the path of the alert rules. The default is this checkout's file.
@@ -64,6 +66,8 @@ type run struct {
 	members  []*clientv3.Client
 	writer   *writer
 	tls      *tls.Config
+	// server replaces the API server's URL for the plugin. It is empty for the direct route.
+	server string
 	// alertsTool is the path of the program that evaluates alert rules. Only the judge for reports builds the program.
 	alertsTool string
 

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"sync"
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -32,7 +33,14 @@ func TestQuickScenarios(t *testing.T) {
 // TestReportsOfAnAlarm is one case of the judge for reports. The soak has the other faults and setups.
 func TestReportsOfAnAlarm(t *testing.T) {
 	t.Parallel()
-	explore.RunReports(t, checkedOutProduct(t), explore.Adopted, []string{"alarm-of-removed-member"}, t.Output())
+	explore.RunReports(t, checkedOutProduct(t), explore.Adopted, explore.Conditions{}, []string{"alarm-of-removed-member"}, t.Output())
+}
+
+// TestReportsFromFarAway has an alarm that only a query through a slow route can show, because the controller is stopped.
+func TestReportsFromFarAway(t *testing.T) {
+	t.Parallel()
+	conditions := explore.Conditions{StoppedController: true, SlowRoute: true}
+	explore.RunReports(t, checkedOutProduct(t), explore.Adopted, conditions, []string{"alarm-of-removed-member"}, t.Output())
 }
 
 // TestOperatorFollowsDoctor is one pair of faults for the simulated operator. The soak has the other incidents.
@@ -45,11 +53,18 @@ func TestOperatorFollowsDoctor(t *testing.T) {
 func checkedOutProduct(t *testing.T) explore.Product {
 	l := lab.Get(t)
 	e2e.Install(t, l)
+	var controllers sync.Map
 	return explore.Product{
 		Plugin:   e2e.Invocation{Kubeconfig: l.Kubeconfig()}.RunTo,
 		Patience: e2e.Settled,
 		Watch: func(t *testing.T, namespace string) {
-			e2e.StartController(t, l, e2e.ControllerOptions{Namespace: l.Namespace(t), Watches: namespace, Secrets: explore.Secrets})
+			own := l.Namespace(t)
+			controllers.Store(namespace, own)
+			e2e.StartController(t, l, e2e.ControllerOptions{Namespace: own, Watches: namespace, Secrets: explore.Secrets})
+		},
+		ControllerNamespace: func(watched string) string {
+			own, _ := controllers.Load(watched)
+			return own.(string)
 		},
 	}
 }
