@@ -49,6 +49,8 @@ func TestRepeatOfFailedRollVerifies(t *testing.T) {
 		disrupts := slices.ContainsFunc(p.Steps, func(s document.PlannedStep) bool { return s.Disrupts })
 		if !compares || disrupts || p.End.Kind != "Done" {
 			t.Errorf("%s: after a failed task, got %+v and %s, want only a comparison", name, p.Steps, p.End)
+		} else if change := p.Summary.Lines[0].Text; !strings.Contains(change, "task/earlier") {
+			t.Errorf("%s: the summary does not name the failed task: %s", name, change)
 		}
 	}
 }

@@ -104,6 +104,9 @@ func fromTo(what, from, to string) string {
 }
 
 func (s *summary) change() string {
+	if failed := s.view.FailedBefore; failed != "" && s.isOnlyComparison() {
+		return "none. The members' data is compared, because task/" + failed + " has not verified its result"
+	}
 	switch config := s.plan.Task.Spec.Config; {
 	case config.RollVolumes != nil:
 		return s.volumeChange(config.RollVolumes)
@@ -124,6 +127,13 @@ func (s *summary) change() string {
 		}
 	}
 	return strings.Join(steps, "; ")
+}
+
+// isOnlyComparison reports whether the plan does nothing but compare the members' data.
+func (s *summary) isOnlyComparison() bool {
+	return !slices.ContainsFunc(s.plan.Steps, func(p document.PlannedStep) bool {
+		return !step.Name(p.Name).Records() && step.Name(p.Name) != step.CompareHashes
+	})
 }
 
 func (s *summary) volumeChange(r *v1alpha1.RollVolumes) string {
