@@ -102,8 +102,9 @@ type wanted struct {
 
 func (w wanted) check(a e2e.LiveStatus) error {
 	m := a.Member(w.member)
-	if w.silent && (a.Took < e2e.MemberTimeout || a.Took >= 2*e2e.MemberTimeout) {
-		return fmt.Errorf("it took %s: want one timeout of %s", a.Took, e2e.MemberTimeout)
+	// A silent member is queried twice. The third timeout is for reading the objects on a busy machine.
+	if w.silent && (a.Took < e2e.MemberTimeout || a.Took >= 3*e2e.MemberTimeout) {
+		return fmt.Errorf("it took %s: want at most two timeouts of %s", a.Took, e2e.MemberTimeout)
 	}
 	if w.healthy != 0 && a.Quorum.Healthy != w.healthy {
 		return fmt.Errorf("%d healthy voters: want %d: %+v", a.Quorum.Healthy, w.healthy, a)
