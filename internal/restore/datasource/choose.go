@@ -22,7 +22,7 @@ func IsExternal(v *restore.View) bool {
 
 // IsRead reports whether a worker has read the source. The source must exist.
 func IsRead(v *restore.View) bool {
-	return !IsExternal(v) || ExternalSender(v).Maker.Made.Source || (Source(v).Revision > 0 && !Source(v).IsUnread())
+	return !IsExternal(v) || Sender(v).Maker.Made.Source || (Source(v).Revision > 0 && !Source(v).IsUnread())
 }
 
 // MemberData returns the data of the member that the user has named, or else the best data of any member. That data is the source unless IsExternal

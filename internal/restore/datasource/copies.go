@@ -150,7 +150,7 @@ func describeScheduled(v *restore.View) history.Copy {
 // describeSnapshot returns a source that only the sender's worker has read. If the worker has applied a member's WAL, the result continues
 // that member's log.
 func describeSnapshot(v *restore.View) history.Copy {
-	made := ExternalSender(v).Maker.Made
+	made := Sender(v).Maker.Made
 	d, kind := &v1alpha1.RestoreData{}, history.Snapshot
 	if wal := WALForSnapshot(v); wal != nil && made.LogEnd > 0 {
 		*d, kind = *wal, history.Volume

@@ -22,7 +22,7 @@ func Identify(v *restore.View) (_ v1alpha1.RestoreIdentity, why string) {
 	}
 	const unknown = "the source has none of this cluster's member IDs. That is expected if %s. " +
 		"Otherwise, the source belongs to ANOTHER cluster, so check where the source came from"
-	read, ours := ExternalSender(v).Maker.Made.From, collectMemberIDs(v)
+	read, ours := Sender(v).Maker.Made.From, collectMemberIDs(v)
 	theirs, newest := strings.Fields(read.IDs), NewestMemberList(v)
 	switch {
 	case v.IsFresh():

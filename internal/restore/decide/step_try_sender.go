@@ -45,7 +45,7 @@ func trySenderVolume(v *restore.View) *decision.Decision {
 // buildFromExternalSource runs the worker that receives or reads an external source, and builds the sender's new data. The worker keeps running, and
 // later sends the data to the other workers.
 func buildFromExternalSource(v *restore.View) *decision.Decision {
-	sender := datasource.ExternalSender(v)
+	sender := datasource.Sender(v)
 	if d := handleWorkerFailure(sender.Name, sender.Maker); d != nil {
 		return d
 	}

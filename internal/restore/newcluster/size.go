@@ -75,7 +75,7 @@ func CountFormerVoters(v *restore.View) int {
 // countSnapshotVoters returns the number of voters in an external source. It returns 0 if the number is unknown, or if a member's data is at least as
 // new. It also returns 0 for etcd-druid's backup, whose member list is written by the sidecar.
 func countSnapshotVoters(v *restore.View) int {
-	read := datasource.ExternalSender(v).Maker.Made.From
+	read := datasource.Sender(v).Maker.Made.From
 	isSnapshot := datasource.IsExternal(v) && !datasource.IsBackup(v)
 	if d := datasource.NewestMemberList(v); !isSnapshot || (d != nil && d.Revision >= read.Revision) {
 		return 0

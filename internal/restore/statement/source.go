@@ -43,7 +43,7 @@ func describeSource(v *restore.View) string {
 
 // describeSnapshot says what is known about a snapshot or an archived volume.
 func describeSnapshot(v *restore.View) (text string) {
-	if revision := datasource.ExternalSender(v).Maker.Made.From.Revision; revision > 0 {
+	if revision := datasource.Sender(v).Maker.Made.From.Revision; revision > 0 {
 		text = fmt.Sprintf(", which has revision %d", revision)
 	} else if a := datasource.RequestedArchive(v); a != nil && a.Data.Revision > 0 {
 		text = fmt.Sprintf(", which has at least revision %d", a.Data.Revision)
@@ -61,7 +61,7 @@ func describeSupersededBackup(v *restore.View) string {
 // describeSnapshotFile names the file that was chosen on a PVC. It also says whether the snapshot lacks writes from a WAL, and whether a
 // member's WAL was applied.
 func describeSnapshotFile(v *restore.View) string {
-	made := datasource.ExternalSender(v).Maker.Made
+	made := datasource.Sender(v).Maker.Made
 	text := advice.Prefixed(". The file is ", made.Snapshot)
 	if made.Bare {
 		text += ". The snapshot has no checksum, so only the database pages were checked. A copy of member/snap/db lacks the writes that were only in the WAL"

@@ -2,6 +2,7 @@ package history
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -31,10 +32,8 @@ func MarkAlarms(data []v1alpha1.RestoreData, known map[string][]model.Alarm) {
 			d.State, d.Alarmed = v1alpha1.RestoreDataCorrupt, new(true)
 			d.Message = "alarm CORRUPT is raised, so keys may be wrong or missing. This data is restored only if you name it"
 		// Other alarms, such as NOSPACE, do not put the keys in doubt, and are only reported.
-		case d.Message == "":
-			d.Message = "alarm " + raised[0] + " is raised"
 		default:
-			d.Message += "; alarm " + raised[0] + " is raised"
+			d.Message = strings.TrimPrefix(d.Message+"; alarm "+raised[0]+" is raised", "; ")
 		}
 	}
 }

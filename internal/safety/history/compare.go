@@ -28,15 +28,8 @@ func CompareLogs(a, b *v1alpha1.RestoreData) int {
 // compareAsSource returns a positive number if a is a better source than b. It prefers data without an alarm, then the newer log, and then a voter's
 // data.
 func compareAsSource(a, b *v1alpha1.RestoreData) int {
-	preferUnset := func(x, y *bool) int {
-		switch {
-		case isTrue(x) == isTrue(y):
-			return 0
-		case isTrue(x):
-			return -1
-		}
-		return 1
-	}
+	penalty := map[bool]int{true: 1}
+	preferUnset := func(x, y *bool) int { return penalty[isTrue(y)] - penalty[isTrue(x)] }
 	return cmp.Or(preferUnset(a.Alarmed, b.Alarmed), CompareLogs(a, b), preferUnset(a.Removed, b.Removed), preferUnset(a.Learner, b.Learner))
 }
 
