@@ -151,7 +151,7 @@ func TestNoDump(t *testing.T) {
 		{"an error", "error: the server doesn't have a resource type \"etcds\"\n", "has a message of kubectl"},
 		{"only a denial", "Error from server (Forbidden): nodes is forbidden\n", "has a message of kubectl"},
 		{"tabs", dumped[0] + "---\n" + strings.ReplaceAll(dumped[2], "  ", "\t"), "line 12 begins with a tab"},
-		{"text above the fence", "This is my cluster:\n```yaml\n" + dumped[0] + "```\n", "is not a Kubernetes object"},
+		{"text above the fence", "This is my cluster:\n```yaml\n" + dumped[0] + "```\n", "line 1 is other text"},
 		{"two encodings", dumped[0] + "a\x00p\x00i\x00", "the file contains NUL bytes"},
 		{"JSON without its end", `{"apiVersion": "v1", "kind": "List", "items": [{"kind": "Pod"`, "the file is cut off"},
 		{"a key twice", dumped[0] + "kind: Pod\n", "key \"kind\" already set"},

@@ -108,6 +108,9 @@ func typedStatefulSet(from *appsv1.StatefulSet, o *statefulSetObject) {
 	}
 	spec.ServiceName = given(from.Spec.ServiceName)
 	spec.PodManagementPolicy = given(string(from.Spec.PodManagementPolicy))
+	if retention := from.Spec.PersistentVolumeClaimRetentionPolicy; retention != nil {
+		spec.ClaimRetention.Value.WhenScaled = given(string(retention.WhenScaled))
+	}
 	spec.UpdateStrategy.Value.Type = given(string(from.Spec.UpdateStrategy.Type))
 	if rolling := from.Spec.UpdateStrategy.RollingUpdate; rolling != nil {
 		if rolling.Partition != nil {
