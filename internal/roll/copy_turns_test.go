@@ -50,14 +50,42 @@ func TestSteerCopiers(t *testing.T) {
 	} {
 		v := withEarlyCopies()
 		c.change(&v)
-		var got []string
-		for _, o := range volumecopy.Steer(procedure.NewState(&v)) {
-			got = append(got, fmt.Sprint(o.Member, "=", strings.TrimPrefix(string(o.Turn), "turn:")))
-		}
-		if strings.Join(got, " ") != c.want {
+		if got := describeOrders(&v, false); got != c.want {
 			t.Errorf("%s: the orders are %q, want %q", name, got, c.want)
 		}
 	}
+}
+
+func TestMinorityCopiesWhileWritesAreSlow(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(v *view.View)
+		want   string
+	}{
+		"three voters":     {func(*view.View) {}, "main-0=none main-2=none"},
+		"the member soaks": {func(v *view.View) { v.Members[1].Record.Released, v.Members[1].Copy.Copier = true, model.Copier{} }, "main-0=none main-2=disk"},
+		"five voters": {func(v *view.View) {
+			for _, name := range []string{"main-3", "main-4"} {
+				done := v.Members[2]
+				done.Name, done.EarlyCopy, done.Record.Phase = name, nil, v1alpha1.TaskMemberDone
+				v.Members = append(v.Members, done)
+			}
+			v.Wanted, v.Membership.Voters = 5, 5
+		}, "main-0=none"},
+	} {
+		v := withEarlyCopies()
+		c.change(&v)
+		if got := describeOrders(&v, true); got != c.want {
+			t.Errorf("%s: the orders are %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func describeOrders(v *view.View, areWritesSlow bool) string {
+	var orders []string
+	for _, o := range volumecopy.Steer(procedure.NewState(v), areWritesSlow) {
+		orders = append(orders, fmt.Sprint(o.Member, "=", strings.TrimPrefix(string(o.Turn), "turn:")))
+	}
+	return strings.Join(orders, " ")
 }
 
 func TestEarlyCopiesAreTriedFirst(t *testing.T) {

@@ -80,10 +80,17 @@ mutants:
 - rule: 25
   description: two copiers read from disks
   file: internal/roll/procedure/volumecopy/turns.go
-  old: '(current == nil || current.Record.Released)'
-  new: '(current == nil || current.Task)'
+  old: 'if current != nil && !current.Record.Released {'
+  new: 'if false {'
   tests:
   - {package: ./internal/task/executor, run: '^TestCopy$'}
+- rule: 25
+  description: a quorum copies while writes are slow
+  file: internal/roll/procedure/volumecopy/turns.go
+  old: 'place >= s.FaultTolerance()'
+  new: 'place > s.FaultTolerance()'
+  tests:
+  - {package: ./internal/roll, run: '^TestMinorityCopiesWhileWritesAreSlow$'}
 - rule: 25
   description: a copier reads while another member is down
   file: internal/roll/procedure/volumecopy/turns.go

@@ -22,6 +22,9 @@ const (
 	servedWithin = 3 * time.Second
 	// membershipEvery is the time between two reads of the member list.
 	membershipEvery = 2 * time.Second
+	// A linearizable read waits for the writes before it, so its delay shows slow writes without writing anything. slowDelay is etcd's limit for a
+	// commit. Writes count as slow for slowFor after two delayed samples in a row.
+	slowDelay, slowFor = 25 * time.Millisecond, time.Minute
 )
 
 // sample is the result of querying a cluster once.
@@ -35,6 +38,8 @@ type sample struct {
 	quorum int
 	// inconclusive means that the sample proves nothing, because the members could not be queried or are intentionally down.
 	inconclusive bool
+	// delay is the most by which a member's read took longer than that member's fastest read.
+	delay time.Duration
 }
 
 // sampler samples a cluster. Each sample takes sampleTimeout at most.
@@ -96,6 +101,22 @@ func (o *observers) follow(t *v1alpha1.EtcdMemberTask, c *model.Cluster) {
 	ob.report(t)
 }
 
+// areWritesSlow reports whether the observer of a task has recently seen clients wait for writes.
+func (o *observers) areWritesSlow(t *v1alpha1.EtcdMemberTask) bool {
+	if o == nil {
+		return false
+	}
+	o.mu.Lock()
+	ob := o.running[t.Namespace+"/"+t.Name]
+	o.mu.Unlock()
+	if ob == nil {
+		return false
+	}
+	ob.mu.Lock()
+	defer ob.mu.Unlock()
+	return o.now().Before(ob.slowUntil)
+}
+
 // stop ends the observer of a task.
 func (o *observers) stop(key string) {
 	if o == nil {
@@ -127,6 +148,9 @@ type observer struct {
 	leader                string
 	// isFailing is true if no member served in the last sample.
 	isFailing bool
+	// wasDelayed is true if a read of the last sample was slow. Writes count as slow before slowUntil.
+	wasDelayed bool
+	slowUntil  time.Time
 }
 
 // resume continues from the evidence of the task's previous observer. The time between the two observers counts as unobserved, not as a gap
@@ -173,6 +197,10 @@ func (o *observer) add(begun, ended time.Time, s sample) {
 		return
 	}
 	increase(&e.Samples)
+	if o.wasDelayed && s.delay > slowDelay {
+		o.slowUntil = ended.Add(slowFor)
+	}
+	o.wasDelayed = s.delay > slowDelay
 	if !o.lastSampleEnd.IsZero() {
 		// The duration of a sample counts as observed, but the time between samples does not.
 		if gap := begun.Sub(o.lastSampleEnd) - sampleTimeout; gap > 0 {

@@ -198,3 +198,26 @@ func TestOnlyConsecutiveFailuresCountAsNoVoters(t *testing.T) {
 		}
 	}
 }
+
+func TestWritesAreSlowAfterTwoDelayedSamples(t *testing.T) {
+	var now time.Time
+	ob := &observer{}
+	o, task := &observers{now: func() time.Time { return now }, running: map[string]*observer{"/": ob}}, &v1alpha1.EtcdMemberTask{}
+	for i, c := range []struct {
+		after, delay time.Duration
+		isSlow       bool
+	}{
+		{time.Second, time.Second, false},
+		{time.Second, 20 * time.Millisecond, false},
+		{time.Second, 30 * time.Millisecond, false},
+		{time.Second, 30 * time.Millisecond, true},
+		{59 * time.Second, 0, true},
+		{time.Second, 0, false},
+	} {
+		now = now.Add(c.after)
+		ob.add(now, now, sample{reads: 3, voters: 3, quorum: 2, delay: c.delay})
+		if got := o.areWritesSlow(task); got != c.isSlow {
+			t.Errorf("after sample %d, areWritesSlow is %t, want %t", i, got, c.isSlow)
+		}
+	}
+}

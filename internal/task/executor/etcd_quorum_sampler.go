@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"sync/atomic"
@@ -60,6 +61,8 @@ type sampledMember struct {
 	access model.Access
 	// served is when the member last served a linearizable read.
 	served time.Time
+	// fastest is the shortest time that such a read has taken, which is mostly the time of the route.
+	fastest time.Duration
 }
 
 func (s *liveSampler) update(c *model.Cluster) {
@@ -88,13 +91,19 @@ func (s *liveSampler) sample(ctx context.Context) sample {
 				unasked.Store(true)
 				return
 			}
+			begun, wasServing := time.Now(), time.Since(m.served) < servedWithin
 			if !s.read(ctx, m) {
 				return
 			}
+			took := m.served.Sub(begun)
+			m.fastest = min(cmp.Or(m.fastest, took), took)
 			status, err := m.client.Status(ctx)
 			mu.Lock()
 			defer mu.Unlock()
 			got.reads++
+			if wasServing { // A first read includes the time to connect.
+				got.delay = max(got.delay, took-m.fastest)
+			}
 			if err == nil && status.Leader != 0 {
 				got.leader = status.Leader.String()
 			}

@@ -58,7 +58,7 @@ func podBeingMoved(t *v1alpha1.EtcdMemberTask) string {
 
 // steerCopiers applies the orders for the copiers. After an error, the next pass tries again, because a member may be waiting for this pass.
 func (e *rollEngine) steerCopiers(ctx context.Context) {
-	for _, o := range volumecopy.Steer(procedure.NewState(&e.view)) {
+	for _, o := range volumecopy.Steer(procedure.NewState(&e.view), e.observers.areWritesSlow(e.t)) {
 		if err := e.copier.SteerCopier(ctx, e.t, podOf(e.c, o.Member), o.Copier, o.Turn); err != nil {
 			e.event(e.t, true, v1alpha1.TaskReasonCopying, err.Error())
 			return

@@ -1,6 +1,8 @@
 package volumecopy
 
 import (
+	"slices"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/effect"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/member"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/precondition"
@@ -23,7 +25,7 @@ type Order struct {
 }
 
 // Steer returns the changes that the copiers need. A copier that gets the disk comes last, so that no two copiers have that turn.
-func Steer(s *state.State) (orders []Order) {
+func Steer(s *state.State, areWritesSlow bool) (orders []Order) {
 	if s.Procedure == nil || !s.HasEffect(effect.CopiesVolumes) || s.Workload.Gone != "" {
 		return nil
 	}
@@ -37,7 +39,7 @@ func Steer(s *state.State) (orders []Order) {
 		if c == nil || c.UID == "" || c.Lost != "" || c.Requested != "" {
 			continue
 		}
-		switch order := (Order{m.Name, c.UID, turnOf(s, m)}); {
+		switch order := (Order{m.Name, c.UID, turnOf(s, m, areWritesSlow)}); {
 		case hasLeftCopier(s, m, c), isWorthRetrying(s, m):
 			orders = append(orders, Order{Member: m.Name, Copier: c.UID})
 		case c.Turn == "" || c.Turn == order.Turn:
@@ -51,7 +53,7 @@ func Steer(s *state.State) (orders []Order) {
 }
 
 // turnOf returns what the copier of a member may read.
-func turnOf(s *state.State, m *view.Member) model.ReadTurn {
+func turnOf(s *state.State, m *view.Member, areWritesSlow bool) model.ReadTurn {
 	current, _ := s.FindMemberInProgress()
 	isRunning := s.Task.Desired == v1alpha1.DesiredRun
 	switch {
@@ -62,9 +64,17 @@ func turnOf(s *state.State, m *view.Member) model.ReadTurn {
 	case m == current, !isRunning, isAnyMemberDown(s, m), !member.IsHealthyVoter(m):
 		return model.TurnNone
 	}
+	copying := s.Queue()
+	if current != nil && !current.Record.Released {
+		copying = slices.Insert(copying, 0, current)
+	}
+	switch place := slices.Index(copying, m); {
 	// The next member gets the disk during the soak, so that its copy is current when its turn comes.
-	if queue := s.Queue(); len(queue) > 0 && queue[0] == m && (current == nil || current.Record.Released) {
+	case place == 0:
 		return model.TurnDisk
+	// A copy from the cache still writes to a disk, and all disks of a node can share one limit. A quorum without copiers keeps its speed.
+	case areWritesSlow && place >= s.FaultTolerance():
+		return model.TurnNone
 	}
 	return model.TurnCache
 }
