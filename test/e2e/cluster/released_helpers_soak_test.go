@@ -52,7 +52,8 @@ func TestReleasedHelperPods(t *testing.T) {
 		j.Hibernate(t)
 		j.kubectl("delete", "pvc", j.Claims(j.Pods()[1])[0], j.Claims(j.Pods()[2])[0])
 		manifest := filepath.Join(t.TempDir(), "task.yaml")
-		e2e.NoError(t, os.WriteFile(manifest, []byte(j.Plugin(t, "restore", j.Ref, "--dry-run=client", "-o", "yaml").Stdout), 0o600))
+		e2e.NoError(t, os.WriteFile(manifest, fmt.Appendf(nil, `{"apiVersion": "druid.gardener.cloud/v1alpha1", "kind": "EtcdMemberTask", "metadata": {"name": %q},
+			"spec": {"clusterRef": {"kind": "StatefulSet", "name": %q}, "config": {"restore": {"source": "Survivor"}}}}`, key, j.Name), 0o600))
 		task := j.kubectl("create", "-f", manifest, "-o", "name")
 		confirm := func() { j.kubectl("patch", strings.TrimSpace(task), "--type=merge", "-p", `{"spec":{"finish":true}}`) }
 		if j.awaitTask(".status.reason", v1alpha1.TaskReasonFinishNotConfirmed); isConfirmed {
