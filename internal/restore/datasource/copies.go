@@ -193,6 +193,7 @@ func RequestedFrom(v *restore.View) string {
 			return path.Join("pvc", r.ClaimName, path.Dir(r.Path))
 		}
 		return path.Join("pvc", r.ClaimName, r.Path)
+	default:
+		return cmp.Or(v.SnapshotLocation, "SNAPSHOT")
 	}
-	return cmp.Or(v.SnapshotLocation, "SNAPSHOT")
 }

@@ -51,9 +51,17 @@ func TestReleasedHelperPods(t *testing.T) {
 		j.put(key, j.Pods()[0])
 		j.Hibernate(t)
 		j.kubectl("delete", "pvc", j.Claims(j.Pods()[1])[0], j.Claims(j.Pods()[2])[0])
+		members := j.kubectl("get", "etcdmembers", "-o", `go-template={{range .items}}{name: {{.metadata.name}}, uid: "{{.metadata.uid}}"}, {{end}}`)
 		manifest := filepath.Join(t.TempDir(), "task.yaml")
-		e2e.NoError(t, os.WriteFile(manifest, fmt.Appendf(nil, `{"apiVersion": "druid.gardener.cloud/v1alpha1", "kind": "EtcdMemberTask", "metadata": {"name": %q},
-			"spec": {"clusterRef": {"kind": "StatefulSet", "name": %q}, "config": {"restore": {"source": "Survivor"}}}}`, key, j.Name), 0o600))
+		e2e.NoError(t, os.WriteFile(manifest, fmt.Appendf(nil, `
+apiVersion: druid.gardener.cloud/v1alpha1
+kind: EtcdMemberTask
+metadata: {name: %s}
+spec:
+  clusterRef: {kind: StatefulSet, name: %s}
+  members: [%s]
+  config: {restore: {source: Survivor, archive: {mode: RetainVolume}}}
+`, key, j.Name, members), 0o600))
 		task := j.kubectl("create", "-f", manifest, "-o", "name")
 		confirm := func() { j.kubectl("patch", strings.TrimSpace(task), "--type=merge", "-p", `{"spec":{"finish":true}}`) }
 		if j.awaitTask(".status.reason", v1alpha1.TaskReasonFinishNotConfirmed); isConfirmed {

@@ -383,7 +383,7 @@ func TestRestoreFile(t *testing.T) {
 	e2e.NoError(t, errors.Join(err, out.Close()))
 	r.etcd.LoseClaim(t, 0)
 	r.refused(t, v1alpha1.TaskReasonNoSource)
-	r.restore(t, "", id, "--from", "file="+file)
+	r.restore(t, "", id, "--from", "file="+file, "--allow-data-loss") // nothing proves that the file has the writes of the scheduled snapshot
 	r.finish(t, w)
 
 	id = r.identity(t)
