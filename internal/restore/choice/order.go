@@ -20,10 +20,10 @@ func (c Choice) listCandidates() []history.Copy {
 	v := c.view
 	var stopped, others, serving []history.Copy
 	for _, o := range datasource.Copies(v) {
-		hasData := hasWrites(o.RestoreData) || (o.IsUnread() && o.Kind != history.Volume)
+		hasData := !o.IsBlank() && (hasWrites(o.RestoreData) || (o.IsUnread() && o.Kind != history.Volume))
 		switch isSource := c.isSource(o); {
 		case isSource && (o.Kind == history.Scheduled || (o.Kind == history.Archive && o.IsUnread())): // The source describes this copy better.
-		case !isSource && (!hasData || o.From == "" || o.IsBlank() || !counts(v, o)):
+		case !isSource && (!hasData || o.From == "" || !counts(v, o)):
 		case o.Kind != history.Volume:
 			others = append(others, o)
 		case !isSource && datasource.NewestOfSide(v, o.RestoreData) != o.RestoreData:
@@ -72,7 +72,8 @@ func sortTwins(sides []history.Copy) {
 func covers(a, b history.Copy) bool {
 	// A member that runs without a quorum reports only its committed entries, and its WAL may have more.
 	isWALUnread := b.IsRunning() && b.DataPath == "" && !restore.IsTrue(b.Served)
-	return history.Contains(a, b) || (a.Kind == history.Volume && history.AwaitsStop(a, b) && (a.IsRunning() || !isWALUnread))
+	isComparedLater := a.Kind == history.Volume && history.AwaitsStop(a, b) && (a.IsRunning() || !isWALUnread)
+	return isComparedLater || history.Contains(a, b)
 }
 
 // mayContinue reports whether a copy covers another copy, or is ahead of that copy without a sign of another installation.
@@ -82,7 +83,8 @@ func mayContinue(a, b history.Copy) bool {
 	areMembers, hasStartedLater := a.Kind == history.Volume && b.Kind == history.Volume, history.HasBegunAfter(a.RestoreData, b.LastWritten())
 	wasBypassed := areMembers && !hasStartedLater && history.WasBypassed(a.RestoreData, b.RestoreData)
 	isAhead := (!b.IsUnread() || b.WrittenAt != nil) && b.Revision > 0 && a.Revision > history.MaxRevision(b.RestoreData)
-	return covers(a, b) || wasBypassed || (isAhead && (wasPeer || !history.AreSeparate(a, b)))
+	maySucceed := isAhead && (wasPeer || !history.AreSeparate(a, b))
+	return maySucceed || wasBypassed || covers(a, b)
 }
 
 // selectNewest returns the copies that no other copy covers. Each comes before the first copy that it may continue. Among equal copies, the
@@ -98,11 +100,8 @@ func (c Choice) selectNewest(all []history.Copy) (newest []history.Copy) {
 	var covered []history.Copy
 	places := map[history.Copy]int{}
 	for i, a := range all {
-		isCovered := false
-		for j, b := range all {
-			isCovered = isCovered || (j != i && covers(b, a) && (!covers(a, b) || isPreferred(j, i)))
-		}
-		if places[a] = 2*i + 1; isCovered {
+		isBetter := func(b history.Copy) bool { return b != a && covers(b, a) && (!covers(a, b) || isPreferred(slices.Index(all, b), i)) }
+		if places[a] = 2*i + 1; slices.ContainsFunc(all, isBetter) {
 			covered = append(covered, a)
 		} else {
 			newest = append(newest, a)

@@ -26,10 +26,9 @@ func countWrites(v *restore.View, source, c history.Copy, left []history.Copy) i
 	isRival := func(o history.Copy) bool {
 		return o.Record != nil && history.Contains(o, source) && !history.Contains(o, c) && !history.Contains(c, o)
 	}
+	hasHistory := source.Revision > 1 || source.Kind == history.Volume
 	switch {
-	case c.IsBackup() && !isSeparate:
-		return missing
-	case c.Kind == history.Archive && history.Contains(c, source) && !slices.ContainsFunc(left, isRival) && (source.Revision > 1 || source.Kind == history.Volume):
+	case c.IsBackup() && !isSeparate, c.Kind == history.Archive && hasHistory && history.Contains(c, source) && !slices.ContainsFunc(left, isRival):
 		return missing
 	case c.Kind != history.Volume, c.IsUnread():
 		return 0

@@ -211,7 +211,7 @@ func TestEveryTaskEnds(t *testing.T) {
 	// These make no call, or the same as a step that is walked.
 	unwalked := []step.Name{
 		step.LeaveHeld, step.NoteRevision, step.AwaitFinish, step.GiveUp, restore.RecordSurvey, restore.RecordBackup, restore.RecordMembers, restore.RecordTrial,
-		restore.ReadAsOwner, restore.ForgetPod, restore.SurveyArchives, restore.RemoveLostWorker, restore.ReleaseOldVolumes,
+		restore.ReadAsOwner, restore.ForgetPod, restore.SurveyArchives, restore.RemoveLostWorker, restore.ReleaseOldVolumes, restore.AskAboutEnds,
 	}
 	for _, step := range slices.Concat(step.Names(), slices.Collect(maps.Keys((&restoreEngine{pass: &pass{Executor: &Executor{}}}).actions()))) {
 		if !walked[step] && !step.Records() && !slices.Contains(unwalked, step) {
