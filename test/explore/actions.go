@@ -189,7 +189,8 @@ func (r *run) raiseQuota() {
 
 // advised returns the arguments of the first command of that name in doctor's findings.
 func advised(name, said string) []string {
-	command := regexp.MustCompile(`kubectl etcdmember (` + name + ` [\w/-]+(?: e-\d| [0-9a-f]{12,16}\b| -n [\w-]+| --from [\w/=.-]*\w| --[\w=-]+(?: \d\w*)?)*)`).FindStringSubmatch(said)
+	command := regexp.MustCompile(`kubectl etcdmember (?:--server \S+ )?(` + name +
+		` [\w/-]+(?: e-\d| [0-9a-f]{12,16}\b| -n [\w-]+| --from [\w/=.-]*\w| --[\w=-]+(?: \d\w*)?)*)`).FindStringSubmatch(said)
 	if command == nil {
 		return nil
 	}
