@@ -25,7 +25,7 @@ func TestJourneyPastOlderArchive(t *testing.T) {
 	j.put("new")
 	j.loseClaims()
 
-	refusal := j.run("restore "+j.Ref+" --from archive="+older+" --yes --timeout=10m", 3, "is newer than the data of archive "+older)
+	refusal := j.run("restore "+j.Ref+" --from archive="+older+" --yes --timeout=10m", 3, "is newer than archive "+older)
 	j.run(j.advised(refusal, "restore")+" --yes --timeout=10m", 0, "the cluster is restored")
 	j.Wake(t)
 	j.wantKey("new")
