@@ -47,9 +47,10 @@ var copyOutages = map[string]struct {
 	}},
 	"damaged data beside an empty restart": {cause: func(t *teller) {
 		t.current.beforeElection = len(t.current.writes)
-		t.write(2, 0, 1, 2)
+		t.age(0, 1, 2)
 		t.change(0, func(s *stored) { s.isDamaged = true })
 		t.split(len(t.current.writes) + 30)
+		t.change(1, func(s *stored) { s.compacted = s.revision() }) // Neither the logs nor the keys can be compared now.
 		t.loseClaims(2)
 		t.scale(0)
 	}},
