@@ -100,7 +100,9 @@ func (c Choice) selectNewest(all []history.Copy) (newest []history.Copy) {
 	var covered []history.Copy
 	places := map[history.Copy]int{}
 	for i, a := range all {
-		isBetter := func(b history.Copy) bool { return b != a && covers(b, a) && (!covers(a, b) || isPreferred(slices.Index(all, b), i)) }
+		isBetter := func(b history.Copy) bool {
+			return b != a && covers(b, a) && (!covers(a, b) || isPreferred(slices.Index(all, b), i))
+		}
 		if places[a] = 2*i + 1; slices.ContainsFunc(all, isBetter) {
 			covered = append(covered, a)
 		} else {

@@ -131,10 +131,20 @@ func testFailedMount(t *testing.T, v newVolumes) {
 	if m := v.oldMount(t); m == nil || !m.ReadOnly {
 		t.Errorf("the first copier mounts %+v", m)
 	}
+	// Only a pod on a node can fail to mount a volume.
+	pods := v.client.CoreV1().Pods(v.namespace)
+	copiers := e2e.MustGet[*corev1.PodList](t)(pods.List(t.Context(), metav1.ListOptions{LabelSelector: v1alpha1.LabelCopyOf}))
+	binding := &corev1.Binding{Name: copiers.Items[0].Name, Target: corev1.ObjectReference{Kind: "Node", Name: "node"}}
+	e2e.NoError(t, pods.Bind(t.Context(), binding, metav1.CreateOptions{}))
 	e2e.MustGet[*corev1.Event](t)(v.client.CoreV1().Events(v.namespace).Create(t.Context(), &corev1.Event{
 		Name: "failed", Type: corev1.EventTypeWarning, Message: `MountVolume.SetUp failed for volume "pv": /dev/sdb already mounted`,
 		InvolvedObject: corev1.ObjectReference{Namespace: v.namespace, UID: types.UID(v.readCopy(t).Copier.UID)},
 	}, metav1.CreateOptions{}))
+	e2e.NoError(t, v.clients.Mover.StartCopy(t.Context(), v.task, v.move))
+	if copier := e2e.MustGet[*corev1.Pod](t)(pods.Get(t.Context(), binding.Name, metav1.GetOptions{})); copier.DeletionTimestamp == nil {
+		t.Fatal("the first copier was not deleted")
+	}
+	e2e.NoError(t, pods.Delete(t.Context(), binding.Name, *metav1.NewDeleteOptions(0))) // No kubelet completes the deletion.
 	e2e.NoError(t, v.clients.Mover.StartCopy(t.Context(), v.task, v.move))
 	if state := v.readCopy(t); v.oldMount(t) != nil || state.Copier.Stale || !state.Claims[0].Claim.Exclusive {
 		t.Errorf("the second copier mounts %+v: %+v", v.oldMount(t), state)

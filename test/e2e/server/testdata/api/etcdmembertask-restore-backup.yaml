@@ -25,6 +25,7 @@ status:
       message: the sidecar has announced later snapshots
       revision: 98700
       keys: 1200
+      checkpoints: "98700:1a2b3c4d"
       dbSize: 40Mi
       alarms: [NOSPACE]
       takenAt: "2026-12-01T10:00:00Z"

@@ -52,6 +52,13 @@ status:
       checkpoints: "2:1a2b3c4d"
       entries: "4:2:1a2b3c4d"
       beganAt: "2026-11-01T10:00:00Z"
+      dataSince: "2026-11-01T09:59:00Z"
+      auth: 1a2b3c4d
+      compactRevision: 98000
+      logStart: 100000
+      lastCommitted: 120340
+      withoutLog: false
+      ends: {indexes: [120000], revisions: [98500], pending: false, entries: "120000:4:1a2b3c4d", checkpoints: "98500:1a2b3c4d"}
       volume: pvc-0
       member: main-0
       state: Sound
@@ -91,6 +98,8 @@ status:
     - {name: pvc-1, companions: [pvc-2], cluster: main, volumeSnapshot: false, final: true, pending: false, data: *data,
       createdAt: "2026-11-01T10:00:00Z", newMemberID: 8e9e05c52164694e, restoredClusterID: cdf818194e3a8c34,
       continuedBy: {archivedAt: "2026-11-02T10:00:00Z", volumes: [pvc-0], memberIDs: [8e9e05c52164694e], clusterIDs: [cdf818194e3a8c34]}}
+    hasArchives: true
+    consent: {source: pv/pvc-0, givenUp: [backup], proven: [pv/pvc-1]}
     emptyArchives: [pvc-3]
     continued: [pv/pvc-1]
     oldCluster: {reason: the cluster does not serve, claims: [data-old-0]}
