@@ -35,8 +35,8 @@ const (
 	ProtectsData
 	// Waits means that another finding must be resolved first. Step.Pods names the members of those findings, if they are known.
 	Waits
-	// AwaitsTask is like Waits, for a step that can be taken only when a task has ended.
-	AwaitsTask
+	// IsGeneric means that the step only tells the user where to look for a cause.
+	IsGeneric
 	// OnMachine means that the step assumes that etcd is a service or a static pod of a machine.
 	OnMachine
 	// ChangesTemplate means that the text tells or allows the user to change the pod template. A command declares its own Change.
@@ -56,10 +56,14 @@ type Step struct {
 	Commands []Command
 	Effect   Effect
 	Pods     []string
+	// Needs has the conditions that the step needs beyond those of its commands and effects. Lacks has the broken conditions for which the step waits.
+	Needs, Lacks Need
 	// Numbered is true if the step is part of a procedure. Such steps are printed on separate lines.
 	Numbered bool
 	// later is the end of Text that Steps.Later has postponed.
 	later string
+	// preparation is the part of Text that Steps.After has added.
+	preparation string
 }
 
 // Steps is an ordered list of steps. The methods return modified copies.
@@ -183,7 +187,7 @@ func (s Steps) Beginning() (_ Steps, isWhole bool) {
 
 // Reword changes the text of a step.
 func (s Step) Reword(change func(string) string) Step {
-	s.Text, s.later = change(s.Text), change(s.later)
+	s.Text, s.later, s.preparation = change(s.Text), change(s.later), change(s.preparation)
 	return s
 }
 

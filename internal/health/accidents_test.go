@@ -80,7 +80,7 @@ func TestAdvisedStopKeepsVolumes(t *testing.T) {
 	}, hasSnapshots)
 	wantAdvice(t, Judge(c, Options{Now: now}), "ClaimTerminating", "whenScaled policy is not Delete, and set replicas to 0")
 	c.Members[0].Claim.Value.Deleting, c.Members[0].Claim.Value.Volume = now, "pv-0"
-	wantAdvice(t, Judge(c, Options{Now: now}), "set replicas", "Keep the volumes", "First follow finding ClaimTerminating")
+	wantAdvice(t, Judge(c, Options{Now: now}), "set replicas", "Keep the volumes", "see finding ClaimTerminating")
 }
 
 func TestClaimTemplateAddedToRunningPods(t *testing.T) {

@@ -329,7 +329,10 @@ func repairHiddenByTask(in input) (applies bool, how string) {
 			tasks = append(tasks, waiting)
 		}
 		for _, task := range tasks {
-			isKept := func(o health.Finding) bool { return o.Code == f.Code && o.Subject == f.Subject && isRepair(o) }
+			isKept := func(o health.Finding) bool {
+				// A repair that needs the task's lock returns after the abort.
+				return (o.Code == f.Code && o.Subject == f.Subject && isRepair(o)) || (o.IsNext() && strings.Contains(o.Advice, "rollout abort task/"))
+			}
 			if applies = true; !slices.ContainsFunc(withTask(in.Cluster, task).Findings, isKept) {
 				return true, fmt.Sprintf("%s loses its repair: %s\nwith %+v", f.Code, f.Advice, task)
 			}

@@ -87,7 +87,7 @@ func TestNextStep(t *testing.T) {
 			byPods(3, serving, hung(election)), "kubectl delete pod main-2",
 		},
 		"a hung member, a member that has just restarted": {
-			byPods(3, serving, hung(""), restarted), "kubectl logs main-1",
+			byPods(3, serving, hung(""), restarted), "kubectl delete pod main-2",
 		},
 		"a task that waits for the hung member": {
 			byPods(3, serving, noSpace, hung(""), task("defragment", "Waiting", "MemberUnhealthy")), "kubectl delete pod main-2",

@@ -289,7 +289,8 @@ func TestRepairsDoNotWaitForWaitingTasks(t *testing.T) {
 			"replace sts/main main-1": byPods(3, task, endsWith(1, 1, lost)),
 			"restore sts/main":        byPods(3, task, hangs(0, ""), endsWith(1, 1, lost), endsWith(2, 1, lost)),
 		} {
-			if got := findingsOf(c, finding.PodNotRunning) + findingsOf(c, finding.QuorumLost); !strings.Contains(got, command) || strings.Contains(got, "wait for task t to end") != blocks {
+			got := findingsOf(c, finding.PodNotRunning) + findingsOf(c, finding.QuorumLost)
+			if strings.Contains(got, command) == blocks || strings.Contains(got, "wait for task t to end") != blocks {
 				t.Errorf("with a task in phase %q: %s", phase, got)
 			}
 		}

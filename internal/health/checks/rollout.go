@@ -33,6 +33,12 @@ func (ck *Checker) checkRollout(s model.StatefulSet) {
 		// rollback" in its documentation.
 		ck.found.Add(finding.RolloutPending, finding.Warning, "", "pods of an older template: "+strings.Join(old, ", ")+". etcd is not running in "+hangs+", and Kubernetes does not replace such a pod automatically",
 			ck.advisor.Pods.GuardRestart(advice.Do("if the template is correct now, delete the pod in which etcd is not running", ck.advisor.Commands.DeletePod(hangs))))
+	case failing >= 0 && ck.isUnplacedByTemplate(ck.State.At(failing)):
+		unplaced := ck.SelectMembers(func(m model.Member) bool { return m.PodState.Value.RevisionHash == s.UpdateRevision })
+		ck.found.Add(finding.RolloutFails, finding.Warning, "", "the new template fails in "+phrase.JoinNames(unplaced)+": no node accepts a pod of that template",
+			advice.Do("do not replace any other pod").Then(ck.undoRollout(s, unplaced...)))
+		ck.found.Last().Rank = finding.RankChanged
+		ck.found.SetBrief("no node accepts the new template")
 	case len(old) > 0 && failing >= 0:
 		bad := ck.State.At(failing)
 		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+". The new template fails in "+bad.Name+describeImage(bad.PodState.Value.Etcd), advice.Do("do not replace any other pod").Then(ck.undoRollout(s, *bad.Member)))
@@ -133,7 +139,7 @@ func (ck *Checker) locateRollout(s model.StatefulSet) (next, failing int) {
 			if ordinal >= s.Partition && pod.Deleting.IsZero() {
 				next = i // The members are sorted, so the highest ordinal wins.
 			}
-		case ck.isPodFailing(pod):
+		case ck.isPodFailing(pod), ck.isUnplacedByTemplate(m):
 			failing = i
 		}
 	}
@@ -146,6 +152,9 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Me
 	message := fmt.Sprintf("the new template fails in %s%s: the container %s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeContainer(bad.PodState.Value.Etcd))
 	if bad.PodState.Value.Etcd.State == "Running" {
 		message = fmt.Sprintf("the new template fails in %s%s, which has not been ready%s", bad.Name, describeImage(bad.PodState.Value.Etcd), ck.DescribeDuration(bad.PodState.Value.ReadySince))
+	}
+	if bad.IsUnscheduled() {
+		message = "the new template fails in " + bad.Name + ": no node accepts the pod"
 	}
 	cure := ck.stopRollout(s, *bad.Member)
 	left := 0
@@ -165,6 +174,19 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Me
 			"Without a readiness probe, the rollout does not wait for the failing pod", after.Name, message), cure)
 	}
 	ck.found.SetBrief("the rollout fails in " + bad.Name + ", and " + after.Name + " is next")
+	if bad.IsUnscheduled() {
+		ck.found.Last().Rank = finding.RankChanged
+	}
+}
+
+// isUnplacedByTemplate reports whether no node accepts the first pods of a new template, for a reason that the template can have.
+func (ck *Checker) isUnplacedByTemplate(m state.Member) bool {
+	s := ck.Cluster.Set.Value
+	isPlaced := func(o model.Member) bool {
+		return o.PodState.Value.RevisionHash == s.UpdateRevision && o.PodState.Value.Node != ""
+	}
+	isOwn := func(f finding.Finding) bool { return f.Subject == m.Name && f.IsUnplacedByTemplate() }
+	return s.CurrentRevision != s.UpdateRevision && ck.earlier.HasFinding(isOwn) && !ck.HasMember(isPlaced)
 }
 
 // isPodFailing reports whether the containers of a pod can't start, end again and again, or stay unready.
@@ -207,13 +229,13 @@ func (ck *Checker) stopRollout(s model.StatefulSet, bad model.Member) advice.Ste
 		return advice.Do("do not delete any other pod. Stop the rollout", stop).Then(undo)
 	}
 	return advice.Do("do not delete any other pod. Stop the rollout, undo the change, and recreate pod "+failing,
-		append([]advice.Command{stop}, ck.listUndoCommands(failing)...)...)
+		append([]advice.Command{stop}, ck.listUndoCommands(bad)...)...)
 }
 
 // undoRollout returns the advice to go back to the previous template.
-func (ck *Checker) undoRollout(s model.StatefulSet, bad model.Member) advice.Steps {
+func (ck *Checker) undoRollout(s model.StatefulSet, bad ...model.Member) advice.Steps {
 	switch {
-	case ck.HasOldTemplateSameImage(bad):
+	case ck.HasOldTemplateSameImage(bad[0]):
 		return advice.Do("make the image available, because the previous template has the same image")
 	case ck.Cluster.Key.Kind == model.KindEtcd:
 		return advice.Do("undo the change in the Etcd resource").That(advice.ChangesTemplate)
@@ -222,11 +244,15 @@ func (ck *Checker) undoRollout(s model.StatefulSet, bad model.Member) advice.Ste
 	case ck.HasEphemeralData():
 		return advice.Do("save a snapshot before you undo the rollout, because the data is on an emptyDir", ck.advisor.Connection.SaveAnySnapshot())
 	}
-	return advice.Do("undo the rollout", ck.listUndoCommands(bad.Pod)...)
+	return advice.Do("undo the rollout", ck.listUndoCommands(bad...)...)
 }
 
-// listUndoCommands returns the commands that go back to the previous template. They also delete the failing pod, which Kubernetes does not
+// listUndoCommands returns the commands that go back to the previous template. They also delete the failing pods, which Kubernetes does not
 // always replace.
-func (ck *Checker) listUndoCommands(failing string) []advice.Command {
-	return []advice.Command{ck.advisor.Commands.UndoSet(), ck.advisor.Commands.DeletePod(failing).With(remedy.IgnoreNotFound)}
+func (ck *Checker) listUndoCommands(failing ...model.Member) []advice.Command {
+	var pods []string
+	for _, m := range failing {
+		pods = append(pods, m.Pod)
+	}
+	return []advice.Command{ck.advisor.Commands.UndoSet(), advice.DeletePods(ck.Cluster.Key.Namespace, pods).With(remedy.IgnoreNotFound)}
 }

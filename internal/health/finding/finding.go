@@ -37,6 +37,8 @@ type Finding struct {
 	Latency time.Duration
 	// IsAboutClock is true if the finding says that the clock of the member's node is wrong.
 	IsAboutClock bool
+	// IsUnplaced is true if the finding says why no node accepts the member's pod.
+	IsUnplaced bool
 	// Supersedes has the codes of earlier findings that this finding makes redundant. Package revise removes those findings.
 	Supersedes []Code
 }
@@ -52,6 +54,11 @@ func (f *Finding) Quote(q diagnosis.Quotation) { f.Append(diagnosis.Description{
 // IsMemberFailure reports whether this is the finding which says that a member is down. The cause is added to such a finding when it becomes known.
 func (f Finding) IsMemberFailure() bool {
 	return f.Code == PodNotRunning || f.Code == MemberNotServing || f.Code == MemberNotJoined
+}
+
+// IsUnplacedByTemplate reports whether no node accepts a member's pod, and the pod template may be the cause.
+func (f Finding) IsUnplacedByTemplate() bool {
+	return f.IsUnplaced && f.Steps.Has(advice.ChangesTemplate)
 }
 
 // CompareSeverity returns a negative number if a is worse than b, a positive number if b is worse, and otherwise 0.
@@ -86,6 +93,8 @@ const (
 	RankLogged
 	// RankObserved is for a cause that a node, a PVC, a volume or a certificate shows.
 	RankObserved
+	// RankChanged is for a change that has brought about such a cause.
+	RankChanged
 	// RankStoppedByTask is for a member that a task has stopped.
 	RankStoppedByTask
 )

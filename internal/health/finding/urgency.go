@@ -1,14 +1,12 @@
 package finding
 
+import "github.com/etcdmember/kubectl-etcdmember/internal/advice"
+
 // Urgency says how soon the advice of a finding should be followed. A higher urgency comes first.
 type Urgency int
 
 const (
-	// UrgencyNone is for a notice, and for a finding without advice.
-	UrgencyNone Urgency = iota
-	// UrgencyWaits is for advice that depends on another finding.
-	UrgencyWaits
-	UrgencyOther
+	UrgencyOther Urgency = iota
 	// UrgencyLostData is for a loss that only a person can judge. Such advice stays after it was followed, so it yields to every repair.
 	UrgencyLostData
 	UrgencyAlarm
@@ -19,19 +17,32 @@ const (
 	// UrgencyMemberDown is for what can keep a member down. If the finding's member is ready, UrgencyOther applies instead.
 	UrgencyMemberDown
 	UrgencyOutage
-	// UrgencyCostsQuorum is for members that would be a quorum if they could reach each other.
-	UrgencyCostsQuorum
 	UrgencyIntegrity
 	UrgencyProtectsData
 )
 
-var urgencies = map[Code]Urgency{}
+const (
+	// memberDown is what a member that is down takes away.
+	memberDown = advice.MembersUp | advice.Quorum
+	holdsLock  = advice.NoOtherTask | advice.FreeLock
+)
 
-// declare returns a new code.
-func declare(code Code, u Urgency) Code {
-	urgencies[code] = u
+// declaration is what is true of every finding with one code.
+type declaration struct {
+	urgency Urgency
+	breaks  advice.Need
+}
+
+var declarations = map[Code]declaration{}
+
+// declare returns a new code. breaks has the conditions that the fault can take away from the repairs of other findings.
+func declare(code Code, u Urgency, breaks advice.Need) Code {
+	declarations[code] = declaration{u, breaks}
 	return code
 }
 
-// UrgencyOf returns the urgency that is declared for a code. Package revise adjusts the urgency to the advice and to the cluster.
-func UrgencyOf(code Code) Urgency { return urgencies[code] }
+// UrgencyOf returns the urgency that is declared for a code. Package revise adjusts the urgency to the advice.
+func UrgencyOf(code Code) Urgency { return declarations[code].urgency }
+
+// BrokenBy returns the conditions that a finding with a code can break. Package revise decides whether they are broken in a cluster.
+func BrokenBy(code Code) advice.Need { return declarations[code].breaks }

@@ -39,6 +39,7 @@ func (ev *Evaluator) ExplainPendingPods(findings []finding.Finding) {
 		if o := ev.findBlocker(*m.Member); o.cause != "" {
 			f.Message = "the pod has been Pending" + ev.DescribeDuration(pod.Created) + ": " + o.cause + phrase.InBrackets("", o.details)
 			f.Brief, f.Steps, m.Message, m.IsExplained = o.cause, ev.advisor.Filter.KeepPossible(o.next), f.Message, true
+			f.IsUnplaced = pod.Node == ""
 		} else if state, next := ev.advisor.Nodes.ExplainNodeTrouble(m.Node.Value); m.Node.Value.Trouble.Type != "" {
 			f.Message += "; " + state
 			// A fatal error or an ended pod has more specific advice than the node's condition.

@@ -200,7 +200,7 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 		m.Vote = state.VoteDown
 	}
 	next := advice.Lead("remove the entry from the member list only if that member is permanently gone",
-		cp.advisor.Tasks.AfterOtherTasks(cp.advisor.Connection.RunOnMembers("remove-member", entry.ID)))
+		cp.advisor.Connection.RunOnMembers("remove-member", entry.ID))
 	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name, fmt.Sprintf("%s lists the member with ID %s, but %s. "+
 		"The entry is left over%s", teller, entry.ID, why, harm), next.That(advice.RemovesMember))
 	return m

@@ -115,7 +115,7 @@ func (cp *Comparer) reportSurplusEtcdMembers(count int) {
 	next := advice.Do("etcd no longer lists these members. Delete their EtcdMembers", prune)
 	if len(removals) > 0 {
 		next = advice.Lead("only if these members are permanently gone, remove them from etcd's member list, where they count for the quorum",
-			cp.advisor.Tasks.AfterOtherTasks(advice.Do("", removals...))).Do("Then delete their EtcdMembers", prune).That(advice.RemovesMember)
+			advice.Do("", removals...)).Do("Then delete their EtcdMembers", prune).That(advice.RemovesMember)
 	}
 	brief := fmt.Sprintf("EtcdMembers beyond the desired members: %d", count)
 	cp.found.Add(finding.MembersSurplus, finding.Warning, "", brief+stall, next)

@@ -42,7 +42,7 @@ func (cp *Comparer) reportGonePeers() bool {
 		const remove = "bring the member back. Do not restart any other member until then. Only if the member is permanently gone, remove it before you add another member"
 		peer := gone[id].Peer
 		host, _, _ := net.SplitHostPort(peer.Address) // A name that does not resolve has no port.
-		next := advice.Lead(remove, cp.advisor.Tasks.AfterOtherTasks(cp.advisor.Connection.RunOnMembers("remove-member", id))).That(advice.DiscardsData)
+		next := advice.Lead(remove, cp.advisor.Connection.RunOnMembers("remove-member", id)).That(advice.DiscardsData)
 		switch {
 		case len(cp.state.Members) < model.Quorum(len(cp.state.Members)+len(gone)):
 			// Removing a member needs a quorum too.

@@ -58,10 +58,10 @@ func (df *Defragmentation) Defragment(flags string, after advice.Steps) advice.S
 		return advice.Lead(", but first check that each member's disk has "+room+" free", df.connection.RunOnMembers("defrag", flags+" --local --free-space "+room)).Then(after)
 	case refused == "" && df.HasMember(isUnmeasurable):
 		room := df.estimateDefragSpace()
-		first := append(df.tasks.listTaskPrerequisites(), "check that each volume has "+room+" free (a second pod cannot mount the volume to measure the free space)")
+		first := []string{"check that each volume has " + room + " free (a second pod cannot mount the volume to measure the free space)"}
 		return df.tasks.after(first, df.connection.RunOnMembers("defrag", flags+" --local --free-space "+room)).Then(after)
 	case refused == "":
-		return df.tasks.after(df.tasks.listTaskPrerequisites(), df.connection.RunOnMembers("defrag", flags)).Then(after)
+		return df.connection.RunOnMembers("defrag", flags).Then(after)
 	// The remaining cases are pods for which the command would be refused, so the user runs etcdctl.
 	case compacts:
 		steps = listEtcdctlSteps("")

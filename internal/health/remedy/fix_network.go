@@ -34,7 +34,7 @@ func (nf *networkFixes) fixConnectivity(otherwise string) fix {
 		if leave := nf.waitForOthers(d); leave != nil {
 			return leave
 		}
-		return nf.originalData.saveNewest().Do(otherwise + ". Keep all volumes")
+		return nf.originalData.saveNewest().Do(otherwise + ". Keep all volumes").That(advice.IsGeneric)
 	}
 }
 

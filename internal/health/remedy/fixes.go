@@ -188,7 +188,7 @@ func (fx *Fixes) Unrecognized(d diagnosis.Diagnosis) advice.Steps {
 		return advice.Do("the pod is new, and may still be starting. Do not restart any other member. Check again in a minute")
 	}
 	return advice.Do("doctor does not recognize the cause. Keep the member's data, and do not restart any other member. " +
-		"Check what has changed recently, and search etcd's issues for any quoted error")
+		"Check what has changed recently, and search etcd's issues for any quoted error").That(advice.IsGeneric)
 }
 
 // Hung returns the advice for a member that runs, does not respond and logs no error. It returns nil if the member may still be starting.

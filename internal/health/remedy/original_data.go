@@ -81,7 +81,7 @@ func (od *OriginalData) KeepDataOf(m model.Member, younger []string) advice.Step
 		save, verb, flags = save.Do("stop all members. To do so, "+od.tasks.describeScaleToZero()), "restore", ""
 	}
 	return keep.Then(numberSteps(save.Then(advice.Lead("compare their data, and run the command that is listed for the real data. "+
-		"What the other members have written stays only on their retained volumes", od.tasks.startTask(od.tasks.listRepairPrerequisites(), verb, flags)))))
+		"What the other members have written stays only on their retained volumes", od.tasks.startTask(nil, verb, flags)))))
 }
 
 // canRestore reports whether the cluster has a StatefulSet with all data on PVCs, as a restore task needs.
@@ -99,7 +99,7 @@ func (od *OriginalData) CompareBeforeRepair(m model.Member) advice.Steps {
 	case !od.canRestore():
 		return keep.Do("compare the data with what clients expect before you repair that member").That(advice.ProtectsData)
 	}
-	plan := od.tasks.startTask(od.tasks.listRepairPrerequisites(), "plan restore", "--from "+advice.Quote("member="+m.Name))
+	plan := od.tasks.startTask(nil, "plan restore", "--from "+advice.Quote("member="+m.Name))
 	return keep.Then(advice.Lead("compare the data while the cluster keeps serving. Repair that member only if the command finds no later writes", plan))
 }
 

@@ -73,7 +73,7 @@ func (pd *Pods) isDeletionOver(warning model.Event) bool {
 func (pd *Pods) ExplainMissingPod() (why string, next advice.Steps) {
 	t := pd.Cluster.Set.Value.Trouble
 	if t.Reason == "" || pd.Now.Sub(t.Last) > createRetried || pd.isDeletionOver(t) {
-		return "", advice.Do("find out why", pd.commands.Kubectl("describe statefulset", pd.Cluster.Key.Name))
+		return "", advice.Do("find out why", pd.commands.Kubectl("describe statefulset", pd.Cluster.Key.Name)).That(advice.IsGeneric)
 	}
 	next = advice.Do("resolve that error. The StatefulSet then creates the pod")
 	if i := slices.IndexFunc(refusals, func(r refusal) bool { return strings.Contains(t.Message, r.part) }); i >= 0 {

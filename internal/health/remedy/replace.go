@@ -128,7 +128,7 @@ func (rp *Replacement) Replace(members ...model.Member) advice.Steps {
 
 // listReplacePrerequisites returns what must be done before a member can be replaced.
 func (rp *Replacement) listReplacePrerequisites(m model.Member) []string {
-	return append(rp.tasks.listRepairPrerequisites(), listEvictionPrerequisites(rp.taskChecker.checkReplacement(m))...)
+	return listEvictionPrerequisites(rp.taskChecker.checkReplacement(m))
 }
 
 // explainReplaceRefusal says why a task would refuse to replace a broken member. It ignores the preStop hook, and returns an empty string

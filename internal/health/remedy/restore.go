@@ -209,7 +209,7 @@ func (rs *Restoration) restoreFrom(verb, flags string, needsStop bool) advice.St
 	if !rs.canRestore() {
 		return advice.Do(". Keep a copy of each member's data, and start a new cluster from a snapshot (etcdutl snapshot restore)").That(advice.StartsCluster)
 	}
-	first := rs.tasks.listRepairPrerequisites()
+	var first []string
 	if rs.Cluster.NoSet {
 		first = append(first, "create the StatefulSet again, with replicas: 0")
 	}

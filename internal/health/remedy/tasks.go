@@ -27,15 +27,7 @@ func (ts *Tasks) after(first []string, next advice.Steps) advice.Steps {
 	if len(first) == 0 {
 		return next
 	}
-	if slices.ContainsFunc(ts.Cluster.MemberTasks, func(t model.MemberTask) bool { return slices.Contains(first, letTaskEnd(t)) }) {
-		next = next.That(advice.AwaitsTask)
-	}
-	return advice.Lead(", but first "+strings.Join(first, ", and "), next.Later())
-}
-
-// AfterOtherTasks continues a sentence with steps that are refused while a task is unfinished.
-func (ts *Tasks) AfterOtherTasks(next advice.Steps) advice.Steps {
-	return ts.after(ts.listTaskPrerequisites(), next)
+	return next.After(", but first " + strings.Join(first, ", and "))
 }
 
 // startTask continues a sentence with the prerequisites, and with the command that starts a task.
@@ -44,24 +36,6 @@ func (ts *Tasks) startTask(first []string, verb, flags string) advice.Steps {
 		first = slices.Concat(first, ts.listHookPrerequisites())
 	}
 	return ts.after(first, advice.Do("", ts.commands.PluginOnCluster(verb, flags)))
-}
-
-// listTaskPrerequisites returns what every task needs. Other tasks must end first, because only one task runs at a time.
-func (ts *Tasks) listTaskPrerequisites() (first []string) {
-	for _, t := range ts.Cluster.MemberTasks {
-		first = append(first, letTaskEnd(t))
-	}
-	return first
-}
-
-// listRepairPrerequisites is like listTaskPrerequisites, for replace and restore. A task that only waits makes way for these repairs.
-func (ts *Tasks) listRepairPrerequisites() (first []string) {
-	for _, t := range ts.Cluster.MemberTasks {
-		if !safety.MayGiveWay(t) {
-			first = append(first, letTaskEnd(t))
-		}
-	}
-	return first
 }
 
 // listHookPrerequisites returns what must be done before a task stops a pod whose preStop hook has an unknown effect.
@@ -89,10 +63,6 @@ func (ts *Tasks) describeScaleToZero() string {
 	return scale
 }
 
-func letTaskEnd(t model.MemberTask) string {
-	return "wait for task " + t.Name + " to end or abort that task"
-}
-
 // listEvictionPrerequisites returns what must be done before a task can evict a member.
 func listEvictionPrerequisites(failed failedPreconditions) (first []string) {
 	if failed.has(v1alpha1.TaskReasonNoStatefulSet) {
@@ -110,7 +80,7 @@ func (ts *Tasks) Roll(verb, flags string) advice.Steps {
 		return advice.Do(", using the tool that manages the members")
 	}
 	failed := ts.taskChecker.checkRestart()
-	first := append(ts.listTaskPrerequisites(), listEvictionPrerequisites(failed)...)
+	first := listEvictionPrerequisites(failed)
 	switch {
 	case failed.has(v1alpha1.TaskReasonSingleMember):
 		flags = strings.TrimSpace(flags + " --allow-downtime")

@@ -25,17 +25,20 @@ type Volumes struct {
 func (vl *Volumes) KeepEndangeredVolumes() advice.Steps {
 	all, volumes := vl.ListEndangeredVolumes()
 	warning := advice.Do("the member is about to lose its data. Do not restart any other member")
+	then := advice.Do("Then follow 'explain ClaimTerminating'")
+	if vl.IsQuorumOnTerminatingClaims() { // The steps of that page stop all members.
+		then = advice.Do("Then bind the volumes to new PVCs as 'explain ClaimTerminating' describes").Needing(advice.Restart)
+	}
+	const leave = "do not delete or restart any pod. "
 	switch {
 	case len(all) == 0:
 		return warning
 	case len(volumes) == 0:
-		return advice.Do("do not delete or restart any pod. The volume is kept, because its reclaim policy is Retain. Follow 'explain ClaimTerminating'")
-	case vl.IsQuorumOnTerminatingClaims():
-		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then bind them to new PVCs as 'explain ClaimTerminating' describes", advice.RetainVolumes(volumes...))
-	case len(all) > 1:
-		return advice.Do("do not delete or restart any pod. Keep the volumes with this command, and then follow 'explain ClaimTerminating'", advice.RetainVolumes(volumes...))
+		return advice.Do(leave + "The volume is kept, because its reclaim policy is Retain").Then(then)
+	case len(all) > 1 || vl.IsQuorumOnTerminatingClaims():
+		return advice.Do(leave+"Keep the volumes with this command", advice.RetainVolumes(volumes...)).That(advice.ProtectsData).Then(then)
 	}
-	return warning.Do("Keep the volume and its data with this command (the PVC is still deleted), and then follow 'explain ClaimTerminating'", advice.RetainVolumes(volumes...))
+	return warning.Do("Keep the volume and its data with this command (the PVC is still deleted)", advice.RetainVolumes(volumes...)).That(advice.ProtectsData).Then(then)
 }
 
 // ReleaseClaim returns the advice for a deleted PVC that only a finalizer keeps.
@@ -57,7 +60,7 @@ func (vl *Volumes) GrowVolume(m model.Member) advice.Steps {
 	if vl.Size() == 1 {
 		flags += " --allow-downtime" // The StorageClass may be unable to expand a volume that is in use.
 	}
-	grow := vl.tasks.startTask(vl.tasks.listTaskPrerequisites(), "roll-volumes", flags)
+	grow := vl.tasks.startTask(nil, "roll-volumes", flags)
 	// A volume that is tied to a node and has no CSI handle is a directory or disk of that node, which no driver can expand.
 	localVolume := c.Node != "" && c.Handle == ""
 	switch {

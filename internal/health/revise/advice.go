@@ -7,7 +7,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
 )
 
 // Advice that is right for one finding can fail or destroy data in combination with another finding. A check cannot see that, so these
@@ -18,19 +17,6 @@ func (rv *reviser) suspendProbesFirst() {
 	for i, f := range rv.findings {
 		if f.Code == finding.AlarmRaised && f.Severity == finding.Critical {
 			rv.findings[i].Steps = rv.advisor.Quota.SuspendProbes().Or(f.Steps)
-		}
-	}
-}
-
-// keepServingCluster overrides a restore as the fix for one member, if the other members hold a quorum. The fix is chosen before the
-// quorum is counted, and cannot see a quorum whose members are unready because of an alarm.
-func (rv *reviser) keepServingCluster() {
-	if rv.state.Quorum.State != state.QuorumHeld || rv.CanServe() || rv.state.IsSplit {
-		return
-	}
-	for i, f := range rv.findings {
-		if f.IsMemberFailure() && f.Steps.Has(advice.StartsCluster) && !f.Steps.Has(advice.ProtectsData) {
-			rv.findings[i].Steps = advice.Do("keep all volumes. The other members have a quorum, so follow their findings first").That(advice.Waits)
 		}
 	}
 }
@@ -75,20 +61,6 @@ func (rv *reviser) findProtection(member string) *finding.Finding {
 		}
 	}
 	return nil
-}
-
-// protectTerminatingClaims postpones other repairs while the end of a pod would delete data that the quorum needs. The commands of notices
-// are postponed too, because they are not urgent, and many of them roll the pods.
-func (rv *reviser) protectTerminatingClaims() {
-	if !rv.IsQuorumOnTerminatingClaims() {
-		return
-	}
-	for i, f := range rv.findings {
-		canWait := f.Severity == finding.Notice && f.Steps.Has(advice.UsesAPIServer)
-		if canWait || f.Steps.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster) {
-			rv.findings[i].Steps = f.Steps.Protection().Postpone("do not delete or restart any pod. First follow finding ClaimTerminating")
-		}
-	}
 }
 
 // warnOfErasingStart puts a warning before all other advice while a start would erase data. Almost every repair ends with the start of a member.

@@ -50,7 +50,8 @@ func (rv *reviser) silenceConsequences() {
 	for i, f := range rv.findings {
 		for k, cause := range rv.findings {
 			hasStep := len(cause.Steps) > 0 && !cause.Steps.Has(advice.Refers) && cause.Severity != finding.Notice
-			if k != i && hasStep && rv.followsFrom(f, cause) {
+			isAwaited := slices.ContainsFunc(rv.listObstacles(k, cause.Steps.Lacks()), func(o obstacle) bool { return slices.Contains(o.mendedBy, i) })
+			if k != i && hasStep && !isAwaited && rv.followsFrom(f, cause) {
 				rv.findings[i].Steps = nil
 				break
 			}

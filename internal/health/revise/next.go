@@ -1,96 +1,99 @@
 package revise
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
-	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Findings are sorted by how bad they are, but the worst finding often cannot be repaired first. For example, freeing a full database
 // waits for a member that hangs. Only this file chooses the next step.
 
-// chooseNext marks the finding with the most urgent advice. Of equally urgent findings, the first is nearest to the cause.
+// chooseNext marks the finding with the most urgent repair whose needs hold. A repair that lacks a condition passes its turn to the repair
+// that mends this condition. A generic check gets its turn only if no known fix can run.
 func (rv *reviser) chooseNext() {
-	next, highest := -1, finding.UrgencyNone
+	var byUrgency []int
 	for i, f := range rv.findings {
-		if u := rv.urgencyOf(f); u > highest {
-			next, highest = i, u
+		if len(f.Steps) > 0 && f.Severity != finding.Notice {
+			byUrgency = append(byUrgency, i)
 		}
 	}
-	if next >= 0 {
-		rv.findings[next].IsNext = true
+	// Of equally urgent findings, the first is nearest to the cause.
+	slices.SortStableFunc(byUrgency, func(a, b int) int { return cmp.Compare(urgencyOf(rv.findings[b]), urgencyOf(rv.findings[a])) })
+	var runnable []int
+	for _, i := range byUrgency {
+		runnable = append(runnable, rv.listRunnable(i, map[int]bool{})...)
+	}
+	switch {
+	case len(byUrgency) == 0:
+	case len(runnable) == 0: // All advice says what to wait for.
+		rv.findings[slices.Min(byUrgency)].IsNext = true
+	default:
+		first := rv.findings[runnable[0]]
+		fix := slices.IndexFunc(runnable, func(i int) bool { return rv.isGeneric(first) && rv.knowsMore(i, first) })
+		rv.findings[runnable[max(fix, 0)]].IsNext = true
 	}
 }
 
-func (rv *reviser) urgencyOf(f finding.Finding) finding.Urgency {
-	declared := finding.UrgencyOf(f.Code)
+// listRunnable returns the indexes of the findings whose repairs the user can begin for the sake of a finding.
+func (rv *reviser) listRunnable(i int, seen map[int]bool) (all []int) {
+	steps := rv.findings[i].Steps
+	if seen[i] || len(steps) == 0 {
+		return nil
+	}
+	if seen[i] = true; !steps.Has(advice.Waits | advice.Refers) {
+		return []int{i}
+	}
+	for _, o := range rv.listObstacles(i, steps.Lacks()) {
+		for _, mender := range o.mendedBy {
+			all = append(all, rv.listRunnable(mender, seen)...)
+		}
+	}
+	return all
+}
+
+// isGeneric reports whether the advice of a finding only says where to look for a cause.
+func (rv *reviser) isGeneric(f finding.Finding) bool {
+	first, _ := f.Steps.Beginning()
+	asksForQuorum := f.Code == finding.QuorumUnknown && rv.count.IsUnexplained
+	return asksForQuorum || (first.Has(advice.IsGeneric|advice.ReadsLog) && !first.Has(advice.ProtectsData))
+}
+
+// knowsMore reports whether a finding has a known fix for the outage or the members. Any diagnosed cause says more than a check of the whole cluster.
+func (rv *reviser) knowsMore(i int, check finding.Finding) bool {
+	f := rv.findings[i]
+	if f.Cause != "" && f.Rank > finding.RankUnrelated && check.Subject == "" {
+		return true
+	}
+	first, _ := f.Steps.Beginning()
+	startsTask := slices.ContainsFunc(first, func(s advice.Step) bool {
+		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return rv.advisor.Tasks.NeedsOf(c)&advice.Login != 0 })
+	})
+	repairs := startsTask || first.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster)
+	mendsCluster := slices.ContainsFunc(rv.obstacles, func(o obstacle) bool { return o.need&advice.Restart != 0 && slices.Contains(o.mendedBy, i) })
+	isKnown := f.Rank >= finding.RankLogged || mendsCluster || urgencyOf(f) == finding.UrgencyBlocksRepair || (repairs && !f.Steps.Has(advice.RemovesMember))
+	return isKnown && !rv.isGeneric(f) && urgencyOf(f) > finding.UrgencyLostData
+}
+
+// urgencyOf adjusts the declared urgency of a finding to what its repair does.
+func urgencyOf(f finding.Finding) finding.Urgency {
 	replaces := f.Steps.Has(advice.DiscardsData) && !f.Steps.Has(advice.StartsCluster|advice.FollowsCheck)
-	waits := f.Steps.Has(advice.Waits | advice.AwaitsTask | advice.Refers)
-	needsQuorum := f.Steps.Has(advice.RemovesMember) && f.Severity != finding.Critical
-	switch {
-	case len(f.Steps) == 0:
-		return finding.UrgencyNone
-	case f.Task != "" && rv.isTaskAwaited():
-		return finding.UrgencyBlocksRepair
-	case f.Severity == finding.Notice:
-		return finding.UrgencyNone
-	case waits, rv.isNeedlessCheck(f), needsQuorum && rv.state.Quorum.State != state.QuorumHeld:
-		return finding.UrgencyWaits
-	case replaces && rv.isNeededForQuorum(f.Subject):
-		return finding.UrgencyWaits
-	case f.Steps.Has(advice.ProtectsData) && !replaces, declared == finding.UrgencyProtectsData:
+	switch declared := finding.UrgencyOf(f.Code); {
+	case replaces && declared == finding.UrgencyIntegrity:
+		return declared
+	case replaces && f.Code != finding.NodeLost: // A node may come back with the member's data.
+		return finding.UrgencyNewData
+	case f.Steps.Has(advice.ProtectsData):
 		return finding.UrgencyProtectsData
-	case declared == finding.UrgencyIntegrity && !(replaces && rv.isOtherVoterDown(f.Subject)):
-		return declared
-	case rv.isCutOffFromQuorum(f):
-		return finding.UrgencyCostsQuorum
-	case declared == finding.UrgencyAlarm:
-		return declared
-	case replaces && rv.state.Quorum.State == state.QuorumHeld && f.Code != finding.NodeLost:
-		return finding.UrgencyNewData
-	case declared == finding.UrgencyIntegrity:
-		return finding.UrgencyNewData
-	case declared == finding.UrgencyLostData && !f.Steps.Has(advice.StartsCluster):
+	case declared == finding.UrgencyAlarm, declared == finding.UrgencyLostData && !f.Steps.Has(advice.StartsCluster):
 		return declared
 	case f.Severity == finding.Critical:
-		return finding.UrgencyOutage
+		return max(declared, finding.UrgencyOutage)
 	case declared == finding.UrgencyMemberDown && f.Subject != "" && f.Rank == finding.RankUnrelated:
 		return finding.UrgencyOther
+	default:
+		return declared
 	}
-	return declared
-}
-
-// isNeedlessCheck reports whether a finding only asks for a further check, although another finding knows why a member is down.
-func (rv *reviser) isNeedlessCheck(f finding.Finding) bool {
-	return f.Code == finding.QuorumUnknown && rv.count.IsUnexplained && slices.ContainsFunc(rv.findings, func(o finding.Finding) bool {
-		return o.Cause != "" && o.Rank > finding.RankUnrelated && len(o.Steps) > 0
-	})
-}
-
-// isTaskAwaited reports whether a repair can start only when a task has ended.
-func (rv *reviser) isTaskAwaited() bool {
-	return slices.ContainsFunc(rv.findings, func(f finding.Finding) bool { return f.Severity != finding.Notice && f.Steps.Has(advice.AwaitsTask) })
-}
-
-func (rv *reviser) isOtherVoterDown(name string) bool {
-	return slices.ContainsFunc(rv.state.Members, func(m state.Member) bool { return m.Name != name && m.Vote == state.VoteDown })
-}
-
-// isNeededForQuorum reports whether a member is up, and the other members that are up are too few for a quorum.
-func (rv *reviser) isNeededForQuorum(name string) bool {
-	isUp := slices.ContainsFunc(rv.state.Members, func(m state.Member) bool { return m.Name == name && m.Vote == state.VoteUp })
-	q := rv.state.Quorum
-	return isUp && q.Healthy <= q.Needed && q.Healthy < q.Voters
-}
-
-// isCutOffFromQuorum reports whether a finding is about one of enough running members for a quorum, which only fail to reach each other.
-func (rv *reviser) isCutOffFromQuorum(f finding.Finding) bool {
-	cutOff := rv.diagnoser.SelectCutOffQuorum()
-	isOwn := f.IsMemberFailure() && slices.ContainsFunc(cutOff, func(m model.Member) bool { return m.Name == f.Subject })
-	// An outage that has its own procedure, such as a scale-down, explains why the peers are missing.
-	isExplained := rv.count.ScaledDown != nil || rv.count.IsStarting || rv.isRestoring()
-	return isOwn && rv.state.Quorum.State != state.QuorumHeld && !isExplained && rv.HasWorkload()
 }

@@ -20,6 +20,8 @@ type reviser struct {
 	advisor   *remedy.Advisor
 	count     *quorum.Count
 	findings  []finding.Finding
+	// obstacles has the broken conditions, once the findings are sorted.
+	obstacles []obstacle
 }
 
 // Findings returns the final findings, worst first. It reuses the slice that it is given.
@@ -31,7 +33,7 @@ func Findings(found []finding.Finding, s *state.Cluster, count *quorum.Count, dg
 	} else {
 		rv.sortFindings()
 	}
-	rv.overrideAdvice()
+	rv.guardAdvice()
 	rv.markConsequences()
 	rv.silenceConsequences()
 	rv.warnOfBadRemoval()
@@ -56,18 +58,19 @@ func (rv *reviser) supersedeFindings() {
 	}
 }
 
-// overrideAdvice replaces advice that would fail or do harm in this cluster. A later override wins over an earlier one.
-func (rv *reviser) overrideAdvice() {
+// guardAdvice replaces advice that would do harm in this cluster, and withholds the repairs that cannot run yet.
+func (rv *reviser) guardAdvice() {
 	rv.suspendProbesFirst()
 	rv.keepFirstUndo()
-	rv.keepServingCluster()
 	rv.protectOriginalData()
-	rv.protectTerminatingClaims()
-	rv.adviseOnRoll()
-	rv.orderAlarmAndMembers()
+	rv.endAlarmByHand()
+
+	rv.obstacles = rv.findObstacles()
+	rv.withholdRepairs()
+
+	// These guards know a way around an obstacle, or a cluster to which the repairs do not apply.
 	rv.abortBlockingTask()
 	rv.adviseOnUpgrade()
-	rv.adviseOnRestore()
 	rv.adviseOnHolds()
 	rv.adviseOnHosts()
 	rv.adviseOnUnseenPods()

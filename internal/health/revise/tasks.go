@@ -120,23 +120,14 @@ var causedByRestore = []finding.Code{
 	finding.NeverPublished, finding.RolloutPending,
 }
 
-// adviseOnRestore overrides advice that would work against a running restore, or that would investigate why the members have stopped.
-func (rv *reviser) adviseOnRestore() {
-	if !rv.isRestoring() {
-		return
-	}
-	t, _ := rv.FindActiveTask()
-	for i, f := range rv.findings {
-		stopped := slices.Contains(causedByRestore, f.Code)
-		// A lost node can block the restore too, so the user still needs the advice about the node.
-		interferes := f.Code != finding.NodeLost && f.Steps.Has(advice.DiscardsData|advice.StartsCluster)
-		// The members start at different times, so the first ones cannot reach their peers.
-		m := rv.Cluster.Member(f.Subject)
-		awaitsPeers := m != nil && f.IsMemberFailure() && rv.diagnoser.Diagnose(*m).Name == diagnosis.PeersUnreachable && rv.hasSilentPeer(*m)
-		if stopped || interferes || awaitsPeers {
-			rv.findings[i].Steps = advice.Do("do not change anything. The restore stops the members, and starts them again. To follow the restore", rv.advisor.Commands.Plugin("rollout status", "task/"+t.Name))
-		}
-	}
+// isLeftToRestore reports whether the advice of a finding would work against a running restore, or would investigate why the members have stopped.
+func (rv *reviser) isLeftToRestore(f finding.Finding) bool {
+	// A lost node can block the restore too, so the user still needs the advice about the node.
+	interferes := f.Code != finding.NodeLost && f.Steps.Has(advice.DiscardsData|advice.StartsCluster)
+	// The members start at different times, so the first ones cannot reach their peers.
+	m := rv.Cluster.Member(f.Subject)
+	awaitsPeers := m != nil && f.IsMemberFailure() && rv.diagnoser.Diagnose(*m).Name == diagnosis.PeersUnreachable && rv.hasSilentPeer(*m)
+	return slices.Contains(causedByRestore, f.Code) || interferes || awaitsPeers
 }
 
 // hasSilentPeer reports whether another member is down for a reason other than its connections, which explains why m cannot reach that member.
@@ -144,22 +135,6 @@ func (rv *reviser) hasSilentPeer(m model.Member) bool {
 	return rv.HasMember(func(other model.Member) bool {
 		return other.Name != m.Name && other.PodState.Value.Ready != "True" && rv.diagnoser.Diagnose(other).Name != diagnosis.PeersUnreachable
 	})
-}
-
-// adviseOnRoll overrides advice to repair the member on which a task makes progress. That member passes through states that would otherwise
-// be faults, such as a deleted PVC or a missing entry in the member list. The repair stays if only a repair lets the task continue.
-func (rv *reviser) adviseOnRoll() {
-	t, found := rv.FindActiveTask()
-	// Stopping the only member costs the quorum on purpose.
-	isOutage := rv.state.Quorum.State == state.QuorumIsLost && rv.Size() > 1
-	if !found || !rv.IsTaskAdvancing(t) || isOutage {
-		return
-	}
-	for i, f := range rv.findings {
-		if len(f.Steps) > 0 && rv.isLeftToTask(f, t) {
-			rv.findings[i].Steps = advice.Do("do not change anything while the task works on this member. To follow the task", rv.advisor.Commands.Plugin("rollout status", "task/"+t.Name))
-		}
-	}
 }
 
 // adviseOnUpgrade overrides the advice about a member that fails with the new image. The task owns the template, and would bring the new

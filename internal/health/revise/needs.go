@@ -1,0 +1,104 @@
+package revise
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
+)
+
+// No check knows the other faults of a cluster. This file compares what each repair needs with the conditions that obstacles.go finds broken.
+
+// withholdRepairs removes the commands of every repair that lacks a condition. A condition that is unknown holds, and the step names it.
+func (rv *reviser) withholdRepairs() {
+	for i, f := range rv.findings {
+		for at, step := range f.Steps {
+			needs := rv.needsOf(f, step)
+			if against := rv.listObstacles(i, needs); len(against) > 0 {
+				rv.findings[i].Steps = withhold(rv.findings[i].Steps, at, against)
+				break
+			}
+			isUnconfirmed := needs&advice.Quorum != 0 && rv.state.Quorum.State == state.QuorumIsUnknown
+			if isUnconfirmed && f.Severity != finding.Notice && !step.Numbered && len(step.Commands) > 0 {
+				rv.findings[i].Steps = slices.Clone(rv.findings[i].Steps)
+				rv.findings[i].Steps[at] = step.Reword(func(text string) string { return text + " (this needs a quorum, which is not confirmed)" })
+			}
+		}
+	}
+}
+
+// withhold makes a step wait for its obstacles, and names the first kind of them.
+func withhold(steps advice.Steps, at int, against []obstacle) advice.Steps {
+	if against[0].instead != nil {
+		return against[0].instead
+	}
+	var lacks advice.Need
+	var cures []string
+	for _, o := range against {
+		if lacks |= o.need; o.need == against[0].need && !slices.Contains(cures, o.cure) {
+			cures = append(cures, o.cure)
+		}
+	}
+	withheld := steps.Withhold(at, lacks, "first "+plural.Enumerate(cures))
+	// A screen keeps the findings of the members for which other advice waits.
+	for k, step := range withheld {
+		for _, o := range against {
+			if step.Lacks != 0 && o.member != "" {
+				withheld[k].Pods = append(withheld[k].Pods, o.member)
+			}
+		}
+	}
+	return withheld
+}
+
+// listObstacles returns what breaks some needs of a finding's repair. A repair never waits for a condition that it mends itself.
+func (rv *reviser) listObstacles(of int, needs advice.Need) (against []obstacle) {
+	for _, o := range rv.obstacles {
+		if slices.Contains(o.mendedBy, of) && o.instead == nil {
+			needs &^= o.need
+		}
+	}
+	for _, o := range rv.obstacles {
+		if o.need&needs != 0 && (o.affects == nil || o.affects(rv.findings[of])) {
+			against = append(against, o)
+		}
+	}
+	return against
+}
+
+// needsOf returns the conditions that a step of a finding needs.
+func (rv *reviser) needsOf(f finding.Finding, step advice.Step) advice.Need {
+	needs := step.Needs | advice.LeftAlone
+	need := func(n advice.Need, applies bool) {
+		if applies {
+			needs |= n
+		}
+	}
+	for _, c := range step.Commands {
+		needs |= rv.advisor.Tasks.NeedsOf(c)
+	}
+	// Manual steps need what the task needs that they stand for.
+	has, startsCluster := advice.Steps{step}.Has, f.Steps.Has(advice.StartsCluster)
+	need(advice.Quorum, has(advice.DiscardsData|advice.RemovesMember) && !startsCluster)
+	need(advice.Restart|advice.KeptData|advice.NoAlarm, has(advice.DiscardsData) && !startsCluster)
+	need(advice.Restart|advice.KeptData, has(advice.StartsCluster) && !slices.ContainsFunc(step.Commands, isPlan))
+	need(advice.NoQuorum, has(advice.StartsCluster) && f.IsMemberFailure() && !f.Steps.Has(advice.ProtectsData))
+	need(advice.MembersUp, isCriticalAlarm(f) && rv.advisor.Quota.SuspendProbes() == nil)
+	// Deleting the pod of a member that is down stops no member, and a new template may be what lets the pod start.
+	need(advice.Peers, has(advice.ChangesPods))
+	need(advice.PodsStart, has(advice.ChangesPods) && !changesTemplate(f.Steps))
+	need(advice.KeptData, has(advice.ChangesPods) && !changesTemplate(f.Steps) && slices.ContainsFunc(step.Pods, rv.mayLoseData))
+	// The commands of notices are not urgent, and many of them roll the pods.
+	need(advice.KeptData, f.Severity == finding.Notice && f.Task == "" && has(advice.UsesAPIServer) && !f.Steps.Has(advice.ChangesPods))
+	return needs
+}
+
+func isPlan(c advice.Command) bool { return c.Verb() == "plan" }
+
+func changesTemplate(steps advice.Steps) bool {
+	return steps.Has(advice.ChangesTemplate) || slices.ContainsFunc(steps, func(s advice.Step) bool {
+		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return c.Change().Template })
+	})
+}

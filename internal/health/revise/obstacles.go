@@ -1,0 +1,160 @@
+package revise
+
+import (
+	"slices"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+)
+
+// Each code declares the conditions that its findings can break. This file says for each condition when that happens, and knows no repair.
+
+// obstacle is a condition that does not hold.
+type obstacle struct {
+	need advice.Need
+	// cure continues "first". instead replaces the whole advice if it is not nil.
+	cure    string
+	instead advice.Steps
+	// mendedBy has the indexes of the findings whose repairs mend the condition. member is the member that must return, if any.
+	mendedBy []int
+	member   string
+	// affects selects the findings for which the condition is broken. It is nil for all findings.
+	affects func(finding.Finding) bool
+}
+
+// findObstacles returns the broken conditions, in the order in which the user should mend them.
+func (rv *reviser) findObstacles() (all []obstacle) {
+	// add records an obstacle if a finding that can break its condition passes a test. The cure names the first such finding.
+	add := func(o obstacle, breaks func(finding.Finding) bool) {
+		for i, f := range rv.findings {
+			if finding.BrokenBy(f.Code)&o.need != 0 && breaks(f) {
+				o.mendedBy = append(o.mendedBy, i)
+			}
+		}
+		if len(o.mendedBy) == 0 {
+			return
+		}
+		if o.member == "" && o.need&(advice.NoOtherTask|advice.FreeLock) == 0 {
+			o.cure += " (see finding " + string(rv.findings[o.mendedBy[0]].Code) + ")"
+		}
+		all = append(all, o)
+	}
+	always := func(finding.Finding) bool { return true }
+	all = rv.findWorkingTask()
+	if rv.state.Quorum.State == state.QuorumHeld && !rv.CanServe() && !rv.state.IsSplit {
+		// An alarm can make a whole quorum unready.
+		wait := advice.Do("keep all volumes. The other members have a quorum, so follow their findings first").That(advice.Waits)
+		all = append(all, obstacle{need: advice.NoQuorum, instead: wait})
+	}
+	if rv.IsQuorumOnTerminatingClaims() {
+		add(obstacle{need: advice.KeptData, cure: "keep the data, and do not delete or restart any pod"}, always)
+	}
+	for _, t := range rv.Cluster.MemberTasks {
+		o := obstacle{need: advice.NoOtherTask, cure: "wait for task " + t.Name + " to end or abort that task"}
+		if !safety.MayGiveWay(t) {
+			o.need |= advice.FreeLock
+		}
+		add(o, func(f finding.Finding) bool { return f.Task == t.Name })
+	}
+	add(obstacle{need: advice.PodsStart, cure: "let new pods start"}, rv.keepsPodsFromStarting)
+	// Files may lack a Service that exists.
+	add(obstacle{need: advice.Peers, cure: "let the members find their peers"}, func(finding.Finding) bool { return !rv.Offline })
+	if rv.state.Quorum.State == state.QuorumIsLost {
+		add(obstacle{need: advice.Quorum, cure: "regain the quorum"}, func(f finding.Finding) bool { return f.Subject == "" })
+	}
+	if rv.IsOnHosts() { // The procedures for hosts have their own order.
+		return all
+	}
+	for _, m := range rv.state.Members {
+		back := obstacle{cure: "bring " + m.Name + " back", member: m.Name}
+		isOwn := func(f finding.Finding) bool { return f.Subject == m.Name && f.Severity != finding.Notice }
+		if rv.isDownApartFromAlarm(m) && !m.IsSurplus && !rv.awaitsEndOfAlarm(m.Name) {
+			back.need = advice.MembersUp
+			add(back, isOwn)
+		}
+		if m.Vote == state.VoteDown {
+			back.need, back.affects = advice.Quorum, func(f finding.Finding) bool { return rv.isNeededForQuorum(f.Subject) }
+			add(back, isOwn)
+		}
+	}
+	add(obstacle{need: advice.NoAlarm, cure: "end the alarm"}, isCriticalAlarm)
+	return all
+}
+
+// findWorkingTask returns the obstacles of a task that stops members on purpose. Those members pass through states that would otherwise be
+// faults, such as a deleted PVC or a missing entry in the member list.
+func (rv *reviser) findWorkingTask() (all []obstacle) {
+	t, found := rv.FindActiveTask()
+	leave := func(text string, affects func(finding.Finding) bool) {
+		all = append(all, obstacle{need: advice.LeftAlone, instead: advice.Do(text, rv.rollout("status", t)), affects: affects})
+	}
+	if rv.isRestoring() {
+		leave("do not change anything. The restore stops the members, and starts them again. To follow the restore", rv.isLeftToRestore)
+	}
+	// Stopping the only member costs the quorum on purpose.
+	isOutage := rv.state.Quorum.State == state.QuorumIsLost && rv.Size() > 1
+	if found && rv.IsTaskAdvancing(t) && !isOutage {
+		leave("do not change anything while the task works on this member. To follow the task", func(f finding.Finding) bool { return rv.isLeftToTask(f, t) })
+	}
+	return all
+}
+
+// keepsPodsFromStarting reports whether the fault of a finding would also keep the new pod of any other member from starting.
+func (rv *reviser) keepsPodsFromStarting(f finding.Finding) bool {
+	switch m := rv.Cluster.Member(f.Subject); {
+	case f.Code == finding.StatefulSetMissing:
+		return rv.Cluster.Set.Known() // Without a StatefulSet, the advice for each repair says how to do without.
+	case f.Code == finding.PodMissing:
+		why, _ := rv.advisor.Pods.ExplainMissingPod()
+		return why != ""
+	case m == nil:
+		return changesTemplate(f.Steps) && rv.HasMember(rv.failsByTemplate)
+	default:
+		return f.IsMemberFailure() && rv.failsByTemplate(*m)
+	}
+}
+
+// failsByTemplate reports whether a member's pod cannot run, for a reason that every new pod would share.
+func (rv *reviser) failsByTemplate(m model.Member) bool {
+	s, p := rv.Cluster.Set.Value, m.PodState.Value
+	if p.RevisionHash != s.UpdateRevision || !rv.HasWorkload() {
+		return false
+	}
+	isNew := s.CurrentRevision != s.UpdateRevision && !rv.HasMember(func(o model.Member) bool {
+		return o.PodState.Value.RevisionHash == s.UpdateRevision && o.PodState.Value.Ready == "True" && o.PodState.Value.Etcd.Probed
+	})
+	isUnplaced := slices.ContainsFunc(rv.findings, func(f finding.Finding) bool { return f.Subject == m.Name && f.IsUnplacedByTemplate() })
+	cannotBeCreated := p.Stuck() != "" && !facts.HasRun(p.Init) && !facts.HasRun(p.Etcd) // For example, the image cannot be pulled.
+	outdated, _ := rv.ListOutdatedPods()
+	crashes := len(outdated) > 0 && rv.failsWithNewImage(m)
+	return cannotBeCreated || (isNew && (isUnplaced || crashes))
+}
+
+// mayLoseData reports whether a pod runs on a PVC that is being deleted.
+func (rv *reviser) mayLoseData(pod string) bool {
+	return rv.HasMember(func(m model.Member) bool { return m.Pod == pod && len(facts.ListTerminatingClaims(m)) > 0 })
+}
+
+func isCriticalAlarm(f finding.Finding) bool {
+	return finding.UrgencyOf(f.Code) == finding.UrgencyAlarm && f.Severity == finding.Critical
+}
+
+// isDownApartFromAlarm reports whether a member is down for a reason of its own.
+func (rv *reviser) isDownApartFromAlarm(m state.Member) bool {
+	isDown := m.Vote == state.VoteDown || (m.Vote == state.VoteNone && m.Health == state.Unhealthy)
+	d := rv.diagnoser.Diagnose(*m.Member)
+	onlyLacksPeers := rv.CanRespond(*m.Member) && d.IsAboutPeers() && rv.diagnoser.SelectCutOffQuorum() == nil && !rv.IsQuorumProven()
+	return isDown && d.Name != diagnosis.DatabaseFull && !onlyLacksPeers
+}
+
+// isNeededForQuorum reports whether a member is up, and the other members that are up are too few for a quorum.
+func (rv *reviser) isNeededForQuorum(name string) bool {
+	isUp := slices.ContainsFunc(rv.state.Members, func(m state.Member) bool { return m.Name == name && m.Vote == state.VoteUp })
+	q := rv.state.Quorum
+	return isUp && q.Healthy <= q.Needed && q.Healthy < q.Voters
+}
