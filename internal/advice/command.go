@@ -184,3 +184,20 @@ func quoted(word string) string {
 func RetainVolumes(volumes ...string) Command {
 	return Kubectl("patch pv", volumes...).With("-p", `{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)
 }
+
+// chainPart matches a quoted or escaped part of a shell command, or else the operator between two commands.
+var chainPart = regexp.MustCompile(`'[^']*'|"(?:[^"\\]|\\.)*"|\\.| && `)
+
+// BreakChain puts each command of a chain "a && b" on a line of its own, and indents the added lines. The && stays at the end of its line,
+// so a shell still stops at the first failure. An && in a quoted argument is left unchanged.
+func BreakChain(chain, indent string) string {
+	if !strings.Contains(chain, " && ") {
+		return chain
+	}
+	return chainPart.ReplaceAllStringFunc(chain, func(part string) string {
+		if part == " && " {
+			return " &&\n" + indent
+		}
+		return part
+	})
+}

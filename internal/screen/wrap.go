@@ -10,7 +10,8 @@ import (
 )
 
 // Wrap wraps a paragraph between words, and appends a newline. first is the prefix of the first line, and rest is the prefix of the
-// other lines. A command is never wrapped, so that the user can paste the command. A width of 0 is unlimited.
+// other lines. A command is never wrapped, so that the user can paste the command. A chain of commands that is too wide is broken after
+// each &&. A width of 0 is unlimited.
 func Wrap(first, rest, text string, width int) string {
 	if width <= 0 {
 		return first + text + "\n"
@@ -28,6 +29,9 @@ func Wrap(first, rest, text string, width int) string {
 		default:
 			b.WriteByte(' ')
 			used++
+		}
+		if used+length > width {
+			word = advice.BreakChain(word, rest)
 		}
 		b.WriteString(word)
 		used, isEmpty = used+length, false
@@ -52,7 +56,7 @@ func Words(text string) (words []string) {
 	}
 	isInCommand := func(i int) bool {
 		return slices.ContainsFunc(commands, func(c advice.Span) bool {
-			joinsCommands := strings.HasPrefix(text[c.End:], " && ") && i >= c.End && i < c.End+len(" && ")
+			joinsCommands := strings.HasPrefix(text[c.End:], " &&") && i >= c.End && i < c.End+len(" && ")
 			return (i >= c.Start && i < c.End) || joinsCommands
 		})
 	}

@@ -15,11 +15,11 @@ func TestWrap(t *testing.T) {
 		c, width := commands[r.IntN(len(commands))], 30+r.IntN(100)
 		text := strings.Repeat("wörd ", r.IntN(40)) + "do: " + c + []string{"", "; then wait", ". Then wait"}[r.IntN(3)]
 		got := Wrap("next: ", "  ", text, width)
-		if strings.Join(strings.Fields(got), " ") != "next: "+text || !strings.Contains(got, c) {
+		if strings.Join(strings.Fields(got), " ") != "next: "+text || !strings.Contains(strings.ReplaceAll(got, "&&\n  ", "&& "), c) {
 			t.Fatalf("width %d:\n%s", width, got)
 		}
 		for line := range strings.Lines(got) {
-			if Columns(line) > width+1 && !strings.HasPrefix(line, "  "+c) {
+			if Columns(line) > width+1 && (strings.Contains(line, "&& ") || !strings.HasPrefix(line, "  kubectl ")) {
 				t.Fatalf("wider than %d:\n%s", width, got)
 			}
 		}

@@ -67,7 +67,8 @@ func RunOperator(t *testing.T, p Product, in Incident, log io.Writer) (rounds in
 		state := fmt.Sprint(last, is.serving, is.voters, is.acceptsWrites)
 		laterCode := laterSteps.FindStringSubmatch(strings.Join(strings.Fields(last), " "))
 		step := last
-		if laterCode != nil && slices.Contains(o.taken, state) { // The operator has taken the first step, and reads on.
+		// The operator reads on after the first step, or at once if the last step only refers to a procedure.
+		if laterCode != nil && (slices.Contains(o.taken, state) || strings.HasPrefix(laterCode[0], "take")) {
 			state, step = state+" and later", o.readLaterSteps(laterCode[1])
 		}
 		switch {
@@ -134,6 +135,7 @@ var (
 	// printedCommand matches a line with a command that does more than show an object.
 	printedCommand = regexp.MustCompile(`(?m)^ +(kubectl (?:etcdmember )?` +
 		`(?:replace|restore|plan|snapshot|defrag|roll-\w+|rollout|remove-member|adopt|act|delete|patch|scale|set) .*)$`)
+	continuedLine  = regexp.MustCompile(` &&\n +`)
 	readingCommand = regexp.MustCompile(`^kubectl etcdmember (plan|snapshot) `)
 	timedOut       = regexp.MustCompile(`timed out|i/o timeout|in time|responds? to (a )?linearizable read`)
 	laterSteps     = regexp.MustCompile(`(?:The later steps are under|take the steps of) (\w+)`)
@@ -168,6 +170,7 @@ func (o *operator) checkData() {
 
 // takeStep runs the commands of a step. If no command repairs anything, the operator removes the fault to which the step leads.
 func (o *operator) takeStep(step string) {
+	step = continuedLine.ReplaceAllString(step, " && ")
 	commands, hasRepaired := printedCommand.FindAllStringSubmatch(step, -1), false
 	words := strings.Join(strings.Fields(step), " ")
 	if commands != nil && strings.Contains(words, "set replicas to 0") {

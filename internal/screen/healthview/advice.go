@@ -96,7 +96,7 @@ func (l AdviceLayout) Lines(text string, steps advice.Steps) string {
 	}
 	for _, at := range findCommandSpans(text, steps) {
 		line(text[from:at.Start], l.Width)
-		line(text[at.Start:at.End], 0)
+		line(advice.BreakChain(text[at.Start:at.End], l.Rest), 0)
 		from = at.End
 	}
 	line(text[from:], l.Width)

@@ -58,11 +58,11 @@ func TestEnding(t *testing.T) {
 		"keep the volume; replace it:\n  kubectl etcdmember replace a-0\n":              advice.Do("keep the volume").Do("replace it", replace),
 		"save:\n  kubectl etcdmember snapshot\n":                                        advice.Do("save", advice.Plugin("snapshot")).Do("replace", replace),
 		"replace it, but first end the task. The later steps are under PodNotRunning\n": advice.Lead("replace it, but first end the task", advice.Do("", replace).Later()),
-		"take the steps of PodNotRunning in order, beginning with:\n  1. Save:\n       kubectl etcdmember snapshot\n": advice.Do("Save:", advice.Plugin("snapshot")).
+		"take the steps of PodNotRunning above, in order and from the beginning\n": advice.Do("Save:", advice.Plugin("snapshot")).
 			Do("Replace:", replace).Numbered(),
 	} {
 		f := health.Finding{Code: finding.PodNotRunning, Advice: steps.String(), Steps: &steps}
-		if got := nextStep(f, AdviceLayout{Rest: "  "}); got != want {
+		if got := nextStep(f, f.Code, AdviceLayout{Rest: "  "}); got != want {
 			t.Errorf("got\n%swant\n%s", got, want)
 		}
 	}
@@ -72,5 +72,30 @@ func TestShortenedEvidenceKeepsItsEnd(t *testing.T) {
 	got := quote(health.Summary{Label: "log", Evidence: strings.Repeat("failed to start: ", 9) + "message larger than max"}, 60)
 	if !strings.HasSuffix(got, ": message larger than max\n") || !strings.HasPrefix(got, "  log: ... ") || len(got) > 61 {
 		t.Errorf("got %q, want one row with the end of the error", got)
+	}
+}
+
+func TestChainHasOneCommandOnEachLine(t *testing.T) {
+	steps := advice.Do("fix it", advice.Kubectl("exec a -- sh -c", "it's && b"), advice.Kubectl("delete pod a"))
+	want := "fix it:\n  kubectl exec a -- sh -c 'it'\\''s && b' &&\n  kubectl delete pod a\n"
+	if got := (AdviceLayout{Rest: "  "}).Lines(steps.String(), steps); got != want {
+		t.Errorf("got\n%swant\n%s", got, want)
+	}
+}
+
+func TestStepIsPrintedOnce(t *testing.T) {
+	a, b := advice.Kubectl("get a"), advice.Kubectl("get b")
+	for _, steps := range []advice.Steps{
+		advice.Do("save", a).Do("repair", b),
+		advice.Do("save", a).Do("repair", b).Numbered(),
+		advice.Lead("save", advice.Do(". Then repair", a, b).Later()),
+	} {
+		f := health.Finding{Code: finding.PodNotRunning, Message: "down", Advice: steps.String(), Steps: &steps}
+		got := Findings(health.Report{Findings: []health.Finding{f}}, 80, false)
+		for _, part := range []string{"Next: ", "save", "repair", a.String(), b.String()} {
+			if strings.Count(got, part) != 1+strings.Count(got, "after "+part) {
+				t.Errorf("want %q once:\n%s", part, got)
+			}
+		}
 	}
 }

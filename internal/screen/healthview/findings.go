@@ -6,6 +6,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 )
@@ -15,24 +16,25 @@ import (
 func Findings(r health.Report, width int, color bool) string {
 	shown := slices.DeleteFunc(slices.Clone(r.Findings), func(f health.Finding) bool { return mayFold(f, r.Findings) })
 	groups := groupBy(r, shown, func(f health.Finding) string { return f.Summary().Statement + f.Summary().Unexplained })
-	var next, lastAdvised health.Finding
-	if at := slices.IndexFunc(shown, health.Finding.IsNext); at >= 0 {
-		next = shown[at]
-	}
-	// Advice that is printed whole at the end is not repeated beside its finding.
-	_, isWhole := stepsOf(next).Beginning()
+	next := findNext(shown, groups)
 	said, isShortened := map[string]bool{"": true}, false
-	said[next.Advice] = isWhole
+	// laterUnder is the finding beside which the rest of the next step's advice is printed.
+	var laterUnder finding.Code
 
 	var b strings.Builder
 	for _, g := range groups {
 		s := g.Summary()
 		isShortened = isShortened || s.IsShortened
 		b.WriteString(screen.Wrap("", "  ", g.Title(color)+screen.Sanitize(s.Statement), width) + quote(s, width))
-		if !said[g.Advice] {
-			b.WriteString(Advice(g.Finding, AdviceLayout{First: "  next: ", Rest: "    ", Width: width, Short: true}))
-			said[g.Advice], lastAdvised = true, g.Finding
+		switch {
+		case said[g.Advice]:
+		case g.Advice == next.Advice:
+			b.WriteString(laterSteps(next, width))
+			laterUnder = g.Code
+		default:
+			b.WriteString(Advice(g.Finding, besideFinding("next", width)))
 		}
+		said[g.Advice] = true
 	}
 	switch folded := len(r.Findings) - len(shown); {
 	case folded > 0:
@@ -40,22 +42,71 @@ func Findings(r health.Report, width int, color bool) string {
 	case isShortened:
 		b.WriteString("Details: -o wide\n")
 	}
-	// Notices have no order. However, even their advice must not end the screen with a command that has to wait.
-	if _, isWhole := stepsOf(lastAdvised).Beginning(); next.Advice == "" && !isWhole {
-		next = lastAdvised
-	}
-	return b.String() + nextStep(next, AdviceLayout{First: screen.Bold.If(color).Paint(nextLabel(groups, next)) + " ", Rest: "  ", Width: width})
+	label := screen.Bold.If(color).Paint(nextLabel(groups, next))
+	return b.String() + nextStep(next, laterUnder, AdviceLayout{First: label + " ", Rest: "  ", Width: width})
 }
 
-// nextStep returns the first step of a finding's advice, with its condition.
-func nextStep(f health.Finding, l AdviceLayout) string {
+// besideFinding returns the layout of advice that follows its finding.
+func besideFinding(label string, width int) AdviceLayout {
+	return AdviceLayout{First: "  " + label + ": ", Rest: "    ", Width: width, Short: true}
+}
+
+// findNext returns the finding whose advice ends the screen. It returns the zero value if there is none.
+func findNext(shown []health.Finding, groups []Group) health.Finding {
+	if at := slices.IndexFunc(shown, health.Finding.IsNext); at >= 0 && shown[at].Advice != "" {
+		return shown[at]
+	}
+	// Notices have no order. However, even their advice must not end the screen with a command that has to wait.
+	var last health.Finding
+	for i, g := range groups {
+		if g.Advice != "" && !slices.ContainsFunc(groups[:i], func(o Group) bool { return o.Advice == g.Advice }) {
+			last = g.Finding
+		}
+	}
+	if _, isWhole := stepsOf(last).Beginning(); isWhole {
+		return health.Finding{}
+	}
+	return last
+}
+
+// laterSteps returns the part of a finding's advice that nextStep does not print. Advice whose commands all belong to a numbered
+// procedure stays in one piece, so that the procedure is never read without its conditions.
+func laterSteps(f health.Finding, width int) string {
+	first, isWhole := stepsOf(f).Beginning()
+	isNumbered := func(s advice.Step) bool { return s.Numbered }
+	beginsWithCommand := slices.ContainsFunc(first, func(s advice.Step) bool { return len(s.Commands) > 0 })
+	switch {
+	case isWhole:
+		return ""
+	case slices.ContainsFunc(first, isNumbered), !beginsWithCommand && slices.ContainsFunc(stepsOf(f), isNumbered):
+		return Advice(f, besideFinding("next", width))
+	}
+	rest := slices.Clone(shortAdvice(stepsOf(f), f.Code))
+	for _, printed := range first {
+		if len(rest) == 0 {
+			break
+		}
+		// The beginning can end within the text of a step.
+		rest[0].Text = strings.TrimLeft(strings.TrimPrefix(rest[0].Text, printed.Text), " ,.;:")
+		if rest[0].Text == "" && len(rest[0].Commands) == len(printed.Commands) {
+			rest = rest[1:]
+		}
+	}
+	return besideFinding("after Next", width).Lines(rest.String(), rest)
+}
+
+// nextStep returns the first step of a finding's advice, with its condition. laterUnder is the finding beside which laterSteps was
+// printed. If laterUnder is empty, the result is the whole advice.
+func nextStep(f health.Finding, laterUnder finding.Code, l AdviceLayout) string {
 	steps, isWhole := stepsOf(f).Beginning()
 	switch last := len(steps) - 1; {
+	case laterUnder == "":
+		steps = stepsOf(f)
 	case isWhole || last < 0:
 	case steps[last].Numbered:
-		steps = steps[:last].Do("take the steps of " + string(f.Code) + " in order, beginning with:").Then(steps[last:])
+		steps = advice.Do("take the steps of " + string(laterUnder) + " above, in order and from the beginning")
 	case len(steps[last].Commands) == 0:
-		steps = steps.Do("The later steps are under " + string(f.Code))
+		steps = steps.Do("The later steps are under " + string(laterUnder))
 	}
 	return l.Lines(steps.String(), steps)
 }

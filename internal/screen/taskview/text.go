@@ -85,9 +85,11 @@ func (p *page) paragraph(first, rest, text string) {
 	flush()
 }
 
-// command adds a line with only a command.
-func (p *page) command(indent, command string) {
-	p.WriteString(cmp.Or(indent, "  ") + p.paint(screen.Bold, p.Route.Message(command)) + "\n")
+// command adds a line for each command of a chain.
+func (p *page) command(indent, chain string) {
+	for command := range strings.SplitSeq(advice.BreakChain(screen.Sanitize(p.Route.Message(chain)), ""), "\n") {
+		p.WriteString(cmp.Or(indent, "  ") + p.paint(screen.Bold, command) + "\n")
+	}
 }
 
 // sentences splits a message at its full stops, which are removed. A full stop within a command does not count.
