@@ -42,6 +42,7 @@ The verdicts are the same as in 'status'. Some other columns are:
   DB      The size of the largest database, and the percentage of the quota that the database uses.
   BACKUP  The age of the newest snapshot.
   CAUSE   The most severe finding. 'doctor' explains the finding.
+          TaskInProgress means that only the work of a task degrades the cluster.
 
 With --contexts, several Kubernetes clusters are read in parallel. A context that does not respond is shown as a row with the
 verdict Unknown.
@@ -238,7 +239,7 @@ func (o *clustersOptions) printChanged(rows []printer.ClusterRow, last map[strin
 	for _, row := range rows {
 		name, print := row.String(), "no answer"
 		if r := row.Report; r != nil {
-			print = fmt.Sprint(r.Verdict, r.Reason, r.Quorum)
+			print = fmt.Sprint(r.Verdict, r.Fault, r.Quorum)
 			for _, t := range r.MemberTasks {
 				print += fmt.Sprint(t.Name, t.Done, t.Stalled != "")
 			}

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -18,6 +19,8 @@ type Report struct {
 	Verdict verdict.Verdict
 	// Reason is the code of the finding on which the verdict rests. It is empty if the verdict is Healthy or Hibernated.
 	Reason finding.Code
+	// Fault is like Reason, but passes over the warnings that a task causes on purpose. It is TaskInProgress if there are no others.
+	Fault finding.Code
 	// Message explains the verdict. Line returns a shorter explanation.
 	Message string
 	Quorum  state.Quorum
@@ -77,7 +80,7 @@ type MemberReport struct {
 func (p *pipeline) buildReport(s verdict.Summary) Report {
 	r := Report{
 		Cluster: p.facts.Cluster, At: p.facts.Now, route: p.facts.Route,
-		Verdict: s.Verdict, Reason: s.Reason, Message: s.Message, headline: s.Headline,
+		Verdict: s.Verdict, Reason: s.Reason, Fault: cmp.Or(s.Fault, s.Reason), Message: s.Message, headline: s.Headline,
 		Quorum: p.state.Quorum, Leader: p.state.Leader, HashesCompared: p.state.HashesCompared,
 		IsUnanswered: p.facts.FailedQuery != nil, needsAnswer: p.facts.NeedsAnswer,
 	}

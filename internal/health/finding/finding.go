@@ -33,6 +33,8 @@ type Finding struct {
 	IsConsequence bool
 	// IsNext is true for the one finding whose advice the user should follow first. Package revise sets the field.
 	IsNext bool
+	// IsLeftToTask is true if the finding describes a state that a task causes on purpose, and will end. Package revise sets the field.
+	IsLeftToTask bool
 	// Latency orders findings about slow members, so that the slowest member comes first.
 	Latency time.Duration
 	// IsAboutClock is true if the finding says that the clock of the member's node is wrong.

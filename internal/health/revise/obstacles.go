@@ -99,7 +99,10 @@ func (rv *reviser) findWorkingTask() (all []obstacle) {
 	// Stopping the only member costs the quorum on purpose.
 	isOutage := rv.state.Quorum.State == state.QuorumIsLost && rv.Size() > 1
 	if found && rv.IsTaskAdvancing(t) && !isOutage {
-		leave("do not change anything while the task works on this member. To follow the task", func(f finding.Finding) bool { return rv.isLeftToTask(f, t) })
+		for i, f := range rv.findings {
+			rv.findings[i].IsLeftToTask = rv.isLeftToTask(f, t)
+		}
+		leave("do not change anything while the task works on this member. To follow the task", func(f finding.Finding) bool { return f.IsLeftToTask })
 	}
 	return all
 }

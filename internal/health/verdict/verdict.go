@@ -54,6 +54,8 @@ type Summary struct {
 	Reason   finding.Code
 	Message  string
 	Headline Headline
+	// Fault is empty if it equals Reason.
+	Fault finding.Code
 }
 
 // summarizer holds what the summary of one cluster is derived from.
@@ -95,7 +97,21 @@ func Summarize(fs *facts.Facts, count *quorum.Count, findings []finding.Finding)
 	verdict, reason := decideVerdict(fs, findings)
 	sm := summarizer{Facts: fs, count: count, findings: findings, verdict: verdict}
 	causes := sm.selectCauses()
-	return Summary{Verdict: verdict, Reason: reason, Message: sm.writeMessage(causes), Headline: sm.buildHeadline(causes)}
+	return Summary{Verdict: verdict, Reason: reason, Message: sm.writeMessage(causes), Headline: sm.buildHeadline(causes), Fault: sm.findFault()}
+}
+
+// findFault returns the worst finding of a Degraded cluster that no task causes on purpose, or TaskInProgress if a task causes them all.
+// It returns an empty code for any other verdict, because a task does not excuse an outage.
+func (sm *summarizer) findFault() finding.Code {
+	if sm.verdict != Degraded {
+		return ""
+	}
+	for _, f := range sm.findings {
+		if f.Severity == finding.Critical || (f.Severity == finding.Warning && !f.IsLeftToTask) {
+			return f.Code
+		}
+	}
+	return finding.TaskInProgress
 }
 
 // decideVerdict returns the verdict, and the code of the finding on which the verdict rests.

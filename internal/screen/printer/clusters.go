@@ -73,7 +73,7 @@ var clusterColumns = []struct {
 	}},
 	{"BACKUP", newestBackup},
 	{"TASK", runningTask},
-	{"CAUSE", func(r *health.Report) string { return string(r.Reason) }},
+	{"CAUSE", func(r *health.Report) string { return string(r.Fault) }},
 }
 
 // WriteClusters prints a row for each cluster. Wide output adds the message from the first line of 'status'.
