@@ -116,10 +116,25 @@ func (cp *Comparer) reportSurplusEtcdMembers(count int) {
 	if len(removals) > 0 {
 		next = advice.Lead("only if these members are permanently gone, remove them from etcd's member list, where they count for the quorum",
 			advice.Do("", removals...)).Do("Then delete their EtcdMembers", prune).That(advice.RemovesMember)
+		next = cp.offerScaleBack(next)
 	}
 	brief := fmt.Sprintf("EtcdMembers beyond the desired members: %d", count)
 	cp.found.Add(finding.MembersSurplus, finding.Warning, "", brief+stall, next)
 	cp.found.SetBrief(brief)
+}
+
+// offerScaleBack puts a scale-up before the advice to remove members, if a scale-down looks like a mistake. That is so if both the member
+// list and the flags of a remaining pod name the stopped members.
+func (cp *Comparer) offerScaleBack(removal advice.Steps) advice.Steps {
+	wanted, listed := cp.Cluster.Wanted.Or(0), cp.CountListedReplicas()
+	namesLast := func(m model.Member) bool { return slices.Contains(m.PodState.Value.PeerNames(), cp.PodAt(listed-1)) }
+	isScaledDown := cp.Cluster.Key.Kind == model.KindStatefulSet && wanted > 0 && listed > wanted
+	if _, hasTask := cp.FindActiveTask(); hasTask || !isScaledDown || !cp.HasMember(namesLast) {
+		return removal
+	}
+	removal = advice.Lead("Otherwise, ", removal)
+	return advice.Do(fmt.Sprintf("if the StatefulSet was scaled down by mistake, scale it back to the %d members of the member list", listed),
+		cp.advisor.Commands.Scale(listed)).Then(removal[:1].That(advice.IsAlternative)).Then(removal[1:])
 }
 
 // reportUnknownSize reports members whose StatefulSet or Etcd resource was deleted, or could not be read.

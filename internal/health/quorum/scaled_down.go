@@ -26,10 +26,10 @@ func (qc *Count) detectScaleDown() {
 	if !setAtSize || qc.state.Quorum.State == state.QuorumHeld || begins || qc.state.IsSplit {
 		return
 	}
-	had := qc.countEarlierReplicas(n)
+	had, kept := qc.countEarlierReplicas(n)
 	left = slices.DeleteFunc(left, func(m state.Member) bool { return qc.diagnoser.IsDataGone(*m.Member) })
 	needed := model.Quorum(had)
-	scalingHelps := len(left) > 0 && len(left) < needed && len(left)+had-n >= needed
+	scalingHelps := len(left) > 0 && len(left) < needed && len(left)+kept >= needed
 	// The PVCs also remain after a correct scale-down. Blame the scaling only if every member with data has run, and is unready without
 	// another cause.
 	if !scalingHelps || slices.ContainsFunc(left, func(m state.Member) bool {
@@ -41,10 +41,13 @@ func (qc *Count) detectScaleDown() {
 	}
 	scaleBack := advice.Do("do not delete any PVC. A cluster can shrink only if each member is removed first (etcdctl member remove). "+
 		"Scale up to bring the other members back", qc.advisor.Commands.Scale(had))
+	evidence := fmt.Sprintf("has PVCs of %d members. Unless the stopped members were removed from the member list,", had)
+	if qc.CountListedReplicas() == had {
+		evidence = fmt.Sprintf("the member list has %d members, of which", had)
+	}
 	qc.ScaledDown = &finding.Finding{
 		Code: finding.MembersMissing, Severity: finding.Warning, Steps: scaleBack, Rank: finding.RankObserved, Brief: fmt.Sprintf("scaled down from %d members", had),
-		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, but has PVCs of %d members. "+
-			"Unless the stopped members were removed from the member list, %d are needed for a quorum", n, had, needed),
+		Message: fmt.Sprintf("the StatefulSet was scaled down to %d, but %s %d are needed for a quorum", n, evidence, needed),
 	}
 	// An unready pod proves the loss only if its probe needs a quorum.
 	if !slices.ContainsFunc(left, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
@@ -57,25 +60,37 @@ func isScaledAway(m state.Member) bool {
 	return m.IsSurplus && (m.NoPod || m.Reason == string(finding.MemberWithoutPod) || !m.PodState.Value.Deleting.IsZero())
 }
 
-// countEarlierReplicas returns the size before a scale-down to n replicas, as far as the PVCs still exist. An unused PVC can be left from an
-// older, correct scale-down, so the known members and the member list take precedence.
-func (qc *Count) countEarlierReplicas(n int) int {
+// countEarlierReplicas returns the size before a scale-down to n replicas, and how many of the stopped members still have a PVC. The member
+// list decides the size. The PVCs decide only if the list names no stopped pod, because a PVC can be deleted, or be left from an older,
+// correct scale-down.
+func (qc *Count) countEarlierReplicas(n int) (had, kept int) {
 	var claims []model.Claim
 	for _, m := range qc.state.Members {
 		if isScaledAway(m) && m.Claim.Known() {
 			claims = append(claims, m.Claim.Value)
 		}
 	}
-	if claims == nil {
-		claims = qc.Cluster.LooseClaims
+	had = qc.CountListedReplicas()
+	if claims == nil || had > n {
+		claims = append(claims, qc.Cluster.LooseClaims...)
 	}
-	for slices.ContainsFunc(claims, func(c model.Claim) bool {
-		return c.Deleting.IsZero() && strings.HasSuffix(c.Name, fmt.Sprintf("-%d", qc.Cluster.FirstOrdinal+n))
-	}) {
-		n++
+	hasClaim := func(i int) bool {
+		return slices.ContainsFunc(claims, func(c model.Claim) bool {
+			return c.Deleting.IsZero() && strings.HasSuffix(c.Name, fmt.Sprintf("-%d", qc.Cluster.FirstOrdinal+i))
+		})
 	}
-	if list := qc.MemberList(); len(list) > 0 {
-		return min(n, len(list))
+	if had == n {
+		for hasClaim(had) {
+			had++
+		}
+		if list := qc.MemberList(); len(list) > 0 {
+			had = min(had, len(list))
+		}
 	}
-	return n
+	for i := n; i < had; i++ {
+		if hasClaim(i) {
+			kept++
+		}
+	}
+	return had, kept
 }
