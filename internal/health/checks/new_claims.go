@@ -42,7 +42,7 @@ func (ck *Checker) checkNewClaims() {
 			restored[c.RestoredBy] = append(restored[c.RestoredBy], m.Name)
 			continue
 		}
-		if ck.IsClaimYoung(c) {
+		if ck.IsClaimYoung(c) && !ck.IsSurvivor(*m.Member) {
 			young, created = append(young, m.Name), append(created, ck.DataSince(c))
 			youngServes = youngServes || m.IsReady()
 			continue

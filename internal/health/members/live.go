@@ -76,6 +76,8 @@ func (ev *Evaluator) evaluateResponse(m *state.Member) state.Vote {
 			// The user has requested the member's own response, so no other source can make the member healthy.
 			m.SetHealth(state.Unknown, string(finding.MemberNotAsked), "could not be queried: "+l.Err)
 			v = state.VoteUnknown
+		} else if m.PodState.Value.Phase == "Pending" {
+			return v // Nothing runs in the pod that could respond, and the finding about the pod says why.
 		}
 		next := advice.Do(cmp.Or(ev.Route.Message(l.Cure), fixQuery))
 		if m.NoPod {

@@ -84,9 +84,8 @@ func (cp *Comparer) isPublishedIDCurrent(m model.Member) bool {
 		isSilent := ready.Status == "Unknown" || ready.Reason == v1alpha1.ReadyReasonNotAnswering || ready.Reason == v1alpha1.ReadyReasonNotStarted
 		return o.ClusterID.Source == model.SourceLive || (!isSilent && !o.Published.Value.Before(o.Claim.Value.Created))
 	}
-	task, _ := cp.FindActiveTask()
 	claim := m.Claim.Value
-	mayHaveOtherData := claim.RestoredBy != "" || claim.Created.After(m.Ready.Value.Since) || task.Type == "restore"
+	mayHaveOtherData := m.NoClaim || claim.RestoredBy != "" || claim.Created.After(m.Ready.Value.Since) || cp.MayTaskHaveEmptied(m)
 	return hasResponded(m) || (!mayHaveOtherData && cp.HasMember(hasResponded))
 }
 

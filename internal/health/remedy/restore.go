@@ -198,11 +198,11 @@ func (rs *Restoration) Restore(flags string) advice.Steps {
 
 // awaitsQuorumOnNewVolumes reports whether all members have new PVCs, and etcd has begun an empty cluster on them that has no leader.
 func (rs *Restoration) awaitsQuorumOnNewVolumes() bool {
-	isOld := func(m model.Member) bool { return !rs.HasNewClaim(m) }
+	hasData := func(m model.Member) bool { return !rs.HasNewClaim(m) || rs.IsSurvivor(m) }
 	responds := func(m model.Member) bool {
 		return facts.HasResponded(m) || m.Ready.Value.Reason == v1alpha1.ReadyReasonNoLeader
 	}
-	return !rs.CanServe() && !rs.HasMember(isOld) && rs.HasMember(responds)
+	return !rs.CanServe() && !rs.HasMember(hasData) && rs.HasMember(responds)
 }
 
 func (rs *Restoration) restoreFrom(verb, flags string, needsStop bool) advice.Steps {
