@@ -36,6 +36,8 @@ func withFacts(e model.LogEntry, fields map[string]string) model.LogEntry {
 		e.Took, _ = time.ParseDuration(cmp.Or(fields["took"], group(tookInText, e.Text))) // most messages have no duration
 	}
 	e.NoData = fields["member-initialized"] == "false"
+	e.IsRootRefused = strings.Contains(e.Text, "invalid authentication request to user root ") ||
+		(fields["user"] == "root" && strings.Contains(e.Text, "invalid user ID or password"))
 	number := func(texts ...string) int64 {
 		n, _ := strconv.ParseInt(cmp.Or(texts...), 10, 64) // Most messages have no such number.
 		return n

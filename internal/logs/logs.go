@@ -3,6 +3,7 @@ package logs
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -67,16 +68,21 @@ func ParseAfter(earlier []string, log string) []model.LogEntry {
 // WorstLine returns a message suffix that quotes the last of the most severe entries. The result is empty if no entry is a warning or
 // worse.
 func WorstLine(entries []model.LogEntry) string {
+	if text := WorstText(entries); text != "" {
+		return "; the worst line is: " + text
+	}
+	return ""
+}
+
+// WorstText returns the text that WorstLine quotes, or an empty string.
+func WorstText(entries []model.LogEntry) string {
 	worst := model.LogEntry{Level: model.LogWarning}
 	for _, e := range entries {
 		if e.Level >= worst.Level {
 			worst = e
 		}
 	}
-	if worst.Text == "" {
-		return ""
-	}
-	return "; the worst line is: " + worst.Text
+	return worst.Text
 }
 
 // tail returns the last lines.
@@ -93,7 +99,7 @@ func tail(log string) []string {
 
 // kindOf returns a key for grouping messages. Messages about the same peer that differ only in their numbers have the same key.
 func kindOf(e model.LogEntry) string {
-	return string(rune('a'+e.Level)) + e.Peer.ID + strings.Map(func(r rune) rune {
+	return string(rune('a'+e.Level)) + strconv.FormatBool(e.IsRootRefused) + e.Peer.ID + strings.Map(func(r rune) rune {
 		if unicode.IsDigit(r) {
 			return -1
 		}

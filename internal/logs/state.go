@@ -46,6 +46,9 @@ var (
 	begun      = pattern(`starting an etcd server|etcd Version: `)
 )
 
+// ShowsQuorum reports whether a message is about an event that requires quorum, such as the election of a leader.
+func ShowsQuorum(e model.LogEntry) bool { return progress().MatchString(e.Text) }
+
 // End returns the state at the end of etcd's log, and the index of the first message after etcd last worked.
 func End(entries []model.LogEntry) (state State, since int) {
 	restarted := false

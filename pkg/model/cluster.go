@@ -107,6 +107,8 @@ type Cluster struct {
 	Backups Fact[Backups]
 	// Schedule is the CronJob that saves snapshots. The fact is unknown if there is no such CronJob.
 	Schedule Fact[SnapshotSchedule]
+	// FailedSnapshot is the last Job of Schedule that has failed since the last success. It is zero if no such Job is known.
+	FailedSnapshot FailedJob `json:",omitzero"`
 	// SnapshotDamage lists the damage that the last snapshot Jobs have reported. An entry can be out of date, so use Damage.
 	SnapshotDamage []Verification `json:",omitempty"`
 	// ClaimIntent holds the PVC settings that intentionally differ from the templates. The value is zero if no task has recorded any.
@@ -323,6 +325,8 @@ type Member struct {
 	Restarted []Container
 	// Logs are the logs of the pod's containers.
 	Logs []Log
+	// InitLogs are the logs of the init containers that have succeeded. A script can print passwords, so quote only known causes.
+	InitLogs []Log `json:",omitempty"`
 	// Events are the warnings about the pod, and the events for containers that the kubelet killed. NodeEvents are the warnings about the
 	// node. Both lists are sorted oldest first.
 	Events, NodeEvents []Event

@@ -29,6 +29,8 @@ type LogEntry struct {
 	Peer LoggedPeer `json:",omitzero"`
 	// Rejected describes the connections of a message about a failed TLS handshake.
 	Rejected Rejection `json:",omitzero"`
+	// IsRootRefused is true if etcd has refused a login as root because of the password.
+	IsRootRefused bool `json:",omitempty"`
 	// NoData is true if this is etcd's startup message, and etcd found no data.
 	NoData bool `json:",omitempty"`
 	// InUse is the part of the database that is in use, and Quota is the database's quota, in bytes. Each is 0 unless the message states it.

@@ -25,3 +25,11 @@ type SnapshotSchedule struct {
 func (s SnapshotSchedule) IsLate(now time.Time) bool {
 	return !s.Due.IsZero() && now.Sub(s.Due) > max(10*time.Minute, s.Interval/10)
 }
+
+// FailedJob is a Job that has not saved its snapshot.
+type FailedJob struct {
+	// Pod is the name of the Job's pod. It is empty if only a log file is known.
+	Pod string
+	// Logs are the logs of the containers that have failed. A script can print passwords, so quote only known causes.
+	Logs []Log
+}

@@ -110,9 +110,30 @@ func (ck *Checker) checkSnapshotSchedule() {
 	}
 	see = see.Then(advice.Do("if there is no recent pod, look for a quota or a policy in the Events",
 		ck.advisor.Commands.Kubectl("get events --field-selector=reason=FailedCreate")))
+	code := finding.BackupStale
+	message := fmt.Sprintf("last snapshot %s ago, expected every %s (%s)", phrase.Age(ck.Now, s.Last), phrase.Duration(s.Interval), s.Cron)
 	if s.Last.IsZero() {
-		ck.found.Add(finding.BackupMissing, finding.Warning, "", fmt.Sprintf("there is no snapshot: CronJob %s has saved none in %s", s.CronJob, phrase.Age(ck.Now, s.Created)), see)
-		return
+		code = finding.BackupMissing
+		message = fmt.Sprintf("there is no snapshot: CronJob %s has saved none in %s", s.CronJob, phrase.Age(ck.Now, s.Created))
 	}
-	ck.found.Add(finding.BackupStale, finding.Warning, "", fmt.Sprintf("last snapshot %s ago, expected every %s (%s)", phrase.Age(ck.Now, s.Last), phrase.Duration(s.Interval), s.Cron), see)
+	evidence, fix := ck.explainFailedSnapshot()
+	ck.found.Add(code, finding.Warning, "", message, fix.Or(see))
+	ck.found.Last().Append(evidence)
+	if evidence.Text != "" {
+		ck.found.SetBrief(message)
+	}
+}
+
+// explainFailedSnapshot returns what the log of the last failed Job shows, and the advice. Both are empty if no such log was read.
+func (ck *Checker) explainFailedSnapshot() (evidence diagnosis.Description, fix advice.Steps) {
+	job := ck.Cluster.FailedSnapshot
+	if len(job.Logs) == 0 {
+		return evidence, nil
+	}
+	log := "the log of the last failed Job" + phrase.InBrackets(advice.Prefixed("pod ", job.Pod), "")
+	if cause := diagnosis.DiagnoseJob(job); cause.Name != "" {
+		return evidence.Quote(diagnosis.Quotation{Lead: log + " says", Text: cause.Text}), ck.advisor.Fixes.FixSnapshotJob(cause)
+	}
+	evidence.Text = "; " + log + " shows no known cause, and is not quoted because a script can print passwords"
+	return evidence, advice.Do("doctor does not recognize the cause. Correct the error with which that log ends")
 }

@@ -44,8 +44,12 @@ func (ck *Checker) checkPodReadiness() {
 		m := example[name]
 		works, state, option := "is ready", "the container "+ck.DescribeContainer(m.PodState.Value.Other), "-p"
 		var evidence diagnosis.Description
+		d := ck.diagnoser.Diagnose(*m.Member)
 		if name != m.PodState.Value.Etcd.Name {
-			evidence = ck.diagnoser.DiagnoseContainer(*m.Member, m.PodState.Value.Other).DescribeEvidence(name + state)
+			d = ck.diagnoser.DiagnoseContainer(*m.Member, m.PodState.Value.Other)
+			evidence = d.DescribeEvidence(name + state)
+		} else if d.Name == diagnosis.ProbeFails {
+			works, state, evidence = "serves", d.Meaning, d.DescribeEvidence("")
 		} else {
 			// etcd still runs, so the advice reads the current log, and not the log of the previous run (-p).
 			works, state, option = "serves", "the readiness probe fails", ""
@@ -55,13 +59,22 @@ func (ck *Checker) checkPodReadiness() {
 		}
 		message := fmt.Sprintf("container %s has not been ready%s in %s: %s", name, ck.DescribeDuration(m.PodState.Value.ReadySince), strings.Join(names[name], ", "), state)
 		next := advice.Do("do not restart etcd. Read that container's log", ck.advisor.Commands.ReadLogs(m.Pod, name, option))
+		brief := "container " + name + " keeps pods unready: " + strings.Join(names[name], ", ")
+		switch {
+		case d.Name == diagnosis.ProbeFails:
+			brief, next = d.Meaning, ck.advisor.Fixes.Fix(d)
+		case option == "" && facts.HasLog(*m.Member, name):
+			next = advice.Do("do not restart etcd. Run the probe's check yourself to find out why the probe fails")
+		case d.Quote.From == diagnosis.FromLog:
+			next = advice.Do("do not restart etcd. Correct what keeps container " + name + " unready, starting with the quoted message")
+		}
 		if ready == 0 {
 			ck.found.Add(finding.ContainerNotReady, finding.Critical, "", "clients are cut off although etcd "+works+", since no pod is ready"+unless+": "+message, next)
 		} else {
 			ck.found.Add(finding.ContainerNotReady, finding.Warning, "", "clients are cut off from some members although etcd "+works+unless+": "+message, next)
 		}
 		ck.found.Last().Append(evidence)
-		ck.found.SetBrief("container " + name + " keeps pods unready: " + strings.Join(names[name], ", "))
+		ck.found.SetBrief(brief)
 	}
 }
 

@@ -156,7 +156,8 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Me
 	if bad.IsUnscheduled() {
 		message = "the new template fails in " + bad.Name + ": no node accepts the pod"
 	}
-	cure := ck.stopRollout(s, *bad.Member)
+	// If an init container removes members, an undo does not help, because the previous template may have the same script.
+	cure := ck.advisor.Fixes.CorrectInitScript(ck.diagnoser.Diagnose(*bad.Member)).Or(ck.stopRollout(s, *bad.Member))
 	left := 0
 	for _, m := range ck.State.Members() {
 		if m.Name != after.Name && m.IsReady() {

@@ -90,3 +90,9 @@ const (
 	ProbablyRemoved = "ProbablyRemoved"
 	UnlistedPeers   = "UnlistedPeers"
 )
+
+// These causes follow from which program has written a message, so they have no row in KnownCauses either.
+const (
+	ProbeFails        = "ProbeFails"
+	ScriptNeedsQuorum = "ScriptNeedsQuorum"
+)

@@ -47,6 +47,8 @@ type Diagnosis struct {
 	Detail string
 	// KilledBy is "liveness" or "startup" if the kubelet is known to kill the container because of that probe.
 	KilledBy string
+	// Probe says which probe fails, and why. It is set only for the cause ProbeFails.
+	Probe FailingProbe
 	// errors are all errors of the incident. Those that the cause does not explain are quoted too.
 	errors []Clue
 	// unread says why the container's log could not be read.
@@ -99,7 +101,7 @@ func (dg *Diagnoser) Diagnose(m model.Member) Diagnosis {
 	case d.Name == PeersUnreachable && dg.missesOnlyUnlistedPeers(m):
 		d.Cause = Cause{Name: UnlistedPeers, Meaning: "etcd dials peers that are not in the member list", Traits: Symptom}
 	}
-	d = dg.correctByObjects(d)
+	d = dg.blameScript(dg.blameProbe(dg.correctByObjects(d)))
 	if dg.diagnoses == nil {
 		dg.diagnoses = map[string]Diagnosis{}
 	}

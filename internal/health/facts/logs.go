@@ -31,6 +31,18 @@ func HasLogged(m model.Member, is func(model.LogEntry) bool) bool {
 	return slices.ContainsFunc(m.Logs, func(l model.Log) bool { return slices.ContainsFunc(l.Entries, is) })
 }
 
+// HasLog reports whether a log of the member's container was read, and has a message. Advice does not ask for such a log.
+func HasLog(m model.Member, container string) bool {
+	return slices.ContainsFunc(m.Logs, func(l model.Log) bool { return l.Container == container && len(l.Entries) > 0 })
+}
+
+// HasLoggedQuorum reports whether the member's etcd has logged that it had a leader at some time.
+func HasLoggedQuorum(m model.Member) bool {
+	return slices.ContainsFunc(m.Logs, func(l model.Log) bool {
+		return l.Container == m.PodState.Value.Etcd.Name && slices.ContainsFunc(l.Entries, logs.ShowsQuorum)
+	})
+}
+
 // IsSeekingLeader reports whether the log of a running member ends without a leader.
 func IsSeekingLeader(m model.Member) bool {
 	return slices.ContainsFunc(m.Logs, func(l model.Log) bool {

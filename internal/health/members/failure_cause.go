@@ -69,6 +69,10 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 	}
 	f.Append(d.DescribeEvidence(f.Message))
 	f.Append(d.DescribeOtherErrors(f.Message))
+	f.Append(d.DescribeInit())
+	if d.Name == "" {
+		f.Append(ev.diagnoser.DescribeWorstLines(d, f.Message))
+	}
 	f.Message += ev.describeNodeEvent(d)
 	switch {
 	case d.Name != "":
@@ -85,7 +89,7 @@ func (ev *Evaluator) explainByDiagnosis(m *state.Member) {
 		}
 		f.Brief = what + phrase.OneLine(d.Quote.Text)
 	}
-	if d.Name == "" && d.Quote.From == diagnosis.FromLog && (f.Steps.Has(advice.ReadsLog) || m.PodState.Source == model.SourceLog) {
+	if d.Name == "" && facts.HasLog(*m.Member, c.Name) && (f.Steps.Has(advice.ReadsLog) || m.PodState.Source == model.SourceLog) {
 		f.Steps = ev.advisor.Filter.KeepPossible(ev.advisor.Fixes.Unrecognized(d).Then(remedy.AskLive("Add --live to query the members")))
 	}
 	isCurrentLog := func(l model.Log) bool { return l.Container == c.Name && !l.Previous && l.Unread == "" }

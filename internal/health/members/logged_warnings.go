@@ -20,6 +20,7 @@ import (
 
 // reportLoggedWarning reports the worst known problem that a serving member has logged recently.
 func (ev *Evaluator) reportLoggedWarning(m *state.Member) {
+	ev.reportRefusedLogin(m)
 	d := ev.diagnoser.Diagnose(*m.Member)
 	// Diagnose looks for the cause of a failure. This member serves, so choose again among the causes that a member can survive.
 	d.Cause = diagnosis.Cause{}
@@ -59,6 +60,18 @@ func (ev *Evaluator) reportLoggedWarning(m *state.Member) {
 	ev.found.Last().Latency = d.Quote.Took
 }
 
+// reportRefusedLogin reports a wrong root password that a ready member has logged while another member fails.
+func (ev *Evaluator) reportRefusedLogin(m *state.Member) {
+	d, found := ev.diagnoser.DiagnoseRefusedLogin(*m.Member)
+	if !found {
+		return
+	}
+	message := d.Meaning + ", so Secret " + ev.Cluster.Access.LoginSecret + " probably does not have etcd's password"
+	ev.found.Add(finding.EtcdComplains, finding.Warning, m.Name, message, ev.advisor.Fixes.Fix(d))
+	ev.found.Last().Append(d.DescribeEvidence(""))
+	ev.found.SetBrief("a wrong root password is refused")
+}
+
 // isLoggedAsAlone reports whether the logs show that a quorum of the other members shares a cluster ID which this member does not have.
 func (ev *Evaluator) isLoggedAsAlone(m model.Member) bool {
 	byID := map[string]int{}
@@ -89,6 +102,9 @@ func (ev *Evaluator) findWorstWarning(d *diagnosis.Diagnosis) (severity finding.
 	var grave, minor []diagnosis.Clue
 	survives := func(c diagnosis.Cause) bool { return c.Traits&diagnosis.Survivable != 0 }
 	for _, c := range ev.diagnoser.CollectClues(d) {
+		if d.Probe.Kind != "" && c.IsRejectedClient() {
+			continue // The client is the probe, which has its own finding.
+		}
 		one := *d
 		if c.From != diagnosis.FromLog || !one.Match([]diagnosis.Clue{c}, survives) {
 			continue

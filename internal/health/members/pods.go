@@ -88,6 +88,9 @@ func (ev *Evaluator) evaluateUnreadyPod(m *state.Member) state.Vote {
 	case druid && ev.hasNeverJoined(*m.Member):
 		return ev.reportDown(finding.MemberNotJoined, m, string(finding.MemberNotJoined), "has never joined the cluster: the member's Lease never had a "+
 			"holder, and etcd is not ready", advice.Do("find out why in the log of the backup sidecar, which adds the member to the cluster", ev.advisor.Commands.ReadLogs(m.Pod, "backup-restore")))
+	case ev.Now.Sub(facts.Later(pod.ReadySince, etcd.Since)) > facts.FormingTime && ev.diagnoser.ServesDespiteProbe(*m.Member):
+		m.SetHealth(state.Healthy, "", "") // The finding ContainerNotReady reports the probe.
+		return state.VoteUp
 	case druid && !etcd.Since.IsZero() && ev.Now.Sub(etcd.Since) <= facts.StartGrace:
 		return ev.reportUnknown(finding.MemberNotServing, m, "JustStarted", fmt.Sprintf("etcd started %s ago and is not ready yet: the readiness probe may not have run", phrase.Age(ev.Now, etcd.Since)), advice.Do("check again in a minute").Then(remedy.AskLive(", or query etcd now with --live")))
 	}

@@ -37,10 +37,15 @@ func (qc *Count) hasNeverFormed() bool {
 func (qc *Count) hasNeverServed(m model.Member, began time.Time) bool {
 	claim, claimed := m.Claim.Get()
 	pod, hasPod := m.PodState.Get()
-	first := func(t time.Time) bool { return !t.IsZero() && t.Sub(began) < facts.SettlingTime }
+	first := func(t time.Time) bool {
+		return !t.IsZero() && t.Sub(began) < facts.SettlingTime && qc.isFirstStart(m, t)
+	}
 	switch {
 	case m.LeaseRole.Known(), m.Revision.Value > 1, m.LostRevision > 0, m.ID.Known() && m.ID.Source != model.SourceLive, claim.RestoredBy != "", claim.FilledBy != "":
 		// Each of these is a trace of earlier service or of supplied data. An empty etcd is at revision 1.
+		return false
+	case facts.HasLoggedQuorum(m), qc.diagnoser.Diagnose(m).Name == diagnosis.ProbeFails:
+		// The pod's readiness says nothing if the log shows a leader, or if the probe cannot reach etcd.
 		return false
 	case claim.Prefilled, facts.HasLogged(m, func(e model.LogEntry) bool { return e.CommitIndex > int64(qc.Size()) }):
 		// New objects can have old data. Until a cluster has formed, its raft log has only one entry for each member.
@@ -68,6 +73,18 @@ func (qc *Count) hasNeverServed(m model.Member, began time.Time) bool {
 	unready := pod.ReadySince.Sub(pod.Created)
 	overdue := !facts.HasBeenReady(pod) && qc.Now.Sub(began) > facts.FormingTime
 	return pod.Ready == "False" && !pod.ReadySince.IsZero() && (unready < 5*time.Second || overdue)
+}
+
+// createdAtOnce is how soon the StatefulSet controller creates an object that nothing blocks.
+const createdAtOnce = 5 * time.Second
+
+// isFirstStart reports whether no pod of the member can have run before the given time. A cluster forms within seconds, and Kubernetes
+// keeps no record of a deleted pod. A pod is created together with its first PVC, so an older PVC may have served an earlier pod. If
+// the StatefulSet was changed, a scale to zero and back may have replaced the PVC too.
+func (qc *Count) isFirstStart(m model.Member, at time.Time) bool {
+	isSoonAfter := func(created time.Time) bool { return created.IsZero() || at.Sub(created) <= createdAtOnce }
+	set := qc.Cluster.Set.Value
+	return isSoonAfter(m.Claim.Value.Created) && (set.Generation <= 1 || isSoonAfter(set.Created))
 }
 
 // detectNeverFormed sets IsNew for a cluster that has never formed. No alarm can explain the failing probes of such a cluster, so after

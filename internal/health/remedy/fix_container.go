@@ -71,9 +71,6 @@ func (cf *containerFixes) raiseMemory(d diagnosis.Diagnosis) advice.Steps {
 	return cf.failingPods.changeOutsideSet(d, change).Or(advice.Lead(change, cf.failingPods.patchContainer(d, fmt.Sprintf(`"resources":{"limits":{"memory":%q}}`, more))))
 }
 
-// brokenProbePattern matches the output of a probe that fails whether etcd serves or not.
-const brokenProbePattern = `(?i)not found|no such file|permission denied|statuscode: 4\d\d|unknown (?:flag|command)`
-
 // relaxProbe is the fix for a container that is killed by a probe, and whose log shows no reason for the failure.
 func (cf *containerFixes) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
 	// A probe that needs a quorum fails while the other members are down. The probe is then not at fault.
@@ -81,7 +78,7 @@ func (cf *containerFixes) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
 		return next
 	}
 	for _, e := range d.Member.Events {
-		if strings.HasPrefix(strings.ToLower(e.Message), d.Detail+" probe") && phrase.Regexp(brokenProbePattern).MatchString(e.Message) {
+		if strings.HasPrefix(strings.ToLower(e.Message), d.Detail+" probe") && phrase.Regexp(diagnosis.BrokenProbePattern).MatchString(e.Message) {
 			return cf.failingPods.editPods(d, "correct the "+d.Detail+" probe, which would fail even with more time")
 		}
 	}

@@ -41,6 +41,10 @@ func (fx *Fixes) Fix(d diagnosis.Diagnosis) advice.Steps {
 			"Check again in a few minutes")
 	}
 	if fix, ok := fx.table()[d.Name]; ok {
+		// The repair creates a pod, in which the same init container would remove the member again.
+		if first := fx.CorrectInitScript(d); first != nil {
+			return first.Then(fix(d))
+		}
 		return fix(d)
 	}
 	return nil
@@ -92,10 +96,9 @@ func (fx *Fixes) table() map[string]fix {
 		diagnosis.MemberIDLost:  fx.dataFixes.provideNewData,
 		diagnosis.IDFileMissing: fx.failingPods.fixInTemplate("keep the data, which is not the cause. Correct the start script so that etcd starts without $1, " +
 			"or write the member's ID to that file"),
-		diagnosis.OtherCluster: fx.dataFixes.fixSplit,
-		diagnosis.JoinRefused:  fx.dataFixes.clearMemberList,
-		diagnosis.WrongPassword: fixByText("put the root password that etcd still uses back into the Secret. " +
-			"A 'helm upgrade' may have generated a new password. Keep the data"),
+		diagnosis.OtherCluster:  fx.dataFixes.fixSplit,
+		diagnosis.JoinRefused:   fx.dataFixes.clearMemberList,
+		diagnosis.WrongPassword: fx.restorePassword,
 		diagnosis.NoUser: fixByText("give the pod the root password that etcd uses (chart value auth.rbac.rootPassword), or run 'etcdctl " +
 			"auth disable' with that password. Keep the data"),
 		diagnosis.NoSnapshot:              fx.failingPods.fixInTemplate("provide the snapshot, or turn off chart values startFromSnapshot and disasterRecovery"),
@@ -145,6 +148,9 @@ func (fx *Fixes) table() map[string]fix {
 		diagnosis.PathNotOnVolume: fx.failingPods.fixInTemplate("keep the data volume. Correct the path $1, or mount a writable volume there"),
 		diagnosis.RecreatedEmpty:  fx.dataFixes.provideNewData,
 		diagnosis.ProbablyRemoved: fx.dataFixes.rejoinMember,
+
+		diagnosis.ProbeFails:        fx.correctProbe,
+		diagnosis.ScriptNeedsQuorum: fx.skipRequest,
 	}
 }
 
@@ -186,6 +192,14 @@ func (fx *Fixes) ConfirmRecovery() advice.Steps {
 func (fx *Fixes) Unrecognized(d diagnosis.Diagnosis) advice.Steps {
 	if fx.HasNewPod(d.Member) && !facts.HasExited(d.Container) && d.Weight() < diagnosis.WeightFatal {
 		return advice.Do("the pod is new, and may still be starting. Do not restart any other member. Check again in a minute")
+	}
+	if found := d.FindInitError(); found.Name != "" {
+		return advice.Do("keep the member's data, and do not restart any other member. First correct the error of init container " +
+			found.Container + ", which may have left the member unprepared")
+	}
+	if d.IsScriptError() {
+		return advice.Do("a command of the start script fails, and not etcd. Keep the member's data, and do not restart any other member. " +
+			"Find the command that prints the quoted error, and correct that command or what the command needs")
 	}
 	return advice.Do("doctor does not recognize the cause. Keep the member's data, and do not restart any other member. " +
 		"Check what has changed recently, and search etcd's issues for any quoted error").That(advice.IsGeneric)

@@ -295,6 +295,9 @@ func (f *fileSink) addLogs() {
 		l := &f.logs[i]
 		m := x.find(l)
 		pods := x.inNamespace(m.pods, l)
+		if (len(pods) == 0 || m.guessed) && f.addJobLog(l) {
+			continue
+		}
 		// A user may name a file after the pod that the log is about. A folder or a prefix was written by a tool.
 		isNamedByUser := l.Pod == "" && !m.inFolder
 		if len(pods) != 1 || (isNamedByUser && l.namesAsPeer(pods[0])) {

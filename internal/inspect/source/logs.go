@@ -43,16 +43,42 @@ func (s *Set) putLog(of LogOf, log model.Log) {
 
 // withLogs adds the pods' logs to the members. Members from a report keep the logs with which they were originally evaluated.
 func (s *Set) withLogs(clusters []model.Cluster) []model.Cluster {
+	isOfInit := map[LogOf]bool{}
+	for i := range s.pods {
+		for _, of := range s.pods[i].logsOfCompletedInit() {
+			isOfInit[of] = true
+		}
+	}
 	for _, c := range clusters {
 		for i := range c.Members {
-			if m := &c.Members[i]; len(m.Logs) == 0 {
-				m.Logs = slices.SortedFunc(slices.Values(s.logs[c.Key.Namespace+"/"+m.Pod]), func(a, b model.Log) int {
-					return cmp.Compare(a.Container+strconv.FormatBool(a.Previous), b.Container+strconv.FormatBool(b.Previous))
-				})
+			m := &c.Members[i]
+			if len(m.Logs)+len(m.InitLogs) > 0 {
+				continue
+			}
+			for _, l := range slices.SortedFunc(slices.Values(s.logs[c.Key.Namespace+"/"+m.Pod]), compareLogs) {
+				if isOfInit[LogOf{Namespace: c.Key.Namespace, Pod: m.Pod, Container: l.Container}] {
+					m.InitLogs = append(m.InitLogs, l)
+				} else {
+					m.Logs = append(m.Logs, l)
+				}
 			}
 		}
 	}
 	return clusters
+}
+
+func compareLogs(a, b model.Log) int {
+	return cmp.Compare(a.Container+strconv.FormatBool(a.Previous), b.Container+strconv.FormatBool(b.Previous))
+}
+
+// logsOfCompletedInit returns the logs of the init containers that have succeeded.
+func (o *podObject) logsOfCompletedInit() (all []LogOf) {
+	for _, status := range o.Status.Value.InitContainerStatuses.Value {
+		if c := status.Value.withState(model.Container{}); c.State == "Terminated" && c.Last.ExitCode == 0 {
+			all = append(all, LogOf{Namespace: o.Metadata.Namespace.Value, Pod: o.Metadata.Name.Value, Container: c.Name})
+		}
+	}
+	return all
 }
 
 const (
@@ -85,6 +111,10 @@ func (o *podObject) logsOfTrouble(now time.Time) []LogOf {
 		if of.Previous = true; restarted {
 			all = append(all, of)
 		}
+	}
+	// An init container can succeed and still leave etcd unable to start.
+	if len(all) > 0 && !p.Etcd.Ready {
+		all = append(all, o.logsOfCompletedInit()...)
 	}
 	return all
 }

@@ -209,6 +209,9 @@ func (c *Server) Read(ctx context.Context, o ReadOptions) (*Set, error) {
 		if err := c.readSnapshotPods(ctx, s, o); err != nil {
 			return nil, err
 		}
+		if o.Logs {
+			c.readFailedJobs(ctx, s)
+		}
 	}
 	pods.addProblems(s, where)
 	return s, nil

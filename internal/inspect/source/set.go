@@ -30,6 +30,10 @@ type Set struct {
 	services     services
 	// loggedRefusals are the refused updates of StatefulSets that saved logs report.
 	loggedRefusals []refusedUpdate
+	// jobPods are the pods of Jobs. They are read only if a snapshot is late.
+	jobPods []podObject
+	// savedJobs has the log of the last Job that is known only from a file's name. The key is NAMESPACE/CRONJOB.
+	savedJobs map[string]savedJob
 	// logs is keyed by NAMESPACE/POD.
 	logs map[string][]model.Log
 

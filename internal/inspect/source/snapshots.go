@@ -139,6 +139,7 @@ func (b *builder) schedules() {
 		}
 		if known {
 			c.Schedule = model.Known(s, model.SourceWorkload, b.readAt)
+			c.FailedSnapshot = b.failedJob(key.Namespace, s)
 		}
 	}
 }
