@@ -28,8 +28,8 @@ func initLogging(i int, log string) func(*model.Cluster) {
 	return at(i, func(m *model.Member) { m.InitLogs = []model.Log{{Container: "prepare", Entries: logs.Parse(log)}} })
 }
 
-// neverReady is a cluster that was installed an hour ago, and whose running pods have never been ready.
-func neverReady(log, event string, spoil ...func(*model.Cluster)) model.Cluster {
+// freshInstall is a cluster that was installed an hour ago, and whose running pods have never been ready.
+func freshInstall(log, event string, spoil ...func(*model.Cluster)) model.Cluster {
 	c, began := byPods(3), now.Add(-time.Hour)
 	c.Set.Value.Created = began
 	for i := range c.Members {
@@ -45,7 +45,7 @@ func neverReady(log, event string, spoil ...func(*model.Cluster)) model.Cluster 
 	return c
 }
 
-// pendingSince makes every pod of neverReady an unscheduled pod that was created some time after the StatefulSet.
+// pendingSince makes every pod of freshInstall an unscheduled pod that was created some time after the StatefulSet.
 func pendingSince(podAfter, claimAfter time.Duration, generation int64) func(*model.Cluster) {
 	return func(c *model.Cluster) {
 		began := c.Set.Value.Created
@@ -87,20 +87,20 @@ func TestOtherLogs(t *testing.T) {
 		cluster   model.Cluster
 		want, not string
 	}{
-		"a leader refutes never formed":       {neverReady(loggedLeader, ""), "has not been ready", "formed"},
-		"elections do not":                    {neverReady(loggedElection, ""), "never formed", "probe fails"},
-		"the first pods are Pending":          {neverReady("", "", pendingSince(time.Second, 0, 1)), "never formed", "restore"},
-		"pods are Pending on used PVCs":       {neverReady("", "", pendingSince(90*time.Second, 0, 1)), "Pending", "formed"},
-		"pods are Pending after a scale to 0": {neverReady("", "", pendingSince(90*time.Second, 90*time.Second, 3)), "Pending", "formed"},
+		"a leader refutes never formed":       {freshInstall(loggedLeader, ""), "has not been ready", "formed"},
+		"elections do not":                    {freshInstall(loggedElection, ""), "never formed", "probe fails"},
+		"the first pods are Pending":          {freshInstall("", "", pendingSince(time.Second, 0, 1)), "never formed", "restore"},
+		"pods are Pending on used PVCs":       {freshInstall("", "", pendingSince(90*time.Second, 0, 1)), "Pending", "formed"},
+		"pods are Pending after a scale to 0": {freshInstall("", "", pendingSince(90*time.Second, 90*time.Second, 3)), "Pending", "formed"},
 
-		"a probe lacks the CA":          {neverReady(loggedLeader, lacksCA), "give the readiness probe the CA", "Quorum"},
-		"only etcd logs the probe":      {neverReady(loggedLeader+strings.Repeat(rejected, 4), ""), "probe probably fails", "replace the certificate"},
-		"the leader has left the log":   {neverReady(strings.Repeat(rejected, 4), lacksCA), "give the readiness probe the CA", "formed"},
-		"a probe has a wrong path":      {neverReady(loggedLeader, "Readiness probe failed: statuscode: 404"), "correct the readiness probe", "Quorum"},
-		"a probe times out":             {neverReady(loggedLeader, "Readiness probe failed: command timed out"), "QuorumUnknown", "and not etcd"},
-		"the peers lack the CA too":     {neverReady(loggedLeader+peerCA, lacksCA), "certificates of one CA", "and not etcd"},
-		"the leader is lost":            {neverReady(loggedLeader+loggedElection, lacksCA), "Quorum", "and not etcd"},
-		"a probe sees an expiry":        {neverReady(loggedLeader, "Readiness probe failed: x509: certificate has expired"), "renew", "and not etcd"},
+		"a probe lacks the CA":          {freshInstall(loggedLeader, lacksCA), "give the readiness probe the CA", "Quorum"},
+		"only etcd logs the probe":      {freshInstall(loggedLeader+strings.Repeat(rejected, 4), ""), "probe probably fails", "replace the certificate"},
+		"the leader has left the log":   {freshInstall(strings.Repeat(rejected, 4), lacksCA), "give the readiness probe the CA", "formed"},
+		"a probe has a wrong path":      {freshInstall(loggedLeader, "Readiness probe failed: statuscode: 404"), "correct the readiness probe", "Quorum"},
+		"a probe times out":             {freshInstall(loggedLeader, "Readiness probe failed: command timed out"), "QuorumUnknown", "and not etcd"},
+		"the peers lack the CA too":     {freshInstall(loggedLeader+peerCA, lacksCA), "certificates of one CA", "and not etcd"},
+		"the leader is lost":            {freshInstall(loggedLeader+loggedElection, lacksCA), "Quorum", "and not etcd"},
+		"a probe sees an expiry":        {freshInstall(loggedLeader, "Readiness probe failed: x509: certificate has expired"), "renew", "and not etcd"},
 		"a script needs a quorum":       {byPods(3, usedClaims, endsWith(1, 1, timeout), endsWith(2, 1, timeout), hangs(0, loggedElection)), "skips the etcdctl", "recognize"},
 		"a script fails with a quorum":  {byPods(3, usedClaims, endsWith(1, 1, timeout)), "a command of the start script fails", "skips"},
 		"an empty member must not skip": {byPods(2, usedClaims, newClaim, endsWith(1, 1, timeout), hangs(0, loggedElection)), "main-1", "skips"},
