@@ -45,14 +45,24 @@ func (dg *Diagnoser) DiagnoseRefusedLogin(m model.Member) (d Diagnosis, found bo
 // DescribeWorstLines continues a message with the worst line of each etcd log of the member and of the ready members. It is for a failure
 // without a known cause, and leaves out the lines that the message has already.
 func (dg *Diagnoser) DescribeWorstLines(d Diagnosis, message string) (more Description) {
-	ready := dg.SelectOthers(d.Member, func(o model.Member) bool { return o.PodState.Value.Etcd.Ready })
-	isDown := d.Member.PodState.Value.Etcd.State != "Running"
-	for _, m := range append([]model.Member{d.Member}, ready...) {
+	etcd := d.Member.PodState.Value.Etcd
+	writers := dg.SelectOthers(d.Member, func(o model.Member) bool { return o.PodState.Value.Etcd.Ready })
+	// If another container fails, etcd only waits for that container.
+	if d.Container.Name == etcd.Name {
+		writers = slices.Insert(writers, 0, d.Member)
+	}
+	isNoise := func(e model.LogEntry) bool {
+		// Every member logs that it cannot reach a peer that does not run. A line that a ready member shares does not explain the failure.
+		isAboutPeer := e.Peer.ID != "" || matchesAnyCause(e.Text, PeersUnreachable)
+		isShared := facts.HasLogged(d.Member, func(own model.LogEntry) bool { return own.Text == e.Text })
+		return isShared || (isAboutPeer && etcd.State != "Running")
+	}
+	for _, m := range writers {
 		for _, l := range m.Logs {
-			entries := slices.DeleteFunc(dg.listCurrentEntries(m, l), func(e model.LogEntry) bool {
-				// Every member logs that it cannot reach a peer that does not run.
-				return isDown && m.Name != d.Member.Name && (e.Peer.ID != "" || matchesAnyCause(e.Text, PeersUnreachable))
-			})
+			entries := dg.listCurrentEntries(m, l)
+			if m.Name != d.Member.Name {
+				entries = slices.DeleteFunc(entries, isNoise)
+			}
 			text := logs.WorstText(entries)
 			if strings.Contains(logs.WithoutVaryingDetails(message+more.Text), logs.WithoutVaryingDetails(text)) {
 				continue
