@@ -111,9 +111,11 @@ func (dg *Diagnoser) readLogEnd(m model.Member) (end logs.State, isCurrent bool)
 }
 
 // ServesDespiteProbe reports whether the log shows that an unready member serves. A member that hangs logs nothing, and a member that
-// loses its leader logs that. The log must therefore be current, and must end with a leader.
+// loses its leader logs that. The log must therefore be current, and must end with a leader. A member on a replaced PVC may have
+// started a cluster of its own, so its log proves nothing.
 func (dg *Diagnoser) ServesDespiteProbe(m model.Member) bool {
 	end, isCurrent := dg.readLogEnd(m)
 	d := dg.Diagnose(m)
-	return d.Name == ProbeFails && d.KilledBy == "" && isCurrent && end == logs.Working
+	hasLeader := isCurrent && end == logs.Working
+	return d.Name == ProbeFails && d.KilledBy == "" && hasLeader && !dg.HasNewClaim(m)
 }

@@ -56,7 +56,10 @@ func (qc *Count) hasNeverServed(m model.Member, began time.Time) bool {
 	case !hasPod:
 		// A PVC without a pod may hold data, unless the young StatefulSet has failed to create pods from the start.
 		// The age limit is a precaution. The older the StatefulSet is, the less an early failure says about whether a pod ran later.
-		neverCreated := first(qc.Cluster.Set.Value.Trouble.First) && qc.Now.Sub(began) < 24*time.Hour
+		// Events are merged and throttled, so the first event may be late. That is accepted only if the StatefulSet was never scaled.
+		set := qc.Cluster.Set.Value
+		isEarly := !set.Trouble.First.IsZero() && set.Trouble.First.Sub(began) < facts.SettlingTime
+		neverCreated := isEarly && (set.Generation <= 1 || first(set.Trouble.First)) && qc.Now.Sub(began) < 24*time.Hour
 		return qc.Cluster.PodsRead && (!claimed || neverCreated)
 	case !first(pod.Created), claimed && !first(claim.Created), !claimed && !m.Unclaimed:
 		return false // An earlier pod may have served, or the PVC may be older.
