@@ -52,10 +52,10 @@ func (dg *Diagnoser) DescribeWorstLines(d Diagnosis, message string) (more Descr
 		writers = slices.Insert(writers, 0, d.Member)
 	}
 	isNoise := func(e model.LogEntry) bool {
-		// Every member logs that it cannot reach a peer that does not run. A line that a ready member shares does not explain the failure.
-		isAboutPeer := e.Peer.ID != "" || matchesAnyCause(e.Text, PeersUnreachable)
+		// Every member logs that it cannot reach a peer that is stopped or hangs. A line that a ready member shares does not explain the failure.
+		isAboutPeer := e.Peer.ID != "" || matchesAnyCause(e.Text, PeersUnreachable) || strings.Contains(e.Text, d.Member.Pod+".")
 		isShared := facts.HasLogged(d.Member, func(own model.LogEntry) bool { return own.Text == e.Text })
-		return isShared || (isAboutPeer && etcd.State != "Running")
+		return isShared || (isAboutPeer && (etcd.State != "Running" || facts.HasIgnoredQuery(d.Member)))
 	}
 	for _, m := range writers {
 		for _, l := range m.Logs {
