@@ -12,14 +12,6 @@ import (
 // A failing member often cannot know why it fails. For example, a start script may hide etcdctl's error, while the member that has refused
 // the request logs the reason. This file uses the logs of the ready members.
 
-// IsPasswordRefused reports whether etcd refuses the password that the pods have. A task logs in with the same password.
-func (dg *Diagnoser) IsPasswordRefused() bool {
-	return dg.HasMember(func(m model.Member) bool {
-		_, isLogged := dg.DiagnoseRefusedLogin(m)
-		return isLogged || (isUnready(m) && dg.Diagnose(m).Name == WrongPassword)
-	})
-}
-
 func isUnready(m model.Member) bool { return m.PodState.Known() && !m.PodState.Value.Etcd.Ready }
 
 // DiagnoseRefusedLogin returns the cause WrongPassword if a ready member has recently refused logins as root. Any client can send a wrong

@@ -13,7 +13,7 @@ var (
 	DuplicateMemberID   = declare("DuplicateMemberID", UrgencyIntegrity, advice.Nothing)
 	DataCorrupt         = declare("DataCorrupt", UrgencyIntegrity, memberDown)
 	AlarmRaised         = declare("AlarmRaised", UrgencyAlarm, advice.NoAlarm)
-	MemberNotServing    = declare("MemberNotServing", UrgencyMemberDown, memberDown|advice.PodsStart)
+	MemberNotServing    = declare("MemberNotServing", UrgencyMemberDown, memberFails)
 	MemberNotStarted    = declare("MemberNotStarted", UrgencyMemberDown, memberDown)
 	MemberNotVoting     = declare("MemberNotVoting", UrgencyMemberDown, memberDown)
 	PublisherGone       = declare("PublisherGone", UrgencyMemberDown, memberDown) // The controller publishes the same fact as the reason PublisherLost.
@@ -36,7 +36,7 @@ var (
 
 	// These codes are about members that are evaluated by their pods and Leases.
 	PodMissing         = declare("PodMissing", UrgencyMemberDown, memberDown|advice.PodsStart)
-	PodNotRunning      = declare("PodNotRunning", UrgencyMemberDown, memberDown|advice.PodsStart)
+	PodNotRunning      = declare("PodNotRunning", UrgencyMemberDown, memberFails)
 	PodTerminating     = declare("PodTerminating", UrgencyMemberDown, memberDown)
 	PodUnread          = declare("PodUnread", UrgencyOther, advice.Nothing)
 	NodeLost           = declare("NodeLost", UrgencyMemberDown, memberDown)
@@ -45,7 +45,7 @@ var (
 	NotProven          = declare("NotProven", UrgencyOther, advice.Nothing)
 	LeaseMissing       = declare("LeaseMissing", UrgencyMemberDown, memberDown)
 	LeaseExpired       = declare("LeaseExpired", UrgencyMemberDown, memberDown)
-	MemberNotJoined    = declare("MemberNotJoined", UrgencyMemberDown, memberDown|advice.PodsStart)
+	MemberNotJoined    = declare("MemberNotJoined", UrgencyMemberDown, memberFails)
 	EtcdMembersMissing = declare("EtcdMembersMissing", UrgencyOther, advice.Nothing)
 
 	// These codes are about members that were queried, and about the member list.
@@ -62,7 +62,7 @@ var (
 	HashesNotCompared    = declare("HashesNotCompared", UrgencyOther, advice.Nothing)
 	AlarmOfRemovedMember = declare("AlarmOfRemovedMember", UrgencyAlarm, advice.NoAlarm)
 	PeerURLUnexpected    = declare("PeerURLUnexpected", UrgencyMemberDown, memberDown)
-	EtcdComplains        = declare("EtcdComplains", UrgencyOther, advice.Nothing)
+	EtcdComplains        = declare("EtcdComplains", UrgencyOther, advice.Login)
 	CertificateExpires   = declare("CertificateExpires", UrgencyMemberDown, memberDown)
 	WritesSlow           = declare("WritesSlow", UrgencyOther, advice.Nothing)
 

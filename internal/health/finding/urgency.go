@@ -24,7 +24,9 @@ const (
 const (
 	// memberDown is what a member that is down takes away.
 	memberDown = advice.MembersUp | advice.Quorum
-	holdsLock  = advice.NoOtherTask | advice.FreeLock
+	// memberFails adds what the diagnosed cause of a failure can take away.
+	memberFails = memberDown | advice.PodsStart | advice.Login
+	holdsLock   = advice.NoOtherTask | advice.FreeLock
 )
 
 // declaration is what is true of every finding with one code.

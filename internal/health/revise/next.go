@@ -72,9 +72,11 @@ func (rv *reviser) knowsMore(i int, check finding.Finding) bool {
 		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return rv.advisor.Tasks.NeedsOf(c)&advice.Login != 0 })
 	})
 	repairs := startsTask || first.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster)
-	mendsCluster := slices.ContainsFunc(rv.obstacles, func(o obstacle) bool { return o.need&advice.Restart != 0 && slices.Contains(o.mendedBy, i) })
-	isKnown := f.Rank >= finding.RankLogged || mendsCluster || urgencyOf(f) == finding.UrgencyBlocksRepair || (repairs && !f.Steps.Has(advice.RemovesMember))
-	return isKnown && !rv.isGeneric(f) && urgencyOf(f) > finding.UrgencyLostData
+	mendsCluster := slices.ContainsFunc(rv.obstacles, func(o obstacle) bool {
+		return o.need&(advice.Restart|advice.Login) != 0 && slices.Contains(o.mendedBy, i)
+	})
+	isKnown := f.Rank >= finding.RankLogged || urgencyOf(f) == finding.UrgencyBlocksRepair || (repairs && !f.Steps.Has(advice.RemovesMember))
+	return !rv.isGeneric(f) && (mendsCluster || (isKnown && urgencyOf(f) > finding.UrgencyLostData))
 }
 
 // urgencyOf adjusts the declared urgency of a finding to what its repair does.

@@ -2,6 +2,7 @@ package revise
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
@@ -64,6 +65,7 @@ func (rv *reviser) findObstacles() (all []obstacle) {
 	add(obstacle{need: advice.PodsStart, cure: "let new pods start"}, rv.keepsPodsFromStarting)
 	// Files may lack a Service that exists.
 	add(obstacle{need: advice.Peers, cure: "let the members find their peers"}, func(finding.Finding) bool { return !rv.Offline })
+	add(obstacle{need: advice.Login, cure: "correct the password"}, rv.showsWrongPassword)
 	if rv.state.Quorum.State == state.QuorumIsLost {
 		add(obstacle{need: advice.Quorum, cure: "regain the quorum"}, func(f finding.Finding) bool { return f.Subject == "" })
 	}
@@ -136,6 +138,19 @@ func (rv *reviser) failsByTemplate(m model.Member) bool {
 	outdated, _ := rv.ListOutdatedPods()
 	crashes := len(outdated) > 0 && rv.failsWithNewImage(m)
 	return cannotBeCreated || (isNew && (isUnplaced || crashes))
+}
+
+// showsWrongPassword reports whether a finding says that etcd refuses the pods' password, with which a task logs in too.
+func (rv *reviser) showsWrongPassword(f finding.Finding) bool {
+	m := rv.Cluster.Member(f.Subject)
+	if m == nil {
+		return false
+	}
+	d := rv.diagnoser.Diagnose(*m)
+	if !f.IsMemberFailure() {
+		d, _ = rv.diagnoser.DiagnoseRefusedLogin(*m)
+	}
+	return d.Name == diagnosis.WrongPassword && strings.HasPrefix(f.Message, d.Meaning)
 }
 
 // mayLoseData reports whether a pod runs on a PVC that is being deleted.
