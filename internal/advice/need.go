@@ -76,26 +76,44 @@ func (s Steps) Withhold(at int, lacks Need, first string) Steps {
 	for s[at].Numbered && at > 0 && s[at-1].Numbered && !s[at-1].onlyReads() {
 		at--
 	}
-	before, step := s[:at:at], s[at]
+	before, step := s[:at:at], s[at].withoutPreparation()
+	if step.Commands = nil; step.Needs != 0 { // The text refers to commands elsewhere.
+		step.Text = "The next step is on this finding's page"
+	}
 	wait := Step{Text: first + ", and run doctor again for the commands", Lacks: lacks}
-	var rest Steps
-	if !step.Numbered {
-		step.Text, step.Commands = strings.Replace(step.Text, step.preparation, "", 1), nil
-		rest = Steps{step}
-	}
-	isAfterOtherStep := func(s Step) bool { return s.later != "" }
-	if slices.ContainsFunc(before, func(s Step) bool { return len(s.Commands) > 0 }) || slices.ContainsFunc(s[:at+1], isAfterOtherStep) {
-		if wait.Text = "The last of these steps has to wait, so " + wait.Text; step.Numbered {
-			wait.Text, wait.Numbered = "The other steps have to wait, so "+first+", and run doctor again.", at > 0 && s[at-1].Numbered
+	hasCommands, followsText := func(s Step) bool { return len(s.Commands) > 0 }, func(s Step) bool { return s.later != "" }
+	if !slices.ContainsFunc(before, hasCommands) && !slices.ContainsFunc(s[:at+1], followsText) {
+		wait.Effect = Waits
+		for _, withheld := range s[at:] { // The repair keeps its urgency.
+			wait.Effect |= withheld.Effect & (DiscardsData | StartsCluster | FollowsCheck)
 		}
-		return slices.Concat(before, rest, Steps{wait})
 	}
-	protection := before.Protection()
-	wait.Effect = Waits
-	for _, withheld := range s[at:] { // The repair keeps its urgency.
-		wait.Effect |= withheld.Effect & (DiscardsData | StartsCluster | FollowsCheck)
+	switch protection := before.Protection(); {
+	case step.Numbered:
+		wait.Text, wait.Numbered = "The other steps have to wait, so "+first+", and run doctor again.", true
+		return append(before, wait)
+	case wait.Effect == 0:
+		wait.Text = "That has to wait, so " + wait.Text
+		return append(before, step, wait)
+	default:
+		return slices.Concat(protection, Steps{wait}, append(before[len(protection):], step).Later())
 	}
-	return slices.Concat(protection, Steps{wait}, slices.Concat(before[len(protection):], rest).Later())
+}
+
+func (s Step) withoutPreparation() Step {
+	s.Text, s.preparation = strings.Replace(s.Text, s.preparation, "", 1), ""
+	return s
+}
+
+// PreparedOnce leaves out each preparation that the previous step has too.
+func (s Steps) PreparedOnce() Steps {
+	once := slices.Clone(s)
+	for i := 1; i < len(s); i++ {
+		if s[i].preparation == s[i-1].preparation {
+			once[i] = s[i].withoutPreparation()
+		}
+	}
+	return once
 }
 
 // onlyReads reports whether a step has commands, which only save or compare data.

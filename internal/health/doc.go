@@ -20,7 +20,7 @@
 //	membership  decides who belongs to the cluster, and who leads
 //	checks      finds all other problems, by subject
 //	quorum      counts the votes
-//	revise      removes superseded findings, sorts the rest, and overrides harmful advice
+//	revise      removes superseded findings, sorts the rest, withholds harmful advice, and chooses the next step
 //	verdict     derives the verdict and its explanation
 //	drain       decides from finished reports whether a node may be drained
 //

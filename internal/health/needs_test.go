@@ -19,7 +19,7 @@ type combinableFault struct {
 	forbids string
 }
 
-const restartingCommands = `etcdmember (replace|restore|roll-pods)|--storage-class|bind the volumes[^;]*describes$`
+const restartingCommands = `etcdmember (replace|restore|roll-pods)|--storage-class|(Retain|etcdmember)\. Then bind the volumes[^.]*describes$`
 
 var combinableFaults = []combinableFault{
 	{"a lost volume", func(c *model.Cluster, i int) {
@@ -42,7 +42,7 @@ var combinableFaults = []combinableFault{
 		m, id := &c.Members[i], fmt.Sprint("a", i)
 		m.ID, m.Verification = by(model.SourceLive, id), &model.Verification{IsDamaged: true, At: now.Add(-time.Minute), MemberID: id}
 	}, ``},
-	{"an alarm", func(c *model.Cluster, _ int) { raisesNoSpace(&c.Members[0]) }, `(?m)^[^\n]*etcdmember replace`},
+	{"an alarm", func(c *model.Cluster, _ int) { raisesNoSpace(&c.Members[0]) }, `etcdmember replace`},
 	{"a database near its quota", func(c *model.Cluster, _ int) { all(func(m *model.Member) { m.DBSize.Value = 7 << 20 })(c) }, ``},
 	{"a deleted PVC", func(c *model.Cluster, i int) { deleteClaim(c, i, "Delete") }, ``},
 	{"a deleted PVC whose volume is retained", func(c *model.Cluster, i int) { deleteClaim(c, i, "Retain") }, ``},
@@ -110,8 +110,7 @@ func judgePair(r Report, faults ...combinableFault) string {
 	for _, f := range r.Findings {
 		hasWarning = hasWarning || f.Severity != finding.Notice
 		for _, fault := range faults {
-			isWithheld := strings.Contains(f.Advice, "run doctor again") && !strings.Contains(f.Advice, "kubectl etcdmember")
-			if fault.forbids != "" && !isWithheld && regexp.MustCompile(fault.forbids).MatchString(f.Advice) {
+			if fault.forbids != "" && regexp.MustCompile(fault.forbids).MatchString(f.Advice) {
 				return fmt.Sprintf("beside %s, %s advises: %s", fault.name, f.Code, f.Advice)
 			}
 		}

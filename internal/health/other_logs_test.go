@@ -2,6 +2,7 @@ package health
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -133,8 +134,8 @@ func TestOtherLogs(t *testing.T) {
 	}
 }
 
-// TestIsPasswordRefused checks that another client's wrong password is not taken for the password of the pods.
-func TestIsPasswordRefused(t *testing.T) {
+// TestRefusedPassword checks that another client's wrong password is not taken for the password of the pods.
+func TestRefusedPassword(t *testing.T) {
 	removed, refusals := endsWith(2, 0, loggedRemoval), logging(0, false, refusedLogins("root", 2))
 	longAgo := at(0, func(m *model.Member) { m.Logs[0].Entries[0].Time = now.Add(-time.Hour) })
 	for name, tc := range map[string]struct {
@@ -150,7 +151,8 @@ func TestIsPasswordRefused(t *testing.T) {
 		"no member fails":             {byPods(3, withRootSecret, refusals), false},
 		"the pods have no password":   {byPods(3, removed, refusals), false},
 	} {
-		if got := newPipeline(tc.cluster, Options{Now: now}).diagnoser.IsPasswordRefused(); got != tc.want {
+		isCure := func(f Finding) bool { return f.IsNext() && strings.Contains(f.Advice, "put the root password") }
+		if got := slices.ContainsFunc(Judge(tc.cluster, Options{Now: now}).Findings, isCure); got != tc.want {
 			t.Errorf("%s: got %v, want %v", name, got, tc.want)
 		}
 	}

@@ -56,3 +56,24 @@ mutants:
   new: ''
   tests:
   - {package: ./internal/health, run: '^TestEmptyMajorityIsComparedFirst$'}
+- rule: 19
+  description: a page stops members that cannot start again
+  file: internal/health/remedy/volumes.go
+  old: '.Needing(advice.Restart)'
+  new: ''
+  tests:
+  - {package: ./internal/health, run: '^TestEveryPairOfFaults$'}
+- rule: 19
+  description: a defragmentation is advised while a member is down
+  file: internal/health/remedy/needs.go
+  old: 'needs |= advice.MembersUp'
+  new: 'needs |= 0'
+  tests:
+  - {package: ./internal/health, run: '^TestEveryPairOfFaults$'}
+- rule: 19
+  description: a generic check precedes a known fix
+  file: internal/health/revise/next.go
+  old: 'case rv.isGeneric(rv.findings[runnable[0]]):'
+  new: 'case false:'
+  tests:
+  - {package: ./internal/health, run: '^TestNextStepMendsWhatRepairsNeed$'}

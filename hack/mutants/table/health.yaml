@@ -58,9 +58,9 @@ mutants:
   - {package: ./internal/health, run: '^TestVariants$'}
 - rule: 19
   description: a repair is advised for the member on which a task makes progress
-  file: internal/health/revise/tasks.go
-  old: 'if len(f.Steps) > 0 && rv.isLeftToTask(f, t) {'
-  new: 'if len(f.Steps) > 0 && false {'
+  file: internal/health/revise/obstacles.go
+  old: 'IsLeftToTask = rv.isLeftToTask(f, t)'
+  new: 'IsLeftToTask = rv.isLeftToTask(f, t) && false'
   tests:
   - {package: ./internal/health, run: '^TestAdviceProperties$/^a_task_in_progress'}
 - rule: 19
@@ -79,7 +79,7 @@ mutants:
   - {package: ./internal/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
 - rule: 19
   description: a task hides the repair although quorum is lost
-  file: internal/health/revise/tasks.go
+  file: internal/health/revise/obstacles.go
   old: 'state.QuorumIsLost && rv.Size() > 1'
   new: 'state.QuorumIsLost && false'
   tests:

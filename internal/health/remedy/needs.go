@@ -15,7 +15,7 @@ func (ts *Tasks) NeedsOf(c advice.Command) advice.Need {
 	case "replace":
 		return ts.needsOfTask(view.Replace) | advice.FreeLock
 	case "roll-volumes":
-		if c.HasFlag("--size") { // PVCs grow in place, also without a quorum.
+		if c.HasFlag("--size") && !c.HasFlag("--storage-class") { // PVCs grow in place, also without a quorum.
 			return advice.NoOtherTask
 		}
 		fallthrough // A copy restarts each member with its data.

@@ -24,7 +24,7 @@ func (fl *Filter) KeepPossible(steps advice.Steps) (left advice.Steps) {
 	numbered := slices.ContainsFunc(steps, func(s advice.Step) bool { return s.Numbered })
 	byEndpoints := fl.Cluster.Unmanaged == model.ByEndpoints
 	isUseless := fl.IsQueryUseless()
-	for _, s := range steps {
+	for _, s := range steps.PreparedOnce() {
 		s = s.Reword(fl.AdaptText)
 		// A step that queries members without a command is the hint to add --live, which the user may have no use for.
 		isIdleHint := isUseless && len(s.Commands) == 0

@@ -26,14 +26,20 @@ func (rv *reviser) chooseNext() {
 	for _, i := range byUrgency {
 		runnable = append(runnable, rv.listRunnable(i, map[int]bool{})...)
 	}
+	// Any diagnosed cause says more than a query for the quorum.
+	if slices.ContainsFunc(rv.findings, func(f finding.Finding) bool {
+		return f.Cause != "" && f.Rank > finding.RankUnrelated && len(f.Steps) > 0
+	}) {
+		runnable = slices.DeleteFunc(runnable, func(i int) bool { return rv.asksForQuorum(rv.findings[i]) })
+	}
 	switch {
 	case len(byUrgency) == 0:
 	case len(runnable) == 0: // All advice says what to wait for.
 		rv.findings[slices.Min(byUrgency)].IsNext = true
+	case rv.isGeneric(rv.findings[runnable[0]]):
+		rv.findings[runnable[max(slices.IndexFunc(runnable, rv.isKnownFix), 0)]].IsNext = true
 	default:
-		first := rv.findings[runnable[0]]
-		fix := slices.IndexFunc(runnable, func(i int) bool { return rv.isGeneric(first) && rv.knowsMore(i, first) })
-		rv.findings[runnable[max(fix, 0)]].IsNext = true
+		rv.findings[runnable[0]].IsNext = true
 	}
 }
 
@@ -57,21 +63,21 @@ func (rv *reviser) listRunnable(i int, seen map[int]bool) (all []int) {
 // isGeneric reports whether the advice of a finding only says where to look for a cause.
 func (rv *reviser) isGeneric(f finding.Finding) bool {
 	first, _ := f.Steps.Beginning()
-	asksForQuorum := f.Code == finding.QuorumUnknown && rv.count.IsUnexplained
-	return asksForQuorum || (first.Has(advice.IsGeneric|advice.ReadsLog) && !first.Has(advice.ProtectsData))
+	return rv.asksForQuorum(f) || (first.Has(advice.IsGeneric|advice.ReadsLog) && !first.Has(advice.ProtectsData))
 }
 
-// knowsMore reports whether a finding has a known fix for the outage or the members. Any diagnosed cause says more than a check of the whole cluster.
-func (rv *reviser) knowsMore(i int, check finding.Finding) bool {
+func (rv *reviser) asksForQuorum(f finding.Finding) bool {
+	return f.Code == finding.QuorumUnknown && rv.count.IsUnexplained
+}
+
+// isKnownFix reports whether the advice of a finding repairs a known fault of the members, or lets other repairs run.
+func (rv *reviser) isKnownFix(i int) bool {
 	f := rv.findings[i]
-	if f.Cause != "" && f.Rank > finding.RankUnrelated && check.Subject == "" {
-		return true
-	}
 	first, _ := f.Steps.Beginning()
 	startsTask := slices.ContainsFunc(first, func(s advice.Step) bool {
 		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return rv.advisor.Tasks.NeedsOf(c)&advice.Login != 0 })
 	})
-	repairs := startsTask || first.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster)
+	repairs := startsTask || first.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster|advice.ProtectsData)
 	mendsCluster := slices.ContainsFunc(rv.obstacles, func(o obstacle) bool {
 		return o.need&(advice.Restart|advice.Login) != 0 && slices.Contains(o.mendedBy, i)
 	})

@@ -14,7 +14,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// A task stops members on purpose. These revisions name the task as the cause, and override advice that would work against the task. A task
+// A task stops members on purpose. These revisions name the task as the cause, and recognize advice that would work against the task. A task
 // holds a pod with a finalizer, so that no replacement pod starts while the volumes change.
 
 // attributeToHolds replaces the first warning about each member that a task holds down with a finding that names the hold. It also updates
