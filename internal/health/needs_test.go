@@ -135,6 +135,7 @@ func TestNextStepMendsWhatRepairsNeed(t *testing.T) {
 		return nil
 	}
 	const template, retained = "a template that no node accepts", "a deleted PVC whose volume is retained"
+	const unresolved = `{"level":"warn","msg":"prober detected unhealthy status","remote-peer-id":"a2","error":"dial tcp: lookup main-2.main on 10.96.0.10:53: no such host"}`
 	for name, tc := range map[string]struct {
 		cluster model.Cluster
 		want    string
@@ -147,10 +148,33 @@ func TestNextStepMendsWhatRepairsNeed(t *testing.T) {
 		"a known fix precedes a check": {
 			byPods(3, servingAll, cause("a missing Service", 0), cause("a lost volume", 1), cause("a partition", 0), cause("a partition", 2)), "Create Service main",
 		},
-		"a quota precedes a restart": {byPods(5, servingAll, cause("a hang", 0), cause("a quota for pods", 4)), "quota"},
+		"the Service precedes its patch": {
+			byPods(3, servingAll, cause("a missing Service", 0), func(c *model.Cluster) { c.Access.Service = "main" }, leaderless(unresolved, 1)), "Create Service main",
+		},
+		"a kept volume leads to a replacement": {byPods(3, servingAll, cause(retained, 0)), "etcdmember replace sts/main main-0"},
+		"an outdated pod fails its probe":      {byPods(3, servingAll, outdatedProbe), "roll-pods sts/main main-2"},
+		"a quota precedes a restart":           {byPods(5, servingAll, cause("a hang", 0), cause("a quota for pods", 4)), "quota"},
 	} {
 		if got := firstStep(Judge(tc.cluster, Options{Now: now})); !strings.Contains(got, tc.want) {
 			t.Errorf("%s: the first step is %q, want %q in it", name, got, tc.want)
 		}
+	}
+}
+
+// outdatedProbe leaves main-2 with a probe that an undo has taken out of the template.
+func outdatedProbe(c *model.Cluster) {
+	all(func(m *model.Member) { m.PodState.Value.RevisionHash = "good" })(c)
+	c.Set.Value.UpdateStrategy, c.Set.Value.CurrentRevision, c.Set.Value.UpdateRevision = "OnDelete", "good", "good"
+	p := &c.Members[2].PodState.Value
+	p.RevisionHash, p.Ready, p.ContainersReady, p.Etcd.Ready, p.ReadySince = "bad", "False", "False", false, now.Add(-5*time.Minute)
+}
+
+func TestLostDataIsNoReasonForUndo(t *testing.T) {
+	c := byPods(3, servingAll, outdatedProbe)
+	combinableFaults[0].cause(&c, 0)
+	r := Judge(c, Options{Now: now})
+	wantAdvice(t, r, "rollout undo")
+	if got := firstStep(r); !strings.Contains(got, "etcdmember replace sts/main main-0") {
+		t.Errorf("the first step is %q, want the replacement before the roll", got)
 	}
 }

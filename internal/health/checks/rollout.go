@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
@@ -39,7 +40,7 @@ func (ck *Checker) checkRollout(s model.StatefulSet) {
 			advice.Do("do not replace any other pod").Then(ck.undoRollout(s, unplaced...)))
 		ck.found.Last().Rank = finding.RankChanged
 		ck.found.SetBrief("no node accepts the new template")
-	case len(old) > 0 && failing >= 0:
+	case len(old) > 0 && failing >= 0 && !ck.failsOnData(ck.State.At(failing)):
 		bad := ck.State.At(failing)
 		ck.found.Add(finding.RolloutPending, finding.Notice, "", "pods of an older template: "+strings.Join(old, ", ")+". The new template fails in "+bad.Name+describeImage(bad.PodState.Value.Etcd), advice.Do("do not replace any other pod").Then(ck.undoRollout(s, *bad.Member)))
 	case len(old) > 0 && strings.Contains(s.UpdateTrouble.Message, "pod updates may not change"):
@@ -178,6 +179,11 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Me
 	if bad.IsUnscheduled() {
 		ck.found.Last().Rank = finding.RankChanged
 	}
+}
+
+// failsOnData reports whether a member would fail with any template. An undo would then only bring back a template that the user has left.
+func (ck *Checker) failsOnData(m state.Member) bool {
+	return ck.diagnoser.Diagnose(*m.Member).Has(diagnosis.Unusable)
 }
 
 // isUnplacedByTemplate reports whether no node accepts the first pods of a new template, for a reason that the template can have.

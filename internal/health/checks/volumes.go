@@ -123,7 +123,7 @@ func (ck *Checker) checkClaim(m state.Member, c model.Claim) {
 		// No running pod uses the PVC, and the member cannot get a new PVC until the old one is gone.
 		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s has been Terminating%s: only finalizer %s blocks the deletion", c.Name, ck.DescribeDuration(c.Deleting), c.Finalizer), ck.advisor.Volumes.ReleaseClaim(c))
 	case !c.Deleting.IsZero():
-		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s is being deleted: the member's data will be lost when the pod ends", c.Name), ck.advisor.Volumes.KeepEndangeredVolumes())
+		ck.found.Add(finding.ClaimTerminating, finding.Warning, m.Name, fmt.Sprintf("PVC %s is being deleted: the member's data will be lost when the pod ends", c.Name), ck.advisor.Volumes.KeepEndangeredVolumes(ck.advisor.Replacement.Replace(*m.Member)))
 		if ck.IsQuorumOnTerminatingClaims() {
 			ck.found.Last().Rank = finding.RankObserved
 		}

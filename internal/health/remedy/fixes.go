@@ -191,7 +191,7 @@ func (fx *Fixes) ConfirmRecovery() advice.Steps {
 // Unrecognized returns the advice for a failure whose evidence is quoted, but matches no known cause.
 func (fx *Fixes) Unrecognized(d diagnosis.Diagnosis) advice.Steps {
 	if fx.HasNewPod(d.Member) && !facts.HasExited(d.Container) && d.Weight() < diagnosis.WeightFatal {
-		return advice.Do("the pod is new, and may still be starting. Do not restart any other member. Check again in a minute")
+		return advice.Do("the pod is new, and may still be starting. Do not restart any other member. Check again in a minute").That(advice.IsGeneric)
 	}
 	if found := d.FindInitError(); found.Name != "" {
 		return advice.Do("keep the member's data, and do not restart any other member. First correct the error of init container " +

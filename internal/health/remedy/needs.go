@@ -41,7 +41,7 @@ func (ts *Tasks) needsOfTask(typ view.Type) advice.Need {
 	if effects.Has(effect.ReplacesData) {
 		needs |= advice.NoAlarm
 	}
-	if effects.Has(effect.Defragments) {
+	if effects.Has(effect.InterruptsMembers) {
 		needs |= advice.MembersUp
 	}
 	return needs

@@ -21,8 +21,8 @@ type Volumes struct {
 }
 
 // KeepEndangeredVolumes returns the advice for a PVC that is being deleted. The command covers the volumes of all such PVCs, because doctor
-// prints the advice of similar findings only once.
-func (vl *Volumes) KeepEndangeredVolumes() advice.Steps {
+// prints the advice of similar findings only once. replace continues a sentence with the steps that give the member new volumes.
+func (vl *Volumes) KeepEndangeredVolumes(replace advice.Steps) advice.Steps {
 	all, volumes := vl.ListEndangeredVolumes()
 	warning := advice.Do("the member is about to lose its data. Do not restart any other member")
 	then := advice.Do("Then follow 'explain ClaimTerminating'")
@@ -33,6 +33,8 @@ func (vl *Volumes) KeepEndangeredVolumes() advice.Steps {
 	switch {
 	case len(all) == 0:
 		return warning
+	case len(volumes) == 0 && !vl.IsQuorumOnTerminatingClaims():
+		return advice.Lead("the volume is kept, because its reclaim policy is Retain. Stop whatever deletes PVCs, and then replace the member", replace)
 	case len(volumes) == 0:
 		return advice.Do(leave + "The volume is kept, because its reclaim policy is Retain").Then(then)
 	case len(all) > 1 || vl.IsQuorumOnTerminatingClaims():

@@ -86,6 +86,7 @@ func (rv *reviser) needsOf(f finding.Finding, step advice.Step) advice.Need {
 	need(advice.Restart|advice.KeptData, has(advice.StartsCluster) && !slices.ContainsFunc(step.Commands, isPlan))
 	need(advice.NoQuorum, has(advice.StartsCluster) && f.IsMemberFailure() && !f.Steps.Has(advice.ProtectsData))
 	need(advice.MembersUp, isCriticalAlarm(f) && rv.advisor.Quota.SuspendProbes() == nil)
+	need(advice.Peers, rv.missesPeers(f))
 	// Deleting the pod of a member that is down stops no member, and a new template may be what lets the pod start.
 	need(advice.Peers, has(advice.ChangesPods))
 	need(advice.PodsStart, has(advice.ChangesPods) && !changesTemplate(f.Steps))

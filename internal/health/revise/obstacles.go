@@ -63,8 +63,9 @@ func (rv *reviser) findObstacles() (all []obstacle) {
 		add(o, func(f finding.Finding) bool { return f.Task == t.Name })
 	}
 	add(obstacle{need: advice.PodsStart, cure: "let new pods start"}, rv.keepsPodsFromStarting)
-	// Files may lack a Service that exists.
-	add(obstacle{need: advice.Peers, cure: "let the members find their peers"}, func(finding.Finding) bool { return !rv.Offline })
+	if !rv.Offline || slices.ContainsFunc(rv.findings, rv.missesPeers) { // Files may lack a Service that exists.
+		add(obstacle{need: advice.Peers, cure: "let the members find their peers"}, always)
+	}
 	add(obstacle{need: advice.Login, cure: "correct the password"}, rv.showsWrongPassword)
 	if rv.state.Quorum.State == state.QuorumIsLost {
 		add(obstacle{need: advice.Quorum, cure: "regain the quorum"}, func(f finding.Finding) bool { return f.Subject == "" })
@@ -138,6 +139,16 @@ func (rv *reviser) failsByTemplate(m model.Member) bool {
 	outdated, _ := rv.ListOutdatedPods()
 	crashes := len(outdated) > 0 && rv.failsWithNewImage(m)
 	return cannotBeCreated || (isNew && (isUnplaced || crashes))
+}
+
+// missesPeers reports whether a finding is about a member that fails because it cannot find or reach its peers.
+func (rv *reviser) missesPeers(f finding.Finding) bool {
+	m := rv.Cluster.Member(f.Subject)
+	if m == nil || !f.IsMemberFailure() {
+		return false
+	}
+	d := rv.diagnoser.Diagnose(*m)
+	return d.IsAboutPeers() || d.Name == diagnosis.NamesUnresolved
 }
 
 // showsWrongPassword reports whether a finding says that etcd refuses the pods' password, with which a task logs in too.
