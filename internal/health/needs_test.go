@@ -153,6 +153,9 @@ func TestNextStepMendsWhatRepairsNeed(t *testing.T) {
 		},
 		"a kept volume leads to a replacement": {byPods(3, servingAll, cause(retained, 0)), "etcdmember replace sts/main main-0"},
 		"an outdated pod fails its probe":      {byPods(3, servingAll, outdatedProbe), "roll-pods sts/main main-2"},
+		"a rollout stops before it can cost the quorum": {
+			byPods(3, servingAll, cause("a hang", 0), cause("a partition", 1), lacksSecret), `"type":"OnDelete"`,
+		},
 		"a quota precedes a restart":           {byPods(5, servingAll, cause("a hang", 0), cause("a quota for pods", 4)), "quota"},
 	} {
 		if got := firstStep(Judge(tc.cluster, Options{Now: now})); !strings.Contains(got, tc.want) {
@@ -177,4 +180,8 @@ func TestLostDataIsNoReasonForUndo(t *testing.T) {
 	if got := firstStep(r); !strings.Contains(got, "etcdmember replace sts/main main-0") {
 		t.Errorf("the first step is %q, want the replacement before the roll", got)
 	}
+}
+
+func lacksSecret(c *model.Cluster) {
+	updateTemplate(c, 2).Etcd = model.Container{Name: "etcd", State: "Waiting", Reason: "CreateContainerConfigError", Message: `secret "extra" not found`, Probed: true}
 }

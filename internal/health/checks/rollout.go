@@ -176,7 +176,8 @@ func (ck *Checker) reportFailingRollout(s model.StatefulSet, after, bad state.Me
 			"Without a readiness probe, the rollout does not wait for the failing pod", after.Name, message), cure)
 	}
 	ck.found.SetBrief("the rollout fails in " + bad.Name + ", and " + after.Name + " is next")
-	if bad.IsUnscheduled() {
+	// Any other repair of the failing pod lets the rollout continue, which must not cost the quorum.
+	if bad.IsUnscheduled() || left+1 < model.Quorum(ck.Cluster.Wanted.Or(0)) {
 		ck.found.Last().Rank = finding.RankChanged
 	}
 }
