@@ -25,7 +25,7 @@ func TestNoAdviceToRetainAgain(t *testing.T) {
 	deleted := func(i int, policy string) func(*model.Cluster) {
 		return claim(i, func(c *model.Claim) { c.Deleting, c.ReclaimPolicy = now, policy })
 	}
-	wantAdvice(t, Judge(druid(3, deleted(0, "Retain")), Options{Now: now}), "patch pv", "explain ClaimTerminating")
+	wantAdvice(t, Judge(druid(3, deleted(0, "Retain")), Options{Now: now}), "patch pv", "etcdmember replace")
 	wantAdvice(t, Judge(druid(3, deleted(0, "Retain"), deleted(1, "Delete"), deleted(2, "")), Options{Now: now}),
 		"pv-etcd-main-0", "patch pv", "pv-etcd-main-1", "pv-etcd-main-2")
 }
