@@ -156,7 +156,8 @@ func TestNextStepMendsWhatRepairsNeed(t *testing.T) {
 		"a rollout stops before it can cost the quorum": {
 			byPods(3, servingAll, cause("a hang", 0), cause("a partition", 1), lacksSecret), `"type":"OnDelete"`,
 		},
-		"a quota precedes a restart": {byPods(5, servingAll, cause("a hang", 0), cause("a quota for pods", 4)), "quota"},
+		"a known fix precedes an unknown cause": {byPods(5, servingAll, cause("an unknown crash", 0), cause("a lost volume", 1)), "replace sts/main main-1"},
+		"a quota precedes a restart":            {byPods(5, servingAll, cause("a hang", 0), cause("a quota for pods", 4)), "quota"},
 	} {
 		if got := firstStep(Judge(tc.cluster, Options{Now: now})); !strings.Contains(got, tc.want) {
 			t.Errorf("%s: the first step is %q, want %q in it", name, got, tc.want)

@@ -64,12 +64,12 @@ mutants:
   tests:
   - {package: ./internal/health, run: '^TestEveryPairOfFaults$'}
 - rule: 19
-  description: a defragmentation is advised while a member is down
+  description: a roll is advised while a member is down
   file: internal/health/remedy/needs.go
   old: 'needs |= advice.MembersUp'
   new: 'needs |= 0'
   tests:
-  - {package: ./internal/health, run: '^TestEveryPairOfFaults$'}
+  - {package: ./internal/health, run: '^TestLostDataIsNoReasonForUndo$'}
 - rule: 19
   description: a generic check precedes a known fix
   file: internal/health/revise/next.go
