@@ -69,9 +69,9 @@ func (s Steps) Lacks() (n Need) {
 	return n
 }
 
-// Withhold removes the commands of a step that lacks some conditions, and all later steps. first says how to mend these conditions. The result
-// has the effect Waits, unless the user has something else to do before that step.
-func (s Steps) Withhold(at int, lacks Need, first string) Steps {
+// Withhold removes the commands of a step that lacks some conditions, and all later steps. first says how to mend these conditions. members
+// names the members that must return first. The result has the effect Waits, unless the user has something else to do before that step.
+func (s Steps) Withhold(at int, lacks Need, first string, members ...string) Steps {
 	// Half of a procedure can be worse than none, so only the steps that save or compare data remain.
 	for s[at].Numbered && at > 0 && s[at-1].Numbered && !s[at-1].onlyReads() {
 		at--
@@ -80,7 +80,7 @@ func (s Steps) Withhold(at int, lacks Need, first string) Steps {
 	if step.Commands = nil; step.Needs != 0 { // The text refers to commands elsewhere.
 		step.Text = "The next step is on this finding's page"
 	}
-	wait := Step{Text: first + ", and run doctor again for the commands", Lacks: lacks}
+	wait := Step{Text: first + ", and run doctor again for the commands", Lacks: lacks, Pods: members}
 	hasCommands, followsText := func(s Step) bool { return len(s.Commands) > 0 }, func(s Step) bool { return s.later != "" }
 	if !slices.ContainsFunc(before, hasCommands) && !slices.ContainsFunc(s[:at+1], followsText) {
 		wait.Effect = Waits

@@ -58,7 +58,7 @@ mutants:
   - {package: ./internal/health, run: '^TestVariants$'}
 - rule: 19
   description: a repair is advised for the member on which a task makes progress
-  file: internal/health/revise/obstacles.go
+  file: internal/health/revise/conditions.go
   old: 'IsLeftToTask = rv.isLeftToTask(f, t)'
   new: 'IsLeftToTask = rv.isLeftToTask(f, t) && false'
   tests:
@@ -79,7 +79,7 @@ mutants:
   - {package: ./internal/health, run: '^TestAdviceProperties$/^a_task_that_cannot_continue'}
 - rule: 19
   description: a task hides the repair although quorum is lost
-  file: internal/health/revise/obstacles.go
+  file: internal/health/revise/conditions.go
   old: 'state.QuorumIsLost && rv.Size() > 1'
   new: 'state.QuorumIsLost && false'
   tests:

@@ -3,7 +3,6 @@ package checks
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -61,9 +60,8 @@ func (ck *Checker) checkPodReadiness() {
 		message := fmt.Sprintf("container %s has not been ready%s in %s: %s", name, ck.DescribeDuration(m.PodState.Value.ReadySince), strings.Join(names[name], ", "), state)
 		next := advice.Do("do not restart etcd. Read that container's log", ck.advisor.Commands.ReadLogs(m.Pod, name, option))
 		brief := "container " + name + " keeps pods unready: " + strings.Join(names[name], ", ")
-		outdated, _ := ck.ListOutdatedPods()
-		switch awaitsDeletion := ck.Cluster.Set.Value.UpdateStrategy == advice.OnDelete && ck.Cluster.Key.Kind == model.KindStatefulSet; {
-		case awaitsDeletion && slices.Contains(outdated, m.Name):
+		switch {
+		case ck.AwaitsDeletion(*m.Member):
 			next = ck.advisor.Pods.GuardRestart(advice.Lead("the pod has an older template. If the template is correct now, replace the pod",
 				ck.advisor.Tasks.Roll("roll-pods", m.Name)))
 		case d.Name == diagnosis.ProbeFails:

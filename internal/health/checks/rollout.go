@@ -258,9 +258,5 @@ func (ck *Checker) undoRollout(s model.StatefulSet, bad ...model.Member) advice.
 // listUndoCommands returns the commands that go back to the previous template. They also delete the failing pods, which Kubernetes does not
 // always replace.
 func (ck *Checker) listUndoCommands(failing ...model.Member) []advice.Command {
-	var pods []string
-	for _, m := range failing {
-		pods = append(pods, m.Pod)
-	}
-	return []advice.Command{ck.advisor.Commands.UndoSet(), advice.DeletePods(ck.Cluster.Key.Namespace, pods).With(remedy.IgnoreNotFound)}
+	return []advice.Command{ck.advisor.Commands.UndoSet(), ck.advisor.Commands.DeletePodsOf(failing...).With(remedy.IgnoreNotFound)}
 }

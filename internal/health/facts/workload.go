@@ -169,3 +169,9 @@ func (fs *Facts) IsAwaitingDruid() bool {
 	set, known := fs.Cluster.Set.Get()
 	return known && e.LastOperation.State == "Error" && e.Generation > e.ObservedGeneration && set.CurrentRevision == set.UpdateRevision
 }
+
+// AwaitsDeletion reports whether a member's pod has an older template, and stays until the user replaces the pod.
+func (fs *Facts) AwaitsDeletion(m model.Member) bool {
+	outdated, _ := fs.ListOutdatedPods()
+	return slices.Contains(outdated, m.Name) && fs.Cluster.Set.Value.UpdateStrategy == "OnDelete" && fs.Cluster.Key.Kind == model.KindStatefulSet
+}

@@ -51,7 +51,8 @@ func (cmd *Commands) DeletePod(pod string, flags ...string) advice.Command {
 	return advice.DeletePods(cmd.Cluster.Key.Namespace, []string{pod}, flags...)
 }
 
-func (cmd *Commands) deletePods(members ...model.Member) advice.Command {
+// DeletePodsOf returns the command that deletes the pods of some members.
+func (cmd *Commands) DeletePodsOf(members ...model.Member) advice.Command {
 	var pods []string
 	for _, m := range members {
 		pods = append(pods, m.Pod)

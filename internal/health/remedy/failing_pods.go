@@ -26,7 +26,7 @@ type FailingPods struct {
 
 // deleteAlike returns the command that recreates the pods which fail for the same cause.
 func (fp *FailingPods) deleteAlike(d diagnosis.Diagnosis) advice.Command {
-	return fp.commands.deletePods(fp.diagnoser.SelectAlike(d)...).With(IgnoreNotFound)
+	return fp.commands.DeletePodsOf(fp.diagnoser.SelectAlike(d)...).With(IgnoreNotFound)
 }
 
 // changeOutsideSet returns the advice for a change that cannot simply be made in the StatefulSet, for example because an operator owns the

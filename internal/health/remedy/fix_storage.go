@@ -57,12 +57,12 @@ func (sf *storageFixes) remountVolume(d diagnosis.Diagnosis) advice.Steps {
 	}
 	// Offer a replacement only if the other members keep a quorum and have the original data, and no preStop hook removes the member.
 	if sf.CanServeWithout(d.Member) && sf.Size() > 2 && !d.Container.LeavesOnStop && sf.originalData.KeepOnlyCopy(d.Member) == nil {
-		return advice.Lead(check, numberSteps(advice.Do("delete the pod to mount the volume again. A restart of the container is not enough", sf.commands.deletePods(d.Member)).
+		return advice.Lead(check, numberSteps(advice.Do("delete the pod to mount the volume again. A restart of the container is not enough", sf.commands.DeletePodsOf(d.Member)).
 			Then(advice.Lead("only if that does not help, give the member a new volume", sf.replacement.Replace(d.Member)))).Later())
 	}
 	if facts.HasRemovalHook(d.Member) {
 		return advice.Do(check+". Do not delete the PVC. Only a new pod remounts the volume, but the preStop hook can remove the member. "+
-			"Delete only this pod, then run doctor again", sf.commands.deletePods(d.Member))
+			"Delete only this pod, then run doctor again", sf.commands.DeletePodsOf(d.Member))
 	}
 	return advice.Do(check + ". Do not delete the PVC").
 		Then(advice.Do("After the repair, delete the failing pods to mount their volumes again", sf.failingPods.deleteAlike(d)).Later())

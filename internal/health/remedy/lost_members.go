@@ -72,7 +72,7 @@ func (lm *LostMembers) DeleteEndedPod(m model.Member) advice.Steps {
 		return lm.restoration.RebuildCluster()
 	case ownPod && m.Claim.Known() && m.Claim.Value.Deleting.IsZero() && m.PodState.Value.OwnerUID != "":
 		ended := lm.SelectMembers(func(o model.Member) bool { return facts.HasPodEnded(o.PodState.Value) && o.Claim.Known() })
-		return advice.Do("a terminated pod never starts again. Do not delete any PVC. Delete only the terminated pods, so that their operator creates new pods", lm.commands.deletePods(ended...))
+		return advice.Do("a terminated pod never starts again. Do not delete any PVC. Delete only the terminated pods, so that their operator creates new pods", lm.commands.DeletePodsOf(ended...))
 	case lm.Cluster.NoSet, lm.Cluster.Unmanaged != "":
 		return lm.pods.DeletePod(m)
 	case facts.IsEphemeral(m.PodState.Value):

@@ -1,8 +1,6 @@
 package remedy
 
 import (
-	"slices"
-
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -65,13 +63,11 @@ func (pd *Pods) DeletePod(m model.Member) advice.Steps {
 // after the other.
 func (pd *Pods) RaiseMemoryOfAll(m model.Member, c model.Container) advice.Steps {
 	change := "raise the memory limit of container " + c.Name
-	outdated, _ := pd.ListOutdatedPods()
-	awaitsDeletion := slices.Contains(outdated, m.Name) && pd.Cluster.Set.Value.UpdateStrategy == "OnDelete" && pd.Cluster.Key.Kind == model.KindStatefulSet
 	switch {
 	case c.MemoryLimit == 0:
 		return advice.Do("the container has no memory limit, so node " + m.PodState.Value.Node + " has run out of memory. Give the container a memory " +
 			"request, or use a larger node")
-	case awaitsDeletion && memoryInTemplate(pd.Facts, c) > c.MemoryLimit:
+	case pd.AwaitsDeletion(m) && memoryInTemplate(pd.Facts, c) > c.MemoryLimit:
 		return pd.GuardRestart(advice.Lead("the template has a higher limit already. Replace this pod", pd.tasks.Roll("roll-pods", m.Name)))
 	case pd.Cluster.Key.Kind == model.KindEtcd && c.Name != m.PodState.Value.Etcd.Name:
 		return pd.ChangeTemplate(change + " in spec.backup.resources of the Etcd resource")

@@ -80,7 +80,7 @@ func (rp *Replacement) rejoinPodByHand(m model.Member) (steps advice.Steps) {
 			commands = append(commands, rp.commands.Kubectl("delete pvc", c.Name, "--wait=false"))
 		}
 	}
-	commands = append(commands, rp.commands.deletePods(m))
+	commands = append(commands, rp.commands.DeletePodsOf(m))
 	// A pod on an unreachable node stays terminating until the node is declared to be off.
 	if rp.DescribeLostNode(m) != "" && !m.NoNode {
 		steps = append(steps, manual.Do("Only if you are certain that the member's machine is off, mark the node as out of service:", advice.TaintOutOfService(m.PodState.Value.Node)))
@@ -117,7 +117,7 @@ func (rp *Replacement) Replace(members ...model.Member) advice.Steps {
 	if why != "" {
 		return advice.Lead(". The replace command cannot be used, because "+why+". Do not delete any other pod. Follow these steps instead", rp.rejoinPodByHand(m).That(advice.DiscardsData))
 	}
-	first, flags := rp.listReplacePrerequisites(m), ""
+	first, flags := listEvictionPrerequisites(failed), ""
 	// The member may still run on its unreachable node. With --fenced, the user confirms that the member has stopped.
 	if failed.has(v1alpha1.TaskReasonNotFenced) {
 		first, flags = append(first, "make sure that the machine is off"), " --fenced"

@@ -59,7 +59,7 @@ func (sp *singlePod) raiseMemoryOfOne(m model.Member) advice.Steps {
 	}
 	// The order matters. etcd-druid would revert OnDelete unless it is suspended first, and the new limit would start a rollout unless OnDelete is
 	// set first. For a plain StatefulSet, suspendDruid and resumeDruid add nothing.
-	return advice.Do("raise etcd's memory limit, and restart only this pod", sp.druid.suspendDruid(), sp.commands.setOnDelete(), change, sp.commands.deletePods(m)).
+	return advice.Do("raise etcd's memory limit, and restart only this pod", sp.druid.suspendDruid(), sp.commands.setOnDelete(), change, sp.commands.DeletePodsOf(m)).
 		Then(sp.druid.resumeDruid("spec.etcd.resources to the same limit"))
 }
 
@@ -82,13 +82,13 @@ func (sp *singlePod) raiseQuotaOfOne(m model.Member) advice.Steps {
 	case sp.Cluster.Key.Kind == model.KindEtcd:
 		// A change of the Etcd resource would restart all members. A change of the ConfigMap affects only the pod that is restarted.
 		// etcd-druid restarts each member when it is resumed, so that step comes after the alarm is disarmed.
-		return advice.Do("first raise quota-backend-bytes for this member alone, so that etcd can start", sp.druid.suspendDruid(), sp.commands.Kubectl("edit configmap", sp.Cluster.Key.Name+"-config"), sp.commands.deletePods(m)).
+		return advice.Do("first raise quota-backend-bytes for this member alone, so that etcd can start", sp.druid.suspendDruid(), sp.commands.Kubectl("edit configmap", sp.Cluster.Key.Name+"-config"), sp.commands.DeletePodsOf(m)).
 			Then(advice.Lead(then, sp.defragmentation.Defragment("--compact --disarm", sp.druid.resumeDruid("spec.etcd.quota to the same quota"))))
 	case several && sp.Cluster.Set.Value.Owner != "":
 		return sp.changeThroughOwner(m, "raise the quota of the database").Then(free.Later())
 	case several && sp.Cluster.Key.Kind == model.KindStatefulSet && !sp.Cluster.NoSet:
 		return advice.Do("first raise --quota-backend-bytes, so that etcd can start, and restart only this pod",
-			sp.commands.setOnDelete(), sp.commands.editSet(), sp.commands.deletePods(m)).Then(free)
+			sp.commands.setOnDelete(), sp.commands.editSet(), sp.commands.DeletePodsOf(m)).Then(free)
 	}
 	// OnDelete is not advised here. Either no second member is known that a rollout could restart, or there is no StatefulSet to patch.
 	return advice.Do("first " + sp.quota.RaiseQuota() + ", so that etcd can start").Then(free.Later())
@@ -110,8 +110,8 @@ func (sp *singlePod) changeThroughOwner(m model.Member, change string) advice.St
 		return advice.Do(change)
 	case first.IsZero():
 		// The strategy is OnDelete already, so the operator's new template does not start a rollout.
-		return advice.Do("first " + change).Then(advice.Do("Then delete only this pod", sp.commands.deletePods(m)).Later())
+		return advice.Do("first " + change).Then(advice.Do("Then delete only this pod", sp.commands.DeletePodsOf(m)).Later())
 	}
 	return advice.Do("first keep healthy members from being restarted", first).Do("then "+change+". Make sure that the operator does not revert the "+
-		"update strategy. Then delete only this pod", sp.commands.deletePods(m))
+		"update strategy. Then delete only this pod", sp.commands.DeletePodsOf(m))
 }

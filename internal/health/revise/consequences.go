@@ -50,13 +50,18 @@ func (rv *reviser) silenceConsequences() {
 	for i, f := range rv.findings {
 		for k, cause := range rv.findings {
 			hasStep := len(cause.Steps) > 0 && !cause.Steps.Has(advice.Refers) && cause.Severity != finding.Notice
-			isAwaited := slices.ContainsFunc(rv.listObstacles(k, cause.Steps.Lacks()), func(o obstacle) bool { return slices.Contains(o.mendedBy, i) })
-			if k != i && hasStep && !isAwaited && rv.followsFrom(f, cause) {
+			if k != i && hasStep && rv.followsFrom(f, cause) && !rv.waitsFor(k, i) {
 				rv.findings[i].Steps = nil
 				break
 			}
 		}
 	}
+}
+
+// waitsFor reports whether the repair of one finding waits for the repair of another finding.
+func (rv *reviser) waitsFor(waiting, awaited int) bool {
+	lacked := rv.listBroken(waiting, rv.findings[waiting].Steps.Lacks())
+	return slices.ContainsFunc(lacked, func(o brokenCondition) bool { return slices.Contains(o.mendedBy, awaited) })
 }
 
 var (

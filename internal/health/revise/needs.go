@@ -9,18 +9,22 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
 )
 
-// No check knows the other faults of a cluster. This file compares what each repair needs with the conditions that obstacles.go finds broken.
+// No check knows the other faults of a cluster. This file compares what each repair needs with the conditions that conditions.go finds broken.
 
 // withholdRepairs removes the commands of every repair that lacks a condition. A condition that is unknown holds, and the step names it.
 func (rv *reviser) withholdRepairs() {
+	isQuorumUnknown := rv.state.Quorum.State == state.QuorumIsUnknown
+	if len(rv.broken) == 0 && !isQuorumUnknown {
+		return
+	}
 	for i, f := range rv.findings {
 		for at, step := range f.Steps {
 			needs := rv.needsOf(f, step)
-			if against := rv.listObstacles(i, needs); len(against) > 0 {
+			if against := rv.listBroken(i, needs); len(against) > 0 {
 				rv.findings[i].Steps = withhold(rv.findings[i].Steps, at, against)
 				break
 			}
-			isUnconfirmed := needs&advice.Quorum != 0 && rv.state.Quorum.State == state.QuorumIsUnknown
+			isUnconfirmed := needs&advice.Quorum != 0 && isQuorumUnknown
 			if isUnconfirmed && f.Severity != finding.Notice && !step.Numbered && len(step.Commands) > 0 {
 				rv.findings[i].Steps = slices.Clone(rv.findings[i].Steps)
 				rv.findings[i].Steps[at] = step.Reword(func(text string) string { return text + " (this needs a quorum, which is not confirmed)" })
@@ -29,38 +33,32 @@ func (rv *reviser) withholdRepairs() {
 	}
 }
 
-// withhold makes a step wait for its obstacles, and names the first kind of them.
-func withhold(steps advice.Steps, at int, against []obstacle) advice.Steps {
+// withhold makes a step wait for broken conditions, and names the first kind of them.
+func withhold(steps advice.Steps, at int, against []brokenCondition) advice.Steps {
 	if against[0].instead != nil {
 		return against[0].instead
 	}
 	var lacks advice.Need
-	var cures []string
+	var fixes, members []string
 	for _, o := range against {
-		if lacks |= o.need; o.need == against[0].need && !slices.Contains(cures, o.cure) {
-			cures = append(cures, o.cure)
+		if lacks |= o.need; o.need == against[0].need && !slices.Contains(fixes, o.fix) {
+			fixes = append(fixes, o.fix)
+		}
+		if o.member != "" { // A screen keeps the findings of the members for which other advice waits.
+			members = append(members, o.member)
 		}
 	}
-	withheld := steps.Withhold(at, lacks, "first "+plural.Enumerate(cures))
-	// A screen keeps the findings of the members for which other advice waits.
-	for k, step := range withheld {
-		for _, o := range against {
-			if step.Lacks != 0 && o.member != "" {
-				withheld[k].Pods = append(withheld[k].Pods, o.member)
-			}
-		}
-	}
-	return withheld
+	return steps.Withhold(at, lacks, "first "+plural.Enumerate(fixes), members...)
 }
 
-// listObstacles returns what breaks some needs of a finding's repair. A repair never waits for a condition that it mends itself.
-func (rv *reviser) listObstacles(of int, needs advice.Need) (against []obstacle) {
-	for _, o := range rv.obstacles {
-		if slices.Contains(o.mendedBy, of) && o.instead == nil {
+// listBroken returns what breaks some needs of a finding's repair. A repair never waits for a condition that it mends itself.
+func (rv *reviser) listBroken(of int, needs advice.Need) (against []brokenCondition) {
+	for _, o := range rv.broken {
+		if slices.Contains(o.mendedBy, of) {
 			needs &^= o.need
 		}
 	}
-	for _, o := range rv.obstacles {
+	for _, o := range rv.broken {
 		if o.need&needs != 0 && (o.affects == nil || o.affects(rv.findings[of])) {
 			against = append(against, o)
 		}

@@ -52,7 +52,7 @@ func (rv *reviser) listRunnable(i int, seen map[int]bool) (all []int) {
 	if seen[i] = true; !steps.Has(advice.Waits | advice.Refers) {
 		return []int{i}
 	}
-	for _, o := range rv.listObstacles(i, steps.Lacks()) {
+	for _, o := range rv.listBroken(i, steps.Lacks()) {
 		for _, mender := range o.mendedBy {
 			all = append(all, rv.listRunnable(mender, seen)...)
 		}
@@ -78,7 +78,7 @@ func (rv *reviser) isKnownFix(i int) bool {
 		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return rv.advisor.Tasks.NeedsOf(c)&advice.Login != 0 })
 	})
 	repairs := startsTask || first.Has(advice.ChangesPods|advice.DiscardsData|advice.StartsCluster|advice.ProtectsData)
-	mendsCluster := slices.ContainsFunc(rv.obstacles, func(o obstacle) bool {
+	mendsCluster := slices.ContainsFunc(rv.broken, func(o brokenCondition) bool {
 		return o.need&(advice.Restart|advice.Login) != 0 && slices.Contains(o.mendedBy, i)
 	})
 	isKnown := f.Rank >= finding.RankLogged || urgencyOf(f) == finding.UrgencyBlocksRepair || (repairs && !f.Steps.Has(advice.RemovesMember))

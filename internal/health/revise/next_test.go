@@ -18,10 +18,10 @@ func TestNextForEveryPairOfConditions(t *testing.T) {
 					{Code: finding.QuorumLost, Severity: finding.Critical, Steps: repair},
 					{Code: finding.TaskInProgress, Severity: finding.Notice, Steps: repair},
 				},
-				obstacles: []obstacle{{need: broken, cure: "mend it", mendedBy: []int{2}}},
+				broken: []brokenCondition{{need: broken, fix: "mend it", mendedBy: []int{2}}},
 			}
 			want := 0
-			if against := rv.listObstacles(0, needed); against != nil {
+			if against := rv.listBroken(0, needed); against != nil {
 				rv.findings[0].Steps = withhold(repair, 0, against)
 			}
 			if needed == broken {
@@ -42,7 +42,7 @@ func TestNextLeavesCircle(t *testing.T) {
 			{Code: finding.RolloutFails, Severity: finding.Warning, Steps: repair.Withhold(0, advice.Quorum, "first regain the quorum")},
 			{Code: finding.BackupStale, Severity: finding.Warning, Steps: repair},
 		},
-		obstacles: []obstacle{{need: advice.Quorum, mendedBy: []int{0}}, {need: advice.PodsStart, mendedBy: []int{1}}},
+		broken: []brokenCondition{{need: advice.Quorum, mendedBy: []int{0}}, {need: advice.PodsStart, mendedBy: []int{1}}},
 	}
 	if rv.chooseNext(); !rv.findings[2].IsNext {
 		t.Errorf("got %+v, want the only repair that can run", rv.findings)

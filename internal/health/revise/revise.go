@@ -20,8 +20,8 @@ type reviser struct {
 	advisor   *remedy.Advisor
 	count     *quorum.Count
 	findings  []finding.Finding
-	// obstacles has the broken conditions, once the findings are sorted.
-	obstacles []obstacle
+	// broken has the broken conditions, once the findings are sorted.
+	broken []brokenCondition
 }
 
 // Findings returns the final findings, worst first. It reuses the slice that it is given.
@@ -65,10 +65,10 @@ func (rv *reviser) guardAdvice() {
 	rv.protectOriginalData()
 	rv.endAlarmByHand()
 
-	rv.obstacles = rv.findObstacles()
+	rv.broken = rv.findBroken()
 	rv.withholdRepairs()
 
-	// These guards know a way around an obstacle, or a cluster to which the repairs do not apply.
+	// These guards know a way around a broken condition, or a cluster to which the repairs do not apply.
 	rv.abortBlockingTask()
 	rv.adviseOnUpgrade()
 	rv.adviseOnHolds()

@@ -15,11 +15,11 @@ import (
 
 // Each code declares the conditions that its findings can break. This file says for each condition when that happens, and knows no repair.
 
-// obstacle is a condition that does not hold.
-type obstacle struct {
+// brokenCondition is a condition that does not hold.
+type brokenCondition struct {
 	need advice.Need
-	// cure continues "first". instead replaces the whole advice if it is not nil.
-	cure    string
+	// fix continues "first". instead replaces the whole advice if it is not nil.
+	fix     string
 	instead advice.Steps
 	// mendedBy has the indexes of the findings whose repairs mend the condition. member is the member that must return, if any.
 	mendedBy []int
@@ -28,10 +28,10 @@ type obstacle struct {
 	affects func(finding.Finding) bool
 }
 
-// findObstacles returns the broken conditions, in the order in which the user should mend them.
-func (rv *reviser) findObstacles() (all []obstacle) {
-	// add records an obstacle if a finding that can break its condition passes a test. The cure names the first such finding.
-	add := func(o obstacle, breaks func(finding.Finding) bool) {
+// findBroken returns the broken conditions, in the order in which the user should mend them.
+func (rv *reviser) findBroken() (all []brokenCondition) {
+	// add records a broken condition if a finding that can break its condition passes a test. The fix names the first such finding.
+	add := func(o brokenCondition, breaks func(finding.Finding) bool) {
 		for i, f := range rv.findings {
 			if finding.BrokenBy(f.Code)&o.need != 0 && breaks(f) {
 				o.mendedBy = append(o.mendedBy, i)
@@ -41,7 +41,7 @@ func (rv *reviser) findObstacles() (all []obstacle) {
 			return
 		}
 		if o.member == "" && o.need&(advice.NoOtherTask|advice.FreeLock) == 0 {
-			o.cure += " (see finding " + string(rv.findings[o.mendedBy[0]].Code) + ")"
+			o.fix += " (see finding " + string(rv.findings[o.mendedBy[0]].Code) + ")"
 		}
 		all = append(all, o)
 	}
@@ -50,31 +50,31 @@ func (rv *reviser) findObstacles() (all []obstacle) {
 	if rv.state.Quorum.State == state.QuorumHeld && !rv.CanServe() && !rv.state.IsSplit {
 		// An alarm can make a whole quorum unready.
 		wait := advice.Do("keep all volumes. The other members have a quorum, so follow their findings first").That(advice.Waits)
-		all = append(all, obstacle{need: advice.NoQuorum, instead: wait})
+		all = append(all, brokenCondition{need: advice.NoQuorum, instead: wait})
 	}
 	if rv.IsQuorumOnTerminatingClaims() {
-		add(obstacle{need: advice.KeptData, cure: "keep the data, and do not delete or restart any pod"}, always)
+		add(brokenCondition{need: advice.KeptData, fix: "keep the data, and do not delete or restart any pod"}, always)
 	}
 	for _, t := range rv.Cluster.MemberTasks {
-		o := obstacle{need: advice.NoOtherTask, cure: "wait for task " + t.Name + " to end or abort that task"}
+		o := brokenCondition{need: advice.NoOtherTask, fix: "wait for task " + t.Name + " to end or abort that task"}
 		if !safety.MayGiveWay(t) {
 			o.need |= advice.FreeLock
 		}
 		add(o, func(f finding.Finding) bool { return f.Task == t.Name })
 	}
-	add(obstacle{need: advice.PodsStart, cure: "let new pods start"}, rv.keepsPodsFromStarting)
+	add(brokenCondition{need: advice.PodsStart, fix: "let new pods start"}, rv.keepsPodsFromStarting)
 	if !rv.Offline || slices.ContainsFunc(rv.findings, rv.missesPeers) { // Files may lack a Service that exists.
-		add(obstacle{need: advice.Peers, cure: "let the members find their peers"}, always)
+		add(brokenCondition{need: advice.Peers, fix: "let the members find their peers"}, always)
 	}
-	add(obstacle{need: advice.Login, cure: "correct the password"}, rv.showsWrongPassword)
+	add(brokenCondition{need: advice.Login, fix: "correct the password"}, rv.showsWrongPassword)
 	if rv.state.Quorum.State == state.QuorumIsLost {
-		add(obstacle{need: advice.Quorum, cure: "regain the quorum"}, func(f finding.Finding) bool { return f.Subject == "" })
+		add(brokenCondition{need: advice.Quorum, fix: "regain the quorum"}, func(f finding.Finding) bool { return f.Subject == "" })
 	}
 	if rv.IsOnHosts() { // The procedures for hosts have their own order.
 		return all
 	}
 	for _, m := range rv.state.Members {
-		back := obstacle{cure: "bring " + m.Name + " back", member: m.Name}
+		back := brokenCondition{fix: "bring " + m.Name + " back", member: m.Name}
 		isOwn := func(f finding.Finding) bool { return f.Subject == m.Name && f.Severity != finding.Notice }
 		if rv.isDownApartFromAlarm(m) && !m.IsSurplus && !rv.awaitsEndOfAlarm(m.Name) {
 			back.need = advice.MembersUp
@@ -85,16 +85,16 @@ func (rv *reviser) findObstacles() (all []obstacle) {
 			add(back, isOwn)
 		}
 	}
-	add(obstacle{need: advice.NoAlarm, cure: "end the alarm"}, isCriticalAlarm)
+	add(brokenCondition{need: advice.NoAlarm, fix: "end the alarm"}, isCriticalAlarm)
 	return all
 }
 
-// findWorkingTask returns the obstacles of a task that stops members on purpose. Those members pass through states that would otherwise be
+// findWorkingTask returns the conditions that are broken by a task that stops members on purpose. Those members pass through states that would otherwise be
 // faults, such as a deleted PVC or a missing entry in the member list.
-func (rv *reviser) findWorkingTask() (all []obstacle) {
+func (rv *reviser) findWorkingTask() (all []brokenCondition) {
 	t, found := rv.FindActiveTask()
 	leave := func(text string, affects func(finding.Finding) bool) {
-		all = append(all, obstacle{need: advice.LeftAlone, instead: advice.Do(text, rv.rollout("status", t)), affects: affects})
+		all = append(all, brokenCondition{need: advice.LeftAlone, instead: advice.Do(text, rv.rollout("status", t)), affects: affects})
 	}
 	if rv.isRestoring() {
 		leave("do not change anything. The restore stops the members, and starts them again. To follow the restore", rv.isLeftToRestore)
@@ -141,14 +141,10 @@ func (rv *reviser) failsByTemplate(m model.Member) bool {
 	return cannotBeCreated || (isNew && (isUnplaced || crashes))
 }
 
-// missesPeers reports whether a finding is about a member that fails because it cannot find or reach its peers.
+// missesPeers reports whether a finding is about a member that only lacks a connection to the other members.
 func (rv *reviser) missesPeers(f finding.Finding) bool {
 	m := rv.Cluster.Member(f.Subject)
-	if m == nil || !f.IsMemberFailure() {
-		return false
-	}
-	d := rv.diagnoser.Diagnose(*m)
-	return d.IsAboutPeers() || d.Name == diagnosis.NamesUnresolved
+	return m != nil && f.IsMemberFailure() && rv.diagnoser.Diagnose(*m).IsAboutPeers()
 }
 
 // showsWrongPassword reports whether a finding says that etcd refuses the pods' password, with which a task logs in too.
@@ -175,10 +171,12 @@ func isCriticalAlarm(f finding.Finding) bool {
 
 // isDownApartFromAlarm reports whether a member is down for a reason of its own.
 func (rv *reviser) isDownApartFromAlarm(m state.Member) bool {
-	isDown := m.Vote == state.VoteDown || (m.Vote == state.VoteNone && m.Health == state.Unhealthy)
+	if isDown := m.Vote == state.VoteDown || (m.Vote == state.VoteNone && m.Health == state.Unhealthy); !isDown {
+		return false
+	}
 	d := rv.diagnoser.Diagnose(*m.Member)
 	onlyLacksPeers := rv.CanRespond(*m.Member) && d.IsAboutPeers() && rv.diagnoser.SelectCutOffQuorum() == nil && !rv.IsQuorumProven()
-	return isDown && d.Name != diagnosis.DatabaseFull && !onlyLacksPeers
+	return d.Name != diagnosis.DatabaseFull && !onlyLacksPeers
 }
 
 // isNeededForQuorum reports whether a member is up, and the other members that are up are too few for a quorum.
