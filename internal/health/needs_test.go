@@ -59,6 +59,7 @@ var combinableFaults = []combinableFault{
 	{"a missing Service", func(c *model.Cluster, _ int) { c.MissingPeerService = "main" }, restartingCommands},
 	{"a waiting task", func(c *model.Cluster, _ int) { addTask(c, "Waiting", "MemberUnhealthy") }, `etcdmember (defrag|roll-|remove-member)`},
 	{"a running task", func(c *model.Cluster, _ int) { addTask(c, "Running", "") }, `etcdmember (defrag|roll-|remove-member|replace|restore)`},
+	{"a Service that selects no member", func(c *model.Cluster, _ int) { c.UnmatchedPeerService = "main" }, restartingCommands},
 }
 
 func deleteClaim(c *model.Cluster, i int, policy string) {
@@ -185,4 +186,17 @@ func TestLostDataIsNoReasonForUndo(t *testing.T) {
 
 func lacksSecret(c *model.Cluster) {
 	updateTemplate(c, 2).Etcd = model.Container{Name: "etcd", State: "Waiting", Reason: "CreateContainerConfigError", Message: `secret "extra" not found`, Probed: true}
+}
+
+// Files cannot prove that a Service is missing, but they do prove that its selector is wrong.
+func TestWrongSelectorPrecedesReplacement(t *testing.T) {
+	c := byPods(3, endsWith(1, 0, loggedRemoval))
+	c.UnmatchedPeerService = "main"
+	for _, offline := range []bool{false, true} {
+		for _, f := range Judge(c, Options{Now: now, Offline: offline}).Findings {
+			if f.IsNext() != (f.Code == finding.PeerServiceMissing) || strings.Contains(f.Advice, "etcdmember replace") {
+				t.Errorf("offline %t: %s, next %t: %s", offline, f.Code, f.IsNext(), f.Advice)
+			}
+		}
+	}
 }

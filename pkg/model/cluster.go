@@ -142,6 +142,8 @@ type Cluster struct {
 	PartlyRead bool
 	// MissingPeerService names a Service that the peer URLs need, and that does not exist. It is empty if none is known.
 	MissingPeerService string `json:",omitempty"`
+	// UnmatchedPeerService names a Service that the peer URLs need, and whose selector matches no member's pod. It is empty if none is known.
+	UnmatchedPeerService string `json:",omitempty"`
 }
 
 // Unmanaged describes how the members of a cluster without an Etcd or a StatefulSet are run or found.

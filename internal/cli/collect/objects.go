@@ -71,8 +71,8 @@ func (r *Objects) of(clusters []model.Cluster) []objectID {
 			}
 		case "Service":
 			// A part of a namespace's Services would make the other Services look missing.
-			lacksService := func(c model.Cluster) bool { return c.Key.Namespace == id.namespace && c.MissingPeerService != "" }
-			if slices.ContainsFunc(clusters, lacksService) {
+			needsServices := func(c model.Cluster) bool { return c.Key.Namespace == id.namespace && hasBrokenPeerService(&c) }
+			if slices.ContainsFunc(clusters, needsServices) {
 				ours = append(ours, id)
 			}
 		case "Pod":
@@ -89,6 +89,10 @@ func (r *Objects) of(clusters []model.Cluster) []objectID {
 	}
 	slices.SortFunc(ours, objectID.compare)
 	return ours
+}
+
+func hasBrokenPeerService(c *model.Cluster) bool {
+	return c.MissingPeerService != "" || c.UnmatchedPeerService != ""
 }
 
 // namesIn adds the names of a cluster's objects, grouped by namespace. Nodes and volumes are stored under the empty namespace.
@@ -153,7 +157,7 @@ func (o *collector) readMore(ctx context.Context, clusters []model.Cluster) (kub
 	for i := range clusters {
 		namespaces[clusters[i].Key.Namespace] = true
 		// Files show that a Service is missing only if they have the other Services.
-		if clusters[i].MissingPeerService != "" {
+		if hasBrokenPeerService(&clusters[i]) {
 			if err := o.Server.KeepServices(ctx, clusters[i].Key.Namespace); err != nil {
 				o.missingElsewhere = append(o.missingElsewhere, "the Services, which could not be listed")
 			}

@@ -63,7 +63,8 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 		add(o, func(f finding.Finding) bool { return f.Task == t.Name })
 	}
 	add(brokenCondition{need: advice.PodsStart, fix: "let new pods start"}, rv.keepsPodsFromStarting)
-	if !rv.Offline || slices.ContainsFunc(rv.findings, rv.missesPeers) { // Files may lack a Service that exists.
+	// Files may lack a Service that exists, but they do show a wrong selector.
+	if !rv.Offline || rv.Cluster.UnmatchedPeerService != "" || slices.ContainsFunc(rv.findings, rv.missesPeers) {
 		add(brokenCondition{need: advice.Peers, fix: "let the members find their peers"}, always)
 	}
 	add(brokenCondition{need: advice.Login, fix: "correct the password"}, rv.showsWrongPassword)

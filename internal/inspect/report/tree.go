@@ -16,6 +16,7 @@ var names = func() map[string]bool {
 		secretname image imageid containerid hostip podip ip volumehandle driver holderidentity etcdname volumeclaimtemplate membernameprefix storageclass
 		pod listedas address urls external owneruid claimuid id clusterid memberid leader peerurls clienturls endpoint node zone claim volume handle
 		attributesclass currentattributesclass owner service casecret clientsecret loginsecret serversecret restoredby task
+		missingpeerservice unmatchedpeerservice
 	`) {
 		all[field] = true
 	}

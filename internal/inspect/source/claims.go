@@ -32,13 +32,7 @@ func (b *builder) podsAndClaims(c *cluster) {
 			c.member(name).ListedAs = p.Spec.Value.NodeName.Value // kubeadm and OpenShift name members after their nodes.
 		}
 	}
-	if len(b.services.found)+len(b.services.missing) > 0 {
-		for _, p := range pods {
-			if name := p.peerService(); name != "" && b.lacksService(c.Key.Namespace, name) {
-				c.MissingPeerService = max(c.MissingPeerService, name)
-			}
-		}
-	}
+	b.peerServices(c, pods)
 	c.PodsRead = b.podsRead[c.Key] || (b.at.IsZero() && c.set.hasAll(len(pods)))
 	templates := c.claimTemplates()
 	// Some of the templates can be for other containers.

@@ -6,21 +6,27 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/labels"
 )
 
 // services has what is known about Services. Each entry is NAMESPACE/NAME.
 type services struct {
 	// found exist, and missing do not exist. publishing have publishNotReadyAddresses.
 	found, missing, publishing []string
+	// selectors has the selector of each copy of a Service. A selector is empty if the Service does not select pods.
+	selectors map[string][]labels.Set
 }
 
-// addService records that a Service exists, and whether publishNotReadyAddresses is set. No other field of a Service is used.
+// addService records that a Service exists, which pods the Service selects, and whether publishNotReadyAddresses is set.
 func (s *Set) addService(raw []byte) {
 	var o struct {
 		Metadata objectMeta `json:"metadata"`
 		Spec     struct {
-			Publishes bool `json:"publishNotReadyAddresses"`
+			Publishes bool                    `json:"publishNotReadyAddresses"`
+			Type      lax[corev1.ServiceType] `json:"type"`
+			Selector  lax[map[string]string]  `json:"selector"`
 		} `json:"spec"`
 	}
 	if json.Unmarshal(raw, &o) != nil {
@@ -30,6 +36,46 @@ func (s *Set) addService(raw []byte) {
 	if o.Spec.Publishes {
 		s.services.publishing = append(s.services.publishing, o.Metadata.key())
 	}
+	var selector labels.Set
+	if o.Spec.Selector.OK && o.Spec.Type.Value != corev1.ServiceTypeExternalName { // Kubernetes ignores the selector of that type.
+		selector = o.Spec.Selector.Value
+	}
+	if s.services.selectors == nil {
+		s.services.selectors = map[string][]labels.Set{}
+	}
+	s.services.selectors[o.Metadata.key()] = append(s.services.selectors[o.Metadata.key()], selector)
+}
+
+// peerServices records a Service that the pods' peer URLs need, and that is missing or selects none of the pods.
+func (b *builder) peerServices(c *cluster, pods map[string]*podObject) {
+	if len(b.services.found)+len(b.services.missing) == 0 {
+		return
+	}
+	for _, p := range pods {
+		switch name := p.peerService(); {
+		case name == "":
+		case b.lacksService(c.Key.Namespace, name):
+			c.MissingPeerService = max(c.MissingPeerService, name)
+		case b.selectsNoPod(c.Key.Namespace, name, pods):
+			c.UnmatchedPeerService = max(c.UnmatchedPeerService, name)
+		}
+	}
+}
+
+// selectsNoPod reports whether a Service is known to have a selector that matches none of the pods. If files have several copies of the
+// Service, that must be true of each copy.
+func (s *Set) selectsNoPod(namespace, name string, pods map[string]*podObject) bool {
+	selectors := s.services.selectors[namespace+"/"+name]
+	for _, p := range pods {
+		has := p.Metadata.Labels.Value
+		mayBeStripped := len(has) == 0 && s.at.IsZero()
+		// An empty selector matches every pod here, because another tool then manages the Service's endpoints.
+		matches := func(selector labels.Set) bool { return selector.AsSelectorPreValidated().Matches(labels.Set(has)) }
+		if mayBeStripped || slices.ContainsFunc(selectors, matches) {
+			return false
+		}
+	}
+	return len(selectors) > 0
 }
 
 // lacksService reports whether a Service is known not to exist. Files count only if they have another Service of the namespace, and no Service
