@@ -242,6 +242,7 @@ func (o *readOptions) readObjects(ctx context.Context) (*source.Set, health.Opti
 	set, err := o.server.Read(ctx, source.ReadOptions{
 		Namespace: o.namespace, StatefulSets: sets, Pods: o.allPods || o.live.isRequested(), Volumes: o.allPods,
 		Causes: true, Logs: o.withLogs, Snapshots: true, Now: o.serverNow, Discover: o.needsDiscovery(), Others: o.drain != "", Hibernated: o.hibernated,
+		Orphans: o.statefulSets(),
 	})
 	if kubeapi.Unreachable(err) {
 		return nil, health.Options{}, fmt.Errorf("%w%s; if the API server is down because of etcd, query etcd directly: %s",

@@ -41,6 +41,13 @@ func (c *Server) readPods(ctx context.Context, s *Set, o ReadOptions) error {
 	if err := r.oneByOne(ctx); err != nil {
 		return err
 	}
+	orphaned, err := r.readOrphans(ctx, o)
+	if err != nil {
+		return err
+	}
+	for _, key := range orphaned {
+		clusters[key] = ""
+	}
 	r.addProblems()
 	if o.Volumes {
 		if err := c.readVolumes(ctx, s, o); err != nil {

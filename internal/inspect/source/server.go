@@ -73,6 +73,9 @@ type ReadOptions struct {
 	Namespace string
 	// StatefulSets lists StatefulSets to treat as etcd clusters, even without an EtcdMember or an Etcd.
 	StatefulSets []model.Key
+	// Orphans lists StatefulSets whose pods are searched by name if no cluster or member has that name. Such pods remain after a
+	// StatefulSet is deleted with --cascade=orphan. Each key must also be in StatefulSets.
+	Orphans []model.Key
 	// Discover requests all other clusters whose pods run etcd, too: StatefulSets, static pods, and pods of operators.
 	Discover bool
 	// Others requests the pods of discovered StatefulSets even if StatefulSets is not empty.
