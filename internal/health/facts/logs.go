@@ -36,6 +36,14 @@ func HasLog(m model.Member, container string) bool {
 	return slices.ContainsFunc(m.Logs, func(l model.Log) bool { return l.Container == container && len(l.Entries) > 0 })
 }
 
+// FindLog returns the messages of a container's current run, or of the run before the last restart. It returns nil if none were read.
+func FindLog(m model.Member, container string, previous bool) []model.LogEntry {
+	if i := slices.IndexFunc(m.Logs, func(l model.Log) bool { return l.Container == container && l.Previous == previous }); i >= 0 {
+		return m.Logs[i].Entries
+	}
+	return nil
+}
+
 // HasLoggedQuorum reports whether the member's etcd has logged that it had a leader at some time.
 func HasLoggedQuorum(m model.Member) bool {
 	return slices.ContainsFunc(m.Logs, func(l model.Log) bool {

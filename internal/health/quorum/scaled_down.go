@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
+	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -22,8 +24,8 @@ func (qc *Count) detectScaleDown() {
 	n := qc.Cluster.Wanted.Or(0)
 	left := slices.DeleteFunc(slices.Clone(qc.state.Members), isScaledAway)
 	setAtSize := qc.Cluster.Key.Kind == model.KindStatefulSet && n != 0 && len(left) == n
-	begins := qc.IsNew || qc.UnknownReason.Code != ""
-	if !setAtSize || qc.state.Quorum.State == state.QuorumHeld || begins || qc.state.IsSplit {
+	isExplained := qc.IsNew || (qc.UnknownReason.Code != "" && !qc.IsStarting)
+	if !setAtSize || qc.state.Quorum.State == state.QuorumHeld || isExplained || qc.state.IsSplit {
 		return
 	}
 	had, kept := qc.countEarlierReplicas(n)
@@ -39,6 +41,14 @@ func (qc *Count) detectScaleDown() {
 	}) {
 		return
 	}
+	// A member is also unready while it restarts after a correct scale-down. Only proof tells the two cases apart.
+	isProven := len(left) < model.Quorum(qc.countProvenMembers(left, had))
+	if !isProven && (qc.IsStarting || slices.ContainsFunc(left, qc.hasJustRestarted)) {
+		return
+	}
+	if qc.IsStarting { // The start cannot succeed without the stopped members.
+		qc.IsStarting, qc.UnknownReason, qc.state.Quorum.State = false, finding.Finding{}, state.QuorumIsLost
+	}
 	scaleBack := advice.Do("do not delete any PVC. A cluster can shrink only if each member is removed first (etcdctl member remove). "+
 		"Scale up to bring the other members back", qc.advisor.Commands.Scale(had))
 	evidence := fmt.Sprintf("has PVCs of %d members. Unless the stopped members were removed from the member list,", had)
@@ -53,6 +63,41 @@ func (qc *Count) detectScaleDown() {
 	if !slices.ContainsFunc(left, func(m state.Member) bool { return m.Vote == state.VoteUnknown && !m.PodState.Value.ReadsWhenReady }) {
 		qc.state.Quorum.State = state.QuorumIsLost
 	}
+}
+
+// countProvenMembers returns how many of the earlier replicas are known to be members still. The member list shows that, and so does a
+// remaining member that keeps trying to reach a stopped pod. etcd does not try to reach a member that was removed.
+func (qc *Count) countProvenMembers(left []state.Member, had int) int {
+	sought := map[string]bool{}
+	for _, m := range left {
+		entries := facts.FindLog(*m.Member, m.PodState.Value.Etcd.Name, false)
+		if end, _ := logs.End(entries); end == logs.Working {
+			continue // The member has found a leader without the stopped pods.
+		}
+		for _, e := range logs.MissedPeers(entries) {
+			host, _, _ := strings.Cut(e.Peer.Address, ":")
+			pod, _, _ := strings.Cut(host, ".")
+			sought[pod] = true
+		}
+	}
+	wanted := qc.Cluster.Wanted.Or(0)
+	proven := wanted
+	for i := wanted; i < had; i++ {
+		if sought[qc.PodAt(i)] {
+			proven++
+		}
+	}
+	if qc.MemberList() == nil && qc.Cluster.SavedList == nil {
+		return proven // A published list may be older than a removal.
+	}
+	return max(proven, qc.CountListedReplicas())
+}
+
+// hasJustRestarted reports whether a member has only recently become unready, and its etcd has been stopped or started in that time.
+func (qc *Count) hasJustRestarted(m state.Member) bool {
+	p := m.PodState.Value
+	isRecent := func(t time.Time) bool { return !qc.FreshnessUnknown && qc.Now.Sub(t) < facts.FormingTime }
+	return isRecent(p.ReadySince) && (p.Etcd.State != "Running" || isRecent(p.Etcd.Since) || !p.Deleting.IsZero())
 }
 
 // isScaledAway reports whether a member is no longer desired, and its pod is gone or terminating. The member's EtcdMember outlives the pod.
