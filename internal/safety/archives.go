@@ -66,7 +66,24 @@ func ArchivesToRead(own []model.Archive, s Survey) (unproven []model.Archive) {
 			holders, unproven = append(holders, a.Name), append(unproven, a)
 		}
 	}
-	return unproven
+	return append(unproven, s.listLinks(own, unproven)...)
+}
+
+// listLinks returns the skipped archives through which the records of an unproven archive may lead to the source. Such a record names a restored
+// cluster, whose first archive can stand for the earlier archive. That archive may lack a record of its own cluster ID, and must then be read.
+func (s Survey) listLinks(own, unproven []model.Archive) (links []model.Archive) {
+	for _, a := range unproven {
+		later := slices.DeleteFunc(slices.Clone(own), func(o model.Archive) bool { return !o.Time.After(a.Time) || o.Task == a.Task || o.Snapshot })
+		if _, clusterIDs := listContinuations(a); len(clusterIDs) == 0 || len(later) == 0 {
+			continue
+		}
+		next := later[len(later)-1]
+		_, isSelected := s.Volumes[next.Name]
+		if isListed := isSelected || slices.Contains(unproven, next) || slices.Contains(links, next); !isListed && next.ClusterID == "" {
+			links = append(links, next)
+		}
+	}
+	return links
 }
 
 // isContinued reports whether the records of an archive lead to data that the task compares with the source, or is about to read. Without a

@@ -20,7 +20,7 @@ func TestConsent(t *testing.T) {
 	}
 	stopsWith := func(auth string) func(*world) {
 		return func(w *world) {
-			w.on["main-2"] = ofOrigin(at("main-2", 7, 100, 200, func(d *v1alpha1.RestoreData) { d.Auth = auth }), "first")
+			w.on["main-2"] = ofOrigin(at("main-2", 7, 100, 200, func(d *v1alpha1.RestoreData) { d.Auth, d.KnownIDs = auth, []v1alpha1.EtcdID{"2"} }), "first")
 		}
 	}
 	archive := func(w *world) {

@@ -20,7 +20,7 @@ func Contains(source, c Copy) bool {
 		return false
 	case hasRecordedDescent(source, c):
 		return true
-	case !isComplete(source) || !isComplete(c) || AreSeparate(source, c):
+	case !isComplete(source) || !isComplete(c) || lacksIDsFor(source, c) || lacksIDsFor(c, source), AreSeparate(source, c):
 		return false
 	}
 	return hasLogOf(source, c) || hasKeysOf(source, c) || hasCoexisted(source, c)
@@ -227,6 +227,11 @@ func isComplete(c Copy) bool {
 	hasBeginning := c.LogStart > 1 || (c.Origin != "" && c.BeganAt != nil)
 	hasLog := c.Index > 0 && c.Term > 0 && c.Entries != "" && len(c.Terms) > 0
 	return c.ClusterID != "" && hasLog && hasBeginning && hasRevision(c)
+}
+
+// lacksIDsFor reports whether a copy lacks the member IDs that could contradict another copy, which has only such IDs to name its cluster.
+func lacksIDsFor(c, other Copy) bool {
+	return other.ClusterID == "" && len(other.KnownIDs) > 0 && len(c.KnownIDs) == 0 && !c.IsBackup()
 }
 
 // hasRevision reports whether the revision of a copy is known, or the copy has no database.

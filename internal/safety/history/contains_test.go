@@ -16,7 +16,7 @@ func day(n int) *metav1.Time { return &metav1.Time{Time: time.Unix(1e9, 0).AddDa
 func voter(id v1alpha1.EtcdID, entries string, writtenOn int) Copy {
 	d := &v1alpha1.RestoreData{
 		State: v1alpha1.RestoreDataSound, ClusterID: "c1", MemberID: id, Voters: []v1alpha1.RestoreVoter{{ID: "a"}, {ID: "b"}},
-		Entries: entries, DataSince: day(0), WrittenAt: day(writtenOn), Auth: "users",
+		KnownIDs: []v1alpha1.EtcdID{"a", "b"}, Entries: entries, DataSince: day(0), WrittenAt: day(writtenOn), Auth: "users",
 	}
 	requests := listRequests(d)
 	for i, e := range requests {
@@ -72,6 +72,7 @@ func TestContains(t *testing.T) {
 
 		"equal keys":                       {equal, source, unchanged, true},
 		"equal keys, and other users":      {equal, source, func(c *Copy) { c.Auth = "other" }, false},
+		"equal keys, and no member IDs":    {equal, source, func(c *Copy) { c.KnownIDs = nil }, false},
 		"equal keys, and a later request":  {equal, source, func(c *Copy) { c.Entries += " 201:3:15"; c.Index, c.Unapplied = 201, 1 }, false},
 		"equal keys, and a later election": {equal, source, func(c *Copy) { c.Index, c.Unapplied = 201, 1 }, true},
 		"only a common ancestor":           {equal, lagging, func(c *Copy) { c.Checkpoints = "128:80 140:8c" }, false},

@@ -382,6 +382,14 @@ func knownStories() []story {
 			outage: "a running survivor", way: waySnapshot, policy: retain,
 		},
 		{events: []string{"few writes", "rollback", "replace", "compaction", "snapshot", "compaction"}, outage: "an empty restart", way: wayYoungest, policy: discard},
+		{
+			events: []string{"rollback", "restored snapshot", "rollback", "replace", "aborted restore", "restore", "restored snapshot"},
+			outage: "a stop", way: waySnapshot, policy: retain, isAged: true, hasOlderRelease: true,
+		},
+		{
+			events: []string{"restore", "rollback", "aborted restore", "compaction", "archive", "restored snapshot", "rollback"},
+			outage: "an empty restart", way: wayYoungest, policy: discard,
+		},
 	}
 }
 
