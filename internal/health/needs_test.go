@@ -200,3 +200,17 @@ func TestWrongSelectorPrecedesReplacement(t *testing.T) {
 		}
 	}
 }
+
+// Binding retained volumes to new PVCs stops the members, which only a StatefulSet can start again.
+func TestOrphansOnDeletedClaims(t *testing.T) {
+	for policy, want := range map[string]finding.Code{"Delete": finding.ClaimTerminating, "Retain": finding.StatefulSetMissing} {
+		c := byPods(3, servingAll)
+		c.Set, c.Wanted, c.NoSet = model.Fact[model.StatefulSet]{}, model.Fact[int]{}, true
+		for i := range c.Members {
+			deleteClaim(&c, i, policy)
+		}
+		if f := findingOf(c, want); !f.IsNext() {
+			t.Errorf("with the policy %s, %s is not next: %s", policy, want, f.Advice)
+		}
+	}
+}
