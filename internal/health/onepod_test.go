@@ -60,7 +60,9 @@ func TestAdviceForOneMember(t *testing.T) {
 			"restart only this pod: kubectl patch statefulset main -n ns " + onDelete, "kubectl edit statefulset main -n ns && kubectl delete pod etcd-main-1 -n ns; then free space",
 		}},
 		"of an operator, out of memory": {druid(3, plain("EtcdCluster/main"), crashes(1, memory, "")), []string{
-			"first keep healthy members from being restarted: kubectl patch statefulset main -n ns " + onDelete, "then raise the memory limit of container etcd in EtcdCluster/main", "does not revert the update strategy. Then delete only this pod: kubectl delete pod etcd-main-1 -n ns",
+			"first keep healthy members from being restarted. Do not let the operator revert the update strategy: " +
+				"kubectl patch statefulset main -n ns " + onDelete,
+			"then raise etcd's memory limit in EtcdCluster/main. Then delete only this pod: kubectl delete pod etcd-main-1 -n ns",
 		}},
 		"a full volume": {druid(3, crashes(1, "Error", disk)), []string{"grow the volumes: kubectl etcdmember roll-volumes etcd/etcd-main --size 2Gi -n shoot"}},
 		"a full volume, by the sidecar": {druid(3, pod(1, unready(time.Hour)), pod(1, func(p *model.Pod) {

@@ -1,6 +1,8 @@
 package remedy
 
 import (
+	"strings"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
@@ -55,7 +57,7 @@ func (sp *singlePod) raiseMemoryOfOne(m model.Member) advice.Steps {
 		return sp.druid.changeEtcd("raise the memory limit in spec.etcd.resources of the Etcd resource")
 	case sp.Cluster.Set.Value.Owner != "" && sp.Cluster.Key.Kind != model.KindEtcd:
 		// An operator would revert a direct change of the StatefulSet. etcd-druid is the exception, because the steps below can suspend it.
-		return sp.changeThroughOwner(m, "raise the memory limit of container "+c.Name)
+		return sp.changeThroughOwner(m, "raise etcd's memory limit")
 	}
 	// The order matters. etcd-druid would revert OnDelete unless it is suspended first, and the new limit would start a rollout unless OnDelete is
 	// set first. For a plain StatefulSet, suspendDruid and resumeDruid add nothing.
@@ -99,19 +101,26 @@ func (sp *singlePod) isSingleDruidMember() bool {
 	return sp.Cluster.Key.Kind == model.KindEtcd && sp.Cluster.Wanted.Or(0) == 1
 }
 
+// longestOwner is the length of KIND/NAME up to which a step that names the owner fits on one line. A longer name is left out.
+const longestOwner = 44
+
 // changeThroughOwner returns the steps for a change if an operator manages the StatefulSet.
 func (sp *singlePod) changeThroughOwner(m model.Member, change string) advice.Steps {
 	owner := sp.Cluster.Set.Value.Owner
-	change += " in " + owner + ", which manages the StatefulSet"
+	if kind, _, _ := strings.Cut(owner, "/"); len(owner) > longestOwner {
+		owner = "the " + kind
+	}
+	change += " in " + owner
+	const manages = ", which manages the StatefulSet"
 	first := sp.commands.setOnDelete()
 	switch {
 	case sp.Cluster.Wanted.Or(0) == 1:
 		// A rollout can restart only the member that is down already.
-		return advice.Do(change)
+		return advice.Do(change + manages)
 	case first.IsZero():
 		// The strategy is OnDelete already, so the operator's new template does not start a rollout.
-		return advice.Do("first " + change).Then(advice.Do("Then delete only this pod", sp.commands.DeletePodsOf(m)).Later())
+		return advice.Do("first " + change + manages).Then(advice.Do("Then delete only this pod", sp.commands.DeletePodsOf(m)).Later())
 	}
-	return advice.Do("first keep healthy members from being restarted", first).Do("then "+change+". Make sure that the operator does not revert the "+
-		"update strategy. Then delete only this pod", sp.commands.DeletePodsOf(m))
+	return advice.Do("first keep healthy members from being restarted. Do not let the operator revert the update strategy", first).
+		Do("then "+change+". Then delete only this pod", sp.commands.DeletePodsOf(m))
 }
