@@ -37,7 +37,27 @@ type Command struct {
 	change Change
 	// replaced is the member of a replace command. It is empty for other commands.
 	replaced string
+	// log is the log that the command prints. It is zero for other commands.
+	log Log
 }
+
+// Log identifies the log of a container. Previous selects the run before the last restart.
+type Log struct {
+	Pod, Container string
+	Previous       bool
+}
+
+// ReadLog returns the command that prints a log.
+func ReadLog(namespace string, l Log) Command {
+	c := Kubectl("logs", l.Pod).Flag("-c", l.Container).That(ReadsLog)
+	if c.log = l; l.Previous {
+		c = c.With("-p")
+	}
+	return c.In(namespace)
+}
+
+// Log returns the log that the command prints. The result is zero unless ReadLog has built the command.
+func (c Command) Log() Log { return c.log }
 
 // Kubectl returns a kubectl command, for example Kubectl("delete pod", name).In(namespace).
 func Kubectl(words string, values ...string) Command {

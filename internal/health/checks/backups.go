@@ -49,8 +49,8 @@ func (ck *Checker) checkBackups() {
 	case len(ck.Cluster.External) > 0:
 		see = advice.Do("read the log of the leader's backup sidecar, which is not in a pod of this cluster")
 	case ck.State.Leader() == "":
-		see = advice.Do("only the leader's backup sidecar takes snapshots, and no leader is known. Follow the findings about the members first. "+
-			"Then read the sidecars' logs, starting with this one", logs).That(advice.Refers)
+		see = advice.Do("only the leader's backup sidecar takes snapshots, and no leader is known. Follow the findings about the members first").
+			Do("Then read the sidecars' logs, starting with this one", logs).That(advice.Refers)
 	}
 	old := func(m state.Member) bool { return !m.Created.IsZero() && ck.Now.Sub(m.Created) > backupStart }
 	// If an Etcd resource was created again, the new Leases do not show the backups that are in the store.

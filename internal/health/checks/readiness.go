@@ -58,7 +58,7 @@ func (ck *Checker) checkPodReadiness() {
 			}
 		}
 		message := fmt.Sprintf("container %s has not been ready%s in %s: %s", name, ck.DescribeDuration(m.PodState.Value.ReadySince), strings.Join(names[name], ", "), state)
-		next := advice.Do("do not restart etcd. Read that container's log", ck.advisor.Commands.ReadLogs(m.Pod, name, option))
+		next := advice.Do("do not restart etcd").Do("Read that container's log", ck.advisor.Commands.ReadLogs(m.Pod, name, option))
 		brief := "container " + name + " keeps pods unready: " + strings.Join(names[name], ", ")
 		switch {
 		case ck.AwaitsDeletion(*m.Member):
@@ -117,7 +117,8 @@ func (ck *Checker) reportStuckStartScript(m state.Member) {
 	c := m.PodState.Value.Etcd
 	message := "etcd responds, but may be only a provisional etcd of the start script, which clients cannot reach. The pod has been unready" +
 		ck.DescribeDuration(m.PodState.Value.ReadySince) + ", and the container " + ck.DescribeContainer(c)
-	next := advice.Do("do not restart the other members. Read why the container's last run has failed", ck.advisor.Commands.ReadLogs(m.Pod, c.Name, "-p"))
+	next := advice.Do("do not restart the other members").
+		Do("Read why the container's last run has failed", ck.advisor.Commands.ReadLogs(m.Pod, c.Name, "-p"))
 	if facts.HasLogged(*m.Member, func(e model.LogEntry) bool { return failedLogin.MatchString(e.Text) }) {
 		message += ". Bitnami's script has failed to query etcd without a login"
 		next = ck.advisor.FailingPods.LetScriptLogIn(*m.Member)

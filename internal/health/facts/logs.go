@@ -44,6 +44,20 @@ func FindLog(m model.Member, container string, previous bool) []model.LogEntry {
 	return nil
 }
 
+// FindLogOfLastRun returns the messages of a container's last run that has ended. A file need not say which run it shows, so the container's
+// state and the times of the messages decide too.
+func FindLogOfLastRun(m model.Member, container string) []model.LogEntry {
+	p := m.PodState.Value
+	all := append([]model.Container{p.Etcd, p.Other, p.Init}, m.Restarted...)
+	i := slices.IndexFunc(all, func(c model.Container) bool { return c.Name == container })
+	if entries := FindLog(m, container, true); len(entries) > 0 || i < 0 {
+		return entries
+	}
+	return slices.DeleteFunc(slices.Clone(FindLog(m, container, false)), func(e model.LogEntry) bool {
+		return all[i].State == "Running" && (e.Time.IsZero() || e.Time.After(all[i].Last.Time))
+	})
+}
+
 // HasLoggedQuorum reports whether the member's etcd has logged that it had a leader at some time.
 func HasLoggedQuorum(m model.Member) bool {
 	return slices.ContainsFunc(m.Logs, func(l model.Log) bool {

@@ -1,6 +1,8 @@
 package remedy
 
 import (
+	"slices"
+
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
@@ -33,9 +35,10 @@ func (cmd *Commands) PluginOnCluster(verb, flags string) advice.Command {
 	return command
 }
 
-// ReadLogs returns the command that prints a container's log.
+// ReadLogs returns the command that prints a container's log. The flag -p selects the previous run. If that log was read already, package
+// revise replaces the whole step, so a prohibition needs a step of its own.
 func (cmd *Commands) ReadLogs(pod, container string, flags ...string) advice.Command {
-	return advice.Kubectl("logs", pod).Flag("-c", container).With("", flags...).In(cmd.Cluster.Key.Namespace).That(advice.ReadsLog)
+	return advice.ReadLog(cmd.Cluster.Key.Namespace, advice.Log{Pod: pod, Container: container, Previous: slices.Contains(flags, "-p")})
 }
 
 // ChangePod returns a kubectl command that edits a pod.

@@ -60,6 +60,7 @@ func (rv *reviser) supersedeFindings() {
 
 // guardAdvice replaces advice that would do harm in this cluster, and withholds the repairs that cannot run yet.
 func (rv *reviser) guardAdvice() {
+	rv.useGivenLogs()
 	rv.suspendProbesFirst()
 	rv.keepFirstUndo()
 	rv.protectOriginalData()
