@@ -42,23 +42,22 @@ func TestGivenLogIsNotRequested(t *testing.T) {
 			if code == "" {
 				t.Fatal("no finding asks for the missing log")
 			}
-			with := func(log model.Log, level model.LogLevel, written time.Time) Finding {
-				log.Entries = []model.LogEntry{{Level: level, Text: "gremlins", Time: written}}
+			with := func(log model.Log, text string, written time.Time) Finding {
+				log.Entries = []model.LogEntry{{Level: model.LogWarning, Text: text, Time: written}}
 				all(func(m *model.Member) { m.Logs = []model.Log{log} })(&tc.cluster)
 				return findingOf(tc.cluster, code)
 			}
 			for _, log := range []model.Log{tc.log, {Container: tc.log.Container}} { // A file need not say which run it shows.
-				for _, level := range []model.LogLevel{model.LogInfo, model.LogWarning} {
-					f := with(log, level, ended.Time)
-					isQuoted := strings.Count(f.Message, "gremlins") == 1
-					isUseful := f.Advice != "" && strings.Contains(f.Advice, tc.keeps) && (isQuoted || level == model.LogInfo)
+				for text, quotations := range map[string]int{"gremlins": 1, "the flag is deprecated": 0} {
+					f := with(log, text, ended.Time)
+					isUseful := f.Advice != "" && strings.Contains(f.Advice, tc.keeps) && strings.Count(f.Message, text) == quotations
 					if !isUseful || strings.Contains(f.Advice, "kubectl logs") {
-						t.Errorf("level %v: %s => %s", level, f.Message, f.Advice)
+						t.Errorf("with %q: %s => %s", text, f.Message, f.Advice)
 					}
 				}
 			}
 			for _, other := range []model.Log{{Container: "other"}, {Container: tc.log.Container, Previous: !tc.log.Previous}} {
-				if f := with(other, model.LogInfo, now); !strings.Contains(f.Advice, "kubectl logs") {
+				if f := with(other, "the flag is deprecated", now); !strings.Contains(f.Advice, "kubectl logs") {
 					t.Errorf("with only the log %+v: %s", other, f.Advice)
 				}
 			}

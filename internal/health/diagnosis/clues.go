@@ -155,8 +155,13 @@ func (dg *Diagnoser) CollectClues(d *Diagnosis) []Clue {
 		}
 	}
 	return slices.DeleteFunc(all, func(c Clue) bool {
-		return c.Level < model.LogFatal && (phrase.Regexp(harmlessPattern).MatchString(c.Text) || dg.isRefuted(d.Member, c))
+		return IsHarmless(c.LogEntry) || (c.Level < model.LogFatal && dg.isRefuted(d.Member, c))
 	})
+}
+
+// IsHarmless reports whether a message is one that healthy members log too.
+func IsHarmless(e model.LogEntry) bool {
+	return e.Level < model.LogFatal && phrase.Regexp(harmlessPattern).MatchString(e.Text)
 }
 
 // inferKillingProbe returns the probe that has ended the last run, for when the event about the kill has expired. The run must have ended

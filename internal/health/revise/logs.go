@@ -59,9 +59,9 @@ func (rv *reviser) quoteGivenLog(f *finding.Finding, log advice.Log, entries []m
 	if log.Previous {
 		name = "previous log"
 	}
-	worst := logs.WorstText(entries)
+	worst := logs.WorstText(slices.DeleteFunc(slices.Clone(entries), diagnosis.IsHarmless))
 	if worst == "" {
-		return "what has changed recently for " + container + ". The end of its " + name + " has no warning or error"
+		return "what has changed recently for " + container + ". The end of its " + name + " shows no problem"
 	}
 	if !strings.Contains(logs.WithoutVaryingDetails(f.Message), logs.WithoutVaryingDetails(worst)) {
 		lead := "the worst line in the " + name + " of " + container + " is"
