@@ -214,3 +214,17 @@ func TestOrphansOnDeletedClaims(t *testing.T) {
 		}
 	}
 }
+
+// A new StatefulSet recreates the pod of an orphan that has ended, so that member must not be removed first.
+func TestOrphanWithoutPod(t *testing.T) {
+	c := byPods(3, servingAll)
+	c.Set, c.Wanted, c.NoSet, c.Members = model.Fact[model.StatefulSet]{}, model.Fact[int]{}, true, c.Members[:2]
+	list := []model.Listed{{ID: "a0", Name: "main-0"}, {ID: "a1", Name: "main-1"}, {ID: "a2", Name: "main-2"}}
+	for i := range c.Members {
+		c.Members[i].ID, c.Members[i].Live.Value.List = by(model.SourceLive, list[i].ID), list
+	}
+	podless := findingOf(c, finding.MemberWithoutPod)
+	if podless.Code == "" || strings.Contains(podless.Advice, "remove-member") || !findingOf(c, finding.StatefulSetMissing).IsNext() {
+		t.Errorf("got %+v", Judge(c, Options{Now: now}).Findings)
+	}
+}

@@ -201,11 +201,16 @@ func (cp *Comparer) reportUnmatchedEntry(entry model.Listed, match model.Match, 
 	}
 	next := advice.Lead("remove the entry from the member list only if that member is permanently gone",
 		cp.advisor.Connection.RunOnMembers("remove-member", entry.ID))
-	if ordinal, isPod := model.Ordinal(cp.Cluster.Key.Name, name); isPod && ordinal < cp.Cluster.FirstOrdinal+cp.CountListedReplicas() {
+	ordinal, isPod := model.Ordinal(cp.Cluster.Key.Name, name)
+	if isPod && ordinal < cp.Cluster.FirstOrdinal+cp.CountListedReplicas() {
 		next = cp.offerScaleBack(next)
 	}
+	next = next.That(advice.RemovesMember)
+	if isPod && cp.Cluster.NoSet && cp.Cluster.Key.Kind == model.KindStatefulSet {
+		next = advice.Do("do not remove this member. Its pod is recreated when the StatefulSet exists again").That(advice.Refers)
+	}
 	cp.found.Add(finding.MemberWithoutPod, finding.Warning, name, fmt.Sprintf("%s lists the member with ID %s, but %s. "+
-		"The entry is left over%s", teller, entry.ID, why, harm), next.That(advice.RemovesMember))
+		"The entry is left over%s", teller, entry.ID, why, harm), next)
 	return m
 }
 
