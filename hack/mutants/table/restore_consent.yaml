@@ -10,8 +10,8 @@ mutants:
 - rule: 21
   description: a contradiction refutes no proof
   file: internal/safety/history/contains.go
-  old: '!isComplete(c) || AreSeparate(source, c):'
-  new: '!isComplete(c):'
+  old: 'lacksIDsFor(c, source), AreSeparate(source, c):'
+  new: 'lacksIDsFor(c, source):'
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
