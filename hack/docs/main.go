@@ -44,7 +44,11 @@ func write(dir string) error {
 	if err := writeAgentPage(dir); err != nil {
 		return err
 	}
-	return writePage(root, dir)
+	shared := findSharedFlags(root)
+	if err := shared.writePage(dir); err != nil {
+		return err
+	}
+	return writePage(root, shared, dir)
 }
 
 // writeAgentPage writes the help of the agent's two modes. The agent's other commands run only in the pods of tasks.
@@ -71,8 +75,9 @@ func fileName(cmd *cobra.Command) string {
 	return strings.ReplaceAll(cmd.CommandPath(), " ", "_") + ".md"
 }
 
-// writePage writes the help of a command and of all subcommands, as the plugin prints it.
-func writePage(cmd *cobra.Command, dir string) error {
+// writePage writes the help of a command and of all subcommands, as the plugin prints it, but without the shared flags.
+func writePage(cmd *cobra.Command, shared sharedFlags, dir string) error {
+	sharedNames := shared.hideIn(cmd)
 	var help strings.Builder
 	cmd.SetOut(&help)
 	show := cmd.Help
@@ -82,7 +87,7 @@ func writePage(cmd *cobra.Command, dir string) error {
 	if err := show(); err != nil {
 		return err
 	}
-	page, subcommands := fmt.Sprintf("# %s\n\n%s.\n\n```text\n%s```\n\n", cmd.CommandPath(), cmd.Short, &help), cmd.Commands()
+	page, subcommands := fmt.Sprintf("# %s\n\n%s.\n\n```text\n%s```\n\n%s", cmd.CommandPath(), cmd.Short, &help, sharedNames), cmd.Commands()
 	if cmd.Name() == "plan" {
 		page, subcommands = page+describePlans(cmd), nil
 	}
@@ -98,7 +103,7 @@ func writePage(cmd *cobra.Command, dir string) error {
 			continue
 		}
 		link(sub)
-		if err := writePage(sub, dir); err != nil {
+		if err := writePage(sub, shared, dir); err != nil {
 			return err
 		}
 	}
