@@ -2,8 +2,11 @@ package install
 
 import (
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -16,7 +19,7 @@ func TestAPIDocs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	doc := string(data)
+	doc, manual := string(data), readOtherPages(t, file)
 	for kind, schema := range builtinSchemas(t) {
 		begin, end := "<!-- fields of "+kind+" -->\n", "<!-- end -->\n"
 		before, rest, ok1 := strings.Cut(doc, begin)
@@ -31,7 +34,8 @@ func TestAPIDocs(t *testing.T) {
 		table.WriteString("\n| field | type | |\n|---|---|---|\n")
 		for _, part := range []string{"spec", "status"} {
 			node := schema["properties"].(map[string]any)[part].(map[string]any)
-			describeFields(&table, part, node, required(schema, part))
+			isListed := func(path string) bool { return kind != "EtcdMemberTask" || part == "spec" || isNamedIn(manual, path) }
+			describeFields(&table, part, node, required(schema, part), isListed)
 		}
 		table.WriteString("\n")
 		doc = before + begin + table.String() + end + after
@@ -47,8 +51,38 @@ func TestAPIDocs(t *testing.T) {
 	}
 }
 
-// describeFields writes a row for a field and for each below it.
-func describeFields(b *strings.Builder, path string, node map[string]any, isRequired bool) {
+// subscripts matches the parts of a field's path that select items of a list.
+var subscripts = regexp.MustCompile(`\[(\*|\d*)\]`)
+
+// readOtherPages returns the text of the manual without one page, and without subscripts.
+func readOtherPages(t *testing.T, except string) string {
+	t.Helper()
+	var all strings.Builder
+	err := filepath.WalkDir("../../docs", func(path string, _ fs.DirEntry, err error) error {
+		if err != nil || filepath.Ext(path) != ".md" || path == except {
+			return err
+		}
+		page, err := os.ReadFile(path)
+		all.Write(subscripts.ReplaceAll(page, nil))
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all.String()
+}
+
+// isNamedIn reports whether a field of a status is at the top level, or the manual names the field by its path.
+func isNamedIn(manual, path string) bool {
+	path = strings.TrimPrefix(subscripts.ReplaceAllString(path, ""), "status.")
+	return !strings.Contains(path, ".") || regexp.MustCompile(`\b`+regexp.QuoteMeta(path)+`\b`).MatchString(manual)
+}
+
+// describeFields writes a row for a field and for each listed field below it.
+func describeFields(b *strings.Builder, path string, node map[string]any, isRequired bool, isListed func(path string) bool) {
+	if !isListed(path) {
+		return
+	}
 	description, _ := node["description"].(string)
 	text := strings.ReplaceAll(strings.Join(strings.Fields(description), " "), "|", `\|`)
 	if isRequired {
@@ -66,7 +100,7 @@ func describeFields(b *strings.Builder, path string, node map[string]any, isRequ
 	}
 	properties, _ := node["properties"].(map[string]any)
 	for _, name := range slices.Sorted(maps.Keys(properties)) {
-		describeFields(b, path+"."+name, properties[name].(map[string]any), required(node, name))
+		describeFields(b, path+"."+name, properties[name].(map[string]any), required(node, name), isListed)
 	}
 }
 
