@@ -27,7 +27,7 @@ func newDefragType() *taskType {
 		short: "Defragment databases, one member at a time, leader last",
 		long: `Defragment the members' databases, one at a time. The leader goes last, after leadership has moved to another voter.
 
-A member does not serve requests during defragmentation, which takes a few seconds per gigabyte in use. A member is skipped if the
+A member does not serve requests during defragmentation, which takes 10 to 60 seconds per GiB in use. A member is skipped if the
 free space in the database is below --minimum-free or below 4 MiB, unless a full cluster needs that space. If a database does not
 shrink, the task does not try again.
 

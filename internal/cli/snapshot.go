@@ -46,8 +46,8 @@ func newSnapshotCommand(f *Factory) *cobra.Command {
 
 The snapshot is taken from one member,
 preferably an up-to-date follower. The checksum and every page are verified. If the snapshot is written to standard output, only
-the checksum is verified. An incomplete file is never left behind. The snapshot contains all keys, including Secrets, so store the
-file securely.
+the checksum is verified. FILE is written only if the snapshot is complete, but a killed command leaves FILE.*.part behind. The
+snapshot contains all keys, including Secrets, so store the file securely.
 
 If the cluster has no quorum, the snapshot is still taken, but may lack the most recent writes. A member whose data is known to
 differ from the majority's is used only with --member. If the saved data may be wrong, a file NAME.disputed marks the snapshot.
