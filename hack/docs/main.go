@@ -87,7 +87,11 @@ func writePage(cmd *cobra.Command, shared sharedFlags, dir string) error {
 	if err := show(); err != nil {
 		return err
 	}
-	page, subcommands := fmt.Sprintf("# %s\n\n%s.\n\n```text\n%s```\n\n%s", cmd.CommandPath(), cmd.Short, &help, sharedNames), cmd.Commands()
+	text := help.String()
+	if cmd.HasParent() { // The root's page and the shared page already refer to the flags of kubectl.
+		text, _, _ = strings.Cut(text, "\nUse 'kubectl etcdmember options'")
+	}
+	page, subcommands := fmt.Sprintf("# %s\n\n%s.\n\n```text\n%s\n```\n\n%s", cmd.CommandPath(), cmd.Short, strings.TrimSpace(text), sharedNames), cmd.Commands()
 	if cmd.Name() == "plan" {
 		page, subcommands = page+describePlans(cmd), nil
 	}
