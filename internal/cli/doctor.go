@@ -107,7 +107,7 @@ func (o *doctorOptions) complete(args []string) error {
 }
 
 func (o *doctorOptions) run(ctx context.Context) error {
-	o.withArchives = true
+	o.withArchives, o.withNextPod = true, true
 	reports, err := o.read(ctx)
 	var noCRD *source.MissingCRDError
 	if len(reports) == 0 && (err == nil || errors.As(err, &noCRD)) {

@@ -168,6 +168,10 @@ func (o *readOptions) read(ctx context.Context) ([]health.Report, error) {
 			}
 			r = health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
 		}
+		if o.withNextPod && o.server != nil && clusters[i].Set.Known() && advisesManualStop(r) {
+			clusters[i].NextPod = o.tryNextPod(ctx, &clusters[i])
+			r = health.Judge(clusters[i], o.healthOptionsFor(clusters[i].Key, judgement))
+		}
 		clusters[i].Members = nil // The report contains the members.
 		// The verdict above considers all members. The selector only hides some of them.
 		if !o.selector.Empty() {

@@ -57,6 +57,8 @@ type readNeeds struct {
 	withLogs, failingOnly bool
 	// withArchives requests the archives of clusters that have a new PVC or are not healthy.
 	withArchives bool
+	// withNextPod requests a trial of the replacement pod before the advice lets the user stop a member.
+	withNextPod bool
 	// check returns an error if the command cannot work on a cluster. The members are then not queried. If check is nil, all clusters are
 	// accepted.
 	check func(*model.Cluster) error

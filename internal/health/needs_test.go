@@ -19,7 +19,7 @@ type combinableFault struct {
 	forbids string
 }
 
-const restartingCommands = `etcdmember (replace|restore|roll-pods)|--storage-class|(Retain|etcdmember)\. Then bind the volumes[^.]*describes$`
+const restartingCommands = `etcdmember (replace|restore|roll-pods)|--storage-class|(Retain|etcdmember)\. Then bind the volumes[^.]*$`
 
 var combinableFaults = []combinableFault{
 	{"a lost volume", func(c *model.Cluster, i int) {
@@ -60,6 +60,12 @@ var combinableFaults = []combinableFault{
 	{"a waiting task", func(c *model.Cluster, _ int) { addTask(c, "Waiting", "MemberUnhealthy") }, `etcdmember (defrag|roll-|remove-member)`},
 	{"a running task", func(c *model.Cluster, _ int) { addTask(c, "Running", "") }, `etcdmember (defrag|roll-|remove-member|replace|restore)`},
 	{"a Service that selects no member", func(c *model.Cluster, _ int) { c.UnmatchedPeerService = "main" }, restartingCommands},
+	{"a deleted ConfigMap", func(c *model.Cluster, _ int) {
+		c.NextPod = &model.NextPod{Missing: []string{"ConfigMap etcd"}}
+	}, restartingCommands + `|own volume: kubectl delete pod`},
+	{"a task without a controller", func(c *model.Cluster, _ int) {
+		c.MemberTasks = []model.MemberTask{{Name: "t", Type: "replace", Desired: "Run", Created: now.Add(-time.Hour)}}
+	}, `etcdmember (defrag|roll-|remove-member|replace)`},
 }
 
 func deleteClaim(c *model.Cluster, i int, policy string) {
@@ -157,6 +163,11 @@ func TestNextStepMendsWhatRepairsNeed(t *testing.T) {
 		"a rollout stops before it can cost the quorum": {
 			byPods(3, servingAll, cause("a hang", 0), cause("a partition", 1), lacksSecret), `"type":"OnDelete"`,
 		},
+		"a rollout stops before a missing Secret is created": {
+			byPods(3, servingAll, cause("a hang", 0), cause("a partition", 1), lacksSecret, cause("a deleted ConfigMap", 0)), `"type":"OnDelete"`,
+		},
+		"a ConfigMap precedes an outage":        {byPods(3, servingAll, cause(retained, 0), cause(retained, 1), cause("a deleted ConfigMap", 0)), "Create what is missing"},
+		"a controller precedes another task":    {byPods(3, servingAll, cause("a lost volume", 0), cause("a task without a controller", 0)), "controller"},
 		"a known fix precedes an unknown cause": {byPods(5, servingAll, cause("an unknown crash", 0), cause("a lost volume", 1)), "replace sts/main main-1"},
 		"a quota precedes a restart":            {byPods(5, servingAll, cause("a hang", 0), cause("a quota for pods", 4)), "quota"},
 	} {

@@ -144,6 +144,8 @@ type Cluster struct {
 	MissingPeerService string `json:",omitempty"`
 	// UnmatchedPeerService names a Service that the peer URLs need, and whose selector matches no member's pod. It is empty if none is known.
 	UnmatchedPeerService string `json:",omitempty"`
+	// NextPod is the result of trying a member's replacement pod. It is nil if no pod was tried.
+	NextPod *NextPod `json:",omitempty"`
 }
 
 // Unmanaged describes how the members of a cluster without an Etcd or a StatefulSet are run or found.

@@ -38,6 +38,7 @@ var (
 		(*Checker).checkRecordedComparisons,
 		(*Checker).checkPeerTLS,
 		(*Checker).checkPeerService,
+		(*Checker).checkNextPod,
 		(*Checker).checkLeases,
 		(*Checker).checkClaims,
 		(*Checker).checkHibernatedClaims,

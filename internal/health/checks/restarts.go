@@ -45,7 +45,9 @@ func (ck *Checker) checkRestarts() {
 			usual := c.Last.Time.Sub(pod.Created) / time.Duration(max(c.Restarts, 1))
 			// A few restarts that are days apart are not a pattern. Neither are the restarts of a new pod that waits for its peers.
 			frequent := c.Restarts >= facts.ManyRestarts && (usual < 2*facts.RestartReportedFor || c.Restarts > 3*facts.ManyRestarts)
-			goesOn := frequent && !ck.hasLeftCrashLoop(c) && c.Last.Time.Sub(pod.Created) > facts.SettlingTime && since < min(max(time.Hour, 2*usual), facts.RestartReportedFor)
+			// A probe that keeps killing a container is no such wait, and has ended only when a run lasts longer.
+			isSettled := c.Last.Time.Sub(pod.Created) > facts.SettlingTime || d.Name == diagnosis.ProbeKills
+			goesOn := frequent && !ck.hasLeftCrashLoop(c) && isSettled && since < min(max(time.Hour, 2*usual), facts.RestartReportedFor)
 			switch {
 			case memory:
 				brief, next = "container "+c.Name+" ran out of memory (OOMKilled)", ck.advisor.Pods.RaiseMemoryOfAll(*m.Member, c)

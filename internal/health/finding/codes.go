@@ -84,6 +84,7 @@ var (
 	RolloutFails           = declare("RolloutFails", UrgencyMemberDown, advice.PodsStart)
 	UpdateStrategyLeft     = declare("UpdateStrategyLeft", UrgencyOther, advice.Nothing)
 	PeerServiceMissing     = declare("PeerServiceMissing", UrgencyBlocksRepair, advice.Peers)
+	NextPodFails           = declare("NextPodFails", UrgencyBlocksRepair, advice.PodsStart)
 	StatefulSetWaits       = declare("StatefulSetWaits", UrgencyOther, advice.Nothing)
 	ProbeFailsOnAlarm      = declare("ProbeFailsOnAlarm", UrgencyOther, advice.Nothing)
 	BootstrapsAgain        = declare("BootstrapsAgain", UrgencyOther, advice.Nothing)

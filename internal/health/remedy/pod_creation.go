@@ -60,6 +60,9 @@ var refusals = []refusal{
 // within 17 minutes.
 const createRetried = 30 * time.Minute
 
+// retryAnnotation has no meaning. The advice sets and removes it only to change the StatefulSet.
+const retryAnnotation = "etcdmember.github.io/retry"
+
 // isDeletionOver reports whether a warning is about the deletion of a PVC that has been replaced since.
 func (pd *Pods) isDeletionOver(warning model.Event) bool {
 	return pd.HasMember(func(m model.Member) bool {
@@ -75,12 +78,16 @@ func (pd *Pods) ExplainMissingPod() (why string, next advice.Steps) {
 	if t.Reason == "" || pd.Now.Sub(t.Last) > createRetried || pd.isDeletionOver(t) {
 		return "", advice.Do("find out why", pd.commands.Kubectl("describe statefulset", pd.Cluster.Key.Name)).That(advice.IsGeneric)
 	}
-	next = advice.Do("resolve that error. The StatefulSet then creates the pod")
+	next = advice.Do("resolve that error")
 	if i := slices.IndexFunc(refusals, func(r refusal) bool { return strings.Contains(t.Message, r.part) }); i >= 0 {
 		next = advice.Do(refusals[i].fix).That(refusals[i].effect)
 	}
 	if quota := FindExceededQuota(t.Message); quota != "" {
-		next = advice.Do("raise the quota or delete what is not needed. The StatefulSet then creates the pod automatically. To see the usage", pd.commands.Kubectl("describe resourcequota", quota))
+		next = advice.Do("raise the quota or delete what is not needed. To see the usage", pd.commands.Kubectl("describe resourcequota", quota))
+	}
+	if pd.Cluster.Key.Kind == model.KindStatefulSet { // Any change to a StatefulSet ends the controller's backoff.
+		annotate := pd.commands.Kubectl("annotate statefulset", pd.Cluster.Key.Name)
+		next = next.Do("Then let the StatefulSet try again, which can otherwise take 17 minutes", annotate.With(retryAnnotation+"=now"), annotate.With(retryAnnotation+"-"))
 	}
 	return fmt.Sprintf(": the StatefulSet has been unable to create the pod%s: %s", pd.DescribeDuration(t.First), extractRefusal(t.Message)), next
 }

@@ -57,7 +57,12 @@ func (rv *reviser) findBroken() (all []brokenCondition) {
 	}
 	for _, t := range rv.Cluster.MemberTasks {
 		o := brokenCondition{need: advice.NoOtherTask, fix: "wait for task " + t.Name + " to end or abort that task"}
-		if !safety.MayGiveWay(t) {
+		// Without a controller, a task neither gives way nor lets another task start.
+		isIgnored := slices.ContainsFunc(rv.findings, func(f finding.Finding) bool { return f.Task == t.Name && f.Code == finding.TaskNotPickedUp })
+		if isIgnored {
+			o.fix = "let a controller pick up task " + t.Name
+		}
+		if isIgnored || !safety.MayGiveWay(t) {
 			o.need |= advice.FreeLock
 		}
 		add(o, func(f finding.Finding) bool { return f.Task == t.Name })
@@ -114,6 +119,8 @@ func (rv *reviser) findWorkingTask() (all []brokenCondition) {
 // keepsPodsFromStarting reports whether the fault of a finding would also keep the new pod of any other member from starting.
 func (rv *reviser) keepsPodsFromStarting(f finding.Finding) bool {
 	switch m := rv.Cluster.Member(f.Subject); {
+	case f.Code == finding.NextPodFails:
+		return true
 	case f.Code == finding.StatefulSetMissing:
 		return rv.Cluster.Set.Known() // Without a StatefulSet, the advice for each repair says how to do without.
 	case f.Code == finding.PodMissing:

@@ -24,10 +24,16 @@ func (rv *reviser) withholdRepairs() {
 				rv.findings[i].Steps = withhold(rv.findings[i].Steps, at, against)
 				break
 			}
-			isUnconfirmed := needs&advice.Quorum != 0 && isQuorumUnknown
-			if isUnconfirmed && f.Severity != finding.Notice && !step.Numbered && len(step.Commands) > 0 {
+			var unconfirmed string
+			switch next := rv.Cluster.NextPod; {
+			case needs&advice.Quorum != 0 && isQuorumUnknown && len(step.Commands) > 0:
+				unconfirmed = "a quorum"
+			case step.Needs&advice.PodsStart != 0 && (next == nil || len(next.Unchecked) > 0):
+				unconfirmed = "new pods to start"
+			}
+			if unconfirmed != "" && f.Severity != finding.Notice && !step.Numbered {
 				rv.findings[i].Steps = slices.Clone(rv.findings[i].Steps)
-				rv.findings[i].Steps[at] = step.Reword(func(text string) string { return text + " (this needs a quorum, which is not confirmed)" })
+				rv.findings[i].Steps[at] = step.Reword(func(text string) string { return text + " (this needs " + unconfirmed + ", which is not confirmed)" })
 			}
 		}
 	}

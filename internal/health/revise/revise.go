@@ -48,6 +48,7 @@ func Findings(found []finding.Finding, s *state.Cluster, count *quorum.Count, dg
 func (rv *reviser) supersedeFindings() {
 	rv.dropSuperseded()
 	rv.dropIfNeverFormed()
+	rv.dropExplainedTrial()
 	rv.dropCodes(rv.count.UnknownReason.Supersedes...)
 	rv.attributeToScaleDown()
 	rv.attributeToTask()

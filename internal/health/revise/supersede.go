@@ -57,6 +57,17 @@ func (rv *reviser) dropIfNeverFormed() {
 	}
 }
 
+// dropExplainedTrial removes the result of trying a pod if a real pod has failed, whose finding also knows what a rollout would do next.
+func (rv *reviser) dropExplainedTrial() {
+	explains := func(f finding.Finding) bool {
+		breaks := finding.BrokenBy(f.Code)&advice.PodsStart != 0 && rv.keepsPodsFromStarting(f)
+		return f.Code == finding.RolloutFails || (breaks && f.Code != finding.NextPodFails)
+	}
+	if rv.Cluster.NextPod != nil && slices.ContainsFunc(rv.findings, explains) {
+		rv.dropCodes(finding.NextPodFails)
+	}
+}
+
 // attributeToScaleDown makes a scale-down below the quorum the first finding. The remaining members need no repair, the stopped
 // members must not be removed, and their PVCs must not be deleted.
 func (rv *reviser) attributeToScaleDown() {

@@ -2,8 +2,10 @@ package facts
 
 import (
 	"context"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/nextpod"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
@@ -40,6 +42,23 @@ func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *mo
 		w.Restarts[m.Pod] = facts
 	}
 	return nil
+}
+
+// TryNextPod tries the replacement pod of one member, apart from any task. It returns nil if the cluster has no StatefulSet or no pod.
+func (c *Client) TryNextPod(ctx context.Context, cluster *model.Cluster) (*model.NextPod, error) {
+	set, err := c.sets.ReadSet(ctx, cluster.Key.Namespace, cluster.Key.Name)
+	if set == nil {
+		return nil, err
+	}
+	pods, err := c.api.Core.Pods(set.Set.Namespace).List(ctx, metav1.ListOptions{LabelSelector: metav1.FormatLabelSelector(set.Set.Spec.Selector)})
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(pods.Items, func(pod corev1.Pod) bool { return metav1.IsControlledBy(&pod, &set.Set) })
+	if i < 0 {
+		return nil, nil
+	}
+	return (&nextpod.Trial{API: c.api, Set: set, Pods: pods.Items}).Pod(ctx, pods.Items[i].Name)
 }
 
 // isAwaitingStop reports whether the task has yet to stop a member. It returns false for a member that is stopping or was released onto its

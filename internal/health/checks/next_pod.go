@@ -1,0 +1,21 @@
+package checks
+
+import (
+	"strings"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/finding"
+	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
+)
+
+// checkNextPod reports that a member would not start again, by the rule that tasks apply before a stop. Running pods hide such a fault.
+func (ck *Checker) checkNextPod() {
+	stop := safety.Stop{Member: "a member", Next: safety.Start{Pod: ck.Cluster.NextPod, Alone: ck.Size() == 1}}
+	objection := stop.Check()
+	if objection == nil {
+		return
+	}
+	what, fix, _ := strings.Cut(objection.Message, ". ")
+	ck.found.Add(finding.NextPodFails, finding.Warning, "", what, advice.Do("do not restart any pod. "+fix))
+	ck.found.SetBrief("a new pod could not start")
+}
