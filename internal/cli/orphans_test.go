@@ -62,3 +62,17 @@ func TestSearchForOrphans(t *testing.T) {
 		t.Errorf("without permission to list pods: %s", got)
 	}
 }
+
+// EtcdMembers show that the cluster exists, but not how to select its pods.
+func TestOrphansOfAdoptedCluster(t *testing.T) {
+	objects := servingPods("")
+	for _, name := range []string{"plain-0", "plain-1", "plain-2", "plain-3"} {
+		objects += "\n---\n{apiVersion: druid.gardener.cloud/v1alpha1, kind: EtcdMember, metadata: {name: " + name + ", namespace: ns}, " +
+			"spec: {clusterRef: {kind: StatefulSet, name: plain}, podName: " + name + "}}"
+	}
+	_, cluster := saveAndServe(t, objects)
+	got := given(t, "", "doctor", "plain", "--live=false", cluster)
+	if got.says(t, 1, "Apply the StatefulSet's manifest again"); strings.Contains(got.stdout, "kubectl logs plain-3") {
+		t.Errorf("doctor reads the log of a pod that does not exist:\n%s", got.stdout)
+	}
+}

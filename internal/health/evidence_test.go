@@ -53,6 +53,18 @@ func TestEmptyMajorityIsComparedFirst(t *testing.T) {
 	}
 }
 
+func TestReboundVolumesDidNotStartEmpty(t *testing.T) {
+	for volumeOf, isReported := range map[string]bool{"new": true, "earlier": false} {
+		c := foundedAgo(900*time.Hour, recreated(2*time.Minute, 1, 2), respondingAsFounders, equalHashes)
+		for _, i := range []int{1, 2} {
+			c.Members[i].Claim.Value.UID, c.Members[i].Claim.Value.Volume = "new", "pvc-"+volumeOf
+		}
+		if got := findingsOf(c, finding.ClaimYoung); strings.Contains(got, "started without data") != isReported {
+			t.Errorf("with the volumes of the %s PVCs, got %q", volumeOf, got)
+		}
+	}
+}
+
 func TestAgreementHidesNoLoss(t *testing.T) {
 	const ago = 2 * time.Minute
 	retainTwo := func(c *model.Cluster) {

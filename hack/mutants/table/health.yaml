@@ -168,3 +168,17 @@ mutants:
   new: 'needed += 0'
   tests:
   - {package: ./internal/health, run: '^TestFullVolumeWithoutAgents$'}
+- rule: 23
+  description: doctor lets the user stop all members without trying a new pod
+  file: internal/cli/read.go
+  old: 'o.withNextPod && o.server != nil'
+  new: 'false && o.server != nil'
+  tests:
+  - {package: ./internal/cli, run: '^TestDoctorTriesNextPod$'}
+- rule: 19
+  description: a missing object is created although that lets a rollout stop another member
+  file: internal/health/revise/supersede.go
+  old: 'rv.dropCodes(finding.NextPodFails)'
+  new: 'rv.dropCodes()'
+  tests:
+  - {package: ./internal/health, run: '^TestNextStepMendsWhatRepairsNeed$'}

@@ -153,7 +153,9 @@ func (ck *Checker) reportEmptyMajority() bool {
 	case ck.State.IsSplit():
 		ck.found.Add(finding.ClaimYoung, finding.Warning, "", message, nil) // ClusterSplit has the advice.
 	case !isCorrupt && ck.Cluster.HasEqualData():
-		if ck.reportRetainedMajority() { // Equal data can still lack the writes that the old volumes have.
+		hasNewVolume := func(name string) bool { return !ck.Cluster.Member(name).Claim.Value.MayHaveBroughtData() }
+		// Equal data can still lack the writes that the old volumes have.
+		if ck.reportRetainedMajority() || !slices.ContainsFunc(majority.Empty, hasNewVolume) {
 			return true
 		}
 		ck.found.Add(finding.ClaimYoung, finding.Notice, "", plural.Enumerate(majority.Empty)+" started without data on new PVCs"+ck.DescribeAgo(majority.Since)+", and all members have the same data now",

@@ -146,7 +146,7 @@ func (cp *Comparer) reportUnknownSize() {
 		next = "the Etcd resource does not exist. Do not delete any pod or PVC. If the resource was deleted by mistake, apply its manifest again"
 	case isSetDeleted && len(cp.Cluster.MemberTasks) > 0:
 		next = "the StatefulSet does not exist, and a task may be recreating it. Do not delete any pod. Check task/" + cp.Cluster.MemberTasks[0].Name
-	case isSetDeleted && cp.HasMember(func(m model.Member) bool { return m.PodState.Known() }):
+	case isSetDeleted && cp.HasMember(func(m model.Member) bool { return m.PodState.Known() || m.Live.Value.Reached }):
 		cp.found.Add(finding.StatefulSetMissing, finding.Warning, "", "there is no StatefulSet "+cp.Cluster.Key.Name+": a pod that ends is not recreated",
 			advice.Do("do not delete or restart any pod. Apply the StatefulSet's manifest again, with the same replicas and pod template. The new StatefulSet adopts the pods"))
 		return

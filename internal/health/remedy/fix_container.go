@@ -2,6 +2,7 @@ package remedy
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -82,6 +83,9 @@ func (cf *containerFixes) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
 			return cf.failingPods.editPods(d, "correct the "+d.Detail+" probe, which would fail even with more time")
 		}
 	}
+	if cf.HasMember(func(m model.Member) bool { return isRefusedWhileReady(m, d.Detail) }) {
+		return cf.failingPods.editPods(d, "correct the port of the "+d.Detail+" probe, on which nothing listens even while the pod is ready")
+	}
 	c := d.Container
 	change, fields := "add a startup probe to give the container time to start", `"startupProbe":`+c.StartupProbe
 	// A run that lasted far longer than the probe allows for a start has stalled later, so a startup probe would not help.
@@ -95,6 +99,15 @@ func (cf *containerFixes) relaxProbe(d diagnosis.Diagnosis) advice.Steps {
 		change, fields = "find out what stalls the container (disk, CPU), and relax the liveness probe", `"livenessProbe":{"failureThreshold":30,"timeoutSeconds":15}`
 	}
 	return cf.failingPods.changeOutsideSet(d, change).Or(advice.Lead(change, cf.failingPods.patchContainer(d, fields)))
+}
+
+// isRefusedWhileReady reports whether a kind of probe has found a closed port after the member's pod became ready.
+func isRefusedWhileReady(m model.Member, probe string) bool {
+	p := m.PodState.Value
+	return p.Ready == "True" && p.Etcd.Probed && slices.ContainsFunc(m.Events, func(e model.Event) bool {
+		isRefused := strings.HasPrefix(strings.ToLower(e.Message), probe+" probe") && strings.Contains(e.Message, "connection refused")
+		return isRefused && e.Last.After(p.ReadySince) && e.Last.After(p.Etcd.Since)
+	})
 }
 
 // investigateStops is the fix for an etcd that is repeatedly shut down by a signal. If the kubelet and containerd use different cgroup

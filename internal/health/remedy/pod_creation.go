@@ -78,16 +78,18 @@ func (pd *Pods) ExplainMissingPod() (why string, next advice.Steps) {
 	if t.Reason == "" || pd.Now.Sub(t.Last) > createRetried || pd.isDeletionOver(t) {
 		return "", advice.Do("find out why", pd.commands.Kubectl("describe statefulset", pd.Cluster.Key.Name)).That(advice.IsGeneric)
 	}
-	next = advice.Do("resolve that error")
+	r := refusal{fix: "resolve that error"}
 	if i := slices.IndexFunc(refusals, func(r refusal) bool { return strings.Contains(t.Message, r.part) }); i >= 0 {
-		next = advice.Do(refusals[i].fix).That(refusals[i].effect)
+		r = refusals[i]
 	}
 	if quota := FindExceededQuota(t.Message); quota != "" {
-		next = advice.Do("raise the quota or delete what is not needed. To see the usage", pd.commands.Kubectl("describe resourcequota", quota))
+		r = refusal{fix: "raise the quota " + quota + ", or delete what is not needed"}
 	}
-	if pd.Cluster.Key.Kind == model.KindStatefulSet { // Any change to a StatefulSet ends the controller's backoff.
+	next = advice.Do(r.fix)
+	// Any change to a StatefulSet ends the controller's backoff. etcd-druid denies such a change.
+	if pd.Cluster.Key.Kind == model.KindStatefulSet {
 		annotate := pd.commands.Kubectl("annotate statefulset", pd.Cluster.Key.Name)
-		next = next.Do("Then let the StatefulSet try again, which can otherwise take 17 minutes", annotate.With(retryAnnotation+"=now"), annotate.With(retryAnnotation+"-"))
+		next = advice.Do(r.fix+". Then let the StatefulSet retry, which can otherwise take 17 minutes", annotate.With(retryAnnotation+"=now"), annotate.With(retryAnnotation+"-"))
 	}
-	return fmt.Sprintf(": the StatefulSet has been unable to create the pod%s: %s", pd.DescribeDuration(t.First), extractRefusal(t.Message)), next
+	return fmt.Sprintf(": the StatefulSet has been unable to create the pod%s: %s", pd.DescribeDuration(t.First), extractRefusal(t.Message)), next.That(r.effect)
 }

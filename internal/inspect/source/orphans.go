@@ -51,7 +51,7 @@ func (r *podReading) readOrphans(ctx context.Context, o ReadOptions) (found []mo
 	return found, r.oneByOne(ctx)
 }
 
-// selectUnknown returns the keys of ReadOptions.Orphans whose StatefulSet does not exist, and whose name no cluster or member has.
+// selectUnknown returns the keys of ReadOptions.Orphans whose StatefulSet does not exist, and whose name no member and no cluster with pods has.
 func (s *Set) selectUnknown(o ReadOptions) []model.Key {
 	if !s.workloadsRead {
 		return nil
@@ -64,7 +64,10 @@ func (s *Set) selectUnknown(o ReadOptions) []model.Key {
 	}
 	told := s.Problems // Discard new problems, which the final call to Clusters reports again.
 	for _, c := range s.Clusters(o.StatefulSets...) {
-		unknown = slices.DeleteFunc(unknown, func(key model.Key) bool { return key.Name == c.Key.Name || c.Member(key.Name) != nil })
+		// EtcdMembers outlive their StatefulSet, and have no selector for the pods either.
+		hasPod := slices.ContainsFunc(c.Members, func(m model.Member) bool { return m.PodState.Known() })
+		lacksPods := c.Key.Kind == model.KindStatefulSet && c.NoSet && !hasPod
+		unknown = slices.DeleteFunc(unknown, func(key model.Key) bool { return (key.Name == c.Key.Name && !lacksPods) || c.Member(key.Name) != nil })
 	}
 	s.Problems = told
 	return unknown
