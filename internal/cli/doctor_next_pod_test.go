@@ -1,8 +1,18 @@
 package cli
 
 import (
+	"bytes"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"path"
 	"strings"
 	"testing"
+
+	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
 // Binding retained volumes to new PVCs stops all members, which must be able to start again.
@@ -14,9 +24,9 @@ func TestDoctorTriesNextPod(t *testing.T) {
 	for _, n := range []string{"0", "1", "2"} {
 		objects = strings.Replace(objects, "uid: pod-"+n+",", strings.ReplaceAll(owner, "-N", "-"+n), 1) + strings.ReplaceAll(volume, "-N", "-"+n)
 	}
-	const settings, stop = "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: ns}}", "bind the volumes"
-	file, cluster := saveAndServe(t, objects)
-	_, intact := saveAndServe(t, objects+settings)
+	const stop = "bind the volumes"
+	file, server := saveAndServe(t, objects)
+	cluster, intact := serveConfigMap(t, server, http.StatusNotFound), serveConfigMap(t, server, http.StatusOK)
 	for name, tc := range map[string]struct{ source, want, forbidden string }{
 		"a missing ConfigMap":   {cluster, "the replacement pod lacks ConfigMap settings", stop},
 		"an existing ConfigMap": {intact, stop, "NextPodFails"},
@@ -27,4 +37,34 @@ func TestDoctorTriesNextPod(t *testing.T) {
 			t.Errorf("with %s, want %q and not %q in:\n%s%s", name, tc.want, tc.forbidden, got.stdout, got.stderr)
 		}
 	}
+}
+
+// serveConfigMap returns the flag for a proxy that responds to requests for a ConfigMap with a status, and gives lists of pods their kind.
+func serveConfigMap(t *testing.T, kubeconfigFlag string, status int) string {
+	t.Helper()
+	config, err := clientcmd.BuildConfigFromFlags("", strings.TrimPrefix(kubeconfigFlag, "--kubeconfig="))
+	if err != nil {
+		t.Fatal(err)
+	}
+	target, err := url.Parse(config.Host)
+	if err != nil {
+		t.Fatal(err)
+	}
+	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		response := httptest.NewRecorder()
+		httputil.NewSingleHostReverseProxy(target).ServeHTTP(response, r)
+		code, body := response.Code, response.Body.Bytes()
+		switch {
+		case strings.Contains(r.URL.Path, "/configmaps/"):
+			code, body = status, []byte(`{"apiVersion":"v1","kind":"ConfigMap"}`)
+		case path.Base(r.URL.Path) == "pods":
+			body = bytes.Replace(body, []byte(`"kind":"List"`), []byte(`"kind":"PodList"`), 1)
+		}
+		w.Header().Set("Content-Type", "application/json")
+		w.Header().Set("Date", response.Header().Get("Date"))
+		w.WriteHeader(code)
+		_, _ = w.Write(body)
+	}))
+	t.Cleanup(proxy.Close)
+	return "--kubeconfig=" + (&listserver.Server{URL: proxy.URL}).Kubeconfig(t)
 }

@@ -166,8 +166,11 @@ func TestNextStepMendsWhatRepairsNeed(t *testing.T) {
 		"a rollout stops before a missing Secret is created": {
 			byPods(3, servingAll, cause("a hang", 0), cause("a partition", 1), lacksSecret, cause("a deleted ConfigMap", 0)), `"type":"OnDelete"`,
 		},
-		"a ConfigMap precedes an outage":        {byPods(3, servingAll, cause(retained, 0), cause(retained, 1), cause("a deleted ConfigMap", 0)), "Create what is missing"},
-		"a controller precedes another task":    {byPods(3, servingAll, cause("a lost volume", 0), cause("a task without a controller", 0)), "controller"},
+		"a ConfigMap precedes an outage":     {byPods(3, servingAll, cause(retained, 0), cause(retained, 1), cause("a deleted ConfigMap", 0)), "Create what is missing"},
+		"a controller precedes another task": {byPods(3, servingAll, cause("a lost volume", 0), cause("a task without a controller", 0)), "controller"},
+		"a quorum precedes a replacement": {
+			byPods(3, servingAll, cause("damaged data", 0), cause("a partition", 0), cause("an unknown crash", 1), cause("an unknown crash", 2)), "plan restore",
+		},
 		"a known fix precedes an unknown cause": {byPods(5, servingAll, cause("an unknown crash", 0), cause("a lost volume", 1)), "replace sts/main main-1"},
 		"a quota precedes a restart":            {byPods(5, servingAll, cause("a hang", 0), cause("a quota for pods", 4)), "quota"},
 	} {

@@ -182,3 +182,10 @@ mutants:
   new: 'rv.dropCodes()'
   tests:
   - {package: ./internal/health, run: '^TestNextStepMendsWhatRepairsNeed$'}
+- rule: 19
+  description: a member that is down is replaced without a quorum
+  file: internal/health/revise/needs.go
+  old: ' && !isCircular {'
+  new: ' && (!isCircular || true) {'
+  tests:
+  - {package: ./internal/health, run: '^TestNextStepMendsWhatRepairsNeed$'}

@@ -60,7 +60,9 @@ func withhold(steps advice.Steps, at int, against []brokenCondition) advice.Step
 // listBroken returns what breaks some needs of a finding's repair. A repair never waits for a condition that it mends itself.
 func (rv *reviser) listBroken(of int, needs advice.Need) (against []brokenCondition) {
 	for _, o := range rv.broken {
-		if slices.Contains(o.mendedBy, of) {
+		// New data brings a member back only through a quorum of the other members.
+		isCircular := o.need == advice.Quorum && o.member != "" && rv.findings[of].Steps.Has(advice.DiscardsData)
+		if slices.Contains(o.mendedBy, of) && !isCircular {
 			needs &^= o.need
 		}
 	}
