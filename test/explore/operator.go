@@ -243,8 +243,10 @@ func (o *operator) execute(command string) bool {
 	if args[0] == "replace" && out.code == succeeded {
 		o.writer.isStopped.Store(false)
 	}
-	if args[0] == "restore" && out.code == refused && !slices.Contains(args, "--from") {
-		if row := o.pickRow(out.stdout + out.stderr); row != "" {
+	// A person who has named a source changes that source only for a copy that the refusal recommends.
+	mayChoose := !slices.Contains(args, "--from") || strings.Contains(out.stderr, "which contains all others")
+	if args[0] == "restore" && out.code == refused && mayChoose {
+		if row := o.pickRow(out.stdout + out.stderr); row != "" && "kubectl etcdmember "+row != command {
 			return o.execute("kubectl etcdmember " + row)
 		}
 	}
