@@ -15,10 +15,13 @@ import (
 // NewestMemberList returns the newest data that contains a member list, or nil. If a member's data is restored, the other sides of a split are
 // ignored.
 func NewestMemberList(v *restore.View) (newest *v1alpha1.RestoreData) {
-	otherSide := slices.Concat(OtherHistories(v)...)
+	var otherSide history.History
+	if !IsExternal(v) {
+		otherSide = slices.Concat(OtherHistories(v)...)
+	}
 	for i := range v.Data {
 		switch d := &v.Data[i]; {
-		case len(d.Voters) == 0, restore.IsTrue(d.Superseded), slices.Contains(otherSide, d) && !IsExternal(v):
+		case len(d.Voters) == 0, restore.IsTrue(d.Superseded), slices.Contains(otherSide, d):
 		// Revisions decide if their ranges do not overlap, and otherwise the logs decide. With equal logs, the member that has applied more entries
 		// may have applied a later change of the members.
 		case newest == nil, d.Revision > history.MaxRevision(newest):

@@ -87,6 +87,9 @@ func IsDisputed(data []v1alpha1.RestoreData, source *v1alpha1.RestoreData) bool 
 
 // compareVoters returns an omission for each voter whose hash differs from the source, and counts the voters that agree.
 func compareVoters(data []v1alpha1.RestoreData, source *v1alpha1.RestoreData) (all []Omission, agree int) {
+	if len(source.Hashes) == 0 {
+		return nil, 0
+	}
 	for _, d := range history.ListVoters(data, source, source) {
 		switch revision, equal := history.CompareHashes(source, d); {
 		case equal:
