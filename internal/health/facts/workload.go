@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/podspec/distribution"
@@ -173,5 +174,5 @@ func (fs *Facts) IsAwaitingDruid() bool {
 // AwaitsDeletion reports whether a member's pod has an older template, and stays until the user replaces the pod.
 func (fs *Facts) AwaitsDeletion(m model.Member) bool {
 	outdated, _ := fs.ListOutdatedPods()
-	return slices.Contains(outdated, m.Name) && fs.Cluster.Set.Value.UpdateStrategy == "OnDelete" && fs.Cluster.Key.Kind == model.KindStatefulSet
+	return slices.Contains(outdated, m.Name) && fs.Cluster.Set.Value.UpdateStrategy == advice.OnDelete && fs.Cluster.Key.Kind == model.KindStatefulSet
 }

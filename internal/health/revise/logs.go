@@ -12,7 +12,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
-// A user who is asked for a log that doctor has already read gets the same advice again. This file answers such a request from the log.
+// Advice to read a log does not help if doctor has already read that log. This file quotes the log instead.
 
 // useGivenLogs replaces each step that prints a log which was read already.
 func (rv *reviser) useGivenLogs() {
