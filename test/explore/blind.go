@@ -82,6 +82,18 @@ var blindSpots = []blindSpot{
 		"all but `doctor`, which needs retained volumes and permission to list them",
 		"Only the archives show that the cluster has had data.",
 	},
+	{
+		nil, nil, nil,
+		"empty or damaged data at zero replicas, on PVCs that exist",
+		"all",
+		"No member runs. `restore` reads the volumes before it starts the members.",
+	},
+	{
+		nil, nil, nil,
+		"a template whose pods could not start, while the old pods run",
+		"all",
+		"`doctor` [tries a new pod](../findings/NextPodFails.md) only before it advises a stop, and does not look for a node.",
+	},
 }
 
 func isBlind(s Setup, fault, reporter string) bool {
