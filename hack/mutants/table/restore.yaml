@@ -178,8 +178,8 @@ mutants:
 - rule: 8
   description: the named side of a split loses its last write
   file: internal/restore/datasource/choose.go
-  old: 'history.HaveServedTogether(named, d) &&'
-  new: 'false &&'
+  old: 'history.HaveServedTogether(named, d)'
+  new: 'false'
   tests:
   - {package: ./internal/restore/decide, run: '^Test'}
 - rule: 8
@@ -507,7 +507,7 @@ mutants:
 - rule: 21
   description: a log that has overwritten committed entries counts as their continuation
   file: internal/safety/history/group.go
-  old: ' hasOverwritten(a, b),'
+  old: ', hasOverwritten(a, b)'
   new: ''
   tests:
   - {package: ./internal/restore/decide, run: '^TestHistories$'}
@@ -843,8 +843,8 @@ mutants:
 - rule: 21
   description: copies with different checksums count as one history
   file: internal/safety/history/copy.go
-  old: 'revision > 1 && !isEqual'
-  new: 'revision < 0 && !isEqual'
+  old: 'return haveForked ||'
+  new: 'return (haveForked && false) ||'
   tests:
   - {package: ./internal/safety/history, run: '^TestContains$'}
 - rule: 21
@@ -927,8 +927,8 @@ mutants:
 - rule: 21
   description: different keys are no split although the logs cannot be compared
   file: internal/safety/history/entries.go
-  old: 'return haveLogs && !isCorrupt'
-  new: 'return false && haveLogs && !isCorrupt'
+  old: 'return !isCorrupt && revision > 1'
+  new: 'return false && !isCorrupt && revision > 1'
   tests:
   - {package: ./internal/safety/history, run: '^TestCompareLogsAndKeys$'}
 - rule: 21
@@ -941,8 +941,8 @@ mutants:
 - rule: 21
   description: nothing is said to be lost beside a voter that was not compared
   file: internal/restore/loss/proof.go
-  old: 'hasData && !history.AgreeAtEnd(d, source)'
-  new: 'hasData && false'
+  old: 'hasData && !agree'
+  new: 'hasData && !agree && false'
   tests:
   - {package: ./internal/restore/decide, run: '^TestStartComparesLogs$'}
 - rule: 21

@@ -113,9 +113,7 @@ func (c Choice) isLastResort(o history.Copy) bool {
 }
 
 // HasMemberData reports whether any member has writes that can be restored.
-func HasMemberData(v *restore.View) bool {
-	return slices.ContainsFunc(v.Data, func(d v1alpha1.RestoreData) bool { return hasWrites(&d) })
-}
+func HasMemberData(v *restore.View) bool { return history.Select(v.Data, hasWrites) != nil }
 
 func hasWrites(d *v1alpha1.RestoreData) bool {
 	return datasource.IsRestorable(d) && datasource.MayHaveWrites(history.History{d})

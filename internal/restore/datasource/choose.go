@@ -2,6 +2,7 @@ package datasource
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
@@ -50,13 +51,10 @@ func MemberData(v *restore.View) *v1alpha1.RestoreData {
 // NewestOfSide returns the data that is restored if the user names a member. A serving member stands for its side of a split, and another member
 // of that side may have later writes.
 func NewestOfSide(v *restore.View, named *v1alpha1.RestoreData) *v1alpha1.RestoreData {
-	source := named
-	for i := range v.Data {
-		if d := &v.Data[i]; history.IsUsable(named) && history.IsUsable(d) && history.HaveServedTogether(named, d) && history.CompareLogs(d, source) > 0 {
-			source = d
-		}
-	}
-	return source
+	side := history.Select(v.Data, func(d *v1alpha1.RestoreData) bool {
+		return history.IsUsable(named) && history.IsUsable(d) && history.HaveServedTogether(named, d)
+	})
+	return slices.MaxFunc(slices.Insert(side, 0, named), history.CompareLogs)
 }
 
 // WALForSnapshot returns the corrupt data whose WAL is applied to the requested snapshot, provided that the WAL continues the snapshot. It returns
@@ -74,19 +72,15 @@ func WALForSnapshot(v *restore.View) *v1alpha1.RestoreData {
 // findNewestCorrupt returns the newest corrupt data that passes a test. It returns nil if there is no such data, or if any member has readable writes.
 // Readable data rules out a recovery even if that data has the alarm CORRUPT. Among equal logs, fully recoverable data is preferred, because a partial
 // recovery counts as a possible loss.
-func findNewestCorrupt(v *restore.View, passes func(*v1alpha1.RestoreData) bool) (best *v1alpha1.RestoreData) {
-	for i := range v.Data {
-		d := &v.Data[i]
-		if history.IsReadable(d) && !history.HasNoWrites(d) {
-			return nil
-		}
-		switch {
-		case !passes(d):
-		case best == nil, history.CompareLogs(d, best) > 0, history.CompareLogs(d, best) == 0 && d.Recovery == v1alpha1.RecoveryWhole && best.Recovery != d.Recovery:
-			best = d
-		}
+func findNewestCorrupt(v *restore.View, passes func(*v1alpha1.RestoreData) bool) *v1alpha1.RestoreData {
+	hasWrites := func(d *v1alpha1.RestoreData) bool { return history.IsReadable(d) && !history.HasNoWrites(d) }
+	all, whole := history.Select(v.Data, passes), map[v1alpha1.RestoreRecovery]int{v1alpha1.RecoveryWhole: 1}
+	if all == nil || history.Select(v.Data, hasWrites) != nil {
+		return nil
 	}
-	return best
+	return slices.MaxFunc(all, func(a, b *v1alpha1.RestoreData) int {
+		return cmp.Or(history.CompareLogs(a, b), whole[a.Recovery]-whole[b.Recovery])
+	})
 }
 
 // Name returns the name of the source for messages. The source must exist.

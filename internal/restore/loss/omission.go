@@ -62,20 +62,20 @@ func findInSource(v *restore.View, source history.Copy) (all []Omission) {
 			all = append(all, Omission{What: d.Member + " has keys of etcd's v2 API, which remain only on the old volumes", Short: "the keys of the v2 API"})
 		}
 	}
-	if differing, agree := compareVoters(withSource(v.Data, source)); agree < model.Quorum(len(source.Voters)) {
+	data, member := v.Data, source.Member
+	if source.Kind != history.Volume {
+		data, member = withMember(data, *source.RestoreData, source.Name)
+	}
+	if differing, agree := compareVoters(data, restore.DataOf(data, member)); agree < model.Quorum(len(source.Voters)) {
 		all = append(all, differing...)
 	}
 	return all
 }
 
-// withSource returns the members' data, which includes the source as if an archive were one more member.
-func withSource(data []v1alpha1.RestoreData, source history.Copy) ([]v1alpha1.RestoreData, *v1alpha1.RestoreData) {
-	if source.Kind == history.Volume {
-		return data, restore.DataOf(data, source.Member)
-	}
-	data = append(slices.Clip(data), *source.RestoreData)
-	data[len(data)-1].Member = source.Name
-	return data, &data[len(data)-1]
+// withMember returns the members' data with another copy, as if that copy were one more member. It also returns that member's name.
+func withMember(data []v1alpha1.RestoreData, d v1alpha1.RestoreData, name string) ([]v1alpha1.RestoreData, string) {
+	d.Member = name
+	return append(slices.Clip(data), d), name
 }
 
 // IsDisputed reports whether any voter has other keys or values than a member's data. Even a minority may have acknowledged writes that the other

@@ -23,24 +23,19 @@ func IsProvenComplete(v *restore.View) bool {
 		isWhole := a.Data.State == v1alpha1.RestoreDataSound || a.Data.Recovery == v1alpha1.RecoveryWhole
 		return restore.IsTrue(a.Final) && isWhole && !slices.ContainsFunc(data, isSameVoter)
 	}
-	add := func(a *v1alpha1.RestoreArchive) string {
-		data = append(slices.Clip(data), a.Data)
-		data[len(data)-1].Member = "archive " + a.Name
-		return "archive " + a.Name
-	}
 	switch a := datasource.RequestedArchive(v); {
 	case !datasource.IsExternal(v):
 		if source = datasource.MemberData(v).Member; coversEveryQuorum(data, source, v.Published) {
 			return true
 		}
 	case a != nil && isFinal(a):
-		source = add(a)
+		data, source = withMember(data, a.Data, "archive "+a.Name)
 	default:
 		return false
 	}
 	for i := range v.Archives {
 		if a := &v.Archives[i]; isFinal(a) && !history.HasNoWrites(&a.Data) {
-			add(a)
+			data, _ = withMember(data, a.Data, "archive "+a.Name)
 		}
 	}
 	return coversEveryQuorum(data, source, v.Published)
@@ -78,7 +73,7 @@ func ListUncompared(data []v1alpha1.RestoreData, source *v1alpha1.RestoreData) (
 		isFormerVoter := restore.IsTrue(d.Removed) || restore.IsTrue(d.Superseded)
 		isVoter := !isFormerVoter && !restore.IsTrue(d.Learner) && history.MayBeVoter(d, source.Voters)
 		hasData := d.State == v1alpha1.RestoreDataUnknown || d.Recovery != "" || (history.IsReadable(d) && !history.HasNoWrites(d))
-		if d != source && isVoter && hasData && !history.AgreeAtEnd(d, source) {
+		if _, agree := history.CompareContents(d, source); d != source && isVoter && hasData && !agree {
 			names = append(names, d.Member)
 		}
 	}

@@ -73,23 +73,17 @@ func HasBegunAfter(d *v1alpha1.RestoreData, t time.Time) bool {
 func HasEntryForEachRevision(d *v1alpha1.RestoreData) bool { return d.Revision <= AppliedIndex(d) }
 
 // AreSeparate reports whether the facts about two copies contradict one history. The opposite result proves nothing.
-func AreSeparate(a, b Copy) bool { return isSeparateFrom(a, b) || isSeparateFrom(b, a) }
+func AreSeparate(a, b Copy) bool {
+	haveForked, _ := CompareContents(a.RestoreData, b.RestoreData)
+	return haveForked || (a.Side != 0 && b.Side != 0 && a.Side != b.Side) || isSeparateFrom(a, b) || isSeparateFrom(b, a)
+}
 
 func isSeparateFrom(a, b Copy) bool {
-	switch {
-	case a.Side != 0 && b.Side != 0 && a.Side != b.Side, Contradicts(History{a.RestoreData, b.RestoreData}, a.RestoreData, b.RestoreData):
-		return true
 	// A cluster that has started empty has none of the writes of an earlier backup.
-	case HasBegunAfter(a.RestoreData, b.SavedAt) && HasEntryForEachRevision(a.RestoreData) && b.Revision > 1:
-		return true
+	hasStartedEmpty := HasBegunAfter(a.RestoreData, b.SavedAt) && HasEntryForEachRevision(a.RestoreData) && b.Revision > 1
 	// Equal keys would only show that both clusters were restored from one source.
-	case a.ClusterID == "" && hasAllIDs(a) && hasAllIDs(b) && !slices.ContainsFunc(a.KnownIDs, b.Knows):
-		return true
-	}
-	// Without a log, nothing shows that different keys are only damage.
-	revision, isEqual := compareChecksums(a.RestoreData, b.RestoreData)
-	isCorrupt := isTrue(a.Alarmed) || isTrue(b.Alarmed)
-	return a.Entries == "" && !isCorrupt && revision > 1 && !isEqual
+	sharesNoID := a.ClusterID == "" && hasAllIDs(a) && hasAllIDs(b) && !slices.ContainsFunc(a.KnownIDs, b.Knows)
+	return hasStartedEmpty || sharesNoID || Contradicts(History{a.RestoreData, b.RestoreData}, a.RestoreData, b.RestoreData)
 }
 
 func hasAllIDs(c Copy) bool { return len(c.KnownIDs) > 0 && len(c.KnownIDs) < MaxKnownIDs }

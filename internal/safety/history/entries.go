@@ -53,37 +53,23 @@ func listRequests(d *v1alpha1.RestoreData) []Entry {
 
 func byIndex(a, b Entry) int { return cmp.Compare(a.Index, b.Index) }
 
-// compareEntries reports whether two logs have different requests at one index and term. Otherwise, agree is true if the older log ends with
-// requests of a leader that has also written the newer log.
-func compareEntries(a, b *v1alpha1.RestoreData) (differ, agree bool) {
+// CompareContents reports whether two copies show different histories, and whether they are proven equal at the end of the older copy. The
+// requests decide if the logs have any at one index and term, because different keys then mean corruption. Otherwise, the keys decide.
+func CompareContents(a, b *v1alpha1.RestoreData) (haveForked, agree bool) {
 	ours, theirs := listRequests(a), listRequests(b)
 	for _, e := range ours {
 		switch i := slices.IndexFunc(theirs, func(o Entry) bool { return o.Index == e.Index && o.Term == e.Term }); {
 		case i < 0:
 		case theirs[i] != e:
 			return true, false
-		case e.Term == min(ours[len(ours)-1].Term, theirs[len(theirs)-1].Term):
+		case e.Term == min(ours[len(ours)-1].Term, theirs[len(theirs)-1].Term): // One leader has written the end of the older log, and the newer log.
 			agree = true
 		}
 	}
-	return false, agree
-}
-
-// HaveForked reports whether the contents of two copies show different histories. If the logs agree, different keys mean corruption instead.
-func HaveForked(a, b *v1alpha1.RestoreData) bool {
-	if differ, agree := compareEntries(a, b); differ || agree {
-		return differ
+	if agree {
+		return false, true
 	}
 	revision, isEqual := compareChecksums(a, b)
-	haveLogs, isCorrupt := a.Entries != "" && b.Entries != "", isTrue(a.Alarmed) || isTrue(b.Alarmed)
-	return haveLogs && !isCorrupt && revision > 1 && !isEqual
-}
-
-// AgreeAtEnd reports whether the WAL entries or the keys of two copies are proven equal at the end of the older copy.
-func AgreeAtEnd(a, b *v1alpha1.RestoreData) bool {
-	if differ, agree := compareEntries(a, b); differ || agree {
-		return agree
-	}
-	revision, isEqual := compareChecksums(a, b)
-	return isEqual && revision >= min(MaxRevision(a), MaxRevision(b))
+	isCorrupt := isTrue(a.Alarmed) || isTrue(b.Alarmed)
+	return !isCorrupt && revision > 1 && !isEqual, isEqual && revision >= min(MaxRevision(a), MaxRevision(b))
 }

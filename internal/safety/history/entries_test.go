@@ -30,7 +30,7 @@ func TestCompareLogsAndKeys(t *testing.T) {
 		"an invalid report":                   {copyWith("x 21:3", ""), false, false},
 	} {
 		for _, pair := range [][2]*v1alpha1.RestoreData{{c.older, newer}, {newer, c.older}} {
-			if hasForked, agrees := HaveForked(pair[0], pair[1]), AgreeAtEnd(pair[0], pair[1]); hasForked != c.hasForked || agrees != c.agrees {
+			if hasForked, agrees := CompareContents(pair[0], pair[1]); hasForked != c.hasForked || agrees != c.agrees {
 				t.Errorf("%s: got fork %t and agreement %t", name, hasForked, agrees)
 			}
 		}

@@ -18,12 +18,7 @@ type History []*v1alpha1.RestoreData
 // Group sorts the readable data into histories. The history with the highest revision comes first, because terms and indexes are comparable only
 // within one history.
 func Group(data []v1alpha1.RestoreData) []History {
-	var all History
-	for i := range data {
-		if IsReadable(&data[i]) {
-			all = append(all, &data[i])
-		}
-	}
+	all := Select(data, IsReadable)
 	slices.SortStableFunc(all, func(a, b *v1alpha1.RestoreData) int { return cmp.Compare(MaxRevision(b), MaxRevision(a)) })
 	var histories []History
 	for _, d := range all {
@@ -56,23 +51,23 @@ func OtherSides(data []v1alpha1.RestoreData, source *v1alpha1.RestoreData) []His
 
 // ListVoters returns the data of the voters in a member list. Empty members and the sides of a split that do not have the source are left out,
 // because those members no longer have the writes that they acknowledged.
-func ListVoters(data []v1alpha1.RestoreData, source, list *v1alpha1.RestoreData) (all History) {
+func ListVoters(data []v1alpha1.RestoreData, source, list *v1alpha1.RestoreData) History {
 	otherSide := slices.Concat(OtherSides(data, source)...)
-	for i := range data {
-		d := &data[i]
+	return Select(data, func(d *v1alpha1.RestoreData) bool {
 		listed := !isTrue(d.Removed) && d.ClusterID == list.ClusterID && MayBeVoter(d, list.Voters)
-		if listed && !IsEmpty(d) && !slices.Contains(otherSide, d) {
-			all = append(all, d)
-		}
-	}
-	return all
+		return listed && !IsEmpty(d) && !slices.Contains(otherSide, d)
+	})
 }
 
 // Contradicts reports whether raft cannot have produced a in the cluster that wrote b. The argument all is the readable data of all members.
 func Contradicts(all History, a, b *v1alpha1.RestoreData) bool {
+	haveForked, _ := CompareContents(a, b)
 	switch {
 	// Origin is a checksum of the log's first request, which distinguishes two bootstraps with the same IDs.
-	case AreDifferent(a.ClusterID, b.ClusterID), AreDifferent(a.Origin, b.Origin), hasOverwritten(a, b), HaveForked(a, b):
+	case AreDifferent(a.ClusterID, b.ClusterID), AreDifferent(a.Origin, b.Origin), hasOverwritten(a, b):
+		return true
+	// A member without a log forms no side of a split, because its other keys may be only damage.
+	case haveForked && a.Entries != "" && b.Entries != "":
 		return true
 	case isTrue(a.Served) && isTrue(b.Served):
 		return !MayBeVoter(b, a.Voters) // Only the member list shows --force-new-cluster, which keeps the IDs and the log.

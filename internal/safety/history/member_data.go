@@ -71,6 +71,16 @@ func MaxRevision(d *v1alpha1.RestoreData) int64 {
 	return d.Revision + d.Unapplied
 }
 
+// Select returns the members' data that passes a test.
+func Select(data []v1alpha1.RestoreData, passes func(*v1alpha1.RestoreData) bool) (all History) {
+	for i := range data {
+		if passes(&data[i]) {
+			all = append(all, &data[i])
+		}
+	}
+	return all
+}
+
 // DataOf returns the surveyed data of a member, or nil if none is recorded.
 func DataOf(all []v1alpha1.RestoreData, member string) *v1alpha1.RestoreData {
 	i := slices.IndexFunc(all, func(d v1alpha1.RestoreData) bool { return d.Member == member })

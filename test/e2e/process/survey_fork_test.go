@@ -51,7 +51,7 @@ func surveyFork(t *testing.T, set string) {
 		return &v1alpha1.RestoreData{Entries: f.Entries, Terms: f.Terms}
 	}
 	for name, later := range map[string]restore.Found{"first": first, "second": second, "running": running} {
-		if !history.AgreeAtEnd(logOf(lagging), logOf(later)) {
+		if _, agree := history.CompareContents(logOf(lagging), logOf(later)); !agree {
 			t.Errorf("the entries %q do not continue with the %s entries %q", lagging.Entries, name, later.Entries)
 		}
 		if later.Began.Before(before) || later.Began.After(started) {
