@@ -17,7 +17,6 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/plural"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -43,6 +42,7 @@ func (a *followedAction) isFinished() bool { return action.Finished(a.requested.
 // actionFollower waits for actions, and prints their progress.
 type actionFollower struct {
 	*actOptions
+	followLoop
 	targets []request.Target
 	actions []*followedAction
 	// started is when following began, and lastPrinted is when the last line was printed.
@@ -55,9 +55,6 @@ type actionFollower struct {
 	// tasks has the tasks of the actions, by name. mayNotReadTasks is true once the API server has denied that.
 	tasks           map[string]*followedTask
 	mayNotReadTasks bool
-	// redraw is true if progress is a block on a terminal, which is page.
-	redraw bool
-	page   livePage
 }
 
 func (w *actionFollower) add(m *v1alpha1.EtcdMember) {
@@ -83,41 +80,26 @@ func (w *actionFollower) unanswered() []*v1alpha1.EtcdMember {
 	return w.members(func(a *followedAction) bool { return a.status == nil })
 }
 
-// follow returns when all actions have finished. Most read errors are retried, because the actions continue in the meantime.
+// follow returns when all actions have finished.
 func (w *actionFollower) follow(ctx context.Context) error {
-	lastPermitted := w.Now()
-	if w.lastChange = lastPermitted; w.started.IsZero() {
-		w.started, w.lastPrinted = lastPermitted, lastPermitted
+	w.lastPermitted = w.Now()
+	if w.lastChange = w.lastPermitted; w.started.IsZero() {
+		w.started, w.lastPrinted = w.lastChange, w.lastChange
 	}
-	for len(w.unfinished()) > 0 {
-		if !sleep.For(ctx, followInterval) {
-			return ctx.Err()
-		}
-		err := w.read(ctx)
-		if !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err) {
-			lastPermitted = w.Now()
-		}
-		switch {
-		case err == nil:
+	if len(w.unfinished()) == 0 {
+		return nil
+	}
+	return w.repeat(ctx, nil, w.read, func() bool {
+		if w.noteChanges(); w.failure == "" {
 			w.readTasks(ctx)
-			w.noteChanges()
 			w.checkController(ctx)
-			w.printProgress()
-		case ctx.Err() != nil:
-			return ctx.Err()
-		case w.Now().Sub(lastPermitted) > forbiddenRetryTimeout:
-			return err
-		default:
-			w.warn(err.Error() + "; retrying")
 		}
-	}
-	w.page.clear(w.ErrOut)
-	return nil
+		w.printProgress()
+		return len(w.unfinished()) == 0
+	})
 }
 
 func (w *actionFollower) read(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
-	defer cancel()
 	all, err := w.client.List(ctx)
 	if err != nil {
 		return err
@@ -238,10 +220,7 @@ func (w *actionFollower) explainUnfinished(ctx, limited context.Context, err err
 			next = "To follow or abort its task:" + listRolloutCommands(w.client.Namespace, a.status.Task, "status", "abort")
 		}
 	}
-	if w.page.rows > 0 {
-		w.drawPage("")
-		w.page = livePage{} // The last state stays on the terminal.
-	}
+	w.leavePage(func() { w.drawPage("") })
 	switch {
 	case ctx.Err() != nil:
 		w.printLines(w.ErrOut, "interrupted; "+subject+" continues.\n"+next)

@@ -14,7 +14,7 @@ func TestActLogWithoutTheTask(t *testing.T) {
 	now := time.Now()
 	f := &Factory{Now: func() time.Time { return now }}
 	f.ErrOut = &out
-	w := &actionFollower{actOptions: &actOptions{Factory: f}, started: now, lastPrinted: now}
+	w := &actionFollower{actOptions: &actOptions{Factory: f}, followLoop: newFollowLoop(f), started: now, lastPrinted: now}
 	m := &v1alpha1.EtcdMember{Spec: v1alpha1.EtcdMemberSpec{Action: &v1alpha1.MemberAction{ID: "a", Type: v1alpha1.MemberActionRollVolume}}}
 	m.Name = "main-0"
 	w.add(m)

@@ -44,7 +44,7 @@ type actOptions struct {
 }
 
 func newActOptions(f *Factory, kind *actionType) *actOptions {
-	return &actOptions{Factory: f, kind: kind, results: f.newResults()}
+	return &actOptions{Factory: f, kind: kind, results: newCommandResults(f)}
 }
 
 func (o *actOptions) addFlags(cmd *cobra.Command) {

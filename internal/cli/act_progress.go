@@ -18,7 +18,7 @@ import (
 type followedTask struct {
 	// latest is the task as last read. The follower keeps what was shown of the task.
 	latest   *v1alpha1.EtcdMemberTask
-	follower taskFollower
+	follower *taskFollower
 }
 
 // readTasks reads the tasks of the unfinished actions, if the user may. It prints the warnings that the plan has not shown, while the
@@ -41,7 +41,7 @@ func (w *actionFollower) readTasks(ctx context.Context) {
 			continue
 		}
 		if w.tasks[name] == nil {
-			w.tasks[name] = &followedTask{follower: taskFollower{Factory: w.Factory, wide: w.view.wide}}
+			w.tasks[name] = &followedTask{follower: newTaskFollower(w.Factory, w.view.wide, "")}
 		}
 		w.tasks[name].latest = t
 		for _, line := range w.shown.addTask(t) {
@@ -70,11 +70,12 @@ func (w *actionFollower) splitByView() (rolls []*followedTask, others []*followe
 // printProgress redraws the page on a terminal, and otherwise prints what has changed.
 func (w *actionFollower) printProgress() {
 	if !w.redraw || w.view.wide {
-		w.page.clear(w.ErrOut)
+		w.clearPage()
 		w.logChanges()
 	}
 	switch {
 	case !w.redraw, len(w.unfinished()) == 0:
+		w.clearPage()
 	case w.kind.typ == v1alpha1.MemberActionStepDown:
 		w.drawPage("") // An interrupt keeps the leader from getting its action.
 	case len(w.tasks) > 0:
@@ -97,7 +98,7 @@ func (w *actionFollower) drawPage(hint string) {
 	if len(views) > 0 {
 		text += taskview.ActionProgress(w.kind.name, views, w.Now().Sub(w.started), o)
 	}
-	w.page.draw(w.ErrOut, text+taskview.Footer("", hint, o))
+	w.showPage(text, hint)
 }
 
 // logChanges prints the activities that have changed, and after a silence all activities. Members with the same activity share a line.
@@ -105,12 +106,7 @@ func (w *actionFollower) logChanges() {
 	now := w.Now()
 	rolls, others := w.splitByView()
 	for _, roll := range rolls {
-		if roll.follower.last == nil { // The times continue those of the previous lines.
-			roll.follower.elapsed = now.Sub(w.started)
-		}
-		if roll.follower.logChanges(roll.latest); !w.redraw {
-			roll.follower.heartbeat(roll.latest)
-		}
+		roll.follower.continueLog(roll.latest, now.Sub(w.started))
 	}
 	isDue := !w.redraw && now.Sub(w.lastPrinted) >= heartbeatInterval
 	var lines []string
@@ -133,10 +129,4 @@ func (w *actionFollower) logChanges() {
 		w.lastPrinted = now
 		w.printLine(withElapsed(now.Sub(w.started), plural.Enumerate(members[line])+": "+line))
 	}
-}
-
-// printLine prints a permanent line.
-func (w *actionFollower) printLine(text string) {
-	w.page.clear(w.ErrOut)
-	w.printMessage(w.ErrOut, text)
 }

@@ -55,7 +55,7 @@ func (o *actOptions) run(ctx context.Context, asked *v1alpha1.MemberAction) erro
 
 // requestAndFollow sets the action of the selected members, and prints the results. same lists the members that already have the action.
 func (o *actOptions) requestAndFollow(ctx context.Context, targets []request.Target, same []*v1alpha1.EtcdMember, asked *v1alpha1.MemberAction) error {
-	w := &actionFollower{actOptions: o, targets: targets, redraw: canRedraw(o.ErrOut), tasks: map[string]*followedTask{}}
+	w := &actionFollower{actOptions: o, targets: targets, followLoop: newFollowLoop(o.Factory), tasks: map[string]*followedTask{}}
 	if len(same) > 0 {
 		asked = same[0].Spec.Action // The remaining members join that request.
 	}

@@ -21,7 +21,7 @@ type adoptOptions struct {
 }
 
 func newAdoptCommand(f *Factory) *cobra.Command {
-	o := &adoptOptions{factory: f, results: f.newResults()}
+	o := &adoptOptions{factory: f, results: newCommandResults(f)}
 	cmd := &cobra.Command{
 		Use:   "adopt CLUSTER...",
 		Short: "Create the EtcdMembers of a cluster",

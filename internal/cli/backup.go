@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -35,16 +36,7 @@ func newBackupCommand(f *Factory) *cobra.Command {
 }
 
 func newBackupVerifyCommand(f *Factory) *cobra.Command {
-	kind := &taskType{
-		typ: task.Restore, staticPods: "read the snapshots with etcdutl",
-		add: func(*cobra.Command, *Factory) {},
-		config: func(*pflag.FlagSet) (v1alpha1.TaskConfig, error) {
-			return v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{
-				Source: v1alpha1.RestoreFromBackup, VerifyOnly: new(true), Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume},
-			}}, nil
-		},
-	}
-	o := &restoreOptions{restore: &restoreFlags{}, taskOptions: newTaskOptions(f, kind), results: f.newResults()}
+	o := newVerifyOptions(f)
 	saved := &snapshotReadOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:   "verify CLUSTER",
@@ -84,7 +76,7 @@ Exit codes:
 			}
 			ofDruid := saved.cluster.kind == model.KindEtcd && !cmd.Flags().Changed("from") // even if the Etcd also has a snapshot CronJob
 			if !ofDruid && saved.from.Kind != "" && saved.from.Kind != location.Backup {
-				return o.verifySnapshot(ctx, saved)
+				return saved.verifyWithin(ctx, o.timeout, o.results)
 			}
 			if err := o.complete(ctx, args); err != nil {
 				return err
@@ -100,6 +92,26 @@ Exit codes:
 	}
 	saved.addFlags(cmd, "`LOCATION` of the backup: s3://BUCKET[/PATH], pvc/NAME[/PATH], a file, or 'backup' for the backup store of etcd-druid. "+
 		"Defaults to the destination of a StatefulSet's snapshot CronJob, and otherwise to 'backup'.")
+	o.addVerifyFlags(cmd)
+	return cmd
+}
+
+// newVerifyOptions returns the options of a task that only reads the backup of etcd-druid.
+func newVerifyOptions(f *Factory) *restoreOptions {
+	kind := &taskType{
+		typ: task.Restore, staticPods: "read the snapshots with etcdutl",
+		add: func(*cobra.Command, *Factory) {},
+		config: func(*pflag.FlagSet) (v1alpha1.TaskConfig, error) {
+			return v1alpha1.TaskConfig{Restore: &v1alpha1.Restore{
+				Source: v1alpha1.RestoreFromBackup, VerifyOnly: new(true), Archive: v1alpha1.Archive{Mode: v1alpha1.ArchiveRetainVolume},
+			}}, nil
+		},
+	}
+	return &restoreOptions{restore: &restoreFlags{}, taskOptions: newTaskOptions(f, kind), results: newCommandResults(f)}
+}
+
+// addVerifyFlags adds the flags of such a task. The command must already have its RunE.
+func (o *restoreOptions) addVerifyFlags(cmd *cobra.Command) {
 	o.taskOptions.addFlags(cmd)
 	for _, name := range []string{"allow-downtime", "progress-deadline", "not-after"} {
 		_ = cmd.Flags().MarkHidden(name)
@@ -107,7 +119,6 @@ Exit codes:
 	o.results.addFlags(cmd)
 	o.fieldManager, o.wait = v1alpha1.FieldManagerCLI, true
 	o.followOptions.addTimeoutFlag(cmd.Flags())
-	return cmd
 }
 
 // hasNoStore reports whether a cluster is known to be a StatefulSet without etcd-druid's backup store.
@@ -116,14 +127,14 @@ func (o *restoreOptions) hasNoStore(ctx context.Context, cluster clusterArg) boo
 	return err == nil && c.Set != nil && !restorepods.HasStore(c.Set)
 }
 
-// verifySnapshot checks a snapshot within --timeout.
-func (o *restoreOptions) verifySnapshot(ctx context.Context, saved *snapshotReadOptions) error {
-	if o.timeout > 0 {
+// verifyWithin checks a snapshot within --timeout.
+func (o *snapshotReadOptions) verifyWithin(ctx context.Context, timeout time.Duration, r *results) error {
+	if timeout > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, o.timeout, failure.Timeoutf("%s was not verified within %s: raise --timeout", saved.from, o.timeout))
+		ctx, cancel = context.WithTimeoutCause(ctx, timeout, failure.Timeoutf("%s was not verified within %s: raise --timeout", o.from, timeout))
 		defer cancel()
 	}
-	err := saved.verify(ctx, o.results)
+	err := o.verify(ctx, r)
 	if err != nil && ctx.Err() != nil {
 		return context.Cause(ctx)
 	}

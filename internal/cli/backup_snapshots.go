@@ -68,7 +68,7 @@ func (o *snapshotReadOptions) complete(ctx context.Context, args []string, kinds
 		}
 	}
 	if !given || o.from.Kind == location.Bucket || o.from.Kind == location.Claim {
-		o.schedule, o.scheduleDenied = o.scheduleOf(ctx, o.cluster)
+		o.schedule, o.scheduleDenied = scheduleOf(ctx, o.Factory, o.cluster)
 	}
 	if !given {
 		o.from = o.schedule.To
@@ -226,7 +226,7 @@ func (o *snapshotReadOptions) readClaim(ctx context.Context, reading snapshotjob
 	if err := useClaim(ctx, api, s, o.from); err != nil {
 		return nil, err
 	}
-	if _, err := o.configureJobPod(ctx, jobs, s, o.image, false); err != nil {
+	if _, err := configureJobPod(ctx, o.Factory, jobs, s, o.image, false); err != nil {
 		return nil, err
 	}
 	job, err := createJob(ctx, api, s, kubeapi.DryRunNone)
@@ -238,7 +238,7 @@ func (o *snapshotReadOptions) readClaim(ctx context.Context, reading snapshotjob
 		defer cancel()
 		_ = jobs.Delete(ctx, namespace, job.GetName()) // If this fails, Kubernetes deletes the Job after an hour.
 	}()
-	outcome, err := o.awaitJob(ctx, jobs, job)
+	outcome, err := awaitJob(ctx, o.Factory, jobs, job)
 	if err != nil {
 		return nil, err
 	}

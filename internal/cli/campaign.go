@@ -20,7 +20,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-func newCampaignCommand(f *Factory) *cobra.Command {
+func newCampaignCommand(f *Factory, kinds []*taskType) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "campaign",
 		Short: "Run a task on many clusters, a few at a time",
@@ -35,13 +35,13 @@ subcommands work from any terminal or CI job.`,
 		Args: knownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(newCampaignRunCommand(f), newCampaignStatusCommand(f),
-		newCampaignDesiredCommand(f, "pause", v1alpha1.DesiredPaused, "Stop starting new tasks, and pause the running tasks",
+	cmd.AddCommand(newCampaignRunCommand(f, kinds), newCampaignStatusCommand(f, kinds),
+		newCampaignDesiredCommand(f, kinds, "pause", v1alpha1.DesiredPaused, "Stop starting new tasks, and pause the running tasks",
 			"Each task first finishes the member that is in progress. Then 'campaign run' exits. No task is started until you run 'campaign resume'."),
-		newCampaignDesiredCommand(f, "resume", v1alpha1.DesiredRun, "Resume a paused or aborted campaign",
+		newCampaignDesiredCommand(f, kinds, "resume", v1alpha1.DesiredRun, "Resume a paused or aborted campaign",
 			"Paused tasks continue immediately. Use 'campaign run' to start the remaining tasks. "+
 				"After an abort, add --retry-failed to include the clusters whose tasks were aborted."),
-		newCampaignDesiredCommand(f, "abort", v1alpha1.DesiredAborted, "Stop starting new tasks, and abort the running tasks",
+		newCampaignDesiredCommand(f, kinds, "abort", v1alpha1.DesiredAborted, "Stop starting new tasks, and abort the running tasks",
 			"Each task ends in the same way as with 'rollout abort'. Clusters that are already done keep their changes."))
 	return cmd
 }
@@ -53,10 +53,12 @@ type campaignOptions struct {
 	printer printers.ResourcePrinter // nil for table output
 	plan    *document.CampaignPlan
 	grant   bool
+	// kinds are the types of task that a campaign can have.
+	kinds []*taskType
 }
 
-func newCampaignOptions(f *Factory, cmd *cobra.Command) *campaignOptions {
-	o := &campaignOptions{taskOptions: newTaskOptions(f, nil)}
+func newCampaignOptions(f *Factory, kinds []*taskType, cmd *cobra.Command) *campaignOptions {
+	o := &campaignOptions{taskOptions: newTaskOptions(f, nil), kinds: kinds}
 	o.flags, o.live.MemberTimeout = cmd.Flags(), etcd.DefaultTimeout
 	cmd.Args = func(_ *cobra.Command, args []string) error {
 		if len(args) != 1 {
@@ -69,7 +71,7 @@ func newCampaignOptions(f *Factory, cmd *cobra.Command) *campaignOptions {
 
 // readPlan reads the campaign's file.
 func (o *campaignOptions) readPlan(ctx context.Context, file string) error {
-	raw, err := o.readFile(ctx, file)
+	raw, err := readInput(ctx, o.Factory, file)
 	if err != nil {
 		return fmt.Errorf("can't read the campaign's plan: %w", err)
 	}
@@ -79,8 +81,7 @@ func (o *campaignOptions) readPlan(ctx context.Context, file string) error {
 
 // connect returns the campaign, with clients for each of the campaign's contexts.
 func (o *campaignOptions) connect() (*campaign.Campaign, error) {
-	kinds := taskTypes()
-	o.kind = kinds[slices.IndexFunc(kinds, func(k *taskType) bool { return k.typ == campaign.Type(o.plan) })]
+	o.kind = o.kinds[slices.IndexFunc(o.kinds, func(k *taskType) bool { return k.typ == campaign.Type(o.plan) })]
 	sites, err := newCampaignSites(o.taskOptions, campaign.Contexts(o.plan), o.grant)
 	return campaign.New(o.plan, sites), err
 }
@@ -130,7 +131,7 @@ func accessError(r document.CampaignResult) error {
 	return fmt.Errorf("the campaign cannot change %s until access is granted: %s", r.Clusters[i].FleetCluster, r.Clusters[i].Message)
 }
 
-func newCampaignStatusCommand(f *Factory) *cobra.Command {
+func newCampaignStatusCommand(f *Factory, kinds []*taskType) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "status FILE",
 		Short: "Show the progress of a campaign",
@@ -150,7 +151,7 @@ Exit codes with --exit-code:` + campaignExitCodes + `
   124  The campaign is unfinished.`,
 		Example: "  kubectl etcdmember campaign status campaign.yaml -o wide",
 	}
-	o, recheck, exitCode := newCampaignOptions(f, cmd), false, false
+	o, recheck, exitCode := newCampaignOptions(f, kinds, cmd), false, false
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if o.printer, err = o.output.printer(false); err != nil {
 			return err
@@ -178,9 +179,9 @@ Exit codes with --exit-code:` + campaignExitCodes + `
 	return cmd
 }
 
-func newCampaignDesiredCommand(f *Factory, verb string, desired v1alpha1.TaskDesired, short, long string) *cobra.Command {
+func newCampaignDesiredCommand(f *Factory, kinds []*taskType, verb string, desired v1alpha1.TaskDesired, short, long string) *cobra.Command {
 	cmd := &cobra.Command{Use: verb + " FILE", Short: short, Long: short + ". " + long, Example: "  kubectl etcdmember campaign " + verb + " campaign.yaml"}
-	o := newCampaignOptions(f, cmd)
+	o := newCampaignOptions(f, kinds, cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := o.readPlan(cmd.Context(), args[0]); err != nil {
 			return err

@@ -29,7 +29,7 @@ type campaignRunOptions struct {
 	junit   string
 }
 
-func newCampaignRunCommand(f *Factory) *cobra.Command {
+func newCampaignRunCommand(f *Factory, kinds []*taskType) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "run FILE",
 		Short: "Start or continue a campaign",
@@ -52,7 +52,7 @@ Exit codes:` + campaignExitCodes + `
   # Run the campaign in a nightly CI job
   kubectl etcdmember campaign run campaign.yaml --yes --timeout 7h --junit result.xml`,
 	}
-	o := &campaignRunOptions{campaignOptions: newCampaignOptions(f, cmd)}
+	o := &campaignRunOptions{campaignOptions: newCampaignOptions(f, kinds, cmd)}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := o.complete(cmd.Context(), args[0]); err != nil {
 			return err

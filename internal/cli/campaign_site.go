@@ -107,7 +107,7 @@ func (s *campaignSite) Observe(ctx context.Context, key model.Key, r planner.Req
 		found.Err = s.CheckNamespace(ctx, key.Namespace, found.Plan.Task.Spec.Config)
 		found.Denied = cmp.Or(found.Err, found.Denied)
 	}
-	found.Denied = cmp.Or(found.Denied, s.command.findBudgetDenial(ctx, found.Plan))
+	found.Denied = cmp.Or(found.Denied, findBudgetDenial(ctx, s.command.Factory, found.Plan))
 	s.command.noteDenial(cmp.Or(found.Denied, found.Err))
 	return found
 }

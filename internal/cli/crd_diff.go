@@ -26,7 +26,7 @@ Exit codes:
   kubectl etcdmember crd diff && echo up to date`,
 		ValidArgsFunction: completeCRDs,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			crds := &install.CRDInstaller{Report: f.newResults()}
+			crds := &install.CRDInstaller{Report: newCommandResults(f)}
 			if crds.CRDs, err = install.BuiltinCRDs(args); err != nil {
 				return err
 			}

@@ -21,7 +21,7 @@ type crdInstallOptions struct {
 }
 
 func newCRDInstallCommand(f *Factory) *cobra.Command {
-	o := &crdInstallOptions{factory: f, results: f.newResults()}
+	o := &crdInstallOptions{factory: f, results: newCommandResults(f)}
 	cmd := &cobra.Command{
 		Use:   "install [NAME...]",
 		Short: "Install or upgrade the CustomResourceDefinitions",

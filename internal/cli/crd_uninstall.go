@@ -23,7 +23,7 @@ type crdUninstallOptions struct {
 }
 
 func newCRDUninstallCommand(f *Factory) *cobra.Command {
-	o := &crdUninstallOptions{factory: f, results: f.newResults()}
+	o := &crdUninstallOptions{factory: f, results: newCommandResults(f)}
 	cmd := &cobra.Command{
 		Use:   "uninstall [NAME...]",
 		Short: "Delete the CustomResourceDefinitions if they have no objects",

@@ -70,7 +70,7 @@ func (o *readOptions) completeEndpoints() error {
 	o.live.disks = node.Disks{}
 	o.live.direct = live.NewEndpoints(live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", TLS: given, User: user, Details: o.live.details, AsksTwice: true,
-		Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
+		Hash: o.live.Hash, HasherFor: newHashers(o.Factory), HashProgress: hashProgress(o.ErrOut),
 	})
 	return nil
 }

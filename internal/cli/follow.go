@@ -84,13 +84,14 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 		limited, cancel = context.WithTimeout(ctx, o.timeout)
 	}
 	defer cancel()
-	w := &taskFollower{Factory: f, client: client.Resource(v1alpha1.EtcdMemberTaskResource).Namespace(t.Namespace), lastAttended: f.Now()}
+	w := newTaskFollower(f, o.wide, hintWatching)
+	w.client = client.Resource(v1alpha1.EtcdMemberTaskResource).Namespace(t.Namespace)
 	if o.last != nil && o.last.UID == t.UID {
 		w.last = o.last
 	}
 	defer func() { o.last = w.last }()
-	w.redraw, w.wide, w.warnings, w.watch.find = canRedraw(f.ErrOut), o.wide, o.warnings, f.findController
-	if w.hint = hintWatching; o.onGiveUp != nil {
+	w.warnings, w.watch.find = o.warnings, f.findController
+	if o.onGiveUp != nil {
 		w.hint = hintCancels
 	}
 	t, err := w.follow(limited, t, until)
@@ -100,7 +101,7 @@ func (o *followOptions) follow(ctx context.Context, f *Factory, client dynamic.I
 	}
 	switch {
 	case err == nil:
-		w.finish()
+		w.clearPage()
 		return t, nil
 	case ctx.Err() != nil:
 		w.leave(seen, false)

@@ -25,8 +25,18 @@ func (w *taskFollower) logAt(t *v1alpha1.EtcdMemberTask, at time.Time, format st
 	if !t.CreationTimestamp.IsZero() {
 		w.elapsed = max(w.elapsed, at.Sub(t.CreationTimestamp.Time))
 	}
-	w.printf("%s", withElapsed(w.elapsed, fmt.Sprintf(format, a...)))
+	w.printLine(withElapsed(w.elapsed, fmt.Sprintf(format, a...)))
 	w.lastLogged = w.Now()
+}
+
+// continueLog logs a task whose lines follow other lines. elapsed is the time that those lines have reached.
+func (w *taskFollower) continueLog(t *v1alpha1.EtcdMemberTask, elapsed time.Duration) {
+	if w.last == nil {
+		w.elapsed = elapsed
+	}
+	if w.logChanges(t); !w.redraw {
+		w.heartbeat(t)
+	}
 }
 
 // heartbeat prints the state of an unfinished task if the log has been silent for too long.

@@ -86,7 +86,7 @@ func TestResultEndsWithWhatIsLeft(t *testing.T) {
 	task.Annotations = map[string]string{v1alpha1.AnnotationAfterwards: "set the new image"}
 	task.Status.Phase, task.Status.Message, task.Status.RestartedMembers = v1alpha1.TaskSucceeded, "restored. Restart the clients", []string{"main-1"}
 	task.Status.Outline = &v1alpha1.TaskOutline{Summary: "restored", Instructions: []string{"Restart the clients"}}
-	err := new(followOptions).printEnd(f, f.newResults(), task)
+	err := new(followOptions).printEnd(f, newCommandResults(f), task)
 	if !regexp.MustCompile(`(?s)restored\n.*\nLeft for you:\n  1\. .* restarted main-1\..*\n  2\. Restart the clients\n  3\. Set the new image\n$`).Match(out.Bytes()) || err != nil {
 		t.Errorf("got error %v and\n%s", err, &out)
 	}
@@ -128,7 +128,7 @@ func TestUsageHasHeartbeat(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var out bytes.Buffer
 		f := &Factory{ErrOut: &out}
-		progress := f.startUsageProgress()
+		progress := startUsageProgress(f)
 		time.Sleep(20 * time.Second)
 		progress.show(&model.Usage{Keys: 3, Total: 9, Bytes: 2048})
 		time.Sleep(20 * time.Second)

@@ -52,9 +52,6 @@ func (p *livePage) draw(w io.Writer, text string) {
 	_ = writeView(w, erase+text)
 }
 
-// clear removes the block, so that a permanent line can be printed.
-func (p *livePage) clear(w io.Writer) { p.draw(w, "") }
-
 // countRows includes the rows into which the terminal breaks a long command. A width of 0 is unknown.
 func countRows(text string, width int) (rows int) {
 	for line := range strings.Lines(text) {

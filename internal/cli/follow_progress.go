@@ -18,22 +18,14 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 )
 
-const (
-	// followInterval is how often a task is read. The status lists all steps, so none is missed. Reads survive a restart of the API
-	// server, which would end a watch.
-	followInterval = time.Second
-	// pickUpTimeout is how long a controller may take to pick up a new task. A running controller does so at once.
-	pickUpTimeout = 30 * time.Second
-	// forbiddenRetryTimeout is how long to retry requests that are forbidden after they were permitted before. A restarted API server forbids all
-	// requests until the RBAC roles are loaded (kubernetes#121635).
-	forbiddenRetryTimeout = 2 * time.Minute
-)
+// pickUpTimeout is how long a controller may take to pick up a new task. A running controller does so at once.
+const pickUpTimeout = 30 * time.Second
 
 // taskFollower prints the progress of a task: a page that is redrawn on a terminal, and a line for each change otherwise.
 type taskFollower struct {
 	*Factory
+	followLoop
 	client dynamic.ResourceInterface
-	redraw bool
 	// wide prints every step and every wait.
 	wide     bool
 	watch    controllerWatch
@@ -42,8 +34,7 @@ type taskFollower struct {
 	lastAttended time.Time
 	// last is the most recently logged state of the task.
 	last *v1alpha1.EtcdMemberTask
-	// page is the block on the terminal. hint is its last line, which says what an interrupt does.
-	page livePage
+	// hint is the last line of the page, and says what an interrupt does.
 	hint string
 	// lastLogged is when a line of progress was last printed, by the local clock.
 	lastLogged time.Time
@@ -54,41 +45,39 @@ type taskFollower struct {
 	// printedCauses lists the causes of waiting that were already printed, with their numbers removed. The list is reset when another step or
 	// phase is printed.
 	printedCauses []string
-	// warned is true after the warning that no controller picks the task up. failure is the last read error.
-	warned  bool
-	failure string
-	// lastPermitted is the time of the most recent request that was not forbidden.
-	lastPermitted time.Time
+	// warned is true after the warning that no controller picks the task up.
+	warned bool
 	// isAwaited is true once the task has the state that the caller waits for. The caller reports that state, so the follower does not.
 	isAwaited bool
 }
 
+func newTaskFollower(f *Factory, wide bool, hint string) *taskFollower {
+	return &taskFollower{Factory: f, followLoop: newFollowLoop(f), wide: wide, hint: hint, lastAttended: f.Now()}
+}
+
 func (w *taskFollower) follow(ctx context.Context, t *v1alpha1.EtcdMemberTask, until func(*v1alpha1.EtcdMemberTask) bool) (*v1alpha1.EtcdMemberTask, error) {
-	tick := time.NewTicker(followInterval)
-	defer tick.Stop()
+	show := func() bool {
+		w.isAwaited = until(t)
+		w.printProgress(t)
+		return w.isAwaited
+	}
+	if show() {
+		return t, nil
+	}
 	changed, stop := w.watchTask(ctx, t)
 	defer stop()
-	for {
-		w.isAwaited = until(t)
-		if w.printProgress(t); w.isAwaited {
-			return t, nil
-		}
-		select {
-		case <-ctx.Done():
-			return t, ctx.Err()
-		case <-tick.C:
-		case <-changed:
-		}
-		now, err := w.read(ctx, t)
-		if err != nil {
-			return t, err
-		}
-		if t = now; w.failure != "" {
+	err := w.repeat(ctx, changed, w.readInto(&t), func() bool {
+		if w.failure != "" {
 			w.watch.status = nil // A failed read is no evidence that the controller is down.
 		} else if warning := w.watch.check(ctx, t, w.Now()); warning != "" {
-			w.printf("warning: %s", warning)
+			w.printLine("warning: " + warning)
 		}
+		return show()
+	})
+	if err != nil && ctx.Err() == nil {
+		return nil, err
 	}
+	return t, err
 }
 
 // watchTask returns a channel that signals changes of the task, so that the command ends as soon as the task does. If the watch is denied or
@@ -133,47 +122,25 @@ func (w *taskFollower) followLocal() (show func(*v1alpha1.EtcdMemberTask), stop 
 	})
 }
 
-// read reads the task again. Most errors are reported and retried, because the controller continues in the meantime.
-func (w *taskFollower) read(ctx context.Context, t *v1alpha1.EtcdMemberTask) (*v1alpha1.EtcdMemberTask, error) {
-	// If the API server stops responding, the screen must not keep showing an old state as current.
-	bounded, cancel := context.WithTimeout(ctx, readTimeout)
-	obj, err := w.client.Get(bounded, t.Name, metav1.GetOptions{})
-	cancel()
-	refused := apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err)
-	if !refused {
-		w.lastPermitted = w.Now()
+// readInto returns a function that replaces a task with its current state.
+func (w *taskFollower) readInto(latest **v1alpha1.EtcdMemberTask) func(context.Context) error {
+	t := *latest
+	return func(ctx context.Context) error {
+		obj, err := w.client.Get(ctx, t.Name, metav1.GetOptions{})
+		switch {
+		case apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err), err == nil && obj.GetUID() != t.UID: // A 404 from a gateway does not prove a deletion.
+			return fmt.Errorf("task/%s in namespace %s %w; check the cluster: %s", t.Name, t.Namespace, errDeleted, advice.Plugin("status").For(task.Key(t)).With("--live"))
+		case apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
+			return kubeapi.Explain(err, "follow task/%s in namespace %s", t.Name, t.Namespace)
+		case err != nil:
+			return fmt.Errorf("can't read task/%s: %w", t.Name, err)
+		}
+		current, err := taskclient.Typed(obj)
+		if err == nil {
+			*latest = current
+		}
+		return err
 	}
-	deadline, limited := ctx.Deadline()
-	switch {
-	case ctx.Err() != nil, err != nil && limited && !time.Now().Before(deadline): // The client may notice the deadline before ctx does.
-		return t, nil
-	case apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err), err == nil && obj.GetUID() != t.UID: // A 404 from a gateway does not prove a deletion.
-		return nil, fmt.Errorf("task/%s in namespace %s was deleted; check the cluster: %s",
-			t.Name, t.Namespace, advice.Plugin("status").For(task.Key(t)).With("--live"))
-	case refused && w.Now().Sub(w.lastPermitted) > forbiddenRetryTimeout:
-		return nil, kubeapi.Explain(err, "follow task/%s in namespace %s", t.Name, t.Namespace)
-	case err != nil:
-		w.fail(fmt.Sprintf("can't read task/%s: %v; retrying", t.Name, err))
-		return t, nil
-	}
-	w.failure = ""
-	return taskclient.Typed(obj)
-}
-
-func (w *taskFollower) fail(message string) {
-	if w.failure == message {
-		return
-	}
-	w.failure = message
-	if !w.redraw {
-		w.printf("warning: %s", message)
-	}
-}
-
-// printf prints a permanent line.
-func (w *taskFollower) printf(format string, a ...any) {
-	w.page.clear(w.ErrOut)
-	w.printMessage(w.ErrOut, fmt.Sprintf(format, a...))
 }
 
 // printProgress prints what has changed.
@@ -189,10 +156,10 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 			what, instead = "picked up task/"+t.Name, fmt.Sprintf(". The task has not started. To delete the task: %s",
 				advice.Kubectl("delete etcdmembertasks", t.Name).In(t.Namespace))
 		}
-		w.printf("warning: no controller has %s for %s; %s%s", what, pickUpTimeout, w.watch.adviseCheck("runs and watches namespace "+t.Namespace), instead)
+		w.printLine(fmt.Sprintf("warning: no controller has %s for %s; %s%s", what, pickUpTimeout, w.watch.adviseCheck("runs and watches namespace "+t.Namespace), instead))
 	}
 	for _, line := range w.warnings.addTask(t) {
-		w.printf("%s", line)
+		w.printLine(line)
 	}
 	if !w.redraw || w.wide {
 		w.logChanges(t)
@@ -207,8 +174,7 @@ func (w *taskFollower) printProgress(t *v1alpha1.EtcdMemberTask) {
 
 // drawPage draws the task over the previous page.
 func (w *taskFollower) drawPage(t *v1alpha1.EtcdMemberTask, withMessage bool) {
-	o := w.viewOptions(w.ErrOut)
-	w.page.draw(w.ErrOut, taskview.Progress(t, withMessage, o)+taskview.Footer(w.failure, w.hint, o))
+	w.showPage(taskview.Progress(t, withMessage, w.viewOptions(w.ErrOut)), w.hint)
 }
 
 // leave shows the last state of a task that continues without this command. isImpatient is true if the wait has become too long for
@@ -229,6 +195,3 @@ func (w *taskFollower) isOverdue(t *v1alpha1.EtcdMemberTask) bool {
 	}
 	return taskview.IsOverdue(t, w.serverNow(), w.workedAt)
 }
-
-// finish removes the page, because the result is printed next. If there is no result, the last page stays.
-func (w *taskFollower) finish() { w.page.clear(w.ErrOut) }

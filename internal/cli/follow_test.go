@@ -48,7 +48,9 @@ func followed() *v1alpha1.EtcdMemberTask {
 }
 
 func newFollower(out *bytes.Buffer) *taskFollower {
-	return &taskFollower{redraw: true, Factory: &Factory{ErrOut: out, Now: func() time.Time { return followedAt }}, lastAttended: followedAt}
+	w := newTaskFollower(&Factory{ErrOut: out, Now: func() time.Time { return followedAt }}, false, "")
+	w.redraw = true
+	return w
 }
 
 // TestFollowPage checks that a page is drawn over the previous page, and only if the page has changed.
@@ -73,7 +75,7 @@ main-1 is a learner^[[2J.
 		t.Errorf("second page (-want +got):\n%s", d)
 	}
 	out.Reset()
-	w.finish()
+	w.clearPage()
 	if out.String() != "\r\x1b[6A\x1b[J" {
 		t.Errorf("the page is taken away by %q", out.String())
 	}
@@ -221,7 +223,7 @@ func TestFollowRefused(t *testing.T) {
 		{apierrors.NewNotFound(resource, "roll"), 0, "task/roll in namespace ns was deleted"},
 	} {
 		now, answer = now.Add(step.after), step.answer
-		_, err := w.read(t.Context(), task)
+		err := w.attempt(t.Context(), w.readInto(&task))
 		if (err == nil) != (step.ends == "") || err != nil && !strings.Contains(err.Error(), step.ends) {
 			t.Errorf("%v: %v, want %q", step.answer, err, step.ends)
 		}
@@ -241,7 +243,7 @@ func TestFollowHung(t *testing.T) {
 	defer cancel()
 	w := newFollower(&bytes.Buffer{})
 	w.client = client.Resource(v1alpha1.EtcdMemberTaskResource).Namespace("ns")
-	if _, err := w.read(ctx, followed()); err != nil || ctx.Err() != nil || !strings.Contains(w.failure, "can't read task/roll") {
+	if err := w.attempt(ctx, w.readInto(new(followed()))); err != nil || ctx.Err() != nil || !strings.Contains(w.failure, "can't read task/roll") {
 		t.Errorf("%v, %v: %q", err, ctx.Err(), w.failure)
 	}
 }

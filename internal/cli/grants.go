@@ -122,7 +122,7 @@ func (o *taskOptions) findMissingGrants(ctx context.Context, c *model.Cluster) (
 			if better := advice.PreferClientCertificate(c, name); better != "" {
 				o.warn("%s", better)
 			}
-			o.warnOfUncheckedGrant(controller, c.Key.Namespace, name)
+			warnOfUncheckedGrant(o.Factory, controller, c.Key.Namespace, name)
 		}
 		add(g, err, asksMembers && used)
 	}
@@ -134,7 +134,7 @@ func (o *taskOptions) findMissingGrants(ctx context.Context, c *model.Cluster) (
 }
 
 // warnOfUncheckedGrant tells a user who may not manage permissions how the controller gets access to a Secret.
-func (f *Factory) warnOfUncheckedGrant(controller *install.Controller, namespace, secret string) {
+func warnOfUncheckedGrant(f *Factory, controller *install.Controller, namespace, secret string) {
 	f.warn("the controller needs permission to read Secret %s. You cannot check or grant that permission, even with --grant, "+
 		"because that needs the role admin in namespace %s. The advice below is for a controller in namespace %s", secret, namespace, controller.Namespace)
 	account := "system:serviceaccount:" + controller.Namespace + ":" + controller.ServiceAccount
@@ -142,13 +142,13 @@ func (f *Factory) warnOfUncheckedGrant(controller *install.Controller, namespace
 }
 
 // warnOfMissingGrants prints each missing grant, with instructions for adding the grant.
-func (o *readOptions) warnOfMissingGrants(lacks []missingGrant) {
+func warnOfMissingGrants(f *Factory, lacks []missingGrant) {
 	for _, l := range lacks {
 		how := "To copy the pull secret, add --grant to a command that creates a task, or to 'snapshot'"
 		if len(l.Commands) > 0 {
 			how = "To grant this permission, add --grant to a command that creates a task. Or have an administrator run:\n  " + strings.Join(l.Commands, "\n  ")
 		}
-		fmt.Fprintf(o.ErrOut, "warning: %s. %s\n", screen.Sanitize(l.Lack), screen.SanitizeMultiline(o.route().Message(how)))
+		fmt.Fprintf(f.ErrOut, "warning: %s. %s\n", screen.Sanitize(l.Lack), screen.SanitizeMultiline(f.route().Message(how)))
 	}
 }
 
@@ -194,7 +194,7 @@ func (g granter) confirmGrants(ctx context.Context, lacks []missingGrant) ([]mis
 	if agreed {
 		return lacks, nil
 	}
-	g.warnOfMissingGrants(lacks)
+	warnOfMissingGrants(g.Factory, lacks)
 	if g.dryRun == kubeapi.DryRunNone && slices.ContainsFunc(lacks, func(l missingGrant) bool { return l.fatal }) {
 		return nil, refuseWithoutGrant()
 	}
@@ -241,7 +241,7 @@ func (o *taskCommand) checkPermissions(ctx context.Context, p document.TaskPlan)
 	mayAsk := !o.yes && isInteractive(o.Factory)
 	lacksGrant := !o.grant && !mayAsk && slices.ContainsFunc(o.missingGrants, func(l missingGrant) bool { return l.fatal })
 	if !o.grant && (isRefused || err != nil || lacksGrant) {
-		o.warnOfMissingGrants(o.missingGrants)
+		warnOfMissingGrants(o.Factory, o.missingGrants)
 	}
 	switch {
 	case isRefused && err != nil:

@@ -100,7 +100,7 @@ func copyHashes(from, to []model.Cluster) {
 
 // newHashers returns a function that prepares the comparison of one cluster. The function warns before a long comparison of members whose free
 // space is unknown.
-func (f *Factory) newHashers() func(*model.Cluster) live.Hasher {
+func newHashers(f *Factory) func(*model.Cluster) live.Hasher {
 	var mu sync.Mutex
 	return func(c *model.Cluster) live.Hasher {
 		mu.Lock()

@@ -35,7 +35,7 @@ type installOptions struct {
 }
 
 func newInstallCommand(f *Factory) *cobra.Command {
-	o := &installOptions{factory: f, results: f.newResults()}
+	o := &installOptions{factory: f, results: newCommandResults(f)}
 	cmd := &cobra.Command{
 		Use:   "install",
 		Short: "Install or upgrade the controller, CRDs, roles and policies",

@@ -143,8 +143,8 @@ func (o *readOptions) completeLive() error {
 	}
 	options := live.Options{
 		Timeout: o.live.MemberTimeout, TimeoutFlag: "--member-timeout", Suggest: o.live.isRequested(), Unrequested: !o.live.isRequested(),
-		TLS: given, IsUserFor: o.isNamedByUser, Hash: o.live.Hash, HasherFor: o.newHashers(), HashProgress: hashProgress(o.ErrOut),
-		Details: o.live.details, InCluster: o.live.InCluster, NodeTLS: o.PKI.read, ForReport: o.live.isDefault,
+		TLS: given, IsUserFor: o.isNamedByUser, Hash: o.live.Hash, HasherFor: newHashers(o.Factory), HashProgress: hashProgress(o.ErrOut),
+		Details: o.live.details, InCluster: o.live.InCluster, NodeTLS: func() (etcd.TLSPEM, error) { return readNodePKI(o.PKI) }, ForReport: o.live.isDefault,
 		NoElection: o.live.noElection, AsksTwice: !o.live.noElection,
 	}
 	switch {

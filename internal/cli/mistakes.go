@@ -65,7 +65,7 @@ var errNoMember = suggest.With(errors.New("name a member"), func(l suggest.Line)
 })
 
 // guideFor returns a function that parses the command line. The line is parsed only after a mistake.
-func (f *Factory) guideFor(root *cobra.Command, args []string) func() suggest.Guide {
+func guideFor(f *Factory, root *cobra.Command, args []string) func() suggest.Guide {
 	return func() suggest.Guide {
 		line := suggest.Parse(root, args)
 		return suggest.Guide{Line: line, Lookup: nameLookup{f, line.Command}}

@@ -162,7 +162,7 @@ func TestRefusalPointsOutMistypedFlag(t *testing.T) {
 		{"--size 25M", "TooSmall", ""},
 	} {
 		f, _, stderr := testFactory(kubeconfig)
-		f.guide = f.guideFor(NewRootCommand(f), strings.Fields("roll-volumes plain -n prod "+tc.flags))
+		f.guide = guideFor(f, NewRootCommand(f), strings.Fields("roll-volumes plain -n prod "+tc.flags))
 		var p document.TaskPlan
 		p.End.Kind, p.End.Reason = string(decision.KindRefuse), tc.reason
 		if f.suggestForRefusal(p); stderr.String() != tc.want {
@@ -194,7 +194,7 @@ func TestReplaceSuggestsOnlyTheOneBrokenMember(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		guide := f.guideFor(NewRootCommand(f), strings.Fields(tc.kind.typ.Command()+" plain -n prod --yes"))()
+		guide := guideFor(f, NewRootCommand(f), strings.Fields(tc.kind.typ.Command()+" plain -n prod --yes"))()
 		if got := suggest.Format(guide.ForError(o.suggestMember(c, planner.MissingMember(c, tc.kind.typ)))); got != tc.want {
 			t.Errorf("%s with %d serving members: got %q, want %q", tc.kind.typ, tc.serving, got, tc.want)
 		}

@@ -46,8 +46,8 @@ func findCertificates(root string, of ...*distribution.Distribution) (ca, cert, 
 	return ca, "", ""
 }
 
-// read returns the content of the files.
-func (p NodePKI) read() (etcd.TLSPEM, error) {
+// readNodePKI returns the content of the node's certificates.
+func readNodePKI(p NodePKI) (etcd.TLSPEM, error) {
 	var o liveOptions
 	o.CACert, o.Cert, o.Key = p.files()
 	pem, err := o.readTLS()

@@ -99,7 +99,7 @@ func (o *taskOptions) show(ctx context.Context, output *outputFlags, document pr
 	if err != nil {
 		return withOutcome(o.Out, output.format, outcomeOf(err), err)
 	}
-	o.warnOfMissingGrants(o.missingGrants)
+	warnOfMissingGrants(o.Factory, o.missingGrants)
 	notAfter, err := parseNotAfter(o.notAfter, o.serverNow())
 	if err != nil {
 		return err

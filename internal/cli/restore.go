@@ -155,7 +155,7 @@ func newRestoreCommand(f *Factory, planOnly bool) *cobra.Command {
 	kind := newRestoreType(flags)
 	o := &restoreOptions{
 		restore: flags, planOnly: planOnly,
-		taskOptions: newTaskOptions(f, kind), results: f.newResults(),
+		taskOptions: newTaskOptions(f, kind), results: newCommandResults(f),
 	}
 	cmd := &cobra.Command{
 		Use:   o.use(kind.typ.Command()),

@@ -93,7 +93,7 @@ func (o *restoreOptions) fetchSnapshot(ctx context.Context, cluster model.Key) e
 		of = clusterArg{name: r.target.sourceName}
 	}
 	dir, file := r.at.Split()
-	schedule, denied := o.scheduleOf(ctx, of)
+	schedule, denied := scheduleOf(ctx, o.Factory, of)
 	if denied != nil {
 		o.warn("the S3 settings of the cluster's CronJob are not used: %v", denied)
 	}

@@ -91,13 +91,13 @@ func TestRejectedRestorePrintsReasonOnce(t *testing.T) {
 	f, restore := NewFactory(), unconfirmedRestore(nil)
 	f.Out = &out
 	restore.Status.Phase, restore.Status.Reason, restore.Status.Message = v1alpha1.TaskRejected, v1alpha1.TaskReasonQuorumPossible, "the reason"
-	if err := new(followOptions).printTask(f, f.newResults(), restore); err != nil || out.Len() > 0 {
+	if err := new(followOptions).printTask(f, newCommandResults(f), restore); err != nil || out.Len() > 0 {
 		t.Errorf("got %q and error %v, want no output", out.String(), err)
 	}
 	if err := endError(restore); exitCode(err) != ExitRefused || !strings.HasSuffix(err.Error(), "the reason") {
 		t.Errorf("got %v, want a refusal with the reason", err)
 	}
-	asJSON := f.newResults()
+	asJSON := newCommandResults(f)
 	*asJSON.flags.OutputFormat = "json"
 	if err := new(followOptions).printTask(f, asJSON, restore); err != nil || !strings.Contains(out.String(), `"Rejected"`) {
 		t.Errorf("with -o json: got %q and error %v, want the task", out.String(), err)
@@ -168,7 +168,7 @@ func TestRepeatedRestoreDoesNotAdviseStart(t *testing.T) {
 func TestRefusedRestoreFromBucketOffersCompleteCommand(t *testing.T) {
 	for _, format := range []string{"", "json"} {
 		f, stdout, _ := testFactory("")
-		o, cmd := &restoreOptions{restore: &restoreFlags{}, results: f.newResults()}, &cobra.Command{}
+		o, cmd := &restoreOptions{restore: &restoreFlags{}, results: newCommandResults(f)}, &cobra.Command{}
 		o.taskOptions = newTaskOptions(f, newRestoreType(o.restore))
 		o.taskOptions.addFlags(cmd)
 		if err := cmd.ParseFlags([]string{"--from=s3://backups/x", "--s3-secret=keys"}); err != nil {

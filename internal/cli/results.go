@@ -34,8 +34,8 @@ func newResults(out, errOut io.Writer) *results {
 	return &results{flags: genericclioptions.NewPrintFlags(""), out: out, errOut: errOut, route: func() advice.Route { return advice.Route{} }}
 }
 
-// newResults returns results that print to the standard streams of the factory.
-func (f *Factory) newResults() *results {
+// newCommandResults returns results that print to the standard streams of the factory.
+func newCommandResults(f *Factory) *results {
 	r := newResults(f.Out, f.ErrOut)
 	r.route = f.route
 	return r

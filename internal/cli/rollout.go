@@ -75,7 +75,7 @@ type rolloutOptions struct {
 }
 
 func newRolloutOptions(f *Factory) rolloutOptions {
-	return rolloutOptions{Factory: f, results: f.newResults()}
+	return rolloutOptions{Factory: f, results: newCommandResults(f)}
 }
 
 func (o *rolloutOptions) complete() (err error) {

@@ -68,7 +68,7 @@ func NewRootCommand(f *Factory) *cobra.Command {
 		newPlanCommand(f),
 		newActCommand(f),
 		newRolloutCommand(f),
-		newCampaignCommand(f),
+		newCampaignCommand(f, taskTypes()),
 		newInstallCommand(f),
 		newUninstallCommand(f),
 		newCRDCommand(f),
@@ -120,7 +120,7 @@ func Main(ctx context.Context, f *Factory, args []string) int {
 	f.missing = &missingPermissions{}
 	cmd := NewRootCommand(f)
 	cmd.SetArgs(args)
-	f.guide = f.guideFor(cmd, args)
+	f.guide = guideFor(f, cmd, args)
 	ran, err := cmd.ExecuteContextC(ctx)
 	if err == nil && out.err != nil {
 		err = fmt.Errorf("can't write the output: %w", out.err)

@@ -176,7 +176,7 @@ func (f *Factory) clients() (*kubeclient.Clients, string, error) {
 
 // scheduleOf returns where a cluster's CronJob saves snapshots. The result is the zero value if the CronJob cannot be read, because the
 // namespace or the whole Kubernetes cluster may be gone. denied is the API server's error if the user may not read the CronJob.
-func (f *Factory) scheduleOf(ctx context.Context, cluster clusterArg) (_ snapshotjob.Schedule, denied error) {
+func scheduleOf(ctx context.Context, f *Factory, cluster clusterArg) (_ snapshotjob.Schedule, denied error) {
 	api, namespace, err := f.clients()
 	if err != nil || cluster.name == "" {
 		return snapshotjob.Schedule{}, nil

@@ -42,7 +42,7 @@ func TestFilesFromWindows(t *testing.T) {
 		if user, err := etcd.ReadUser("root", fileWith(t, encode("secret\r\n")), os.Getenv); err != nil || user.Password != "secret" {
 			t.Errorf("%s: password %q, %v", name, user.Password, err)
 		}
-		if plan, err := NewFactory().readFile(t.Context(), fileWith(t, encode("kind: A\r\n"))); err != nil || string(plan) != "kind: A\n" {
+		if plan, err := readInput(t.Context(), NewFactory(), fileWith(t, encode("kind: A\r\n"))); err != nil || string(plan) != "kind: A\n" {
 			t.Errorf("%s: plan %q, %v", name, plan, err)
 		}
 		for format, template := range map[string]string{"go-template-file=": `{{"a=b"}}`, "jsonpath-file=": `{"a=b"}`} {

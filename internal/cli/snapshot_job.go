@@ -55,7 +55,7 @@ func (t *jobFlags) addFlags(cmd *cobra.Command, f *Factory) {
 	fs.BoolVar(&t.grant, "grant", false, "For a Job or CronJob, copy the pull secret for the agent's image to the cluster's namespace, "+
 		"if the secret is missing there.")
 	addDryRunFlag(cmd, &t.dryRun)
-	t.results = f.newResults()
+	t.results = newCommandResults(f)
 	t.results.addFlags(cmd)
 }
 
@@ -122,7 +122,7 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 	if s.Endpoints, err = endpointsForPods(c); err != nil {
 		return err
 	}
-	installed, err := o.configureJobPod(ctx, jobs, s, o.job.image, o.job.schedule != "")
+	installed, err := configureJobPod(ctx, o.Factory, jobs, s, o.job.image, o.job.schedule != "")
 	if err != nil {
 		return err
 	}
@@ -143,7 +143,7 @@ func (o *snapshotOptions) saveByJob(ctx context.Context, c *model.Cluster) error
 	if o.job.dryRun != kubeapi.DryRunNone {
 		return errors.Join(o.job.results.Changed(job, "created"), o.job.results.flush())
 	}
-	outcome, err := o.awaitJob(ctx, jobs, job)
+	outcome, err := awaitJob(ctx, o.Factory, jobs, job)
 	if ctx.Err() != nil {
 		logs := advice.Kubectl("logs --follow", "job/"+job.GetName()).In(job.GetNamespace())
 		fmt.Fprintln(o.ErrOut, screen.Sanitize(fmt.Sprintf("interrupted; Job %s continues. To follow the Job: %s", job.GetName(), logs)))
@@ -188,7 +188,7 @@ func endpointsForPods(c *model.Cluster) ([]string, error) {
 
 // configureJobPod chooses the agent image unless one is given, and copies settings from the members' pods to the Job's pod. It returns the
 // installed controller, or nil if none was found.
-func (f *Factory) configureJobPod(ctx context.Context, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, given string,
+func configureJobPod(ctx context.Context, f *Factory, jobs *snapshotjob.Client, s *snapshotjob.Snapshots, given string,
 	isScheduled bool) (*install.Controller, error) {
 	image, err := jobs.AgentImageOf(ctx, s.Cluster)
 	if err != nil {
@@ -284,7 +284,7 @@ func (o *snapshotOptions) scheduleSnapshots(ctx context.Context, client dynamic.
 }
 
 // awaitJob waits for a newly created Job to end, and prints the reason for any delay.
-func (f *Factory) awaitJob(ctx context.Context, jobs *snapshotjob.Client, job *unstructured.Unstructured) (worker.Outcome, error) {
+func awaitJob(ctx context.Context, f *Factory, jobs *snapshotjob.Client, job *unstructured.Unstructured) (worker.Outcome, error) {
 	fmt.Fprintf(f.ErrOut, "%s created\n", screen.Sanitize(kubeapi.ObjectName(job)))
 	defer f.reportActivity("waiting for Job " + job.GetName())()
 	for told := ""; ; {

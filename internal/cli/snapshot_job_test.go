@@ -41,7 +41,6 @@ func TestLocationFlags(t *testing.T) {
 	s3server.Isolate(t)
 	for _, c := range []struct{ args, words string }{
 		{"snapshot main --to gs://backups/main.db", "--to: gs:// is not supported: want FILE, -, s3://BUCKET[/PATH], pvc/NAME[/PATH] or backup"},
-		{"restore main --from https://s3.test/main.db?signature=hush", "https:// is not supported"},
 		{"backup verify main --from azure://backups", "azure:// is not supported"},
 		{"snapshot main --to s3://id:hush@backups", "takes no credentials"},
 		{"snapshot main --to s3://backups --s3-endpoint https://id:hush@s3.test", "without credentials, bucket or path"},
@@ -59,10 +58,6 @@ func TestLocationFlags(t *testing.T) {
 		{"backup verify --from s3://backups", "name a cluster, or a file"},
 	} {
 		code, stdout, stderr := withoutKubernetes(t, NodePKI{}, strings.Fields(c.args)...)
-		if strings.HasPrefix(c.args, "restore") { // it reads the kubeconfig first
-			_, err := (&restoreFlags{from: strings.Fields(c.args)[3]}).config(nil)
-			stderr = err.Error()
-		}
 		if code != ExitError || stdout != "" || !strings.Contains(stderr, c.words) || strings.Contains(stderr, "hush") {
 			t.Errorf("%s: code %d, %s%s", c.args, code, stdout, stderr)
 		}
@@ -106,5 +101,12 @@ func TestRestoreFrom(t *testing.T) {
 			(got.CompareBackup == nil) != (want.CompareBackup == nil) {
 			t.Errorf("%q: %+v, %v", from, got, err)
 		}
+	}
+}
+
+func TestRestoreFromHidesSignature(t *testing.T) {
+	_, err := (&restoreFlags{from: "https://s3.test/main.db?signature=hush"}).config(nil)
+	if err == nil || !strings.Contains(err.Error(), "https:// is not supported") || strings.Contains(err.Error(), "hush") {
+		t.Errorf("got %v, want a refusal without the signature", err)
 	}
 }

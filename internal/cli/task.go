@@ -50,7 +50,7 @@ type taskCommand struct {
 }
 
 func newTaskCommand(f *Factory, kind *taskType) *cobra.Command {
-	o := &taskCommand{taskOptions: newTaskOptions(f, kind), results: f.newResults()}
+	o := &taskCommand{taskOptions: newTaskOptions(f, kind), results: newCommandResults(f)}
 	name := kind.typ.Command()
 	cmd := &cobra.Command{
 		Use:     o.use(name),
@@ -176,15 +176,15 @@ func (o *taskCommand) completePlan(ctx context.Context, args []string) error {
 
 // readPlan reads the file of --plan, or standard input if it is "-".
 func (o *taskCommand) readPlan(ctx context.Context) (document.TaskPlan, error) {
-	raw, err := o.readFile(ctx, o.planFile)
+	raw, err := readInput(ctx, o.Factory, o.planFile)
 	if err != nil {
 		return document.TaskPlan{}, fmt.Errorf("can't read --plan: %w", err)
 	}
 	return planner.Parse(raw, o.planFile)
 }
 
-// readFile reads a document from a file, or from standard input if its name is "-".
-func (f *Factory) readFile(ctx context.Context, name string) (text []byte, err error) {
+// readInput reads a document from a file, or from standard input if its name is "-".
+func readInput(ctx context.Context, f *Factory, name string) (text []byte, err error) {
 	if name == "-" {
 		text, err = textfile.ReadAll(interruptible(ctx, f.In), "standard input")
 	} else {

@@ -247,7 +247,7 @@ func (o *taskCommand) runLocally(ctx context.Context, p document.TaskPlan) error
 		limited, cancel = context.WithTimeoutCause(ctx, o.timeout, failure.Timeoutf("the task has not ended after %s; %s", o.timeout, again))
 	}
 	defer cancel()
-	follower := &taskFollower{Factory: o.Factory, redraw: canRedraw(o.ErrOut), wide: o.wide, hint: hintLocal, lastAttended: o.Now()}
+	follower := newTaskFollower(o.Factory, o.wide, hintLocal)
 	show, stopShowing := follower.followLocal()
 	t, err := o.runner.Run(limited, p.Task, show)
 	stopShowing()
@@ -256,7 +256,7 @@ func (o *taskCommand) runLocally(ctx context.Context, p document.TaskPlan) error
 	}
 	switch {
 	case err == nil:
-		follower.finish()
+		follower.clearPage()
 		return o.printEnd(o.Factory, o.results, t)
 	case ctx.Err() != nil:
 		fmt.Fprintln(o.ErrOut, "interrupted; "+again)

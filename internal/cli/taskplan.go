@@ -249,14 +249,14 @@ func (o *taskOptions) planFor(ctx context.Context, c *model.Cluster) (document.T
 	p, err := o.planner.Plan(ctx, c, o.request())
 	if err == nil {
 		o.missingGrants = o.findMissingGrants(ctx, c)
-		o.noteDenial(o.findBudgetDenial(ctx, p))
+		o.noteDenial(findBudgetDenial(ctx, o.Factory, p))
 	}
 	return p, o.suggestMember(c, err)
 }
 
 // findBudgetDenial returns the API server's denial if a plan is incomplete because the user may not list PodDisruptionBudgets. Otherwise it
 // returns nil. The planner treats the PDBs as unknown, and does not keep the error.
-func (f *Factory) findBudgetDenial(ctx context.Context, p document.TaskPlan) error {
+func findBudgetDenial(ctx context.Context, f *Factory, p document.TaskPlan) error {
 	if p.End.Reason != v1alpha1.TaskReasonNotObserved {
 		return nil
 	}

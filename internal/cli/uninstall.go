@@ -18,7 +18,7 @@ type uninstallOptions struct {
 }
 
 func newUninstallCommand(f *Factory) *cobra.Command {
-	o := &uninstallOptions{factory: f, results: f.newResults()}
+	o := &uninstallOptions{factory: f, results: newCommandResults(f)}
 	cmd := &cobra.Command{
 		Use:   "uninstall",
 		Short: "Remove the controller, or all components, from the cluster",

@@ -81,7 +81,7 @@ func (o *statusOptions) completeUsage(args []string) error {
 // runUsage reads the keys and prints how much space they use. If reading stops early, the partial result is printed.
 func (o *statusOptions) runUsage(ctx context.Context) error {
 	if o.usage.Snapshot != "" {
-		progress := o.startUsageProgress()
+		progress := startUsageProgress(o.Factory)
 		u, err := source.FileUsage(ctx, o.usage.Snapshot, o.usage.Depth, progress.show)
 		progress.stop()
 		return o.printUsage(u, err, func(d *printer.KeyUsage) { d.Snapshot = o.usage.Snapshot })
@@ -114,7 +114,7 @@ func (o *statusOptions) runUsage(ctx context.Context) error {
 		return err
 	}
 	defer client.Close()
-	progress := o.startUsageProgress()
+	progress := startUsageProgress(o.Factory)
 	u, err := client.Usage(ctx, o.usage.Depth, progress.show)
 	progress.stop()
 	u.DBSize, u.DBSizeInUse = m.DBSize.Or(0), m.DBSizeInUse.Or(0)

@@ -21,7 +21,7 @@ type usageProgress struct {
 	line string
 }
 
-func (f *Factory) startUsageProgress() *usageProgress {
+func startUsageProgress(f *Factory) *usageProgress {
 	p := &usageProgress{Factory: f, isTerminal: screen.IsTerminal(f.ErrOut), line: "no keys read yet"}
 	p.stopHeartbeat = f.startHeartbeat(func() string {
 		p.mu.Lock()
