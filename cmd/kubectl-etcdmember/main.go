@@ -8,12 +8,13 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
-	_ "time/tzdata" // Schedules name time zones, and Windows and minimal images have no zone database.
+	_ "time/tzdata"
 
-	_ "k8s.io/client-go/plugin/pkg/client/auth" // the same authentication plugins as kubectl
+	_ "k8s.io/client-go/plugin/pkg/client/auth"
 	"k8s.io/klog/v2"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 )
 
 func main() { os.Exit(run()) }
@@ -32,5 +33,5 @@ func run() int {
 	if strings.HasPrefix(filepath.Base(os.Args[0]), "kubectl_complete-") {
 		args = append([]string{"__complete"}, args...)
 	}
-	return cli.Main(ctx, cli.NewFactory(), args)
+	return cli.Main(ctx, invocation.NewFactory(), args)
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/agent"
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 )
 
 func main() {
@@ -31,7 +32,7 @@ func write(dir string) error {
 	if err := os.Setenv("HOME", "$HOME"); err != nil {
 		return err
 	}
-	root := cli.NewRootCommand(&cli.Factory{
+	root := cli.NewRootCommand(&invocation.Factory{
 		In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard,
 		Config: genericclioptions.NewConfigFlags(true),
 	})

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
@@ -137,7 +138,7 @@ func TestAdviceIsNotRefused(t *testing.T) {
 }
 
 func tryAdvice(ctx context.Context, c model.Cluster, now time.Time, words []string, advice string) error {
-	cmd, rest, err := NewRootCommand(NewFactory()).Find(words)
+	cmd, rest, err := NewRootCommand(invocation.NewFactory()).Find(words)
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
@@ -47,7 +48,7 @@ func TestRetainedVolumesAreListed(t *testing.T) {
 		"read": "main main-5 Kept", "being-read": "main main-5 InUse",
 	}
 	for _, replicas := range []int{0, 1, 3} {
-		var stdout, stderr buffer
+		var stdout, stderr clitest.Buffer
 		code := plugin(t.Context(), listserver.Start(t, retainedObjects(replicas)).Kubeconfig(t), &stdout, &stderr, "archive", "list", "-o", "json")
 		var list printer.ArchiveList
 		if err := json.Unmarshal([]byte(stdout.String()), &list); err != nil || code != 0 {
@@ -66,7 +67,7 @@ func TestRetainedVolumesAreListed(t *testing.T) {
 func TestRetainedVolumesAreNeverPruned(t *testing.T) {
 	s := listserver.Start(t, retainedObjects(0))
 	s.Refuse("gone", http.StatusNotFound) // The namespace of that name is deleted.
-	var stdout, stderr buffer
+	var stdout, stderr clitest.Buffer
 	code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "archive", "prune", "-A", "--older-than=0", "--deleted-namespaces", "--dry-run=client")
 	for _, want := range []string{"freed 0 archives", "keeps 1 archive: no task has archived this volume", "keeps 1 archive: a PVC uses the volume", "keeps 5 archives: the archive needs a manual step"} {
 		if code != 0 || !strings.Contains(stdout.String(), want) {

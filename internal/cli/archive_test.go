@@ -9,7 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
@@ -54,7 +56,7 @@ func TestArchiveList(t *testing.T) {
 	s := listserver.Start(t, archiveObjects)
 	list := func(args ...string) map[string]printer.Archive {
 		t.Helper()
-		var stdout, stderr buffer
+		var stdout, stderr clitest.Buffer
 		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, append([]string{"archive", "list", "-o", "json"}, args...)...); code != 0 {
 			t.Fatalf("exit code %d: %s", code, &stderr)
 		}
@@ -112,14 +114,14 @@ func TestArchiveDeleteRefused(t *testing.T) {
 		code int
 		says string
 	}{
-		"pv-needed":      {ExitRefused, "task again is not finished and refers to this archive"},
-		"pv-old":         {ExitRefused, "kubectl patch pv pv-old"},
-		"pv-task":        {ExitRefused, "no storage driver has created the volume"},
-		"pv-deleting":    {ExitRefused, "its state is Deleting"},
-		"pv-used":        {ExitError, "no archive pv-used in namespace ns"},
-		"pv-another-app": {ExitError, "no archive pv-another-app"},
+		"pv-needed":      {invocation.ExitRefused, "task again is not finished and refers to this archive"},
+		"pv-old":         {invocation.ExitRefused, "kubectl patch pv pv-old"},
+		"pv-task":        {invocation.ExitRefused, "no storage driver has created the volume"},
+		"pv-deleting":    {invocation.ExitRefused, "its state is Deleting"},
+		"pv-used":        {invocation.ExitError, "no archive pv-used in namespace ns"},
+		"pv-another-app": {invocation.ExitError, "no archive pv-another-app"},
 	} {
-		var stdout, stderr buffer
+		var stdout, stderr clitest.Buffer
 		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "archive", "delete", name, "--yes"); code != tc.code || !strings.Contains(stderr.String(), tc.says) {
 			t.Errorf("%s: exit code %d: %s; want %d and %q", name, code, &stderr, tc.code, tc.says)
 		}
@@ -133,12 +135,12 @@ func TestArchiveVerifyRefused(t *testing.T) {
 		code int
 		says string
 	}{
-		"snap":        {ExitRefused, "its state is Failed"},
-		"pv-deleting": {ExitRefused, "its state is Deleting"},
-		"pv-no-node":  {ExitRefused, "node gone, which no longer exists"},
-		"pv-used":     {ExitError, "no archive pv-used"},
+		"snap":        {invocation.ExitRefused, "its state is Failed"},
+		"pv-deleting": {invocation.ExitRefused, "its state is Deleting"},
+		"pv-no-node":  {invocation.ExitRefused, "node gone, which no longer exists"},
+		"pv-used":     {invocation.ExitError, "no archive pv-used"},
 	} {
-		var stdout, stderr buffer
+		var stdout, stderr clitest.Buffer
 		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "archive", "verify", name); code != tc.code || !strings.Contains(stderr.String(), tc.says) {
 			t.Errorf("%s: exit code %d: %s; want %d and %q", name, code, &stderr, tc.code, tc.says)
 		}
@@ -169,7 +171,7 @@ func TestPruneOnRecord(t *testing.T) {
 	s := listserver.Start(t, strings.Join(objects, "\n---\n"))
 	says := func(args string, code int, parts ...string) {
 		t.Helper()
-		var out buffer
+		var out clitest.Buffer
 		got := plugin(t.Context(), s.Kubeconfig(t), &out, &out, strings.Fields(args)...)
 		for _, part := range parts {
 			if got != code || !strings.Contains(out.String(), part) {
@@ -179,7 +181,7 @@ func TestPruneOnRecord(t *testing.T) {
 	}
 	says("status", 0, "Healthy")
 	says("archive prune --older-than=1d --dry-run=client", 0, "freed 3 archives", "first: left-out", "first: before", "first: namesake", "first: shared", "may not free any space")
-	says("archive delete shared --yes", ExitRefused, "volume pv-used has the same storage")
+	says("archive delete shared --yes", invocation.ExitRefused, "volume pv-used has the same storage")
 	says("archive show left-out", 0, "Revision:    >=94", "none (LeftOut)")
 }
 
@@ -191,7 +193,7 @@ func TestArchivesAreCompleted(t *testing.T) {
 		"archive verify pv-":           "pv-old",
 		"restore main --from archive=": "archive=pv-old",
 	} {
-		var stdout, stderr buffer
+		var stdout, stderr clitest.Buffer
 		plugin(t.Context(), kubeconfig, &stdout, &stderr, strings.Fields("__complete "+args)...)
 		got := strings.Fields(stdout.String())
 		if !slices.Contains(got, want) || strings.Contains(stdout.String(), "pv-used") || !slices.Contains(got, ":4") {

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"go.etcd.io/bbolt"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 )
 
 // emptySnapshot returns the content of an intact snapshot.
@@ -34,7 +36,7 @@ func emptySnapshot(t *testing.T) []byte {
 // Without a CronJob, four hourly snapshots show the schedule.
 func TestVerifyLateWithoutCronJob(t *testing.T) {
 	content := emptySnapshot(t)
-	for age, want := range map[time.Duration]int{110 * time.Minute: 0, 130 * time.Minute: ExitFindings} {
+	for age, want := range map[time.Duration]int{110 * time.Minute: 0, 130 * time.Minute: invocation.ExitFindings} {
 		dir, newest := t.TempDir(), ""
 		for hours := 3; hours >= 0; hours-- {
 			taken := time.Now().Add(-age - time.Duration(hours)*time.Hour)
@@ -43,11 +45,11 @@ func TestVerifyLateWithoutCronJob(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		code, _, stderr := withoutKubernetes(t, NodePKI{}, "backup", "verify", "main", "--from", dir)
+		code, _, stderr := withoutKubernetes(t, invocation.NodePKI{}, "backup", "verify", "main", "--from", dir)
 		if code != want || strings.Contains(stderr, "saved every 60m") != (want != 0) {
 			t.Errorf("after %s: exit code %d, %s", age, code, stderr)
 		}
-		if code, _, stderr := withoutKubernetes(t, NodePKI{}, "backup", "verify", "--from", newest); code != 0 {
+		if code, _, stderr := withoutKubernetes(t, invocation.NodePKI{}, "backup", "verify", "--from", newest); code != 0 {
 			t.Errorf("the named file after %s: exit code %d, %s", age, code, stderr)
 		}
 	}

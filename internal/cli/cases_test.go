@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 )
 
 // situation is a file testdata/cases/NAME.case: what doctor must say about the files in testdata/cases/NAME.
@@ -111,7 +113,7 @@ func TestAdviceIsACommand(t *testing.T) {
 			if found[1] != "" { // A task's message has the command in quotes.
 				words, _, _ = strings.Cut(words, "'")
 			}
-			cmd, rest, err := NewRootCommand(NewFactory()).Find(strings.Fields(words))
+			cmd, rest, err := NewRootCommand(invocation.NewFactory()).Find(strings.Fields(words))
 			if err == nil {
 				err = cmd.ParseFlags(rest)
 			}
@@ -174,9 +176,9 @@ func TestFlagsBeforeConnection(t *testing.T) {
 		"archive prune --contexts a --older-than x": "invalid --older-than",
 	} {
 		var said strings.Builder
-		f := NewFactory()
+		f := invocation.NewFactory()
 		f.Out, f.ErrOut = &said, &said
-		if code := Main(t.Context(), f, append(strings.Fields(command), "--kubeconfig=missing")); code != ExitError || !strings.Contains(said.String(), want) {
+		if code := Main(t.Context(), f, append(strings.Fields(command), "--kubeconfig=missing")); code != invocation.ExitError || !strings.Contains(said.String(), want) {
 			t.Errorf("%s: exit code %d: %s", command, code, &said)
 		}
 	}

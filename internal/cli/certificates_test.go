@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 )
 
@@ -49,11 +50,11 @@ func TestCertificates(t *testing.T) {
 		"doctor":         "WARNING CertificateExpires: cp-1: the server certificate expires in 12d\n",
 		"status -o jsonpath={.members[0].certificates[*].use},{.members[0].certificates[*].daysLeft}": "server client CA,12 12 365",
 	} {
-		_, stdout, stderr := withoutKubernetes(t, NodePKI{Dir: dir}, append(strings.Fields(args), "--endpoints=https://"+at.Addr().String())...)
+		_, stdout, stderr := withoutKubernetes(t, invocation.NodePKI{Dir: dir}, append(strings.Fields(args), "--endpoints=https://"+at.Addr().String())...)
 		if !strings.Contains(stdout, want) || stderr != "" {
 			t.Errorf("%s: %s%s\nwant %q", args, stdout, stderr, want)
 		}
 	}
-	_, stdout, _ := withoutKubernetes(t, NodePKI{Dir: dir}, "status", "-o", "json", "--endpoints=https://"+at.Addr().String())
+	_, stdout, _ := withoutKubernetes(t, invocation.NodePKI{Dir: dir}, "status", "-o", "json", "--endpoints=https://"+at.Addr().String())
 	validate(t, "clusterstatus", stdout)
 }

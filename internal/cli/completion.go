@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 )
@@ -26,13 +27,13 @@ const completionShim = "kubectl_complete-etcdmember"
 const shimMark = "completes 'kubectl etcdmember'"
 
 type completionOptions struct {
-	factory *Factory
+	factory *invocation.Factory
 	install string
 
 	shell string
 }
 
-func newCompletionCommand(f *Factory) *cobra.Command {
+func newCompletionCommand(f *invocation.Factory) *cobra.Command {
 	o := &completionOptions{factory: f}
 	cmd := &cobra.Command{
 		Use:   "completion bash|zsh|fish|powershell|kubectl",

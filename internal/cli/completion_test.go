@@ -1,28 +1,20 @@
 package cli
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/cli-runtime/pkg/genericclioptions"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/reading"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
-
-// testFactory returns a Factory with a kubeconfig, and what is written to it.
-func testFactory(kubeconfig string) (f *Factory, stdout, stderr *bytes.Buffer) {
-	stdout, stderr = &bytes.Buffer{}, &bytes.Buffer{}
-	flags := genericclioptions.NewConfigFlags(true)
-	*flags.KubeConfig = kubeconfig
-	return &Factory{In: strings.NewReader(""), Out: stdout, ErrOut: stderr, Config: flags, Now: time.Now}, stdout, stderr
-}
 
 func TestCompletionOfShells(t *testing.T) {
 	for shell, want := range map[string]string{
@@ -31,8 +23,8 @@ func TestCompletionOfShells(t *testing.T) {
 		"fish":       "# fish completion for kubectl-etcdmember",
 		"powershell": "# powershell completion for kubectl-etcdmember",
 	} {
-		f, stdout, stderr := testFactory("")
-		if code := Main(t.Context(), f, []string{"completion", shell}); code != ExitOK || stderr.Len() > 0 || !strings.HasPrefix(stdout.String(), want) {
+		f, stdout, stderr := clitest.NewFactory("")
+		if code := Main(t.Context(), f, []string{"completion", shell}); code != invocation.ExitOK || stderr.Len() > 0 || !strings.HasPrefix(stdout.String(), want) {
 			t.Errorf("completion %s: exit code %d, stderr %q, stdout begins %.60q; want %q", shell, code, stderr, stdout, want)
 		}
 	}
@@ -48,7 +40,7 @@ func TestCompletionBadInput(t *testing.T) {
 		{[]string{"tcsh\x1b"}, "error: no completion for \"tcsh\\x1b\"; use bash, zsh, fish, powershell or kubectl\n"},
 		{[]string{"bash", "--install=."}, "error: --install works only with 'completion kubectl'; redirect the script of a shell to a file with >\n"},
 	} {
-		f, stdout, stderr := testFactory("")
+		f, stdout, stderr := clitest.NewFactory("")
 		code := Main(t.Context(), f, append([]string{"completion"}, tc.args...))
 		if code != 2 || stdout.Len() > 0 || stderr.String() != tc.stderr {
 			t.Errorf("completion %q: exit code %d, stdout %q, stderr\n%s\nwant\n%s", tc.args, code, stdout, stderr, tc.stderr)
@@ -59,7 +51,7 @@ func TestCompletionBadInput(t *testing.T) {
 func TestCompletionOfKubectl(t *testing.T) {
 	dir := t.TempDir()
 	install := func(dir string) (code int, stdout, stderr string) {
-		f, out, errOut := testFactory("")
+		f, out, errOut := clitest.NewFactory("")
 		code = Main(t.Context(), f, []string{"completion", "kubectl", "--install", dir})
 		return code, out.String(), errOut.String()
 	}
@@ -84,7 +76,7 @@ func TestCompletionOfKubectl(t *testing.T) {
 		t.Errorf("the shim runs %q (%v), want %q", out, err, want)
 	}
 
-	f, stdout, _ := testFactory("")
+	f, stdout, _ := clitest.NewFactory("")
 	if code := Main(t.Context(), f, []string{"completion", "kubectl"}); code != 0 {
 		t.Errorf("exit code %d", code)
 	}
@@ -95,7 +87,7 @@ func TestCompletionOfKubectl(t *testing.T) {
 	if err := os.WriteFile(file, []byte("someone else's"), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	if code, _, stderr := install(dir); code != ExitRefused || stderr != "error: can't install "+file+": the existing file is not from this plugin; move it away first\n" {
+	if code, _, stderr := install(dir); code != invocation.ExitRefused || stderr != "error: can't install "+file+": the existing file is not from this plugin; move it away first\n" {
 		t.Errorf("exit code %d, stderr %q", code, stderr)
 	}
 	missing := filepath.Join(dir, "missing")
@@ -111,12 +103,12 @@ func TestCompletionOfConfigFlags(t *testing.T) {
 		t.Fatal(err)
 	}
 	for flag, want := range map[string]string{"--context": "x1\n:4\n", "--cluster": "c1\nc2\n:4\n", "--user": "u1\n:4\n", "--namespace": ":4\n"} {
-		f, stdout, stderr := testFactory(kubeconfig)
+		f, stdout, stderr := clitest.NewFactory(kubeconfig)
 		root := &cobra.Command{Use: "root", Run: func(*cobra.Command, []string) {}}
 		root.SetOut(stdout)
 		root.SetErr(stderr)
 		f.Config.AddFlags(root.PersistentFlags())
-		completeConfigFlags(root, f)
+		reading.CompleteConfigFlags(root, f)
 		root.SetArgs([]string{"__complete", flag, ""})
 		if err := root.ExecuteContext(t.Context()); err != nil || stdout.String() != want {
 			t.Errorf("%s: %v, %q, want %q", flag, err, stdout, want)
@@ -128,7 +120,7 @@ func TestCompletionOfConfigFlags(t *testing.T) {
 func TestCompletionOfArguments(t *testing.T) {
 	const member = "apiVersion: druid.gardener.cloud/v1alpha1\nkind: EtcdMember\nmetadata: {name: %s, namespace: ns}\nspec: {clusterRef: {kind: StatefulSet, name: pub}}\n---\n"
 	const task = "apiVersion: druid.gardener.cloud/v1alpha1\nkind: EtcdMemberTask\nmetadata: {name: %s, namespace: ns}\nspec: {clusterRef: {kind: StatefulSet, name: %s}}\nstatus: {phase: %s}\n---\n"
-	s := listserver.Start(t, anEtcd+etcdsSet()+aPod+fmt.Sprintf(member, "pub-0")+fmt.Sprintf(member, "pub-10")+fmt.Sprintf(member, "pub-9")+
+	s := listserver.Start(t, clitest.AnEtcd+clitest.EtcdsSet()+clitest.APod+fmt.Sprintf(member, "pub-0")+fmt.Sprintf(member, "pub-10")+fmt.Sprintf(member, "pub-9")+
 		fmt.Sprintf(task, "a", "over", "Succeeded")+fmt.Sprintf(task, "b", "main", "Aborted")+fmt.Sprintf(task, "c", "main", "Waiting")+fmt.Sprintf(task, "d", "new", `""`))
 	for args, want := range map[string]string{
 		"describe":                "main-0 pub-0 pub-9 pub-10 :4",
@@ -141,7 +133,7 @@ func TestCompletionOfArguments(t *testing.T) {
 		"rollout status":          "main new over task/a task/b task/c task/d :4",
 		"rollout history":         "main new over :4",
 	} {
-		var stdout, stderr buffer
+		var stdout, stderr clitest.Buffer
 		plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, append(append([]string{"__complete"}, strings.Fields(args)...), "")...)
 		if got := strings.Join(strings.Fields(stdout.String()), " "); got != want {
 			t.Errorf("%s: %q, want %q; %s", args, got, want, &stderr)

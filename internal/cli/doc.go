@@ -1,7 +1,8 @@
-// Package cli implements the plugin's commands. Each command has its own file, with options that are completed, validated and run. root.go
-// registers the commands. The package does not import controller-runtime, so that the plugin starts fast and stays small.
+// Package cli assembles the plugin from its commands, and prints their help.
 //
-// Commands that show clusters read and evaluate them through read.go. Commands that create tasks share task.go, taskplan.go and follow.go.
-// exit.go defines the exit codes. The operations themselves are implemented in the packages below internal/, so that a controller can also
-// use them.
+// Each family of commands has a package whose name ends with cmd. The families share the packages invocation, sharedflags, printing, reading
+// and following. A command has options that are completed, validated and run. The operations themselves are in the other folders of internal,
+// so that a controller can use them too. No package imports controller-runtime, so that the plugin starts fast and stays small.
+//
+// The tests of this package run whole command lines.
 package cli

@@ -15,6 +15,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/state"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/verdict"
 )
@@ -50,7 +51,7 @@ func here(t *testing.T, args ...string) ran {
 	flags := genericclioptions.NewConfigFlags(true)
 	*flags.KubeConfig = filepath.Join(t.TempDir(), "none")
 	var stdout, stderr bytes.Buffer
-	f := &Factory{
+	f := &invocation.Factory{
 		In: strings.NewReader(""), Out: &stdout, ErrOut: &stderr,
 		Config: flags,
 		Now: func() time.Time {

@@ -14,7 +14,9 @@ import (
 	"google.golang.org/grpc"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 )
 
 // serving is a member that serves, in a cluster with another one.
@@ -52,10 +54,10 @@ func listen(t *testing.T) net.Listener {
 }
 
 // withoutKubernetes runs the plugin where there is no kubeconfig that could be read.
-func withoutKubernetes(t *testing.T, pki NodePKI, args ...string) (code int, stdout, stderr string) {
+func withoutKubernetes(t *testing.T, pki invocation.NodePKI, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
-	var out, errOut buffer
-	f := &Factory{
+	var out, errOut clitest.Buffer
+	f := &invocation.Factory{
 		In: strings.NewReader(""), Out: &out, ErrOut: &errOut,
 		Config: genericclioptions.NewConfigFlags(true), Now: time.Now, PKI: pki,
 	}
@@ -76,18 +78,18 @@ func TestEndpoints(t *testing.T) {
 	pb.RegisterMaintenanceServer(g, s)
 	go func() { _ = g.Serve(at) }()
 	t.Cleanup(g.Stop)
-	none := NodePKI{Dir: t.TempDir()}
+	none := invocation.NodePKI{Dir: t.TempDir()}
 	urls := "--endpoints=" + at.Addr().String() + "," + frozen.Addr().String()
 
 	code, stdout, stderr := withoutKubernetes(t, none, "status", urls, "--member-timeout=1s", "--exit-code")
-	if code != ExitFindings || stderr != "" || !strings.HasPrefix(stdout, "etcd: Degraded. 1 of 2 voters healthy, leader cp-1; cp-2: does not respond\n") ||
+	if code != invocation.ExitFindings || stderr != "" || !strings.HasPrefix(stdout, "etcd: Degraded. 1 of 2 voters healthy, leader cp-1; cp-2: does not respond\n") ||
 		!strings.Contains(stdout, "\ncp-2 ") {
 		t.Errorf("status: %d\n%s\n%s", code, stdout, stderr)
 	}
 	// Without TLS the node's certificates are not read.
 	plain := "--endpoints=http://" + at.Addr().String() + ",http://" + frozen.Addr().String()
 	code, stdout, stderr = withoutKubernetes(t, junkPKI(t), "doctor", plain, "--member-timeout=1s")
-	if code != ExitFindings || stderr != "" || !strings.Contains(stdout, "next: read etcd's log on the member's node") || strings.Contains(stdout, "kubectl") {
+	if code != invocation.ExitFindings || stderr != "" || !strings.Contains(stdout, "next: read etcd's log on the member's node") || strings.Contains(stdout, "kubectl") {
 		t.Errorf("doctor: %d\n%s\n%s", code, stdout, stderr)
 	}
 	code, stdout, stderr = withoutKubernetes(t, none, "status", urls, "--member-timeout=1s", "-o", "json")
@@ -99,7 +101,7 @@ func TestEndpoints(t *testing.T) {
 }
 
 // junkPKI is a node's folder with files that hold no certificates.
-func junkPKI(t *testing.T) NodePKI {
+func junkPKI(t *testing.T) invocation.NodePKI {
 	t.Helper()
 	dir := t.TempDir()
 	for _, name := range []string{"ca.crt", "server.crt", "server.key"} {
@@ -107,7 +109,7 @@ func junkPKI(t *testing.T) NodePKI {
 			t.Fatal(err)
 		}
 	}
-	return NodePKI{Dir: dir}
+	return invocation.NodePKI{Dir: dir}
 }
 
 func TestEndpointsRefused(t *testing.T) {
@@ -124,7 +126,7 @@ func TestEndpointsRefused(t *testing.T) {
 		"status " + url:                           "invalid --cacert, --cert or --key", // those of the node
 	} {
 		code, stdout, stderr := withoutKubernetes(t, junkPKI(t), strings.Fields(args)...)
-		if code != ExitError || stdout != "" || !strings.HasPrefix(stderr, "error: "+want) {
+		if code != invocation.ExitError || stdout != "" || !strings.HasPrefix(stderr, "error: "+want) {
 			t.Errorf("%s: %d, %s%s\nwant %s", args, code, stdout, stderr, want)
 		}
 	}
@@ -137,7 +139,7 @@ func TestNodePKI(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		ca, cert, key := NodePKI{Dir: dir}.files()
+		ca, cert, key := invocation.NodePKI{Dir: dir}.Files()
 		got = append(got, strings.ReplaceAll(ca+" "+cert+" "+key, dir+"/", ""))
 	}
 	want := "  ,ca.crt  ,ca.crt  ,ca.crt server.crt server.key,ca.crt healthcheck-client.crt healthcheck-client.key"

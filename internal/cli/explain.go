@@ -8,18 +8,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
-
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/docs/findings"
 	"github.com/etcdmember/kubectl-etcdmember/docs/reference"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/failure"
 )
 
-func newExplainCommand(f *Factory) *cobra.Command {
+func newExplainCommand(f *invocation.Factory) *cobra.Command {
 	return &cobra.Command{
 		Use:   "explain [FINDING|REASON]",
 		Short: "Explain a finding, or the reason that a task reports",

@@ -11,7 +11,8 @@ import (
 	"google.golang.org/grpc"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/fakedb"
 )
 
@@ -43,25 +44,14 @@ func TestVerdictFollowsLongComparison(t *testing.T) {
 	pb.RegisterMaintenanceServer(g, s)
 	go func() { _ = g.Serve(at) }()
 	t.Cleanup(g.Stop)
-	var out, errOut buffer
-	f := &Factory{
+	var out, errOut clitest.Buffer
+	f := &invocation.Factory{
 		In: strings.NewReader(""), Out: &out, ErrOut: &errOut,
-		Config: genericclioptions.NewConfigFlags(true), PKI: NodePKI{Dir: t.TempDir()},
+		Config: genericclioptions.NewConfigFlags(true), PKI: invocation.NodePKI{Dir: t.TempDir()},
 		Now: func() time.Time { return time.Now().Add(time.Duration(s.snapshots.Load()) * 10 * time.Minute) },
 	}
 	Main(t.Context(), f, []string{"doctor", "--hash", "--member-timeout=1m", "--endpoints=http://" + at.Addr().String()})
 	if text := out.String(); !strings.Contains(text, "NOSPACE") || !strings.Contains(text, "Data: cp-1 was hashed up to revision 7") || s.snapshots.Load() != 1 {
 		t.Errorf("after %d snapshots, want one, and both the hash and the later alarm in\n%s%s", s.snapshots.Load(), text, errOut.String())
-	}
-}
-
-func TestReplacedMemberHasNoHash(t *testing.T) {
-	cluster := func(id string, live model.Live) []model.Cluster {
-		return []model.Cluster{{Members: []model.Member{{Name: "main-0", ID: model.Fact[string]{Value: id}, Live: model.Fact[model.Live]{Value: live}}}}}
-	}
-	later := cluster("b", model.Live{Serves: true})
-	copyHashes(cluster("a", model.Live{Hash: &model.Hash{Hash: 1}}), later)
-	if got := later[0].Members[0].Live.Value; got.Hash != nil || got.HashErr == "" {
-		t.Errorf("got %+v, want a reason instead of the former member's hash", got)
 	}
 }

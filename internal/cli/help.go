@@ -46,10 +46,6 @@ var commandGroups = []helpGroup{
 	{"Advanced", []string{"act", "adopt", "campaign", "crd"}},
 }
 
-// keptDataHelp tells the three commands apart that deal with copies of the data.
-const keptDataHelp = `Use 'snapshot' to take a backup. Use 'backup' to list and verify the backups that exist. Use 'archive'
-to list and delete the old volumes that tasks have kept.`
-
 // commonFlags lists the most frequently needed flags of the commands that have many flags. 'plan COMMAND' uses the same list as COMMAND.
 var commonFlags = map[string][]string{
 	"status":        {"all-namespaces", "live", "watch", "output"},

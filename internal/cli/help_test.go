@@ -7,13 +7,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 )
 
 // eachCommand calls visit for a command and all below it.
@@ -27,7 +29,7 @@ func eachCommand(cmd *cobra.Command, visit func(*cobra.Command)) {
 // TestHelpLayout checks the help of every command, on narrow and wide terminals. Only commands and single long words may
 // be wider than the terminal.
 func TestHelpLayout(t *testing.T) {
-	f, _, _ := testFactory("")
+	f, _, _ := clitest.NewFactory("")
 	eachCommand(NewRootCommand(f), func(cmd *cobra.Command) {
 		for _, size := range [][2]int{{60, 0}, {80, 0}, {80, 24}, {120, 0}, {120, 40}} {
 			width, text := size[0], fitHelp(cmd, size[0], size[1])
@@ -53,7 +55,7 @@ func TestHelpLayout(t *testing.T) {
 }
 
 func TestHelpInPipeHasAllExplanations(t *testing.T) {
-	f, _, _ := testFactory("")
+	f, _, _ := clitest.NewFactory("")
 	oneLine := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	eachCommand(NewRootCommand(f), func(cmd *cobra.Command) {
 		text := oneLine(helpFor(cmd, &bytes.Buffer{}))
@@ -66,7 +68,7 @@ func TestHelpInPipeHasAllExplanations(t *testing.T) {
 }
 
 func TestHelpScreens(t *testing.T) {
-	f, _, _ := testFactory("")
+	f, _, _ := clitest.NewFactory("")
 	root := NewRootCommand(f)
 	roll, _, _ := root.Find([]string{"roll-volumes"})
 	checkGolden(t, "testdata/help/main-80.txt", fitHelp(root, 80, 24))
@@ -83,16 +85,16 @@ func TestHelpPages(t *testing.T) {
 		"roll-volumes --help": {`(?s)Common flags:\s+--storage-class.*RetainVolume`, `Store|KeepAside|VolumeSnapshot`},
 		"report --help":       {`--to FILE`, `-o, `},
 	} {
-		f, stdout, stderr := testFactory("")
+		f, stdout, stderr := clitest.NewFactory("")
 		code := Main(t.Context(), f, strings.Fields(args))
-		if code != ExitOK || !regexp.MustCompile(want.has).Match(stdout.Bytes()) || regexp.MustCompile(want.lacks).Match(stdout.Bytes()) {
+		if code != invocation.ExitOK || !regexp.MustCompile(want.has).Match(stdout.Bytes()) || regexp.MustCompile(want.lacks).Match(stdout.Bytes()) {
 			t.Errorf("%s: exit code %d, want %s without %s:\n%s%s", args, code, want.has, want.lacks, stdout, stderr)
 		}
 	}
 }
 
 func TestHelpCommonFlags(t *testing.T) {
-	f, _, _ := testFactory("")
+	f, _, _ := clitest.NewFactory("")
 	root := NewRootCommand(f)
 	for command, flags := range commonFlags {
 		cmd, _, err := root.Find([]string{command})
@@ -113,34 +115,18 @@ func TestFenced(t *testing.T) {
 		"main-1": "false", "main-1 --fenced": "true", "main-1 --fenced=false": "false", "main-1 --fenced=main-1": "true", "main-1 --fenced main-1": "true",
 		"main main-1 --fenced=main-1": "true", "main-1 --fenced=main-2": "--fenced=main-2 is not the member to replace, main-1",
 	} {
-		kind, cmd := newReplaceType(), &cobra.Command{}
-		kind.add(cmd, nil)
+		kind, cmd := taskcmd.NewReplaceType(), &cobra.Command{}
+		kind.Add(cmd, nil)
 		if err := cmd.ParseFlags(strings.Fields(args)); err != nil {
 			t.Fatal(err)
 		}
-		config, err := kind.config(cmd.Flags())
+		config, err := kind.Config(cmd.Flags())
 		got := fmt.Sprint(err)
 		if err == nil {
 			got = fmt.Sprint(ptr.Deref(config.Replace.Fenced, false))
 		}
 		if got != want {
 			t.Errorf("%s: %s, want %s", args, got, want)
-		}
-	}
-}
-
-// TestCRDWaitFlags: --timeout=0 sets no limit as everywhere, except in the spelling that earlier releases had for not waiting.
-func TestCRDWaitFlags(t *testing.T) {
-	for args, want := range map[string]struct{ waits, warns bool }{
-		"": {true, false}, "--wait=false": {false, false}, "--wait --timeout=0": {true, false}, "--timeout=0": {false, true},
-	} {
-		var stderr bytes.Buffer
-		cmd, waits, timeout := &cobra.Command{Run: func(*cobra.Command, []string) {}}, false, time.Duration(0)
-		addCRDWaitFlags(cmd, &waits, &timeout, time.Minute, "")
-		cmd.SetErr(&stderr)
-		cmd.SetArgs(append([]string{}, strings.Fields(args)...))
-		if err := cmd.Execute(); err != nil || waits != want.waits || strings.Contains(stderr.String(), "deprecated") != want.warns {
-			t.Errorf("%q: waits %t, %v, %s", args, waits, err, &stderr)
 		}
 	}
 }

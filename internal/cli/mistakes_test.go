@@ -9,14 +9,17 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
-
 	"github.com/google/go-cmp/cmp"
 	"github.com/spf13/pflag"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
 	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
+	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
@@ -90,7 +93,7 @@ func TestMistakes(t *testing.T) {
 			got.WriteString(line + "\n")
 		}
 		if command, is := strings.CutPrefix(line, "$ "); is {
-			var stdout, stderr buffer
+			var stdout, stderr clitest.Buffer
 			code := plugin(t.Context(), kubeconfig, &stdout, &stderr, strings.Fields(command)...)
 			fmt.Fprintf(&got, "%s%s%s[exit code %d]\n\n", line, &stdout, &stderr, code)
 			checkSuggestions(t, command, stderr.String())
@@ -130,18 +133,18 @@ func TestDeniedLookupsAreSilent(t *testing.T) {
 	for _, list := range []string{"namespaces", "statefulsets in all namespaces", "etcdmembers in all namespaces"} {
 		s.Refuse(list, http.StatusForbidden)
 	}
-	var stdout, stderr buffer
+	var stdout, stderr clitest.Buffer
 	code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "status", "plain", "-n", "prdo")
 	const want = "error: no etcd cluster plain in namespace prdo\nTo list the clusters in all namespaces:\n  kubectl etcdmember clusters -A\n"
-	if code != ExitError || stderr.String() != want {
+	if code != invocation.ExitError || stderr.String() != want {
 		t.Errorf("got exit code %d and %q, want %q", code, &stderr, want)
 	}
 }
 
 func TestCorrectCommandLooksNothingUp(t *testing.T) {
 	s := startMistakesServer(t, 3)
-	var stdout, stderr buffer
-	if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "status", "plain", "-n", "prod"); code != ExitOK {
+	var stdout, stderr clitest.Buffer
+	if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "status", "plain", "-n", "prod"); code != invocation.ExitOK {
 		t.Fatalf("exit code %d: %s", code, &stderr)
 	}
 	for _, request := range s.Requests() {
@@ -161,11 +164,11 @@ func TestRefusalPointsOutMistypedFlag(t *testing.T) {
 		{"--size 25", "TooSmall", "A size without a unit is a number of bytes. Did you mean 25Gi?" + command + "--size 25Gi\n"},
 		{"--size 25M", "TooSmall", ""},
 	} {
-		f, _, stderr := testFactory(kubeconfig)
-		f.guide = guideFor(f, NewRootCommand(f), strings.Fields("roll-volumes plain -n prod "+tc.flags))
+		f, _, stderr := clitest.NewFactory(kubeconfig)
+		f.Guide = guideFor(f, NewRootCommand(f), strings.Fields("roll-volumes plain -n prod "+tc.flags))
 		var p document.TaskPlan
 		p.End.Kind, p.End.Reason = string(decision.KindRefuse), tc.reason
-		if f.suggestForRefusal(p); stderr.String() != tc.want {
+		if f.SuggestForRefusal(p); stderr.String() != tc.want {
 			t.Errorf("%s: got %q, want %q", tc.flags, stderr, tc.want)
 		}
 	}
@@ -174,29 +177,29 @@ func TestRefusalPointsOutMistypedFlag(t *testing.T) {
 func TestReplaceSuggestsOnlyTheOneBrokenMember(t *testing.T) {
 	const doctor = "\n  kubectl etcdmember doctor plain -n prod\n"
 	for _, tc := range []struct {
-		kind    *taskType
+		kind    *taskcmd.Type
 		serving int
 		want    string
 	}{
-		{newReplaceType(), 3, "All members are healthy. To check the cluster for other problems:" + doctor},
-		{newReplaceType(), 2, "plain-2 is unhealthy. To see why:" + doctor + "To replace plain-2:\n  kubectl etcdmember replace plain-2 -n prod\n"},
-		{newReplaceType(), 1, findBrokenMember + doctor},
-		{newRemoveMemberType(), 2, findBrokenMember + doctor},
+		{taskcmd.NewReplaceType(), 3, "All members are healthy. To check the cluster for other problems:" + doctor},
+		{taskcmd.NewReplaceType(), 2, "plain-2 is unhealthy. To see why:" + doctor + "To replace plain-2:\n  kubectl etcdmember replace plain-2 -n prod\n"},
+		{taskcmd.NewReplaceType(), 1, sharedflags.FindBrokenMember + doctor},
+		{taskcmd.NewRemoveMemberType(), 2, sharedflags.FindBrokenMember + doctor},
 	} {
-		f, _, _ := testFactory(startMistakesServer(t, tc.serving).Kubeconfig(t))
+		f, _, _ := clitest.NewFactory(startMistakesServer(t, tc.serving).Kubeconfig(t))
 		*f.Config.Namespace = "prod"
-		o := newTaskOptions(f, tc.kind)
-		o.flags, o.allPods = pflag.NewFlagSet("", pflag.ContinueOnError), true
-		if err := o.readOptions.complete([]string{"plain"}); err != nil {
+		o := taskcmd.NewOptions(f, tc.kind)
+		o.Flags, o.AllPods = pflag.NewFlagSet("", pflag.ContinueOnError), true
+		if err := o.Reader.Complete([]string{"plain"}); err != nil {
 			t.Fatal(err)
 		}
-		c, err := o.cluster(t.Context())
+		c, err := o.Cluster(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
-		guide := guideFor(f, NewRootCommand(f), strings.Fields(tc.kind.typ.Command()+" plain -n prod --yes"))()
-		if got := suggest.Format(guide.ForError(o.suggestMember(c, planner.MissingMember(c, tc.kind.typ)))); got != tc.want {
-			t.Errorf("%s with %d serving members: got %q, want %q", tc.kind.typ, tc.serving, got, tc.want)
+		guide := guideFor(f, NewRootCommand(f), strings.Fields(tc.kind.Task.Command()+" plain -n prod --yes"))()
+		if got := suggest.Format(guide.ForError(o.SuggestMember(c, planner.MissingMember(c, tc.kind.Task)))); got != tc.want {
+			t.Errorf("%s with %d serving members: got %q, want %q", tc.kind.Task, tc.serving, got, tc.want)
 		}
 	}
 }

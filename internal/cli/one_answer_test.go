@@ -21,7 +21,9 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli/collect"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/source"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
@@ -29,8 +31,8 @@ import (
 // given runs the plugin with a standard input.
 func given(t *testing.T, stdin string, args ...string) ran {
 	t.Helper()
-	var out, errOut buffer
-	f := &Factory{
+	var out, errOut clitest.Buffer
+	f := &invocation.Factory{
 		In: strings.NewReader(stdin), Out: &out, ErrOut: &errOut,
 		Config: genericclioptions.NewConfigFlags(true), Now: time.Now,
 	}

@@ -12,6 +12,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/test/lab/pki"
 	"github.com/etcdmember/kubectl-etcdmember/test/seeds"
 )
@@ -164,7 +165,7 @@ func TestExpiredOnTheNode(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	node := NodePKI{Dir: t.TempDir()}
+	node := invocation.NodePKI{Dir: t.TempDir()}
 	for name, pem := range map[string][]byte{"ca.crt": ca.Cert, "server.crt": old.Cert, "server.key": old.Key, "peer.crt": old.Cert} {
 		if err := os.WriteFile(filepath.Join(node.Dir, name), pem, 0o600); err != nil {
 			t.Fatal(err)

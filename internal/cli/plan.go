@@ -1,20 +1,18 @@
 package cli
 
 import (
-	"context"
-	"fmt"
-
 	"github.com/spf13/cobra"
-	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/api/task"
-	"github.com/etcdmember/kubectl-etcdmember/internal/roll/decision"
-	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
-	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/campaigncmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/printing"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/restorecmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 )
 
-func newPlanCommand(f *Factory) *cobra.Command {
+func newPlanCommand(f *invocation.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "plan",
 		Short: "Show what a task would do, without changing etcd",
@@ -47,90 +45,47 @@ Exit codes:
   # Save a plan, and later run exactly that plan
   kubectl etcdmember plan roll-pods main -o yaml > plan.yaml
   kubectl etcdmember roll-pods --plan plan.yaml`,
-		Args: knownCommand,
+		Args: sharedflags.KnownCommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	for _, kind := range taskTypes() {
 		cmd.AddCommand(newPlanTypeCommand(f, kind))
 	}
-	cmd.AddCommand(newRestoreCommand(f, true))
+	cmd.AddCommand(restorecmd.NewCommand(f, true))
 	return cmd
 }
 
-func newPlanTypeCommand(f *Factory, kind *taskType) *cobra.Command {
-	o := newTaskOptions(f, kind)
-	output, fleet := outputFlags{}, campaignPlanner{taskOptions: &o}
+func newPlanTypeCommand(f *invocation.Factory, kind *taskcmd.Type) *cobra.Command {
+	o := taskcmd.NewOptions(f, kind)
+	output, fleet := printing.Flags{}, campaigncmd.Planner{Options: &o}
 	cmd := &cobra.Command{
-		Use:     o.use(kind.typ.Command()),
-		Short:   "Plan: " + kind.short,
-		Long:    "Show what '" + kind.typ.Command() + "' would do, without changing anything. See 'kubectl etcdmember plan --help'.\n\n" + kind.long,
-		Example: "  " + kind.planSample,
+		Use:     o.Use(kind.Task.Command()),
+		Short:   "Plan: " + kind.Short,
+		Long:    "Show what '" + kind.Task.Command() + "' would do, without changing anything. See 'kubectl etcdmember plan --help'.\n\n" + kind.Long,
+		Example: "  " + kind.PlanSample,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			document, err := output.printer(false)
+			document, err := output.Printer(false)
 			if err != nil {
 				return err
 			}
-			if wanted, err := fleet.isRequested(); err != nil {
+			if wanted, err := fleet.IsRequested(); err != nil {
 				return err
 			} else if wanted {
-				if err := o.rejectLocalFlags("is for one cluster, and not for a campaign"); err != nil {
+				if err := o.RejectLocalFlags("is for one cluster, and not for a campaign"); err != nil {
 					return err
 				}
-				return fleet.show(cmd.Context(), args, &output, document)
+				return fleet.Show(cmd.Context(), args, &output, document)
 			}
-			if err := o.complete(args); err != nil {
+			if err := o.Complete(args); err != nil {
 				return err
 			}
-			return o.show(cmd.Context(), &output, document)
+			return o.Show(cmd.Context(), &output, document)
 		},
 	}
-	o.addFlags(cmd)
-	output.add(cmd)
-	if kind.typ.Has(task.Maintains) {
-		fleet.addFlags(cmd)
+	o.AddFlags(cmd)
+	output.Add(cmd)
+	if kind.Task.Has(task.Maintains) {
+		fleet.AddFlags(cmd)
 	}
 	return cmd
-}
-
-// show prints the plan of a new task.
-func (o *taskOptions) show(ctx context.Context, output *outputFlags, document printers.ResourcePrinter) error {
-	o.planner.Predict = true
-	p, err := o.plan(ctx)
-	if err != nil {
-		return withOutcome(o.Out, output.format, outcomeOf(err), err)
-	}
-	warnOfMissingGrants(o.Factory, o.missingGrants)
-	notAfter, err := parseNotAfter(o.notAfter, o.serverNow())
-	if err != nil {
-		return err
-	}
-	planner.SetNotAfter(p.Task, notAfter)
-	switch {
-	case document != nil:
-		object, err := printer.Object(p)
-		if err != nil {
-			return err
-		}
-		err = printDocument(document, object, o.Out)
-		if err != nil {
-			return err
-		}
-	case output.is("name"):
-		fmt.Fprintln(o.Out, screen.Sanitize(o.found[0].key.Resource()))
-	default:
-		if err := o.writePlan(o.Out, p, output.is("wide") || !screen.IsTerminal(o.Out)); err != nil {
-			return err
-		}
-	}
-	switch decision.Kind(p.End.Kind) {
-	case decision.KindRefuse:
-		if document == nil && !output.is("name") {
-			return &CodeError{Code: ExitRefused} // WritePlan has printed the reason
-		}
-		return planner.Refusal(p)
-	case decision.KindWait:
-		return &CodeError{Code: ExitFindings}
-	default:
-		return nil
-	}
 }

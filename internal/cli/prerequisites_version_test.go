@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
@@ -21,11 +23,11 @@ func TestOldControllerIsRefused(t *testing.T) {
 		args      string
 		isRefused bool
 	}{{8, "restore main --yes", true}, {9, "restore main --yes", false}, {8, "rollout abort main --yes", false}} {
-		var stdout, stderr buffer
+		var stdout, stderr clitest.Buffer
 		s := listserver.Start(t, fmt.Sprintf(objects, c.schema))
 		code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, strings.Fields(c.args+" -n ns")...)
 		namesUpgrade := strings.Contains(stderr.String(), "Upgrade the controller with 'kubectl etcdmember install")
-		if namesUpgrade != c.isRefused || (c.isRefused && code != ExitRefused) {
+		if namesUpgrade != c.isRefused || (c.isRefused && code != invocation.ExitRefused) {
 			t.Errorf("%+v: got exit code %d and %s", c, code, &stderr)
 		}
 	}

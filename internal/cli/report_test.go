@@ -20,11 +20,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health"
 	"github.com/etcdmember/kubectl-etcdmember/internal/inspect/report"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
@@ -167,13 +169,13 @@ func TestReportOfServer(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := listserver.Start(t, anEtcd+etcdsSet()+aRunningPod+anEvent+otherEvent)
+			s := listserver.Start(t, clitest.AnEtcd+clitest.EtcdsSet()+aRunningPod+anEvent+otherEvent)
 			s.Log = "{\"level\":\"info\",\"msg\":\"published local member\",\"password\":\"hunter2\"}\nserving hunter2\n"
 			if tc.refused != "" {
 				s.Refuse(tc.refused, http.StatusForbidden)
 			}
 			to := filepath.Join(t.TempDir(), "r.tar.gz")
-			var stdout, stderr buffer
+			var stdout, stderr clitest.Buffer
 			code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, append([]string{"report", "main", "-o", to}, strings.Fields(tc.args)...)...)
 			if code != tc.code || !strings.Contains(stderr.String(), tc.stderr) {
 				t.Fatalf("exit code %d, stdout %q, stderr %q, want %d and %q", code, &stdout, &stderr, tc.code, tc.stderr)
@@ -205,13 +207,13 @@ func TestReportOfServer(t *testing.T) {
 
 // TestReportInterrupted: what was read until then is saved.
 func TestReportInterrupted(t *testing.T) {
-	s := listserver.Start(t, anEtcd+etcdsSet()+aRunningPod)
+	s := listserver.Start(t, clitest.AnEtcd+clitest.EtcdsSet()+aRunningPod)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	s.Before("log", cancel)
 	to := filepath.Join(t.TempDir(), "r.tar.gz")
-	var stdout, stderr buffer
-	if code := plugin(ctx, s.Kubeconfig(t), &stdout, &stderr, "report", "main", "-o", to); code != ExitInterrupted {
+	var stdout, stderr clitest.Buffer
+	if code := plugin(ctx, s.Kubeconfig(t), &stdout, &stderr, "report", "main", "-o", to); code != invocation.ExitInterrupted {
 		t.Fatalf("exit code %d, stderr %s", code, &stderr)
 	}
 	if readme := unpack(t, readFile(t, to))["README.txt"]; !strings.Contains(readme, "the command was interrupted") {

@@ -11,6 +11,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"go.uber.org/zap"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/rescuecmd"
 )
 
 // onlyALog is a data directory whose database is gone. test/e2e/process has those that etcd has written.
@@ -86,9 +88,9 @@ func TestRescueCommands(t *testing.T) {
 }
 
 func TestRescuePrintsUnknownLossesBesideKnownOnes(t *testing.T) {
-	report := &dataReport{Recovery: &recovery{Losses: []string{"A known loss."}, Unchecked: []string{"A possible loss."}}}
+	report := &rescuecmd.DataReport{Recovery: &rescuecmd.Recovery{Losses: []string{"A known loss."}, Unchecked: []string{"A possible loss."}}}
 	var out strings.Builder
-	report.writePlan(&out)
+	report.WritePlan(&out)
 	if want := "Lost:    A known loss.\nUnknown: A possible loss.\n"; !strings.HasSuffix(out.String(), want) {
 		t.Errorf("got %q, want it to end with %q", out.String(), want)
 	}

@@ -12,22 +12,34 @@ import (
 	"k8s.io/klog/v2"
 	"k8s.io/utils/ptr"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/actioncmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/archivecmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/backupcmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/campaigncmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/installcmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/reading"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/reportcmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/rescuecmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/restorecmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/sharedflags"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 )
 
 // NewRootCommand returns the plugin's command.
-func NewRootCommand(f *Factory) *cobra.Command {
+func NewRootCommand(f *invocation.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "kubectl-etcdmember",
 		Short: "Inspect and operate the members of etcd clusters",
 		Long: `Inspect and operate the etcd clusters in a Kubernetes cluster.
 
-` + keptDataHelp,
+` + sharedflags.KeptDataHelp,
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl etcdmember"},
 		SilenceUsage:  true,
 		SilenceErrors: true,
-		Args:          knownCommand,
+		Args:          sharedflags.KnownCommand,
 		PersistentPreRun: func(*cobra.Command, []string) {
 			// Only warn about a negative timeout, because kubectl accepts the value and scripts may rely on that.
 			if t := f.Config.Timeout; t != nil && strings.HasPrefix(*t, "-") {
@@ -51,38 +63,38 @@ func NewRootCommand(f *Factory) *cobra.Command {
 		}
 		return suggest.Usage(err)
 	})
-	f.defaultKubeconfig = ptr.Deref(f.Config.KubeConfig, "")
+	f.DefaultKubeconfig = ptr.Deref(f.Config.KubeConfig, "")
 	f.Config.AddFlags(cmd.PersistentFlags())
-	completeConfigFlags(cmd, f)
+	reading.CompleteConfigFlags(cmd, f)
 	logging := flagSet()
 	cmd.PersistentFlags().AddFlagSet(logging)
 
 	cmd.AddCommand(
-		newStatusCommand(f),
-		newClustersCommand(f),
-		newDescribeCommand(f),
-		newTimelineCommand(f),
-		newDoctorCommand(f),
+		reportcmd.NewStatusCommand(f),
+		reportcmd.NewClustersCommand(f),
+		reportcmd.NewDescribeCommand(f),
+		reportcmd.NewTimelineCommand(f),
+		reportcmd.NewDoctorCommand(f),
 		newExplainCommand(f),
-		newReportCommand(f),
+		reportcmd.NewReportCommand(f),
 		newPlanCommand(f),
-		newActCommand(f),
-		newRolloutCommand(f),
-		newCampaignCommand(f, taskTypes()),
-		newInstallCommand(f),
-		newUninstallCommand(f),
-		newCRDCommand(f),
-		newAdoptCommand(f),
+		actioncmd.NewCommand(f),
+		taskcmd.NewRolloutCommand(f),
+		campaigncmd.NewCommand(f, taskTypes()),
+		installcmd.NewInstallCommand(f),
+		installcmd.NewUninstallCommand(f),
+		installcmd.NewCRDCommand(f),
+		installcmd.NewAdoptCommand(f),
 		newVersionCommand(f),
 	)
 	for _, kind := range taskTypes() {
-		cmd.AddCommand(newTaskCommand(f, kind))
+		cmd.AddCommand(taskcmd.NewCommand(f, kind))
 	}
-	cmd.AddCommand(newRestoreCommand(f, false), newSnapshotCommand(f), newBackupCommand(f), newRescueCommand(f))
+	cmd.AddCommand(restorecmd.NewCommand(f, false), backupcmd.NewSnapshotCommand(f), backupcmd.NewBackupCommand(f), rescuecmd.NewCommand(f))
 	cmd.CompletionOptions.DisableDefaultCmd = true
 	cmd.AddCommand(newCompletionCommand(f), newOptionsCommand())
 	setHelp(cmd)
-	returnCodes(cmd)
+	invocation.ReturnCodes(cmd)
 	markUsageErrors(cmd)
 	return cmd
 }
@@ -110,35 +122,35 @@ func (verbosity) Set(s string) error {
 }
 
 // Main runs the plugin and returns its exit code.
-func Main(ctx context.Context, f *Factory, args []string) int {
+func Main(ctx context.Context, f *invocation.Factory, args []string) int {
 	// Some of kubectl's printers ignore write errors. On a full disk the command would seem to succeed.
 	out := &stickyWriter{Writer: f.Out}
 	if !screen.IsTerminal(f.Out) && screen.Fitted(f.Out) == nil {
 		f.Out = out
 	}
 	f.Out, f.ErrOut = screen.Fit(f.Out), screen.Fit(f.ErrOut)
-	f.missing = &missingPermissions{}
+	f.Missing = &invocation.MissingPermissions{}
 	cmd := NewRootCommand(f)
 	cmd.SetArgs(args)
-	f.guide = guideFor(f, cmd, args)
+	f.Guide = guideFor(f, cmd, args)
 	ran, err := cmd.ExecuteContextC(ctx)
 	if err == nil && out.err != nil {
 		err = fmt.Errorf("can't write the output: %w", out.err)
 	}
 	if err != nil && ctx.Err() != nil && errors.Is(err, context.Canceled) {
-		return ExitInterrupted
+		return invocation.ExitInterrupted
 	}
-	var e *CodeError
+	var e *invocation.CodeError
 	if err != nil && !(errors.As(err, &e) && e.Err == nil) {
-		fmt.Fprintf(f.ErrOut, "error: %s\n", screen.SanitizeMultiline(f.route().Message(err.Error())))
-		f.printHints(func(g suggest.Guide) []suggest.Hint { return g.ForError(err) })
+		fmt.Fprintf(f.ErrOut, "error: %s\n", screen.SanitizeMultiline(f.Route().Message(err.Error())))
+		f.PrintHints(func(g suggest.Guide) []suggest.Hint { return g.ForError(err) })
 	}
-	if !f.missing.hasOtherContexts.Load() {
-		f.noteDenial(err)
+	if !f.Missing.HasOtherContexts.Load() {
+		f.NoteDenial(err)
 	}
 	hasAllNamespaces, _ := ran.Flags().GetBool("all-namespaces") // Not every command has the flag.
-	f.missing.print(f.ErrOut, hasAllNamespaces)
-	return exitCode(err)
+	f.Missing.Print(f.ErrOut, hasAllNamespaces)
+	return invocation.ExitCode(err)
 }
 
 // stickyWriter keeps the first write error.
@@ -153,4 +165,11 @@ func (w *stickyWriter) Write(p []byte) (int, error) {
 		w.err = err
 	}
 	return n, err
+}
+
+// taskTypes returns the types that have commands, each with its own flag values.
+func taskTypes() []*taskcmd.Type {
+	return []*taskcmd.Type{
+		taskcmd.NewRollPodsType(), taskcmd.NewRollVolumesType(), taskcmd.NewUpgradeType(), taskcmd.NewDefragType(), taskcmd.NewMoveLeaderType(), taskcmd.NewReplaceType(), taskcmd.NewRemoveMemberType(), archivecmd.NewType(),
+	}
 }

@@ -18,37 +18,38 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/document"
 )
 
 func TestRouteHasNoSecret(t *testing.T) {
-	f := NewFactory()
+	f := invocation.NewFactory()
 	if err := NewRootCommand(f).ParseFlags([]string{"--context=my seed", "--server=https://me:se/cret@api.example", "--token=secret"}); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := f.route().Kubectl, " --context 'my seed' --server https://api.example --token TOKEN"; got != want {
+	if got, want := f.Route().Kubectl, " --context 'my seed' --server https://api.example --token TOKEN"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
 func TestRouteRepeatsImpersonation(t *testing.T) {
-	f := NewFactory()
+	f := invocation.NewFactory()
 	if err := NewRootCommand(f).ParseFlags([]string{"--as=eve", "--as-uid=7", "--as-group=system:masters", "--as-group=on call"}); err != nil {
 		t.Fatal(err)
 	}
 	const want = "kubectl --as eve --as-uid 7 --as-group system:masters --as-group 'on call' get pv"
-	if got := f.route().Message("kubectl get pv"); got != want {
+	if got := f.Route().Message("kubectl get pv"); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
 func TestCampaignNamesEachContext(t *testing.T) {
-	f := NewFactory()
+	f := invocation.NewFactory()
 	*f.Config.KubeConfig, *f.Config.Context = "seeds", "current"
 	var r document.CampaignResult
 	r.Clusters = slices.Grow(r.Clusters, 1)[:1]
 	r.Clusters[0].Context, r.Clusters[0].Message = "seed-2", "see 'kubectl get pv'"
-	if got, want := f.routedResult(r).Clusters[0].Message, "see 'kubectl --kubeconfig seeds --context seed-2 get pv'"; got != want {
+	if got, want := f.RoutedResult(r).Clusters[0].Message, "see 'kubectl --kubeconfig seeds --context seed-2 get pv'"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -70,7 +71,7 @@ func parseCommand(text string) error {
 	for _, w := range call.Args[2:] {
 		words = append(words, text[w.Pos().Offset():w.End().Offset()])
 	}
-	cmd, args, err := NewRootCommand(NewFactory()).Find(words)
+	cmd, args, err := NewRootCommand(invocation.NewFactory()).Find(words)
 	if err != nil || (cmd.HasSubCommands() && slices.Index(args, unknownWord) == 0) {
 		return err
 	}

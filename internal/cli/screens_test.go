@@ -11,6 +11,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 )
 
@@ -20,7 +21,7 @@ func onScreen(t *testing.T, width int, args ...string) string {
 	flags, page := genericclioptions.NewConfigFlags(true), screen.NewBuffer(width)
 	*flags.KubeConfig = filepath.Join(t.TempDir(), "none")
 	streams := genericiooptions.IOStreams{In: strings.NewReader(""), Out: page, ErrOut: page}
-	Main(t.Context(), &Factory{IOStreams: streams, Config: flags, Now: time.Now}, args)
+	Main(t.Context(), &invocation.Factory{IOStreams: streams, Config: flags, Now: time.Now}, args)
 	return page.String()
 }
 

@@ -12,11 +12,13 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/santhosh-tekuri/jsonschema/v6"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 )
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
-		"kubectl-etcdmember": func() { os.Exit(Main(context.Background(), NewFactory(), os.Args[1:])) },
+		"kubectl-etcdmember": func() { os.Exit(Main(context.Background(), invocation.NewFactory(), os.Args[1:])) },
 	})
 }
 

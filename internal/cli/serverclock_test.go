@@ -8,35 +8,10 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
-
-// TestNotAfterByTheServersClock: the controller rejects what has expired by its own clock, whatever time it is on a laptop.
-func TestNotAfterByTheServersClock(t *testing.T) {
-	s := listserver.Start(t, "")
-	for _, wrong := range []time.Duration{-time.Hour, 0, time.Hour} {
-		f, _, _ := testFactory(s.Kubeconfig(t))
-		f.Now = func() time.Time { return time.Now().Add(wrong) }
-		client, err := f.Dynamic()
-		if err != nil {
-			t.Fatal(err)
-		}
-		// What it answers does not matter: a refusal is dated, too.
-		_, _ = client.Resource(v1alpha1.EtcdMemberTaskResource).Namespace("ns").List(t.Context(), metav1.ListOptions{})
-		for flag, want := range map[string]time.Duration{"": defaultNotAfter, "5m": 5 * time.Minute} {
-			o := &taskCommand{taskOptions: newTaskOptions(f, newRollPodsType())}
-			o.notAfter = flag
-			task := followed()
-			if err := o.setNotAfter(task); err != nil {
-				t.Fatal(err)
-			}
-			if in := time.Until(task.Spec.NotAfter.Time); in > want || in < want-time.Minute {
-				t.Errorf("our clock is wrong by %s, --not-after=%s: the task may be begun for %s, want %s", wrong, flag, in, want)
-			}
-		}
-	}
-}
 
 // TestFreshByTheServersClock: whether a member publishes is judged by the API server's clock, whatever time it is on a laptop.
 func TestFreshByTheServersClock(t *testing.T) {
@@ -48,11 +23,11 @@ func TestFreshByTheServersClock(t *testing.T) {
 {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: etcdmember-main-0, namespace: ns, labels: {app.kubernetes.io/component: etcd-member-heartbeat}},
  spec: {holderIdentity: main-0, leaseDurationSeconds: 60, renewTime: %[1]q}}
 ---
-`, now)+aSet)
+`, now)+clitest.ASet)
 	for _, wrong := range []time.Duration{-time.Hour, 0, time.Hour} {
-		f, stdout, stderr := testFactory(s.Kubeconfig(t))
+		f, stdout, stderr := clitest.NewFactory(s.Kubeconfig(t))
 		f.Now = func() time.Time { return time.Now().Add(wrong) }
-		if code := Main(t.Context(), f, []string{"status", "main"}); code != ExitOK || !strings.HasPrefix(stdout.String(), "sts/main: Healthy") {
+		if code := Main(t.Context(), f, []string{"status", "main"}); code != invocation.ExitOK || !strings.HasPrefix(stdout.String(), "sts/main: Healthy") {
 			t.Errorf("our clock is wrong by %s: exit code %d\n%s%s", wrong, code, stdout, stderr)
 		}
 	}

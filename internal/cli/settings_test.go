@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
 )
 
@@ -28,7 +30,7 @@ func TestDoctorTakesLastDataDir(t *testing.T) {
 		"--data-dir=/var/lib/etcd, --data-dir=/var/run/etcd": false,
 	} {
 		got := here(t, "doctor", "-f", fileWith(t, strings.ReplaceAll(string(readFile(t, claimAtVarRun)), "--data-dir=/var/run/etcd", flags)))
-		if strings.Contains(got.stdout, "DataWithoutClaim") != lost || (got.code == ExitFindings) != lost {
+		if strings.Contains(got.stdout, "DataWithoutClaim") != lost || (got.code == invocation.ExitFindings) != lost {
 			t.Errorf("%s: want data lost with the pod: %t; got exit code %d:\n%s", flags, lost, got.code, got.stdout)
 		}
 	}
@@ -42,7 +44,7 @@ func TestFilesFromWindows(t *testing.T) {
 		if user, err := etcd.ReadUser("root", fileWith(t, encode("secret\r\n")), os.Getenv); err != nil || user.Password != "secret" {
 			t.Errorf("%s: password %q, %v", name, user.Password, err)
 		}
-		if plan, err := readInput(t.Context(), NewFactory(), fileWith(t, encode("kind: A\r\n"))); err != nil || string(plan) != "kind: A\n" {
+		if plan, err := taskcmd.ReadInput(t.Context(), invocation.NewFactory(), fileWith(t, encode("kind: A\r\n"))); err != nil || string(plan) != "kind: A\n" {
 			t.Errorf("%s: plan %q, %v", name, plan, err)
 		}
 		for format, template := range map[string]string{"go-template-file=": `{{"a=b"}}`, "jsonpath-file=": `{"a=b"}`} {

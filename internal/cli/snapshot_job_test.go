@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/test/s3server"
 )
 
@@ -22,16 +22,16 @@ func TestSnapshotClaimFlags(t *testing.T) {
 		{"--to main.db --keep 3", "--keep works only with --to pvc/NAME"},
 		{"--to main.db --schedule @daily", "--schedule works only with --to pvc/NAME"},
 	} {
-		code, stdout, stderr := withoutKubernetes(t, NodePKI{}, append([]string{"snapshot", "main"}, strings.Fields(c.args)...)...)
-		if code != ExitError || stdout != "" || !strings.Contains(stderr, c.words) {
+		code, stdout, stderr := withoutKubernetes(t, invocation.NodePKI{}, append([]string{"snapshot", "main"}, strings.Fields(c.args)...)...)
+		if code != invocation.ExitError || stdout != "" || !strings.Contains(stderr, c.words) {
 			t.Errorf("%s: code %d, %s%s", c.args, code, stdout, stderr)
 		}
 	}
 }
 
 func TestScheduleWithoutDate(t *testing.T) {
-	code, _, stderr := withoutKubernetes(t, NodePKI{}, "snapshot", "main", "--to=pvc/backups", "--schedule=0 0 30 2 *")
-	if code != ExitError || !strings.Contains(stderr, "does not match any date") {
+	code, _, stderr := withoutKubernetes(t, invocation.NodePKI{}, "snapshot", "main", "--to=pvc/backups", "--schedule=0 0 30 2 *")
+	if code != invocation.ExitError || !strings.Contains(stderr, "does not match any date") {
 		t.Errorf("code %d, %s", code, stderr)
 	}
 }
@@ -57,56 +57,9 @@ func TestLocationFlags(t *testing.T) {
 		{"backup list", "the location of the snapshots is unknown. Set --from"},
 		{"backup verify --from s3://backups", "name a cluster, or a file"},
 	} {
-		code, stdout, stderr := withoutKubernetes(t, NodePKI{}, strings.Fields(c.args)...)
-		if code != ExitError || stdout != "" || !strings.Contains(stderr, c.words) || strings.Contains(stderr, "hush") {
+		code, stdout, stderr := withoutKubernetes(t, invocation.NodePKI{}, strings.Fields(c.args)...)
+		if code != invocation.ExitError || stdout != "" || !strings.Contains(stderr, c.words) || strings.Contains(stderr, "hush") {
 			t.Errorf("%s: code %d, %s%s", c.args, code, stdout, stderr)
 		}
-	}
-}
-
-// TestRestoreFrom reads --from.
-func TestRestoreFrom(t *testing.T) {
-	for from, want := range map[string]v1alpha1.Restore{
-		"auto":                {Source: v1alpha1.RestoreFromSurvivor, CompareBackup: new(true)},
-		"member=main-1":       {Source: v1alpha1.RestoreFromSurvivor, Member: "main-1"},
-		"backup":              {Source: v1alpha1.RestoreFromBackup},
-		"archive=pvc-1":       {Source: v1alpha1.RestoreFromArchive, ArchiveName: "pvc-1"},
-		"pvc/backups":         {Source: v1alpha1.RestoreFromClaim, ClaimName: "backups"},
-		"pvc/backups/a/b.db":  {Source: v1alpha1.RestoreFromClaim, ClaimName: "backups", Path: "a/b.db"},
-		"file=restore.go":     {Source: v1alpha1.RestoreFromFile},
-		"restore.go":          {Source: v1alpha1.RestoreFromFile},
-		"s3://backups/prod":   {Source: v1alpha1.RestoreFromFile},
-		"-":                   {},
-		"":                    {},
-		"backups":             {},
-		"member=":             {},
-		"archive=":            {},
-		"pvc/":                {},
-		"file=none.db":        {},
-		"file=testdata/druid": {},
-	} {
-		config, err := (&restoreFlags{from: from}).config(nil)
-		if want.Source == "" {
-			hint := ": want"
-			if from == "backups" || strings.HasPrefix(from, "file=") {
-				hint = "is not a snapshot file. Use a file, auto, backup"
-			}
-			if err == nil || !strings.HasPrefix(err.Error(), "--from") || !strings.Contains(err.Error(), hint) {
-				t.Errorf("%q: %v", from, err)
-			}
-			continue
-		}
-		got := config.Restore
-		if err != nil || got.Source != want.Source || got.Member != want.Member || got.ArchiveName != want.ArchiveName || got.ClaimName != want.ClaimName || got.Path != want.Path ||
-			(got.CompareBackup == nil) != (want.CompareBackup == nil) {
-			t.Errorf("%q: %+v, %v", from, got, err)
-		}
-	}
-}
-
-func TestRestoreFromHidesSignature(t *testing.T) {
-	_, err := (&restoreFlags{from: "https://s3.test/main.db?signature=hush"}).config(nil)
-	if err == nil || !strings.Contains(err.Error(), "https:// is not supported") || strings.Contains(err.Error(), "hush") {
-		t.Errorf("got %v, want a refusal without the signature", err)
 	}
 }

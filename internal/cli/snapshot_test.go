@@ -17,6 +17,10 @@ import (
 	"go.etcd.io/bbolt"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
+
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
+	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
 // saving is a member that sends snapshots, each with other data. None is sent before two were requested.
@@ -93,7 +97,7 @@ func TestTwoSnapshots(t *testing.T) {
 	results := make(chan result)
 	for range 2 {
 		go func() {
-			code, stdout, stderr := withoutKubernetes(t, NodePKI{Dir: dir}, "snapshot", "--endpoints="+endpoint, "--to", to)
+			code, stdout, stderr := withoutKubernetes(t, invocation.NodePKI{Dir: dir}, "snapshot", "--endpoints="+endpoint, "--to", to)
 			results <- result{code, stdout, stderr}
 		}()
 	}
@@ -101,7 +105,7 @@ func TestTwoSnapshots(t *testing.T) {
 	if one.code != 0 {
 		one, other = other, one
 	}
-	if one.code != 0 || !strings.HasPrefix(one.stdout, fmt.Sprintf("saved %d bytes of cp-1", len(s.databases[0])+sha256.Size)) || other.code != ExitError || other.stdout != "" || !strings.Contains(other.stderr, "file exists") {
+	if one.code != 0 || !strings.HasPrefix(one.stdout, fmt.Sprintf("saved %d bytes of cp-1", len(s.databases[0])+sha256.Size)) || other.code != invocation.ExitError || other.stdout != "" || !strings.Contains(other.stderr, "file exists") {
 		t.Errorf("%+v\n%+v", one, other)
 	}
 	got, err := os.ReadFile(to)
@@ -134,9 +138,26 @@ func (*restarting) Snapshot(_ *pb.SnapshotRequest, stream pb.Maintenance_Snapsho
 func TestFailedSnapshotSaysWhatToDo(t *testing.T) {
 	for size, want := range map[int64]string{8192: "The transfer ended after 4Ki", 1 << 61: "save the snapshot elsewhere"} {
 		r, dir := &restarting{size: size}, t.TempDir()
-		code, _, stderr := withoutKubernetes(t, NodePKI{Dir: dir}, "snapshot", "--endpoints="+serveSnapshots(t, &r.serving, r), "--to", filepath.Join(dir, "etcd.db"))
-		if left, _ := os.ReadDir(dir); code != ExitError || !strings.Contains(stderr, want) || len(left) > 0 {
+		code, _, stderr := withoutKubernetes(t, invocation.NodePKI{Dir: dir}, "snapshot", "--endpoints="+serveSnapshots(t, &r.serving, r), "--to", filepath.Join(dir, "etcd.db"))
+		if left, _ := os.ReadDir(dir); code != invocation.ExitError || !strings.Contains(stderr, want) || len(left) > 0 {
 			t.Errorf("got exit code %d, %q and files %v, want an error with %q, and no file", code, stderr, left, want)
+		}
+	}
+}
+
+// TestSnapshotBackupFlags: what can't work is refused before the API server is asked.
+func TestSnapshotBackupFlags(t *testing.T) {
+	s := listserver.Start(t, "")
+	for args, words := range map[string]string{
+		"--to backup --member main-0":   "--member does not work with --to backup",
+		"--to backup --schedule @daily": "--schedule does not work with --to backup",
+		"--to backup --timeout -1s":     "must not be negative",
+		"--to ./backup --timeout 1s":    "--timeout works only with --to backup",
+	} {
+		var stdout, stderr clitest.Buffer
+		code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, append([]string{"snapshot", "main"}, strings.Fields(args)...)...)
+		if code != invocation.ExitError || !strings.Contains(stderr.String(), words) || len(s.Requests()) > 0 {
+			t.Errorf("%s: code %d, %s%s, requests %v", args, code, &stdout, &stderr, s.Requests())
 		}
 	}
 }

@@ -1,41 +1,35 @@
 package cli
 
 import (
-	"bytes"
-	"errors"
 	"fmt"
-	"io"
-	"net"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/spf13/pflag"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
-	dynamicfake "k8s.io/client-go/dynamic/fake"
-	clienttesting "k8s.io/client-go/testing"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/kube/kubeapi"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/restorecmd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/taskcmd"
 	"github.com/etcdmember/kubectl-etcdmember/internal/task/planner"
-	"github.com/etcdmember/kubectl-etcdmember/internal/task/taskclient"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
+	"github.com/etcdmember/kubectl-etcdmember/test/clitest"
 	"github.com/etcdmember/kubectl-etcdmember/test/listserver"
 )
 
 // TestEmptyFlags: an unset variable of a script does not make another task of it, on all members for example.
 func TestEmptyFlags(t *testing.T) {
-	s := listserver.Start(t, aSet+aPod)
+	s := listserver.Start(t, clitest.ASet+clitest.APod)
 	for flag, args := range map[string][]string{
 		"selector":      {"roll-pods", "main", "-l", "", "--yes"},
 		"storage-class": {"roll-volumes", "main", "--storage-class=", "--size=2Gi", "--yes"},
 		"size":          {"plan", "roll-volumes", "main", "--storage-class=fast", "--size="},
 		"to":            {"move-leader", "main", "--to", "", "--yes"},
 	} {
-		var stdout, stderr buffer
-		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, args...); code != ExitError || stderr.String() != "error: --"+flag+" is empty\n" {
+		var stdout, stderr clitest.Buffer
+		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, args...); code != invocation.ExitError || stderr.String() != "error: --"+flag+" is empty\n" {
 			t.Errorf("%v: exit code %d, %s", args, code, &stderr)
 		}
 	}
@@ -61,14 +55,14 @@ func TestNewTask(t *testing.T) {
 		if tc.wanted >= 0 {
 			c.Wanted = model.Known(tc.wanted, model.SourceWorkload, time.Time{})
 		}
-		o := newTaskOptions(&Factory{}, newRollPodsType())
-		o.config.RollPods, o.selector, o.flags = &v1alpha1.RollPods{}, labels.Everything(), pflag.NewFlagSet("test", pflag.ContinueOnError)
-		o.flags.DurationVar(&o.progressDeadline, "progress-deadline", time.Minute, "")
-		if err := o.flags.Parse(strings.Fields(tc.args)); err != nil {
+		o := taskcmd.NewOptions(&invocation.Factory{}, taskcmd.NewRollPodsType())
+		o.TaskConfig.RollPods, o.ParsedSelector, o.Flags = &v1alpha1.RollPods{}, labels.Everything(), pflag.NewFlagSet("test", pflag.ContinueOnError)
+		o.Flags.DurationVar(&o.ProgressDeadline, "progress-deadline", time.Minute, "")
+		if err := o.Flags.Parse(strings.Fields(tc.args)); err != nil {
 			t.Fatal(err)
 		}
-		o.memberNames = o.flags.Args()
-		task, err := planner.Build(c, o.request())
+		o.MemberNames = o.Flags.Args()
+		task, err := planner.Build(c, o.Request())
 		switch {
 		case tc.says != "" && (err == nil || !strings.Contains(err.Error(), tc.says)):
 			t.Errorf("%q: %v, want %q", tc.args, err, tc.says)
@@ -78,34 +72,9 @@ func TestNewTask(t *testing.T) {
 	}
 }
 
-// TestPerhapsCreated: nobody is told that a task was not created where that is not known.
-func TestPerhapsCreated(t *testing.T) {
-	const unknown = "the task may have been created"
-	resource := v1alpha1.EtcdMemberTaskResource.GroupResource()
-	for _, tc := range []struct {
-		err    error
-		dryRun kubeapi.DryRun
-		says   string
-	}{
-		{io.ErrUnexpectedEOF, kubeapi.DryRunNone, unknown},
-		{apierrors.NewTimeoutError("request did not complete within requested timeout", 0), kubeapi.DryRunNone, unknown},
-		{apierrors.NewTimeoutError("request did not complete within requested timeout", 0), kubeapi.DryRunServer, "can't create a task"},
-		{&net.OpError{Op: "dial", Err: errors.New("connection refused")}, kubeapi.DryRunNone, "can't create a task"},
-		{apierrors.NewForbidden(resource, "", errors.New("no")), kubeapi.DryRunNone, "can't create a task"},
-		{apierrors.NewNotFound(resource, ""), kubeapi.DryRunNone, "the CustomResourceDefinition of EtcdMemberTask is not installed"},
-	} {
-		client := dynamicfake.NewSimpleDynamicClient(runtime.NewScheme())
-		client.PrependReactor("create", "etcdmembertasks", func(clienttesting.Action) (bool, runtime.Object, error) { return true, nil, tc.err })
-		o := &taskCommand{taskOptions: newTaskOptions(&Factory{}, newRollPodsType()), client: client, dryRun: tc.dryRun}
-		if _, err := o.create(t.Context(), followed()); err == nil || !strings.Contains(err.Error(), tc.says) {
-			t.Errorf("%v: %v, want %q", tc.err, err, tc.says)
-		}
-	}
-}
-
 // TestHistoryDocuments: one task is a list as well, with all that is known of it, in each of kubectl's formats.
 func TestHistoryDocuments(t *testing.T) {
-	s := listserver.Start(t, strings.Replace(aSet, "main", "other", 1)+`{apiVersion: druid.gardener.cloud/v1alpha1, kind: EtcdMemberTask, metadata: {name: roll, namespace: ns, creationTimestamp: "2026-12-01T12:00:00Z"},
+	s := listserver.Start(t, strings.Replace(clitest.ASet, "main", "other", 1)+`{apiVersion: druid.gardener.cloud/v1alpha1, kind: EtcdMemberTask, metadata: {name: roll, namespace: ns, creationTimestamp: "2026-12-01T12:00:00Z"},
 		spec: {clusterRef: {kind: StatefulSet, name: main}, members: [{name: main-0, uid: u}], config: {rollPods: {}}}}`)
 	for args, want := range map[string]string{
 		"-o jsonpath={.items[*].metadata.creationTimestamp}": "2026-12-01T12:00:00Z",
@@ -114,7 +83,7 @@ func TestHistoryDocuments(t *testing.T) {
 		"other -o jsonpath={.kind}{.items}":                  "List[]",
 		"-o wide --no-headers main":                          "roll   sts/main   rollPods   <new>   <none>   0/1   <none>   ",
 	} {
-		var stdout, stderr buffer
+		var stdout, stderr clitest.Buffer
 		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, append([]string{"rollout", "history"}, strings.Fields(args)...)...); code != 0 || !strings.HasPrefix(stdout.String(), want) || stderr.String() != "" {
 			t.Errorf("%s: exit code %d, %q, %s", args, code, &stdout, &stderr)
 		}
@@ -124,23 +93,23 @@ func TestHistoryDocuments(t *testing.T) {
 // TestHistoryOf: that a cluster has no tasks is something else than that there is none, which is an error as everywhere.
 func TestHistoryOf(t *testing.T) {
 	const task = "apiVersion: druid.gardener.cloud/v1alpha1\nkind: EtcdMemberTask\nmetadata: {name: %s, namespace: %s}\nspec: {clusterRef: {kind: StatefulSet, name: gone}, config: {rollPods: {}}}\n---\n"
-	s := listserver.Start(t, aSet+fmt.Sprintf(task, "roll", "ns")+fmt.Sprintf(task, "other", "elsewhere"))
+	s := listserver.Start(t, clitest.ASet+fmt.Sprintf(task, "roll", "ns")+fmt.Sprintf(task, "other", "elsewhere"))
 	for _, tc := range []struct {
 		args   string
 		code   int
 		stdout string
 		stderr string
 	}{
-		{"gone", ExitOK, "TASK   CLUSTER    TYPE       PHASE   REASON   DONE   TOOK     AGE\nroll   sts/gone   rollPods   <new>   <none>   0/0    <none>   <unknown>\n", ""},
-		{"main", ExitOK, "", "No resources found in ns namespace.\n"},
-		{"nix", ExitError, "", "error: no etcd cluster nix in namespace ns\n"},
-		{"gone nix -o name", ExitError, "etcdmembertask.druid.gardener.cloud/roll\n", "error: no etcd cluster nix in namespace ns\n"},
-		{"nix -o jsonpath={.items}", ExitError, "[]", "error: no etcd cluster nix in namespace ns\n"},
-		{"-A --no-headers", ExitOK, "elsewhere   other   sts/gone   rollPods   <new>   <none>   0/0   <none>   <unknown>\nns          roll    sts/gone   rollPods   <new>   <none>   0/0   <none>   <unknown>\n", ""},
-		{"main -A", ExitOK, "", "No resources found\n"},
-		{"nix -A", ExitError, "", "error: no etcd cluster nix\n"},
+		{"gone", invocation.ExitOK, "TASK   CLUSTER    TYPE       PHASE   REASON   DONE   TOOK     AGE\nroll   sts/gone   rollPods   <new>   <none>   0/0    <none>   <unknown>\n", ""},
+		{"main", invocation.ExitOK, "", "No resources found in ns namespace.\n"},
+		{"nix", invocation.ExitError, "", "error: no etcd cluster nix in namespace ns\n"},
+		{"gone nix -o name", invocation.ExitError, "etcdmembertask.druid.gardener.cloud/roll\n", "error: no etcd cluster nix in namespace ns\n"},
+		{"nix -o jsonpath={.items}", invocation.ExitError, "[]", "error: no etcd cluster nix in namespace ns\n"},
+		{"-A --no-headers", invocation.ExitOK, "elsewhere   other   sts/gone   rollPods   <new>   <none>   0/0   <none>   <unknown>\nns          roll    sts/gone   rollPods   <new>   <none>   0/0   <none>   <unknown>\n", ""},
+		{"main -A", invocation.ExitOK, "", "No resources found\n"},
+		{"nix -A", invocation.ExitError, "", "error: no etcd cluster nix\n"},
 	} {
-		var stdout, stderr buffer
+		var stdout, stderr clitest.Buffer
 		code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, append([]string{"rollout", "history"}, strings.Fields(tc.args)...)...)
 		if code != tc.code || stdout.String() != tc.stdout || !strings.HasPrefix(stderr.String(), tc.stderr) || tc.stderr == "" && stderr.String() != "" {
 			t.Errorf("%s: exit code %d, stdout\n%s\nstderr %s; want %d\n%s\n%s", tc.args, code, &stdout, &stderr, tc.code, tc.stdout, tc.stderr)
@@ -156,45 +125,9 @@ func TestTaskByItsName(t *testing.T) {
 		"sts/main-defrag-x": "error: no task on sts/main-defrag-x in namespace ns; finished tasks are kept for a week\n" +
 			"To list the clusters in all namespaces:\n  kubectl etcdmember clusters -A\n",
 	} {
-		var stdout, stderr buffer
-		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "rollout", "status", arg); code != ExitError || stdout.String() != "" || stderr.String() != want {
+		var stdout, stderr clitest.Buffer
+		if code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, "rollout", "status", arg); code != invocation.ExitError || stdout.String() != "" || stderr.String() != want {
 			t.Errorf("%s: exit code %d, %q, %q, want %q", arg, code, &stdout, &stderr, want)
-		}
-	}
-}
-
-// TestDesireOfTheFinished: what comes too late has the exit code of what ends meanwhile.
-func TestDesireOfTheFinished(t *testing.T) {
-	for _, tc := range []struct {
-		phase   v1alpha1.TaskPhase
-		desired v1alpha1.TaskDesired
-		code    int
-	}{
-		{v1alpha1.TaskAborted, v1alpha1.DesiredAborted, ExitOK},
-		{v1alpha1.TaskSucceeded, v1alpha1.DesiredAborted, ExitFindings},
-		{v1alpha1.TaskAborted, v1alpha1.DesiredPaused, ExitFindings},
-		{v1alpha1.TaskFailed, v1alpha1.DesiredRun, ExitFindings},
-	} {
-		task := followed()
-		task.Status.Phase = tc.phase
-		obj, err := taskclient.Object(task)
-		if err != nil {
-			t.Fatal(err)
-		}
-		obj.SetGroupVersionKind(v1alpha1.EtcdMemberTaskKind)
-		client := dynamicfake.NewSimpleDynamicClient(runtime.NewScheme())
-		client.PrependReactor("get", "etcdmembertasks", func(clienttesting.Action) (bool, runtime.Object, error) { return true, obj, nil })
-		var out bytes.Buffer
-		f := &Factory{Out: &out, ErrOut: &out, Now: time.Now}
-		o := &desiredOptions{rolloutOptions: newRolloutOptions(f), dryRun: kubeapi.DryRunNone, desired: tc.desired, verb: "done"}
-		o.client, o.namespace, o.wait = client, "ns", true
-		if code := exitCode(o.run(t.Context(), taskArg{task: "roll"})); code != tc.code {
-			t.Errorf("%s, and %s is desired: exit code %d, want %d: %s", tc.phase, tc.desired, code, tc.code, &out)
-		}
-		for _, a := range client.Actions() {
-			if a.GetVerb() != "get" {
-				t.Errorf("a task that is over is changed: %v", a)
-			}
 		}
 	}
 }
@@ -208,25 +141,25 @@ func TestTasksOnOtherPods(t *testing.T) {
 		"an operator's own": {fmt.Sprintf(pod, "x7k2p", "EtcdCluster", "mine"), "mine", " mine in namespace ns: the pods belong to no StatefulSet. Use the operator that creates the pods"},
 	} {
 		s := listserver.Start(t, tc.objects)
-		for _, kind := range append(taskTypes(), newRestoreType(&restoreFlags{})) {
-			args := []string{kind.typ.Command(), tc.cluster, "-n", "ns"}
-			args = append(args, map[string][]string{"upgrade": {"--image", "etcd:v3.6.5"}, "rollVolumes": {"--renew"}}[string(kind.typ)]...)
-			if kind.local && name == "static pods" {
+		for _, kind := range append(taskTypes(), restorecmd.NewRestoreType(&restorecmd.RestoreFlags{})) {
+			args := []string{kind.Task.Command(), tc.cluster, "-n", "ns"}
+			args = append(args, map[string][]string{"upgrade": {"--image", "etcd:v3.6.5"}, "rollVolumes": {"--renew"}}[string(kind.Task)]...)
+			if kind.Local && name == "static pods" {
 				continue
 			}
-			if kind.staticPods == "" && !kind.local {
-				t.Errorf("%s does not say what to use instead for static pods", kind.typ)
+			if kind.StaticPods == "" && !kind.Local {
+				t.Errorf("%s does not say what to use instead for static pods", kind.Task)
 			}
 			for _, args := range [][]string{append(args, "--yes"), append([]string{"plan"}, args...)} {
-				var stdout, stderr buffer
+				var stdout, stderr clitest.Buffer
 				code := plugin(t.Context(), s.Kubeconfig(t), &stdout, &stderr, args...)
-				want := "error: can't " + kind.typ.Does() + tc.says
+				want := "error: can't " + kind.Task.Does() + tc.says
 				if name == "static pods" {
-					want += kind.staticPods
-				} else if kind.local && kind.typ.Command() != "remove-member" {
+					want += kind.StaticPods
+				} else if kind.Local && kind.Task.Command() != "remove-member" {
 					want += ", or add --local to run the task in this process"
 				}
-				if code != ExitRefused || stderr.String() != want+"\n" || stdout.String() != "" {
+				if code != invocation.ExitRefused || stderr.String() != want+"\n" || stdout.String() != "" {
 					t.Errorf("%v: exit code %d, %s%s, want %s", args, code, &stdout, &stderr, want)
 				}
 			}

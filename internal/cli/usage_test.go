@@ -6,10 +6,8 @@ import (
 	"fmt"
 	"net"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"go.etcd.io/bbolt"
@@ -18,8 +16,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen/printer"
-	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // withKeys is a member with keys, all in one page. The first member leads.
@@ -82,7 +80,7 @@ func TestUsage(t *testing.T) {
 		go func() { _ = g.Serve(l) }()
 		t.Cleanup(g.Stop)
 	}
-	none, endpoint := NodePKI{Dir: t.TempDir()}, "--endpoints="+members[0].ClientURLs[0]+","+members[1].ClientURLs[0]
+	none, endpoint := invocation.NodePKI{Dir: t.TempDir()}, "--endpoints="+members[0].ClientURLs[0]+","+members[1].ClientURLs[0]
 	code, stdout, stderr := withoutKubernetes(t, none, "status", endpoint, "--usage")
 	const want = `etcd: 4 keys with 400 at revision 7 of cp-1; database 1Mi, 512Ki in use
 PREFIX             KEYS   SIZE   SHARE
@@ -126,11 +124,11 @@ func TestUsageOfSnapshot(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	code, stdout, stderr := withoutKubernetes(t, NodePKI{}, "status", "--snapshot", path)
+	code, stdout, stderr := withoutKubernetes(t, invocation.NodePKI{}, "status", "--snapshot", path)
 	if code != 0 || !strings.HasPrefix(stdout, path+": 1 key with 100 at revision 9; database ") || !strings.Contains(stdout, "\n/registry/pods/ ") {
 		t.Errorf("%d\n%s\n%s", code, stdout, stderr)
 	}
-	code, stdout, stderr = withoutKubernetes(t, NodePKI{}, "status", "--snapshot", path, "-o", "json")
+	code, stdout, stderr = withoutKubernetes(t, invocation.NodePKI{}, "status", "--snapshot", path, "-o", "json")
 	if code != 0 || stderr != "" {
 		t.Errorf("%d\n%s", code, stderr)
 	}
@@ -156,38 +154,9 @@ func TestUsageRefused(t *testing.T) {
 		"status main --usage" + silent:                   "main cannot be used with --endpoints",
 		"doctor --drain node-1" + silent:                 "--endpoints can't be used with --drain",
 	} {
-		code, stdout, stderr := withoutKubernetes(t, NodePKI{Dir: t.TempDir()}, strings.Fields(args)...)
-		if code != ExitError || stdout != "" || !strings.HasPrefix(stderr, "error: "+want) {
+		code, stdout, stderr := withoutKubernetes(t, invocation.NodePKI{Dir: t.TempDir()}, strings.Fields(args)...)
+		if code != invocation.ExitError || stdout != "" || !strings.HasPrefix(stderr, "error: "+want) {
 			t.Errorf("%s: %d, %s%s\nwant %s", args, code, stdout, stderr, want)
-		}
-	}
-}
-
-func TestUsageMember(t *testing.T) {
-	live := func(l model.Live, role string) model.Member {
-		return model.Member{Name: "m", SubState: model.Known(role, model.SourceLive, time.Time{}), Live: model.Known(l, model.SourceLive, time.Time{})}
-	}
-	follower, leader := live(model.Live{Serves: true}, "Follower"), live(model.Live{Serves: true}, "Leader")
-	cut, learner := live(model.Live{}, "Follower"), live(model.Live{Learner: true}, "Learner")
-	down, denied := live(model.Live{Err: "no answer in time"}, ""), live(model.Live{Err: "permission denied", Refused: true}, "")
-	for name, tc := range map[string]struct {
-		members []model.Member
-		want    int
-	}{
-		"a follower":                          {[]model.Member{leader, follower}, 1},
-		"the leader, if nobody else is there": {[]model.Member{down, leader, learner}, 1},
-		"a follower without quorum":           {[]model.Member{learner, cut, leader}, 1},
-		"one that denies its status":          {[]model.Member{down, denied}, 1},
-		"none":                                {[]model.Member{down, {Name: "m"}}, -1},
-	} {
-		c := &model.Cluster{Key: model.Key{Name: "main"}, Members: slices.Clone(tc.members)}
-		m, err := usageMember(c)
-		if tc.want < 0 {
-			if err == nil || !strings.Contains(err.Error(), "m: no answer in time; m: not queried") {
-				t.Errorf("%s: %v", name, err)
-			}
-		} else if err != nil || m != &c.Members[tc.want] {
-			t.Errorf("%s: %+v, %v", name, m, err)
 		}
 	}
 }

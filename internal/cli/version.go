@@ -7,11 +7,12 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/yaml"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/internal/version"
 )
 
-func newVersionCommand(f *Factory) *cobra.Command {
+func newVersionCommand(f *invocation.Factory) *cobra.Command {
 	output := ""
 	cmd := &cobra.Command{
 		Use:   "version",

@@ -8,12 +8,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/suggest"
 )
 
 // TestTablesNameRealCommands fails if a command or a flag is renamed, and the tables of this package are not.
 func TestTablesNameRealCommands(t *testing.T) {
-	root := cli.NewRootCommand(cli.NewFactory())
+	root := cli.NewRootCommand(invocation.NewFactory())
 	for _, phrase := range suggest.Phrases() {
 		guide := suggest.Guide{Line: suggest.Parse(root, strings.Fields(phrase+" main"))}
 		answer := suggest.Format(guide.ForError(suggest.Usage(errors.New("unknown command"))))

@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 )
 
 // Result is one run of the plugin.
@@ -113,7 +114,7 @@ func (i Invocation) RunTo(ctx context.Context, stdout, stderr io.Writer, args ..
 	if i.In == nil {
 		i.In = strings.NewReader("")
 	}
-	f := &cli.Factory{
+	f := &invocation.Factory{
 		In: i.In, Out: stdout, ErrOut: io.MultiWriter(stderr, i),
 		Config: flags,
 		Now:    time.Now,

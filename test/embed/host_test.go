@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	installer "github.com/etcdmember/kubectl-etcdmember/internal/install"
 	"github.com/etcdmember/kubectl-etcdmember/internal/install/embedded"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -219,7 +220,7 @@ func (s *seed) bind(account, role string) {
 func (s *seed) plugin(code int, args string, parts ...string) {
 	s.Helper()
 	streams, _, out, errOut := genericiooptions.NewTestIOStreams()
-	f := &cli.Factory{IOStreams: streams, Config: genericclioptions.NewConfigFlags(true), Now: time.Now}
+	f := &invocation.Factory{IOStreams: streams, Config: genericclioptions.NewConfigFlags(true), Now: time.Now}
 	got := cli.Main(s.Context(), f, append(strings.Fields(args), "--kubeconfig", s.server.Kubeconfig))
 	for _, part := range append(parts, "") {
 		if text := out.String() + errOut.String(); (got != code && code != anyCode) || !strings.Contains(text, part) {

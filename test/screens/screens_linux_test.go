@@ -15,6 +15,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -35,7 +36,7 @@ func run(t *testing.T, columns uint16, withErrors bool, args []string) string {
 		if withErrors {
 			streams.ErrOut = terminal
 		}
-		cli.Main(t.Context(), &cli.Factory{IOStreams: streams, Config: flags, Now: time.Now}, args)
+		cli.Main(t.Context(), &invocation.Factory{IOStreams: streams, Config: flags, Now: time.Now}, args)
 	})
 }
 

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 )
 
 // TestWorkflows: GitHub would accept the repository's workflows, and the one in docs/reference/pipelines.md. Others' actions are pinned to a version.
@@ -158,7 +159,7 @@ func runScript(t *testing.T, script string, kubectlCode int) (ran [][]string, co
 }
 
 func newPlugin() *cobra.Command {
-	return cli.NewRootCommand(&cli.Factory{IOStreams: genericiooptions.NewTestIOStreamsDiscard(), Config: genericclioptions.NewConfigFlags(true)})
+	return cli.NewRootCommand(&invocation.Factory{IOStreams: genericiooptions.NewTestIOStreamsDiscard(), Config: genericclioptions.NewConfigFlags(true)})
 }
 
 // accepts checks that the plugin has the command and its flags. It does not run it.

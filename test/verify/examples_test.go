@@ -12,6 +12,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 )
 
 // capturedDir has the files that examples in the docs are of.
@@ -83,7 +84,7 @@ func run(t *testing.T, args []string) string {
 	flags := genericclioptions.NewConfigFlags(true)
 	*flags.KubeConfig = filepath.Join(t.TempDir(), "none")
 	var out, errOut bytes.Buffer
-	cli.Main(t.Context(), &cli.Factory{
+	cli.Main(t.Context(), &invocation.Factory{
 		In: strings.NewReader(""), Out: &out, ErrOut: &errOut,
 		Config: flags,
 		Now:    time.Now,

@@ -170,9 +170,9 @@ mutants:
   - {package: ./internal/health, run: '^TestFullVolumeWithoutAgents$'}
 - rule: 23
   description: doctor lets the user stop all members without trying a new pod
-  file: internal/cli/read.go
-  old: 'o.withNextPod && o.server != nil'
-  new: 'false && o.server != nil'
+  file: internal/cli/reading/read.go
+  old: 'o.WithNextPod && o.Server != nil'
+  new: 'false && o.Server != nil'
   tests:
   - {package: ./internal/cli, run: '^TestDoctorTriesNextPod$'}
 - rule: 19

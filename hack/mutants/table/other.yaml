@@ -2,7 +2,7 @@
 mutants:
 - rule: 1
   description: act hold keeps its Hold although another Hold has appeared
-  file: internal/cli/act_hold.go
+  file: internal/cli/actioncmd/hold.go
   old: 'if refusal == nil {'
   new: 'if true {'
   tests:
@@ -772,11 +772,11 @@ mutants:
   - {package: ./internal/task/campaign, run: '^TestRefusedClusterIsNotDone$'}
 - rule: 12
   description: a suspended schedule passes the verification
-  file: internal/cli/backup_snapshots.go
+  file: internal/cli/backupcmd/backup_snapshots.go
   old: 'case s.Suspended:'
   new: 'case false:'
   tests:
-  - {package: ./internal/cli, run: '^TestVerifyChecksTheSchedule$'}
+  - {package: ./internal/cli/backupcmd, run: '^TestVerifyChecksTheSchedule$'}
 - rule: 21
   description: an empty start beside older data is only a notice
   file: internal/health/checks/empty_start.go
@@ -821,11 +821,11 @@ mutants:
   - {package: ./internal/inspect/live, run: '^TestGivenPasswordIsOnlyForNamedClusters$'}
 - rule: 24
   description: a given password goes to a name in any namespace
-  file: internal/cli/liveuser.go
-  old: 'c.Key.Namespace == o.namespace && '
+  file: internal/cli/reading/liveuser.go
+  old: 'c.Key.Namespace == o.InNamespace && '
   new: ''
   tests:
-  - {package: ./internal/cli, run: '^TestWhichClusterGetsThePassword$'}
+  - {package: ./internal/cli/reading, run: '^TestWhichClusterGetsThePassword$'}
 - rule: 22
   description: a Job saves the data of a member that differs
   file: internal/data/snapshots/save.go

@@ -21,6 +21,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/member/action/request"
 	"github.com/etcdmember/kubectl-etcdmember/internal/screen"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -153,7 +154,7 @@ func (s *replay) run(t *testing.T, width int, command string) string {
 		shown <- render(running, width) + render(all, width)
 	}()
 
-	f := cli.NewFactory()
+	f := invocation.NewFactory()
 	f.Out, f.ErrOut, f.Now = program, program, func() time.Time { return s.Now }
 	*f.Config.KubeConfig = filepath.Join(t.TempDir(), "kubeconfig")
 	e2e.NoError(t, os.WriteFile(*f.Config.KubeConfig, fmt.Appendf(nil, "{apiVersion: v1, kind: Config, current-context: c, "+

@@ -17,7 +17,7 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
@@ -151,7 +151,7 @@ func testRescueFollower(t *testing.T, set string) {
 		if _, revived := compare(t, file); len(revived) > 0 {
 			t.Errorf("got %q back, want no revoked lease and no deleted key", revived)
 		}
-		plugin(t, "rescue", dir, "--to", file+".2").Contains(t, cli.ExitRefused, "If the disk has dropped the last records of the WAL")
+		plugin(t, "rescue", dir, "--to", file+".2").Contains(t, invocation.ExitRefused, "If the disk has dropped the last records of the WAL")
 	})
 	t.Run("branch after the compaction", func(t *testing.T) {
 		said, file := followDoctor(t, etcd, withZeroPage(t, branch(int(binary.NativeEndian.Uint16(root[10:]))-2)))
@@ -161,7 +161,7 @@ func testRescueFollower(t *testing.T, set string) {
 	})
 	t.Run("branch before the compaction", func(t *testing.T) {
 		dir := withZeroPage(t, branch(1))
-		plugin(t, "doctor", "--data-dir", dir).Contains(t, cli.ExitFindings, dir+" --salvage --allow-data-loss --to", dir+" --allow-data-loss --to")
+		plugin(t, "doctor", "--data-dir", dir).Contains(t, invocation.ExitFindings, dir+" --salvage --allow-data-loss --to", dir+" --allow-data-loss --to")
 		_, file := followDoctor(t, etcd, dir)
 		compare(t, file)
 		for _, flag := range []string{"--salvage=false", "--salvage=true"} {

@@ -19,7 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/rebuild"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -102,7 +102,7 @@ func TestRescueMethods(t *testing.T) {
 				t.Errorf("a restore finds %+v, want recovery %s", found, c.recovery)
 			}
 			if !whole {
-				plugin(t, "rescue", dir, "--to", file+".2").Contains(t, cli.ExitRefused, "--allow-data-loss")
+				plugin(t, "rescue", dir, "--to", file+".2").Contains(t, invocation.ExitRefused, "--allow-data-loss")
 			}
 			if after := e2e.MustGet[[]byte](t)(os.ReadFile(filepath.Join(dir, "member/snap/db"))); !bytes.Equal(after, c.db) {
 				t.Error("the database has changed")

@@ -18,7 +18,7 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/datadir"
 	"github.com/etcdmember/kubectl-etcdmember/test/apiserver"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
@@ -131,14 +131,14 @@ func (k *crash) rescue(t *testing.T, d damage, r *rand.Rand) (outcome string, sh
 		args = append(args, "--base", k.snapshot)
 	}
 	run, outcome := plugin(t, args...), "whole"
-	if run.Code == cli.ExitRefused && strings.Contains(run.Stderr, "add --allow-data-loss") {
+	if run.Code == invocation.ExitRefused && strings.Contains(run.Stderr, "add --allow-data-loss") {
 		run, outcome = plugin(t, append(args, "--allow-data-loss")...), "loss stated"
 	}
 	t.Log("\n" + run.Stderr)
 	if d.mustBeWhole() && (run.Code != 0 || outcome != "whole") {
 		t.Errorf("not all the data is back: exit code %d, %s", run.Code, outcome)
 	}
-	if run.Code == cli.ExitRefused {
+	if run.Code == invocation.ExitRefused {
 		return "refused", 0
 	}
 	var said rescued
@@ -244,7 +244,7 @@ func TestRescueOtherHistory(t *testing.T) {
 		if ours.ClusterID != theirs.ClusterID || ours.MemberID != theirs.MemberID || ours.Term != theirs.Term {
 			t.Fatalf("IDs or terms tell the histories apart: %+v, %+v", ours, theirs)
 		}
-		rescue(own, "--base", filepath.Join(dir, name+".db"), "--allow-data-loss", "--trust-base").Contains(t, cli.ExitRefused, "have different histories", `key "key-`)
+		rescue(own, "--base", filepath.Join(dir, name+".db"), "--allow-data-loss", "--trust-base").Contains(t, invocation.ExitRefused, "have different histories", `key "key-`)
 	}
 	if !maps.Equal(contentsOf(t, own), before) {
 		t.Error("the directory has changed")
@@ -281,11 +281,11 @@ func TestRescueAltered(t *testing.T) {
 		says          string
 	}{
 		"no change":       {log: []int{1, 3, 4, 20, 30}, says: "saved: revision 65, 31 keys"},
-		"before a gap":    {database: []int{15}, log: []int{20}, code: cli.ExitRefused, says: `"key-15" at revision 32 does not match any write in the WAL`},
-		"between gaps":    {database: []int{15}, log: []int{10, 20, 25}, code: cli.ExitRefused, says: `"key-15" at revision 32`},
-		"in the snapshot": {database: []int{5}, log: []int{5, 20}, flags: []string{"--base", base}, code: cli.ExitRefused, says: `"key-5" at revision 12 differs from the snapshot`},
+		"before a gap":    {database: []int{15}, log: []int{20}, code: invocation.ExitRefused, says: `"key-15" at revision 32 does not match any write in the WAL`},
+		"between gaps":    {database: []int{15}, log: []int{10, 20, 25}, code: invocation.ExitRefused, says: `"key-15" at revision 32`},
+		"in the snapshot": {database: []int{5}, log: []int{5, 20}, flags: []string{"--base", base}, code: invocation.ExitRefused, says: `"key-5" at revision 12 differs from the snapshot`},
 		"in a snapshot that the log does not continue": {
-			database: []int{5}, log: []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}, flags: []string{"--base", base}, code: cli.ExitRefused, says: "differs from the snapshot",
+			database: []int{5}, log: []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}, flags: []string{"--base", base}, code: invocation.ExitRefused, says: "differs from the snapshot",
 		},
 		"no other copy": {database: []int{20}, log: []int{20}, says: "1 of the database's 64 values could not be compared"},
 	} {
@@ -338,11 +338,11 @@ func TestRescueRestored(t *testing.T) {
 	rescue := func(to string, args ...string) e2e.Result {
 		return plugin(t, append([]string{"rescue", m.paths.Data, "--etcd", c.path, "--to", filepath.Join(dir, to)}, args...)...)
 	}
-	rescue("early.db").Contains(t, cli.ExitRefused, "is in use by a running etcd")
+	rescue("early.db").Contains(t, invocation.ExitRefused, "is in use by a running etcd")
 	must(t, os.Remove(filepath.Join(m.paths.Data, "member/snap/db")))
-	rescue("early.db").Contains(t, cli.ExitRefused, "is in use by a running etcd")
+	rescue("early.db").Contains(t, invocation.ExitRefused, "is in use by a running etcd")
 	c.stop(m, syscall.SIGKILL)
-	rescue("wrong.db", "--etcd", apiserver.Binary(t, "etcd37", "etcd")).Contains(t, cli.ExitRefused, "the data was written by etcd 3.5")
+	rescue("wrong.db", "--etcd", apiserver.Binary(t, "etcd37", "etcd")).Contains(t, invocation.ExitRefused, "the data was written by etcd 3.5")
 	rescue("first.db").Contains(t, 0, "saved: revision 2, 1 key")
 
 	must(t, os.RemoveAll(m.paths.Data))
@@ -363,8 +363,8 @@ func TestRescueRestored(t *testing.T) {
 	e2e.MustGet[*clientv3.PutResponse](t)(client.Put(t.Context(), "new", "value"))
 	c.stop(m, syscall.SIGKILL)
 	must(t, os.Remove(filepath.Join(m.paths.Data, "member/snap/db")))
-	rescue("second.db", "--allow-data-loss").Contains(t, cli.ExitRefused, "there is no database to apply the WAL to", "The cluster was restored")
-	rescue("second.db", "--base", base, "--allow-data-loss").Contains(t, cli.ExitRefused, "with --trust-base")
+	rescue("second.db", "--allow-data-loss").Contains(t, invocation.ExitRefused, "there is no database to apply the WAL to", "The cluster was restored")
+	rescue("second.db", "--base", base, "--allow-data-loss").Contains(t, invocation.ExitRefused, "with --trust-base")
 	if left := e2e.MustGet[[]os.DirEntry](t)(os.ReadDir(dir)); len(left) != 1 {
 		t.Errorf("beside the one snapshot: %v", left)
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/cli"
+	"github.com/etcdmember/kubectl-etcdmember/internal/cli/invocation"
 	"github.com/etcdmember/kubectl-etcdmember/test/e2e"
 )
 
@@ -13,7 +14,7 @@ import (
 func (s *apiServer) onTerminal(t *testing.T, args ...string) string {
 	t.Helper()
 	return e2e.Shown(t, func(terminal *os.File) {
-		f := cli.NewFactory()
+		f := invocation.NewFactory()
 		f.Out, f.ErrOut = terminal, terminal
 		cli.Main(t.Context(), f, append(args, "--kubeconfig", s.Kubeconfig))
 	})
