@@ -134,3 +134,10 @@ func (c Command) Verb() string {
 func (c Command) HasFlag(name string) bool {
 	return slices.Contains(strings.Fields(strings.Join(c.args, " ")), name)
 }
+
+// ChangeTemplate reports whether a text or a command of the steps changes the pod template.
+func (s Steps) ChangeTemplate() bool {
+	return s.Has(ChangesTemplate) || slices.ContainsFunc(s, func(step Step) bool {
+		return slices.ContainsFunc(step.Commands, func(c Command) bool { return c.Change().Template })
+	})
+}

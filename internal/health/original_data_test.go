@@ -275,7 +275,7 @@ func TestHungMember(t *testing.T) {
 	}
 	wantAdvice(t, frozen(), "does not recognize", "probably hangs", "kubectl delete pod main-1 -n ns")
 	wantAdvice(t, frozen(pod(1, func(p *model.Pod) { p.Etcd.LeavesOnStop = true })), "delete pod", "explain MemberNotServing")
-	wantAdvice(t, frozen(claim(1, func(c *model.Claim) { c.Deleting = now })), "kubectl delete pod main-1")
+	wantAdvice(t, frozen(claim(1, func(c *model.Claim) { c.Deleting = now })), "explain MemberNotServing", "about to lose its data")
 	wantAdvice(t, frozen(pod(1, func(p *model.Pod) { p.Etcd.Since = now.Add(-5 * time.Minute) })), "delete pod")
 }
 
@@ -541,4 +541,13 @@ func TestNoMemberIsLeftToCopyFrom(t *testing.T) {
 	if got := findingsOf(c, finding.DataRestored); !strings.Contains(got, "writes may be lost") {
 		t.Errorf("got %q, want a finding about the loss", got)
 	}
+}
+
+func TestNewPodsWaitForVoterThatIsDown(t *testing.T) {
+	const lost = `{"level":"fatal","msg":"discovery failed","error":"member 1 has already been bootstrapped"}`
+	const unlisted = `{"level":"fatal","msg":"discovery failed","error":"couldn't find local name \"main-3\" in the initial cluster configuration"}`
+	peers := all(func(m *model.Member) { m.PodState.Value.Peers = "main-0 main-1 main-2" })
+	added := claim(3, func(c *model.Claim) { c.Created = now.Add(-time.Minute) })
+	wantAdvice(t, Judge(byPods(4, peers, endsWith(3, 1, unlisted), added), Options{Now: now}), "first bring back", "scale back", "replace sts/main main-3")
+	wantAdvice(t, Judge(byPods(4, peers, endsWith(3, 1, unlisted), added, endsWith(1, 1, lost)), Options{Now: now}), "replace sts/main main-3", "first bring back main-1")
 }

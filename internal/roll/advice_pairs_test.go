@@ -131,3 +131,15 @@ func TestRepairsDoNotPointToEachOther(t *testing.T) {
 		}
 	}
 }
+
+// etcd adds a member beside a voter that is down only if the other voters are a quorum of the larger cluster.
+func TestNewMemberWaitsForQuorumOfLargerCluster(t *testing.T) {
+	v := replacementAmong(t, "3.7.3", "main-3", map[string][]string{"main-1": {"lost volume"}, "main-3": {"removed"}, "main-4": {"removed"}})
+	if _, end := plan.Simulate(v); end.Kind == decision.KindDone || !strings.Contains(end.Message, "Bring main-1 back first") {
+		t.Errorf("with two of three voters, got %s: %s", end.Kind, end.Message)
+	}
+	v = replacementAmong(t, "3.7.3", "main-3", map[string][]string{"main-1": {"lost volume"}, "main-3": {"removed"}})
+	if _, end := plan.Simulate(v); end.Kind != decision.KindDone {
+		t.Errorf("with three of four voters, got %s: %s", end.Kind, end.Message)
+	}
+}

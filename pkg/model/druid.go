@@ -176,7 +176,7 @@ type Claim struct {
 	// RestoredBy is the EtcdMemberTask that restored the data on the volume, or empty if no task did.
 	RestoredBy string
 	// FilledBy is the EtcdMemberTask that put the cluster's data on the volume, or empty if none is known. DataSince is when the first PVC
-	// with that data was created, or zero if unknown.
+	// with that data was created, or zero if unknown. It is also set for a volume that was bound again by hand.
 	FilledBy  string
 	DataSince time.Time
 	// Trouble is the last warning event about the PVC.

@@ -51,6 +51,8 @@ type NextPod struct {
 	// not exist.
 	Denied  string
 	Missing []string
+	// NoNode says why no node fits the replacement pod of a member that the user would stop. Only doctor sets this field.
+	NoNode string
 	// Unchecked lists what could not be checked, usually because of a missing permission.
 	Unchecked []string
 	// Image and Name are etcd's image and --name, if they differ from the running pod. Changes describes all such differences.

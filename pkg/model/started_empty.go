@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"crypto/sha1"
 	"encoding/binary"
 	"slices"
@@ -95,11 +96,8 @@ func (c *Cluster) HasLateClaim(m *Member) bool {
 
 // isClaimLaterThan reports whether m got an empty PVC so long after the other member's data began that one bootstrap cannot explain both.
 func (c *Cluster) isClaimLaterThan(m, other *Member) bool {
-	claim, since := m.Claim.Value, other.Claim.Value.DataSince
-	if since.IsZero() {
-		since = other.Claim.Value.Created
-	}
-	gap := claim.Created.Sub(since)
+	claim, since := m.Claim.Value, cmp.Or(other.Claim.Value.DataSince, other.Claim.Value.Created)
+	gap := cmp.Or(claim.DataSince, claim.Created).Sub(since)
 	if since.IsZero() || gap <= maxParallelCreationGap || claim.FilledBy != "" || claim.RestoredBy != "" {
 		return false
 	}

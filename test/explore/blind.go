@@ -92,7 +92,7 @@ var blindSpots = []blindSpot{
 		nil, nil, nil,
 		"a template whose pods could not start, while the old pods run",
 		"all",
-		"`doctor` [tries a new pod](../findings/NextPodFails.md) only before it advises a stop, and does not look for a node.",
+		"`doctor` [tries a new pod](../findings/NextPodFails.md) only before it advises a stop.",
 	},
 }
 

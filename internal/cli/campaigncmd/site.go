@@ -67,7 +67,7 @@ func (s *campaignSite) Tasks(ctx context.Context, namespace, selector string) ([
 // read observes a cluster without planning a task. The returned cluster is nil if the cluster is gone or cannot be read.
 func (s *campaignSite) read(ctx context.Context, key model.Key) (*model.Cluster, campaign.Observation) {
 	o := s.command.Reader // Copy the options, because several clusters are read concurrently.
-	o.Server, o.InNamespace, o.Clusters, o.Candidates = new(*o.Server), key.Namespace, []sharedflags.ClusterArg{{key.Kind, key.Name}}, nil
+	o.Server, o.InNamespace, o.Clusters, o.Candidates = new(*o.Server), key.Namespace, []sharedflags.ClusterArg{{Kind: key.Kind, Name: key.Name}}, nil
 	clusters, judgement, err := o.Observe(ctx)
 	if errors.As(err, new(*source.MissingCRDError)) {
 		return nil, campaign.Observation{}

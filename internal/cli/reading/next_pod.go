@@ -17,22 +17,35 @@ import (
 
 const nextPodTimeout = 5 * time.Second
 
-// advisesManualStop reports whether a report lets the user stop a member without a task.
-func advisesManualStop(r health.Report) bool {
-	return slices.ContainsFunc(r.Findings, func(f health.Finding) bool {
-		stops := func(s advice.Step) bool { return s.Needs&advice.PodsStart != 0 || s.Effect&advice.ChangesPods != 0 }
-		return f.Severity != finding.Notice && f.Steps != nil && slices.ContainsFunc(*f.Steps, stops)
-	})
+// listManualStops returns the members that a report lets the user stop without a task, and reports whether there is such advice.
+// The list leaves out the members that get another template, because the present template does not show where their pods will run.
+func listManualStops(c *model.Cluster, r health.Report) (stopped []*model.Member, isAdvised bool) {
+	for _, f := range r.Findings {
+		if f.Severity == finding.Notice || f.Steps == nil {
+			continue
+		}
+		for _, s := range *f.Steps {
+			stopsAll, stopsSome := s.Needs&advice.PodsStart != 0 && len(s.Pods) == 0, s.Needs&advice.PodsStart != 0 || s.Effect&advice.ChangesPods != 0
+			isAdvised = isAdvised || stopsSome
+			for i := range c.Members {
+				m := &c.Members[i]
+				if (stopsAll || (stopsSome && slices.Contains(s.Pods, m.Pod))) && !f.Steps.ChangeTemplate() && !slices.Contains(stopped, m) {
+					stopped = append(stopped, m)
+				}
+			}
+		}
+	}
+	return stopped, isAdvised
 }
 
 // tryNextPod returns nil if the trial was not possible. The advice then treats the result as unknown.
-func (o *Reader) tryNextPod(ctx context.Context, c *model.Cluster) *model.NextPod {
+func (o *Reader) tryNextPod(ctx context.Context, c *model.Cluster, stopped []*model.Member) *model.NextPod {
 	ctx, cancel := context.WithTimeout(ctx, nextPodTimeout)
 	defer cancel()
 	api, _, err := o.Clients()
 	if err != nil {
 		return nil
 	}
-	next, _ := facts.New(api).TryNextPod(ctx, c)
+	next, _ := facts.New(api).TryNextPod(ctx, c, stopped)
 	return next
 }

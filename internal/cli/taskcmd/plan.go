@@ -214,7 +214,7 @@ func (o *Options) Cluster(ctx context.Context) (*model.Cluster, error) {
 	}
 	if len(clusters) == 0 {
 		if of, is := o.Members[o.Clusters[0].Name]; is && o.Kind.Task.Has(task.OneMember) {
-			o.MemberNames, o.Clusters = slices.Compact(append(o.MemberNames, o.Clusters[0].Name)), []sharedflags.ClusterArg{{of.Kind, of.Name}}
+			o.MemberNames, o.Clusters = slices.Compact(append(o.MemberNames, o.Clusters[0].Name)), []sharedflags.ClusterArg{{Kind: of.Kind, Name: of.Name}}
 			return o.Cluster(ctx)
 		}
 	}

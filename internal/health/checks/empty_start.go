@@ -73,7 +73,9 @@ func (ck *Checker) reportOlderData() bool {
 // reportRecreatedClaims reports that the StatefulSet has created all PVCs a second time. This needs no permission to list volumes.
 func (ck *Checker) reportRecreatedClaims() {
 	times := ck.listDataTimes()
-	isOther := func(m model.Member) bool { return !m.Claim.Value.Recreated || m.Claim.Value.FilledBy != "" }
+	isOther := func(m model.Member) bool {
+		return !m.Claim.Value.Recreated || m.Claim.Value.FilledBy != "" || !m.Claim.Value.DataSince.IsZero()
+	}
 	if len(times) == 0 || ck.HasMember(isOther) || ck.WereReplacedOneByOne(times) {
 		return
 	}

@@ -1,6 +1,7 @@
 package checks
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
@@ -11,11 +12,15 @@ import (
 // checkNextPod reports that a member would not start again, by the rule that tasks apply before a stop. Running pods hide such a fault.
 func (ck *Checker) checkNextPod() {
 	stop := safety.Stop{Member: "a member", Next: safety.Start{Pod: ck.Cluster.NextPod, Alone: ck.Size() == 1}}
+	if next := ck.Cluster.NextPod; next != nil {
+		stop.NoNode = next.NoNode
+	}
 	objection := stop.Check()
 	if objection == nil {
 		return
 	}
 	what, fix, _ := strings.Cut(objection.Message, ". ")
+	fix = cmp.Or(fix, "First let the pod be scheduled, for example by uncordoning its node or by correcting the pod template")
 	ck.found.Add(finding.NextPodFails, finding.Warning, "", what, advice.Do("do not restart any pod. "+fix))
 	ck.found.SetBrief("a new pod could not start")
 }

@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -71,7 +72,7 @@ func (fs *Facts) IsClaimYoung(c model.Claim) bool {
 func (fs *Facts) DataSince(c model.Claim) time.Time {
 	switch {
 	case c.FilledBy == "":
-		return c.Created
+		return cmp.Or(c.DataSince, c.Created)
 	case c.DataSince.IsZero():
 		// The task has not recorded the age of its source, so the data is assumed to be the original data.
 		return fs.CreationTime()

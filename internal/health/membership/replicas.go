@@ -102,11 +102,11 @@ func (cp *Comparer) reportSurplusEtcdMembers(count int) {
 		if !m.IsSurplus || m.SourceCluster {
 			continue
 		}
-		if c := m.Stalled.Value; c.Status == "True" {
-			stall = cmp.Or(stall, ". "+m.Name+" is "+cp.Route.Message(c.Message))
-		}
 		isEntry := func(e model.Listed) bool { return model.MatchEntry(e, []*model.Member{m.Member}).Found() }
 		if list == nil || slices.ContainsFunc(list, isEntry) {
+			if c := m.Stalled.Value; c.Status == "True" {
+				stall = cmp.Or(stall, ". "+m.Name+" is "+cp.Route.Message(c.Message))
+			}
 			_, remove := cp.advisor.Connection.BuildMemberCommand("remove-member", advice.Quote(m.Name))
 			removals = append(removals, remove)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/diagnosis"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/facts"
 	"github.com/etcdmember/kubectl-etcdmember/internal/health/manual"
+	"github.com/etcdmember/kubectl-etcdmember/internal/health/phrase"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -76,11 +77,19 @@ func (ic *InitialCluster) addMembers(d diagnosis.Diagnosis, keep int) advice.Ste
 	isRefused := func(m model.Member) bool {
 		return replacement.explainReplaceRefusal(m) != "" || facts.HasRemovalHook(m)
 	}
-	if !ic.CanServe() || slices.ContainsFunc(added, isRefused) {
+	scaleBack := advice.Do("If you do not want more members, scale back, also in your chart or manifests", ic.commands.Scale(keep))
+	down := ic.SelectOthers(d.Member, func(o model.Member) bool {
+		return !facts.IsProbablyReady(o) && !slices.ContainsFunc(added, func(m model.Member) bool { return m.Name == o.Name })
+	})
+	switch {
+	case !ic.CanServe():
+		return nil
+	case len(down) > 0:
+		return scaleBack.Do("otherwise, first bring back " + phrase.JoinNames(down) + ", because etcd adds no member while a voter is down").That(advice.IsAlternative)
+	case slices.ContainsFunc(added, isRefused):
 		return nil
 	}
-	add := advice.Lead("otherwise, add each new pod as a member", replacement.Replace(added...)).That(advice.IsAlternative)
-	return advice.Do("If you do not want more members, scale back, also in your chart or manifests", ic.commands.Scale(keep)).Then(add)
+	return scaleBack.Then(advice.Lead("otherwise, add each new pod as a member", replacement.Replace(added...)).That(advice.IsAlternative))
 }
 
 // mayHaveData reports whether a pod has served, or has a PVC from before the StatefulSet was scaled up.

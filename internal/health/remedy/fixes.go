@@ -212,7 +212,10 @@ func (fx *Fixes) Hung(d diagnosis.Diagnosis) advice.Steps {
 		return nil
 	}
 	const hangs = "etcd probably hangs, because its log has no error. Do not restart any other member. "
-	losesMember := facts.HasRemovalHook(m) || facts.HasUnknownHook(m) || !m.Claim.Value.Deleting.IsZero() || fx.Cluster.Set.Value.Template.ErasesData
+	if len(facts.ListTerminatingClaims(m)) > 0 {
+		return advice.Do(hangs + "Do not restart this member either, because its PVC is being deleted. Follow finding ClaimTerminating").That(advice.Refers | advice.Prohibits)
+	}
+	losesMember := facts.HasRemovalHook(m) || facts.HasUnknownHook(m) || fx.Cluster.Set.Value.Template.ErasesData
 	// A task that only waits for the members needs the restart too.
 	isAtWork := func(t model.MemberTask) bool {
 		return !safety.MayGiveWay(t) || t.Reason == v1alpha1.TaskReasonDefragmenting

@@ -127,7 +127,7 @@ func (rv *reviser) keepsPodsFromStarting(f finding.Finding) bool {
 		why, _ := rv.advisor.Pods.ExplainMissingPod()
 		return why != ""
 	case m == nil:
-		return changesTemplate(f.Steps) && rv.HasMember(rv.failsByTemplate)
+		return f.Steps.ChangeTemplate() && rv.HasMember(rv.failsByTemplate)
 	default:
 		return f.IsMemberFailure() && rv.failsByTemplate(*m)
 	}

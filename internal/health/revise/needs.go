@@ -95,17 +95,11 @@ func (rv *reviser) needsOf(f finding.Finding, step advice.Step) advice.Need {
 	need(advice.Peers, rv.missesPeers(f))
 	// Deleting the pod of a member that is down stops no member, and a new template may be what lets the pod start.
 	need(advice.Peers, has(advice.ChangesPods))
-	need(advice.PodsStart, has(advice.ChangesPods) && !changesTemplate(f.Steps))
-	need(advice.KeptData, has(advice.ChangesPods) && !changesTemplate(f.Steps) && slices.ContainsFunc(step.Pods, rv.mayLoseData))
+	need(advice.PodsStart, has(advice.ChangesPods) && !f.Steps.ChangeTemplate())
+	need(advice.KeptData, has(advice.ChangesPods) && !f.Steps.ChangeTemplate() && slices.ContainsFunc(step.Pods, rv.mayLoseData))
 	// The commands of notices are not urgent, and many of them roll the pods.
 	need(advice.KeptData, f.Severity == finding.Notice && f.Task == "" && has(advice.UsesAPIServer) && !f.Steps.Has(advice.ChangesPods))
 	return needs
 }
 
 func isPlan(c advice.Command) bool { return c.Verb() == "plan" }
-
-func changesTemplate(steps advice.Steps) bool {
-	return steps.Has(advice.ChangesTemplate) || slices.ContainsFunc(steps, func(s advice.Step) bool {
-		return slices.ContainsFunc(s.Commands, func(c advice.Command) bool { return c.Change().Template })
-	})
-}

@@ -165,6 +165,10 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 		// A volume that an administrator has created, or that is a clone, may have data.
 		claim.ProvisionedEmpty = strings.HasPrefix(claim.Volume, "pvc-") && !time.Time(v.Metadata.CreationTimestamp.Value).Before(claim.Created) && !claim.Prefilled
 		claim.ProvisionedEarly = claim.ProvisionedEmpty && o.Metadata.Annotations.Value[annotationSelectedNode] == ""
+		// A volume that was bound to a new PVC keeps its data. An archive's data is outdated, so its age proves nothing.
+		if isBoundAgain(claim) && v.Metadata.Labels.Value[v1alpha1.LabelArchiveOf] == "" {
+			claim.DataSince = time.Time(v.Metadata.CreationTimestamp.Value)
+		}
 		if at := v.place(); at.isNode() {
 			claim.Node = at.values[0]
 		} else {
@@ -174,6 +178,11 @@ func (b *builder) readClaim(o *claimObject) model.Claim {
 		claim.Capacity = cmp.Or(claim.Capacity, int64(v.Spec.Value.Capacity.Value.Storage.Value))
 	}
 	return claim
+}
+
+// isBoundAgain reports whether someone has given a PVC the volume of an earlier PVC by hand.
+func isBoundAgain(c model.Claim) bool {
+	return c.MayHaveBroughtData() && !c.Prefilled && c.RestoredBy == ""
 }
 
 // looseClaims adds the cluster's PVCs that no member uses.

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/nextpod"
+	"github.com/etcdmember/kubectl-etcdmember/internal/kube/placement"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/statefulset"
 	"github.com/etcdmember/kubectl-etcdmember/internal/kube/volumes"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
@@ -44,8 +45,9 @@ func (c *Client) tryNextPods(ctx context.Context, w *model.Workload, cluster *mo
 	return nil
 }
 
-// TryNextPod tries the replacement pod of one member, apart from any task. It returns nil if the cluster has no StatefulSet or no pod.
-func (c *Client) TryNextPod(ctx context.Context, cluster *model.Cluster) (*model.NextPod, error) {
+// TryNextPod tries the replacement pod of one member, apart from any task. It also looks for a node for each member that
+// would stop. It returns nil if the cluster has no StatefulSet or no pod.
+func (c *Client) TryNextPod(ctx context.Context, cluster *model.Cluster, stopped []*model.Member) (*model.NextPod, error) {
 	set, err := c.sets.ReadSet(ctx, cluster.Key.Namespace, cluster.Key.Name)
 	if set == nil {
 		return nil, err
@@ -58,7 +60,21 @@ func (c *Client) TryNextPod(ctx context.Context, cluster *model.Cluster) (*model
 	if i < 0 {
 		return nil, nil
 	}
-	return (&nextpod.Trial{API: c.api, Set: set, Pods: pods.Items}).Pod(ctx, pods.Items[i].Name)
+	next, err := (&nextpod.Trial{API: c.api, Set: set, Pods: pods.Items}).Pod(ctx, pods.Items[i].Name)
+	if next == nil {
+		return nil, err
+	}
+	reader := placement.Reader{Core: c.api.Core, Set: &set.Set, Pods: pods.Items, AllStop: len(stopped) > 1}
+	for _, m := range stopped {
+		switch place, err := reader.Read(ctx, m.Pod, presentVolumes(m), nil); {
+		case err != nil, place.NodesUnread:
+			next.Unchecked = append(next.Unchecked, "a node for "+m.Name)
+		// Stopping a pod costs nothing if the pod has no working node.
+		case m.PodState.Value.Node != "" && !place.NodeLost && place.NoNodeForOld != "" && next.NoNode == "":
+			next.NoNode = "no node fits " + m.Name + ": " + place.NoNodeForOld
+		}
+	}
+	return next, err
 }
 
 // isAwaitingStop reports whether the task has yet to stop a member. It returns false for a member that is stopping or was released onto its

@@ -11,6 +11,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/roll/view"
 	"github.com/etcdmember/kubectl-etcdmember/internal/safety"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // Some releases of etcd have defects that a membership change or a defragmentation triggers. These checks keep a task from triggering those
@@ -67,6 +68,12 @@ func checkMemberCanRejoin(s *state.State, m *view.Member) *decision.Decision {
 		return decision.Wait(safety.RuleAvoidBadVersions, v1alpha1.TaskReasonKnownBadVersion,
 			"%s %s, and etcd %s of %s does not add a member while another member is down (etcd#21641), so %s could not rejoin. Bring %s back if you can",
 			down.Name, member.ExplainUnhealthy(down), old.Version, old.Name, m.Name, down.Name)
+	}
+	// Beside a voter that is down, etcd adds a member only if the other voters would be a quorum of the larger cluster.
+	down := s.Find(func(o *view.Member) bool { return o.Listed != view.NotListed && !o.Answers })
+	if m.Listed == view.NotListed && down != nil && s.CountHealthyVoters() < model.Quorum(s.Membership.Voters+1) {
+		return decision.Wait(safety.RuleKeepQuorum, v1alpha1.TaskReasonQuorumAtRisk,
+			"%s %s, so etcd would refuse to add %s. Bring %s back first", down.Name, member.ExplainUnhealthy(down), m.Name, down.Name)
 	}
 	return nil
 }
