@@ -2,12 +2,10 @@ package agent
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -39,26 +37,21 @@ func newCopyCommand() *cobra.Command {
 			if err != nil {
 				result = volumecopy.Failure(err)
 				result.DeniedRead = volumecopy.DeniedRead(err, sourcesOf(args)...)
-				result.Err = result.Err[:min(len(result.Err), maxResult/4)]
+				result.Err = result.Err[:min(len(result.Err), helperprobe.MaxResult/4)]
 			}
-			text, failed := json.Marshal(result)
-			if failed == nil {
-				failed = os.WriteFile(o.result, text, 0o600)
-			}
-			return errors.Join(err, failed)
+			return errors.Join(err, helperprobe.WriteResult(o.result, result))
 		},
 	}
 	f := command.Flags()
 	f.StringVar(&o.id, "id", "", "ID of the copy. A target must be empty or have been written with the same ID")
 	f.StringVar(&o.request, "request", "", "file to watch for a turn to read, or for a token, which requests the last pass")
 	f.StringVar(&o.lastPass, "last-pass", "", "make only the last pass, with this token")
-	f.String("ready-address", "", "has no effect. The controller sets it for helper version 1")
 	f.Int64Var(&o.mibPerSecond, "rate", volumecopy.DefaultRate>>20, "write limit in MiB per second before the last pass. Reads from the source's disk are limited to half of "+
 		"this rate. 0 means no limit")
 	f.BoolVar(&o.running, "running", false, "the member runs, so its etcd must have locked a database in one of the sources")
 	f.BoolVar(&o.crashed, "crashed", false, "the member's etcd is not ready, so a database in one of the sources need not be locked")
 	f.BoolVar(&o.early, "early", false, "read only what is in the page cache, until a request gives this copier its turn")
-	f.StringVar(&o.result, "result", resultFile, "file for the result, as JSON")
+	f.StringVar(&o.result, "result", helperprobe.ResultFile, "file for the result, as JSON")
 	return command
 }
 
@@ -98,9 +91,11 @@ func (o *copyOptions) run(ctx context.Context, args []string, log io.Writer) (mo
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	announce, lines := sync.OnceValue(func() error { return helperprobe.Announce(ctx) }), json.NewEncoder(log)
+	announce := sync.OnceValue(func() error { return helperprobe.Announce(ctx) })
+	lines, stop := helperprobe.NewLog(ctx, log)
+	defer stop()
 	report := func(p model.CopyProgress) {
-		_ = lines.Encode(p) // the copy does not depend on the log
+		_ = lines.Print(p) // the copy does not depend on the log
 		if p.InSync && announce() != nil {
 			cancel(announce())
 		}
@@ -110,7 +105,7 @@ func (o *copyOptions) run(ctx context.Context, args []string, log io.Writer) (mo
 		err = context.Cause(ctx)
 	}
 	if err == nil {
-		_ = lines.Encode(result)
+		_ = lines.Print(result)
 	}
 	return result, err
 }
@@ -120,7 +115,7 @@ func (o *copyOptions) token() string {
 	if o.lastPass != "" {
 		return o.lastPass
 	}
-	if request := o.readRequest(); !model.ReadTurn(request).IsValid() {
+	if request := helperprobe.Inbox(o.request).Text(); !model.ReadTurn(request).IsValid() {
 		return request
 	}
 	return ""
@@ -128,18 +123,13 @@ func (o *copyOptions) token() string {
 
 // turn returns what the copier may read before the last pass.
 func (o *copyOptions) turn() model.ReadTurn {
-	switch turn := model.ReadTurn(o.readRequest()); {
+	switch turn := model.ReadTurn(helperprobe.Inbox(o.request).Text()); {
 	case turn.IsValid():
 		return turn
 	case o.early:
 		return model.TurnCache
 	}
 	return model.TurnDisk
-}
-
-func (o *copyOptions) readRequest() string {
-	text, _ := os.ReadFile(o.request)
-	return strings.TrimSpace(string(text))
 }
 
 // forgetVolume removes the old volume's ID from the markers in a copy. The agent then writes the ID of the volume that it starts on, and still checks

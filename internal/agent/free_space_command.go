@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 )
 
 // newFreeSpaceCommand returns the command that runs in the pods that measure a member's volume.
@@ -28,7 +29,7 @@ func newFreeSpaceCommand() *cobra.Command {
 				wal := os.Getenv(volumereport.EnvFindWAL)
 				result.Database, result.FilesMissing = dataState(args[0], dir, wal), filesMissing(args[0], dir, wal)
 			}
-			return os.WriteFile(resultFile, result.Encode(), 0o600)
+			return helperprobe.WriteResult(helperprobe.ResultFile, result)
 		},
 	}
 }

@@ -3,7 +3,6 @@ package agent
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -17,6 +16,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/keyhash"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
@@ -38,23 +38,25 @@ func newHashCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			h := &fileHasher{requestFile: args[1], free: fs.available, log: json.NewEncoder(c.OutOrStdout())}
+			log, stop := helperprobe.NewLog(ctx, c.OutOrStdout())
+			defer stop()
+			h := &fileHasher{inbox: helperprobe.Inbox(args[1]), free: fs.available, log: log}
 			last := volumereport.HashReport{Free: h.free}
 			if last.Result, err = h.hash(ctx, args[0]); err != nil {
 				last.Err = err.Error()
 			}
 			last.Read = h.read.Load()
-			return h.log.Encode(last)
+			return h.log.Print(last)
 		},
 	}
 }
 
 // fileHasher hashes one database, whose pages an open snapshot keeps unchanged.
 type fileHasher struct {
-	requestFile string
-	free        int64
-	log         *json.Encoder
-	read        atomic.Int64
+	inbox helperprobe.Inbox
+	free  int64
+	log   *helperprobe.Log
+	read  atomic.Int64
 }
 
 func (h *fileHasher) hash(ctx context.Context, volume string) (*keyhash.Result, error) {
@@ -73,7 +75,7 @@ func (h *fileHasher) hash(ctx context.Context, volume string) (*keyhash.Result, 
 	if err != nil {
 		return nil, err
 	}
-	data, err := boltfile.AtCommit(volumecopy.NewPacedReader(ctx, file, func() model.ReadTurn { return h.readRequest().Turn }), request.Head)
+	data, err := boltfile.AtCommit(volumecopy.NewPacedReader(ctx, file, func() model.ReadTurn { return parseHashRequest(h.inbox.Text()).Turn }), request.Head)
 	if err != nil {
 		return nil, err
 	}
@@ -100,23 +102,17 @@ func (h *fileHasher) Write(data []byte) (int, error) {
 }
 
 func (h *fileHasher) report(context.Context) {
-	_ = h.log.Encode(volumereport.HashReport{Free: h.free, Read: h.read.Load()}) // The last line reports an unwritable log.
+	_ = h.log.Print(volumereport.HashReport{Free: h.free, Read: h.read.Load()}) // The last line reports an unwritable log.
 }
 
 func (h *fileHasher) awaitRequest(ctx context.Context) (volumereport.HashRequest, error) {
 	ctx, cancel := context.WithTimeout(ctx, hashRequestTimeout)
 	defer cancel()
-	for sleep.For(ctx, 10*time.Millisecond) {
-		if request := h.readRequest(); request.Head != nil {
-			return request, nil
-		}
+	request, err := helperprobe.Await(ctx, h.inbox, parseHashRequest, func(r volumereport.HashRequest) bool { return r.Head != nil })
+	if err != nil {
+		return request, fmt.Errorf("waiting for the controller's request: %w", err)
 	}
-	return volumereport.HashRequest{}, fmt.Errorf("waiting for the controller's request: %w", ctx.Err())
+	return request, nil
 }
 
-// readRequest returns the zero value if there is no valid request.
-func (h *fileHasher) readRequest() (request volumereport.HashRequest) {
-	text, _ := os.ReadFile(h.requestFile)
-	_ = json.Unmarshal(text, &request)
-	return request
-}
+var parseHashRequest = helperprobe.Decode[volumereport.HashRequest]

@@ -18,6 +18,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/keyhash"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
@@ -65,7 +66,9 @@ func TestHashFileInUse(t *testing.T) {
 		rewrite(value)
 	}
 	hash := func(log io.Writer) (*keyhash.Result, error) {
-		return (&fileHasher{requestFile: requestFile, log: json.NewEncoder(log)}).hash(t.Context(), volume)
+		lines, stop := helperprobe.NewLog(t.Context(), log)
+		defer stop()
+		return (&fileHasher{inbox: helperprobe.Inbox(requestFile), log: lines}).hash(t.Context(), volume)
 	}
 
 	if got, err := hash(io.Discard); err != nil || *got != want {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"time"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 
@@ -14,21 +13,20 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/rebuild"
-	"github.com/etcdmember/kubectl-etcdmember/internal/util/sleep"
 	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // newJoinCommand returns the commands that run in the pods of "kubectl etcdmember replace", for members that nothing else adds again.
 func newJoinCommand() *cobra.Command {
 	root := &cobra.Command{Use: "join", Short: "Prepare new volumes so that a member can join with unchanged flags. The controller starts these pods", Hidden: true}
-	result := root.PersistentFlags().String("result", resultFile, "file for the result, or for the error")
+	result := root.PersistentFlags().String("result", helperprobe.ResultFile, "file for the result, or for the error")
 	run := func(do func(c *cobra.Command, args []string) ([]byte, error)) func(*cobra.Command, []string) error {
 		return func(c *cobra.Command, args []string) error {
 			text, err := do(c, args)
 			if text == nil && err != nil {
 				text = []byte(err.Error())
 			}
-			return errors.Join(err, os.WriteFile(*result, text[:min(len(text), maxResult)], 0o600))
+			return errors.Join(err, os.WriteFile(*result, text[:min(len(text), helperprobe.MaxResult)], 0o600))
 		}
 	}
 	awaitsJobs := root.PersistentFlags().Bool("await-jobs", false, "take the jobs from the requests, because the directories are not known yet")
@@ -52,19 +50,19 @@ func newJoinCommand() *cobra.Command {
 			if err := json.Unmarshal([]byte(args[1]), &job); err != nil {
 				return nil, fmt.Errorf("reading the job: %w", err)
 			}
-			request := joinRequest{file: os.Getenv(model.JoinRequestEnv), isJob: *awaitsJobs}
+			request := joinRequest{inbox: helperprobe.Inbox(os.Getenv(model.JoinRequestEnv)), isJob: *awaitsJobs}
 			if request.isJob {
-				if err := request.await(c.Context(), &job, func() bool { return job.Layout.Data != "" }); err != nil {
+				if err := request.await(c.Context(), &job, func(next model.JoinJob) bool { return next.Layout.Data != "" }); err != nil {
 					return nil, err
 				}
 			}
 			result, err := prepareJoin(args[0], job)
-			if err == nil && request.file != "" && job.MemberID == "" {
+			if err == nil && request.inbox != "" && job.MemberID == "" {
 				// The pod becomes ready to show that the test has passed.
 				if err := helperprobe.Announce(c.Context()); err != nil {
 					return nil, err
 				}
-				if err := request.await(c.Context(), &job, func() bool { return job.MemberID != "" }); err != nil {
+				if err := request.await(c.Context(), &job, func(next model.JoinJob) bool { return next.MemberID != "" }); err != nil {
 					return nil, err
 				}
 				result, err = prepareJoin(args[0], job)
@@ -79,27 +77,28 @@ func newJoinCommand() *cobra.Command {
 
 // joinRequest is the file in which the controller completes a job. The file has the learner's ID, or the whole job if isJob is true.
 type joinRequest struct {
-	file  string
+	inbox helperprobe.Inbox
 	isJob bool
 }
 
 // await updates a job from the requests until the job is complete.
-func (r joinRequest) await(ctx context.Context, job *model.JoinJob, isComplete func() bool) error {
-	for !isComplete() {
-		if !sleep.For(ctx, 20*time.Millisecond) {
-			return context.Cause(ctx)
-		}
-		switch text, _ := os.ReadFile(r.file); {
-		case len(text) == 0 || string(text) == model.JoinTestToken:
+func (r joinRequest) await(ctx context.Context, job *model.JoinJob, isComplete func(model.JoinJob) bool) error {
+	var invalid error
+	update := func(text string) model.JoinJob {
+		switch {
+		case text == "" || text == model.JoinTestToken:
 		case !r.isJob:
-			job.MemberID = string(text)
+			job.MemberID = text
 		default:
-			if err := json.Unmarshal(text, job); err != nil {
-				return fmt.Errorf("reading the requested job: %w", err)
-			}
+			invalid = json.Unmarshal([]byte(text), job)
 		}
+		return *job
 	}
-	return nil
+	_, err := helperprobe.Await(ctx, r.inbox, update, func(next model.JoinJob) bool { return invalid != nil || isComplete(next) })
+	if invalid != nil {
+		return fmt.Errorf("reading the requested job: %w", invalid)
+	}
+	return err
 }
 
 // prepareJoin reports in the format of the copy command, because the controller follows both pods in the same way.
@@ -107,7 +106,7 @@ func prepareJoin(root string, job model.JoinJob) (model.CopyResult, error) {
 	if job.Layout != (model.DataLayout{}) {
 		if err := rebuild.PrepareJoin(root, job); err != nil {
 			text := err.Error()
-			return model.CopyResult{Err: text[:min(len(text), maxResult/4)]}, err
+			return model.CopyResult{Err: text[:min(len(text), helperprobe.MaxResult/4)]}, err
 		}
 	}
 	return model.CopyResult{Token: job.Token()}, nil

@@ -1,7 +1,6 @@
 package agent
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,13 +13,8 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/transfer"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore"
 	"github.com/etcdmember/kubectl-etcdmember/internal/restore/rebuild"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 )
-
-// resultFile is where Kubernetes reads a container's termination message.
-const resultFile = "/dev/termination-log"
-
-// maxResult is the maximum length of a termination message.
-const maxResult = 4096
 
 // restorer has the flags of the commands that the controller's pods run to restore a cluster.
 type restorer struct {
@@ -49,7 +43,7 @@ func newRestoreCommand() *cobra.Command {
 	f.StringVar(&r.pod.Programs.Etcd, "etcd", "etcd", "etcd program")
 	f.StringVar(&r.pod.Programs.Etcdutl, "etcdutl", "etcdutl", "etcdutl program")
 	f.StringVar(&r.job, "job", "", "description of the job, as JSON")
-	f.StringVar(&r.result, "result", resultFile, "file for the result, as JSON")
+	f.StringVar(&r.result, "result", helperprobe.ResultFile, "file for the result, as JSON")
 	f.StringVar(&r.port, "port", "2380", "port on which the source serves the database")
 	survey := &cobra.Command{Use: "survey", Short: "Check a member's data", Args: cobra.NoArgs, RunE: r.survey}
 	survey.Flags().BoolVar(&r.keys, "keys", false, "count the keys, too")
@@ -66,8 +60,8 @@ func newRestoreCommand() *cobra.Command {
 func (r *restorer) survey(c *cobra.Command, _ []string) error {
 	// A pod that starts before the members stop must not read until the controller has seen the stop.
 	if os.Getenv(restore.RequestVariable) != "" {
-		if _, ok := awaitRequest(c.Context(), func(request restore.Request) bool { return request.Work == restore.Survey }); !ok {
-			return context.Cause(c.Context())
+		if _, err := awaitRequest(c.Context(), func(request restore.Request) bool { return request.Work == restore.Survey }); err != nil {
+			return err
 		}
 	}
 	if r.job != "" {
@@ -82,7 +76,7 @@ func (r *restorer) survey(c *cobra.Command, _ []string) error {
 			return err
 		}
 	}
-	if text, _ := json.Marshal(found); len(text) > maxResult {
+	if text, _ := json.Marshal(found); len(text) > helperprobe.MaxResult {
 		found.Entries = "" // Data that is not compared is better than data that is not read.
 	}
 	return r.write(found)
@@ -103,19 +97,7 @@ func (r *restorer) read() error {
 	return nil
 }
 
-func (r *restorer) write(result any) error {
-	text, err := json.Marshal(result)
-	if err == nil && len(text) > maxResult {
-		err = fmt.Errorf("the result has %d bytes, but Kubernetes keeps only %d", len(text), maxResult)
-	}
-	if err == nil {
-		err = os.WriteFile(r.result, text, 0o600)
-	}
-	if err != nil {
-		return fmt.Errorf("writing the result: %w", err)
-	}
-	return nil
-}
+func (r *restorer) write(result any) error { return helperprobe.WriteResult(r.result, result) }
 
 // fail writes the error as the result, too.
 func (r *restorer) fail(err error) error {
@@ -124,7 +106,7 @@ func (r *restorer) fail(err error) error {
 	}
 	text := err.Error()
 	isFinal := errors.Is(err, rebuild.ErrFinal) || errors.Is(err, errBlocked)
-	made := restore.Made{Err: text[:min(len(text), maxResult/2)], Final: isFinal, NoRoom: errors.Is(err, rebuild.ErrNoRoom)}
+	made := restore.Made{Err: text[:min(len(text), helperprobe.MaxResult/2)], Final: isFinal, NoRoom: errors.Is(err, rebuild.ErrNoRoom)}
 	if denied := (*rebuild.OwnerError)(nil); errors.As(err, &denied) {
 		made.Owner = denied.Owner
 	}

@@ -3,7 +3,6 @@ package agent
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -36,9 +35,12 @@ func (r *restorer) source(c *cobra.Command, _ []string) error {
 	defer stop(nil)
 	go func() { stop(server.Serve(ctx, listener, config)) }()
 	announce := sync.OnceValue(func() error { return helperprobe.Announce(ctx) })
+	log, stopLog := helperprobe.NewLog(ctx, c.OutOrStdout())
+	defer stopLog()
+	_ = log.Print(struct{}{}) // The line answers no request, and shows that the log works.
 	err = serveRequests(ctx, func(ctx context.Context, request restore.Request) (isDone bool, err error) {
 		if r.pod.Job = request.Job; request.Work == restore.Build {
-			err = r.buildSource(ctx, server, request, json.NewEncoder(c.OutOrStdout()))
+			err = r.buildSource(ctx, server, request, log)
 		} else {
 			err = r.pod.Check(ctx)
 		}
@@ -57,7 +59,7 @@ func (r *restorer) source(c *cobra.Command, _ []string) error {
 }
 
 // buildSource builds the sender's data, and reports the result.
-func (r *restorer) buildSource(ctx context.Context, server *transfer.Server, request restore.Request, log *json.Encoder) error {
+func (r *restorer) buildSource(ctx context.Context, server *transfer.Server, request restore.Request, log *helperprobe.Log) error {
 	var dataDir string
 	made, err := r.pod.BuildSource(ctx, server, func(dir string) error { dataDir = dir; return r.mark(dir) })
 	switch {
@@ -66,7 +68,7 @@ func (r *restorer) buildSource(ctx context.Context, server *transfer.Server, req
 	case request.ExitsToReport:
 		return r.exitToReport(made, dataDir)
 	}
-	return log.Encode(restore.Answer{Pod: os.Getenv(restore.PodUIDVariable), Number: request.Number, Made: made})
+	return log.Print(restore.Answer{Pod: os.Getenv(restore.PodUIDVariable), Number: request.Number, Made: made})
 }
 
 // errReported makes the source's container exit with an error, so that the kubelet restarts the container.

@@ -79,13 +79,13 @@ func TestTargetTakesRequests(t *testing.T) {
 	go func() { _ = server.Serve(t.Context(), r.listener, config) }()
 	server.OfferDraft(r.file("source"))
 	r.request(restore.Request{Number: 1, Work: restore.Try})
-	time.Sleep(2 * requestInterval)
+	time.Sleep(100 * time.Millisecond)
 	r.request(restore.Request{Number: 2, Work: restore.Try, Sender: "127.0.0.1", Draft: true})
 	for draft := []byte{}; string(draft) != "no database"; draft, _ = os.ReadFile(r.file("data/.etcdmember-draft")) {
 		select {
 		case err := <-r.ended:
 			t.Fatalf("the pod has ended without a draft: %v", err)
-		case <-time.After(requestInterval):
+		case <-time.After(50 * time.Millisecond):
 		}
 	}
 	if _, err := server.Offer(t.Context(), r.file("source")); err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshotreport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/snapshots"
 	"github.com/etcdmember/kubectl-etcdmember/internal/etcd"
+	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
 )
 
 // newSnapshotCommand returns the command that runs in the pods of "kubectl etcdmember snapshot --to pvc/NAME", or --to s3://BUCKET.
@@ -69,6 +70,6 @@ func newSnapshotCommand() *cobra.Command {
 	f.StringVar(&files.CA, "cacert", "", "file with the CA of the members' certificates")
 	f.StringVar(&files.Cert, "cert", "", "file with the client certificate")
 	f.StringVar(&files.Key, "key", "", "file with the key of --cert")
-	f.StringVar(&result, "result", resultFile, "file for the result, as JSON")
+	f.StringVar(&result, "result", helperprobe.ResultFile, "file for the result, as JSON")
 	return command
 }

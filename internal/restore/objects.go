@@ -143,29 +143,22 @@ type LostWorker struct{ Pod, UID, Cause string }
 
 // Worker describes a short-lived pod of the task.
 type Worker struct {
+	model.HelperPod
 	// Ending is true if the pod is being deleted or was lost. The results of such a pod do not count.
 	Exists, Ending bool
-	// Done is true if the pod has succeeded, and Result is then the pod's report. Ready is true if a Maker has completed its first request.
-	Running, Done, Ready bool
-	Result, Address      string
+	// Result is the report of a pod that is done.
+	Result, Address string
 	// Message says what the pod is waiting for, or why the pod last failed.
 	Message string
 	// Made is the report of a worker that builds new data.
 	Made Made
-	// Start is how far the pod's start has come.
-	Start model.PodStart
-	// Failures is the number of times that the pod has failed.
-	Failures int
 	// CannotStart is true if the pod will not run until a person helps.
 	CannotStart bool
 	// NoRoom is true if the pod failed because its volume is too small.
 	NoRoom  bool
-	Node    string
 	Created time.Time
 	// IsPlaced is true if the scheduler has chosen a node, even if the pod still waits for its volumes.
 	IsPlaced bool
-	// IsMountRefused is true if a volume cannot be mounted, because another pod uses the volume.
-	IsMountRefused bool
 
 	// The following fields are set only for a Maker.
 

@@ -46,20 +46,18 @@ type HeldPod struct {
 
 // Copier is the pod that copies a member's volumes.
 type Copier struct {
+	HelperPod
 	// UID is empty if there is no such pod.
-	UID, Node string
+	UID string
 	// Stale is true if the copier must be recreated. A stale copier is being deleted, was evicted, is not on the member's node, or received
 	// a last-pass request for a different member pod.
 	Stale bool
-	// IsMountRefused is true if the storage driver does not mount the member's volumes for the copier too.
-	IsMountRefused bool
 	// Lost says why something has ended a stale copier. It is empty if the copier is stale for another reason.
 	Lost string
 	// Attempts is how many helper pods the task has started for the same work without progress.
 	Attempts int
 	// Pending explains why the copier is not running. Start is set while Pending is.
 	Pending  string
-	Start    PodStart
 	Progress Fact[CopyProgress]
 	// Started is true if the copier has mounted its volumes.
 	Started bool
@@ -75,10 +73,9 @@ type Copier struct {
 	// is valid only while that pod is held.
 	Completed string
 	Result    CopyResult
-	// Failures is how often the copier has failed, and Failure is the last reason. Final is true if another attempt would also fail.
-	Failures int
-	Failure  string
-	Final    bool
+	// Failure is the reason for the last of the Failures. Final is true if another attempt would also fail.
+	Failure string
+	Final   bool
 }
 
 // ReadTurn says what a helper pod may read from the volume of a running member. Helper pods take turns, because reads from two members' disks
@@ -141,3 +138,18 @@ const (
 	// DeniedByFileMode means that the pod has no SELinux categories, so the owner and mode of a file are the probable reason.
 	DeniedByFileMode DeniedRead = "FileMode"
 )
+
+// HelperPod is the state that all short-lived pods of tasks have.
+type HelperPod struct {
+	// Node is empty until the pod has a node.
+	Node string
+	// Running is true while the main container runs, and Done after it has succeeded. Ready is true if the first part of the work is done,
+	// or if a pod without such a part runs.
+	Running, Ready, Done bool
+	// Failures is how often the pod has failed.
+	Failures int
+	// Start is how far the pod's start has come.
+	Start PodStart
+	// IsMountRefused is true if the storage driver does not mount a volume, because another pod uses that volume.
+	IsMountRefused bool
+}

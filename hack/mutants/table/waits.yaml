@@ -149,8 +149,22 @@ mutants:
   - {package: ./internal/agent, run: '^TestHashFileInUse$'}
 - rule: 11
   description: an old agent gets a job that it cannot read
-  file: internal/kube/mover/read.go
-  old: ' || isTooOldForFlags(pod) {'
-  new: ' {'
+  file: internal/util/helperprobe/version.go
+  old: 'Version, MinVersion = 3, 2'
+  new: 'Version, MinVersion = 3, 0'
   tests:
-  - {package: ./internal/kube/mover, run: '^TestRequests$'}
+  - {package: ./internal/kube/worker, run: '^TestOldAgentImage$'}
+- rule: 13
+  description: a silent log of a helper counts as readable
+  file: internal/kube/worker/log.go
+  old: 'err == nil && mustRepeat &&'
+  new: 'false &&'
+  tests:
+  - {package: ./internal/kube/worker, run: '^TestSilentLog$'}
+- rule: 13
+  description: a helper does not repeat its last line
+  file: internal/util/helperprobe/log.go
+  old: '_, _ = l.out.Write(l.last) //'
+  new: '//'
+  tests:
+  - {package: ./internal/util/helperprobe, run: '^TestLogRepeatsLastLine$'}

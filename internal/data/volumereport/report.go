@@ -10,8 +10,6 @@ const (
 	EnvFindDatabase = "ETCDMEMBER_FIND_DATABASE"
 	// EnvFindWAL names the directory on the volume that must contain the WAL.
 	EnvFindWAL = "ETCDMEMBER_FIND_WAL"
-	// EnvFormat must be FormatJSON for helper version 1, which has another default.
-	EnvFormat, FormatJSON = "ETCDMEMBER_REPORT_FORMAT", "json"
 )
 
 // These values of Report.Database say whether a running etcd has locked a database on the volume.
@@ -28,12 +26,6 @@ type Report struct {
 	Database string `json:"database,omitempty"`
 	// FilesMissing is true if the database or the WAL is certainly not in the requested directory.
 	FilesMissing bool `json:"filesMissing,omitempty"`
-}
-
-// Encode returns the report as JSON.
-func (r Report) Encode() []byte {
-	text, _ := json.Marshal(r) // These field types cannot fail.
-	return text
 }
 
 // Decode parses a report.

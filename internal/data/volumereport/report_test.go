@@ -1,6 +1,9 @@
 package volumereport
 
-import "testing"
+import (
+	"encoding/json"
+	"testing"
+)
 
 // TestFormat pins the format, because other versions of the controller and the agent depend on it.
 func TestFormat(t *testing.T) {
@@ -9,7 +12,7 @@ func TestFormat(t *testing.T) {
 		`{"free":1,"database":"in-use"}`: {Free: 1, Database: InUse},
 		`{"free":1,"database":"unused","filesMissing":true}`: {Free: 1, Database: Unused, FilesMissing: true},
 	} {
-		if got := string(report.Encode()); got != text {
+		if got, _ := json.Marshal(report); string(got) != text {
 			t.Errorf("%+v is encoded as %s, want %s", report, got, text)
 		}
 		if got, isValid := Decode(text); !isValid || got != report {

@@ -1,7 +1,6 @@
 package measure
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -26,8 +25,7 @@ const (
 	hashContainer = "hash"
 	// The pods are read every quickInterval during quickPeriod, which suffices for cached files, and then every slowInterval.
 	quickInterval, quickPeriod, slowInterval = 100 * time.Millisecond, 10 * time.Second, 2 * time.Second
-	// logTimeout limits the wait for a kubelet that the API server cannot reach.
-	logTimeout = 5 * time.Second
+	logTimeout                               = 5 * time.Second
 	// usualMount is the time after which a pod's Events are searched for a refused mount.
 	usualMount = 5 * time.Second
 )
@@ -153,14 +151,8 @@ func (h *Hashers) read(ctx context.Context, created *corev1.Pod) (*volumereport.
 	if !worker.StateOf(pod).Running && !outcome.Succeeded {
 		return nil, outcome, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, logTimeout)
-	defer cancel()
-	log, err := pods.GetLogs(pod.Name, &corev1.PodLogOptions{Container: hashContainer, TailLines: new(int64(1)), LimitBytes: new(int64(8 << 10))}).DoRaw(ctx)
-	var report *volumereport.HashReport
-	if err == nil && json.Unmarshal(bytes.TrimSpace(log), &report) != nil {
-		report = nil
-	}
-	return report, outcome, err
+	reports, err := h.client.workers.ReadReports(ctx, pod, 1, logTimeout)
+	return worker.Last(reports, func(volumereport.HashReport) bool { return true }), outcome, err
 }
 
 func isHasher(pod *corev1.Pod) bool {

@@ -66,7 +66,6 @@ func (c *Client) MeasureVolume(ctx context.Context, cluster *model.Cluster, t *v
 	own.Env = append(own.Env,
 		corev1.EnvVar{Name: volumereport.EnvFindDatabase, Value: dir},
 		corev1.EnvVar{Name: volumereport.EnvFindWAL, Value: wal},
-		corev1.EnvVar{Name: volumereport.EnvFormat, Value: volumereport.FormatJSON},
 	)
 	worker.RequireAgentVersion(pod)
 	return c.workers.Create(ctx, w, pod)

@@ -236,7 +236,6 @@ func copierPod(w worker.Builder, agent string, t *v1alpha1.EtcdMemberTask, membe
 	}
 	worker.PreemptNone(pod)
 	worker.AddReadinessProbe(pod)
-	own.Args = append(own.Args, "--ready-address=127.0.0.1:0") // Helper version 1 responds to the probe only with this flag.
 	if !onlyTry {
 		own.Args = append(own.Args, "--request="+worker.AddRequestVolume(pod))
 	}

@@ -1,7 +1,6 @@
 package mover
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -147,14 +146,15 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	}
 	own := worker.StateOf(pod)
 	s := model.Copier{
-		UID: string(pod.UID), Node: cmp.Or(pod.Spec.NodeName, pod.Annotations[annotationCopyNode]), InSync: own.Ready,
+		HelperPod: own.HelperPod, UID: string(pod.UID), InSync: own.Ready,
 		Requested: requestedToken(pod), Turn: turnOf(pod), NeedsLayout: needsLayout(pod), Started: own.Running || own.Ended,
-		Failures: own.Restarts, Pending: own.Waiting,
+		Pending: own.Waiting,
 	}
+	s.Node = cmp.Or(s.Node, pod.Annotations[annotationCopyNode])
 	if ended := own.LastExit; ended != nil {
 		var result model.CopyResult
 		_ = json.Unmarshal([]byte(ended.Message), &result) // After a crash, the message is the end of the log.
-		if own.Succeeded && result.Token != "" {
+		if own.Done && result.Token != "" {
 			s.Completed, s.Result = result.Token, result
 		} else {
 			s.Failures, s.Final = max(s.Failures, 1), result.Final
@@ -184,7 +184,7 @@ func copierState(pod *corev1.Pod, member model.HeldPod) model.Copier {
 	if s.Stale {
 		s.Lost = lossOf(pod)
 	}
-	if needsWritableClaims(pod) || isTooOldForFlags(pod) {
+	if needsWritableClaims(pod) {
 		s.Stale, s.Failures, s.Failure, s.Final = true, 0, "", false
 	}
 	s.InSync = s.InSync && !s.Stale
@@ -206,17 +206,12 @@ func (c *Client) readCopier(ctx context.Context, pod *corev1.Pod, member model.H
 	if pod == nil || !worker.StateOf(pod).Running {
 		return s
 	}
-	ctx, cancel := context.WithTimeout(ctx, logTimeout)
-	defer cancel()
-	options := &corev1.PodLogOptions{Container: pod.Annotations[worker.AnnotationOwnContainer], TailLines: new(int64(2)), LimitBytes: new(int64(8 << 10))}
-	log, _ := c.api.Core.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
-	for line := range bytes.Lines(log) {
-		if p := (model.CopyProgress{}); json.Unmarshal(line, &p) == nil && (p.Pass > 0 || p.Refused != "") {
-			s.Progress, s.InSync = model.Known(p, model.SourcePod, time.Now()), p.InSync && !s.Stale
-		}
-		if r := (model.CopyResult{}); json.Unmarshal(line, &r) == nil && r.Token != "" {
-			s.Completed, s.Result = r.Token, r
-		}
+	reports, _ := c.workers.ReadReports(ctx, pod, 2, logTimeout)
+	if p := worker.Last(reports, func(p model.CopyProgress) bool { return p.Pass > 0 || p.Refused != "" }); p != nil {
+		s.Progress, s.InSync = model.Known(*p, model.SourcePod, time.Now()), p.InSync && !s.Stale
+	}
+	if r := worker.Last(reports, func(r model.CopyResult) bool { return r.Token != "" }); r != nil {
+		s.Completed, s.Result = r.Token, *r
 	}
 	return s
 }

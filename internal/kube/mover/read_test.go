@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/etcdmember/kubectl-etcdmember/pkg/apis/druid/v1alpha1"
@@ -42,7 +43,7 @@ func TestCopierState(t *testing.T) {
 		pod := &corev1.Pod{Spec: corev1.PodSpec{NodeName: "a"}, Status: corev1.PodStatus{Phase: c.phase, ContainerStatuses: []corev1.ContainerStatus{c.own}}}
 		pod.Annotations = map[string]string{v1alpha1.AnnotationLastPass: c.requested}
 		c.want.Node, c.want.Requested, c.want.Started = "a", c.requested, c.own.State.Terminated != nil
-		if d := cmp.Diff(c.want, copierState(pod, c.member)); d != "" {
+		if d := cmp.Diff(c.want, copierState(pod, c.member), cmpopts.IgnoreFields(model.HelperPod{}, "Running", "Ready", "Done")); d != "" {
 			t.Errorf("%s (-want +got):\n%s", name, d)
 		}
 	}

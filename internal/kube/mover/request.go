@@ -27,9 +27,6 @@ func isJoinPod(pod *corev1.Pod) bool {
 	return pod.Annotations[worker.AnnotationOwnContainer] == joinContainer
 }
 
-// steerableVersion is the helper version that understands turns, flagEarly and flagAwaitJobs.
-const steerableVersion = 2
-
 // requestedToken returns the token with which a pod will report its result. It returns an empty string if the last pass has not been requested.
 func requestedToken(pod *corev1.Pod) string {
 	request := pod.Annotations[v1alpha1.AnnotationLastPass]
@@ -49,7 +46,7 @@ func turnOf(pod *corev1.Pod) model.ReadTurn {
 		return turn
 	case hasFlag(pod, flagEarly):
 		return model.TurnCache
-	case canReceiveRequest(pod) && worker.AgentVersion(pod) >= steerableVersion:
+	case canReceiveRequest(pod):
 		return model.TurnDisk
 	}
 	return ""
@@ -58,10 +55,4 @@ func turnOf(pod *corev1.Pod) model.ReadTurn {
 // needsLayout reports whether the pod of a join still waits for its first job.
 func needsLayout(pod *corev1.Pod) bool {
 	return hasFlag(pod, flagAwaitJobs) && pod.Annotations[v1alpha1.AnnotationLastPass] == model.JoinTestToken
-}
-
-// isTooOldForFlags reports whether a pod exits at once, because its agent lacks a flag that only saves time. The pod's replacement does without.
-func isTooOldForFlags(pod *corev1.Pod) bool {
-	version := worker.AgentVersion(pod)
-	return version > 0 && version < steerableVersion && (hasFlag(pod, flagEarly) || hasFlag(pod, flagAwaitJobs))
 }

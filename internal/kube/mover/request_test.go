@@ -21,9 +21,8 @@ func waitingPod(container, request, declaration string, args ...string) *corev1.
 	return pod
 }
 
-// TestRequests checks that a turn is never mistaken for the request of the last pass, by the controller or by an older agent.
+// TestRequests checks that a turn is never mistaken for the request of the last pass.
 func TestRequests(t *testing.T) {
-	const old = "helper version 1"
 	current := helperprobe.Declaration
 	type state struct {
 		requested            string
@@ -34,15 +33,12 @@ func TestRequests(t *testing.T) {
 		pod  *corev1.Pod
 		want state
 	}{
-		"a copier":            {waitingPod(copyContainer, "", current), state{turn: model.TurnDisk}},
-		"a waiting copier":    {waitingPod(copyContainer, string(model.TurnNone), current), state{turn: model.TurnNone}},
-		"an early copier":     {waitingPod(copyContainer, "", current, flagEarly), state{turn: model.TurnCache}},
-		"an old copier":       {waitingPod(copyContainer, "", old), state{}},
-		"an old early copier": {waitingPod(copyContainer, "", old, flagEarly), state{turn: model.TurnCache, isStale: true}},
-		"a join without job":  {waitingPod(joinContainer, "test", current, flagAwaitJobs), state{requested: "test", needsLayout: true}},
-		"a join in its test":  {waitingPod(joinContainer, `{"layout":{}}`, current, flagAwaitJobs), state{requested: "test"}},
-		"a join with an ID":   {waitingPod(joinContainer, `{"memberID":"a1"}`, current, flagAwaitJobs), state{requested: "a1"}},
-		"an old join":         {waitingPod(joinContainer, `{"layout":{}}`, old, flagAwaitJobs), state{requested: "test", isStale: true}},
+		"a copier":           {waitingPod(copyContainer, "", current), state{turn: model.TurnDisk}},
+		"a waiting copier":   {waitingPod(copyContainer, string(model.TurnNone), current), state{turn: model.TurnNone}},
+		"an early copier":    {waitingPod(copyContainer, "", current, flagEarly), state{turn: model.TurnCache}},
+		"a join without job": {waitingPod(joinContainer, "test", current, flagAwaitJobs), state{requested: "test", needsLayout: true}},
+		"a join in its test": {waitingPod(joinContainer, `{"layout":{}}`, current, flagAwaitJobs), state{requested: "test"}},
+		"a join with an ID":  {waitingPod(joinContainer, `{"memberID":"a1"}`, current, flagAwaitJobs), state{requested: "a1"}},
 	} {
 		s := copierState(c.pod, model.HeldPod{UID: "member"})
 		if got := (state{s.Requested, s.Turn, s.NeedsLayout, s.Stale}); got != c.want {

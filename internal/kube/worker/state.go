@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/advice"
 	"github.com/etcdmember/kubectl-etcdmember/internal/logs"
+	"github.com/etcdmember/kubectl-etcdmember/pkg/model"
 )
 
 // ownStatus returns the status of a worker's main container, or the zero value if there is no status yet. Pods of earlier releases do not
@@ -27,32 +28,27 @@ func ownStatus(pod *corev1.Pod) corev1.ContainerStatus {
 
 // State is the state of a worker's main container. The pod's phase is not used, because an injected sidecar keeps the phase at Running.
 type State struct {
-	Running bool
-	// Ready means that the worker's first part is done, or that a worker without such a part runs.
-	Ready bool
-	// Ended means that the container has exited and was not restarted. Succeeded means that the exit code was also 0.
-	Ended, Succeeded bool
+	model.HelperPod
+	// Ended means that the container has exited and was not restarted.
+	Ended bool
 	// LastExit is the container's most recent exit, possibly from before a restart. It is nil if the container has never exited.
 	LastExit *corev1.ContainerStateTerminated
-	// Restarts counts the restarts of the main container. InstallRestarts counts the restarts of the container that installs the agent.
-	Restarts, InstallRestarts int
 	// Waiting says what any container is waiting for, such as an image. CannotStart is set if the wait does not end without a person's
 	// help.
 	Waiting, CannotStart string
 }
 
-// StateOf reads a worker's status. The caller decides what counts as a failure, because only some workers are restarted.
+// StateOf reads a worker's status. Each restart counts as a failure. The caller adds other failures, because only some workers are restarted.
 func StateOf(pod *corev1.Pod) State {
 	own := ownStatus(pod)
 	s := State{
-		Running: own.State.Running != nil, Ended: own.State.Terminated != nil, Restarts: int(own.RestartCount),
-		LastExit: cmp.Or(own.State.Terminated, own.LastTerminationState.Terminated), CannotStart: CannotStart(pod, time.Now()),
+		Node: pod.Spec.NodeName, Running: own.State.Running != nil, Ready: isReady(pod, own), Failures: int(own.RestartCount),
+		Ended: own.State.Terminated != nil, LastExit: cmp.Or(own.State.Terminated, own.LastTerminationState.Terminated), CannotStart: CannotStart(pod, time.Now()),
 	}
-	s.Ready = isReady(pod, own)
-	s.Succeeded = s.Ended && s.LastExit.ExitCode == 0
+	s.Done = s.Ended && s.LastExit.ExitCode == 0
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		if c.Name == installContainer {
-			s.InstallRestarts = int(c.RestartCount)
+			s.Failures = max(s.Failures, int(c.RestartCount))
 		}
 		if waits := c.State.Waiting; s.Waiting == "" && waits != nil && waits.Message != "" {
 			s.Waiting = fmt.Sprintf("pod %s: %s", pod.Name, waits.Message)
@@ -92,7 +88,7 @@ func OutcomeOf(pod *corev1.Pod) Outcome {
 	}
 	if own.Ended {
 		message := cmp.Or(strings.TrimSpace(own.LastExit.Message), pod.Status.Message, pod.Status.Reason, own.LastExit.Reason)
-		return Outcome{Ended: true, Succeeded: own.Succeeded, Message: message}
+		return Outcome{Ended: true, Succeeded: own.Done, Message: message}
 	}
 	if pod.Status.Phase != corev1.PodFailed {
 		return Outcome{}

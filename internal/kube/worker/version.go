@@ -32,25 +32,12 @@ func describeOldAgent(pod *corev1.Pod, s corev1.ContainerStatus) string {
 	if !hasAnswered || helperprobe.VersionOf(ended.Message) >= helperprobe.MinVersion {
 		return ""
 	}
-	return adviseNewAgent(s.Image)
-}
-
-func adviseNewAgent(image string) string {
 	return fmt.Sprintf("the agent in image %s is too old for this controller. Specify the agent's image of the controller's release with %s",
-		image, advice.Plugin("install --agent-image IMAGE").Quoted())
+		s.Image, advice.Plugin("install --agent-image IMAGE").Quoted())
 }
 
-// DescribeAgentBefore says that a worker's agent is too old for work that needs the given version. It returns an empty string if the agent is
-// new enough, or has not declared its version yet.
-func DescribeAgentBefore(pod *corev1.Pod, version int) string {
-	if declared := AgentVersion(pod); declared == 0 || declared >= version {
-		return ""
-	}
-	return adviseNewAgent(installerOf(pod).Image)
-}
-
-// AgentVersion returns the version that a worker's image has declared. It returns 0 until then.
-func AgentVersion(pod *corev1.Pod) int {
+// agentVersion returns the version that a worker's image has declared. It returns 0 until then.
+func agentVersion(pod *corev1.Pod) int {
 	for _, s := range pod.Status.InitContainerStatuses {
 		if ended := s.State.Terminated; s.Name == installContainer && ended != nil {
 			return helperprobe.VersionOf(ended.Message)

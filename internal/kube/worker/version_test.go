@@ -17,7 +17,8 @@ func TestOldAgentImage(t *testing.T) {
 	}{
 		"this release":      {helperprobe.Declaration, true, false},
 		"a later release":   {"helper version 31", true, false},
-		"fed60324":          {"the agent responds to HTTP probes", true, false},
+		"1fa3607a":          {"helper version 2", true, false},
+		"fed60324":          {"the agent responds to HTTP probes", true, true},
 		"719ede07":          {"", true, true},
 		"719ede07 in a Job": {"", false, false},
 	} {

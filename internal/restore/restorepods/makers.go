@@ -94,7 +94,7 @@ func (c *Client) request(ctx context.Context, r *objects, request restore.Reques
 	present := requestOf(pod)
 	isSame := present.Work == request.Work && present.Sender == request.Sender && present.Draft == request.Draft &&
 		present.ExitsToReport == request.ExitsToReport
-	if isSame || isEnding(pod) || worker.StateOf(pod).Succeeded {
+	if isSame || isEnding(pod) || worker.StateOf(pod).Done {
 		return nil
 	}
 	if present.Work == restore.Build {

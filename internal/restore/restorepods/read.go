@@ -277,16 +277,16 @@ func (r *objects) worker(pod *corev1.Pod) restore.Worker {
 	if isEnding(pod) {
 		return endingWorker(pod)
 	}
-	w := restore.Worker{Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP, Node: pod.Spec.NodeName}
 	own := worker.StateOf(pod)
-	w.Running, w.Ready, w.IsPlaced = own.Running, own.Ready, w.Node != "" || pod.Status.NominatedNodeName != ""
+	w := restore.Worker{HelperPod: own.HelperPod, Exists: true, Created: pod.CreationTimestamp.Time, Address: pod.Status.PodIP}
+	w.IsPlaced = w.Node != "" || pod.Status.NominatedNodeName != ""
 	switch {
-	case own.Succeeded:
-		w.Done, w.Result = true, own.LastExit.Message
+	case own.Done:
+		w.Result = own.LastExit.Message
 	case own.LastExit != nil:
 		w.Message = own.LastExit.Message
 	}
-	w.Failures, w.Message = max(own.Restarts, own.InstallRestarts), cmp.Or(w.Message, own.Waiting)
+	w.Message = cmp.Or(w.Message, own.Waiting)
 	addReport(&w, pod)
 	// Waiting cannot help such a pod, so report that its attempts are used up.
 	if own.CannotStart != "" {

@@ -1,7 +1,6 @@
 package restorepods
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -19,11 +18,8 @@ import (
 // answers in the log. If that log cannot be read, the sender's container exits once with the report, and is restarted. This file distinguishes reports from
 // failures.
 
-// requestVersion is the helper version that understands restore.Request.
-const requestVersion = 2
-
-// logTimeout limits the read of the sender's log, because the API server may be unable to reach the kubelet.
-const logTimeout = 3 * time.Second
+// senderLogLines is how many lines of the sender's log are searched for its answer. etcd's tools write to that log too.
+const senderLogLines, logTimeout = 1000, 3 * time.Second
 
 // These constants name the init container that copies a snapshot as its owner, and the destination of the copy.
 const (
@@ -72,9 +68,6 @@ func (r *objects) maker(pod *corev1.Pod) restore.Worker {
 	if request.ExitsToReport && w.Ready && w.Failures > 0 && !w.Made.Source {
 		w.Failures, w.Message = restore.MaxFailures, fmt.Sprintf(unreadableReport, pod.Name, pod.Spec.NodeName)
 	}
-	if why := worker.DescribeAgentBefore(pod, requestVersion); why != "" {
-		w.CannotStart, w.Failures, w.Message = true, restore.MaxFailures, why
-	}
 	return w
 }
 
@@ -90,19 +83,10 @@ func (c *Client) addAnswer(ctx context.Context, r *objects, members []restore.Me
 		if request.ExitsToReport {
 			continue
 		}
-		log, err := c.readLog(ctx, pod)
+		reports, err := c.workers.ReadReports(ctx, pod, senderLogLines, logTimeout)
 		w.IsMute = err != nil
-		for line := range bytes.Lines(log) {
-			if a := (restore.Answer{}); json.Unmarshal(line, &a) == nil && a.Pod == string(pod.UID) && a.Number == request.Number {
-				w.Made, w.Message = a.Made, ""
-			}
+		if a := worker.Last(reports, func(a restore.Answer) bool { return a.Pod == string(pod.UID) && a.Number == request.Number }); a != nil {
+			w.Made, w.Message = a.Made, ""
 		}
 	}
-}
-
-func (c *Client) readLog(ctx context.Context, pod *corev1.Pod) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, logTimeout)
-	defer cancel()
-	options := &corev1.PodLogOptions{Container: pod.Annotations[worker.AnnotationOwnContainer], LimitBytes: new(int64(1 << 20))}
-	return c.api.Core.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
 }

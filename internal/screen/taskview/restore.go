@@ -83,9 +83,6 @@ func RestoreSummary(t *v1alpha1.EtcdMemberTask, o Options) string {
 	for _, note := range t.Status.Restore.Notes {
 		p.labelled("Note", "", note)
 	}
-	if len(t.Status.Restore.Notes) == 0 { // An older controller reports the evidence and the side effects only in the message.
-		p.labelled("Details", "", message)
-	}
 	return p.String()
 }
 
