@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
 	"github.com/etcdmember/kubectl-etcdmember/internal/util/helperprobe"
@@ -20,11 +21,11 @@ func newFreeSpaceCommand() *cobra.Command {
 		Hidden: true,
 		Args:   cobra.ExactArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			fs, err := statFileSystem(args[0])
+			free, err := disk.FreeSpace(args[0])
 			if err != nil {
 				return err
 			}
-			result := volumereport.Report{Free: fs.available}
+			result := volumereport.Report{Free: free}
 			if dir := os.Getenv(volumereport.EnvFindDatabase); dir != "" {
 				wal := os.Getenv(volumereport.EnvFindWAL)
 				result.Database, result.FilesMissing = dataState(args[0], dir, wal), filesMissing(args[0], dir, wal)

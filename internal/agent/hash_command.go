@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/boltfile"
+	"github.com/etcdmember/kubectl-etcdmember/internal/data/disk"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/keyhash"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumecopy"
 	"github.com/etcdmember/kubectl-etcdmember/internal/data/volumereport"
@@ -34,13 +35,13 @@ func newHashCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			ctx, cancel := context.WithTimeout(c.Context(), hashTimeout)
 			defer cancel()
-			fs, err := statFileSystem(args[0])
+			free, err := disk.FreeSpace(args[0])
 			if err != nil {
 				return err
 			}
 			log, stop := helperprobe.NewLog(ctx, c.OutOrStdout())
 			defer stop()
-			h := &fileHasher{inbox: helperprobe.Inbox(args[1]), free: fs.available, log: log}
+			h := &fileHasher{inbox: helperprobe.Inbox(args[1]), free: free, log: log}
 			last := volumereport.HashReport{Free: h.free}
 			if last.Result, err = h.hash(ctx, args[0]); err != nil {
 				last.Err = err.Error()

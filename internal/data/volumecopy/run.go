@@ -23,9 +23,9 @@ const (
 	// farBehind is the growth of the source that ends a pause, for example after a defragmentation. backlogRate is the assumed rate for
 	// copying data that has not been copied yet.
 	farBehind, backlogRate = 128 << 20, 100 << 20
-	// The copy is in sync after a pass that has written at most closeEnough bytes. The copy also counts as in sync after maxPasses, because
-	// under heavy writes more passes do not help.
-	closeEnough, maxPasses = 32 << 20, 4
+	// The copy is in sync after a pass that has written at most closeEnough bytes. The copy also counts as in sync after maxCatchUps
+	// larger passes, because under heavy writes more passes do not help.
+	closeEnough, maxCatchUps = 32 << 20, 3
 )
 
 // Options say how Run copies.
@@ -115,7 +115,8 @@ func (c *Copier) follow(ctx context.Context, o Options, r *reporter) error {
 		for o.Request() == "" && sleep.For(ctx, requestInterval) {
 		}
 	})
-	for passes := 1; ; passes++ {
+	// catchUps counts the passes since the copy has last fallen behind.
+	for isFirst, catchUps := true, 0; ; isFirst = false {
 		written, err := c.Pass(ctx, o.BytesPerSecond)
 		if errors.Is(err, context.Canceled) {
 			return nil
@@ -123,18 +124,19 @@ func (c *Copier) follow(ctx context.Context, o Options, r *reporter) error {
 		if err != nil {
 			return err
 		}
-		if c.current.Load().gate.timeWaited() > 0 {
-			passes = 1 // A part of this pass is outdated.
+		// The first pass reads every file, and a pass that had to wait is partly outdated. Neither shows what the last pass takes.
+		if isFirst || c.current.Load().gate.timeWaited() > 0 {
+			catchUps = 0
+			continue
 		}
-		// The first pass reads every file, so it does not show what the last one takes.
-		if passes == 1 || (written > closeEnough && passes < maxPasses) {
+		if catchUps++; written > closeEnough && catchUps < maxCatchUps {
 			continue
 		}
 		if err := c.rest(ctx, r); err != nil || ctx.Err() != nil {
 			return err
 		}
 		if !c.hasDisk() {
-			passes = 1
+			catchUps = 0
 		}
 	}
 }

@@ -139,32 +139,50 @@ func (dg *Diagnoser) DiagnoseContainer(m model.Member, c model.Container) Diagno
 	}
 	fatal, errs := at(model.LogFatal), at(model.LogError)
 	d.errors = slices.Concat(fatal, errs)
-	isCause := func(c Cause) bool { return c.Traits&Symptom == 0 }
-	// Match stores the cause in d, so an empty case accepts the match.
-	switch {
-	case d.Match(fatal, isCause):
-		if d.Name == NothingToJoin { // The earlier warnings can say why.
-			d.Match(clues, isCause)
+	if len(fatal) > 0 {
+		return d.explainCrash(fatal, clues)
+	}
+	if cause, found := d.explainedBy(clues, isRootCause); found {
+		return cause
+	}
+	if len(errs) > 0 && d.hasExitedWithError() {
+		return d.explainedByOrQuoting(errs[len(errs)-1], errs[len(errs)-1:], func(Cause) bool { return true })
+	}
+	var last Clue
+	if all := slices.Concat(at(model.LogInfo), at(model.LogWarning), errs); len(all) > 0 {
+		last = all[len(all)-1]
+	}
+	return d.explainedByOrQuoting(last, clues, func(c Cause) bool { return dg.canExplain(d, c) })
+}
+
+// explainCrash returns the diagnosis of a container with fatal messages, which are among the clues.
+func (d Diagnosis) explainCrash(fatal, clues []Clue) Diagnosis {
+	if cause, found := d.explainedBy(fatal, isRootCause); found {
+		if cause.Name == NothingToJoin { // The earlier warnings can say why.
+			cause, _ = cause.explainedBy(clues, isRootCause)
 		}
-	case d.Match(fatal, func(c Cause) bool { return !isCause(c) }):
-		// A fatal symptom says why the run ended, so causes in less severe messages are ignored.
-	case len(fatal) > 0:
-		// An earlier warning can explain a crash, unless members survive that cause.
-		if !d.Match(clues, func(c Cause) bool { return c.Traits&(Symptom|Survivable|LoggedAsInfo) == 0 }) {
-			d.Quote = fatal[0]
-		}
-	case d.Match(clues, isCause):
-	case len(errs) > 0 && d.hasExitedWithError():
-		if !d.Match(errs[len(errs)-1:], func(Cause) bool { return true }) {
-			d.Quote = errs[len(errs)-1]
-		}
-	case d.Match(clues, func(c Cause) bool { return dg.canExplain(d, c) }):
-	case len(errs) > 0:
-		d.Quote = errs[len(errs)-1]
-	default:
-		if rest := slices.Concat(at(model.LogInfo), at(model.LogWarning)); len(rest) > 0 {
-			d.Quote = rest[len(rest)-1]
-		}
+		return cause
+	}
+	// A fatal symptom says why the run ended, so causes in less severe messages are ignored.
+	if symptom, found := d.explainedBy(fatal, func(c Cause) bool { return !isRootCause(c) }); found {
+		return symptom
+	}
+	// An earlier warning can explain a crash, unless members survive that cause.
+	return d.explainedByOrQuoting(fatal[0], clues, func(c Cause) bool { return c.Traits&(Symptom|Survivable|LoggedAsInfo) == 0 })
+}
+
+func isRootCause(c Cause) bool { return c.Traits&Symptom == 0 }
+
+// explainedBy returns a copy of d with the result of Match.
+func (d Diagnosis) explainedBy(clues []Clue, allowed func(Cause) bool) (_ Diagnosis, found bool) {
+	found = d.Match(clues, allowed)
+	return d, found
+}
+
+// explainedByOrQuoting is explainedBy, but quotes a clue if no cause matches.
+func (d Diagnosis) explainedByOrQuoting(quote Clue, clues []Clue, allowed func(Cause) bool) Diagnosis {
+	if !d.Match(clues, allowed) {
+		d.Quote = quote
 	}
 	return d
 }
